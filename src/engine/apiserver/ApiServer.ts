@@ -36,12 +36,12 @@ import { EVERYTHING, WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watchers.ts';
 import { WatchHub } from './WatchHub.ts';
 
-/** Time that handling a request takes before the store is asked. */
+/** Processing time of a request before the call to etcd. */
 const HANDLING_US = 300;
 
 const DEFINED = prefixOf(DEFINITIONS, '');
 
-/** Everything one API server remembers; all of it is lost at a restart. */
+/** The state of one API server; all of it is lost at a restart. */
 interface ApiServerState extends Record<string, unknown>, HealthState {
   ready: boolean;
   revision: number;
@@ -54,9 +54,9 @@ interface ApiServerState extends Record<string, unknown>, HealthState {
 }
 
 /**
- * kube-apiserver: the only component that talks to etcd. One entrance for everybody; behind it
- * authentication, authorization, decoding, defaults, admission, validation, the store, and a watch
- * cache from which lists and watches are served.
+ * kube-apiserver: the only client of etcd. All requests pass the same stages: authentication,
+ * authorization, decoding, defaults, admission, validation, storage. Lists and watches are served
+ * from a watch cache.
  * Models: staging/src/k8s.io/apiserver pkg/server, pkg/endpoints
  */
 export class ApiServer implements Part {
@@ -91,11 +91,11 @@ export class ApiServer implements Part {
     again: this.#contained((d: Postponed) => this.#dispatcher.again(d)),
     afterNamespace: this.#stored((a) => this.#dispatcher.afterNamespace(a)),
   };
-  /** Hears the names of definitions of custom resources that are new or changed. */
+  /** Called with the name of each new or changed CustomResourceDefinition. */
   onDefinition: ((name: string) => void) | undefined;
-  /** `--service-cluster-ip-range`; undefined: kubeadm's. */
+  /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   serviceCIDR: string | undefined;
-  /** Who is known by a bearer token. */
+  /** Users by bearer token. */
   readonly tokens: TokenFile;
   readonly #actor: Actor;
   readonly #etcd: EtcdClient;
@@ -107,7 +107,7 @@ export class ApiServer implements Part {
   readonly #dispatcher: Dispatcher;
   readonly #health: HealthChecks;
 
-  /** `member` answers the etcd member on the same machine. */
+  /** `member` returns the etcd member on the same machine. */
   constructor(actor: Actor, member: () => Actor, tokens: TokenFile = {}) {
     this.#actor = actor;
     this.tokens = tokens;
@@ -157,12 +157,12 @@ export class ApiServer implements Part {
     this.#dispatcher = new Dispatcher(parts);
   }
 
-  /** The watch cache is filled. */
+  /** Whether the watch cache is filled. */
   get ready(): boolean {
     return this.#actor.up && this.state.ready;
   }
 
-  /** All objects as etcd's watch told them. */
+  /** All objects, as received from etcd's watch. */
   get cache(): WatchCache {
     return this.#cache;
   }
@@ -193,7 +193,7 @@ export class ApiServer implements Part {
     this.#etcd.call({ type: 'range', ...EVERYTHING }, 'apiserver.afterSync', undefined);
   }
 
-  /** The cache is filled once, then kept by a watch from the next revision on. */
+  /** Fills the cache, then starts a watch from the next revision to keep it current. */
   #afterSync({ response }: EtcdAnswer<undefined>): void {
     if (response.type !== 'range') {
       this.#actor.after(SECOND, 'apiserver.sync', undefined);
@@ -207,7 +207,7 @@ export class ApiServer implements Part {
     this.#etcd.call({ type: 'watch', ...EVERYTHING, from }, 'apiserver.afterWatch', undefined);
   }
 
-  /** The member went away: the cache cannot be kept, clients list anew. */
+  /** Drops the cache when the etcd member is lost. Clients must list again. */
   #onStoreLost(): void {
     this.#hub.closeAll('etcd connection lost');
     this.#forget();
@@ -223,25 +223,26 @@ export class ApiServer implements Part {
     this.#cache.advance(d.revision);
   }
 
-  /** Watches that a fault kept from a change end: their clients open them again where they were. */
+  /** Delivers a change. An exception closes the affected watches, which clients then resume. */
   #deliver(change: Change): void {
     const end = (): void => this.#hub.endAt(change.kv.key);
     this.#actor.sim.contain(() => this.#hub.onChange(change), end);
   }
 
-  /** The handler of a step in which a request is handled. */
+  /** Wraps a request's step in `#contain`. */
   #contained(step: (d: never) => void): Handler {
     return (d: Handling) => this.#contain(callOf(d), () => step(d as never));
   }
 
-  /** The handler of a step with which a request goes on after etcd has answered. */
+  /** Wraps a step that continues a request after etcd's response in `#contain`. */
   #stored(step: (a: EtcdAnswer<never>) => void): Handler {
     return (a: EtcdAnswer<never>) => this.#contain(callOf(a.data), () => step(a));
   }
 
   /**
-   * Takes a step of a request. An exception is answered with 500, and a watch that the request has
-   * opened already ends. Models: apiserver pkg/server/filters/wrap.go WithPanicRecovery
+   * Runs a step of a request. On an exception it responds with 500 and closes a watch that the
+   * request has already opened.
+   * Models: apiserver pkg/server/filters/wrap.go WithPanicRecovery
    */
   #contain(call: ApiCall, step: () => void): void {
     this.#actor.sim.contain(step, (error) => {
@@ -288,7 +289,7 @@ export class ApiServer implements Part {
     this.#actor.send(client, 'api.response', data, { trace, delayUs: HANDLING_US });
   }
 
-  /** The answer as its asker wants it. */
+  /** Renders the response in the format that the client accepts. */
   #rendered(call: ApiCall, given: ApiResponse): ApiResponse {
     const { request } = call;
     const accept = request.headers?.['accept'];

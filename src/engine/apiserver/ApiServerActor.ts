@@ -15,8 +15,8 @@ export class ApiServerActor extends Actor {
   readonly compactor: Compactor;
 
   /**
-   * `member` answers the etcd member on the same machine; `tokens` are a token file's users. With
-   * its machine's address the server stands in the endpoints of the Service `kubernetes`.
+   * `member` returns the etcd member on the same machine; `tokens` are a token file's users. When
+   * `ip` is given, the server adds it to the endpoints of the Service `kubernetes`.
    */
   constructor(
     sim: Simulation,

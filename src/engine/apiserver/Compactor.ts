@@ -9,8 +9,9 @@ const INTERVAL_US = 5 * MINUTE;
 const KEY = 'compact_rev_key';
 
 /**
- * Forgets etcd's past before the last round, every 5 minutes. Of several API servers the one whose
- * transaction wins a round compacts. Models: apiserver pkg/storage/etcd3/compact.go
+ * Every 5 minutes, compacts etcd's history up to the previous round. With several API servers, the
+ * one whose transaction wins the round compacts.
+ * Models: apiserver pkg/storage/etcd3/compact.go
  */
 export class Compactor implements Part {
   readonly state = {

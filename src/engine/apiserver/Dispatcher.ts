@@ -50,7 +50,7 @@ import type { Transactor } from './Transactor.ts';
 import type { WatchCache } from './WatchCache.ts';
 import type { WatchHub } from './WatchHub.ts';
 
-/** Where a dispatcher gets what it works with. */
+/** Dependencies of a dispatcher. */
 interface Surroundings {
   readonly etcd: EtcdClient;
   readonly env: Environment;
@@ -62,18 +62,18 @@ interface Surroundings {
   readonly kubelets: KubeletClient;
   readonly health: HealthChecks;
   reply(call: ApiCall, r: ApiResponse): void;
-  /** Has `again` called after a while. */
+  /** Schedules a call of `again` after `us`. */
   later(us: number, d: Postponed): void;
 }
 
-/** Methods of a collection, by whether it lies in a namespace that was named. */
+/** Returns a collection's HTTP methods, which depend on whether the path has a namespace. */
 function collectionMethods(kind: Kind, info: RequestInfo): readonly string[] {
   if (kind.namespaced && info.namespace === '') return ['GET'];
   const all = ['GET', 'POST', 'DELETE'];
   return kind.kind === 'Namespace' ? ['GET', 'POST'] : all;
 }
 
-/** A new Pod for which something is not there yet. */
+/** A Pod creation that waits for its ServiceAccount. */
 export interface Postponed {
   readonly call: ApiCall;
   readonly looks: number;
@@ -83,8 +83,8 @@ export interface Postponed {
 const ACCOUNT_LOOKS = 10;
 
 /**
- * Finds what is served at a path and begins it. What can be said at once is answered; the rest
- * goes on when the store answers.
+ * Routes a request by its path and starts it. Responds at once when possible, otherwise after
+ * etcd's response.
  * Models: apiserver pkg/endpoints/installer.go
  */
 export class Dispatcher {
@@ -94,7 +94,7 @@ export class Dispatcher {
     this.#in = surroundings;
   }
 
-  /** Begins a request of somebody who may make it. */
+  /** Starts an authorized request. */
   begin(call: ApiCall, ready: boolean): ApiResponse | undefined {
     const { request } = call;
     const info = infoOf(call);
@@ -119,7 +119,7 @@ export class Dispatcher {
     return refusal ?? this.#serve(c);
   }
 
-  /** What is served beside the registry. */
+  /** Handles resources that are served outside the registry. */
   #other(call: ApiCall, info: RequestInfo): ApiResponse | undefined {
     const o = otherResource(info.apiVersion, info.resource);
     if (!o) return undefined;
@@ -142,7 +142,7 @@ export class Dispatcher {
     return method === 'GET' ? r : methodNotAllowed();
   }
 
-  /** Methods that are answered at a path; undefined: nothing is there. */
+  /** Returns the methods allowed at a path, or undefined when the path is not served. */
   #methods(c: RequestContext): readonly string[] | undefined {
     const { info, kind } = c;
     if (info.name === '') return collectionMethods(kind, info);
@@ -170,7 +170,7 @@ export class Dispatcher {
     }
   }
 
-  /** Into a Pod: its log comes from the kubelet of its node. */
+  /** Handles connecting subresources, such as a Pod's log, which comes from its kubelet. */
   #connect(c: RequestContext): ApiResponse | undefined {
     const { namespace, name, subresource } = c.info;
     if (c.kind.kind !== 'Pod') {
@@ -215,7 +215,7 @@ export class Dispatcher {
     return undefined;
   }
 
-  /** A namespace that the cache does not hold yet may have been made a moment ago. */
+  /** A namespace that is missing in the cache may just have been created. */
   #create(c: RequestContext): ApiResponse | undefined {
     const { kind, info, call } = c;
     if (!kind.namespaced || this.#in.cache.get('namespaces', '', info.namespace)) {
@@ -239,8 +239,9 @@ export class Dispatcher {
   }
 
   /**
-   * A Pod in a new namespace waits up to ten looks for the ServiceAccount that a controller makes
-   * there. Models: plugin/pkg/admission/serviceaccount getServiceAccount
+   * Admits a creation. For a Pod in a new namespace it checks up to ten times for the
+   * ServiceAccount that a controller creates there.
+   * Models: plugin/pkg/admission/serviceaccount getServiceAccount
    */
   #admitted(call: ApiCall, env: Environment, looks = 1, everyUs = 0): ApiResponse | undefined {
     const task = beginCreate(contextOf(call), env);
@@ -252,13 +253,13 @@ export class Dispatcher {
     return undefined;
   }
 
-  /** Looks again. */
+  /** Retries a postponed creation. */
   again({ call, looks, everyUs }: Postponed): void {
     const refusal = this.#admitted(call, this.#in.env, looks, everyUs);
     if (refusal) this.#in.reply(call, refusal);
   }
 
-  /** A list was made: for its asker, or for a deletion of what it found. */
+  /** Sends a finished list to the client, or deletes its items for a DELETE. */
   listed(call: ApiCall, list: ObjectList): void {
     const c = contextOf(call);
     if (call.request.method === 'DELETE') {
@@ -279,7 +280,7 @@ export class Dispatcher {
   }
 }
 
-/** The environment with a namespace that the cache does not hold. */
+/** Returns the environment with a namespace that the cache does not hold. */
 function withNamespace(env: Environment, ns: KubeObject): Environment {
   return {
     get now() {

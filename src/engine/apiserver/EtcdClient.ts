@@ -8,7 +8,7 @@ interface Waiting {
   readonly data: unknown;
 }
 
-/** What a continuation gets. */
+/** The argument of the handler that receives etcd's response. */
 export interface EtcdAnswer<D> {
   readonly response: EtcdResponse;
   readonly data: D;
@@ -50,7 +50,7 @@ export class EtcdClient implements Part {
     this.state.waiting.clear();
   }
 
-  /** Asks the member; the answer comes to the actor's handler `then` as an `EtcdAnswer`. */
+  /** Sends a request to the member. The actor's handler `then` receives an `EtcdAnswer`. */
   call(request: EtcdRequest, then: string, data: unknown): void {
     const id = this.state.next++;
     this.state.waiting.set(id, { then, data });

@@ -10,12 +10,12 @@ import type { ApiCall, ApiResponse } from './Request.ts';
 /** `DefaultHealthcheckTimeout`, `DefaultReadinessTimeout`. */
 const TIMEOUT_US = 2 * SECOND;
 
-/** Reads a key of etcd that is never there: only a majority can answer. */
+/** A read of a key that never exists; it succeeds only with a quorum. */
 const READ = { type: 'range', key: '/registry/health' } as const;
 
 const FAILED = 'error getting data from etcd: context deadline exceeded';
 
-/** A question whose checks are under way, one after the other. */
+/** A health request whose checks are running, one after the other. */
 interface Checking {
   readonly call: ApiCall;
   readonly question: HealthQuestion;
@@ -24,13 +24,13 @@ interface Checking {
   readonly failures: Failures;
 }
 
-/** When a check last read etcd, and what came of its last read; '' for success. */
+/** Time and result of a check's last read of etcd; '' for success. */
 interface Look {
   readonly at: SimTime;
   readonly error: string;
 }
 
-/** What an API server remembers of its checks. */
+/** The state of an API server's health checks. */
 export interface HealthState {
   checkSeq: number;
   readonly checking: PMap<number, Checking>;
@@ -67,7 +67,7 @@ export class HealthChecks {
     this.#in = surroundings;
   }
 
-  /** The process has started. */
+  /** Resets the state when the process starts. */
   begun(): void {
     const { state } = this.#in;
     state.checking.clear();
@@ -75,17 +75,17 @@ export class HealthChecks {
     state.synced = false;
   }
 
-  /** etcd has answered a check. */
+  /** Handles etcd's response to a check. */
   afterCheck({ response, data }: EtcdAnswer<number>): void {
     if (response.type !== 'error') this.#checked(data, '');
   }
 
-  /** The time of a check is over. */
+  /** Handles the timeout of a check. */
   lateCheck(id: number): void {
     this.#checked(id, FAILED);
   }
 
-  /** Does what a question wants checked, and replies. */
+  /** Runs the requested checks and replies. */
   begin(call: ApiCall, question: HealthQuestion): void {
     const { ready, synced } = this.#in.state;
     const wanted = question.checks.filter((c) => !question.excluded.includes(c));
@@ -116,7 +116,7 @@ export class HealthChecks {
     actor.after(TIMEOUT_US, 'apiserver.lateCheck', id);
   }
 
-  /** etcd has answered, or its time is over. */
+  /** Completes a check after etcd's response or the timeout. */
   #checked(id: number, error: string): void {
     const { state } = this.#in;
     const c = state.checking.get(id);

@@ -5,7 +5,7 @@ import { SECOND } from '../sim/time.ts';
 
 const URL = 'Get "https://10.0.0.21:10250/containerLogs/default/a/a": dial tcp 10.0.0.21:10250';
 
-/** A cluster with a Pod `a` on worker-1, and what its log comes to after how many seconds. */
+/** Creates a cluster with a Pod `a` on worker-1; `logs` returns the result and seconds taken. */
 function scene(): { c: Cluster; logs: () => readonly [string, number] } {
   const c = new Cluster({ seed: 1, controlPlanes: 1, workers: 2 });
   c.boot();

@@ -8,10 +8,10 @@ import type { ApiCall, ApiResponse, KubeletCall, KubeletReply } from './Request.
 import { badRequest, plainError } from './status.ts';
 import { checkLogOptions, containerOf } from './subresources/podConnect.ts';
 
-/** Go's dialer gives up after so long. Models: client-go transport cache, net.Dialer Timeout */
+/** Timeout of Go's dialer. Models: client-go transport cache, net.Dialer Timeout */
 const TIMEOUT_US = 30 * SECOND;
 
-/** Linux asks three times for a neighbour's address before it calls him unreachable. */
+/** Linux sends three ARP requests before it reports a host as unreachable. */
 const ARP_US = 3_060_000;
 
 interface Waiting {
@@ -23,7 +23,7 @@ interface Waiting {
 }
 
 /**
- * The way from the API server to the kubelets: logs of containers, commands in them.
+ * The API server's client of the kubelets, for container logs and exec.
  * Models: pkg/registry/core/pod/strategy.go LogLocation, pkg/kubelet/client
  */
 export class KubeletClient implements Part {
@@ -47,7 +47,7 @@ export class KubeletClient implements Part {
     this.state.waiting.clear();
   }
 
-  /** Asks the kubelet of a Pod's node for a container's log; answers what can be said at once. */
+  /** Requests a container's log from the Pod's kubelet. Returns a response if one is immediate. */
   logs(call: ApiCall, pod: Pod): ApiResponse | undefined {
     const wrong = checkLogOptions(call.request, pod.metadata?.name ?? '');
     if (wrong) return wrong;
@@ -105,7 +105,7 @@ export class KubeletClient implements Part {
     return undefined;
   }
 
-  /** Only a kernel can refuse: without power nobody answers. */
+  /** Only a running kernel refuses a connection; a machine without power does not respond. */
   #refused(id: number): void {
     const w = this.state.waiting.get(id);
     if (!w) return;
@@ -114,7 +114,7 @@ export class KubeletClient implements Part {
     else this.#actor.after(ARP_US, 'kubeletClient.unreachable', id);
   }
 
-  /** No answer yet: a command may go on, but not on a machine that is gone. */
+  /** Handles the timeout: a command may keep running, unless its machine is gone. */
   #late(id: number): void {
     const w = this.state.waiting.get(id);
     if (!w) return;

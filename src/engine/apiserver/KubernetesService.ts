@@ -14,7 +14,7 @@ const INTERVAL_US = 10 * SECOND;
 const BEGIN_US = 1200 * MS;
 const POLL_US = 100 * MS;
 
-/** Who serves, by address: keys that end when nobody renews them. */
+/** Key prefix for the addresses of running API servers. A key expires unless it is renewed. */
 const LEASES = `${REGISTRY}masterleases/`;
 const TTL_SECONDS = 15;
 
@@ -73,11 +73,11 @@ function sliceOf(addresses: readonly string[]): EndpointSlice {
 }
 
 /**
- * Keeps the Service `kubernetes`, at which Pods find the API: each server says every 10 s that it
- * is there, by a key in etcd with a lease of 15 s, and writes the addresses of all that are.
- * Models: pkg/controlplane/controller/kubernetesservice, pkg/controlplane/reconcilers/lease.go;
- * what is written is compared with this server's own cache, and who else is there is asked of its
- * own member, where upstream asks itself and a majority
+ * Maintains the Service `kubernetes`, through which Pods reach the API. Every 10 s each server
+ * renews its key in etcd (lease of 15 s) and writes the addresses of all live servers. It compares
+ * with its own cache and reads the keys from its own member; upstream uses a loopback request and a
+ * quorum read.
+ * Models: pkg/controlplane/controller/kubernetesservice, pkg/controlplane/reconcilers/lease.go
  */
 export class KubernetesService implements Part {
   readonly state = {};
@@ -112,7 +112,7 @@ export class KubernetesService implements Part {
     this.#actor.after(BEGIN_US, 'kubernetes.wait', undefined);
   }
 
-  /** Leaves: the others take the address out when they look next. */
+  /** Deletes this server's key on SIGTERM; the others remove its address in their next round. */
   onStop(how: StopKind): void {
     if (how !== 'term') return;
     const request = transaction({ op: 'delete', key: this.#key });

@@ -7,10 +7,13 @@ import { bootstrapObjects } from './rbac/bootstrapObjects.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from './Request.ts';
 
-/** Namespaces that every cluster has from its first minute on. */
+/** Namespaces that every cluster has from the start. */
 const NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
-/** Priorities that no user can give. Models: pkg/apis/scheduling/v1/helpers.go */
+/**
+ * System priorities, above the range allowed for users.
+ * Models: pkg/apis/scheduling/v1/helpers.go
+ */
 const PRIORITY_CLASSES = [
   {
     metadata: { name: 'system-node-critical' },
@@ -31,9 +34,10 @@ const LEASE_SECONDS = 3600;
 const RENEW_US = 10 * SECOND;
 
 /**
- * What an API server asks of itself: the initial namespaces and PriorityClasses, and the Lease in
- * kube-system that tells its peers who it is. Models: pkg/controlplane/controller/systemnamespaces,
- * pkg/registry/scheduling/rest, apiserver pkg/reconcilers; the hash of the lease's name is ours.
+ * An API server's requests to itself: creates the initial namespaces and PriorityClasses, and its
+ * identity Lease in kube-system.
+ * Models: pkg/controlplane/controller/systemnamespaces, pkg/registry/scheduling/rest, apiserver
+ * pkg/reconcilers; the hash of the lease's name is ours.
  */
 export class Loopback implements Part {
   readonly state = {
@@ -41,7 +45,7 @@ export class Loopback implements Part {
     lease: undefined as Lease | undefined,
     /** Handlers that wait for an answer, by the request's id. */
     waiting: new PMap<number, string>(),
-    /** The bootstrap policy was asked for since the start. */
+    /** True once the bootstrap policy was requested since the start. */
     policy: false,
   };
   readonly handlers: Handlers = {
@@ -72,12 +76,12 @@ export class Loopback implements Part {
     this.#actor.after(2 * SECOND, 'api.renew', undefined);
   }
 
-  /** Requests are served. */
+  /** Whether requests are served. */
   get ready(): boolean {
     return this.#isReady();
   }
 
-  /** Asks this server as itself; the answer, if wanted, comes to the handler `then`. */
+  /** Sends a loopback request. The optional handler `then` receives the response. */
   ask(request: ApiRequest, then?: string): void {
     const id = this.state.next++;
     if (then !== undefined) this.state.waiting.set(id, then);

@@ -30,24 +30,24 @@ import type { WatchCache } from './WatchCache.ts';
 /** How long a read waits for a version that is not there yet. */
 const LATE_US = 3 * SECOND;
 
-/** What a read carries through the store. */
+/** The data of a read that waits for etcd. */
 interface Reading {
   readonly call: ApiCall;
 }
 
-/** Where a reader gets what it works with. */
+/** Dependencies of a reader. */
 interface Surroundings {
   readonly actor: Actor;
   readonly etcd: EtcdClient;
   readonly cache: WatchCache;
   reply(call: ApiCall, r: ApiResponse): void;
-  /** A list is made: it is answered, or what it found is deleted. */
+  /** Called with a finished list, to send it or to delete its items. */
   listed(call: ApiCall, list: ObjectList): void;
 }
 
 const bare = new WeakMap<KubeObject, KubeObject>();
 
-/** An object as lists hold it: without kind and apiVersion. */
+/** Returns an object as lists hold it: without kind and apiVersion. */
 function itemOf(o: KubeObject): KubeObject {
   let item = bare.get(o);
   if (!item) {
@@ -58,7 +58,7 @@ function itemOf(o: KubeObject): KubeObject {
   return item;
 }
 
-/** A selector that meets an object's labels and fields. */
+/** Whether an object matches the label and field selectors. */
 export function inView(
   view: Pick<ListOptions, 'labels' | 'fields'>,
   kind: Kind,
@@ -68,14 +68,15 @@ export function inView(
   return view.fields.length === 0 || fieldsMeet(view.fields, kind, o);
 }
 
-/** Go's words for a resourceVersion that is none. */
+/** Returns Go's error text for an invalid resourceVersion. */
 export function badVersion(text: string, why: string): string {
   return `resourceVersion: Invalid value: ${JSON.stringify(text)}: ${why}`;
 }
 
 /**
- * GETs and lists. A GET without a version asks the store; lists come from the watch cache once it
- * is as new as the store (or as the version asked for), pages and exact versions from the store.
+ * Serves GETs and lists. A GET without a version reads the store; lists come from the watch cache
+ * once it is as new as the store (or as the requested version), pages and exact versions from the
+ * store.
  * Models: apiserver pkg/storage/cacher, pkg/storage/etcd3 GetList
  */
 export class Reader {
@@ -85,7 +86,7 @@ export class Reader {
     this.#in = surroundings;
   }
 
-  /** A GET of one object or of its subresource. */
+  /** Handles a GET of one object or of its subresource. */
   get(c: RequestContext): ApiResponse | undefined {
     const asked = param(c.request, 'resourceVersion');
     const key = keyOf(c.kind, c.info.namespace, c.info.name);
@@ -114,7 +115,7 @@ export class Reader {
     return { code: 200, body: shown ? shown(o, c.kind) : o };
   }
 
-  /** The version asked for is not there yet: it may come. */
+  /** Waits for a requested version that the cache has not reached yet. */
   #wait(call: ApiCall): undefined {
     this.#in.actor.after(LATE_US, 'apiserver.lateRead', { call } satisfies Reading);
   }
@@ -132,7 +133,7 @@ export class Reader {
     }
   }
 
-  /** A list, for itself or for what is to be deleted. */
+  /** Lists objects, for a LIST or for the deletion of a collection. */
   list(c: RequestContext, o: ListOptions): ApiResponse | undefined {
     const given = o.resourceVersion;
     const version = given === '' ? 0 : parseVersion(given);
@@ -212,13 +213,13 @@ const OLD_VERSION = 'The resourceVersion for the provided list is too old.';
 const OLD_TOKEN =
   'The provided continue parameter is too old to display a consistent list result. You must start a new list without the continue parameter.';
 
-/** Records that match, and the last key of all that were looked at. */
+/** The matching records, and the last key that was scanned. */
 interface Found {
   readonly kvs: readonly KeyValue[];
   readonly last: string;
 }
 
-/** A page of the records; a token tells of the rest, also where none of it may match. */
+/** Returns a page of the records, with a continue token even if no remaining record matches. */
 function listOf(
   c: RequestContext,
   o: ListOptions,

@@ -1,7 +1,10 @@
 import type { Definition } from '../api/apiextensions/customresourcedefinition/fields.ts';
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 
-/** Who asks, as authentication found it. Models: staging/src/k8s.io/apiserver/pkg/authentication/user */
+/**
+ * The authenticated user of a request.
+ * Models: staging/src/k8s.io/apiserver/pkg/authentication/user
+ */
 export interface UserInfo {
   readonly username: string;
   readonly uid?: string;
@@ -12,8 +15,8 @@ export interface UserInfo {
 /** A request to kube-apiserver, the same for the page, the components and HTTP. */
 export interface ApiRequest {
   /**
-   * The user of the client's certificate or token. Absent: `headers.authorization` decides, and
-   * without that the request is anonymous.
+   * The user of the client's certificate or token. When absent, `headers.authorization` decides,
+   * and without that the request is anonymous.
    */
   readonly user?: UserInfo;
   readonly method: string;
@@ -30,24 +33,24 @@ export interface ApiRequest {
   readonly body?: unknown;
 }
 
-/** An answer. `headers` only holds what is not the ordinary case (Warning, Retry-After …). */
+/** A response. `headers` contains only non-default headers (Warning, Retry-After …). */
 export interface ApiResponse {
   readonly code: number;
   readonly headers?: Readonly<Record<string, string | readonly string[]>>;
   /** Object, Status, or text. Shared and immutable. */
   readonly body: unknown;
-  /** The answer opens a watch: `WatchEvent`s follow until it is closed. */
+  /** Set when the response opens a watch: `WatchEvent`s follow until it is closed. */
   readonly watch?: true;
 }
 
-/** One change as a watch tells it. Models: staging/src/k8s.io/apimachinery/pkg/watch */
+/** One change in a watch stream. Models: staging/src/k8s.io/apimachinery/pkg/watch */
 export interface WatchEvent {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
   readonly object: unknown;
 }
 
 /**
- * What travels between a client part (named `api` in its actor) and an API server actor (part
+ * Messages between a client part (named `api` in its actor) and an API server actor (part
  * `apiserver`), by handler name:
  * - client → server `apiserver.request` ApiCall, `apiserver.cancel` {id}
  * - server → client `api.response` ApiReply, `api.watch` ApiWatchReply, `api.closed` {id, reason}
@@ -59,7 +62,7 @@ export interface ApiCall {
   /** Actor id of the caller, where answers go. */
   readonly client: number;
   readonly request: ApiRequest;
-  /** The definition behind the path of a custom resource; the server puts it in. */
+  /** The definition for the path of a custom resource; set by the server. */
   readonly definition?: Definition;
 }
 
@@ -79,28 +82,28 @@ export interface ApiWatchReply {
 }
 
 /**
- * What an API server asks of a kubelet, as `server.logs` or `server.exec`; the answer comes to the part
- * `kubeletClient` as `kubeletClient.response` KubeletReply; when no kubelet listens
- * `kubeletClient.refused` with the KubeletCall.
+ * A request from an API server to a kubelet's `server.logs` or `server.exec`.
+ * `kubeletClient.response` receives the KubeletReply. When no kubelet listens,
+ * `kubeletClient.refused` receives the KubeletCall.
  */
 export interface KubeletCall {
   readonly id: number;
   /** Actor id of the API server. */
   readonly client: number;
-  /** Of the Pod. */
+  /** The Pod's uid. */
   readonly uid: string;
   readonly container: string;
   /** `previous`, `tailLines`, `sinceSeconds`, `sinceTime`, `timestamps`, `limitBytes`. */
   readonly query: NonNullable<ApiRequest['query']>;
   /** The container's status as the API server has it. */
   readonly status?: ContainerStatus;
-  /** Of `server.exec`: what is to be run. */
+  /** The command to run, for `server.exec`. */
   readonly command?: readonly string[];
 }
 
 /**
- * What comes of a command in a container: the streams, and the Status that ends them. In
- * Kubernetes they are channels of one WebSocket; here they come together at the end.
+ * The result of a command in a container: the streams, and the Status that ends them. In Kubernetes
+ * they are channels of one WebSocket; here they arrive together at the end.
  */
 export interface ExecResult {
   readonly stdout: string;

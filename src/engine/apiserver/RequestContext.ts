@@ -5,7 +5,7 @@ import type { RequestInfo } from './requestInfo.ts';
 import { requestInfo } from './requestInfo.ts';
 import { userOf } from './authenticate.ts';
 
-/** A request to a resource that is served, with what its path and headers mean. */
+/** A request to a served resource, with its parsed path and headers. */
 export interface RequestContext {
   readonly call: ApiCall;
   readonly request: ApiRequest;
@@ -14,13 +14,13 @@ export interface RequestContext {
   readonly user: UserInfo;
 }
 
-/** What a call's path names, custom resources included. */
+/** Parses a call's path, custom resources included. */
 export function infoOf(call: ApiCall): RequestInfo {
   const info = requestInfo(call.request.path);
   return call.definition ? customInfo(info, call.definition) : info;
 }
 
-/** The context of a call that was found to name a served kind. */
+/** Returns the context of a call that was found to name a served kind. */
 export function contextOf(call: ApiCall): RequestContext {
   const { request } = call;
   const info = infoOf(call);

@@ -5,20 +5,20 @@ import type { SimTime } from '../sim/time.ts';
 import type { ApiCall, ApiResponse } from './Request.ts';
 
 /**
- * A read-modify-write of one key on behalf of a request. It travels through the queue while the
- * store answers, so it is plain data; what is done is found by the procedure's name.
+ * A read-modify-write of one key for a request. It is plain data, because it is stored in the queue
+ * during calls to etcd; it refers to its procedure by name.
  */
 export interface Task<D = unknown> {
   readonly call: ApiCall;
   readonly procedure: string;
   readonly key: string;
-  /** What the procedure carries along. */
+  /** The procedure's own data. */
   readonly data: D;
-  /** Nothing is written: only what would happen is asked. */
+  /** When true, the result is computed but not written. */
   readonly dryRun: boolean;
 }
 
-/** What a procedure makes of the present object. */
+/** The action that a procedure computes from the current object. */
 export type Outcome =
   | {
       readonly do: 'put';
@@ -30,7 +30,7 @@ export type Outcome =
     }
   | {
       readonly do: 'delete';
-      /** What is answered in place of the removed object. */
+      /** Returned to the client in place of the removed object. */
       readonly instead?: KubeObject;
       readonly warnings?: readonly string[];
       readonly also?: readonly EtcdOp[];
@@ -38,10 +38,10 @@ export type Outcome =
   | { readonly do: 'answer'; readonly response: ApiResponse }
   | { readonly do: 'next'; readonly task: Task };
 
-/** What follows a write: the answer, or the next task. */
+/** The step after a write: the response, or the next task. */
 export type Step = { readonly response: ApiResponse } | { readonly task: Task };
 
-/** What procedures may read: the server's watch cache, virtual time, seeded chance. */
+/** Inputs of procedures: the server's watch cache, virtual time, seeded random numbers. */
 export interface Environment {
   readonly now: SimTime;
   readonly prng: Prng;
@@ -49,13 +49,13 @@ export interface Environment {
   get(resource: string, namespace: string, name: string): KubeObject | undefined;
   /** Objects of the watch cache in a namespace, in key order; '' for all. */
   list(resource: string, namespace: string): readonly KubeObject[];
-  /** `--service-cluster-ip-range`; undefined: kubeadm's. */
+  /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
 }
 
 /**
- * One way to change the store. `compute` is asked with the newest object known and again with what
- * the store answers when that was too old; `done` with what was written (or removed) at last.
+ * One kind of write to the store. `compute` is called with the newest cached object, and again with
+ * the stored one when that was stale. `done` is called with the object finally written or removed.
  * Models: apiserver pkg/storage/etcd3 GuaranteedUpdate
  */
 export interface Procedure<D = never> {
@@ -63,7 +63,7 @@ export interface Procedure<D = never> {
   done(task: Task<D>, result: Written, env: Environment): Step;
 }
 
-/** What became of a task's key. */
+/** The result of a task's write. */
 export interface Written {
   /** The object as stored, or as it was when it was removed; with its resourceVersion. */
   readonly object: KubeObject;

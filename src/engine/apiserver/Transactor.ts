@@ -33,31 +33,31 @@ interface Committing {
   readonly outcome: Extract<Outcome, { do: 'put' | 'delete' }>;
   /** The record that the outcome was computed on. */
   readonly old: KeyValue | undefined;
-  /** What is to be stored. */
+  /** The object to store. */
   readonly value?: KubeObject;
 }
 
-/** The etcd lease under which Events are written now: they go when it ends. */
+/** The current etcd lease for Events; they are deleted when it expires. */
 export interface EventLease {
   readonly id: number;
   readonly ends: SimTime;
-  /** How many more Events it takes. */
+  /** Number of further Events that can use this lease. */
   readonly left: number;
 }
 
 export const NO_LEASE: EventLease = { id: 0, ends: 0, left: 0 };
 
 const EVENTS = `${REGISTRY}events/`;
-/** `--event-ttl`; a lease is asked for so much longer that others can share it. */
+/** `--event-ttl`, and the extra lease time that lets later Events share a lease. */
 const EVENT_SECONDS = 3600;
 const SHARED_SECONDS = 60;
 const EVENTS_A_LEASE = 1000;
 
-/** Where a transactor gets what it works with. */
+/** Dependencies of a transactor. */
 interface Surroundings {
   readonly etcd: EtcdClient;
   readonly env: Environment;
-  /** The server's own. */
+  /** Part of the server's state. */
   readonly state: { eventLease: EventLease };
   /** The watch cache's record of a key. */
   cached(key: string): KeyValue | undefined;
@@ -65,9 +65,9 @@ interface Surroundings {
 }
 
 /**
- * Runs tasks against the store. A task is computed on the newest object known and written if that
- * is still the stored one; else it is computed again on what the store answered. What is refused
- * (or changes nothing) on a cached object is looked at again on the stored one.
+ * Runs tasks against the store. A task is computed from the newest cached object and written if
+ * that is still current; otherwise it is recomputed from the stored object. A rejection or no-op
+ * based on a cached object is checked again with the stored one.
  * Models: apiserver pkg/storage/etcd3/store.go GuaranteedUpdate
  */
 export class Transactor {
@@ -85,7 +85,7 @@ export class Transactor {
     else this.#compute(task, known, false);
   }
 
-  /** Goes on with what a write came to. */
+  /** Runs the next task or sends the response. */
   follow(call: ApiCall, step: Step): void {
     if ('task' in step) this.run(step.task);
     else this.#in.reply(call, step.response);
@@ -139,7 +139,7 @@ export class Transactor {
     this.#in.etcd.call(request, 'apiserver.afterCommit', data);
   }
 
-  /** Takes a place under the present lease, if that lives as long as an Event shall. */
+  /** Reserves a slot in the current lease, if the lease lasts for a whole Event TTL. */
   #leased(): boolean {
     const { state, env } = this.#in;
     const { ends, left } = state.eventLease;
@@ -174,7 +174,7 @@ export class Transactor {
     }
   }
 
-  /** Answers as if it had been written. */
+  /** Responds as if the object had been written (dry run). */
   #pretend(c: Committing): void {
     const { outcome, old } = c;
     if (outcome.do === 'delete') this.#done(c, outcome.instead ?? objectOf(old!));

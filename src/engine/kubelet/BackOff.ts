@@ -11,8 +11,9 @@ const FIRST_US = 10 * SECOND;
 const LONGEST_US = 300 * SECOND;
 
 /**
- * Back-off of restarts and image pulls: 10 s doubled to 300 s, forgotten after twice the longest.
- * The first failure waits for nothing. Models: client-go util/flowcontrol/backoff.go
+ * Back-off of restarts and image pulls: doubles from 10 s to 300 s and resets after twice the
+ * maximum. The first retry is immediate.
+ * Models: client-go util/flowcontrol/backoff.go
  */
 export class BackOff {
   readonly #entries: PMap<string, BackOffEntry>;
@@ -21,7 +22,7 @@ export class BackOff {
     this.#entries = entries;
   }
 
-  /** The back-off in force for a key, µs; 0 for none. */
+  /** Returns the back-off in force for a key, µs; 0 for none. */
   get(key: string): number {
     return this.#entries.get(key)?.us ?? 0;
   }
@@ -43,7 +44,9 @@ export class BackOff {
     return e !== undefined && now - e.updatedAt < e.us;
   }
 
-  /** The longest back-off from the last failure of a key with this prefix, µs; 0 for none. */
+  /**
+   * Returns the longest back-off from the last failure of a key with this prefix, µs; 0 for none.
+   */
   longest(prefix: string): { readonly from: number; readonly until: number } {
     let longest = { from: 0, until: 0 };
     this.#entries.range(prefix, `${prefix}\uffff`, ({ updatedAt, us }) => {
@@ -52,14 +55,14 @@ export class BackOff {
     return longest;
   }
 
-  /** A further attempt begins, after a run that ended at a time. */
+  /** Advances the back-off for a new attempt, after a run that ended at `endedAt`. */
   next(key: string, endedAt: number, now: number): void {
     const e = this.#live(key, endedAt);
     const us = e ? Math.min(e.us * 2, LONGEST_US) : FIRST_US;
     this.#entries.set(key, { us, updatedAt: now });
   }
 
-  /** Forgets the keys of a Pod. */
+  /** Deletes the keys of a Pod. */
   forget(prefix: string): void {
     const keys: string[] = [];
     this.#entries.range(prefix, `${prefix}\uffff`, (_, k) => void keys.push(k));
@@ -67,7 +70,7 @@ export class BackOff {
   }
 }
 
-/** A duration as Go prints it: `10s`, `1m20s`, `5m0s`. */
+/** Formats a duration as Go does: `10s`, `1m20s`, `5m0s`. */
 export function goSeconds(us: number): string {
   const s = Math.floor(us / SECOND);
   return s < 60 ? `${s}s` : `${Math.floor(s / 60)}m${s % 60}s`;

@@ -15,7 +15,7 @@ import {
 import type { Reporter } from './Reporter.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 
-/** A container on its way to its end. */
+/** A container that is being stopped. */
 interface Kill {
   readonly uid: string;
   readonly pod: Pod;
@@ -27,11 +27,11 @@ interface Kill {
   readonly stage: 'preStop' | 'turn' | 'stopping';
   /** Containers that must have ended first. */
   readonly after: readonly string[];
-  /** Handler that is told, with `data`, when the container has ended. */
+  /** Handler that is called with `data` when the container has ended. */
   readonly then: string;
 }
 
-/** What is to be killed. */
+/** A request to kill a container. */
 export interface KillOrder {
   readonly uid: string;
   readonly pod: Pod;
@@ -39,15 +39,15 @@ export interface KillOrder {
   readonly name: string;
   readonly message: string;
   readonly reason: KillReason;
-  /** Seconds; undefined: the Pod's own. */
+  /** Grace period in seconds; the Pod's own when undefined. */
   readonly graceS: number | undefined;
 }
 
-/** SIGTERM is always followed by at least this. */
+/** Minimum grace period after SIGTERM. */
 const MINIMUM_S = 2;
 
 /**
- * Ends containers gracefully: preStop hook, its turn among sidecars, SIGTERM, SIGKILL.
+ * Stops containers gracefully: preStop hook, wait for the sidecar order, SIGTERM, SIGKILL.
  * Models: kuberuntime_container.go killContainer, kuberuntime_termination_order.go
  */
 export class ContainerKiller implements Part {
@@ -80,12 +80,12 @@ export class ContainerKiller implements Part {
     this.state.groups.clear();
   }
 
-  /** Kills one container; `then` is told {uid, id}. */
+  /** Kills one container, then calls the handler `then` with {uid, id}. */
   kill(order: KillOrder, then: string): void {
     this.#begin(order, [], then);
   }
 
-  /** Kills containers of a Pod side by side, sidecars after the others. */
+  /** Kills containers of a Pod in parallel, sidecars after the others. */
   killAll(orders: readonly KillOrder[], then: string): void {
     const first = orders[0];
     if (!first) return;
@@ -112,7 +112,7 @@ export class ContainerKiller implements Part {
     this.#actor.after(graceS * SECOND, 'killer.hookLate', { id });
   }
 
-  /** A stage is over, unless it was already. */
+  /** Ends a stage. Does nothing when the kill has already left it. */
   #leave(id: string, stage: Kill['stage']): void {
     const k = this.state.kills.get(id);
     if (!k || k.stage !== stage) return;

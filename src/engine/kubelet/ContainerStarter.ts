@@ -23,11 +23,11 @@ import { newest } from './runtime/RuntimePod.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
 import type { VolumeManager } from './VolumeManager.ts';
 
-/** A container on its way to run. One at a time in a Pod. */
+/** A container that is being started. A Pod starts one at a time. */
 interface Start {
   readonly pod: Pod;
   readonly container: AnyContainer;
-  /** What was known of the Pod when the sync began. */
+  /** Values read from the Pod's runtime state when the sync began. */
   readonly attempt: number;
   readonly podIP: string;
   readonly fetched: Fetched;
@@ -35,12 +35,12 @@ interface Start {
   readonly id: string;
 }
 
-/** Why a container was not started; `retryAt` for a back-off that ends then. */
+/** Reason why a container was not started; `retryAt` is the end of its back-off. */
 export interface StartFailure extends WaitingReason {
   readonly retryAt?: number;
 }
 
-/** What a sync gives to start a container. */
+/** A sync's request to start a container. */
 export interface StartOrder {
   readonly uid: string;
   readonly pod: Pod;
@@ -67,8 +67,8 @@ interface Parts {
 }
 
 /**
- * Starts a container: back-off, image, environment, create, start, postStart. `workers.started`
- * {uid, name, failure} is told at the end.
+ * Starts a container: back-off, image, environment, create, start, postStart. Calls
+ * `workers.started` with {uid, name, failure} at the end.
  * Models: kuberuntime_manager.go doBackOff, kuberuntime_container.go startContainer
  */
 export class ContainerStarter implements Part {
@@ -105,7 +105,10 @@ export class ContainerStarter implements Part {
     this.#backOff.forget(`${uid}/`);
   }
 
-  /** The longest back-off of a Pod's dead containers, from the end of the run on, µs; 0 for none. */
+  /**
+   * Returns the longest back-off of a Pod's dead containers, from the end of the run on, µs; 0 for
+   * none.
+   */
   heldBack(runtime: RuntimePod): { readonly from: number; readonly until: number } {
     let longest = { from: 0, until: 0 };
     for (const c of runtime.containers) {
@@ -163,7 +166,7 @@ export class ContainerStarter implements Part {
     this.#actor.call('workers.started', { uid, name, failure }, this.#actor.sim.current);
   }
 
-  /** An error that is told as an Event and shown as the waiting reason. */
+  /** Records an error as an Event and sets it as the waiting reason. */
   #fail(uid: string, reason: string, message: string, told = message): void {
     const s = this.state.starts.get(uid)!;
     const text = `Error: ${told}`;
@@ -289,7 +292,7 @@ export class ContainerStarter implements Part {
   }
 }
 
-/** Folders in which a Pod's containers see what the others write. */
+/** Returns the folders that the container shares with the Pod's other containers. */
 function sharedFolders(pod: Pod, c: AnyContainer): Pick<NewContainer, 'shared'> {
   const shared: Record<string, string> = {};
   for (const m of c.volumeMounts ?? []) {

@@ -2,7 +2,7 @@ import type { Actor } from '../sim/Actor.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
 import type { CriAsked, CriCall } from './runtime/Cri.ts';
 
-/** Asks the container runtime of the same machine. */
+/** Client of the container runtime on the same machine. */
 export class CriClient {
   readonly #actor: Actor;
   /** Derived: the runtime's process. */
@@ -12,7 +12,7 @@ export class CriClient {
     this.#actor = actor;
   }
 
-  /** The answer comes to the handler `then` as a `CriAnswer` with `data`. */
+  /** Sends a CRI call. The handler `then` receives a `CriAnswer` with `data`. */
   ask(request: CriCall, then: string, data: unknown): void {
     const runtime = (this.#runtime ??= this.#actor.sim.find(`${this.#actor.machine}/containerd`));
     if (!runtime) return;
@@ -22,7 +22,7 @@ export class CriClient {
   }
 }
 
-/** Calls that make or end something, by their names in CRI; probes and the like are not traced. */
+/** CRI names of the traced calls, which create or stop something. Probes are not traced. */
 const TOLD: Readonly<Partial<Record<CriCall['call'], string>>> = {
   runPodSandbox: 'RunPodSandbox',
   pullImage: 'PullImage',

@@ -11,42 +11,45 @@ import type { PodWorkers } from './PodWorkers.ts';
 import type { Reporter } from './Reporter.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 
-/** It looks so often. Models: pkg/kubelet evictionMonitoringPeriod */
+/** Interval between checks. Models: pkg/kubelet evictionMonitoringPeriod */
 const LOOK_US = 10 * SECOND;
-/** A condition stays so long after its cause is gone. Models: EvictionPressureTransitionPeriod */
+/**
+ * Time for which a condition stays set after its cause is gone.
+ * Models: EvictionPressureTransitionPeriod
+ */
 const TRANSITION_US = 5 * MINUTE;
-/** Until an evicted Pod is gone it looks every second, at most so long. */
+/** Poll interval and timeout of the wait for an evicted Pod to terminate. */
 const POLL_US = SECOND;
 const CLEANUP_US = 30 * SECOND;
-/** Seconds that an evicted Pod gets. Models: immediateEvictionGracePeriodSeconds */
+/** Grace period of an evicted Pod. Models: immediateEvictionGracePeriodSeconds */
 const GRACE_S = 1;
 
 const ORDER: readonly Starved[] = ['memory', 'ephemeral-storage'];
 const TAINT = 'node.kubernetes.io/memory-pressure';
 
-/** What the manager works with. */
+/** Dependencies of the eviction manager. */
 interface Surroundings {
   readonly runtime: () => Containerd;
   readonly workers: PodWorkers;
   readonly reporter: Reporter;
-  /** Tells the node's conditions of memory and disk. */
+  /** Sets the node's memory and disk pressure conditions. */
   readonly setPressure: (memory: boolean, disk: boolean) => void;
 }
 
 /**
- * Evicts Pods when the machine runs out of memory or disk, one after the other, and takes no new
- * ones meanwhile. It looks every 10 s upstream; here only while something is, or was, short.
+ * Evicts Pods one at a time when the machine runs out of memory or disk, and rejects new Pods
+ * meanwhile. Upstream checks every 10 s; this one checks only during and after a shortage.
  * Models: pkg/kubelet/eviction/eviction_manager.go; hard thresholds only, images are not collected
  */
 export class EvictionManager implements Part {
   readonly state = {
-    /** When each condition was last seen; 0: it is not on. */
+    /** Time at which each condition was last observed; 0 when it is not set. */
     memoryAt: 0,
     diskAt: 0,
-    /** Its looks are `phase + k · 10 s`. */
+    /** Checks run at `phase + k · 10 s`. */
     phase: 0,
     armed: false,
-    /** Pod whose end is waited for, and since when. */
+    /** The evicted Pod that has yet to terminate, and the start of the wait. */
     evicted: '',
     since: 0,
   };
@@ -74,7 +77,7 @@ export class EvictionManager implements Part {
     if (this.#in.runtime().state.available.size > 0) this.#arm();
   }
 
-  /** At the next of the regular looks. */
+  /** Schedules the next periodic check. */
   #arm(): void {
     const s = this.state;
     if (s.armed || s.evicted !== '') return;
@@ -83,7 +86,7 @@ export class EvictionManager implements Part {
     this.#actor.after(LOOK_US - past, 'eviction.look', undefined);
   }
 
-  /** What is below its threshold, with how much is left. */
+  /** Returns the resources below their thresholds, each with the available amount. */
   #starved(): readonly (readonly [Starved, string])[] {
     const { available } = this.#in.runtime().state;
     return ORDER.flatMap((r) => {
@@ -97,7 +100,7 @@ export class EvictionManager implements Part {
   #look(): void {
     const s = this.state;
     s.armed = false;
-    // The regular looks go on from the last one.
+    // The period restarts at this check.
     s.phase = this.#actor.now % LOOK_US;
     const starved = this.#starved();
     this.#observe(starved.map(([r]) => r));
@@ -153,7 +156,7 @@ export class EvictionManager implements Part {
     this.#look();
   }
 
-  /** Whether a Pod may come while something is short. Models: Admit */
+  /** Returns why a Pod is rejected under pressure, or undefined. Models: Admit */
   rejectionOf(pod: Pod): Rejection | undefined {
     const { memoryAt, diskAt } = this.state;
     if ((memoryAt === 0 && diskAt === 0) || isCritical(pod)) return undefined;

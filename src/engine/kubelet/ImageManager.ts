@@ -24,11 +24,11 @@ interface Pull {
   readonly data: object;
 }
 
-/** What `ensure` came to at once: the image is there, it cannot be had, or a pull is under way. */
+/** Immediate result of `ensure`: the image is present, is being pulled, or is unavailable. */
 export type Ensured = 'present' | 'pulling' | WaitingReason;
 
 /**
- * Sees to it that a container's image is on the node. Pulls are serial, as by default.
+ * Ensures that a container's image is on the node. Pulls are serial, as by default.
  * Models: pkg/kubelet/images/image_manager.go
  */
 export class ImageManager implements Part {
@@ -66,12 +66,12 @@ export class ImageManager implements Part {
     s.busy = false;
   }
 
-  /** The back-off of a Pod's failed pulls, µs; 0 for none. */
+  /** Returns the back-off of a Pod's failed pulls, µs; 0 for none. */
   heldBack(uid: string): { readonly from: number; readonly until: number } {
     return this.#backOff.longest(`${uid}_`);
   }
 
-  /** Of a Pod that is gone nothing is remembered. */
+  /** Deletes all state of a removed Pod. */
   forget(uid: string): void {
     this.#backOff.forget(`${uid}_`);
     const keys: string[] = [];
@@ -79,7 +79,7 @@ export class ImageManager implements Part {
     for (const k of keys) this.state.failed.delete(k);
   }
 
-  /** Models: EnsureImageExists. `then` is told `data` and a `failed` reason after a pull. */
+  /** After a pull, calls `then` with `data` and a `failed` reason. Models: EnsureImageExists */
   ensure(pod: Pod, c: Container, then: string, data: object): Ensured {
     const image = c.image ?? '';
     const name = c.name ?? '';
@@ -165,7 +165,7 @@ export class ImageManager implements Part {
   }
 }
 
-/** A duration as Go prints it, cut to milliseconds: `908ms`, `1.201s`. */
+/** Formats a duration as Go does, truncated to milliseconds: `908ms`, `1.201s`. */
 function goMs(us: number): string {
   const ms = Math.floor(us / MS);
   if (ms < 1000) return `${ms}ms`;

@@ -35,7 +35,7 @@ function status(c: Cluster, name: string, i = 0) {
   return pod(c, name)!.status!.containerStatuses![i]!;
 }
 
-/** What a command in a container says. */
+/** Runs a command in a container and returns its output. */
 function exec(c: Cluster, name: string, container: string, command: readonly string[]): string {
   const path = `/api/v1/namespaces/default/pods/${name}/exec`;
   const query = { container, command, stdout: 'true', stderr: 'true' };

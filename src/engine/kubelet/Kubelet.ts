@@ -34,10 +34,10 @@ import { equal } from './status/statusPatch.ts';
 import { SyncPod } from './SyncPod.ts';
 import { VolumeManager } from './VolumeManager.ts';
 
-/** What is left of a Pod is removed at the next housekeeping. */
+/** Interval of the housekeeping, which removes the remains of Pods. */
 const HOUSEKEEPING_US = 2 * SECOND;
 
-/** What a kubelet works with. */
+/** Dependencies of a kubelet. */
 interface KubeletParts {
   readonly api: ApiClient;
   readonly pods: Informer<Pod>;
@@ -49,8 +49,8 @@ interface KubeletParts {
 }
 
 /**
- * The kubelet's sync loop: what the API server, the PLEG and the probes say is passed on to the
- * workers of the Pods.
+ * The kubelet's sync loop: dispatches updates from the API server, the PLEG and the probes to the
+ * pod workers.
  * Models: pkg/kubelet/kubelet.go syncLoopIteration and the Handle… functions
  */
 export class Kubelet implements Part {
@@ -135,18 +135,20 @@ export class Kubelet implements Part {
     this.state.gone.clear();
   }
 
-  /** A container's status as it was last said. */
+  /** Returns the last reported status of a container. */
   statusOf(uid: string, name: string): ContainerStatus | undefined {
     return statusNamed(this.status.get(uid), name);
   }
 
-  /** A Pod's back-offs, in µs: of its dead containers, and of its failed pulls; 0 for none. */
+  /**
+   * Returns a Pod's back-offs, in µs: of its dead containers, and of its failed pulls; 0 for none.
+   */
   backOffs(uid: string) {
     const restart = this.#starter.heldBack(this.#runtime().pod(uid));
     return { restart, pull: this.#images.heldBack(uid) };
   }
 
-  /** The newest object of a Pod, unless it is gone. */
+  /** Returns the newest object of a Pod, or undefined when it was deleted. */
   podOf(uid: string): Pod | undefined {
     const w = this.workers.get(uid);
     if (!w) return undefined;
@@ -174,7 +176,7 @@ export class Kubelet implements Part {
     this.#armDeadline(pod);
   }
 
-  /** The node as the API server has it; before it is known, as the machine is. */
+  /** Returns the node's data from its Node object, or from the machine until that is cached. */
   #ownNode(): OwnNode {
     const name = this.#actor.machine;
     const node = this.#node.get(name);
@@ -233,7 +235,7 @@ export class Kubelet implements Part {
     else this.workers.update(pod, {});
   }
 
-  /** Pods of the runtime that nobody wants any more. Models: HandlePodCleanups */
+  /** Stops the runtime's Pods that have no worker. Models: HandlePodCleanups */
   #endOrphans(): void {
     for (const uid of this.#runtime().state.pods.keys()) {
       if (this.workers.get(uid)) continue;
@@ -246,7 +248,7 @@ export class Kubelet implements Part {
     if (this.state.gone.has(uid)) this.#actor.after(HOUSEKEEPING_US, 'kubelet.cleanup', uid);
   }
 
-  /** Nothing is remembered of a Pod that is over and gone. */
+  /** Deletes all state of a Pod that has finished and was deleted. */
   #cleanup(uid: string): void {
     if (!this.state.gone.has(uid)) return;
     this.state.gone.delete(uid);
@@ -301,7 +303,7 @@ function statusNamed(s: PodStatus | undefined, name: string): ContainerStatus | 
   return [...(s?.containerStatuses ?? []), ...init, ...ephemeral].find((c) => c.name === name);
 }
 
-/** Whether a change of a Pod is more than one of its status. */
+/** Whether a Pod changed in more than its status. */
 function differs(old: Pod, now: Pod): boolean {
   const [a, b] = [old.metadata ?? {}, now.metadata ?? {}];
   return (

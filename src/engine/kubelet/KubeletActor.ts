@@ -23,7 +23,7 @@ export class KubeletActor extends Actor {
   readonly lease: NodeLease;
   readonly runtimeConfig: RuntimeConfig;
 
-  /** `servers` answers the API servers behind the cluster's address. */
+  /** `servers` returns the API servers behind the cluster's address. */
   constructor(
     sim: Simulation,
     machine: string,

@@ -11,21 +11,21 @@ import type { CriAnswer } from './runtime/Cri.ts';
 import type { LogLine } from './runtime/containerLog.ts';
 import { LINES_MAX } from './runtime/containerLog.ts';
 
-/** What the server reads of the container runtime. */
+/** The part of the container runtime that the server reads. */
 interface ContainerLogs {
-  /** Undefined: there is no such container. */
+  /** Returns undefined when the container does not exist. */
   container(id: string): unknown;
   readonly processes: { logOf(id: string): readonly LogLine[]; isLogCut(id: string): boolean };
 }
 
-/** What the server asks of the rest of the kubelet. */
+/** The server's dependencies in the kubelet. */
 export interface KubeletServerOptions {
   readonly runtime: () => ContainerLogs;
   readonly podOf: (uid: string) => Pod | undefined;
   readonly statusOf: (uid: string, container: string) => ContainerStatus | undefined;
 }
 
-/** Goes with a log whose older lines were asked for and are gone. */
+/** Warning header for a request of log lines that were already discarded. */
 const CUT = `299 - "not modelled: more than the newest ${LINES_MAX} lines of a container's log"`;
 
 function refusal(message: string): ApiResponse {
@@ -49,7 +49,7 @@ function ranAnswer(a: CriAnswer): ApiResponse {
   return { code: 101, body: { stdout, stderr, exitCode } satisfies ExecResult };
 }
 
-/** The id of the container whose log is meant, or why there is none. */
+/** Returns the id of the container whose log is requested, or an error response. */
 function containerId(
   pod: string,
   name: string,
@@ -77,7 +77,7 @@ function containerId(
   return refusal(`${what} is waiting to start: ${texts[reason] ?? reason}`);
 }
 
-/** The part of a log that a query asks for. */
+/** Returns the log lines that a query selects. */
 function chosen(
   lines: readonly LogLine[],
   of: (name: string) => string,
@@ -92,8 +92,8 @@ function chosen(
 }
 
 /**
- * The kubelet's own server: logs of containers, commands in them. Models: pkg/kubelet/server getContainerLogs,
- * kubelet_pods.go validateContainerLogStatus. Following is done by asking again.
+ * The kubelet's server for container logs and exec. Clients follow a log by polling.
+ * Models: pkg/kubelet/server getContainerLogs, kubelet_pods.go validateContainerLogStatus
  */
 export class KubeletServer implements Part {
   readonly state = {};

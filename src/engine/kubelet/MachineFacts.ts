@@ -2,21 +2,21 @@ import type { Taint } from '../api/core/node/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Actor } from '../sim/Actor.ts';
 
-/** A Pod of the kubelet's manifest folder, and the process of the machine that it stands for. */
+/** A Pod of the kubelet's manifest folder, and the process of the machine that it represents. */
 export interface StaticPod {
   readonly pod: Pod;
   readonly process: () => Actor;
 }
 
-/** What a machine has, as its kubelet reports it. */
+/** The properties of a machine that its kubelet reports. */
 export interface MachineFacts {
   readonly ip: string;
   readonly cpu: string;
   readonly memory: string;
-  /** `false`: Pods may ask for all of the machine; nothing is kept free by evicting. */
+  /** When `false`, nothing is reserved for eviction thresholds: all capacity is allocatable. */
   readonly evictionHard?: false;
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[] | undefined;
-  /** What the kubelet's manifest folder holds. */
+  /** The Pods in the kubelet's manifest folder. */
   readonly staticPods: readonly StaticPod[];
 }

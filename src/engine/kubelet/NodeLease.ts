@@ -9,14 +9,14 @@ import { MS, SECOND } from '../sim/time.ts';
 const RENEW_US = 10 * SECOND;
 const LEASE_SECONDS = 40;
 
-/** Waits of a failed renewal: 200 ms doubled to 7 s. */
+/** Back-off after a failed renewal: doubles from 200 ms to 7 s. */
 const RETRY_US = 200 * MS;
 const RETRY_US_MAX = 7 * SECOND;
 
 const PATH = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 
 /**
- * Renews the node's Lease every 10 s with 4 % jitter: the sign of life that controllers look at.
+ * Renews the node's Lease every 10 s with 4 % jitter: the heartbeat that controllers monitor.
  * Models: component-helpers apimachinery/lease/controller.go
  */
 export class NodeLease implements Part {
@@ -43,7 +43,7 @@ export class NodeLease implements Part {
     this.#actor.after(0, 'nodeLease.look', undefined);
   }
 
-  /** The Lease may be there from before; a node that is not known yet waits for the next turn. */
+  /** Reads the Lease, which may already exist. Waits one period when the Node is not cached. */
   #look(): void {
     if (this.#node.get(this.#actor.machine)) {
       this.#api.get(`${PATH}/${this.#actor.machine}`, 'nodeLease.renewed');
@@ -71,7 +71,7 @@ export class NodeLease implements Part {
     }
   }
 
-  /** The Lease belongs to the Node, so that it goes with it. */
+  /** Makes the Node the Lease's owner, so that the Lease is deleted with it. */
   #owner(lease: Lease | undefined): object {
     const node = this.#node.get(this.#actor.machine);
     if ((lease?.metadata?.ownerReferences?.length ?? 0) > 0 || !node) return {};

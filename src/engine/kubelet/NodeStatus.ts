@@ -15,22 +15,22 @@ import { equal } from './status/statusPatch.ts';
 const LOOK_US = 10 * SECOND;
 const REPORT_US = 5 * MINUTE;
 
-/** Waits of a failed registration: 100 ms doubled to 7 s. */
+/** Back-off after a failed registration: doubles from 100 ms to 7 s. */
 const REGISTER_US = 100 * MS;
 const REGISTER_US_MAX = 7 * SECOND;
 
-/** From its start until a node that was not ready is looked at often. */
+/** Interval of the fast status checks right after the kubelet starts. */
 const FAST_US = 100 * MS;
 
-/** Until the storage drivers' register is there a node is not ready. */
+/** Message of a node that is not ready because its CSINode does not exist yet. */
 const STARTING = 'CSINode is not yet initialized';
 
-/** Images that a node's status lists at most. */
+/** Maximum number of images in a node's status. */
 const IMAGES_MAX = 50;
 
 type Status = NonNullable<Node['status']>;
 
-/** What a look found nothing changed in. */
+/** Inputs of the last check that found no change. */
 interface Looked {
   /** Versions of the node's object and of the images on disk. */
   readonly node: number;
@@ -41,8 +41,8 @@ interface Looked {
 }
 
 /**
- * A node's presence: it registers itself, and writes its status when something changed, else about
- * every 5 minutes. Models: pkg/kubelet/kubelet_node_status.go
+ * Registers the Node, and writes its status on every change, otherwise about every 5 minutes.
+ * Models: pkg/kubelet/kubelet_node_status.go
  */
 export class NodeStatus implements Part {
   readonly state = {
@@ -54,7 +54,7 @@ export class NodeStatus implements Part {
     memoryPressure: false,
     diskPressure: false,
     unschedulable: false,
-    /** The first look after the start is over. */
+    /** True after the first check since the start. */
     seen: false,
   };
   readonly handlers: Handlers = {
@@ -70,7 +70,7 @@ export class NodeStatus implements Part {
   readonly #reporter: Reporter;
   readonly #runtime: () => Containerd;
   readonly #facts: MachineFacts;
-  /** Derived: as long as this is how it is, nothing has changed. */
+  /** Derived: the status is unchanged while these inputs are. */
   #looked: Looked | undefined;
 
   constructor(
@@ -113,7 +113,7 @@ export class NodeStatus implements Part {
     return this.#actor.machine;
   }
 
-  /** The eviction manager's word. */
+  /** Stores the pressure conditions from the eviction manager. */
   setPressure(memory: boolean, disk: boolean): void {
     this.state.memoryPressure = memory;
     this.state.diskPressure = disk;
@@ -203,7 +203,7 @@ export class NodeStatus implements Part {
     };
   }
 
-  /** Largest first. */
+  /** Returns the node's images, largest first. */
   #images(): NonNullable<Status['images']> {
     const out: { names: string[]; sizeBytes: number }[] = [];
     this.#runtime().state.images.forEach((sizeBytes, name) =>
@@ -215,7 +215,7 @@ export class NodeStatus implements Part {
     return sorted.slice(0, IMAGES_MAX);
   }
 
-  /** A node that has just started becomes ready without waiting for the next look. */
+  /** Makes a node that has just started ready without waiting for the next periodic check. */
   #fast(): void {
     const node = this.#node.get(this.#name);
     if (!node) {
@@ -229,8 +229,9 @@ export class NodeStatus implements Part {
   }
 
   /**
-   * A node that is not ready is not so at the first look after a start either, which is told and not
-   * written. Models: fastNodeStatusUpdate
+   * A node that was not ready is still not ready at the first check after a start. That result is
+   * recorded as Events but not written to the status.
+   * Models: fastNodeStatusUpdate
    */
   #isStarting(node: Node): boolean {
     const s = this.state;
@@ -305,7 +306,7 @@ export class NodeStatus implements Part {
   }
 }
 
-/** Whether anything but conditions differs that the kubelet writes. */
+/** Whether any field that the kubelet writes differs, conditions aside. */
 function differs(old: Status, now: Status): boolean {
   const keys = ['capacity', 'allocatable', 'addresses', 'nodeInfo', 'images'] as const;
   return keys.some((k) => !equal(old[k], now[k]));

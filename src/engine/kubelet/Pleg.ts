@@ -8,33 +8,33 @@ import { NO_POD } from './runtime/RuntimePod.ts';
 /** Time from one relist to the next. */
 const RELIST_US = SECOND;
 
-/** From one event of a relist to the next: the first finds the worker, the next one is its second work. */
+/** Delay between the events of a relist: the first wakes the worker, the next queues a sync. */
 const NEXT_EVENT_US = 300;
 
-/** A worker that has more to do waits for the look that it asked for before others can. */
+/** Delay of a relist that a worker requested. A worker with pending work waits for it. */
 const REQUESTED_US = 300;
 
-/** What the kubelet knows of a Pod's containers, and since when. */
+/** The cached state of a Pod's containers, with its time. */
 interface Cached {
   readonly pod: RuntimePod;
-  /** Time of the relist that looked at this Pod; 0: only global ones did. */
+  /** Time of the last relist of this Pod; 0 when only global relists covered it. */
   readonly at: number;
-  /** Kept when the sandbox has lost it. */
+  /** The Pod's IP, kept after the sandbox has released it. */
   readonly ip: string;
 }
 
-/** What the PLEG tells. */
+/** Callbacks of the PLEG. */
 export interface PlegListener {
-  /** Containers of a Pod started or died: it should be synced. */
+  /** Called when containers of a Pod started or died, so that it needs a sync. */
   changed(uid: string): void;
-  /** The cache is as new as a waiting worker asked for. */
+  /** Called when the cache is as new as a waiting worker requested. */
   cacheReady(uid: string): void;
 }
 
 /**
- * The pod lifecycle event generator: looks at the runtime every second, keeps what it saw, and
- * tells what started or died. It only relists when the runtime has changed or a worker waits for
- * a newer look; nothing else could be seen in between.
+ * The pod lifecycle event generator: relists the runtime every second, caches the result, and
+ * reports containers that started or died. It skips a relist unless the runtime has changed or a
+ * worker waits for a newer cache, because such a relist has no visible effect.
  * Models: pkg/kubelet/pleg/generic.go, pkg/kubelet/container/cache.go
  */
 export class Pleg implements Part {
@@ -42,11 +42,11 @@ export class Pleg implements Part {
     cache: new PMap<string, Cached>(),
     /** Pods that changed since the last relist. */
     dirty: new PMap<string, true>(),
-    /** Workers that wait for a look later than a time. */
+    /** Workers that wait for a relist later than the stored time. */
     waiters: new PMap<string, number>(),
-    /** Time of the last relist that could be seen. */
+    /** Time of the last relist that was not skipped. */
     relistedAt: 0,
-    /** The runtime was looked at since the start. */
+    /** True after the first relist since the start. */
     seen: false,
     phase: 0,
     armed: false,
@@ -85,24 +85,24 @@ export class Pleg implements Part {
     this.#actor.after(1, 'pleg.relist', undefined);
   }
 
-  /** What was seen of a Pod. */
+  /** Returns the cached runtime state of a Pod. */
   get(uid: string): RuntimePod {
     return this.state.cache.get(uid)?.pod ?? NO_POD;
   }
 
-  /** Address of a Pod, also when its sandbox is down. */
+  /** Returns a Pod's IP, even when its sandbox is down. */
   ipOf(uid: string): string {
     return this.state.cache.get(uid)?.ip ?? '';
   }
 
-  /** The last boundary at which a relist took place or would have found nothing new. */
+  /** Time of the last relist, counting those skipped because nothing had changed. */
   get #lastRelist(): number {
     const s = this.state;
     if (s.dirty.size > 0) return s.relistedAt;
     return this.#actor.now - ((this.#actor.now - s.phase) % RELIST_US);
   }
 
-  /** Whether the cache is newer than a time; if not, `cacheReady` tells when it is. */
+  /** Whether the cache is newer than `at`. If not, `cacheReady` is called once it is. */
   newerThan(uid: string, at: number): boolean {
     const s = this.state;
     const own = s.cache.get(uid)?.at ?? 0;
@@ -112,12 +112,12 @@ export class Pleg implements Part {
     return false;
   }
 
-  /** Nobody waits for the Pod any more. */
+  /** Cancels a worker's wait for a newer cache. */
   stopWaiting(uid: string): void {
     this.state.waiters.delete(uid);
   }
 
-  /** A sync has changed a Pod: it is looked at at once. Models: RequestPodRelist */
+  /** Schedules an immediate relist of a Pod that a sync changed. Models: RequestPodRelist */
   requestRelist(uid: string): void {
     this.#actor.after(REQUESTED_US, 'pleg.relistPod', uid);
   }
@@ -160,7 +160,7 @@ export class Pleg implements Part {
     if (since !== undefined && this.#actor.now > since) this.#release(uid);
   }
 
-  /** Compares a Pod with what was seen of it; tells when something started or died. */
+  /** Compares a Pod with the cache and notifies the listener when something started or died. */
   #look(uid: string, at: number): void {
     const old = this.state.cache.get(uid);
     const pod = this.#runtime().state.pods.get(uid);
@@ -173,7 +173,7 @@ export class Pleg implements Part {
     this.state.cache.set(uid, { pod, at: at || (old?.at ?? 0), ip });
     const events = eventsOf(old?.pod ?? NO_POD, pod);
     if (events > 0) this.#listener?.changed(uid);
-    // Further events find the worker already at work: they make it sync once more.
+    // Further events arrive while the worker is busy and cause one more sync.
     if (events > 1) this.#actor.after(NEXT_EVENT_US, 'pleg.tell', uid);
   }
 }
@@ -184,7 +184,7 @@ function eventsOf(old: RuntimePod, now: RuntimePod): number {
   for (const c of now.containers) {
     if (c.state === 'created') continue;
     const was = old.containers.find((o) => o.id === c.id);
-    // A resize is waited for. Models: SetPodWatchCondition
+    // A finished resize is an event too. Models: SetPodWatchCondition
     if (was?.state !== c.state || was.resources !== c.resources) n++;
   }
   for (const s of now.sandboxes) {

@@ -6,74 +6,74 @@ import type { Pleg } from './Pleg.ts';
 import { isTerminalPhase } from './podSpec.ts';
 import type { PodVerdict } from './status/podStatus.ts';
 
-/** The care for one Pod, from its coming to the node until nothing of it is left. */
+/** The worker state of one Pod, from its arrival on the node until its cleanup. */
 export interface PodWorker {
   readonly uid: string;
   readonly pod: Pod;
-  /** Something happened since the last sync began. */
+  /** An update has arrived since the last sync began. */
   readonly pending: boolean;
-  /** A sync runs, waits for a newer look at the runtime, or is about to begin. */
+  /** A sync is running, waiting for a newer relist, or about to begin. */
   readonly working: boolean;
   /** The sync itself runs. */
   readonly syncing: boolean;
   /** End of the last sync; 0 for none. */
   readonly lastSyncAt: number;
-  /** Its end was asked for or has come. */
+  /** Termination was requested, or the Pod has ended by itself. */
   readonly terminating: boolean;
   /** All containers are stopped. */
   readonly terminated: boolean;
   /** Nothing is left to do. */
   readonly finished: boolean;
-  /** Grace of the end, s; 0: not decided. */
+  /** Termination grace period in seconds; 0 until it is determined. */
   readonly graceS: number;
-  /** The kubelet fails the Pod itself. */
+  /** Set when the kubelet itself fails the Pod. */
   readonly verdict?: PodVerdict;
-  /** When it is synced next without a cause; 0 for never. */
+  /** Time of the next scheduled resync; 0 for none. */
   readonly dueAt: number;
   readonly cause: number;
   readonly root: number;
 }
 
-/** What a worker is to do. */
+/** The kind of sync that a worker runs. */
 export type WorkType = 'sync' | 'terminating' | 'terminated';
 
 /** How a sync ended. */
 export interface SyncOutcome {
   /** The Pod has ended by itself. */
   readonly terminal?: boolean;
-  /** Something of the runtime was changed. */
+  /** The sync changed something in the runtime. */
   readonly changed?: boolean;
-  /** It failed; `retryAt` when a back-off says when to go on. */
+  /** Set when the sync failed; `retryAt` is the end of a back-off, if there is one. */
   readonly failed?: { readonly retryAt?: number };
 }
 
-/** Who carries the syncs out; each calls `done` when it is over. */
+/** Runs the syncs. Each sync calls `done` when it ends. */
 export interface PodSyncer {
   sync(w: PodWorker): void;
   syncTerminating(w: PodWorker): void;
   syncTerminated(w: PodWorker): void;
-  /** A sync's wait for volumes is given up because the Pod shall end. */
+  /** Cancels a sync's wait for volumes because the Pod is terminating. */
   interrupt(uid: string): void;
 }
 
-/** Regular sync of a Pod, and the longest wait of a back-off. */
+/** Interval of a Pod's periodic sync, and the maximum wait for a back-off. */
 const RESYNC_US = 60 * SECOND;
 
-/** After a failure without a back-off of its own. */
+/** Retry delay after a failure that has no back-off of its own. */
 const BACK_OFF_US = 10 * SECOND;
 
-/** Both are up to half longer. */
+/** Jitter that is added to both delays. */
 const JITTER_PERCENT = 50;
 
-/** The sync loop looks at due Pods so often. */
+/** Interval at which the sync loop checks for due Pods. */
 const TICK_US = SECOND;
 
-/** Between a cause and the worker's beginning. */
+/** Delay between an update and the start of the worker. */
 const START_US = 200;
 
 /**
- * One worker a Pod: syncs never overlap, what happens meanwhile makes one more afterwards, and a
- * sync waits until the runtime was looked at since the last one.
+ * One worker per Pod. Syncs never overlap, updates during a sync cause one more sync, and each sync
+ * waits for a relist newer than the previous sync.
  * Models: pkg/kubelet/pod_workers.go, the work queue and sync ticker of kubelet.go
  */
 export class PodWorkers implements Part {
@@ -92,7 +92,7 @@ export class PodWorkers implements Part {
     actor.addPart('podWorkers', this);
   }
 
-  /** Who carries the syncs out. */
+  /** Sets the object that runs the syncs. */
   use(syncer: PodSyncer): void {
     this.#syncer = syncer;
   }
@@ -117,12 +117,12 @@ export class PodWorkers implements Part {
     if (w) Object.assign(w, change);
   }
 
-  /** Keeps the newest object without a sync. */
+  /** Stores the newest object without starting a sync. */
   keep(pod: Pod): void {
     this.#change(pod.metadata!.uid!, { pod });
   }
 
-  /** A Pod came, changed, or something about it happened. Models: UpdatePod */
+  /** Requests a sync after a Pod was added or changed, or had an event. Models: UpdatePod */
   update(pod: Pod, kill?: { readonly graceS?: number; readonly verdict?: PodVerdict }): void {
     const uid = pod.metadata!.uid!;
     const { cause, root } = this.#actor.sim;
@@ -167,7 +167,7 @@ export class PodWorkers implements Part {
     this.#wake(uid);
   }
 
-  /** The node has not taken the Pod: nothing of it ever runs. */
+  /** Marks a Pod that the node rejected as finished, so that it never runs. */
   reject(uid: string): void {
     this.#change(uid, { terminating: true, terminated: true, finished: true, working: false });
   }
@@ -190,7 +190,7 @@ export class PodWorkers implements Part {
     this.#actor.after(START_US, 'podWorkers.begin', uid);
   }
 
-  /** Waits for a look at the runtime that is newer than the last sync, then works. */
+  /** Waits for a relist newer than the last sync, then syncs. */
   #begin(uid: string): void {
     const w = this.state.workers.get(uid);
     if (!w || w.syncing || w.finished) return;
@@ -202,7 +202,7 @@ export class PodWorkers implements Part {
     if (this.#pleg.newerThan(uid, w.lastSyncAt)) this.run(uid);
   }
 
-  /** Works on a Pod now. */
+  /** Starts a Pod's sync now. */
   run(uid: string): void {
     const w = this.state.workers.get(uid);
     if (!w || w.syncing || w.finished) return;
@@ -214,7 +214,7 @@ export class PodWorkers implements Part {
     else this.#syncer!.sync(now);
   }
 
-  /** A sync is over. Models: podWorkerLoop after the sync, completeWork */
+  /** Handles the end of a sync. Models: podWorkerLoop after the sync, completeWork */
   done(uid: string, type: WorkType, outcome: SyncOutcome): void {
     const w = this.state.workers.get(uid);
     if (!w) return;
@@ -243,7 +243,7 @@ export class PodWorkers implements Part {
     return prng.jitter(Math.min(wait, RESYNC_US), JITTER_PERCENT);
   }
 
-  /** The Pod is synced at the first tick of the sync loop after the delay. */
+  /** Schedules a sync for the first tick of the sync loop after the delay. */
   #enqueue(uid: string, delayUs: number): void {
     this.#dueAt(uid, this.#actor.now + delayUs);
   }
@@ -255,7 +255,7 @@ export class PodWorkers implements Part {
     this.#actor.at(at, 'podWorkers.due', { uid, at });
   }
 
-  /** Only the newest appointment counts. */
+  /** Runs a scheduled sync, unless it was rescheduled. */
   #due(uid: string, at: number): void {
     const w = this.state.workers.get(uid);
     if (!w || w.dueAt !== at || w.finished) return;
@@ -264,7 +264,7 @@ export class PodWorkers implements Part {
   }
 }
 
-/** The shortest grace that anybody asked for. Models: calculateEffectiveGracePeriod */
+/** Returns the shortest grace period requested. Models: calculateEffectiveGracePeriod */
 function graceOf(w: PodWorker, pod: Pod, asked: number | undefined): number {
   let grace = w.graceS;
   let asks = false;
@@ -278,7 +278,7 @@ function graceOf(w: PodWorker, pod: Pod, asked: number | undefined): number {
   return Math.max(grace, 1);
 }
 
-/** The status that a rejected Pod gets. */
+/** Returns the status that a rejected Pod gets. */
 export function rejectedStatus(pod: Pod, reason: string, message: string): PodStatus {
   const { qosClass } = pod.status ?? {};
   return {

@@ -26,7 +26,7 @@ import type { Reached } from './runtime/Listeners.ts';
 /** The three kinds of probes. */
 export type ProbeType = 'readiness' | 'liveness' | 'startup';
 
-/** One probe of one container, as it goes on. */
+/** The state of one probe of one container. */
 interface ProbeWorker {
   readonly uid: string;
   readonly pod: Pod;
@@ -36,51 +36,51 @@ interface ProbeWorker {
   containerID: string;
   onHold: boolean;
   last: boolean | undefined;
-  /** How often the last result came in a row. */
+  /** Number of consecutive probes with the last result. */
   run: number;
   tickAt: number;
   /** A probe is under way. */
   busy: boolean;
-  /** Somebody wants a probe besides the ticker. */
+  /** An extra probe outside the ticker was requested. */
   wanted: boolean;
-  /** A tick fell into a probe that took long. */
+  /** A tick occurred while a slow probe was running. */
   missed: boolean;
 }
 
-/** A container that is to be probed as long as its Pod's status is this one, and how. */
+/** Cached target and call of a probe; valid while the Pod's status is unchanged. */
 interface Probed {
   readonly status: PodStatus;
   readonly spec: AnyContainer;
   readonly probe: Probe;
   readonly call: CriCall;
   readonly asked: Asked;
-  /** Key of its verdict. */
+  /** Key of its result. */
   readonly verdict: string;
-  /** Version of the statuses of which this one was the Pod's. */
+  /** Version of the Pod statuses when this status was read. */
   statuses: number;
-  /** Version of the verdicts of which this was the container's. */
+  /** Version of the results when this result was read. */
   verdicts: number;
   result: Result;
 }
 
-/** A verdict of a probe: true success, false failure, undefined not known. */
+/** A probe's result: true for success, false for failure, undefined for unknown. */
 type Result = boolean | undefined;
 
-/** What the prober asks of the rest of the kubelet. */
+/** The prober's dependencies in the kubelet. */
 export interface ProberOptions {
   readonly statusOf: (uid: string) => PodStatus | undefined;
-  /** Grows when any of these statuses changes. */
+  /** Returns a version that increases when any of these statuses changes. */
   readonly statuses: () => number;
   readonly podOf: (uid: string) => Pod | undefined;
-  /** What a connection to a container comes to. */
+  /** Returns the result of connecting to a container. */
   readonly reach: (call: Connect) => Reached;
-  /** A verdict has changed. */
+  /** Called when a result changes. */
   readonly onResult: (type: ProbeType, uid: string, containerID: string, result: Result) => void;
 }
 
 type Connect = Extract<CriCall, { call: 'connect' }>;
 
-/** What the runtime or a connection answered. */
+/** The response of the runtime or of a connection. */
 type Answer = Omit<CriAnswer, 'data'>;
 
 interface Asked {
@@ -90,10 +90,10 @@ interface Asked {
 
 const TYPES: readonly ProbeType[] = ['startup', 'readiness', 'liveness'];
 
-/** A probe that errs is tried this often before it counts. */
+/** Number of attempts before a probe's error counts. */
 const TRIES_MAX = 3;
 
-/** Containers that started this long before the kubelet were there before it. */
+/** Containers that started at least this long before the kubelet count as pre-existing. */
 const RESTART_GRACE_US = 10 * SECOND;
 
 function specOf(c: AnyContainer, type: ProbeType): Probe | undefined {
@@ -102,14 +102,14 @@ function specOf(c: AnyContainer, type: ProbeType): Probe | undefined {
 }
 
 /**
- * Probes containers: an exact ticker for each probe from the start of its worker, whose phase is
- * kept over restarts of the container, and one probe more when an unready container is looked at.
+ * Probes containers. Each probe has an exact ticker that starts with its worker and keeps its phase
+ * across container restarts. Computing an unready container's status triggers an extra probe.
  * Models: pkg/kubelet/prober/worker.go, prober_manager.go, results/results_manager.go
  */
 export class Prober implements Part, ProbeVerdicts {
   readonly state = {
     workers: new PMap<string, ProbeWorker>(),
-    /** Verdicts by `type containerID`; `null`: not known. */
+    /** Results by `type containerID`; `null` means unknown. */
     results: new PMap<string, boolean | null>(),
     startedAt: 0,
   };
@@ -122,7 +122,7 @@ export class Prober implements Part, ProbeVerdicts {
   readonly #cri: CriClient;
   readonly #reporter: Reporter;
   readonly #options: ProberOptions;
-  /** Derived: what was found when a container was looked at, by the worker's key. */
+  /** Derived: cached probe targets by worker key. */
   readonly #probed = new Map<string, Probed>();
 
   constructor(actor: Actor, cri: CriClient, reporter: Reporter, options: ProberOptions) {
@@ -144,7 +144,7 @@ export class Prober implements Part, ProbeVerdicts {
     this.#probed.clear();
   }
 
-  /** Grows when a verdict comes, changes or goes: for memos. */
+  /** Increases when a result is added, changed or removed. Used for memoization. */
   get version(): number {
     return this.state.results.version;
   }
@@ -198,7 +198,7 @@ export class Prober implements Part, ProbeVerdicts {
     this.#actor.at(at, 'prober.tick', key);
   }
 
-  /** A Pod that ends is not restarted by its probes. Models: StopLivenessAndStartup */
+  /** Stops the probes that could restart a terminating Pod. Models: StopLivenessAndStartup */
   stopLivenessAndStartup(pod: Pod): void {
     for (const c of containersOf(pod)) {
       this.#stop(`${pod.metadata!.uid}/${c.name}/liveness`);
@@ -232,7 +232,7 @@ export class Prober implements Part, ProbeVerdicts {
     if (!w.busy) this.#probe(key, w);
   }
 
-  /** Asks for a probe besides the ticker, which then begins anew. */
+  /** Requests an extra probe, which also resets the ticker. */
   #trigger(key: string): void {
     const old = this.state.workers.get(key);
     if (!old || old.wanted) return;
@@ -272,7 +272,7 @@ export class Prober implements Part, ProbeVerdicts {
     else this.#cri.ask(found.call, 'prober.answered', found.asked);
   }
 
-  /** The kubelet itself dials the container: what is answered at once needs no further step. */
+  /** Connects from the kubelet to the container. An immediate response needs no queue entry. */
   #connect(w: ProbeWorker, call: Connect, data: Asked): void {
     const { answer, delayUs } = this.#options.reach(call);
     if (delayUs === 0) this.#judge(w, answer, data);
@@ -293,7 +293,7 @@ export class Prober implements Part, ProbeVerdicts {
     return found;
   }
 
-  /** Of a Pod that ends only readiness is probed still. */
+  /** Only readiness is probed in a terminating Pod. */
   #endsFirst(key: string, w: ProbeWorker): boolean {
     if (w.type === 'readiness') return false;
     if (this.#options.podOf(w.uid)?.metadata?.deletionTimestamp === undefined) return false;
@@ -302,7 +302,7 @@ export class Prober implements Part, ProbeVerdicts {
     return true;
   }
 
-  /** Looks at a container: undefined when it is not to be probed now. */
+  /** Returns the probe's target, or undefined when the container is not to be probed now. */
   #look(key: string, w: ProbeWorker, status: PodStatus): Probed | undefined {
     if (isTerminalPhase(status.phase)) return this.#stop(key);
     const c = statusNamed(status, w.container);
@@ -329,7 +329,7 @@ export class Prober implements Part, ProbeVerdicts {
     return { status, spec, probe, call, asked, verdict, ...unknown };
   }
 
-  /** The container was started (again): its verdicts begin anew. */
+  /** Resets the results after the container was started or restarted. */
   #newContainer(w: ProbeWorker, c: ContainerStatus): void {
     if (w.containerID) this.state.results.delete(`${w.type} ${w.containerID}`);
     w.containerID = c.containerID!;
@@ -370,7 +370,7 @@ export class Prober implements Part, ProbeVerdicts {
     if (missed || w.wanted) this.#after(key, missed);
   }
 
-  /** Probes go on for ever: they belong to the background, whoever made the Pod. */
+  /** Traces a probe as background activity, whatever created the Pod, because probes never end. */
   #trace(w: ProbeWorker, success: boolean): void {
     const { sim, id, now } = this.#actor;
     const info = { kind: 'work', verb: 'Probed', object: w.uid, num: success ? 1 : 0 } as const;
@@ -386,7 +386,7 @@ export class Prober implements Part, ProbeVerdicts {
     this.#reporter.tell(w.pod, 'Warning', 'Unhealthy', text, w.container);
   }
 
-  /** A verdict counts when it came often enough in a row. */
+  /** Counts consecutive results and stores the result when it reaches its threshold. */
   #count(w: ProbeWorker, result: boolean, probe: Probe, found: Probed | undefined): void {
     w.run = w.last === result ? w.run + 1 : 1;
     w.last = result;
@@ -404,7 +404,7 @@ export class Prober implements Part, ProbeVerdicts {
     found.result = result;
   }
 
-  /** What came up while the probe was under way. */
+  /** Handles a trigger or tick that arrived during the probe. */
   #after(key: string, missed: boolean): void {
     const w = this.state.workers.get(key);
     if (!w) return;
@@ -413,7 +413,8 @@ export class Prober implements Part, ProbeVerdicts {
   }
 
   /**
-   * `started` and `ready` of a container as its probes see it; an unready one is probed once more.
+   * Sets a container's `started` and `ready` from its probes. Triggers an extra probe when it is
+   * not ready.
    * Models: UpdatePodStatus
    */
   probed(pod: Pod, s: ContainerStatus, init: boolean): ContainerStatus {
@@ -458,7 +459,7 @@ function periodOf(probe: Probe): number {
   return (probe.periodSeconds ?? 10) * SECOND;
 }
 
-/** What is asked of the runtime. */
+/** Returns the runtime call for a probe. */
 function callOf(containerID: string, c: AnyContainer, probe: Probe): CriCall {
   const id = containerID.slice('containerd://'.length);
   const timeoutUs = (probe.timeoutSeconds ?? 1) * SECOND;

@@ -4,7 +4,7 @@ import { fieldPathOf } from './podSpec.ts';
 
 type EventType = 'Normal' | 'Warning';
 
-/** Tells Events about a Pod or one of its containers, in the kubelet's name. */
+/** Records the kubelet's Events about a Pod or one of its containers. */
 export class Reporter {
   readonly #events: EventRecorder;
 
@@ -12,7 +12,7 @@ export class Reporter {
     this.#events = events;
   }
 
-  /** An Event about a Pod, or with a container's name about that one. */
+  /** Records an Event about a Pod, or about its `container` when given. */
   tell(pod: Pod, type: EventType, reason: string, message: string, container?: string): void {
     const { namespace, name, uid, resourceVersion } = pod.metadata ?? {};
     const fieldPath = container === undefined ? undefined : fieldPathOf(pod, container);
@@ -32,7 +32,7 @@ export class Reporter {
     });
   }
 
-  /** An Event about the node itself. */
+  /** Records an Event about the node itself. */
   tellNode(node: string, type: EventType, reason: string, message: string): void {
     this.#events.record({ about: { kind: 'Node', name: node, uid: node }, type, reason, message });
   }

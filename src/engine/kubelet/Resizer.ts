@@ -68,7 +68,7 @@ export class Resizer implements Part {
     ] as PodCondition[];
   }
 
-  /** Tells that a resize has begun or is done. */
+  /** Records that a resize has started or completed. */
   look(pod: Pod, runtime: RuntimePod): void {
     const uid = pod.metadata!.uid!;
     const generation = pod.metadata?.generation ?? 1;
@@ -85,7 +85,7 @@ export class Resizer implements Part {
     }
   }
 
-  /** Brings the runtime's figures to the spec's; `then` is told {uid, changed}. */
+  /** Applies the spec's resources in the runtime, then calls `then` with {uid, changed}. */
   resize(pod: Pod, runtime: RuntimePod, then: string): void {
     const uid = pod.metadata!.uid!;
     const all = differing(pod, runtime);
@@ -130,7 +130,7 @@ function differing(pod: Pod, runtime: RuntimePod): readonly Differing[] {
   return out;
 }
 
-/** The resources of a Pod as the resize Events print them. */
+/** Returns the resources of a Pod as the resize Events print them. */
 function summary(pod: Pod, generation: number): string {
   const containers = containersOf(pod).map((c) => {
     const { limits, requests } = resourcesOf(c);

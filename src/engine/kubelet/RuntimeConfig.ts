@@ -4,12 +4,13 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { CriClient } from './CriClient.ts';
 
 /**
- * Tells the container runtime the range of the node's Pods, once the node has one: from then on
- * its CNI plugin is configured. Models: pkg/kubelet/kubelet_network.go updatePodCIDR
+ * Sends the node's Pod CIDR to the container runtime once it is assigned. This configures the CNI
+ * plugin.
+ * Models: pkg/kubelet/kubelet_network.go updatePodCIDR
  */
 export class RuntimeConfig implements Part {
   readonly state = {
-    /** What the runtime was told last. */
+    /** The CIDR last sent to the runtime. */
     podCIDR: '',
   };
   readonly handlers: Handlers = { told: () => undefined };

@@ -28,8 +28,8 @@ function addService(s: Service, env: Record<string, string>): void {
 }
 
 /**
- * Variables by which a container finds the Services that are there when it starts: those of its
- * namespace unless `enableServiceLinks` is false, and always `kubernetes`.
+ * Environment variables for the Services that exist when a container starts: those of its namespace
+ * unless `enableServiceLinks` is false, and always `kubernetes`.
  * Models: pkg/kubelet/kubelet_pods.go getServiceEnvVarMap, pkg/kubelet/envvars
  */
 export class ServiceVariables {

@@ -14,15 +14,15 @@ const RELIST_US = SECOND;
 const PODS = '/api/v1/namespaces/kube-system/pods';
 const MIRROR = 'kubernetes.io/config.mirror';
 
-/** A process as it was last looked at. */
+/** The last observed state of a process. */
 interface Seen {
   readonly up: boolean;
   readonly incarnation: number;
-  /** When it was first seen so. */
+  /** Time at which this state was first observed. */
   readonly since: number;
 }
 
-/** Whether a Pod object only shows what runs from the kubelet's manifest folder. */
+/** Whether a Pod is the mirror of a static Pod. */
 export function isMirror(p: Pod): boolean {
   return p.metadata?.annotations?.[MIRROR] !== undefined;
 }
@@ -33,10 +33,10 @@ interface StaticPodsParts {
 }
 
 /**
- * Pods out of the kubelet's manifest folder: the control plane of its machine. For each the API
- * gets a mirror Pod that nobody can change; deleted, it comes again.
- * Models: pkg/kubelet/config/file.go, pkg/kubelet/pod/mirror_client.go. The containers are the
- * machine's own processes: they are looked at each second, as by the PLEG, and not restarted
+ * Static Pods from the kubelet's manifest folder: the machine's control plane. Each gets a
+ * read-only mirror Pod in the API, which is recreated when deleted. The containers are the
+ * machine's own processes; they are polled every second, as by the PLEG, and not restarted.
+ * Models: pkg/kubelet/config/file.go, pkg/kubelet/pod/mirror_client.go
  */
 export class StaticPods implements Part {
   readonly state = {
@@ -78,7 +78,7 @@ export class StaticPods implements Part {
     for (const s of this.#static) this.#sync(s);
   }
 
-  /** What the process does now. */
+  /** Records the current state of the process. */
   #look({ pod, process }: StaticPod): void {
     const name = pod.metadata!.name!;
     const { up, incarnation } = process();

@@ -27,7 +27,7 @@ import type { VolumeManager } from './VolumeManager.ts';
 /** Models: pkg/kubelet/pod_workers.go backOffOnTransientErrorPeriod */
 const NETWORK_RETRY_US = SECOND;
 
-/** One more thing to do in a sync. */
+/** One step of a sync. */
 type Step =
   | { readonly step: 'killPod' }
   | { readonly step: 'kill'; readonly kill: ToKill }
@@ -39,11 +39,11 @@ type Step =
 interface Sync {
   readonly type: WorkType;
   readonly pod: Pod;
-  /** What the runtime had when it began. */
+  /** The Pod's runtime state when the sync began. */
   readonly runtime: RuntimePod;
   readonly podIP: string;
   readonly steps: readonly Step[];
-  /** Containers that are being killed, and whether the sandbox follows them. */
+  /** Containers that are being killed, and whether the sandbox is stopped after them. */
   readonly dying: readonly string[];
   readonly killsPod: boolean;
   readonly changed: boolean;
@@ -51,18 +51,18 @@ interface Sync {
   readonly retryAt: number | undefined;
 }
 
-/** What a sync looked at that said what was said before and found nothing to do. */
+/** Inputs of a sync that left the status unchanged and had nothing to do. */
 interface Settled {
   readonly pod: Pod;
   readonly runtime: RuntimePod;
   readonly status: PodStatus;
-  /** Versions of what else it depends on. */
+  /** Versions of its other inputs. */
   readonly verdicts: number;
   readonly reasons: number;
   readonly resizes: number;
 }
 
-/** A container was started, or could not be. */
+/** The result of starting a container. */
 interface Started {
   readonly uid: string;
   readonly name: string;
@@ -82,12 +82,12 @@ interface Parts {
   readonly cri: CriClient;
   readonly runtime: () => Containerd;
   readonly facts: MachineFacts;
-  /** Nothing of a Pod is left to do. */
+  /** Called when all work for a Pod is finished. */
   readonly onFinished: (uid: string) => void;
 }
 
 /**
- * What a worker does for a Pod: says its status, brings the runtime to what the Pod wants, ends it.
+ * A pod worker's syncs: report the status, reconcile the runtime with the spec, terminate the Pod.
  * Models: pkg/kubelet/kubelet.go SyncPod, SyncTerminatingPod, SyncTerminatedPod;
  * kuberuntime_manager.go SyncPod, killPodWithSyncResult
  */
@@ -109,7 +109,7 @@ export class SyncPod implements Part, PodSyncer {
   };
   readonly #actor: Actor;
   readonly #p: Parts;
-  /** Derived: by uid; as long as nothing of it has changed a sync has nothing to do. */
+  /** Derived, by uid: a sync has nothing to do while these inputs are unchanged. */
   readonly #settled = new Map<string, Settled>();
 
   constructor(actor: Actor, parts: Parts) {
@@ -140,7 +140,7 @@ export class SyncPod implements Part, PodSyncer {
     return (d: { readonly uid: string }) => this.#contain(d.uid, () => step(d as never));
   }
 
-  /** Takes a step of a sync. After an exception the sync has failed, and other Pods go on. */
+  /** Runs a step of a sync. An exception fails this sync only; other Pods continue. */
   #contain(uid: string, step: () => void): void {
     this.#actor.sim.contain(step, () => {
       const outcome = { failed: {} };
@@ -149,7 +149,7 @@ export class SyncPod implements Part, PodSyncer {
     });
   }
 
-  /** The status of a Pod by what the runtime has. Models: generateAPIPodStatus */
+  /** Computes a Pod's status from its runtime state. Models: generateAPIPodStatus */
   #statusOf(w: PodWorker, runtime: RuntimePod, ends: boolean): PodStatus {
     const { uid, pod, verdict } = w;
     return podStatus({
@@ -234,7 +234,7 @@ export class SyncPod implements Part, PodSyncer {
     if (s && this.#p.volumes.cancel(uid)) this.#end(uid, { failed: {} });
   }
 
-  /** `same`: the status is what was said before. */
+  /** `same` is true when the status equals the last reported one. */
   #act(uid: string, same: boolean): void {
     const s = this.state.syncs.get(uid)!;
     this.#p.prober.addPod(s.pod);
@@ -259,7 +259,7 @@ export class SyncPod implements Part, PodSyncer {
     });
   }
 
-  /** Whether a sync would look at the same as one that had nothing to do. */
+  /** Whether the inputs equal those of an earlier sync that had nothing to do. */
   #isSettled(w: PodWorker): boolean {
     const s = this.#settled.get(w.uid);
     return (
@@ -404,7 +404,7 @@ export class SyncPod implements Part, PodSyncer {
     this.#next(uid);
   }
 
-  /** Of dead containers of a name only the newest is kept. Models: container deletor */
+  /** Removes all but the newest dead container of a name. Models: container deletor */
   #removeOldDead(uid: string, name: string): void {
     const all = this.#p
       .runtime()
@@ -426,7 +426,7 @@ export class SyncPod implements Part, PodSyncer {
     const s = this.#begin(w, 'terminating');
     this.#p.status.set(w.pod, this.#statusOf(w, s.runtime, false));
     this.#p.prober.stopLivenessAndStartup(w.pod);
-    // Containers that were started since the last look must end too.
+    // Containers that were started since the last relist must end too.
     this.#set(w.uid, { runtime: this.#p.runtime().pod(w.uid) });
     this.#killPod(w.uid, w.graceS);
   }
@@ -454,7 +454,7 @@ export class SyncPod implements Part, PodSyncer {
   }
 }
 
-/** Everything runs and is ready: looking at it once more asks for nothing. */
+/** True when all containers are running and ready, so that another sync would do nothing. */
 function isQuiet(status: PodStatus | undefined): boolean {
   const { initContainerStatuses: init, containerStatuses: main = [], phase } = status ?? {};
   return phase === 'Running' && !init && main.every((c) => c.state?.running && c.ready);

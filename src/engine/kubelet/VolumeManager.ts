@@ -11,7 +11,7 @@ import type { Fetched, Reference } from './references.ts';
 import { filesOf, keyOf, missingKey, volumeReferences } from './references.ts';
 import type { Reporter } from './Reporter.ts';
 
-/** A Pod's volumes on their way to be mounted. */
+/** The mount progress of a Pod's volumes. */
 interface Mounting {
   readonly pod: Pod;
   readonly mounted: boolean;
@@ -20,7 +20,7 @@ interface Mounting {
   readonly open: number;
   /** Errors so far of each volume that cannot be mounted. */
   readonly failures: number;
-  /** When somebody began to wait; -1: nobody does. */
+  /** Time at which a sync began to wait; -1 when none waits. */
   readonly waitsSince: number;
 }
 
@@ -29,17 +29,17 @@ interface Reading {
   readonly ref: Reference;
 }
 
-/** A waiting sync looks so often whether the volumes are there. */
+/** Interval at which a waiting sync checks whether the volumes are mounted. */
 const POLL_US = 300 * MS;
 
-/** A wait is given up after this. Models: podAttachAndMountTimeout */
+/** Timeout of that wait. Models: podAttachAndMountTimeout */
 const GIVE_UP_US = 123 * SECOND;
 
-/** Waits between attempts: 0.5 s doubled to 2 min 2 s. Models: operationexecutor backoff */
+/** Back-off between attempts: doubles from 0.5 s to 2 min 2 s. Models: operationexecutor backoff */
 const FIRST_US = 500 * MS;
 const LONGEST_US = 122 * SECOND;
 
-/** Sources of persistent volumes that are pretended: directories of a machine and a file server's. */
+/** Simulated sources of persistent volumes: directories on a machine or on a file server. */
 const MODELLED = new Set(['hostPath', 'local', 'nfs']);
 const SOURCES = new Set([
   ...MODELLED,
@@ -65,7 +65,7 @@ const SOURCES = new Set([
 ]);
 
 /**
- * Brings volumes of ConfigMaps, Secrets, the downward API, claims and empty directories to Pods.
+ * Mounts volumes of ConfigMaps, Secrets, the downward API, claims and empty directories into Pods.
  * Models: pkg/kubelet/volumemanager. Volumes of other kinds are refused by `notModelled`; files do
  * not follow later changes of their objects.
  */
@@ -81,7 +81,7 @@ export class VolumeManager implements Part {
   readonly #api: ApiClient;
   readonly #reporter: Reporter;
 
-  /** `workers.mounted` {uid, failed} is told when a wait is over. */
+  /** Calls `workers.mounted` with {uid, failed} when a wait ends. */
   constructor(actor: Actor, api: ApiClient, reporter: Reporter) {
     this.#actor = actor;
     this.#api = api;
@@ -93,7 +93,7 @@ export class VolumeManager implements Part {
     this.state.pods.clear();
   }
 
-  /** Whether all volumes of a Pod are mounted; if not, `workers.mounted` follows. */
+  /** Whether all volumes of a Pod are mounted; if not, `workers.mounted` is called later. */
   ready(uid: string, pod: Pod): boolean {
     if ((pod.spec?.volumes ?? []).length === 0) return true;
     const old = this.state.pods.get(uid);
@@ -109,7 +109,7 @@ export class VolumeManager implements Part {
     return false;
   }
 
-  /** The wait of a Pod that shall end. */
+  /** Cancels the wait of a terminating Pod. Returns whether it was waiting. */
   cancel(uid: string): boolean {
     const m = this.state.pods.get(uid);
     if (!m || m.waitsSince < 0) return false;
@@ -121,7 +121,7 @@ export class VolumeManager implements Part {
     this.state.pods.delete(uid);
   }
 
-  /** Files that a container's mounts bring, by absolute path. */
+  /** Returns the files of a container's mounts, by absolute path. */
   filesFor(uid: string, pod: Pod, container: string): Readonly<Record<string, string>> {
     const fetched = this.state.pods.get(uid)?.fetched ?? {};
     const all = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
@@ -163,7 +163,7 @@ export class VolumeManager implements Part {
     this.#keep(data, found);
   }
 
-  /** A claim is as good as its volume; one that is not bound is looked at again, without a word. */
+  /** Reads the volume of a bound claim. An unbound claim is retried without an Event. */
   #claimRead(data: Reading, claim: PersistentVolumeClaim | null): void {
     const name = claim?.status?.phase === 'Bound' ? claim.spec?.volumeName : undefined;
     if (name === undefined) this.#keep(data, null);
@@ -191,7 +191,7 @@ export class VolumeManager implements Part {
     if (m.open === 1) this.#settle(data.uid);
   }
 
-  /** All references were read: what is missing is tried again later. */
+  /** Runs when all references were read. Missing ones are retried later. */
   #settle(uid: string): void {
     const m = this.state.pods.get(uid)!;
     let failed = false;
@@ -225,7 +225,7 @@ export class VolumeManager implements Part {
   }
 }
 
-/** Why a volume cannot be mounted yet; '' for a reason that no Event tells. */
+/** Returns why a volume cannot be mounted yet; '' for a reason that records no Event. */
 function unmountable(v: Volume, m: Mounting): string | undefined {
   for (const r of volumeReferences(v)) {
     if (r.kind === 'persistentvolumeclaim' && !m.fetched[keyOf(r)]) return '';

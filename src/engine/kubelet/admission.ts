@@ -3,7 +3,7 @@ import { milliValue, quantityValue } from '../api/quantity.ts';
 import { containersOf, isTerminalPhase } from './podSpec.ts';
 import { podRequests } from './status/podResources.ts';
 
-/** Why a Pod is not taken by the node. */
+/** The reason why the node rejects a Pod. */
 export interface Rejection {
   readonly reason: string;
   readonly message: string;
@@ -26,7 +26,7 @@ function hostPorts(p: Pod): readonly string[] {
   );
 }
 
-/** The first resource of which there is not enough. */
+/** Returns the first resource of which there is not enough. */
 function lacking(
   pod: Pod,
   others: readonly Pod[],
@@ -86,7 +86,7 @@ function selects(pod: Pod, name: string, labels: Readonly<Record<string, string>
   });
 }
 
-/** What is known of the node itself. */
+/** The node's data that admission checks. */
 export interface OwnNode {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -94,7 +94,7 @@ export interface OwnNode {
 }
 
 /**
- * Whether the node takes a Pod that was bound to it, beside those that are there.
+ * Returns why the node rejects a bound Pod, given its existing Pods; undefined when it is admitted.
  * Models: pkg/kubelet/lifecycle/predicate.go
  */
 export function rejectionOf(pod: Pod, there: readonly Pod[], node: OwnNode): Rejection | undefined {

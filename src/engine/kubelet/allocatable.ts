@@ -4,19 +4,19 @@ import type { MachineFacts } from './MachineFacts.ts';
 
 type Resources = Readonly<Record<string, string>>;
 
-/** Disk of every machine. */
+/** Disk size of every machine. */
 const DISK = '100Gi';
 
 /** Part of the disk below which Pods are evicted: `nodefs.available<10%`, a float32 upstream. */
 const DISK_PART = Math.fround(0.1);
 
-/** What a machine has. */
+/** Returns a machine's capacity. */
 export function capacityOf({ cpu, memory }: MachineFacts): Resources {
   return { cpu, 'ephemeral-storage': DISK, memory, pods: '110' };
 }
 
 /**
- * What of it Pods may ask for: all but what the kubelet keeps free by evicting.
+ * Returns the allocatable resources: capacity minus the eviction thresholds.
  * Models: pkg/kubelet/cm GetNodeAllocatableReservation, eviction/api GetThresholdQuantity
  */
 export function allocatableOf(m: MachineFacts): Resources {
@@ -26,7 +26,7 @@ export function allocatableOf(m: MachineFacts): Resources {
   const disk = Math.trunc(quantityValue(DISK) * DISK_PART);
   return {
     ...capacity,
-    // As the API server writes it, or the kubelet would find a difference at each look.
+    // Canonical as in the API server; otherwise every check would find a difference.
     'ephemeral-storage': canonicalQuantity(addQuantities(DISK, `-${disk}`))!,
     memory: memory.startsWith('-') ? '0' : memory,
   };

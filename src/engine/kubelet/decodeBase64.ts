@@ -1,6 +1,6 @@
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** The text behind base64, UTF-8 decoded; bytes that are no text become U+FFFD. */
+/** Decodes base64 as UTF-8; invalid bytes become U+FFFD. */
 export function decodeBase64(text: string): string {
   const bytes: number[] = [];
   let bits = 0;

@@ -3,22 +3,22 @@ import { canonicalQuantity, compareQuantities, quantityValue } from '../api/quan
 import { containersOf, initContainersOf } from './podSpec.ts';
 import { podRequests } from './status/podResources.ts';
 
-/** What a node may run out of. */
+/** A resource that a node can run out of. */
 export type Starved = 'memory' | 'ephemeral-storage';
 
-/** What a process uses when its Pod declares nothing, bytes. */
+/** Default memory use of a process in bytes, when its Pod declares none. */
 const USE = 8 * 1024 * 1024;
 
-/** Below this much a resource is starved. Models: pkg/kubelet/eviction/defaults_linux.go */
+/** Hard eviction thresholds. Models: pkg/kubelet/eviction/defaults_linux.go */
 export const THRESHOLDS: Readonly<Record<Starved, string>> = {
   memory: '100Mi',
   'ephemeral-storage': '10Gi',
 };
 
-/** Priority from which on a Pod is never evicted by its node. */
+/** Pods with at least this priority are never evicted by their node. */
 const SYSTEM_CRITICAL = 2_000_000_000;
 
-/** Memory that a container uses: as its Pod declares it (`fake/memory.<c>`), else a little. */
+/** Returns a container's memory use: the annotation `fake/memory.<c>`, or a small default. */
 function useOf(pod: Pod, container: string): number {
   const declared = pod.metadata?.annotations?.[`fake/memory.${container}`];
   return declared === undefined ? USE : quantityValue(declared);
@@ -29,7 +29,10 @@ function printed(bytes: number): string {
   return canonicalQuantity(Number.isInteger(mebi) ? `${mebi}Mi` : String(bytes)) ?? '0';
 }
 
-/** A system Pod: taken even under pressure, and never evicted. Models: kubelet/types IsCriticalPod */
+/**
+ * Whether a Pod is critical: admitted even under pressure, and never evicted.
+ * Models: kubelet/types IsCriticalPod
+ */
 export function isCritical(pod: Pod): boolean {
   return (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL;
 }
@@ -39,8 +42,9 @@ function memoryOf(pod: Pod): number {
 }
 
 /**
- * Who goes first: of memory those over their request, then the less important, then those most
- * over it. Models: pkg/kubelet/eviction/helpers.go rankMemoryPressure, rankDiskPressureFunc
+ * Sorts Pods in eviction order. For memory: Pods above their request first, then lower priority,
+ * then the larger excess.
+ * Models: pkg/kubelet/eviction/helpers.go rankMemoryPressure, rankDiskPressureFunc
  */
 export function rankedForEviction(pods: readonly Pod[], resource: Starved): readonly Pod[] {
   const over = (pod: Pod): number =>

@@ -1,10 +1,10 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 
-/** What a kubelet's configuration says of names. Models: KubeletConfiguration clusterDNS, clusterDomain */
+/** The kubelet's DNS configuration. Models: KubeletConfiguration clusterDNS, clusterDomain */
 const CLUSTER_DNS = '10.96.0.10';
 const CLUSTER_DOMAIN = 'cluster.local';
 
-/** The node's own resolver: an address outside of the cluster, where nobody answers. */
+/** The node's own resolver: an address outside of the cluster, which never responds. */
 const NODE_DNS = '10.0.0.2';
 
 interface Resolver {
@@ -24,13 +24,13 @@ function byPolicy(pod: Pod): Resolver {
   return { search, nameservers: [CLUSTER_DNS], options: ['ndots:5'] };
 }
 
-/** Options of both; one of the same name is replaced. */
+/** Merges resolver options; an option in `more` replaces one with the same name. */
 function merged(own: readonly string[], more: readonly string[]): readonly string[] {
   const all = new Map([...own, ...more].map((o) => [o.split(':')[0]!, o]));
   return [...all.values()];
 }
 
-/** `/etc/resolv.conf` of a Pod. Models: pkg/kubelet/network/dns/dns.go GetPodDNS */
+/** Returns `/etc/resolv.conf` of a Pod. Models: pkg/kubelet/network/dns/dns.go GetPodDNS */
 function resolvConf(pod: Pod): string {
   const r = byPolicy(pod);
   const { nameservers = [], searches = [], options = [] } = pod.spec?.dnsConfig ?? {};
@@ -56,7 +56,7 @@ const HOSTS = [
   'fe00::2\tip6-allrouters',
 ];
 
-/** `/etc/hosts` of a Pod. Models: pkg/kubelet/kubelet_pods.go managedHostsFileContent */
+/** Returns `/etc/hosts` of a Pod. Models: pkg/kubelet/kubelet_pods.go managedHostsFileContent */
 function hostsFile(pod: Pod, podIP: string): string {
   const { hostname, subdomain, hostAliases = [] } = pod.spec ?? {};
   const name = hostname ?? pod.metadata?.name ?? '';
@@ -70,7 +70,7 @@ function hostsFile(pod: Pod, podIP: string): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** Files by which processes of a Pod find names. */
+/** Returns a Pod's files for name resolution. */
 export function netFiles(pod: Pod, podIP: string): Readonly<Record<string, string>> {
   return { '/etc/resolv.conf': resolvConf(pod), '/etc/hosts': hostsFile(pod, podIP) };
 }

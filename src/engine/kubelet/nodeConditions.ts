@@ -1,14 +1,14 @@
 import type { NodeCondition } from '../api/core/node/fields.ts';
 
-/** What a node's conditions are made of. */
+/** Inputs of a node's conditions. */
 export interface NodeHealth {
   readonly memoryPressure: boolean;
   readonly diskPressure: boolean;
-  /** Why the node cannot take Pods yet; undefined: it can. */
+  /** Reason why the node is not ready; undefined when it is ready. */
   readonly notReady: string | undefined;
 }
 
-/** A condition with the Event that its change is told with. */
+/** A condition and the Event that is recorded when it changes. */
 export interface Told {
   readonly condition: NodeCondition;
   readonly event: string;
@@ -59,7 +59,7 @@ function verdicts(h: NodeHealth): readonly Told[] {
   ] as readonly Told[];
 }
 
-/** The conditions of now, and the Events that tell what has changed since `old`. */
+/** Returns the current conditions, and the Events for the changes since `old`. */
 export function nodeConditions(
   h: NodeHealth,
   old: readonly NodeCondition[],
@@ -69,7 +69,7 @@ export function nodeConditions(
   const conditions = verdicts(h).map(({ condition, event }) => {
     const before = old.find((c) => c.type === condition.type);
     const same = before?.status === condition.status;
-    // That a node is (not) ready is told of a change only, not of its first word.
+    // Ready records an Event only when it changes, not when it is first set.
     if (!same && (before || condition.type !== 'Ready')) events.push(event);
     const since = same ? (before?.lastTransitionTime ?? now) : now;
     return { ...condition, lastHeartbeatTime: now, lastTransitionTime: since };

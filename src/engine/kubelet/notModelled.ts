@@ -7,7 +7,7 @@ import type { ShellNode } from './runtime/process/parseShell.ts';
 import { parseShell } from './runtime/process/parseShell.ts';
 import { isShell, programKind, programName } from './runtime/process/programs.ts';
 
-/** Values that ask for nothing but what is so anyway. */
+/** Values that equal the default behaviour. */
 const NOTHING: Readonly<Record<string, unknown>> = {
   allowPrivilegeEscalation: true,
   hostUsers: true,
@@ -21,7 +21,7 @@ function isEmpty(name: string, value: unknown): boolean {
   return NOTHING[name] === value;
 }
 
-/** Paths of the set fields whose structure says that they are stored and no more. */
+/** Collects the paths of set fields that their Struct marks as stored only. */
 function fieldsOf(s: Struct, value: object, path: string, out: Set<string>): void {
   for (const [name, v] of Object.entries(value)) {
     const f = s.fields[name];
@@ -56,7 +56,7 @@ function commandPrograms(command: readonly string[]): readonly string[] {
   return script === undefined ? [] : programsOf(parseShell(script));
 }
 
-/** Names of what a Pod asks for and this kubelet does not do, so that it is said. */
+/** Returns the names of the features that a Pod uses and this kubelet does not model. */
 export function notModelled(pod: Pod): readonly string[] {
   const out = new Set<string>();
   fieldsOf(POD_SPEC, pod.spec ?? {}, '', out);
@@ -68,7 +68,7 @@ export function notModelled(pod: Pod): readonly string[] {
       if (programKind(p) === 'not modelled') out.add(`program ${programName(p)}`);
     }
   }
-  // The cluster's own programs can do what they do: their rights are not missed.
+  // The cluster's own programs work without their privileges, so these are not reported.
   const own = containersOf(pod).every((c) => isDaemon(c.image ?? ''));
   return own ? [...out].filter((path) => !path.includes('securityContext.')) : [...out];
 }

@@ -23,12 +23,12 @@ export interface ToKill {
   readonly reason: KillReason;
 }
 
-/** What a sync has to do. Models: kuberuntime podActions */
+/** The actions that a sync must take. Models: kuberuntime podActions */
 export interface PodActions {
   /** All containers and the sandbox are stopped first. */
   readonly killPod: boolean;
   readonly createSandbox: boolean;
-  /** Of the new sandbox. */
+  /** Attempt number of the new sandbox. */
   readonly attempt: number;
   readonly kill: readonly ToKill[];
   readonly startEphemeral: readonly AnyContainer[];
@@ -36,10 +36,10 @@ export interface PodActions {
   readonly start: readonly Container[];
 }
 
-/** Verdicts of the probes on a container, by its id. */
+/** Probe results by container id. */
 export interface ProbeVerdicts {
   liveness(id: string): boolean | undefined;
-  /** true: started; false: failed; undefined: not known yet. */
+  /** Returns true when started, false when failed, undefined when there is no result yet. */
   startup(id: string): boolean | undefined;
 }
 
@@ -54,7 +54,7 @@ function killed(r: RuntimeContainer, message: string, reason: KillReason): ToKil
   return { id: r.id, name: r.name, message, reason };
 }
 
-/** The part of a sidecar in initialization: its verdict goes to the containers after it. */
+/** Plans the init containers. A sidecar's startup result gates the containers after it. */
 class InitPlan {
   readonly #pod: Pod;
   readonly #runtime: RuntimePod;
@@ -100,7 +100,7 @@ class InitPlan {
     };
   }
 
-  /** False: the Pod has failed. */
+  /** Plans one init container. Returns false when the Pod has failed. */
   #one(c: Container, r: RuntimeContainer, next: Container | undefined): boolean {
     if (r.state === 'created') this.#start.push(c);
     else if (r.state === 'running') this.#running(c, r, next);
@@ -152,7 +152,7 @@ const NOTHING: PodActions = {
   start: [],
 };
 
-/** A sandbox is missing: everything begins anew. */
+/** Returns the actions for a Pod without a ready sandbox: everything starts again. */
 function anew(pod: Pod, runtime: RuntimePod): PodActions {
   const attempt = runtime.sandboxes[0] ? runtime.sandboxes[0].attempt + 1 : 0;
   const base = { ...NOTHING, killPod: true, createSandbox: true, attempt };
@@ -168,7 +168,7 @@ function anew(pod: Pod, runtime: RuntimePod): PodActions {
   return inits.length > 0 ? { ...base, startInit: [inits[0]!] } : { ...base, start };
 }
 
-/** What is wrong with a running container, or undefined. */
+/** Returns why a running container must be killed, or undefined. */
 function complaint(
   c: Container,
   r: RuntimeContainer,
@@ -181,7 +181,7 @@ function complaint(
 }
 
 /**
- * What has to be done so that the runtime does what a Pod wants.
+ * Returns the actions that reconcile the runtime with a Pod's spec.
  * Models: pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions
  */
 export function podActions(pod: Pod, runtime: RuntimePod, probes: ProbeVerdicts): PodActions {

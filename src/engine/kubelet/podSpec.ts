@@ -10,7 +10,10 @@ export interface RestartRule {
 /** A container with the fields that not every container has. */
 export type AnyContainer = Container & { readonly targetContainerName?: string };
 
-/** The rule of a container that fits an exit code. Models: pkg/api/v1/pod FindMatchingContainerRestartRule */
+/**
+ * Returns the rule of a container that fits an exit code.
+ * Models: pkg/api/v1/pod FindMatchingContainerRestartRule
+ */
 export function matchingRule(c: Container, exitCode: number): RestartRule | undefined {
   const rules = (c.restartPolicyRules ?? []) as readonly RestartRule[];
   return rules.find((r) => {
@@ -20,7 +23,10 @@ export function matchingRule(c: Container, exitCode: number): RestartRule | unde
   });
 }
 
-/** Whether a container that ended so is started again. Models: pkg/api/v1/pod ContainerShouldRestart */
+/**
+ * Whether a container is restarted after this exit code.
+ * Models: pkg/api/v1/pod ContainerShouldRestart
+ */
 export function shouldRestart(c: Container, spec: PodSpec, exitCode: number): boolean {
   if (c.restartPolicy) {
     const action = matchingRule(c, exitCode)?.action;
@@ -36,7 +42,7 @@ export function shouldRestart(c: Container, spec: PodSpec, exitCode: number): bo
   }
 }
 
-/** A sidecar: an init container that goes on beside the others. */
+/** Whether an init container is a sidecar, which keeps running beside the others. */
 export function isSidecar(c: Container): boolean {
   return c.restartPolicy === 'Always';
 }
@@ -56,7 +62,7 @@ export function ephemeralOf(pod: Pod): readonly AnyContainer[] {
   return (pod.spec?.ephemeralContainers ?? []) as readonly AnyContainer[];
 }
 
-/** The container of a name, of whichever sort. */
+/** Returns the ordinary, init or ephemeral container with this name. */
 export function containerNamed(pod: Pod, name: string): AnyContainer | undefined {
   const sorts = [containersOf(pod), initContainersOf(pod), ephemeralOf(pod)];
   for (const all of sorts) {
@@ -66,7 +72,7 @@ export function containerNamed(pod: Pod, name: string): AnyContainer | undefined
   return undefined;
 }
 
-/** `spec.containers{web}`: where Events about a container point. */
+/** Returns the field path for Events about a container: `spec.containers{web}`. */
 export function fieldPathOf(pod: Pod, name: string): string {
   if (initContainersOf(pod).some((c) => c.name === name)) return `spec.initContainers{${name}}`;
   if (ephemeralOf(pod).some((c) => c.name === name)) return `spec.ephemeralContainers{${name}}`;
@@ -79,12 +85,12 @@ export function podDesc(pod: Pod): string {
   return `${name}_${namespace}(${uid})`;
 }
 
-/** Succeeded or Failed. */
+/** Whether the phase is Succeeded or Failed. */
 export function isTerminalPhase(phase: string | undefined): boolean {
   return phase === 'Succeeded' || phase === 'Failed';
 }
 
-/** Seconds that a Pod's containers get at SIGTERM. */
+/** Returns a Pod's termination grace period in seconds. */
 export function graceSecondsOf(pod: Pod): number {
   return pod.spec?.terminationGracePeriodSeconds ?? 30;
 }

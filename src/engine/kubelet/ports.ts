@@ -1,6 +1,9 @@
 import type { Container } from '../api/core/pod/containerFields.ts';
 
-/** The number of a port that may be named. Models: pkg/probe/util.go ResolveContainerPort */
+/**
+ * Returns the number of a port that may be named.
+ * Models: pkg/probe/util.go ResolveContainerPort
+ */
 export function portOf(
   c: Container | undefined,
   port: number | string | undefined,

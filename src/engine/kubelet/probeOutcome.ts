@@ -2,10 +2,10 @@ import type { Container, Probe } from '../api/core/pod/containerFields.ts';
 import { portOf } from './ports.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 
-/** What one probe came to. */
+/** The result of one probe. */
 export interface ProbeOutcome {
   readonly result: 'success' | 'failure' | 'error';
-  /** What the Event says behind the colon. */
+  /** The Event's message after the colon. */
   readonly text: string;
 }
 
@@ -67,7 +67,7 @@ function refused(address: string): string {
   return `dial tcp ${address}: connect: connection refused`;
 }
 
-/** The verdict that an answer of the runtime gives. */
+/** Converts the runtime's response to a probe result. */
 export function probeOutcome(probe: Probe, c: Container, podIP: Text, a: Answer): ProbeOutcome {
   if (probe.exec) return execOutcome(a);
   return probe.httpGet ? httpOutcome(probe, c, podIP, a) : openOutcome(probe, c, podIP, a);

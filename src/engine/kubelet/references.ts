@@ -10,10 +10,10 @@ export interface Reference {
   readonly optional: boolean;
 }
 
-/** What was read of references, by `kind/name`; null: there is no such object. */
+/** Fetched objects by `kind/name`; null when the object does not exist. */
 export type Fetched = Readonly<Record<string, KubeObject | null>>;
 
-/** Key of a reference among what was read. */
+/** Returns a reference's key in `Fetched`. */
 export function keyOf(r: Pick<Reference, 'kind' | 'name'>): string {
   return `${r.kind}/${r.name}`;
 }
@@ -26,7 +26,7 @@ function reference(
   return { kind, name: name ?? '', optional: optional ?? false };
 }
 
-/** What the environment of a container is made from. */
+/** Returns the objects that a container's environment refers to. */
 export function envReferences(c: Container): readonly Reference[] {
   const out: Reference[] = [];
   for (const f of c.envFrom ?? []) {
@@ -42,7 +42,7 @@ export function envReferences(c: Container): readonly Reference[] {
   return out;
 }
 
-/** What a volume is made from. The service account's token volume is taken as always there. */
+/** Returns the objects that a volume refers to. The service account's token volume needs none. */
 export function volumeReferences(v: Volume): readonly Reference[] {
   if (v.name?.startsWith('kube-api-access-')) return [];
   const out: Reference[] = [];
@@ -81,7 +81,7 @@ function chosen(
   return Object.fromEntries(items.map((i) => [i.path ?? '', data[i.key ?? ''] ?? '']));
 }
 
-/** The first key that a volume's items name and its object lacks, as the kubelet says it. */
+/** Returns the kubelet's error for the first key in a volume's items that its object lacks. */
 export function missingKey(v: Volume, fetched: Fetched): string | undefined {
   const sources = [
     { kind: 'configmap' as const, name: v.configMap?.name, items: v.configMap?.items },
@@ -117,7 +117,7 @@ export function filesOf(v: Volume, pod: Pod, fetched: Fetched): Record<string, s
   return files;
 }
 
-/** What is only known on the node. */
+/** Downward API values that only the node has. */
 export interface NodeText {
   readonly nodeName?: string;
   readonly podIP?: string;
@@ -129,7 +129,7 @@ function pairs(map: Readonly<Record<string, string>> | undefined): string {
   return all.toSorted().join('\n');
 }
 
-/** The text behind a downward API path. Models: pkg/fieldpath */
+/** Returns the value of a downward API path. Models: pkg/fieldpath */
 export function fieldText(pod: Pod, path: string, node: NodeText): string {
   const m = /^metadata\.(labels|annotations)(?:\['(.+)'\])?$/.exec(path);
   if (m) {
@@ -155,7 +155,7 @@ interface EnvironmentOfInput {
   readonly services: Readonly<Record<string, string>>;
 }
 
-/** The environment of a container, or why it cannot be made; `services` are the Services' variables. */
+/** Returns a container's environment, or an error. `services` are the Services' variables. */
 export function environmentOf(
   c: Container,
   pod: Pod,
@@ -189,7 +189,7 @@ export function environmentOf(
 
 type EnvVar = NonNullable<Container['env']>[number];
 
-/** The value behind a key reference; '\0' when it is optional and absent. */
+/** Returns the value of a key reference; '\0' when it is optional and absent. */
 function keyText(e: EnvVar, pod: Pod, fetched: Fetched): string | { readonly error: string } {
   const { configMapKeyRef: m, secretKeyRef: s } = e.valueFrom ?? {};
   const ref = m ?? s;
@@ -218,7 +218,7 @@ function resourceText(c: Container, pod: Pod, ref: ResourceRef): string {
   return (of.resources?.[which] as Record<string, string> | undefined)?.[name] ?? '0';
 }
 
-/** `$(NAME)` of earlier variables. */
+/** Expands `$(NAME)` with earlier variables. */
 function expanded(value: string, env: Readonly<Record<string, string>>): string {
   if (!value.includes('$(')) return value;
   return value.replace(/\$\((\w+)\)/g, (whole, name: string) => env[name] ?? whole);

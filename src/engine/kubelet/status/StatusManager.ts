@@ -9,7 +9,7 @@ import { initContainersOf, containersOf, isSidecar, isTerminalPhase } from '../p
 import { isOwnCondition, readyConditions } from './conditionsOf.ts';
 import { equal, statusPatch } from './statusPatch.ts';
 
-/** A Pod's status as the kubelet last said it. */
+/** The last status that the kubelet reported for a Pod. */
 interface Said {
   readonly pod: Pod;
   readonly status: PodStatus;
@@ -18,7 +18,7 @@ interface Said {
   readonly finished: boolean;
   /** Version that the API server has. */
   readonly written: number;
-  /** The status as the API server last answered it. */
+  /** The status in the API server's last response. */
   readonly stored: PodStatus | undefined;
   readonly cause: number;
   readonly root: number;
@@ -29,28 +29,28 @@ interface Writing {
   readonly version: number;
 }
 
-/** Between a change and its way to the API server. */
+/** Delay between a change and its write to the API server. */
 const NOTICE_US = MS;
 
-/** A write that failed is tried again. */
+/** Delay before a failed write is retried. */
 const RETRY_US = 10 * SECOND;
 
-/** Statuses are compared with what the API server has at multiples of this. Models: syncPeriod */
+/** Interval at which statuses are compared with the API server's. Models: syncPeriod */
 const RECONCILE_US = 10 * SECOND;
 
-/** What the manager asks of the rest of the kubelet. */
+/** The status manager's dependencies in the kubelet. */
 export interface StatusManagerOptions {
-  /** The newest object of a Pod; undefined: it is gone. */
+  /** Returns the newest object of a Pod, or undefined when it was deleted. */
   readonly podOf: (uid: string) => Pod | undefined;
-  /** Containers of the Pod may still run. */
+  /** Whether containers of the Pod may still run. */
   readonly mayRun: (uid: string) => boolean;
 }
 
 /**
- * Says Pods' statuses to the API server, one at a time; a Pod whose end was asked for is deleted
- * once nothing of it is left.
- * Models: pkg/kubelet/status/status_manager.go. It patches upon what it last read without reading
- * anew before each write.
+ * Writes Pod statuses to the API server, one at a time, and deletes a Pod that is marked for
+ * deletion once it is cleaned up. Patches are based on the last read, with no GET before each
+ * write.
+ * Models: pkg/kubelet/status/status_manager.go
  */
 export class StatusManager implements Part {
   readonly state = {
@@ -89,12 +89,12 @@ export class StatusManager implements Part {
     s.scheduled = false;
   }
 
-  /** What was last said of a Pod. */
+  /** Returns the last reported status of a Pod. */
   get(uid: string): PodStatus | undefined {
     return this.state.said.get(uid)?.status;
   }
 
-  /** Says a status; equal ones are not written again unless the Pod ends. */
+  /** Sets a Pod's status. An equal status is not written again unless the Pod is ending. */
   set(pod: Pod, status: PodStatus, finished = false): void {
     const uid = pod.metadata!.uid!;
     const said = this.state.said.get(uid);
@@ -117,7 +117,7 @@ export class StatusManager implements Part {
     this.#enqueue(uid);
   }
 
-  /** A condition has changed by itself: the sandbox of a starting Pod is up. */
+  /** Sets a single condition, as when the sandbox of a starting Pod is up. */
   setCondition(pod: Pod, type: string, status: 'True' | 'False'): void {
     const now = this.get(pod.metadata!.uid!) ?? pod.status ?? {};
     const observedGeneration = pod.metadata?.generation ?? 1;
@@ -128,12 +128,12 @@ export class StatusManager implements Part {
     this.set(pod, { ...now, conditions, observedGeneration });
   }
 
-  /** A readiness probe has its verdict. Models: SetContainerReadiness */
+  /** Applies the result of a readiness probe. Models: SetContainerReadiness */
   setReady(pod: Pod, containerID: string, ready: boolean): void {
     this.#setContainer(pod, containerID, (s) => (s.ready === ready ? s : { ...s, ready }), true);
   }
 
-  /** A startup probe has its verdict. Models: SetContainerStartup */
+  /** Applies the result of a startup probe. Models: SetContainerStartup */
   setStarted(pod: Pod, containerID: string, started: boolean): void {
     const change = (s: ContainerStatus): ContainerStatus =>
       s.started === started ? s : { ...s, started };
@@ -164,7 +164,7 @@ export class StatusManager implements Part {
     this.set(pod, conditions ? withReadiness(pod, status) : status);
   }
 
-  /** Nothing of the Pod is left: what has no end gets one. Models: TerminatePod */
+  /** Sets the final status: marks the remaining containers as terminated. Models: TerminatePod */
   terminate(pod: Pod): void {
     const now = this.get(pod.metadata!.uid!) ?? pod.status ?? {};
     const status: PodStatus = {
@@ -180,7 +180,7 @@ export class StatusManager implements Part {
     this.set(pod, status, true);
   }
 
-  /** The API object is gone. */
+  /** Drops the status of a Pod whose API object was deleted. */
   forget(uid: string): void {
     this.state.said.delete(uid);
     const seq = this.state.queued.get(uid);
@@ -188,13 +188,13 @@ export class StatusManager implements Part {
     this.state.queued.delete(uid);
   }
 
-  /** The object's end was asked for, or it changed: what is finished is looked at again. */
+  /** Requeues a finished Pod after its object changed or was marked for deletion. */
   reconsider(uid: string): void {
     const said = this.state.said.get(uid);
     if (said?.finished) this.#enqueue(uid);
   }
 
-  /** The object changed; where somebody else wrote what is the kubelet's, it is said again later. */
+  /** Schedules a rewrite when another client changed status that the kubelet owns. */
   observe(pod: Pod): void {
     const said = this.state.said.get(pod.metadata!.uid!);
     if (!said || said.written !== said.version || sameOwn(said.status, pod.status ?? {})) return;
@@ -254,7 +254,7 @@ export class StatusManager implements Part {
     this.#api.strategicPatch(path, { metadata: { uid }, status: patch }, 'status.patched', data);
   }
 
-  /** Others' conditions stay; a terminal phase waits for the last container. */
+  /** Keeps other writers' conditions, and delays a terminal phase until all containers stop. */
   #merged(uid: string, said: Said, pod: Pod): PodStatus {
     const stored = said.stored ?? pod.status ?? {};
     const foreign = (pod.status?.conditions ?? []).filter((c) => !isOwnCondition(c.type));
@@ -331,7 +331,7 @@ function timed(status: PodStatus, old: PodStatus, now: string): PodStatus {
   return { ...status, conditions, startTime: old.startTime ?? status.startTime ?? now };
 }
 
-/** Whether the conditions that are the kubelet's are the same. */
+/** Whether the conditions that the kubelet owns are equal. */
 function sameOwn(said: PodStatus, seen: PodStatus): boolean {
   return (said.conditions ?? []).every(
     (c) =>

@@ -53,7 +53,7 @@ function initialized(pod: Pod, statuses: Statuses, phase: string, was: boolean):
   return verdict(type, false, 'ContainersNotInitialized', text);
 }
 
-/** Both ready conditions, as they stand when only readiness has changed. */
+/** Returns both ready conditions, for a change of readiness only. */
 export function readyConditions(pod: Pod, statuses: Statuses, phase: string): readonly Verdict[] {
   const ready = containersReady('Ready', pod, statuses, phase);
   const closed = ready.status === 'True' ? gatesClosed(pod) : [];

@@ -10,16 +10,16 @@ import { initContainersOf, isSidecar, shouldRestart } from '../podSpec.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
 import { newest } from '../runtime/RuntimePod.ts';
 
-/** Why a container does not run, as the last attempt found it. */
+/** The reason from the last attempt why a container does not run. */
 export interface WaitingReason {
   readonly reason: string;
   readonly message: string;
 }
 
-/** What container statuses are made of. */
+/** Inputs of container statuses. */
 export interface StatusInput {
   readonly pod: Pod;
-  /** What the runtime had at the last relist. */
+  /** The runtime state at the last relist. */
   readonly runtime: RuntimePod;
   readonly reasonOf: (container: string) => WaitingReason | undefined;
 }
@@ -30,7 +30,7 @@ function terminated(c: RuntimeContainer): ContainerState {
       exitCode: c.exitCode,
       ...(c.reason ? { reason: c.reason } : {}),
       ...(c.message ? { message: c.message } : {}),
-      // A container that never started did so at the beginning of time.
+      // A container that never started has the start time zero.
       startedAt: rfc3339(c.startedAt),
       finishedAt: rfc3339(c.finishedAt),
       containerID: `containerd://${c.id}`,
@@ -43,7 +43,10 @@ function stateOf(c: RuntimeContainer): ContainerState {
   return c.state === 'created' ? { waiting: {} } : terminated(c);
 }
 
-/** A status of what the runtime has. Models: kubelet_pods.go convertContainerStatus */
+/**
+ * Converts a runtime container to its API status.
+ * Models: kubelet_pods.go convertContainerStatus
+ */
 function converted(
   c: Container,
   r: RuntimeContainer,
@@ -77,13 +80,13 @@ function converted(
   } as ContainerStatus;
 }
 
-/** Of a running container what is in force, else what the spec asks for. */
+/** Returns the applied resources of a running container, otherwise those of the spec. */
 function resourcesOf(c: Container, r: RuntimeContainer): object {
   const own = { ...c.resources };
   return r.state === 'running' && r.resources ? { ...own, ...r.resources } : own;
 }
 
-/** By container, whose mounts never change. Derived, not state. */
+/** Cache by container, whose mounts never change. Derived, not state. */
 const mountsOf = new WeakMap<Container, Partial<ContainerStatus>>();
 
 function mounts(c: Container): Partial<ContainerStatus> {
@@ -101,7 +104,7 @@ function newMounts(c: Container): Partial<ContainerStatus> {
   return volumeMounts.length > 0 ? ({ volumeMounts } as Partial<ContainerStatus>) : {};
 }
 
-/** Of a container that the runtime does not have. */
+/** Returns the status of a container that is not in the runtime. */
 function absent(c: Container, i: StatusInput, old: ContainerStatus | undefined): ContainerStatus {
   if (old?.state?.terminated) return old;
   const inits = initContainersOf(i.pod).length > 0;
@@ -143,7 +146,7 @@ function waits(s: ContainerStatus, why: WaitingReason): ContainerStatus {
   return { ...s, lastState, state: { waiting } };
 }
 
-/** An init container that the runtime has cleaned away after it had done its work. */
+/** Whether an init container completed and was then removed from the runtime. */
 function cleaned(i: StatusInput, c: Container, s: ContainerStatus): boolean {
   const begun = (i.pod.spec?.containers ?? []).some((x) => newest(i.runtime, x.name ?? ''));
   return begun && !isSidecar(c) && s.state?.waiting !== undefined;
@@ -178,7 +181,8 @@ function oneStatus(
 }
 
 /**
- * Statuses of one sort of containers, before probes have their say; `old` is what was last said.
+ * Returns the statuses of one list of containers, before probe results are applied. `old` is the
+ * last reported list.
  * Models: pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses
  */
 export function containerStatuses(

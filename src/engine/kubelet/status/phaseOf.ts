@@ -55,8 +55,8 @@ function countContainer(n: Counts, pod: Pod, c: Container, s: ContainerStatus | 
 }
 
 /**
- * A Pod's phase by the states of its containers. `ends`: nothing of it will run any more;
- * `started`: an ordinary container runs or ran in the present sandbox.
+ * Computes a Pod's phase from the states of its containers. `ends`: nothing of it will run any
+ * more; `started`: an ordinary container runs or ran in the present sandbox.
  * Models: pkg/kubelet/kubelet_pods.go getPhase
  */
 export function phaseOf(

@@ -19,12 +19,12 @@ function highest(x: Quantities, y: Quantities): Quantities {
   return out;
 }
 
-/** By spec, which never changes. Derived, not state. */
+/** Cache by spec, which never changes. Derived, not state. */
 const known = new WeakMap<object, { requests?: Quantities; limits?: Quantities }>();
 
 /**
- * What a Pod asks for or is limited to: its containers and sidecars together, or an init container
- * (with the sidecars before it) where that is more.
+ * Returns a Pod's requests or limits: the sum of its containers and sidecars, or an init container
+ * plus the sidecars before it when that is larger.
  * Models: component-helpers resource PodRequests, PodLimits
  */
 export function podRequests(pod: Pod, which: 'requests' | 'limits'): Quantities {

@@ -10,16 +10,16 @@ import { containerStatuses } from './containerStatuses.ts';
 import { podRequests } from './podResources.ts';
 import { phaseOf } from './phaseOf.ts';
 
-/** What a Pod's status is made of. */
+/** Inputs of a Pod's status. */
 export interface PodStatusInput extends StatusInput {
-  /** What was last said; the API's status when nothing was yet. */
+  /** The last reported status; initially the one from the API. */
   readonly old: PodStatus;
-  /** Addresses known of the Pod, kept when its sandbox has gone. */
+  /** The Pod's addresses, kept after its sandbox is gone. */
   readonly podIP: string;
   readonly hostIP: string;
   /** All its containers are stopped for good. */
   readonly ends: boolean;
-  /** The probes' word on each container. */
+  /** Applies the probe results to a container's status. */
   readonly probed: (s: ContainerStatus, init: boolean) => ContainerStatus;
   /** Evicted or over its deadline: overrides phase, reason and message. */
   readonly verdict?: PodVerdict;
@@ -31,7 +31,7 @@ export interface PodStatusInput extends StatusInput {
 export interface PodVerdict {
   readonly reason: string;
   readonly message: string;
-  /** A condition DisruptionTarget says so too. */
+  /** Whether the condition DisruptionTarget is set too. */
   readonly disrupted?: boolean;
 }
 
@@ -42,9 +42,9 @@ function startedInSandbox(pod: Pod, runtime: RuntimePod): boolean {
   return runtime.containers.some((c) => names.has(c.name) && c.createdAt >= sandbox.createdAt);
 }
 
-/** The phase that is said: a terminal one is never taken back. */
+/** Returns the phase to report. A terminal phase is never reverted. */
 function settledPhase(i: PodStatusInput, phase: string): string {
-  // An eviction gives way to how the containers ended; a deadline does not.
+  // An evicted Pod keeps its containers' terminal phase; an exceeded deadline always fails.
   if (i.verdict) return i.verdict.disrupted && isTerminalPhase(phase) ? phase : 'Failed';
   if (isTerminalPhase(i.pod.status?.phase)) return i.pod.status!.phase!;
   if (!isTerminalPhase(phase) && isTerminalPhase(i.old.phase)) return i.old.phase!;
@@ -56,7 +56,7 @@ function byName(all: readonly ContainerStatus[]): ReadonlyMap<string, ContainerS
 }
 
 /**
- * A Pod's status as the kubelet sees it; times of transition are set when it is written down.
+ * Computes a Pod's status. The status manager sets the transition times later.
  * Models: pkg/kubelet/kubelet_pods.go generateAPIPodStatus
  */
 export function podStatus(i: PodStatusInput): PodStatus {

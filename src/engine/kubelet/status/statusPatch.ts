@@ -25,7 +25,7 @@ const MERGED: Readonly<Record<string, string>> = {
   hostIPs: 'ip',
 };
 
-/** What changes an object: new fields, `null` for gone ones. */
+/** Returns the patch of an object: changed fields, and `null` for removed ones. */
 function objectPatch(old: Rec, now: Rec): Rec {
   const out: Record<string, unknown> = {};
   for (const k in now) if (now[k] !== undefined && !equal(old[k], now[k])) out[k] = now[k];
@@ -52,7 +52,7 @@ function listPatch(old: readonly Rec[], now: readonly Rec[], key: string): reado
 }
 
 /**
- * The strategic merge patch from a status to another, or undefined when they are equal.
+ * Returns the strategic merge patch from a status to another, or undefined when they are equal.
  * Models: pkg/util/pod PatchPodStatus
  */
 export function statusPatch(old: PodStatus, now: PodStatus): Rec | undefined {
@@ -73,7 +73,7 @@ function fieldPatch(k: string, old: unknown, now: unknown): unknown {
     : listPatch((old ?? []) as Rec[], (now ?? []) as Rec[], key);
 }
 
-/** Maps are merged by the server too, so that gone keys must be named. */
+/** The server merges maps too, so the patch must list removed keys. */
 function whole(old: unknown, now: unknown): unknown {
   if (typeof now !== 'object' || now === null || Array.isArray(now)) return now;
   const before = (old ?? {}) as Rec;
