@@ -40,6 +40,7 @@ const node: BuildOptions = {
       golden: 'src/tools/golden/golden.ts',
       bench: 'src/tools/bench/bench.ts',
     },
+    output: { chunkFileNames: '[name]-[hash].js' },
   },
 };
 
@@ -54,6 +55,8 @@ export default defineConfig(({ isSsrBuild }) => ({
     revisionPlugin(),
     isSsrBuild && spreadPlugin(),
   ],
+  // The package has no dependencies at run time: its builds include them.
+  ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),
   worker: { format: 'es' },
   resolve: {
     // monaco-yaml's worker manager imports a path that Monaco no longer has.

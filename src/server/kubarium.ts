@@ -1,32 +1,46 @@
-import { dirname, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { listen, USUAL_PORT } from './listen.ts';
-import { openBrowser } from './openBrowser.ts';
+#!/usr/bin/env node
+import { readFileSync } from 'node:fs';
+import { UsageError } from './Subcommand.ts';
+import { SUBCOMMANDS } from './subcommands.ts';
 
-const USAGE = `kubarium            serves the page on loopback and opens it: port ${USUAL_PORT}, or the next free one
-kubarium --port N   the same on a port of your choice`;
+const HELP = `Usage: kubarium [COMMAND] [FLAGS]
+
+${SUBCOMMANDS.map((c) => `  ${c.name.padEnd(8)}${c.summary}`).join('\n')}
+
+"kubarium COMMAND --help" lists the flags of a command, "kubarium --version" prints the version.`;
+
+const isHelp = (arg: string): boolean => arg === '--help' || arg === '-h';
+
+function version(): string {
+  const text = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
+  return (JSON.parse(text) as { version: string }).version;
+}
+
+/** Prints a line, to stderr unless the exit code is 0, and returns the code. */
+function exitWith(code: number, text: string): number {
+  (code === 0 ? process.stdout : process.stderr).write(`${text}\n`);
+  return code;
+}
 
 async function main(args: readonly string[]): Promise<number> {
-  const known = args.length === 0 || (args.length === 2 && args[0] === '--port');
-  const asked = args.length === 2 ? Number(args[1] === '' ? NaN : args[1]) : undefined;
-  const valid = asked === undefined || (Number.isInteger(asked) && asked >= 0 && asked <= 65_535);
-  if (!known || !valid) {
-    const modelled = args[0] === 'serve' || args[0] === 'run';
-    process.stderr.write(modelled ? `"${args[0]}" is not there yet.\n${USAGE}\n` : `${USAGE}\n`);
-    return 2;
+  const [first = '-'] = args;
+  if (isHelp(first) || first === 'help') return exitWith(0, HELP);
+  if (first === '--version') return exitWith(0, version());
+  const named = !first.startsWith('-');
+  const entry = named ? SUBCOMMANDS.find((c) => c.name === first) : SUBCOMMANDS[0];
+  if (!entry) return exitWith(2, `Unknown command "${first}"\n${HELP}`);
+  const command = await entry.load();
+  if (args.some(isHelp)) return exitWith(0, command.USAGE);
+  try {
+    return await command.main(args.slice(named ? 1 : 0));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return exitWith(2, `${error.message}\n${command.USAGE.split('\n', 1)[0]}`);
   }
-  const page = resolve(dirname(fileURLToPath(import.meta.url)), '../page');
-  const { port, busy } = await listen(page, asked);
-  if (busy !== undefined) process.stdout.write(`Port ${busy} is busy; taking ${port}.\n`);
-  const address = `http://127.0.0.1:${port}/`;
-  process.stdout.write(`Kubarium: ${address}\n`);
-  openBrowser(address);
-  return 0;
 }
 
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
-  process.exitCode = 1;
+  process.exitCode = exitWith(1, error instanceof Error ? error.message : String(error));
 }

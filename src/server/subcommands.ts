@@ -1,0 +1,19 @@
+import type { Subcommand } from './Subcommand.ts';
+
+/** A row of the table of sub-commands. */
+interface Entry {
+  readonly name: string;
+  /** One line for `kubarium --help`. */
+  readonly summary: string;
+  /** Imports the code, so that opening the page does not load the engine. */
+  readonly load: () => Promise<Subcommand>;
+}
+
+/** The sub-commands of `kubarium`. The first one is the default. */
+export const SUBCOMMANDS: readonly Entry[] = [
+  {
+    name: 'open',
+    summary: 'Serve the page on loopback and open it (the default; takes --port N)',
+    load: () => import('./open.ts'),
+  },
+];
