@@ -11,6 +11,7 @@ const ENGINE_PARTS = ['sim', 'api', 'etcd', 'apiserver', 'client', 'network', 's
 const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'engine/sim': [],
   'engine/api': ['engine/sim'],
+  'engine/shell': ['engine/sim'],
   'engine/etcd': ['engine/sim'],
   'engine/apiserver': ['engine/sim', 'engine/api', 'engine/etcd'],
   'engine/client': ['engine/sim', 'engine/api', 'engine/apiserver/Request.ts'],
@@ -31,6 +32,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   ],
   'engine/controllers': ['engine/sim', 'engine/api', 'engine/client', 'engine/controllers'],
   'engine/kubelet': [
+    'engine/shell',
     'engine/sim',
     'engine/api',
     'engine/client',
@@ -53,7 +55,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   ],
   scenarios: ['engine/api', 'engine/sim', 'protocol'],
   worker: ['engine', 'lab', 'protocol', 'scenarios'],
-  kubectl: ['engine/api', 'engine/sim', 'engine/apiserver/Request.ts', 'protocol'],
+  kubectl: ['engine/shell', 'engine/api', 'engine/sim', 'engine/apiserver/Request.ts', 'protocol'],
   library: ['engine', 'worker', 'protocol', 'kubectl', 'scenarios'],
   server: ['engine', 'worker', 'library', 'protocol', 'kubectl', 'scenarios'],
   tools: [''],
@@ -96,7 +98,7 @@ const CIRCLES = [
 ];
 
 /** What the engine may take from npm: synchronous, pure, free of ambient time and chance. */
-const ENGINE_PACKAGES = new Set(['yaml', 'ipaddr.js', '@bufbuild/re2', '@noble/hashes']);
+const ENGINE_PACKAGES = new Set(['yaml', 'ipaddr.js', '@bufbuild/re2', '@noble/hashes', 'unbash']);
 
 /** Banned in the engine, each with what to use instead. */
 const BANNED: readonly (readonly [RegExp, string])[] = [

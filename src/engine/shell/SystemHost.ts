@@ -1,0 +1,39 @@
+import type { FileSystem, User } from './FileSystem.ts';
+import type { Environment, Tool } from './Tool.ts';
+
+/** An output stream of a session. */
+export type Stream = 'stdout' | 'stderr';
+
+/** A process that the host starts. With its descendants it forms a session, named by its pid. */
+export interface NewSession {
+  readonly argv: readonly string[];
+  readonly env: Environment;
+  readonly cwd: string;
+  readonly user: User;
+  /** Standard input stays open for `System.input`. Otherwise it is empty. */
+  readonly stdin?: boolean;
+  /** The three standard streams are a terminal. Echo and line editing are left to the host. */
+  readonly tty?: boolean;
+}
+
+/** The surroundings of a `System`: a container, or the page's terminal. */
+export interface SystemHost {
+  readonly fs: FileSystem;
+  readonly hostname: string;
+  /** `sh` is BusyBox's ash instead of dash, and tools use BusyBox's messages. */
+  readonly busybox: boolean;
+  /** Time is virtual, so processes that compute without end are slowed down. */
+  readonly virtualTime: boolean;
+  /** Returns µs since 1970. */
+  now(): number;
+  /** Returns a number in [0, 1). */
+  random(): number;
+  /** Returns the program of a name without directory: the host's own, or `standardTool(name)`. */
+  tool(name: string): Tool | undefined;
+  /** Receives what a session writes. */
+  output(session: number, stream: Stream, text: string): void;
+  /** Is called for every process that ends, also by a signal. */
+  exited(pid: number, code: number): void;
+  /** Is called when a process has failed with `NotModelled`. */
+  notModelled?(feature: string): void;
+}
