@@ -18,10 +18,10 @@ export interface Alternative {
   /** Its own rules, where they are stricter than the kind's. */
   readonly validate?: Kind['validate'];
   readonly validateUpdate?: Kind['validateUpdate'];
-  /** Of a version of a custom resource. */
+  /** Set for a version of a custom resource. */
   readonly custom?: CustomTraits;
-  /** What every request in this version of a custom resource is warned of. */
+  /** Warning for every request in this version of a custom resource. */
   readonly deprecation?: string;
-  /** Names of fields in selectors that are called otherwise here. */
+  /** Selector fields that have another name in this version. */
   readonly selectors?: Readonly<Record<string, string>>;
 }

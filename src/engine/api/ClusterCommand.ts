@@ -15,7 +15,7 @@ export interface RequestCommand {
 export type Fault =
   /** Ends a machine or a process: SIGTERM, SIGKILL, or (machines mostly) loss of power. */
   | { readonly kind: 'stop'; readonly target: string; readonly how?: 'term' | 'kill' | 'power' }
-  /** Starts what was stopped; what runs stays as it is. */
+  /** Starts a stopped target; does nothing to a running one. */
   | { readonly kind: 'start'; readonly target: string }
   /** Stop and start at once. */
   | { readonly kind: 'restart'; readonly target: string; readonly how?: 'term' | 'kill' | 'power' }
@@ -38,14 +38,14 @@ export type Fault =
       /** 0 … 100 */
       readonly lossPercent?: number;
     }
-  /** Leaves a machine only so much of a resource (`40Mi`); without `available` it has enough again. */
+  /** Sets a machine's available amount of a resource (`40Mi`); omit `available` to reset it. */
   | {
       readonly kind: 'pressure';
       readonly target: string;
       readonly resource: 'memory' | 'ephemeral-storage';
       readonly available?: string;
     }
-  /** Makes all Links of a machine whole again. */
+  /** Restores all Links of a machine. */
   | { readonly kind: 'heal'; readonly target: string };
 
 /** Modes in which kube-proxy of a cluster can run; userspace as it was in 1.25, its last release. */
@@ -59,15 +59,15 @@ export type TrafficFrom =
   | { readonly at: 'pod' | 'node'; readonly name: string }
   | { readonly at: 'outside' };
 
-/** What may be done to a cluster from outside. Recorded with time and sequence: a run's input. */
+/** An action on a cluster from outside. Recorded with time and sequence as a run's input. */
 export type ClusterCommand =
   | RequestCommand
-  /** A watch or followed log; what it tells goes to the host. */
+  /** Opens a watch or followed log; its events are sent to the host. */
   | { readonly do: 'open'; readonly request: RequestCommand }
   /** Ends the stream that the command with this ticket opened. */
   | { readonly do: 'cancel'; readonly ticket: number }
   | { readonly do: 'fault'; readonly fault: Fault }
-  /** Every kube-scheduler takes this KubeSchedulerConfiguration, as its file would hold it. */
+  /** Sets the KubeSchedulerConfiguration of every kube-scheduler, in the form of its file. */
   | { readonly do: 'configureScheduler'; readonly configuration: unknown }
   /** Sends traffic by a client program: `curl http://web.default.svc`, `nslookup web`. */
   | { readonly do: 'traffic'; readonly from: TrafficFrom; readonly command: readonly string[] }

@@ -196,8 +196,8 @@ export class Transactor {
 }
 
 /**
- * What is to be written in its kind's form: fields in order, and what is always printed present.
- * Parts that are in it already are not walked again.
+ * Normalizes the object to write: fields in order, always-printed fields present. Skips parts that
+ * are already normalized.
  */
 function inForm(key: string, outcome: Committing['outcome']): Committing['outcome'] {
   const given = outcome.do === 'put' ? outcome.object : outcome.instead;
@@ -208,7 +208,7 @@ function inForm(key: string, outcome: Committing['outcome']): Committing['outcom
   return outcome.do === 'put' ? { ...outcome, object } : { ...outcome, instead: object };
 }
 
-/** What is told of a removed object: its last form, at the revision of its end. */
+/** Returns a removed object for the response: its last state, at the deletion's revision. */
 function removedForm({ outcome, old }: Committing, revision: number): KubeObject {
   if (outcome.do === 'delete' && outcome.instead) return outcome.instead;
   return readForm(old!.value as KubeObject, revision);

@@ -4,10 +4,10 @@ import type { PLog } from '../sim/PLog.ts';
 import type { PMap } from '../sim/PMap.ts';
 import { objectOf, prefixEnd, prefixOf, REGISTRY } from './storage.ts';
 
-/** A change as etcd told it. */
+/** A change received from etcd's watch. */
 export type Change = EtcdWatchReply['events'][number];
 
-/** What the cache keeps in its server's state. */
+/** The cache's part of the server's state. */
 export interface WatchCacheState {
   /** Revision up to which the cache is complete. */
   revision: number;
@@ -17,11 +17,11 @@ export interface WatchCacheState {
   readonly history: PLog<Change>;
 }
 
-/** How many changes are remembered for watches that start in the past. */
+/** Number of changes kept for watches that start at a past revision. */
 const HISTORY_MAX = 20_000;
 
 /**
- * All objects as etcd's watch told them, and the latest changes in order.
+ * All objects as received from etcd's watch, and the latest changes in order.
  * Models: apiserver pkg/storage/cacher watch_cache.go (one for all resources)
  */
 export class WatchCache {
@@ -43,7 +43,7 @@ export class WatchCache {
     s.history.reset(0);
   }
 
-  /** Begins with what a list of everything answered. */
+  /** Fills the cache from a list of all keys. */
   fill(kvs: readonly KeyValue[], revision: number): void {
     for (const kv of kvs) this.#state.cache.set(kv.key, kv);
     this.#state.revision = revision;
@@ -62,7 +62,7 @@ export class WatchCache {
     s.history.dropBefore(excess);
   }
 
-  /** Nothing changed up to this revision that was not told. */
+  /** Records that all changes up to this revision have been received. */
   advance(revision: number): void {
     if (revision > this.#state.revision) this.#state.revision = revision;
   }
@@ -76,7 +76,7 @@ export class WatchCache {
     return kv && objectOf(kv);
   }
 
-  /** Calls `f` for the records of a resource in key order, until it answers false. */
+  /** Calls `f` for the records of a resource in key order, until it returns false. */
   each(prefix: string, f: (kv: KeyValue) => boolean | void): void {
     this.#state.cache.range(prefix, prefixEnd(prefix), f);
   }
@@ -87,7 +87,10 @@ export class WatchCache {
     return out;
   }
 
-  /** Calls `f` for the changes after a revision, in order; false when they are forgotten. */
+  /**
+   * Calls `f` for the changes after a revision, in order; returns false when they are no longer in
+   * the history.
+   */
   since(revision: number, f: (c: Change) => void): boolean {
     const { history, oldest } = this.#state;
     if (revision < oldest) return false;
@@ -102,11 +105,11 @@ export class WatchCache {
     return true;
   }
 
-  /** Changes after this revision can still be told. */
+  /** Changes after this revision are still in the history. */
   get oldest(): number {
     return this.#state.oldest;
   }
 }
 
-/** Everything that is cached. */
+/** The key range that is cached. */
 export const EVERYTHING = { key: REGISTRY, end: prefixEnd(REGISTRY) } as const;

@@ -23,18 +23,18 @@ import type { Change, WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watchers.ts';
 import { kindOfKey, Transition, Watchers } from './Watchers.ts';
 
-/** How often watchers that asked for it are told how far the server is. */
+/** Interval of bookmarks, for watchers that requested them. */
 const BOOKMARK_US = MINUTE;
 
 const INITIAL_END = 'k8s.io/initial-events-end';
 
-/** What the hub keeps in its server's state. */
+/** The hub's part of the server's state. */
 interface WatchHubState {
   readonly watchers: PMap<number, Watcher>;
   watcherSeq: number;
 }
 
-/** Where a hub gets what it works with. */
+/** Dependencies of a hub. */
 interface Surroundings {
   readonly actor: Actor;
   readonly cache: WatchCache;
@@ -44,7 +44,7 @@ interface Surroundings {
 
 const blank = new Map<Kind, KubeObject>();
 
-/** An object of a kind with nothing but a version, as bookmarks hold it. */
+/** Returns an object of a kind with nothing but a version, as bookmarks hold it. */
 function bookmarkOf(kind: Kind, revision: number, initial: boolean): KubeObject {
   let empty = blank.get(kind);
   if (!empty) blank.set(kind, (empty = decode(kind.fields, {}).value as KubeObject));
@@ -55,16 +55,16 @@ function bookmarkOf(kind: Kind, revision: number, initial: boolean): KubeObject 
   return { ...empty, kind: kind.kind, apiVersion: apiVersionOf(kind), metadata };
 }
 
-/** An event of a custom resource as another version of it reads. */
+/** Converts a custom resource's event to another version. */
 function inVersion(event: WatchEvent, apiVersion: string): WatchEvent {
   return { ...event, object: { ...(event.object as KubeObject), apiVersion } };
 }
 
-/** A cause for what no write caused. */
+/** The cause of events that no write produced. */
 const NO_CAUSE = { cause: 0, root: 0 };
 
 /**
- * Opens watches, tells them what changes, and ends them.
+ * Opens watches, sends them changes, and closes them.
  * Models: apiserver pkg/storage/cacher/cacher.go, pkg/endpoints/handlers/watch.go
  */
 export class WatchHub {
@@ -80,18 +80,18 @@ export class WatchHub {
     this.#watchers.rebuild();
   }
 
-  /** Forgets all watches. */
+  /** Drops all watches. */
   clear(): void {
     this.#in.state.watchers.clear();
     this.#watchers.rebuild();
   }
 
-  /** The server starts: bookmarks go out from time to time. */
+  /** Starts the periodic bookmarks. */
   start(): void {
     this.#in.actor.after(BOOKMARK_US, 'apiserver.bookmark', undefined);
   }
 
-  /** Opens a watch; what it has missed is told at once. */
+  /** Opens a watch and sends the events that it has missed. */
   open(c: RequestContext, o: ListOptions, media: OutputMedia): ApiResponse | undefined {
     const { actor, state, cache } = this.#in;
     const given = o.resourceVersion;
@@ -123,7 +123,7 @@ export class WatchHub {
     return undefined;
   }
 
-  /** Everything there is, as ADDED; then, if asked for, that this was all. */
+  /** Sends all existing objects as ADDED, then the end-of-initial-events bookmark if `mark`. */
   #present(id: number, kind: Kind, mark: boolean): void {
     const { cache, state } = this.#in;
     const w = state.watchers.get(id)!;
@@ -136,7 +136,7 @@ export class WatchHub {
     this.#tell(id, kind, { type: 'BOOKMARK', object }, undefined);
   }
 
-  /** What changed since a revision; when that is forgotten, the watch ends with an error. */
+  /** Sends the changes since a revision. Ends the watch with an error when that is too old. */
   #missed(id: number, kind: Kind, from: number): boolean {
     const { cache, state } = this.#in;
     const w: Watcher = { ...state.watchers.get(id)!, after: from };
@@ -152,7 +152,7 @@ export class WatchHub {
     return false;
   }
 
-  /** Tells all whom a change concerns. */
+  /** Sends a change to all matching watchers. */
   onChange(change: Change): void {
     const kind = this.#kindOf(change.kv.key);
     if (!kind) return;
@@ -190,7 +190,7 @@ export class WatchHub {
     actor.send(actor.sim.actor(w.client), 'api.watch', data, { trace });
   }
 
-  /** The event as the watcher's `Accept` asks for it. */
+  /** Renders the event in the format of the watcher's `Accept`. */
   #shown(id: number, w: Watcher, kind: Kind, event: WatchEvent): WatchEvent {
     const { as, version } = w.media;
     if (event.type === 'ERROR') return event;
@@ -210,7 +210,7 @@ export class WatchHub {
     };
   }
 
-  /** Tells those who asked for it how far this server is, so that they can go on from there. */
+  /** Sends the current revision to watchers that allow bookmarks, so that they can resume there. */
   bookmark(): void {
     const { actor, state } = this.#in;
     actor.after(BOOKMARK_US, 'apiserver.bookmark', undefined);
@@ -219,7 +219,7 @@ export class WatchHub {
     });
   }
 
-  /** A watcher that is ahead of this server is not told of a revision before its own. */
+  /** Sends a bookmark, unless the watcher is ahead of this server. */
   #mark(id: number, w: Watcher): void {
     if (this.#in.cache.revision < w.after) return;
     const kind = this.#kindOf(w.prefix);
@@ -228,7 +228,7 @@ export class WatchHub {
     this.#tell(id, kind, { type: 'BOOKMARK', object }, undefined);
   }
 
-  /** The client gave a watch up. */
+  /** Closes a watch that the client cancelled. */
   cancel(d: { readonly id: number; readonly client: number }): void {
     this.#in.state.watchers.forEach((w, id) => {
       if (w.call === d.id && w.client === d.client) {
@@ -237,7 +237,7 @@ export class WatchHub {
     });
   }
 
-  /** Ends the watches that a key concerns; their clients open them again from where they were. */
+  /** Closes the watches that cover a key; their clients resume from their last revision. */
   endAt(key: string): void {
     const { actor, state } = this.#in;
     for (const id of state.watchers.keys()) {
@@ -248,7 +248,7 @@ export class WatchHub {
     }
   }
 
-  /** The time that a watch asked for is over. */
+  /** Closes a watch at its timeout. */
   expire(id: number): void {
     const { actor, state } = this.#in;
     const w = state.watchers.get(id);
@@ -258,7 +258,7 @@ export class WatchHub {
     actor.send(actor.sim.actor(w.client), 'api.closed', { id: w.call, reason: 'timeout' });
   }
 
-  /** All connections end. */
+  /** Closes all watches. */
   closeAll(reason: string): void {
     const { actor, state } = this.#in;
     state.watchers.forEach((w) => {

@@ -15,18 +15,18 @@ export interface Watcher {
   readonly client: number;
   readonly call: number;
   readonly resource: string;
-  /** Keys it looks at begin so. */
+  /** Prefix of the watched keys. */
   readonly prefix: string;
   readonly labels: readonly Requirement[];
   readonly fields: readonly Requirement[];
   readonly bookmarks: boolean;
-  /** Changes up to this revision are of no concern. */
+  /** Changes up to this revision are skipped. */
   readonly after: number;
   readonly media: OutputMedia;
   readonly include: string;
-  /** The version that was asked for, where it is not the stored one: `events.k8s.io/v1`. */
+  /** The requested version, when it differs from the stored one: `events.k8s.io/v1`. */
   readonly version?: string;
-  /** As a Table: the columns were told with the first event. */
+  /** For Table output: true once the columns were sent, with the first event. */
   readonly told: boolean;
 }
 
@@ -39,12 +39,12 @@ export interface Delivery {
 
 const byResource = new Map(KINDS.map((k) => [k.resource, k]));
 
-/** The kind that a storage key belongs to. */
+/** Returns the kind that a storage key belongs to. */
 export function kindOfKey(key: string): Kind | undefined {
   return byResource.get(key.slice(REGISTRY.length, key.indexOf('/', REGISTRY.length)));
 }
 
-/** Pods are mostly watched by node, single objects by name: such watchers are found by the value. */
+/** Pods are mostly watched by node and single objects by name, so such watchers are indexed. */
 const NODE = 'spec.nodeName';
 const NAME = 'metadata.name';
 
@@ -53,11 +53,10 @@ function wanted(w: Watcher, field: string): string | undefined {
   return r?.values[0];
 }
 
-/** Nobody. */
 const NONE: readonly never[] = [];
 
 /**
- * The watches open at one API server, and who is told of a change.
+ * The open watches of one API server; finds those that match a change.
  * Models: apiserver pkg/storage/cacher (cacheWatcher, indexedWatchers)
  */
 export class Watchers {
@@ -71,7 +70,7 @@ export class Watchers {
     this.#map = map;
   }
 
-  /** Makes the derived indexes anew. */
+  /** Rebuilds the derived indexes. */
   rebuild(): void {
     this.#plain = new Map();
     this.#onNode = new Map();
@@ -79,7 +78,7 @@ export class Watchers {
     this.#map.forEach((w, id) => void this.#idsLike(w).push(id));
   }
 
-  /** Ids only rise. */
+  /** Adds a watcher. Ids must be increasing. */
   add(id: number, w: Watcher): void {
     this.#map.set(id, w);
     this.#idsLike(w).push(id);
@@ -93,7 +92,7 @@ export class Watchers {
     ids.splice(ids.indexOf(id), 1);
   }
 
-  /** Who is told what of a change, in the order in which the watches were opened. */
+  /** Returns each matching watcher's event for a change, in the order the watches were opened. */
   deliveries(change: Change, kind: Kind): readonly Delivery[] {
     const plain = this.#withName(this.#plain.get(placeOf(kind)) ?? NONE, change, kind);
     const ids = kind.kind === 'Pod' ? this.#withNodes(plain, change) : plain;
@@ -108,14 +107,14 @@ export class Watchers {
     return out;
   }
 
-  /** With those that watch this object only. */
+  /** Adds the watchers of this single object. */
   #withName(plain: readonly number[], { kv }: Change, kind: Kind): readonly number[] {
     const more = this.#named.get(placeOf(kind))?.get(kv.key.slice(kv.key.lastIndexOf('/') + 1));
     if (!more || more.length === 0) return plain;
     return [...plain, ...more].sort((x, y) => x - y);
   }
 
-  /** With those that watch the node where the Pod is or was. */
+  /** Adds the watchers of the Pod's current or previous node. */
   #withNodes(plain: readonly number[], { type, kv, prev }: Change): readonly number[] {
     const now = type === 'PUT' ? this.#onNode.get(nodeNameOf(kv.value)) : undefined;
     const before = prev ? this.#onNode.get(nodeNameOf(prev.value)) : undefined;
@@ -158,7 +157,7 @@ export class Transition {
     this.before = change.prev && objectOf(change.prev);
   }
 
-  /** What a watcher is told; undefined when the change is none of its business. */
+  /** Returns the event for a watcher, or undefined when the change does not match it. */
   eventFor(w: Watcher, kind: Kind): WatchEvent | undefined {
     const { kv } = this.#change;
     if (kv.modRevision <= w.after || !kv.key.startsWith(w.prefix)) return undefined;
@@ -168,7 +167,7 @@ export class Transition {
     return was ? this.#told('DELETED') : undefined;
   }
 
-  /** Watchers share the event. */
+  /** Returns the event of a type, shared between watchers. */
   #told(type: 'ADDED' | 'MODIFIED' | 'DELETED'): WatchEvent {
     if (this.#event?.type !== type) {
       this.#event = { type, object: type === 'DELETED' ? this.#lastForm() : this.now };
@@ -176,7 +175,10 @@ export class Transition {
     return this.#event!;
   }
 
-  /** The object as a DELETED event shows it: the last state with the deletion's resourceVersion. */
+  /**
+   * Returns the object as a DELETED event shows it: the last state with the deletion's
+   * resourceVersion.
+   */
   #lastForm(): KubeObject {
     const { prev, kv } = this.#change;
     return readForm(prev!.value as KubeObject, kv.modRevision);

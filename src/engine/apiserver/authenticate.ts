@@ -5,17 +5,17 @@ import type { Environment } from './Task.ts';
 
 const ANONYMOUS: UserInfo = { username: 'system:anonymous', groups: ['system:unauthenticated'] };
 
-/** Bearer tokens of a `--token-auth-file`, with whom they stand for. */
+/** Users by bearer token, as in a `--token-auth-file`. */
 export type TokenFile = Readonly<Record<string, UserInfo>>;
 
-/** Who sent a request: its client's certificate or token; anonymous without either. */
+/** Returns a request's user, from its certificate or token; anonymous without either. */
 export function userOf(r: ApiRequest): UserInfo {
   return r.user ?? ANONYMOUS;
 }
 
 /**
- * Finds who asks by the request's bearer token, where the connection does not say. A token that
- * nobody knows is refused; other schemes count as none, which is anonymous.
+ * Authenticates a request by its bearer token, unless the connection already has a user. Rejects
+ * unknown tokens; other schemes count as anonymous.
  * Models: apiserver pkg/authentication/request/bearertoken, pkg/authentication/token/tokenfile
  */
 export function authenticate(

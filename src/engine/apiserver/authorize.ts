@@ -33,8 +33,8 @@ const OWN_ACCOUNTS = 'system:serviceaccount:kube-system:';
 const ACCOUNTS = 'system:serviceaccount:';
 
 /**
- * Administrators, and the cluster's own components, which are not asked for their rights: their
- * users, nodes, and what runs in kube-system.
+ * Whether a user skips authorization: administrators and the cluster's own components (their users,
+ * nodes, and workloads in kube-system).
  */
 export function isTrusted(user: UserInfo): boolean {
   if (user.groups.includes('system:masters') || user.groups.includes('system:nodes')) return true;
@@ -43,7 +43,7 @@ export function isTrusted(user: UserInfo): boolean {
   return !username.startsWith(ACCOUNTS) || username.startsWith(OWN_ACCOUNTS);
 }
 
-/** What a request wants to do. */
+/** Returns a request's authorization attributes. */
 export function accessOf(r: ApiRequest, info: RequestInfo): Access {
   return {
     verb: verbOf(r, info),
@@ -56,7 +56,10 @@ export function accessOf(r: ApiRequest, info: RequestInfo): Access {
   };
 }
 
-/** The refusal of what somebody may not do. Models: apiserver handlers/responsewriters Forbidden */
+/**
+ * Returns the 403 response for a denied access.
+ * Models: apiserver handlers/responsewriters Forbidden
+ */
 export function refused(user: UserInfo, a: Access): ApiResponse {
   const who = `User ${JSON.stringify(user.username)} cannot ${a.verb}`;
   if (a.path !== '') return forbiddenText(`forbidden: ${who} path ${JSON.stringify(a.path)}`, {});
@@ -75,7 +78,7 @@ export function refused(user: UserInfo, a: Access): ApiResponse {
 }
 
 /**
- * Whether who asks may do so, by roles and bindings: the refusal, or undefined.
+ * Authorizes a request by roles and bindings. Returns the rejection, or undefined.
  * Models: apiserver pkg/endpoints/filters/authorization.go
  */
 export function authorize(

@@ -1,12 +1,12 @@
 import type { ApiCall } from './Request.ts';
 
-/** What the steps of a request carry: the call itself, a read or a task, or a task being written. */
+/** The data of a request's steps: the call itself, a read or a task, or a task being written. */
 export type Handling =
   | ApiCall
   | { readonly call: ApiCall }
   | { readonly task: { readonly call: ApiCall } };
 
-/** The call that a step belongs to. */
+/** Returns the call that a step belongs to. */
 export function callOf(d: Handling): ApiCall {
   if ('task' in d) return d.task.call;
   return 'call' in d ? d.call : d;

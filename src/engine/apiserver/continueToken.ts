@@ -1,8 +1,8 @@
-/** Where a list goes on. Models: apiserver pkg/storage/continue.go */
+/** The position at which a paged list continues. Models: apiserver pkg/storage/continue.go */
 export interface ContinueFrom {
   /** Revision of the list's first page. */
   readonly revision: number;
-  /** Key below the list's prefix to go on from. */
+  /** Key below the list's prefix to continue from. */
   readonly start: string;
 }
 
@@ -27,7 +27,7 @@ function utf8(c: string): readonly number[] {
   );
 }
 
-/** Bytes as one character each, or where the text is no base64. */
+/** Decodes base64 to one character per byte, or returns the offset of the invalid character. */
 function decode(text: string): string | number {
   let out = '';
   let bits = 0;
@@ -44,12 +44,12 @@ function decode(text: string): string | number {
   return text.length % 4 === 1 ? text.length - 1 : out;
 }
 
-/** A token as lists give it out. */
+/** Encodes a list's continue token. */
 export function continueToken(revision: number, start: string): string {
   return encode(JSON.stringify({ v: 'meta.k8s.io/v1', rv: revision, start: `${start}\0` }));
 }
 
-/** Reads a token; text says why it is none. */
+/** Decodes a token, or returns an error message. */
 export function readContinueToken(token: string): ContinueFrom | string {
   const bytes = decode(token);
   if (typeof bytes === 'number') {

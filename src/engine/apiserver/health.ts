@@ -51,11 +51,11 @@ export const HEALTH_PATHS: readonly string[] = Object.entries(CHECKS).flatMap(([
   ...checks.map((c) => `/${root}/${c}`),
 ]);
 
-/** What a request wants to have checked. */
+/** The checks that a health request selects. */
 export interface HealthQuestion {
   readonly root: string;
   readonly checks: readonly string[];
-  /** One check was named in the path: its own words are the answer. */
+  /** True when the path names one check; the response is then that check's own output. */
   readonly single: boolean;
   readonly excluded: readonly string[];
   readonly verbose: boolean;
@@ -81,7 +81,8 @@ export function healthQuestion({ path, query }: ApiRequest): HealthQuestion | un
 }
 
 /**
- * Answers a health endpoint: `ok`, or a line for each check when one failed or `verbose` was given.
+ * Returns the response of a health endpoint: `ok`, or a line for each check when one failed or
+ * `verbose` was given.
  * Models: apiserver pkg/server/healthz handleRootHealth, adaptCheckToHandler
  */
 export function healthAnswer(q: HealthQuestion, failures: Failures): ApiResponse {

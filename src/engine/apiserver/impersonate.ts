@@ -14,7 +14,7 @@ const AUTHN = 'authentication.k8s.io';
 
 type Lookup = Pick<Environment, 'get' | 'list'>;
 
-/** Whom the headers of a request name; undefined when they name nobody. */
+/** Returns the user in a request's impersonation headers, or undefined without such headers. */
 function wanted(r: ApiRequest): UserInfo | ApiResponse | undefined {
   const username = r.headers?.['impersonate-user'] ?? '';
   const group = r.headers?.['impersonate-group'];
@@ -30,7 +30,7 @@ function wanted(r: ApiRequest): UserInfo | ApiResponse | undefined {
   return badRequest(`requested ${info} without impersonating a user name`);
 }
 
-/** What must be allowed to become somebody, in one of the two ways. */
+/** Returns the permissions needed to impersonate a user, in one of the two modes. */
 function rights(u: UserInfo, verb: string, group: string): readonly Access[] {
   const base = { verb, group, subresource: '', namespace: '', path: '' };
   const account = accountOf(u.username);
@@ -47,7 +47,7 @@ function modeOf(u: UserInfo): string {
   return u.groups.length === 0 && accountOf(u.username) ? 'serviceaccount' : 'user-info';
 }
 
-/** Who the named one is, with the groups that come by themselves. */
+/** Returns the impersonated user with the implicit groups added. */
 function become(u: UserInfo): UserInfo {
   const account = accountOf(u.username);
   const own = u.groups.length === 0 && account ? accountGroups(account.namespace) : u.groups;
@@ -57,8 +57,8 @@ function become(u: UserInfo): UserInfo {
 }
 
 /**
- * A request in the name of somebody else, if who asks may do that: by rights on the one named and on
- * what is asked for, or by the older right to `impersonate`.
+ * Applies impersonation if the requesting user is allowed to: by permissions on both the target
+ * user and the action, or by the older `impersonate` permission.
  * Models: apiserver pkg/endpoints/filters/impersonation
  */
 export function impersonate(

@@ -1,10 +1,10 @@
 import type { ApiResponse } from './Request.ts';
 import { failure } from './status.ts';
 
-/** How an answer is to look. Models: apiserver pkg/endpoints/handlers/negotiation */
+/** The format of a response. Models: apiserver pkg/endpoints/handlers/negotiation */
 export interface OutputMedia {
   readonly yaml: boolean;
-  /** What the object is turned into; undefined: itself. */
+  /** The type that the object is converted to; undefined for no conversion. */
   readonly as: 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList' | undefined;
   /** Version of meta.k8s.io for `as`. */
   readonly version: string;
@@ -45,7 +45,7 @@ function accepts(type: string, offered: string): boolean {
   return type === offered || type === '*/*' || type === 'application/*';
 }
 
-/** What a clause asks of a media type; undefined when it asks for what is not there. */
+/** Returns the format that a clause requests, or undefined when it is not supported. */
 function optionsOf(c: Clause, offered: string): OutputMedia | undefined {
   const yaml = offered === 'application/yaml';
   const { as, v, g } = c.params;
@@ -73,7 +73,7 @@ function choose(header: string): OutputMedia | ApiResponse {
 }
 
 /**
- * Reads `Accept`; answers 406 when nothing that it names is offered. Protobuf is named among the
+ * Reads `Accept`; returns 406 when nothing that it names is offered. Protobuf is named among the
  * offers as upstream does but never chosen: objects travel decoded.
  */
 export function negotiate(accept: string | undefined): OutputMedia | ApiResponse {

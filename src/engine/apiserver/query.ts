@@ -20,13 +20,13 @@ export function flag(r: ApiRequest, name: string): boolean | undefined {
   return text !== 'false' && text !== '0';
 }
 
-/** An integer, or Go's words for text that is none. */
+/** Parses an integer, or returns Go's error message. */
 export function parseInteger(text: string): number | string {
   if (/^[+-]?\d+$/.test(text)) return Number(text);
   return `strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`;
 }
 
-/** A resourceVersion, or Go's words for text that is none. */
+/** Parses a resourceVersion, or returns Go's error message. */
 export function parseVersion(text: string): number | string {
   if (/^\d+$/.test(text)) return Number(text);
   return `strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`;

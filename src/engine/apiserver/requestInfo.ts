@@ -3,7 +3,7 @@ import type { Kind } from '../api/Kind.ts';
 import { alternativeOf, isServed, kindOfResource } from '../api/kinds.ts';
 import { emptyKind, isOtherVersion } from './discovery/otherResources.ts';
 
-/** What a path names. Models: apiserver pkg/endpoints/request/requestinfo.go */
+/** The parsed path of a request. Models: apiserver pkg/endpoints/request/requestinfo.go */
 export interface RequestInfo {
   readonly path: string;
   /** The path is below `/api/<version>/` or `/apis/<group>/<version>/`. */
@@ -11,9 +11,9 @@ export interface RequestInfo {
   /** '' for core. */
   readonly group: string;
   readonly apiVersion: string;
-  /** What is stored of it. */
+  /** The stored kind. */
   readonly kind: Kind | undefined;
-  /** The kind is asked for under another group or version than it is stored. */
+  /** Set when the requested group or version differs from the stored one. */
   readonly alternative: Alternative | undefined;
   readonly resource: string;
   /** '' for cluster scope or all namespaces. */
@@ -21,7 +21,7 @@ export interface RequestInfo {
   /** '' for a collection. */
   readonly name: string;
   readonly subresource: string;
-  /** `/api/v1/watch/…`: a watch without saying so. */
+  /** True for `/api/v1/watch/…`, a watch without the query parameter. */
   readonly watch: boolean;
   /** The group version is served, whatever the resource. */
   readonly served: boolean;
@@ -90,7 +90,7 @@ function isOwnSubresource(part: string): boolean {
   return part === 'status' || part === 'finalize';
 }
 
-/** Reads a path. Remembers what it read. */
+/** Parses a path and caches the result. */
 export function requestInfo(path: string): RequestInfo {
   const known = cache.get(path);
   if (known) return known;

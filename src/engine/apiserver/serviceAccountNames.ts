@@ -1,6 +1,6 @@
 const PREFIX = 'system:serviceaccount:';
 
-/** The ServiceAccount behind a user name. Models: apiserver serviceaccount SplitUsername */
+/** Parses a ServiceAccount's user name. Models: apiserver serviceaccount SplitUsername */
 export function accountOf(username: string): { namespace: string; name: string } | undefined {
   if (!username.startsWith(PREFIX)) return undefined;
   const [namespace, name, ...rest] = username.slice(PREFIX.length).split(':');

@@ -26,7 +26,7 @@ export interface StatusDetails {
   readonly retryAfterSeconds?: number;
 }
 
-/** A Status that tells of a failure. */
+/** Returns a failure Status. */
 export function failure(
   code: number,
   reason: string,
@@ -54,7 +54,7 @@ function detailsOf(k: Pick<Kind, 'group' | 'resource'>, name: string): StatusDet
   };
 }
 
-/** `pods`, `deployments.apps`. */
+/** Returns the qualified resource name: `pods`, `deployments.apps`. */
 export function qualified(k: Pick<Kind, 'group' | 'resource'>): string {
   return k.group === '' ? k.resource : `${k.resource}.${k.group}`;
 }
@@ -72,12 +72,12 @@ export function notFound(k: Pick<Kind, 'group' | 'resource'>, name: string): Api
   return failure(404, 'NotFound', message, detailsOf(k, name));
 }
 
-/** An unknown resource of a served group version. */
+/** Returns 404 for an unknown resource of a served group version. */
 export function noSuchResource(): ApiResponse {
   return failure(404, 'NotFound', 'the server could not find the requested resource', {});
 }
 
-/** A path below which nothing is served. */
+/** Returns 404 for a path below which nothing is served. */
 export function noSuchPath(): ApiResponse {
   const headers = { 'Content-Type': 'text/plain; charset=utf-8' };
   return { code: 404, headers, body: '404 page not found\n' };
@@ -97,7 +97,7 @@ export function conflict(k: Kind, name: string, why: string): ApiResponse {
   return conflictNamed(k, name, why);
 }
 
-/** A conflict about something that is named by more (or less) than a kind: `pods/binding`. */
+/** Returns 409 for a resource name that need not be a kind's, such as `pods/binding`. */
 export function conflictNamed(
   k: Pick<Kind, 'group' | 'resource'>,
   name: string,
@@ -107,7 +107,7 @@ export function conflictNamed(
   return failure(409, 'Conflict', message, detailsOf(k, name));
 }
 
-/** What a client reads that wrote an object which has changed since. */
+/** The conflict message for a write with a stale resourceVersion. */
 export const MODIFIED =
   'the object has been modified; please apply your changes to the latest version and try again';
 
@@ -141,21 +141,21 @@ export function invalidObject(
   });
 }
 
-/** The watch or list asked for a past that is forgotten. */
+/** Returns 410 for a watch or list at a revision that is no longer available. */
 export function expired(message: string): ApiResponse {
   return failure(410, 'Expired', message);
 }
 
-/** The watch cache is not filled yet. Models: cacher.go, errors.NewTooManyRequests */
+/** Returns 429 while the watch cache is not filled. Models: cacher.go, errors.NewTooManyRequests */
 export function initializing(): ApiResponse {
   const details = { retryAfterSeconds: 30 };
   return failure(429, 'TooManyRequests', 'storage is (re)initializing', details);
 }
 
-/** A message to etcd is not sent beyond it. Models: etcd client/v3 defaultMaxCallSendMsgSize */
+/** Maximum size of a message to etcd. Models: etcd client/v3 defaultMaxCallSendMsgSize */
 const SENT_BYTES_MAX = 2 * 1024 * 1024;
 
-/** The store has refused a request, or did not answer; its error stands alone. */
+/** Returns etcd's error, unwrapped, for a request that it rejected or that timed out. */
 export function storeError(r: EtcdResponse): ApiResponse {
   if (r.type !== 'error' || r.reason !== 'tooLarge') {
     return plainError('etcdserver: request timed out');
@@ -172,8 +172,7 @@ export function notModelled(what: string): ApiResponse {
   return failure(501, 'NotImplemented', `not modelled: ${what}`);
 }
 
-/** An error of the server's own that has no reason: 500 with the text alone. */
-/** The server itself cannot. Models: apierrors.NewInternalError */
+/** Returns 500 with the reason InternalError. Models: apierrors.NewInternalError */
 export function serverError(message: string): ApiResponse {
   const causes = [{ message }];
   return failure(500, 'InternalError', `Internal error occurred: ${message}`, { causes });
@@ -186,8 +185,9 @@ export function plainError(message: string): ApiResponse {
 const PANIC = 'This request caused apiserver to panic. Look in the logs for details.';
 
 /**
- * The answer to a request whose handling threw. The texts of a JavaScript engine's own errors differ
- * between browsers and an answer is part of the state hash, so of those only the name is given.
+ * Returns the response to a request whose handling threw. The texts of a JavaScript engine's own
+ * errors differ between browsers and a response is part of the state hash, so of those only the
+ * name is given.
  * Models: apiserver pkg/server/filters/wrap.go WithPanicRecovery
  */
 export function panicked(error: unknown): ApiResponse {
@@ -196,12 +196,12 @@ export function panicked(error: unknown): ApiResponse {
   return serverError(`${PANIC} (fault of the simulation: ${name})`);
 }
 
-/** What go-restful answers before a handler is reached. */
+/** Returns the 415 that go-restful sends before a handler is reached. */
 export function unsupportedMediaType(): ApiResponse {
   return failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
 }
 
-/** A patch of a type that custom resources do not take. */
+/** Returns the error for a patch type that custom resources do not support. */
 export function unsupportedPatch(): ApiResponse {
   const types =
     'application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml';
@@ -209,30 +209,32 @@ export function unsupportedPatch(): ApiResponse {
   return failure(415, 'UnsupportedMediaType', `${text}: ${types}`);
 }
 
-/** 422 without a word of why, as for a JSON patch that cannot be applied. */
+/** Returns 422 without a reason, as for a JSON patch that cannot be applied. */
 export function unprocessable(): ApiResponse {
   const message = 'the server rejected our request due to an error in our request';
   return failure(422, 'Invalid', message, {});
 }
 
-/** An invalid query parameter or options object: `CreateOptions`, `ListOptions` … */
+/**
+ * Returns 422 for an invalid query parameter or options object: `CreateOptions`, `ListOptions` …
+ */
 export function invalidOptions(kind: string, errors: readonly FieldError[]): ApiResponse {
   return invalidObject({ group: 'meta.k8s.io', kind }, '', errors);
 }
 
-/** The patch made something that is no object of the kind. */
+/** Returns 422 for a patch whose result is not a valid object of the kind. */
 export function invalidPatch(patch: string, why: string): ApiResponse {
   const error = invalid('patch', patch, why);
   return invalidObject({ group: '', kind: '' }, '', [error]);
 }
 
-/** A write that needs the version of what it writes, and had none. */
+/** Returns 422 for an update without the required resourceVersion. */
 export function versionRequired(k: Kind, name: string): ApiResponse {
   const error = invalid('metadata.resourceVersion', 0, 'must be specified for an update');
   return invalidObject({ group: k.group, kind: k.resource }, name, [error]);
 }
 
-/** The answer to a deletion. */
+/** Returns the success Status of a deletion. */
 export function deleted(k: Kind, name: string, uid: string): ApiResponse {
   const body: Status = {
     kind: 'Status',
@@ -252,7 +254,7 @@ export function warned(r: ApiResponse, warnings: readonly string[]): ApiResponse
   return { ...r, headers: { ...r.headers, Warning: [...new Set(all)] } };
 }
 
-/** The response with a warning that stands before its others. */
+/** Prepends a warning to a response's warnings. */
 export function warnedFirst(r: ApiResponse, warning: string): ApiResponse {
   const old = r.headers?.['Warning'] ?? [];
   const all = [warningText(warning), ...(typeof old === 'string' ? [old] : old)];
@@ -270,7 +272,7 @@ export function withMessage(r: ApiResponse, f: (message: string) => string): Api
   return { ...r, body: { ...body, message: f(body.message ?? '') } };
 }
 
-/** A read of a version that has not come yet. */
+/** Returns the error for a read of a future resourceVersion. */
 export function tooLargeVersion(asked: number, current: number): ApiResponse {
   const message = `Timeout: Too large resource version: ${asked}, current: ${current}`;
   const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];

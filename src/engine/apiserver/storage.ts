@@ -2,7 +2,7 @@ import type { Kind } from '../api/Kind.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { KeyValue } from '../etcd/EtcdApi.ts';
 
-/** Where all objects lie in etcd. */
+/** Prefix of all object keys in etcd. */
 export const REGISTRY = '/registry/';
 
 /** The end of a range over a prefix. */
@@ -17,7 +17,7 @@ export function prefixOf(resource: string, namespace: string): string {
   return namespace === '' ? base : `${base}${namespace}/`;
 }
 
-/** Under which name a kind's objects lie. */
+/** Returns the key segment under which a kind's objects are stored. */
 export function placeOf(k: Pick<Kind, 'resource' | 'custom'>): string {
   return k.custom?.place ?? k.resource;
 }
@@ -29,7 +29,7 @@ export function keyOf(k: Kind, namespace: string, name: string): string {
 
 const read = new WeakMap<object, KubeObject>();
 
-/** A copy with other metadata that decoding knows again as what it made. */
+/** Returns a copy with other metadata that `decode` still recognizes as decoded. */
 export function withMetadata(o: KubeObject, metadata: object): KubeObject {
   const out = emptyLike(o);
   const from = o as Readonly<Record<string, unknown>>;
@@ -38,12 +38,12 @@ export function withMetadata(o: KubeObject, metadata: object): KubeObject {
   return out as KubeObject;
 }
 
-/** An object without fields that decoding knows as of the same struct. */
+/** Returns an empty object that `decode` recognizes as the same struct. */
 export function emptyLike(o: object): Record<string, unknown> {
   return new (o.constructor as new () => Record<string, unknown>)();
 }
 
-/** A stored value as it reads at a revision; the fields of its metadata stay in their order. */
+/** Adds a revision to a stored value as its resourceVersion; keeps the metadata's field order. */
 export function readForm(value: KubeObject, revision: number): KubeObject {
   const old = value.metadata as Readonly<Record<string, unknown>>;
   const metadata = emptyLike(old);
@@ -55,14 +55,14 @@ export function readForm(value: KubeObject, revision: number): KubeObject {
 }
 
 /**
- * The stored object with its resourceVersion, as readers see it. A stored value belongs to one
- * revision, so the answer is made once and shared by all API servers.
+ * Returns the stored object with its resourceVersion, as readers see it. A stored value belongs to
+ * one revision, so the result is made once and shared by all API servers.
  */
 export function objectOf(kv: KeyValue): KubeObject {
   return firstRead(kv.value as KubeObject, kv.modRevision);
 }
 
-/** As `objectOf`, of a value that was stored at a revision. */
+/** Like `objectOf`, for a value and the revision at which it was stored. */
 export function firstRead(value: KubeObject, revision: number): KubeObject {
   let o = read.get(value);
   if (!o) {
@@ -72,7 +72,7 @@ export function firstRead(value: KubeObject, revision: number): KubeObject {
   return o;
 }
 
-/** What is stored: the object without its resourceVersion. */
+/** Returns the object as it is stored: without its resourceVersion. */
 export function storedForm(o: KubeObject): KubeObject {
   const old = (o.metadata ?? {}) as Readonly<Record<string, unknown>>;
   if (o.metadata && old['resourceVersion'] === undefined) return o;

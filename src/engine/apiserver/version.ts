@@ -1,6 +1,6 @@
 import type { ApiResponse } from './Request.ts';
 
-/** What `/version` tells; build details are ours. Models: apimachinery pkg/version Info */
+/** The body of `/version`; build details are ours. Models: apimachinery pkg/version Info */
 const VERSION = {
   major: '1',
   minor: '36',
@@ -17,7 +17,7 @@ const VERSION = {
   platform: 'linux/amd64',
 };
 
-/** Answers `/version`; undefined for other paths. */
+/** Serves `/version`; undefined for other paths. */
 export function version(path: string): ApiResponse | undefined {
   return path === '/version' || path === '/version/' ? { code: 200, body: VERSION } : undefined;
 }

@@ -13,13 +13,12 @@ import { VolumeProvisioner } from './VolumeProvisioner.ts';
 
 /**
  * The process `client/cloud-controller-manager`: the lab's cloud, outside of the cluster as
- * cloud-provider-kind is. Of a cloud-controller-manager's controllers it has the one for Services,
- * and beside it what makes volumes.
+ * cloud-provider-kind is. It runs only the Service controller and a volume provisioner.
  */
 export class CloudActor extends Actor {
   readonly balancers: LoadBalancers;
 
-  /** `servers` answers the API servers behind the cluster's address. */
+  /** `servers` returns the API servers behind the cluster's address. */
   constructor(sim: Simulation, servers: () => readonly Actor[]) {
     super(sim, OUTSIDE, 'cloud-controller-manager');
     const groups = ['system:serviceaccounts', 'system:authenticated'];

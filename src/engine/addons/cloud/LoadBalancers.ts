@@ -11,17 +11,17 @@ import type { RouteSources } from './balancerRoutes.ts';
 import { backendOf, BY_EXTERNAL_IP } from './balancerRoutes.ts';
 import { balancerSpec, FINALIZER, isHeld, wantsBalancer } from './serviceFacts.ts';
 
-/** The lab's addresses: a range that documentation may use. */
+/** The lab's address pool: a range reserved for documentation. */
 const POOL = '203.0.113.';
 const FIRST = 10;
 const LAST = 250;
 
-/** Making a balancer, or taking it away, takes so long; an input, not Kubernetes' own. */
+/** Time to create or delete a balancer; an assumption, not a Kubernetes value. */
 const BUILD_US = SECOND;
 
 /**
- * What a cloud does for Services of type LoadBalancer: an address of the lab's pool for each, and a
- * way from outside to the nodes. The addresses of `externalIPs` lead to the nodes, too.
+ * Implements Services of type LoadBalancer: assigns each an address from the lab's pool and routes
+ * outside traffic to the nodes. `externalIPs` are routed to the nodes too.
  * Models: cloud-provider controllers/service
  */
 export class LoadBalancers implements Part {
@@ -62,7 +62,7 @@ export class LoadBalancers implements Part {
     });
   }
 
-  /** The node that a packet from outside is led to; undefined: the address is nobody's. */
+  /** Returns the node that gets a packet from outside; undefined for an unassigned address. */
   machineFor(p: Tuple): string | undefined {
     const key = this.state.owners.get(p.dst);
     const [external] = this.#from.services.byIndex(BY_EXTERNAL_IP, p.dst);
@@ -86,7 +86,7 @@ export class LoadBalancers implements Part {
     } else this.#queue.done(key);
   }
 
-  /** The finalizer comes first: nothing is made that could be forgotten. */
+  /** Adds the finalizer before creating the balancer, so that none can leak. */
   #ensure(key: string, s: Service): void {
     this.#tell(s, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
     if (isHeld(s)) this.#actor.after(BUILD_US, 'balancers.build', key);
@@ -117,7 +117,7 @@ export class LoadBalancers implements Part {
     return undefined;
   }
 
-  /** The address that a Service has, the one that it asks for, or the first free one. */
+  /** Returns a Service's current address, its requested one, or the first free one. */
   #addressFor(key: string, wanted: string): string | undefined {
     const { owners } = this.state;
     const own = this.#addressOf(key);
@@ -149,7 +149,7 @@ export class LoadBalancers implements Part {
     return this.#finalizers(s, rest, 'balancers.released', key);
   }
 
-  /** A Service that lives on as another type loses its address. */
+  /** A Service that changed to another type loses its address. */
   #released({ response, data: key }: Answer<string>): void {
     const s = this.#from.services.get(key);
     if (response.code !== 200 && response.code !== 404) this.#retry(key);

@@ -8,21 +8,22 @@ import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { MS } from '../../sim/time.ts';
 
-/** What a StorageClass names to be served: the class `standard` of a new cluster does. */
+/** The provisioner's name in a StorageClass, such as `standard` in a new cluster. */
 const PROVISIONER = 'kubarium/local-path';
 
-/** What asks it to work; written by the persistent volume controller. */
+/** Annotation that requests provisioning; written by the persistent volume controller. */
 const ASKED = 'volume.kubernetes.io/storage-provisioner';
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 const MADE_BY = 'pv.kubernetes.io/provisioned-by';
 const VOLUMES = '/api/v1/persistentvolumes';
 
-/** Making a folder takes so long; an input, not Kubernetes' own. */
+/** Time to create a folder; an assumption, not a Kubernetes value. */
 const BUILD_US = 300 * MS;
 
 /**
- * Makes a folder on the chosen node for each claim of its StorageClass, and takes it away with the
- * claim. Models: kubernetes-csi/external-provisioner, rancher/local-path-provisioner
+ * Creates a folder on the chosen node for each claim of its StorageClass, and deletes it with the
+ * claim.
+ * Models: kubernetes-csi/external-provisioner, rancher/local-path-provisioner
  */
 export class VolumeProvisioner implements Part {
   readonly state = {
@@ -84,7 +85,7 @@ export class VolumeProvisioner implements Part {
     this.#tell(c, 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
   }
 
-  /** Reclaim policy Delete: the volume goes when its claim has gone. */
+  /** Deletes a released volume whose reclaim policy is Delete. */
   #release(v: PersistentVolume): void {
     const ours = v.metadata?.annotations?.[MADE_BY] === PROVISIONER;
     if (!ours || v.status?.phase !== 'Released' || v.metadata?.deletionTimestamp) return;

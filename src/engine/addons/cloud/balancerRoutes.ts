@@ -13,7 +13,7 @@ const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
 export const BY_EXTERNAL_IP = 'externalIP';
 export const OF_SERVICE = 'service';
 
-/** What a way is chosen by. */
+/** Inputs of the routing decision. */
 export interface RouteSources {
   readonly services: Informer<Service>;
   readonly nodes: Informer<Node>;
@@ -24,15 +24,15 @@ function isReady(n: Node): boolean {
   return n.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') ?? false;
 }
 
-/** Nodes with a ready endpoint of a Service. */
+/** Returns nodes with a ready endpoint of a Service. */
 function nodesWithEndpoints(slices: readonly EndpointSlice[]): ReadonlySet<string> {
   const all = slices.flatMap((s) => s.endpoints ?? []);
   return new Set(all.filter((e) => e.conditions?.ready ?? true).map((e) => e.nodeName ?? ''));
 }
 
 /**
- * Nodes that a Service's traffic from outside is spread over. With externalTrafficPolicy Local
- * only those with a ready endpoint; the rest would swallow it.
+ * Nodes that a Service's traffic from outside is spread over. With externalTrafficPolicy Local only
+ * those with a ready endpoint; the rest would drop it.
  */
 function backends(s: Service, from: RouteSources): readonly string[] {
   const nodes = from.nodes
@@ -45,7 +45,7 @@ function backends(s: Service, from: RouteSources): readonly string[] {
   return nodes.filter((n) => serving.has(n));
 }
 
-/** The node that a connection from outside to a Service's address is led to: always the same one. */
+/** Returns the node for an outside connection to a Service; stable for each connection. */
 export function backendOf(s: Service, p: Tuple, from: RouteSources): string | undefined {
   const nodes = backends(s, from);
   return nodes[(hashString(tupleKey(p)).a >>> 0) % Math.max(1, nodes.length)];

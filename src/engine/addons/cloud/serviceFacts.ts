@@ -1,6 +1,9 @@
 import type { Service } from '../../api/core/service/fields.ts';
 
-/** Holds a deleted Service until its load balancer is gone. Models: cloud-provider service/helpers */
+/**
+ * Finalizer that keeps a deleted Service until its load balancer is gone.
+ * Models: cloud-provider service/helpers
+ */
 export const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
 
 /** Whether the default implementation is to give a Service a load balancer. */
@@ -13,7 +16,10 @@ export function isHeld(s: Service): boolean {
   return s.metadata?.finalizers?.includes(FINALIZER) ?? false;
 }
 
-/** What a load balancer is made of: another one is another balancer. Models: service controller needsUpdate */
+/**
+ * Returns the Service fields whose change requires an update of the load balancer.
+ * Models: service controller needsUpdate
+ */
 export function balancerSpec({ metadata, spec }: Service): string {
   const { type, ports, loadBalancerIP, loadBalancerSourceRanges, externalIPs } = spec ?? {};
   const { sessionAffinity, externalTrafficPolicy, healthCheckNodePort } = spec ?? {};

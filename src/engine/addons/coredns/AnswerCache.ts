@@ -4,14 +4,14 @@ import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
 import { cacheRules, mayKeep } from './corefile.ts';
 
-/** An answer that is kept. */
+/** A cached DNS answer. */
 export interface Kept {
   readonly answer: DnsAnswer;
   readonly at: SimTime;
   readonly until: SimTime;
 }
 
-/** Questions that are kept at most, from which on overdue ones are thrown away. */
+/** Cache size from which expired entries are evicted. */
 const KEPT_MAX = 9984;
 
 function keyOf(q: DnsQuestion): string {
@@ -19,8 +19,8 @@ function keyOf(q: DnsQuestion): string {
 }
 
 /**
- * Answers that CoreDNS gives again until their time is over, whatever has changed since; the time
- * that is left goes down. Models: coredns plugin/cache
+ * Caches DNS answers until their TTL expires, regardless of changes; the returned TTL counts down.
+ * Models: coredns plugin/cache
  */
 export class AnswerCache {
   readonly #kept: PMap<string, Kept>;

@@ -12,13 +12,13 @@ import { AnswerCache } from './AnswerCache.ts';
 import type { DnsSources } from './clusterRecords.ts';
 import { clusterAnswer, zoneRecord } from './clusterRecords.ts';
 
-/** A name of the cluster is found in so many µs. */
+/** Time to look up a cluster name. */
 const LOOKUP_US = 60;
 
-/** The machines' own resolver is asked about anything else; it knows no names. */
+/** Time to forward any other query to the machines' resolver, which has no records. */
 const FORWARD_US = 600;
 
-/** An answer of the cache. */
+/** Time to answer from the cache. */
 const CACHED_US = 20;
 
 const UNKNOWN: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
@@ -27,7 +27,7 @@ const UNKNOWN: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
 export const BY_IP = 'ip';
 export const OF_SERVICE = 'service';
 
-/** What CoreDNS watches. */
+/** The informers and configuration of CoreDNS. */
 export interface CoreDnsOptions {
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
@@ -37,9 +37,9 @@ export interface CoreDnsOptions {
 }
 
 /**
- * CoreDNS with kubeadm's Corefile: answers names of the cluster out of its informers, and nothing
- * before these are filled. Its cache keeps what the Corefile lets it: with kubeadm's, nothing of the
- * cluster's own zone. Models: coredns plugin/kubernetes, plugin/forward to a resolver without names
+ * CoreDNS with kubeadm's Corefile: resolves cluster names from its informers, and does not answer
+ * until these have synced. The Corefile controls the cache; kubeadm's excludes the cluster's zone.
+ * Models: coredns plugin/kubernetes, plugin/forward to a resolver without names
  */
 export class CoreDns implements Part, DnsSources {
   readonly state = {
@@ -71,7 +71,7 @@ export class CoreDns implements Part, DnsSources {
     this.state.kept.clear();
   }
 
-  /** Its informers are filled. */
+  /** Whether its informers have synced. */
   get ready(): boolean {
     const { services, slices, namespaces } = this.#o;
     return services.synced && slices.synced && namespaces.synced;
@@ -109,7 +109,7 @@ export class CoreDns implements Part, DnsSources {
     return this.#after(own ? LOOKUP_US : FORWARD_US, a, answer);
   }
 
-  /** An answer without records says whose zone it is. */
+  /** Adds the zone's SOA to an answer without records. */
   #withZone(answer: DnsAnswer): DnsAnswer {
     if (answer.answers.length > 0) return answer;
     return { ...answer, authority: [zoneRecord(Math.floor(this.state.changedAt / SECOND))] };
@@ -119,12 +119,12 @@ export class CoreDns implements Part, DnsSources {
     this.#actor.after(us, 'dns.give', { a, answer });
   }
 
-  /** `loadbalance`: the order of several addresses is drawn anew for each answer. */
+  /** Sends an answer. `loadbalance` shuffles its addresses each time. */
   #give(a: DnsArrived, answer: DnsAnswer): void {
     const kernel = this.#actor.sim.find(`${this.#actor.machine}/kernel`);
     if (!kernel) return;
     const { prng, sim } = this.#actor;
-    // An alias stays before what it leads to.
+    // A CNAME stays before its target's records.
     const aliases = answer.answers.filter((r) => r.type === 'CNAME');
     const answers = answer.answers.filter((r) => r.type !== 'CNAME');
     for (let i = answers.length - 1; i > 0; i--) {

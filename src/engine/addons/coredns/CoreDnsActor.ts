@@ -22,7 +22,7 @@ export class CoreDnsActor extends Actor {
   readonly dns: CoreDns;
 
   /**
-   * `servers` answers the API servers behind the cluster's address, `corefile` the text of its
+   * `servers` returns the API servers behind the cluster's address, `corefile` the text of its
    * configuration.
    */
   constructor(

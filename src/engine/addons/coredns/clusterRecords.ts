@@ -8,7 +8,7 @@ const TTL = 30;
 /** The zone that is served: `kubernetes cluster.local` of the Corefile. */
 export const ZONE = 'cluster.local';
 
-/** What records are made of; looked up, never walked through. */
+/** Sources of records; read by key, never scanned. */
 export interface DnsSources {
   service(namespace: string, name: string): Service | undefined;
   namespace(name: string): boolean;
@@ -57,7 +57,7 @@ function endpointsOf(slices: readonly EndpointSlice[], notReady: boolean): reado
     );
 }
 
-/** The service of a name, and what stands before it. */
+/** The Service in a DNS name, and the labels before it. */
 interface Parsed {
   readonly namespace: string;
   readonly service: string;
@@ -78,7 +78,7 @@ function srv(name: string, port: number, target: string, share: number): DnsReco
   return { name: `${name}.`, type: 'SRV', ttl: TTL, data: `0 ${share} ${port} ${target}.` };
 }
 
-/** `_http._tcp.web.default.svc.cluster.local` and, without both, all ports. */
+/** Answers `_http._tcp.web.default.svc.cluster.local`; without the two labels, lists all ports. */
 function srvRecords(q: DnsQuestion, s: Service, base: string, all: readonly Reached[]): DnsAnswer {
   const parts = parse(q.name)!.before.map((b) => b.replace(/^_/, ''));
   const [port, protocol] = parts;
@@ -95,7 +95,7 @@ function srvRecords(q: DnsQuestion, s: Service, base: string, all: readonly Reac
   return found(targets.map(([n, target]) => srv(q.name, n, target, share)));
 }
 
-/** An alias, and what its target answers when that is a name of the cluster, too. */
+/** Returns a CNAME, plus its target's records when the target is a cluster name too. */
 function aliasAnswer(q: DnsQuestion, target: string, from: DnsSources): DnsAnswer {
   const name = target.replace(/\.$/, '');
   const alias: DnsRecord = { name: `${q.name}.`, type: 'CNAME', ttl: TTL, data: `${name}.` };
@@ -147,7 +147,7 @@ function podAnswer(q: DnsQuestion, from: DnsSources): DnsAnswer {
 }
 
 /**
- * What CoreDNS says of a name of the cluster; undefined: the name is none of the cluster's.
+ * Returns CoreDNS's answer for a cluster name; undefined for other names.
  * Models: coredns plugin/kubernetes, kubernetes/dns docs/specification.md 1.1.0
  */
 export function clusterAnswer(q: DnsQuestion, from: DnsSources): DnsAnswer | undefined {
@@ -170,7 +170,7 @@ function isEmptyName(name: string, from: DnsSources): boolean {
   return rest.join('.') === `svc.${ZONE}` && from.namespace(namespace);
 }
 
-/** The zone's SOA, which tells how long it is known that there is no answer. `serial`: its last change. */
+/** Returns the zone's SOA, which sets the negative TTL. `serial` is the zone's last change. */
 export function zoneRecord(serial: number): DnsRecord {
   const data = `ns.dns.${ZONE}. hostmaster.${ZONE}. ${serial} 7200 1800 86400 ${TTL}`;
   return { name: `${ZONE}.`, type: 'SOA', ttl: TTL, data };

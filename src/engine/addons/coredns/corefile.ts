@@ -1,17 +1,18 @@
-/** What a Corefile says about keeping answers. */
+/** The cache settings of a Corefile. */
 export interface CacheRules {
-  /** Seconds at most; 0: the plugin is not there. */
+  /** Maximum TTL in seconds; 0 when the plugin is absent. */
   readonly seconds: number;
   /** Zones whose answers, or whose denials, are not kept. */
   readonly notKept: { readonly success: readonly string[]; readonly denial: readonly string[] };
 }
 
-/** The plugin's own limit without a number. */
+/** The plugin's default maximum TTL. */
 const CACHE_SECONDS = 3600;
 
 /**
- * Reads the plugin `cache` of a Corefile; its other plugins are as kubeadm sets them, whatever the
- * file says. Models: coredns plugin/cache setup.go
+ * Reads the plugin `cache` of a Corefile; its other plugins are as kubeadm sets them, regardless of
+ * the file.
+ * Models: coredns plugin/cache setup.go
  */
 export function cacheRules(corefile: string): CacheRules {
   const lines = corefile.split('\n').map((l) => l.replace(/#.*/, '').trim());

@@ -32,9 +32,9 @@ const TRIES = 3;
 /** Index of slices by their Service. */
 export const OF_SERVICE = 'service';
 
-/** What the controller works with. */
+/** Dependencies of the controller. */
 export interface IngressOptions {
-  /** Begins when the classes are known. */
+  /** Starts after the classes have synced. */
   readonly ingresses: Informer<Ingress>;
   readonly classes: Informer<IngressClass>;
   readonly services: Informer<Service>;
@@ -50,8 +50,9 @@ interface Proxied {
 }
 
 /**
- * The controller and its nginx in one Pod: takes requests, chooses a backend by host and path, and
- * asks a Pod of it over a connection of its own. Models: kubernetes/ingress-nginx 1.14
+ * The controller and its nginx in one Pod: accepts requests, chooses a backend by host and path,
+ * and forwards to one of its Pods over a connection of its own.
+ * Models: kubernetes/ingress-nginx 1.14
  */
 export class IngressController implements Part {
   readonly state = {
@@ -59,7 +60,7 @@ export class IngressController implements Part {
     configured: [] as readonly Ingress[],
     syncDue: false,
     syncedAt: -SYNC_US,
-    /** Whose turn it is, by backend. */
+    /** Round-robin position, by backend. */
     turns: new PMap<string, number>(),
   };
   readonly handlers: Handlers = {
@@ -95,7 +96,7 @@ export class IngressController implements Part {
     s.turns.clear();
   }
 
-  /** Ingresses of its classes, the oldest first: of two that say the same the older one counts. */
+  /** Returns the Ingresses of its classes, oldest first; the older one wins a conflict. */
   own(): readonly Ingress[] {
     const created = (i: Ingress): string => i.metadata?.creationTimestamp ?? '';
     return this.#o.ingresses
@@ -189,7 +190,7 @@ export class IngressController implements Part {
     });
   }
 
-  /** A Pod that does not answer is passed over, as long as there is another. */
+  /** Sends the response, or tries the next Pod when this one did not respond. */
   #answered({ data, finding }: Finished): void {
     const { arrived, rest } = data as Proxied;
     const { outcome, response } = finding;

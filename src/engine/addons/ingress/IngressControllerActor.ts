@@ -20,7 +20,7 @@ export class IngressControllerActor extends Actor {
   readonly ingress: IngressController;
   readonly status: IngressStatus;
 
-  /** `servers` answers the API servers behind the cluster's address. */
+  /** `servers` returns the API servers behind the cluster's address. */
   constructor(sim: Simulation, machine: string, servers: () => readonly Actor[]) {
     super(sim, machine, 'nginx-ingress-controller');
     const accounts = 'system:serviceaccounts';

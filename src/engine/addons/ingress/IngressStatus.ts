@@ -5,7 +5,7 @@ import type { Informer } from '../../client/Informer.ts';
 import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { SECOND } from '../../sim/time.ts';
 
-/** Statuses are looked through so often. */
+/** Interval of status updates. */
 const UPDATE_US = 60 * SECOND;
 
 /** `--publish-service`: where the controller is reached. */
@@ -22,7 +22,7 @@ function addressesOf(s: Service | undefined): readonly Address[] {
 }
 
 /**
- * Writes into each Ingress by which address it is reached, once a minute: `kubectl get ingress`
+ * Writes the controller's address into each Ingress's status, once a minute: `kubectl get ingress`
  * shows no address before. Every replica does it, there is no election.
  * Models: ingress-nginx internal/ingress/status
  */
@@ -37,7 +37,7 @@ export class IngressStatus implements Part {
   readonly #services: Informer<Service>;
   readonly #own: () => readonly Ingress[];
 
-  /** `own` answers the Ingresses that this controller serves. */
+  /** `own` returns the Ingresses that this controller serves. */
   constructor(
     actor: Actor,
     api: ApiClient,

@@ -8,7 +8,7 @@ function backend(name: string) {
   return { service: { name, port: { number: 80 } } };
 }
 
-/** An Ingress of rules `[host, pathType, path]`; a backend is called as its path. */
+/** An Ingress of rules `[host, pathType, path]`; a backend is named after its path. */
 function ingress(
   rules: readonly (readonly [string, PathType, string])[],
   defaultBackend?: string,
@@ -29,7 +29,7 @@ function to(all: readonly Ingress[], host: string, path: string): string | undef
   return routeOf(all, host, path)?.backend.service?.name;
 }
 
-/** Kinds, rule paths, request path, the path that takes it; of the documentation's table. */
+/** Path type, rule paths, request path, expected match; from the documentation's table. */
 const PATHS: readonly (readonly [PathType, string, string, string | undefined])[] = [
   ['Prefix', '/', '/anything/at/all', '/'],
   ['Exact', '/foo', '/foo', '/foo'],

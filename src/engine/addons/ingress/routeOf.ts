@@ -5,9 +5,9 @@ import type {
   IngressRule,
 } from '../../api/networking/ingress/fields.ts';
 
-/** Where a request goes. */
+/** The backend chosen for a request. */
 export interface Route {
-  /** `namespace/name` of the Ingress that says so. */
+  /** `namespace/name` of the Ingress with the matching rule. */
   readonly ingress: string;
   readonly namespace: string;
   readonly backend: IngressBackend;
@@ -18,7 +18,9 @@ interface Candidate extends Route {
   readonly path: HTTPIngressPath;
 }
 
-/** Whether a path lies under another, element by element: `/foo` holds `/foo/bar`, not `/foobar`. */
+/**
+ * Whether a path lies under another, element by element: `/foo` matches `/foo/bar`, not `/foobar`.
+ */
 function isUnder(prefix: string, path: string): boolean {
   const base = prefix.replace(/\/+$/, '');
   return path === base || path.startsWith(`${base}/`);
@@ -27,11 +29,11 @@ function isUnder(prefix: string, path: string): boolean {
 function matches({ path = '', pathType }: HTTPIngressPath, asked: string): boolean {
   if (pathType === 'Exact') return path === asked;
   if (pathType === 'Prefix') return isUnder(path, asked);
-  // What the controller does with ImplementationSpecific: a plain location of nginx.
+  // The controller treats ImplementationSpecific as a plain nginx location.
   return asked.startsWith(path === '' ? '/' : path);
 }
 
-/** `*.example.com` holds `a.example.com`, but not `example.com` and not `b.a.example.com`. */
+/** `*.example.com` matches `a.example.com`, but not `example.com` and not `b.a.example.com`. */
 function isWildcardOf(rule: string, host: string): boolean {
   return rule.startsWith('*.') && host.slice(host.indexOf('.')) === rule.slice(1);
 }
@@ -53,7 +55,7 @@ function candidatesOf(i: Ingress): readonly Candidate[] {
   );
 }
 
-/** The more exact of two paths: the longer one, and of equal ones that which is Exact. */
+/** Whether the first path is more specific: longer, or equally long and Exact. */
 function isBetter({ path: x }: Candidate, { path: y }: Candidate): boolean {
   const longer = (x.path ?? '').length - (y.path ?? '').length;
   return longer === 0 ? x.pathType === 'Exact' && y.pathType !== 'Exact' : longer > 0;

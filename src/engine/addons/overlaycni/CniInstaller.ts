@@ -4,13 +4,14 @@ import type { Cni } from '../../network/cni/Cni.ts';
 import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { MS } from '../../sim/time.ts';
 
-/** A node without a range is asked about again after this. */
+/** Retry delay while the node has no Pod CIDR. */
 const RETRY_US = 500 * MS;
 
 /**
  * The half of the CNI that installs it: reads which range the node has, and writes the plugin's
  * configuration for the container runtime. Until then the node is not ready; afterwards the
- * configuration stays, whatever becomes of the agent. Models: flannel, kindnetd
+ * configuration stays, even if the agent stops.
+ * Models: flannel, kindnetd
  */
 export class CniInstaller implements Part {
   readonly state = {};

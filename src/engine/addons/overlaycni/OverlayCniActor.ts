@@ -11,7 +11,7 @@ import { CniInstaller } from './CniInstaller.ts';
 import { BY_UID, PolicyAgent } from './PolicyAgent.ts';
 import type { PolicyModels } from './PolicyModels.ts';
 
-/** What the agent of a machine is given. */
+/** Dependencies of a machine's agent. */
 export interface OverlayCniFacts {
   readonly cni: () => Cni;
   readonly firewall: () => PodFirewall;
@@ -23,7 +23,7 @@ export class OverlayCniActor extends Actor {
   readonly installer: CniInstaller;
   readonly policies: PolicyAgent;
 
-  /** `servers` answers the API servers behind the cluster's address. */
+  /** `servers` returns the API servers behind the cluster's address. */
   constructor(
     sim: Simulation,
     machine: string,

@@ -10,19 +10,19 @@ import { MS } from '../../sim/time.ts';
 import type { PolicyModels } from './PolicyModels.ts';
 import { policyTable } from './compilePolicies.ts';
 
-/** Changes are gathered for so long before the kernel is written. */
+/** Time for which changes are batched before the kernel is updated. */
 const GATHER_US = 10 * MS;
 
 /** Index of Pods by their uid. */
 export const BY_UID = 'uid';
 
-/** What the agent works with. */
+/** Dependencies of the agent. */
 export interface PolicyAgentOptions {
   readonly policies: Informer<NetworkPolicy>;
   /** Both are watched only while there is a policy. */
   readonly pods: Informer<Pod>;
   readonly namespaces: Informer<Namespace>;
-  /** Of its own machine. */
+  /** Returns the CNI plugin of the agent's machine. */
   readonly cni: () => Cni;
   readonly firewall: () => PodFirewall;
   readonly models: PolicyModels;
@@ -50,7 +50,7 @@ export class PolicyAgent implements Part {
   };
   readonly handlers: Handlers = {
     sync: () => this.#sync(),
-    /** The CNI plugin has given an address to a new Pod, or taken one back. */
+    /** Called when the CNI plugin has assigned or released a Pod's address. */
     podChanged: () => this.#ask(),
   };
   readonly #actor: Actor;
@@ -115,7 +115,7 @@ export class PolicyAgent implements Part {
     }
   }
 
-  /** By the plugin's own notes: the API hears of an address only after the Pod has it. */
+  /** Reads the plugin's leases, because the API gets an address only after the Pod has it. */
   #localPods(): (readonly [string, Pod])[] {
     const out: (readonly [string, Pod])[] = [];
     this.#o.cni().state.leases.forEach((uid, ip) => {

@@ -6,12 +6,12 @@ const KEPT = 8;
 
 /**
  * Compiles the policies of one version of the cluster once for all nodes. Nothing of it is state:
- * the same version gives an equal result, and a past that is loaded empties it.
+ * the same version gives an equal result, and loading a keyframe clears it.
  */
 export class PolicyModels {
   #models = new Map<string, readonly CompiledPolicy[]>();
 
-  /** `version` names what the caches hold, equally on every node. */
+  /** `version` identifies the caches' content and is equal on every node. */
   of(version: string, world: () => PolicyWorld): readonly CompiledPolicy[] {
     let model = this.#models.get(version);
     if (model) return model;

@@ -15,7 +15,7 @@ import { compilePolicies, policyTable } from './compilePolicies.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** The few selectors that are drawn, read as the API's documentation says it. */
+/** Evaluates the generated selectors as the API documentation defines them. */
 function chosen(s: LabelSelector, labels: Labels): boolean {
   for (const [k, v] of Object.entries(s.matchLabels ?? {})) if (labels[k] !== v) return false;
   for (const { key = '', operator, values = [] } of s.matchExpressions ?? []) {
@@ -28,7 +28,7 @@ function chosen(s: LabelSelector, labels: Labels): boolean {
   return true;
 }
 
-/** The address's place in 10.0.0.0/29 and so on, by plain arithmetic on the last byte. */
+/** Whether an address is in a block such as 10.0.0.0/29, by arithmetic on the last byte. */
 function inBlock(cidr: string, ip: string): boolean {
   const [base = '', bits = ''] = cidr.split('/');
   const last = (x: string): number => Number(x.slice(x.lastIndexOf('.') + 1));
@@ -37,7 +37,7 @@ function inBlock(cidr: string, ip: string): boolean {
   return net(base) === net(ip) && Math.floor(last(base) / size) === Math.floor(last(ip) / size);
 }
 
-/** Whether a connection may be, told pod by pod without tables or sets of addresses. */
+/** Reference implementation: decides connections Pod by Pod, without tables or address sets. */
 class Plain {
   readonly #w: PolicyWorld;
 

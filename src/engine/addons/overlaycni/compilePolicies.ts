@@ -16,7 +16,7 @@ import type {
 } from '../../network/cni/policy/PolicyTable.ts';
 import type { Transport } from '../../network/netfilter/Netfilter.ts';
 
-/** What policies are worked out from. */
+/** Inputs of policy compilation. */
 export interface PolicyWorld {
   readonly policies: readonly NetworkPolicy[];
   readonly pods: readonly Pod[];
@@ -26,7 +26,7 @@ export interface PolicyWorld {
 /** A policy with all addresses filled in, for every node alike. */
 export interface CompiledPolicy {
   readonly policy: NetworkPolicy;
-  /** Absent: it does not isolate in this direction. */
+  /** Absent when the policy does not isolate in this direction. */
   readonly ingress?: PolicyRules;
   readonly egress?: PolicyRules;
 }
@@ -72,7 +72,7 @@ class Compiler {
     return { protocol, named: namedPorts(port, protocol, this.#pods) };
   }
 
-  /** A selector of Pods alone looks into the policy's own namespace. */
+  /** A Pod selector alone applies to the policy's own namespace. */
   #peer(p: NetworkPolicyPeer, own: string): PeerSet {
     if (p.ipBlock) return { cidr: p.ipBlock.cidr ?? '', except: p.ipBlock.except ?? [] };
     const { podSelector, namespaceSelector } = p;
@@ -90,7 +90,7 @@ class Compiler {
     return { ips };
   }
 
-  /** An empty list of peers or ports names all of them, as a missing one does. */
+  /** An empty list of peers or ports matches all of them, as a missing one does. */
   #rule(
     peers: readonly NetworkPolicyPeer[] = [],
     ports: readonly NetworkPolicyPort[] = [],
@@ -119,7 +119,7 @@ class Compiler {
   }
 }
 
-/** All policies with the addresses that they mean now. */
+/** Resolves all policies to the current addresses. */
 export function compilePolicies(w: PolicyWorld): readonly CompiledPolicy[] {
   const compiler = new Compiler(w);
   return w.policies.map((p) => compiler.compile(p));
@@ -137,7 +137,7 @@ function policiesOf(pod: Pod, all: readonly CompiledPolicy[]): PodPolicies {
   };
 }
 
-/** What a node's kernel is told: its own Pods by their addresses, with the policies that choose them. */
+/** Returns a kernel's policy table: its Pods by address, with the policies that select them. */
 export function policyTable(
   all: readonly CompiledPolicy[],
   local: readonly (readonly [ip: string, pod: Pod])[],

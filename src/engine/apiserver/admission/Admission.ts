@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { ApiResponse, UserInfo } from '../Request.ts';
 import type { Environment } from '../Task.ts';
 
-/** What a plugin sees of a request. Models: apiserver pkg/admission Attributes */
+/** A request as passed to admission plugins. Models: apiserver pkg/admission Attributes */
 export interface Attributes {
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE';
   readonly kind: Kind;
@@ -18,17 +18,17 @@ export interface Attributes {
 }
 
 /**
- * A step of the admission chain. `admit` comes before validation and answers the object, changed or
+ * A step of the admission chain. `admit` comes before validation and returns the object, changed or
  * not; `validate` comes after it. Either may refuse.
  */
 export interface AdmissionPlugin {
   /** Upstream's name: `NamespaceLifecycle`. */
   readonly name: string;
-  /** Kinds whose requests it looks at; absent: all. */
+  /** Kinds whose requests it handles; all when absent. */
   readonly kinds?: readonly string[];
   admit?(a: Attributes, env: Environment): KubeObject | undefined | Refusal;
   validate?(a: Attributes, env: Environment): Refusal | undefined;
-  /** What an asker is warned of whose request is let through. */
+  /** Returns warnings for a request that is admitted. */
   warnings?(a: Attributes, env: Environment): readonly string[];
 }
 

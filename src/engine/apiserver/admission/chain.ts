@@ -41,7 +41,7 @@ const CHAIN: readonly AdmissionPlugin[] = [
   validatingAdmissionPolicy,
 ];
 
-/** The plugins that look at a kind. */
+/** The plugins that handle a kind. */
 interface Chain {
   readonly admitting: readonly AdmissionPlugin[];
   readonly validating: readonly AdmissionPlugin[];
@@ -64,7 +64,7 @@ function chainOf(kind: Kind): Chain {
   return chain;
 }
 
-/** Lets every plugin change or refuse what is asked. */
+/** Runs the mutating plugins; each may change or reject the object. */
 export function admit(
   a: Attributes,
   env: Environment,
@@ -78,7 +78,7 @@ export function admit(
   return { object: at.object };
 }
 
-/** Lets every plugin refuse what is valid. */
+/** Runs the validating plugins; returns the first rejection. */
 export function validateAdmission(a: Attributes, env: Environment): ApiResponse | undefined {
   for (const plugin of chainOf(a.kind).validating) {
     const refusal = plugin.validate!(a, env);
@@ -89,7 +89,7 @@ export function validateAdmission(a: Attributes, env: Environment): ApiResponse 
 
 const NONE: readonly string[] = [];
 
-/** What plugins warn of. */
+/** Collects the plugins' warnings. */
 export function admissionWarnings(a: Attributes, env: Environment): readonly string[] {
   const { warning } = chainOf(a.kind);
   return warning.length === 0 ? NONE : warning.flatMap((p) => p.warnings!(a, env));

@@ -19,7 +19,7 @@ function sizeOf(c: PersistentVolumeClaim): string {
 }
 
 /**
- * A claim grows only when it is bound and its class lets it.
+ * Allows a claim to grow only when it is bound and its class allows expansion.
  * Models: plugin/pkg/admission/storage/persistentvolume/resize
  */
 export const claimResize: AdmissionPlugin = {

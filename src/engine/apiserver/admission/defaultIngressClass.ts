@@ -7,7 +7,7 @@ import type { AdmissionPlugin } from './Admission.ts';
 const MARK = 'ingressclass.kubernetes.io/is-default-class';
 const INGRESS_ANNOTATION = 'kubernetes.io/ingress.class';
 
-/** The class marked as default that was created last; of those, the first by name. */
+/** Returns the class marked as default that was created last; of those, the first by name. */
 function defaultOf(env: Environment): KubeObject | undefined {
   const at = (o: KubeObject): number => parseRfc3339(o.metadata?.creationTimestamp ?? '') ?? 0;
   let found: KubeObject | undefined;

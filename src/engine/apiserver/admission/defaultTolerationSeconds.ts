@@ -20,7 +20,10 @@ function covers(t: Toleration, key: string): boolean {
   return (t.key || key) === key && (!t.effect || t.effect === 'NoExecute');
 }
 
-/** Pods stay five minutes on a lost node. Models: plugin/pkg/admission/defaulttolerationseconds */
+/**
+ * Adds tolerations that keep a Pod on a lost node for five minutes.
+ * Models: plugin/pkg/admission/defaulttolerationseconds
+ */
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   kinds: ['Pod'],

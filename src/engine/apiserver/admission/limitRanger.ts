@@ -24,7 +24,7 @@ function missing(defaults: Quantities, own: Quantities | undefined): readonly st
     .sort();
 }
 
-/** A container with a range's defaults, and what was set, in words. */
+/** Applies a range's defaults to a container and describes them in `notes`. */
 function filled(
   c: Container,
   request: Quantities,
@@ -74,7 +74,7 @@ function withDefaults(pod: Pod, range: LimitRange): Pod {
   };
 }
 
-/** What is asked for, as one entry of a range looks at it. */
+/** The requests and limits that one entry of a range checks. */
 interface Asked {
   readonly requests: Quantities;
   readonly limits: Quantities;
@@ -109,7 +109,7 @@ function ratioMistake(k: string, type: string, most: string, a: Asked): string |
   return `${text} provided ratio is ${(l / r).toFixed(6)}`;
 }
 
-/** One entry of a range against what is asked for. */
+/** Checks requests and limits against one entry of a range. */
 function mistakes(i: LimitRangeItem, a: Asked, out: string[]): void {
   const type = i.type ?? '';
   const each = (list: Quantities | undefined, f: typeof minMistake): void => {
@@ -169,7 +169,7 @@ function isLooked(a: Attributes): boolean {
 }
 
 /**
- * Pods and claims get the defaults of their namespace's LimitRanges and keep to their bounds.
+ * Applies the defaults and bounds of a namespace's LimitRanges to Pods and claims.
  * Models: plugin/pkg/admission/limitranger
  */
 export const limitRanger: AdmissionPlugin = {

@@ -6,7 +6,7 @@ import { Refusal } from './Admission.ts';
 
 const IMMORTAL = new Set(['default', 'kube-system', 'kube-public']);
 
-/** Requests that look into a namespace and change nothing there that is stored. */
+/** Namespaced requests that store nothing. */
 const REVIEWS = new Set(['LocalSubjectAccessReview']);
 
 function terminating(a: Attributes): Refusal {
@@ -28,7 +28,7 @@ function terminating(a: Attributes): Refusal {
 }
 
 /**
- * Nothing is created in a namespace that is missing or ends; the initial ones stay.
+ * Rejects creation in a missing or terminating namespace, and deletion of the initial namespaces.
  * Models: apiserver pkg/admission/plugin/namespace/lifecycle
  */
 export const namespaceLifecycle: AdmissionPlugin = {

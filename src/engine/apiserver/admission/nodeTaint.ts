@@ -4,7 +4,7 @@ import type { AdmissionPlugin } from './Admission.ts';
 const NOT_READY: Taint = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' };
 
 /**
- * A new Node gets no Pods until its controller has seen it ready.
+ * Taints a new Node, so that it gets no Pods until the node controller finds it ready.
  * Models: plugin/pkg/admission/nodetaint
  */
 export const nodeTaint: AdmissionPlugin = {

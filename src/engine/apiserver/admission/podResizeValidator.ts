@@ -14,7 +14,7 @@ function refuse(a: Attributes, why: string, cause?: string): Refusal {
   return new Refusal({ ...r, body: { ...body, details } });
 }
 
-/** What of a Pod is more than the node has. */
+/** Describes the Pod's requests that exceed the node's allocatable resources. */
 function excess(pod: Pod, node: Node): string | undefined {
   const asks = requestsOfPod(pod);
   const has = node.status?.allocatable ?? {};

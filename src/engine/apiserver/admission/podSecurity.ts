@@ -10,7 +10,7 @@ import type { Environment } from '../Task.ts';
 import type { AdmissionPlugin, Attributes } from './Admission.ts';
 import { Refusal } from './Admission.ts';
 
-/** Most Pods that are looked at when a namespace's level changes. */
+/** Maximum number of Pods that are checked when a namespace's level changes. */
 const MOST_PODS = 3000;
 const POD_SUBRESOURCES = new Set(['', 'ephemeralcontainers', 'resize']);
 
@@ -19,7 +19,7 @@ interface Template {
   readonly spec?: PodSpec;
 }
 
-/** The Pods that an object makes; undefined: none. Models: DefaultPodSpecExtractor */
+/** Returns an object's Pod template, or undefined. Models: DefaultPodSpecExtractor */
 function templateOf(a: Attributes): Template | undefined {
   const o = a.object as
     | { readonly spec?: { readonly template?: Template }; readonly template?: Template }
@@ -66,7 +66,7 @@ function refuseNamespace(a: Attributes): Refusal | undefined {
   return new Refusal(invalidObject(a.kind, a.name, errors));
 }
 
-/** Pods in the order in which they are looked at: one of a controller's before its others. */
+/** Orders Pods for checking: one Pod of each controller first, then the rest. */
 function prioritized(pods: readonly KubeObject[]): readonly KubeObject[] {
   const seen = new Set<string>();
   const first: KubeObject[] = [];
@@ -80,7 +80,10 @@ function prioritized(pods: readonly KubeObject[]): readonly KubeObject[] {
   return [...first, ...others];
 }
 
-/** What a namespace's new level finds among its Pods. Models: EvaluatePodsInNamespace */
+/**
+ * Returns warnings for existing Pods that violate a namespace's new level.
+ * Models: EvaluatePodsInNamespace
+ */
 function warnNamespace(a: Attributes, env: Environment): readonly string[] {
   if (a.operation !== 'UPDATE' || a.subresource !== '') return [];
   const { enforce } = policyOf(a.object?.metadata?.labels);
@@ -127,7 +130,7 @@ function warnPod(a: Attributes, env: Environment): readonly string[] {
 }
 
 /**
- * Namespaces' labels say what their Pods must not do, and of what they warn.
+ * Enforces, or warns about, the Pod Security level in a namespace's labels.
  * Models: pod-security-admission/admission; audits are not kept
  */
 export const podSecurity: AdmissionPlugin = {

@@ -9,7 +9,9 @@ interface WithTarget extends KubeObject {
   readonly target?: { readonly kind?: string; readonly name?: string };
 }
 
-/** The object with its node's zone and region as labels; the same when the node has none. */
+/**
+ * Returns the object with its node's zone and region as labels; the same when the node has none.
+ */
 function labelled<T extends KubeObject>(o: T, node: string | undefined, env: Environment): T {
   if (!node) return o;
   const from = env.get('nodes', '', node)?.metadata?.labels;
@@ -25,7 +27,7 @@ function labelled<T extends KubeObject>(o: T, node: string | undefined, env: Env
 }
 
 /**
- * A Pod that gets its node gets the node's zone and region as labels.
+ * Copies the node's zone and region labels to a Pod when it is assigned to the node.
  * Models: plugin/pkg/admission/podtopologylabels
  */
 export const podTopologyLabels: AdmissionPlugin = {

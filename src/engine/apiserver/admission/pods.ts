@@ -2,18 +2,18 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import { pathSegment } from '../../api/meta/validateObjectMeta.ts';
 import type { Attributes } from './Admission.ts';
 
-/** The Pod of a request to the Pod itself; undefined for other requests. */
+/** Returns the Pod of a request to the Pod itself; undefined for other requests. */
 export function podOf(a: Attributes): Pod | undefined {
   if (a.kind.kind !== 'Pod' || a.kind.group !== '' || a.subresource !== '') return undefined;
   return a.operation === 'DELETE' ? undefined : a.object;
 }
 
-/** The Pod that a request creates. */
+/** Returns the Pod that a request creates. */
 export function newPodOf(a: Attributes): Pod | undefined {
   return a.operation === 'CREATE' ? podOf(a) : undefined;
 }
 
-/** Why a client of the API refuses to ask for an object of that name; undefined when it asks. */
+/** Returns the API client's error for an invalid resource name, or undefined. */
 export function oddName(name: string): string | undefined {
   const wrong = pathSegment(name);
   if (wrong.length === 0) return undefined;

@@ -97,7 +97,7 @@ function requestOf(a: Attributes): CelValue {
   });
 }
 
-/** The variables of a policy: each is worked out when it is first asked for. */
+/** The variables of a policy; each is evaluated on first use. */
 class PolicyVariables extends Map<string, CelValue> {
   readonly #spec: PolicySpec;
   readonly #names: () => CelNames;
@@ -129,7 +129,7 @@ class PolicyVariables extends Map<string, CelValue> {
   }
 }
 
-/** What may be asked of the rights of whoever makes the request, and of others. */
+/** Returns the CEL variables for authorization checks of the requesting user and of others. */
 function authorizerOf(a: Attributes, env: Environment): readonly (readonly [string, CelValue])[] {
   const decides = (user: Subject, access: Access) =>
     isTrusted(user) ? { allowed: true, reason: '' } : decide(user, access, env);
@@ -142,7 +142,7 @@ function authorizerOf(a: Attributes, env: Environment): readonly (readonly [stri
   ];
 }
 
-/** What expressions of a policy speak of. */
+/** Returns the variables available to a policy's expressions. */
 function namesOf(spec: PolicySpec, a: Attributes, env: Environment): CelNames {
   const names: CelNames = new Map([
     ['object', celOf(a.object)],
@@ -171,7 +171,7 @@ function messageOf(v: Validation, variables: Variables, names: CelNames): string
   return v.message?.trim() || `failed expression: ${v.expression?.trim()}`;
 }
 
-/** An expression's value, or why it has none. */
+/** Evaluates an expression; returns its value or its error. */
 function tried(source: string, variables: Variables, names: CelNames): CelValue | CelError {
   try {
     return asked(source, variables, names);
@@ -181,7 +181,7 @@ function tried(source: string, variables: Variables, names: CelNames): CelValue 
   }
 }
 
-/** Whether the conditions of a policy hold; one that is false decides, whatever the others fail by. */
+/** Evaluates a policy's match conditions. A false one wins over errors in the others. */
 function isMeant(spec: PolicySpec, names: CelNames): boolean | CelError {
   const { conditions } = policyScope(spec);
   const all = spec.matchConditions?.map((c) => tried(c.expression ?? '', conditions, names)) ?? [];
@@ -189,7 +189,7 @@ function isMeant(spec: PolicySpec, names: CelNames): boolean | CelError {
   return all.find((v) => v instanceof CelError) ?? true;
 }
 
-/** The texts of what a policy refuses; a failure counts as one unless failures are ignored. */
+/** Returns a policy's denials. An evaluation error is a denial unless failures are ignored. */
 function refused(p: Policy, a: Attributes, env: Environment): readonly Omit<Denial, 'binding'>[] {
   const spec = p.spec!;
   const names = namesOf(spec, a, env);

@@ -12,7 +12,7 @@ interface PriorityClass extends KubeObject {
   readonly preemptionPolicy?: string;
 }
 
-/** Classes that are there before any is stored. Models: pkg/apis/scheduling/v1/helpers.go */
+/** Built-in classes, available before any is stored. Models: pkg/apis/scheduling/v1/helpers.go */
 const SYSTEM: Readonly<Record<string, PriorityClass>> = {
   'system-cluster-critical': { value: 2_000_000_000, preemptionPolicy: 'PreemptLowerPriority' },
   'system-node-critical': { value: 2_000_001_000, preemptionPolicy: 'PreemptLowerPriority' },
@@ -20,7 +20,7 @@ const SYSTEM: Readonly<Record<string, PriorityClass>> = {
 
 const NONE: PriorityClass = { value: 0, preemptionPolicy: 'PreemptLowerPriority' };
 
-/** The class that counts when none is named: the default one with the lowest value. */
+/** Returns the class that counts when none is named: the default one with the lowest value. */
 function globalDefault(env: Environment): PriorityClass | undefined {
   let found: PriorityClass | undefined;
   for (const o of env.list('priorityclasses', '')) {

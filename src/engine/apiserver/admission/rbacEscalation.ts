@@ -50,7 +50,8 @@ function checkBinding(a: Attributes, env: Environment): Refusal | undefined {
 }
 
 /**
- * Nobody grants what he does not have, unless he may `escalate` roles or `bind` them.
+ * Prevents users from granting permissions that they lack, unless they may `escalate` or `bind` the
+ * role.
  * Models: pkg/registry/rbac policybased storages
  */
 export const rbacEscalation: AdmissionPlugin = {

@@ -14,7 +14,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { compareQuantities } from '../../api/quantity.ts';
 import type { SimTime } from '../../sim/time.ts';
 
-/** Figures that a quota on them demands of every container. */
+/** Resources that every container must specify when a quota limits them. */
 const DEMANDED = new Set([
   'cpu',
   'memory',
@@ -24,7 +24,7 @@ const DEMANDED = new Set([
   'limits.memory',
 ]);
 
-/** What a new object does to one quota: nothing, more use, or a refusal. */
+/** The effect of a new object on one quota: none, more usage, or a rejection. */
 export type Charge =
   | { readonly do: 'nothing' }
   | { readonly do: 'charge'; readonly quota: ResourceQuota }
@@ -43,7 +43,10 @@ function printed(a: Amounts): string {
     .join(',');
 }
 
-/** Figures that a Pod's containers lack. Models: podEvaluator.Constraints */
+/**
+ * Lists the required resources that a Pod's containers do not specify.
+ * Models: podEvaluator.Constraints
+ */
 function missing(pod: Pod, names: readonly string[]): string | undefined {
   const { requests, limits } = pod.spec?.resources ?? {};
   if (Object.keys({ ...requests, ...limits }).length > 0) return undefined;
@@ -61,7 +64,10 @@ function missing(pod: Pod, names: readonly string[]): string | undefined {
   return `must specify ${parts.join('; ')}`;
 }
 
-/** What a new object does to a quota. Models: admission/plugin/resourcequota CheckRequest */
+/**
+ * Returns the effect of a new object on a quota.
+ * Models: admission/plugin/resourcequota CheckRequest
+ */
 export function chargeOf(
   q: ResourceQuota,
   kind: Pick<Kind, 'group' | 'resource'>,

@@ -7,7 +7,7 @@ import type { AdmissionPlugin, Attributes } from './Admission.ts';
 import { Refusal } from './Admission.ts';
 import { newPodOf, oddName } from './pods.ts';
 
-/** Whether whatever a toleration tolerates is tolerated by another. Models: util/tolerations */
+/** Whether `wide` tolerates every taint that `t` tolerates. Models: util/tolerations */
 function covers(wide: Toleration, t: Toleration): boolean {
   if (semanticEqual(wide, t)) return true;
   const all = !wide.key && wide.operator === 'Exists';
@@ -22,7 +22,7 @@ function covers(wide: Toleration, t: Toleration): boolean {
   return t.operator !== 'Exists' && (t.value ?? '') === (wide.value ?? '');
 }
 
-/** Both lists without what another one covers. Models: MergeTolerations */
+/** Merges both lists and drops tolerations that another one covers. Models: MergeTolerations */
 function merged(first: readonly Toleration[], second: readonly Toleration[]): Toleration[] {
   const all = [...first, ...second];
   const out: Toleration[] = [];
@@ -68,7 +68,7 @@ function scheduled(a: Attributes, spec: PodSpec, c: RuntimeClass): PodSpec | Ref
 }
 
 /**
- * A Pod takes on its RuntimeClass's overhead, node selector and tolerations.
+ * Applies a RuntimeClass's overhead, node selector and tolerations to a Pod.
  * Models: plugin/pkg/admission/runtimeclass
  */
 export const runtimeClass: AdmissionPlugin = {

@@ -17,7 +17,7 @@ const VOLUME = 'kube-api-access-';
 const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 const MIRROR = 'kubernetes.io/config.mirror';
 
-/** What the projected volume holds: the API's token, CA and namespace; the same for every Pod. */
+/** Sources of the projected volume: the API's token, CA and namespace; the same for every Pod. */
 const TOKEN_SOURCE = formed(PROJECTED_VOLUME_SOURCE, {
   sources: [
     { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
@@ -33,7 +33,7 @@ const TOKEN_SOURCE = formed(PROJECTED_VOLUME_SOURCE, {
   defaultMode: 0o644,
 });
 
-/** Containers with the token mounted; the same list when each has something at its path. */
+/** Mounts the token in the containers. Returns the same list when all have a mount at its path. */
 function mounted(list: readonly Container[], volume: string): readonly Container[] {
   const mount = { name: volume, readOnly: true, mountPath: TOKEN_PATH };
   let changed = false;

@@ -4,7 +4,7 @@
  */
 export type PathElement = string;
 
-/** Paths of fields. Immutable; an operation that changes nothing may answer an operand itself. */
+/** Paths of fields. Immutable; an operation that changes nothing may return an operand itself. */
 export interface FieldSet {
   readonly members: ReadonlySet<PathElement>;
   readonly children: ReadonlyMap<PathElement, FieldSet>;
@@ -18,7 +18,7 @@ export function isEmpty(s: FieldSet): boolean {
   return true;
 }
 
-/** A set under way: paths are inserted into it. */
+/** Builds a FieldSet from inserted paths. */
 export class FieldSetBuilder {
   readonly members = new Set<PathElement>();
   readonly children = new Map<PathElement, FieldSetBuilder>();
@@ -59,7 +59,7 @@ export function intersection(x: FieldSet, y: FieldSet): FieldSet {
   return { members, children };
 }
 
-/** What is in the first and not in the second. */
+/** Returns the paths of `x` that are not in `y`. */
 export function difference(x: FieldSet, y: FieldSet): FieldSet {
   if (isEmpty(y)) return x;
   const members = new Set([...x.members].filter((m) => !y.members.has(m)));
@@ -72,7 +72,7 @@ export function difference(x: FieldSet, y: FieldSet): FieldSet {
   return { members, children };
 }
 
-/** As `difference`, and what lies below a member of the second goes too. */
+/** Like `difference`, but also removes all paths below a member of `y`. */
 export function recursiveDifference(x: FieldSet, y: FieldSet): FieldSet {
   const members = new Set([...x.members].filter((m) => !y.members.has(m)));
   const children = new Map<PathElement, FieldSet>();
@@ -91,7 +91,7 @@ export function has(s: FieldSet, path: readonly PathElement[]): boolean {
   return at?.members.has(path[path.length - 1]!) ?? false;
 }
 
-/** Every path of a set, in upstream's order: members of a level before what lies deeper. */
+/** Returns all paths of a set in upstream's order: a level's members before deeper paths. */
 export function paths(s: FieldSet, prefix: readonly PathElement[] = []): PathElement[][] {
   const out = [...s.members].sort(byElement).map((pe) => [...prefix, pe]);
   const deeper = [...s.children].sort((a, b) => byElement(a[0], b[0]));
@@ -106,12 +106,12 @@ function byElement(x: PathElement, y: PathElement): number {
   return rank !== 0 ? rank : x < y ? -1 : x > y ? 1 : 0;
 }
 
-/** `.spec.containers[name="app"].image`. Models: fieldpath Path String */
+/** Formats a path: `.spec.containers[name="app"].image`. Models: fieldpath Path String */
 export function pathText(path: readonly PathElement[]): string {
   return path.map(elementText).join('');
 }
 
-/** `.spec`, `[name="app"]`, `[="x"]`, `[0]`. */
+/** Formats a path element: `.spec`, `[name="app"]`, `[="x"]`, `[0]`. */
 export function elementText(pe: PathElement): string {
   const rest = pe.slice(2);
   if (pe[0] === 'f') return `.${rest}`;
@@ -141,7 +141,7 @@ export function toFieldsV1(s: FieldSet): FieldsV1 {
   return out;
 }
 
-/** Models: fieldpath Set FromJSON; undefined when it is no such JSON */
+/** Returns undefined for invalid JSON. Models: fieldpath Set FromJSON */
 export function fromFieldsV1(json: unknown): FieldSet | undefined {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return undefined;
   const members = new Set<PathElement>();

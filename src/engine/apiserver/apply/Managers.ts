@@ -4,7 +4,7 @@ import { equalJson } from '../patch/json.ts';
 import type { FieldSet } from './FieldSet.ts';
 import { EMPTY, fromFieldsV1, isEmpty, toFieldsV1, union } from './FieldSet.ts';
 
-/** Who owns fields, by which kind of request. */
+/** A field manager and its kind of request. */
 export interface Manager {
   readonly name: string;
   readonly operation: 'Apply' | 'Update';
@@ -22,17 +22,23 @@ export interface Owned extends Manager {
 /** All managers of an object by their identifier. */
 export type Managers = ReadonlyMap<string, Owned>;
 
-/** Update managers that are kept apart; older ones are put together. */
+/** Maximum number of separate Update managers; older ones are merged. */
 const UPDATERS_MAX = 10;
 const ANCIENT = 'ancient-changes';
 
-/** An applier is the same whatever version it applies. Models: BuildManagerIdentifier */
+/**
+ * Returns a manager's identifier. That of an applier does not include the API version.
+ * Models: BuildManagerIdentifier
+ */
 export function identifier(m: Manager): string {
   const version = m.operation === 'Apply' ? '' : m.apiVersion;
   return JSON.stringify([m.name, m.operation, version, m.subresource]);
 }
 
-/** Models: managedfields internal DecodeManagedFields; undefined when an entry is none */
+/**
+ * Returns undefined when an entry is invalid.
+ * Models: managedfields internal DecodeManagedFields
+ */
 export function readManagers(entries: readonly ManagedFieldsEntry[] = []): Managers | undefined {
   const out = new Map<string, Owned>();
   for (const e of entries) {
@@ -71,7 +77,7 @@ export function writeManagers(managers: Managers): readonly ManagedFieldsEntry[]
   }));
 }
 
-/** Whether entries say the same but for their times. */
+/** Whether entries are equal, ignoring their times. */
 export function sameOwners(
   x: readonly ManagedFieldsEntry[] = [],
   y: readonly ManagedFieldsEntry[] = [],
@@ -84,7 +90,7 @@ export function sameOwners(
   return x.length === y.length && equalJson(timeless(x), timeless(y));
 }
 
-/** The oldest updaters put together when there are too many. Models: capManagersManager */
+/** Merges the oldest updaters when there are too many. Models: capManagersManager */
 export function capped(managers: Managers): Managers {
   const updaters = [...managers].filter(([, o]) => o.operation === 'Update');
   if (updaters.length <= UPDATERS_MAX) return managers;
@@ -117,7 +123,7 @@ export function capped(managers: Managers): Managers {
   return out;
 }
 
-/** The managers with one's fields replaced; without it when none are left. */
+/** Replaces one manager's fields, or removes the manager when it has none left. */
 export function withOwned(managers: Managers, id: string, owned: Owned): Managers {
   const out = new Map(managers);
   if (isEmpty(owned.set)) out.delete(id);
@@ -125,7 +131,7 @@ export function withOwned(managers: Managers, id: string, owned: Owned): Manager
   return out;
 }
 
-/** The fields of a manager; none when it has none. */
+/** Returns the fields of a manager; none when it has none. */
 export function ownedBy(managers: Managers, id: string): FieldSet {
   return managers.get(id)?.set ?? EMPTY;
 }

@@ -64,7 +64,7 @@ interface Config {
   readonly duplicates: readonly string[];
 }
 
-/** A field of the body; '' when it is no text. */
+/** Returns a field of the body, or '' when it is not a string. */
 function textIn(data: unknown, field: string): string {
   const v = isMap(data) ? data[field] : undefined;
   return typeof v === 'string' ? v : '';
@@ -100,7 +100,7 @@ function readConfig(c: RequestContext): Config | ApiResponse {
   return plainError(`failed to create typed patch object (${what}): ${mistake}`);
 }
 
-/** What kubectl's own client-side apply set and nobody changed since. */
+/** Returns the fields that kubectl's client-side apply set and that are unchanged since. */
 function lastApplied(c: RequestContext, live: KubeObject): FieldSet | undefined {
   const text = metaOf(live).annotations?.[LAST_APPLIED];
   if (!text) return undefined;
@@ -113,7 +113,10 @@ function lastApplied(c: RequestContext, live: KubeObject): FieldSet | undefined 
   return difference(difference(difference(set, d.modified), d.added), d.removed);
 }
 
-/** Conflicts with what kubectl itself wrote before are none. Models: lastAppliedManager */
+/**
+ * Drops conflicts with fields that kubectl's client-side apply wrote.
+ * Models: lastAppliedManager
+ */
 function upgraded(
   c: RequestContext,
   live: KubeObject,
@@ -128,7 +131,7 @@ function upgraded(
   return isEmpty(left) ? [] : conflicts.filter((f) => !has(allowed, f.path));
 }
 
-/** The owners of the live object; all its fields are somebody's before the first apply. */
+/** Returns the live object's managers. Before the first apply, all its fields get an owner. */
 function ownersBefore(c: RequestContext, live: KubeObject, now: SimTime): Managers {
   const managers = readManagers(metaOf(live).managedFields) ?? new Map<string, Owned>();
   if (managers.size > 0) return managers;
@@ -137,7 +140,7 @@ function ownersBefore(c: RequestContext, live: KubeObject, now: SimTime): Manage
 }
 
 /**
- * Server-side apply: the configuration merged into what is there (nothing: it creates).
+ * Server-side apply: merges the configuration into the live object, or creates the object.
  * Models: apiserver pkg/endpoints/handlers/patch.go applyPatcher, managedfields FieldManager.Apply
  */
 export function applyRequest(

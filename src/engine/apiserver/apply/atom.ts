@@ -1,13 +1,13 @@
 import type { Field, Fields, Struct } from '../../api/fields/Field.ts';
 import type { PathElement } from './FieldSet.ts';
 
-/** What a field is to server-side apply. Models: structured-merge-diff schema Atom */
+/** A field's type for server-side apply. Models: structured-merge-diff schema Atom */
 export type Atom =
   | { readonly is: 'scalar'; readonly of: 'string' | 'numeric' | 'boolean' | 'untyped' }
   | {
       readonly is: 'list';
       readonly atomic: boolean;
-      /** Fields that tell elements apart; none: the elements are a set of scalars. */
+      /** Fields that identify an element; empty for a set of scalars. */
       readonly keys: readonly string[];
       readonly of: Field;
     }
@@ -16,11 +16,11 @@ export type Atom =
       readonly atomic: boolean;
       /** Declared fields; elements of a plain map are `of`. */
       readonly fields?: Fields;
-      /** Also of fields that are not declared, where there may be some. */
+      /** Also the type of undeclared fields, where these are allowed. */
       readonly of?: Field;
     };
 
-/** Anything: taken whole. */
+/** An arbitrary value, treated as atomic. */
 const ANYTHING: Atom = { is: 'map', atomic: true };
 
 const atoms = new Map<Field, Atom>();
@@ -59,14 +59,14 @@ function make(f: Field): Atom {
   }
 }
 
-/** The atom of what no schema declares: maps are looked into, lists are taken whole. */
+/** Deduces the atom of a value without a schema: maps are granular, lists are atomic. */
 function deduced(f: Field, v: unknown): Atom {
   if (Array.isArray(v)) return { is: 'list', atomic: true, keys: [], of: f };
   const scalar = v !== null && v !== undefined && typeof v !== 'object';
   return scalar ? { is: 'scalar', of: 'untyped' } : { is: 'map', atomic: false, of: f };
 }
 
-/** The atom of a field; its value decides where no schema does. */
+/** Returns the atom of a field; without a schema it is deduced from the value. */
 export function atomOf(f: Field, value?: unknown): Atom {
   if (f.open) return deduced(f, value);
   let a = atoms.get(f);
@@ -76,7 +76,7 @@ export function atomOf(f: Field, value?: unknown): Atom {
 
 const roots = new Map<Struct, Field>();
 
-/** A kind's struct as a field, so that the whole object is walked like its parts. */
+/** Returns a kind's struct as a field, so that the whole object is walked like its parts. */
 export function rootOf(s: Struct): Field {
   let f = roots.get(s);
   if (!f) roots.set(s, (f = { type: 'struct', struct: () => s }));
@@ -88,7 +88,7 @@ export function isDeclared(a: Atom & { is: 'map' }, key: string): boolean {
   return a.fields !== undefined && Object.hasOwn(a.fields, key);
 }
 
-/** The field below a map's key; undefined: not declared. */
+/** Returns the field below a map's key; undefined: not declared. */
 export function fieldBelow(a: Atom & { is: 'map' }, key: string): Field | undefined {
   return a.fields && Object.hasOwn(a.fields, key) ? a.fields[key] : a.of;
 }
@@ -105,7 +105,10 @@ function defaultKey(f: Field | undefined): unknown {
   return f.type === 'string' ? '' : f.type.startsWith('int') ? 0 : undefined;
 }
 
-/** What tells a list's element apart, or why nothing does. Models: typed listItemToPathElement */
+/**
+ * Returns the path element that identifies a list item, or an error.
+ * Models: typed listItemToPathElement
+ */
 export function elementOf(
   a: Atom & { is: 'list' },
   item: unknown,

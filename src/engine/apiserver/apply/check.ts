@@ -3,7 +3,7 @@ import type { Atom, Json } from './atom.ts';
 import { atomOf, elementOf, fieldBelow, isMap } from './atom.ts';
 import { elementText } from './FieldSet.ts';
 
-/** A mistake of an applied configuration: where, and Go's words. */
+/** An error in an applied configuration: its path and Go's message. */
 interface Mistake {
   readonly path: string;
   readonly text: string;
@@ -101,7 +101,7 @@ function mistakes(f: Field, v: unknown): Mistake[] {
   return isMap(v) ? mapMistakes(a, v) : [{ path: '', text: `expected map, got ${got}` }];
 }
 
-/** Why a configuration cannot be applied, as one text; undefined when it can. */
+/** Returns why a configuration cannot be applied, as one text; undefined when it can. */
 export function checkApplied(root: Field, v: unknown): string | undefined {
   const all = mistakes(root, v).map((m) => (m.path === '' ? m.text : `${m.path}: ${m.text}`));
   if (all.length <= 1) return all[0];

@@ -14,12 +14,12 @@ import { capped, identifier, ownedBy, withOwned } from './Managers.ts';
 import type { Comparison } from './walk.ts';
 import { compare, fieldsOf, merge, named, without } from './walk.ts';
 
-/** What an endpoint sets itself: nobody owns it there. */
+/** Fields that an endpoint resets; no manager owns them through that endpoint. */
 export interface Reset {
   readonly drops: FieldSet;
 }
 
-/** A request's view of ownership. */
+/** The settings of ownership tracking for a request. */
 export interface Ownership {
   readonly root: Field;
   readonly reset: Reset | undefined;
@@ -64,7 +64,7 @@ function filteredAll(c: Comparison, reset: Reset | undefined): Comparison {
   };
 }
 
-/** Others lose what changed; what an applier would take from them is told unless it is forced. */
+/** Removes the changed fields from all other managers and returns them as conflicts. */
 function taken(
   managers: Managers,
   own: string,
@@ -86,7 +86,7 @@ function taken(
 const SELF = 'current-operation';
 
 /**
- * Who owns what after a create, update or patch.
+ * Returns the managers after a create, update or patch.
  * Models: structured-merge-diff Updater.Update with the managers around it
  */
 export function updateOwners(
@@ -105,7 +105,10 @@ export function updateOwners(
   return capped(withOwned(out, id, { ...by, set, time: o.time }));
 }
 
-/** What was applied last time, is not now, and nobody else owns, goes. Models: Updater.prune */
+/**
+ * Removes fields that were applied last time, are not applied now, and have no other owner.
+ * Models: Updater.prune
+ */
 function pruned(root: Field, merged: unknown, managers: Managers, last: FieldSet): unknown {
   if (isEmpty(last)) return merged;
   const lastNamed = named(root, last);
@@ -120,13 +123,13 @@ function pruned(root: Field, merged: unknown, managers: Managers, last: FieldSet
   return without(root, merged, intersection(difference(all, kept), lastNamed)) ?? {};
 }
 
-/** What an apply comes to. */
+/** The result of an apply. */
 export type Applied =
   | { readonly object: unknown; readonly managers: Managers }
   | { readonly conflicts: readonly Conflict[] };
 
 /**
- * A configuration merged into the live object, with who owns what afterwards.
+ * Merges a configuration into the live object; returns it with the new managers, or conflicts.
  * Models: structured-merge-diff Updater.Apply
  */
 export function applyConfig(

@@ -24,8 +24,9 @@ function agentOf(r: ApiRequest): string {
 }
 
 /**
- * Who a request counts as. '' for components of the cluster, which send decoded objects: what they
- * write is not followed. Models: managerOrUserAgent
+ * Returns a request's manager name. It is '' for cluster components, which send decoded objects and
+ * whose writes are not tracked.
+ * Models: managerOrUserAgent
  */
 function managerName(r: ApiRequest): string {
   const given = param(r, 'fieldManager');
@@ -34,7 +35,7 @@ function managerName(r: ApiRequest): string {
 
 const zeros = new Map<Kind, KubeObject>();
 
-/** An object of a kind of which nothing is set. */
+/** Returns the zero value of a kind. */
 export function zeroObject(kind: Kind): KubeObject {
   let zero = zeros.get(kind);
   if (!zero) zeros.set(kind, (zero = decode(kind.fields, {}).value as KubeObject));
@@ -47,14 +48,14 @@ function componentName(username: string): string {
   return parts[1] === 'node' ? 'kubelet' : parts[parts.length - 1]!;
 }
 
-/** Whether a component changes what somebody owns; who owns a status is not followed then. */
+/** Whether a component changes fields of an object with managers. Status is not tracked then. */
 function changesSpec(next: KubeObject, live: KubeObject | undefined, c: RequestContext): boolean {
   if (!live || metaOf(live).managedFields === undefined) return false;
   if (c.info.subresource === 'status') return false;
   return (next as { spec?: unknown }).spec !== (live as { spec?: unknown }).spec;
 }
 
-/** How a request looks at ownership. */
+/** Returns the ownership settings of a request. */
 export function ownershipOf(c: RequestContext, now: SimTime): Ownership {
   return {
     root: rootOf(c.kind.fields),
@@ -89,14 +90,14 @@ function liveOrNew(c: RequestContext, next: KubeObject, live: KubeObject | undef
   return own && own.size > 0 ? own : of;
 }
 
-/** The object with what is known of its owners; without when nobody is. */
+/** Sets `metadata.managedFields`, or removes it when there are no managers. */
 export function withManagers(o: KubeObject, managers: Managers): KubeObject {
   const { managedFields: _, ...rest } = metaOf(o);
   const managedFields = writeManagers(managers);
   return { ...o, metadata: managedFields ? { ...rest, managedFields } : rest };
 }
 
-/** The object with the owners that another one has. */
+/** Copies `metadata.managedFields` from the live object. */
 export function withOwnersOf(o: KubeObject, live: KubeObject | undefined): KubeObject {
   const has = metaOf(o).managedFields;
   const own = live && metaOf(live).managedFields;
@@ -106,8 +107,8 @@ export function withOwnersOf(o: KubeObject, live: KubeObject | undefined): KubeO
 }
 
 /**
- * A new or changed object with who owns its fields. Requests that name no manager (components of
- * the cluster) leave the owners as they are; an object without owners gets none by an update.
+ * Updates the managed fields of a new or changed object. Requests that name no manager (components
+ * of the cluster) leave the owners as they are; an object without owners gets none by an update.
  * Models: managedfields FieldManager.UpdateNoErrors
  */
 export function tracked(
@@ -129,7 +130,7 @@ export function tracked(
   return withManagers(next, updateOwners(was, bare, before, by, ownershipOf(c, now)));
 }
 
-/** Given owners that cannot be read stop the tracking of a new object. */
+/** Whether given managed fields are invalid, which disables tracking for a new object. */
 function isBroken(entries: readonly ManagedFieldsEntry[] | undefined): boolean {
   return entries !== undefined && readManagers(entries) === undefined;
 }

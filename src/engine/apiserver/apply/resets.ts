@@ -13,7 +13,10 @@ const STATUS = drops('spec');
 const STATUS_AND_LABELS = drops('spec', 'metadata.labels');
 const POD_STATUS = drops('spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences');
 
-/** What an endpoint of a kind sets itself. Models: GetResetFields of the kinds' strategies */
+/**
+ * Returns the fields that an endpoint of a kind resets.
+ * Models: GetResetFields of the kinds' strategies
+ */
 export function resetOf(kind: Kind, subresource: string): Reset | undefined {
   if (subresource === '') return kind.prepareForStatusUpdate ? MAIN : undefined;
   if (subresource === 'status') {

@@ -5,7 +5,7 @@ import { SECOND } from '../../sim/time.ts';
 const KEEPS = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 const SPEC = { type: 'object', properties: { a: { type: 'integer' } } };
 
-/** The owned fields that Kubernetes 1.36.3 answers for the same object, by the schema. */
+/** The owned fields that Kubernetes 1.36.3 returns for the same object, by the schema. */
 const OWNED = {
   whole: {
     schema: KEEPS,

@@ -7,7 +7,7 @@ import { EMPTY, FieldSetBuilder, isEmpty } from './FieldSet.ts';
 
 type ListAtom = Atom & { is: 'list' };
 
-/** A list's elements by what tells them apart; those that nothing tells apart are left out. */
+/** Indexes a list's items by path element; skips items that have none. */
 function indexed(a: ListAtom, v: unknown): Map<PathElement, unknown[]> {
   const out = new Map<PathElement, unknown[]>();
   for (const item of Array.isArray(v) ? v : []) {
@@ -46,14 +46,14 @@ function collect(f: Field, v: unknown, path: readonly PathElement[], out: FieldS
   }
 }
 
-/** All fields that a value sets. Models: structured-merge-diff typed/tofieldset.go */
+/** Returns all fields that a value sets. Models: structured-merge-diff typed/tofieldset.go */
 export function fieldsOf(root: Field, v: unknown): FieldSet {
   const out = new FieldSetBuilder();
   collect(root, v, [], out);
   return out;
 }
 
-/** What differs between two values. */
+/** The differences between two values. */
 export interface Comparison {
   readonly added: FieldSet;
   readonly modified: FieldSet;
@@ -142,7 +142,7 @@ function mergeMaps(a: Atom & { is: 'map' }, l: Json, r: Json): Json {
   return out;
 }
 
-/** The live list with the applied one merged in: the applied order wins among what both have. */
+/** Merges the applied list into the live one. Shared items take the applied order. */
 function mergeLists(a: ListAtom, l: readonly unknown[], r: readonly unknown[]): unknown[] {
   const keyed = (list: readonly unknown[]): [PathElement, unknown][] =>
     list.flatMap((v) => {
@@ -190,7 +190,10 @@ function mergeLists(a: ListAtom, l: readonly unknown[], r: readonly unknown[]): 
   return out;
 }
 
-/** The live value with the applied one merged in. Models: structured-merge-diff typed/merge.go */
+/**
+ * Returns the live value with the applied one merged in.
+ * Models: structured-merge-diff typed/merge.go
+ */
 export function merge(f: Field, l: unknown, r: unknown): unknown {
   if (r === undefined || l === r) return l;
   const a = atomOf(f, r);
@@ -203,7 +206,7 @@ export function merge(f: Field, l: unknown, r: unknown): unknown {
   return Object.keys(out).length > 0 ? out : undefined;
 }
 
-/** The value without fields. Models: structured-merge-diff typed/remove.go */
+/** Removes the fields in `gone` from a value. Models: structured-merge-diff typed/remove.go */
 export function without(f: Field, v: unknown, gone: FieldSet): unknown {
   const a = atomOf(f, v);
   if (a.is === 'scalar') return v;
@@ -232,7 +235,8 @@ export function without(f: Field, v: unknown, gone: FieldSet): unknown {
 }
 
 /**
- * The set with the declared fields on the way to its members. Models: EnsureNamedFieldsAreMembers
+ * Adds the declared parent fields of a set's members to the set.
+ * Models: EnsureNamedFieldsAreMembers
  */
 export function named(f: Field | undefined, s: FieldSet): FieldSet {
   const a = f && atomOf(f);

@@ -23,7 +23,7 @@ export function internalPackage(group: string): string {
   return PACKAGES[group] ?? group.split('.')[0]!;
 }
 
-/** Why an object that names another type is no object of this one; undefined when it is. */
+/** Describes the mismatch when a body declares another type; otherwise returns undefined. */
 export function typeMismatch(
   data: unknown,
   as: BodyType,
@@ -41,14 +41,15 @@ export function typeMismatch(
   return { got, version: short, why };
 }
 
-/** The object with its type, which a body may leave out. */
+/** Adds kind and apiVersion, which a body may omit. */
 function typed(o: KubeObject, as: BodyType): KubeObject {
   if (o.kind === as.kind && o.apiVersion !== undefined) return o;
   return { ...o, kind: as.kind, apiVersion: apiVersionOf(as) };
 }
 
 /**
- * Decodes a body as a kind; unknown and repeated fields warn, are refused, or are passed over.
+ * Decodes a body as a kind. `level` decides whether unknown and duplicate fields cause a warning,
+ * an error or nothing.
  * Models: apiserver pkg/endpoints/handlers/create.go, rest.go transformDecodeError
  */
 export function decodeObject<T = KubeObject>(

@@ -6,21 +6,21 @@ import type { Body } from './readBody.ts';
 
 const NONE: readonly string[] = [];
 
-/** What a body is decoded as: a kind, or an options-like object of a subresource. */
+/** The type of a body: a kind, or an options-like object of a subresource. */
 export type BodyType = Pick<Kind, 'group' | 'version' | 'kind' | 'fields' | 'custom'>;
 
-/** An object out of a body. */
+/** An object decoded from a body. */
 export interface DecodedObject<T = KubeObject> {
   readonly object: T;
   readonly warnings: readonly string[];
 }
 
-/** Data as a kind: by its fields, or by the schema of a custom one. */
+/** Decodes data by a kind's fields, or by the schema of a custom kind. */
 export function readAs(as: BodyType, data: unknown): Decoded {
   return as.custom ? as.custom.decode(data) : decode(as.fields, data, true);
 }
 
-/** Strict decoding's complaints as one text. */
+/** Formats strict decoding errors as one message. */
 export function strictText(
   body: Pick<Body, 'duplicates' | 'yaml'>,
   unknown: readonly string[],
@@ -31,7 +31,7 @@ export function strictText(
   return [yaml, ...own].join(', ');
 }
 
-/** Strict decoding's complaints as warnings. */
+/** Formats strict decoding errors as warnings. */
 export function strictWarnings(
   duplicates: readonly string[],
   unknown: readonly string[],

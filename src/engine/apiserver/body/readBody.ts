@@ -4,7 +4,7 @@ import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { badRequest, failure } from '../status.ts';
 import { parseYaml } from './yamlBody.ts';
 
-/** A body as plain data, with what strict decoding will say of its text. */
+/** A body as plain data, with the strict decoding errors of its text. */
 export interface Body {
   readonly data: unknown;
   /** `duplicate field "metadata.name"`, `line 6: key "a" already set in map` */
@@ -25,7 +25,7 @@ export function mediaType(header: string | undefined): string {
   return (end < 0 ? text : text.slice(0, end)).trim();
 }
 
-/** 413 for a body that is too long. */
+/** Returns 413 for a body that is too long. */
 export function tooLarge(body: unknown): ApiResponse | undefined {
   if (typeof body !== 'string' || body.length * 3 <= BODY_BYTES_MAX) return undefined;
   if (body.length <= BODY_BYTES_MAX && byteLength(body) <= BODY_BYTES_MAX) return undefined;
@@ -34,8 +34,8 @@ export function tooLarge(body: unknown): ApiResponse | undefined {
 }
 
 /**
- * The body of a write as plain data; `of` is the kind that is expected, for the error's text.
- * An object is taken as decoded already and comes back as it is.
+ * Parses the body of a write to plain data; `of` is the kind that is expected, for the error's
+ * text. An object is taken as decoded already and is returned unchanged.
  * Models: apiserver pkg/endpoints/handlers, apimachinery pkg/runtime/serializer/json
  */
 export function readBody(r: ApiRequest, of: string): Body | ApiResponse {
@@ -92,7 +92,7 @@ function readYaml(text: string, of: string): Body | ApiResponse {
   return { data: value ?? null, duplicates, yaml: true };
 }
 
-/** Go's words for a document that is neither an object nor null. */
+/** Returns Go's error for a document that is neither an object nor null. */
 function notAnObject(v: unknown): string | undefined {
   if (v === null || v === undefined || (typeof v === 'object' && !Array.isArray(v)))
     return undefined;
@@ -106,7 +106,7 @@ function unrecognized(of: string, why: string, body: string): ApiResponse {
   );
 }
 
-/** Text that begins as an object is shown, other text in hex; long ones end with dots. */
+/** Summarizes a body: as text if it starts with `{`, otherwise in hex; long ones are truncated. */
 function summary(text: string): string {
   if (text === '') return '<empty>';
   if (text.startsWith('{')) return text.length > 30 ? `${text.slice(0, 30)} ...` : text;

@@ -15,19 +15,19 @@ import { CLEANUP } from './endingDefinition.ts';
 
 const PATH = `/apis/apiextensions.k8s.io/v1/${DEFINITIONS}`;
 
-/** Names that a definition claims, in the order in which conflicts are told. */
+/** Names that a definition claims, in the order in which conflicts are reported. */
 const CLAIMS = ['plural', 'singular', 'kind', 'listKind'] as const;
 
-/** Where a keeper gets what it works with. */
+/** Dependencies of a keeper. */
 interface Surroundings {
   readonly cache: WatchCache;
   readonly loopback: Loopback;
 }
 
 /**
- * Takes definitions into use: their names are accepted unless another of the group has them, then
- * their resources are served. The objects of a deleted definition are deleted before it goes.
- * Every API server does this, and whoever comes first wins.
+ * Establishes CustomResourceDefinitions: accepts their names unless another definition of the group
+ * has them, after which their resources are served. Deletes a definition's objects before the
+ * definition is removed. Every API server does this, and the first write wins.
  * Models: apiextensions-apiserver pkg/controller/status, establish, finalizer; in one write
  */
 export class DefinitionKeeper implements Part {
@@ -41,7 +41,7 @@ export class DefinitionKeeper implements Part {
     this.#in = surroundings;
   }
 
-  /** A definition is new or changed. */
+  /** Schedules a check of a new or changed definition. */
   changed(name: string): void {
     this.#actor.after(0, 'definitions.look', name);
   }
@@ -94,7 +94,7 @@ export class DefinitionKeeper implements Part {
     this.#in.loopback.ask({ method: 'PUT', path: `${PATH}/${name}/status`, body });
   }
 
-  /** Deletes the objects of a definition, then lets it go. */
+  /** Deletes the objects of a definition, then removes its finalizer. */
   #clear(name: string, d: Definition): void {
     const { finalizers = [], ...metadata } = d.metadata ?? {};
     if (!finalizers.includes(CLEANUP)) return;

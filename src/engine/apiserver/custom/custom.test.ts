@@ -37,7 +37,7 @@ spec: {cronSpec: "* * * * */5"}
 
 const NAMESPACE = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default' } };
 
-/** A kubectl whose words come back, errors included. */
+/** Returns a kubectl runner that resolves to the output, errors included. */
 function terminal(): (line: string, stdin?: string) => Promise<string> {
   const transport = new SimulatedServer([NAMESPACE], 0);
   const config = { context: 'a', cluster: 'a', user: 'a', server: '', namespace: 'default' };

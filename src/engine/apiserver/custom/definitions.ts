@@ -11,7 +11,7 @@ import type { Environment } from '../Task.ts';
 /** Resource of the definitions. */
 export const DEFINITIONS = 'customresourcedefinitions';
 
-/** The established definition that a path or key of a custom resource is of. */
+/** Returns the established definition of a custom resource's group and name. */
 function definitionOf(
   env: Pick<Environment, 'get'>,
   group: string,
@@ -22,7 +22,7 @@ function definitionOf(
   return d && isEstablished(d) ? d : undefined;
 }
 
-/** The definition behind a request for what is no kind of the registry. */
+/** Returns the definition for a request whose resource is not in the registry. */
 export function askedDefinition(
   info: RequestInfo,
   env: Pick<Environment, 'get'>,
@@ -31,7 +31,7 @@ export function askedDefinition(
   return definitionOf(env, info.group, info.resource);
 }
 
-/** The kind of what is stored at a key of a custom resource. */
+/** Returns the custom kind of a storage key. */
 export function customKindOfKey(key: string, env: Pick<Environment, 'get'>): Kind | undefined {
   const [group = '', resource = ''] = key.slice(REGISTRY.length).split('/');
   const d = definitionOf(env, group, resource);
@@ -58,7 +58,7 @@ function inAnother(asked: Kind, stored: Kind, apiVersion: string): Alternative {
   };
 }
 
-/** What a path of a custom resource names. */
+/** Resolves the path of a custom resource with its definition. */
 export function customInfo(info: RequestInfo, d: Definition): RequestInfo {
   const version = info.apiVersion.slice(info.group.length + 1);
   const served = d.spec?.versions?.find((v) => v.name === version)?.served;

@@ -2,10 +2,13 @@ import type { Definition } from '../../api/apiextensions/customresourcedefinitio
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 
-/** Holds a definition until the last of its objects is gone. */
+/** Finalizer that keeps a definition until all its objects are deleted. */
 export const CLEANUP = 'customresourcecleanup.apiextensions.k8s.io';
 
-/** A definition that was deleted: its objects go first. Models: customresourcedefinition/etcd.go Delete */
+/**
+ * Marks a deleted definition as terminating, so that its objects are deleted first.
+ * Models: customresourcedefinition/etcd.go Delete
+ */
 export function endingDefinition(d: Definition, now: SimTime): Definition {
   const time = rfc3339(now);
   const { finalizers = [], ...metadata } = d.metadata ?? {};

@@ -35,7 +35,10 @@ function resourcesOf(d: Definition, v: DefinitionVersion): readonly ApiResource[
   return out;
 }
 
-/** What is served with the resources that definitions add. Models: customresource_discovery_controller.go */
+/**
+ * Adds the resources of established definitions to the catalogue.
+ * Models: customresource_discovery_controller.go
+ */
 export function withCustom(own: Catalogue, definitions: readonly Definition[]): Catalogue {
   const settled = definitions.filter(isEstablished);
   if (settled.length === 0) return own;

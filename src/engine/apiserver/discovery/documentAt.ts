@@ -3,7 +3,7 @@ import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { noSuchPath, noSuchResource, notModelled } from '../status.ts';
 import { discovery, hasOpenapi, isGroup, openapiIndex, rootIndex, UNSERVED } from './documents.ts';
 
-/** What there is to read beside resources; undefined: nothing. */
+/** Returns the document at a non-resource path, or undefined. */
 export function documentAt(
   r: ApiRequest,
   definitions: readonly Definition[],
@@ -21,7 +21,7 @@ export function documentAt(
   return { code: 404, body: '' };
 }
 
-/** Groups are unknown as text; unknown versions of known groups as a Status. */
+/** Returns 404: as plain text for an unknown group, as a Status for an unknown version. */
 export function unknownPath(path: string): ApiResponse {
   const [, root = '', group = ''] = path.split('/');
   if (root === 'api' && group !== '') return noSuchResource();

@@ -55,7 +55,7 @@ function groupOf(name: string, of: Catalogue): object {
   return { name, versions, preferredVersion: versions[0] };
 }
 
-/** Whether the asker takes all groups in one document. */
+/** Whether the client accepts aggregated discovery. */
 function wantsAggregated(accept: string | undefined): boolean {
   for (const clause of (accept ?? '').split(',')) {
     const [type, ...params] = clause.split(';').map((p) => p.trim());
@@ -148,7 +148,7 @@ function isDiscovery(path: string): boolean {
 }
 
 /**
- * What is served, told to whoever asks: undefined for other paths.
+ * Returns the discovery document at a path; undefined for other paths.
  * Models: apiserver pkg/endpoints/discovery and discovery/aggregated
  */
 export function discovery(
@@ -167,7 +167,7 @@ export function discovery(
   return 'code' in media ? media : { code: 200, body };
 }
 
-/** Every path that is told at `/openapi/v3`. */
+/** Returns all paths that `/openapi/v3` lists. */
 function openapiPaths(): readonly string[] {
   const groups = GROUPS.flatMap((g) => [
     `apis/${g}`,
@@ -185,7 +185,7 @@ export function openapiIndex(): ApiResponse {
   return { code: 200, headers, body: { paths: entries } };
 }
 
-/** What a real server has beside its API and this one has not. */
+/** Non-resource paths that a real server serves and this one does not. */
 export const UNSERVED: readonly string[] = [
   '/.well-known/openid-configuration',
   '/flagz',
@@ -195,7 +195,7 @@ export const UNSERVED: readonly string[] = [
   '/statusz',
 ];
 
-/** The paths that the root tells. Models: apiserver pkg/server/routes/index.go */
+/** Returns the index of paths at `/`. Models: apiserver pkg/server/routes/index.go */
 export function rootIndex(): ApiResponse {
   const groups = GROUPS.flatMap((g) => [
     `/apis/${g}`,
@@ -206,7 +206,7 @@ export function rootIndex(): ApiResponse {
   return { code: 200, body: { paths: all } };
 }
 
-/** Whether OpenAPI is told of at a path. */
+/** Whether the OpenAPI index lists a path. */
 export function hasOpenapi(path: string): boolean {
   return openapiPaths().includes(path);
 }

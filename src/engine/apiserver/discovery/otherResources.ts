@@ -2,7 +2,7 @@ import type { Kind } from '../../api/Kind.ts';
 import { kind } from '../../api/Kind.ts';
 import { kindStruct } from '../../api/meta/ObjectMeta.ts';
 
-/** A resource that the API server names beside those of the registry. */
+/** A resource that discovery lists but that is not in the registry. */
 export interface OtherResource {
   readonly apiVersion: string;
   readonly resource: string;
@@ -15,9 +15,9 @@ export interface OtherResource {
   readonly subresources?: readonly string[];
   /** The version it is stored in, where that is another one. */
   readonly storedVersion?: string;
-  /** Nothing is stored: a question that is answered. */
+  /** True for reviews, which get a response and are not stored. */
   readonly review?: boolean;
-  /** A new cluster has some: without them a list would not be true. */
+  /** True when a new real cluster has such objects, so that an empty list would be wrong. */
   readonly present?: boolean;
 }
 
@@ -45,7 +45,7 @@ const FLOW = 'flowcontrol.apiserver.k8s.io/v1';
 const DRA = 'resource.k8s.io/v1';
 const NET = 'networking.k8s.io/v1';
 
-/** Questions that are answered and not stored, and what is served but not modelled. */
+/** Reviews, and resources that are served but not modelled. */
 export const OTHER_RESOURCES: readonly OtherResource[] = [
   {
     apiVersion: 'v1',
@@ -151,14 +151,14 @@ export const OTHER_RESOURCES: readonly OtherResource[] = [
 const known = new Map(OTHER_RESOURCES.map((r) => [`${r.apiVersion}/${r.resource}`, r]));
 const versions = new Set(OTHER_RESOURCES.map((r) => r.apiVersion));
 
-/** What is served beside the registry under a name. */
+/** Looks up a resource that is served outside the registry. */
 export function otherResource(apiVersion: string, resource: string): OtherResource | undefined {
   return known.get(`${apiVersion}/${resource}`);
 }
 
 const empty = new Map<OtherResource, Kind>();
 
-/** What may be asked for and is never there, as nothing can make it: a kind without objects. */
+/** Returns the kind of a resource that can be read but is always empty: nothing can create it. */
 export function emptyKind(apiVersion: string, resource: string): Kind | undefined {
   const o = otherResource(apiVersion, resource);
   if (!o || o.review || o.present) return undefined;
@@ -180,7 +180,7 @@ export function emptyKind(apiVersion: string, resource: string): Kind | undefine
   return made;
 }
 
-/** Whether anything beside the registry lies in a group version. */
+/** Whether a group version has resources outside the registry. */
 export function isOtherVersion(apiVersion: string): boolean {
   return versions.has(apiVersion);
 }

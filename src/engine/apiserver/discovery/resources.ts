@@ -36,7 +36,7 @@ const VERBS: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 };
 
-/** What lies below an object, where it is served. */
+/** Subresources that a kind may serve. */
 const SUBRESOURCES = [
   'attach',
   'binding',
@@ -53,7 +53,7 @@ const SUBRESOURCES = [
   'token',
 ];
 
-/** What other kinds endpoints speak, beside their own. */
+/** Subresources whose kind differs from their parent's. */
 const SPOKEN: Readonly<Record<string, Partial<ApiResource>>> = {
   'pods/attach': { kind: 'PodAttachOptions' },
   'pods/binding': { kind: 'Binding' },
@@ -71,7 +71,10 @@ function utf8(text: string): Uint8Array {
   return Uint8Array.from(text, (c) => c.charCodeAt(0));
 }
 
-/** Tells whether a stored object would be read by another server. Models: StorageVersionHash */
+/**
+ * Returns the hash that shows whether another server can read the stored objects.
+ * Models: StorageVersionHash
+ */
 export function storageVersionHash(group: string, version: string, kind: string): string {
   return base64Bytes(sha256(utf8(`${group}/${version}/${kind}`)).slice(0, 8));
 }
@@ -153,7 +156,7 @@ function collect(): ReadonlyMap<string, readonly ApiResource[]> {
   return out;
 }
 
-/** What is served, by group version. */
+/** Returns the served resources by group version. */
 export function servedResources(): ReadonlyMap<string, readonly ApiResource[]> {
   served ??= collect();
   return served;

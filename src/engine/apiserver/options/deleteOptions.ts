@@ -32,10 +32,10 @@ export type DeleteOptions = TypeOf<typeof DELETE_OPTIONS>;
 
 const POLICIES = ['Foreground', 'Background', 'Orphan'];
 
-/** A deletion as nothing was said about it. */
+/** The default options. */
 const NONE: DeleteOptions = {};
 
-/** Mistakes of the options. Models: meta/v1/validation ValidateDeleteOptions */
+/** Validates the options. Models: meta/v1/validation ValidateDeleteOptions */
 export function validateDeleteOptions(o: DeleteOptions): readonly FieldError[] {
   const errors: FieldError[] = [];
   const policy = o.propagationPolicy;
@@ -60,7 +60,7 @@ export function readDeleteOptions(r: ApiRequest): DeleteOptions | ApiResponse {
   return options;
 }
 
-/** The body as data, or the refusal of what cannot be read. */
+/** Parses the body, or returns an error response. */
 function dataOf(r: ApiRequest): { readonly data: unknown } | ApiResponse {
   if (typeof r.body !== 'string') return { data: r.body };
   if (mediaType(r.headers?.['content-type']) === 'application/yaml') {

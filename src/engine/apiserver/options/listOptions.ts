@@ -10,7 +10,10 @@ import type { Requirement } from '../selectors/Requirement.ts';
 import { SelectorError } from '../selectors/Requirement.ts';
 import { badRequest, invalidOptions } from '../status.ts';
 
-/** What a list, watch or deletion of a collection asks for. Models: meta/internalversion ListOptions */
+/**
+ * Options of a list, watch or deletion of a collection.
+ * Models: meta/internalversion ListOptions
+ */
 export interface ListOptions {
   readonly labels: readonly Requirement[];
   readonly fields: readonly Requirement[];
@@ -18,9 +21,9 @@ export interface ListOptions {
   readonly bookmarks: boolean;
   readonly resourceVersion: string;
   readonly match: string;
-  /** 0 for no timeout asked. */
+  /** 0 for no timeout. */
   readonly timeoutSeconds: number;
-  /** 0 for everything at once. */
+  /** 0 for no limit. */
   readonly limit: number;
   readonly continue: string;
   readonly sendInitialEvents: boolean | undefined;
@@ -64,7 +67,7 @@ function validateWatch(o: ListOptions): FieldError[] {
   if (o.match !== '' && o.match !== NOT_OLDER) {
     errors.push(notSupported(MATCH, o.match, [NOT_OLDER]));
   }
-  // A watch from now on asks for the initial events by default, and so for a match.
+  // A watch without a version sends initial events by default, which implies a version match.
   const fromNow = o.resourceVersion === '' || o.resourceVersion === '0';
   if (o.continue !== '' && (o.match !== '' || (initial === undefined && fromNow))) {
     errors.push(forbidden(MATCH, `${MATCH} is forbidden when continue is provided`));
@@ -93,7 +96,7 @@ function read(r: ApiRequest, watching: boolean): ListOptions | ApiResponse {
   };
 }
 
-/** Reads and checks the options; `watching`: the path asks for a watch already. */
+/** Reads and validates the options. `watching` is true when the path itself implies a watch. */
 export function readListOptions(
   r: ApiRequest,
   kind: Kind,

@@ -11,18 +11,18 @@ const LEVELS = ['', 'Ignore', 'Strict', 'Warn'];
 /** How strictly fields are read. */
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict';
 
-/** The level of a write; Warn unless it says otherwise. */
+/** Returns a write's field validation level; the default is Warn. */
 export function fieldValidation(r: ApiRequest): FieldValidation {
   const level = param(r, 'fieldValidation');
   return level === '' ? 'Warn' : (level as FieldValidation);
 }
 
-/** Whether a write only asks what would happen. */
+/** Whether a write is a dry run. */
 export function isDryRun(r: ApiRequest): boolean {
   return r.query?.['dryRun'] !== undefined && params(r, 'dryRun').includes('All');
 }
 
-/** Mistakes of `dryRun`. */
+/** Validates `dryRun`. */
 export function validateDryRun(values: readonly string[]): readonly FieldError[] {
   if (values.every((v) => v === 'All')) return [];
   return [notSupported('dryRun', values, ['All'])];

@@ -1,6 +1,6 @@
 /**
- * A strategic merge patch that cannot be applied. The class decides the answer: `format` is 400,
- * `content` 422, `other` 500, with the text as message (but for 422, which tells none).
+ * A strategic merge patch that cannot be applied. The class decides the response: `format` is 400,
+ * `content` 422, `other` 500, with the text as message (except for 422, which omits it).
  * Models: apimachinery pkg/util/mergepatch errors.go
  */
 export class PatchError extends Error {

@@ -31,7 +31,7 @@ export function patchType(r: ApiRequest): string | undefined {
   return served || APPLY.includes(type) ? type : undefined;
 }
 
-/** Whether the patch is strategic, which custom resources know nothing of. */
+/** Whether the patch is strategic, which custom resources do not support. */
 export function isStrategic(r: ApiRequest): boolean {
   return patchType(r) === STRATEGIC;
 }
@@ -46,7 +46,7 @@ interface Read {
   readonly duplicates: readonly string[];
 }
 
-/** The body as data; Go's words when it is no JSON of the shape that the type asks for. */
+/** Parses the body. Returns Go's error when it is not JSON of the patch type's shape. */
 function readPatch(r: ApiRequest, type: string): Read | ApiResponse {
   const prefix = type === STRATEGIC ? '' : 'error decoding patch: ';
   let read: Read;
@@ -65,7 +65,7 @@ function readPatch(r: ApiRequest, type: string): Read | ApiResponse {
 
 const MAP = 'map[string]interface {}';
 
-/** Go's words for a value that does not fit; undefined when it does, as null always does. */
+/** Returns Go's error for a value of the wrong type, otherwise undefined. Null is always valid. */
 function wrongType(v: unknown, fits: (v: unknown) => boolean, type: string): string | undefined {
   if (v === null || fits(v)) return undefined;
   const name = Array.isArray(v) ? 'array' : typeof v === 'boolean' ? 'bool' : typeof v;
@@ -90,7 +90,7 @@ function parsed(body: unknown): Read {
   };
 }
 
-/** Fields of operations that JSON patch does not know. */
+/** Lists the unknown fields of JSON patch operations. */
 function oddFields(ops: readonly unknown[]): readonly string[] {
   const out: string[] = [];
   ops.forEach((op, i) => {
@@ -101,7 +101,7 @@ function oddFields(ops: readonly unknown[]): readonly string[] {
   return out;
 }
 
-/** The patched object as plain data, with what strict decoding says of the patch itself. */
+/** Returns the patched object as plain data, with the patch's strict decoding errors. */
 function patchedData(
   read: Read,
   type: string,
@@ -130,7 +130,7 @@ function patchedData(
 }
 
 /**
- * What a patch makes of an object, decoded as the kind.
+ * Applies a patch to an object and decodes the result as the kind.
  * Models: apiserver pkg/endpoints/handlers/patch.go
  */
 export function applyPatch(

@@ -9,7 +9,7 @@ export interface JsonPatchOp {
   readonly value?: unknown;
 }
 
-/** A patch that cannot be applied; the API server tells none of the reasons. */
+/** A patch that cannot be applied; the API server does not report the reason. */
 export class JsonPatchError extends Error {}
 
 function fail(text: string): never {
@@ -45,7 +45,7 @@ function getAt(doc: unknown, path: readonly string[]): unknown {
 
 type Edit = (parent: Json | readonly unknown[], key: string) => unknown;
 
-/** Makes the document anew along a path; `edit` answers the new parent. */
+/** Copies the document along a path; `edit` returns the new parent. */
 function edited(doc: unknown, path: readonly string[], edit: Edit): unknown {
   const [head, ...rest] = path;
   if (head === undefined) return fail('no parent');

@@ -1,6 +1,6 @@
 import { isMap } from './json.ts';
 
-/** What tells elements of a merged list apart: the value of the merge key, or the scalar itself. */
+/** Returns a list element's identity: the value of the merge key, or the scalar itself. */
 function identity(v: unknown, key: string): unknown {
   return key !== '' && isMap(v) ? v[key] : v;
 }
@@ -16,7 +16,7 @@ function sorted(items: readonly unknown[], order: readonly unknown[], key: strin
   return items.slice().sort((x, y) => positionOf(order, x, key) - positionOf(order, y, key));
 }
 
-/** Whether all elements of a list stand in another one, in the same order. */
+/** Whether all elements of a list occur in another one, in the same order. */
 function isOrdered(list: readonly unknown[], all: readonly unknown[], key: string): boolean {
   let last = -1;
   for (const v of list) {
@@ -28,8 +28,8 @@ function isOrdered(list: readonly unknown[], all: readonly unknown[], key: strin
 }
 
 /**
- * Puts a merged list in order: what the patch names as the patch orders it, the rest as the server
- * had it, interleaved by the server's order where that knows both.
+ * Orders a merged list: the patch's elements in patch order, the rest in server order, interleaved
+ * by the server's order where it contains both elements.
  * Models: strategicpatch normalizeElementOrder
  */
 export function orderElements(

@@ -5,7 +5,7 @@ import { orderElements, positionOf } from './listOrder.ts';
 import { PatchError } from './PatchError.ts';
 
 const DIRECTIVE = '$patch';
-/** Names of directives begin with it. */
+/** Character code of `$`, the prefix of directives. */
 const DOLLAR = 36;
 const DELETE_LIST = '$deleteFromPrimitiveList/';
 const SET_ORDER = '$setElementOrder/';
@@ -48,7 +48,7 @@ function without(map: Json, name: string): Record<string, unknown> {
   return out;
 }
 
-/** What becomes of a value; undefined: it goes. */
+/** Returns the merged value; undefined deletes the field. */
 function mergeValue(old: unknown, value: unknown, f: Field | undefined): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
@@ -92,7 +92,7 @@ class MapDraft {
   }
 }
 
-/** `$patch: replace` and `delete` of a map. */
+/** Applies `$patch: replace` and `delete` of a map. */
 function directed(patch: Json): Json {
   const { [DIRECTIVE]: directive, ...rest } = patch;
   if (directive === 'replace') return rest;
@@ -100,7 +100,7 @@ function directed(patch: Json): Json {
   throw new PatchError(`unknown patch type: ${goValue(directive)} in map: ${goValue(patch)}`);
 }
 
-/** `$retainKeys`: what it does not name goes. */
+/** Applies `$retainKeys`: removes the keys that it does not list. */
 function retained(original: Json, patch: Json): Json {
   const keep = patch[RETAIN_KEYS];
   if (keep === undefined) return original;
@@ -123,7 +123,7 @@ function mergeKey(out: MapDraft, k: string, v: unknown, f: Field | undefined): v
   else out.set(k, now);
 }
 
-/** A value taken whole: no nulls, nothing with a directive; undefined when it is one itself. */
+/** Strips nulls and directives from a replacing value; returns undefined if it is a directive. */
 function withoutDirectives(v: unknown): unknown {
   if (Array.isArray(v)) return v.map(withoutDirectives).filter((x) => x !== undefined);
   if (!isMap(v)) return v;
@@ -137,7 +137,7 @@ function withoutDirectives(v: unknown): unknown {
   return out;
 }
 
-/** A map of scalars without nulls and directives stays as it is. */
+/** Whether a map has only scalars, without nulls or directives. */
 function isClean(v: Json): boolean {
   for (const k in v) {
     const x = v[k];
@@ -220,7 +220,7 @@ function mergeElements(
   return out;
 }
 
-/** `$setElementOrder/<list>`: merges such lists and orders them; answers their names. */
+/** `$setElementOrder/<list>`: merges such lists and orders them; returns their names. */
 function mergeOrdered(out: MapDraft, patch: Json, s: Struct | undefined): ReadonlySet<string> {
   const done = new Set<string>();
   for (const k of Object.keys(patch)) {
@@ -265,7 +265,7 @@ function kept(
   return out.every((x, i) => x === old[i]) && out.length === old.length ? old : out;
 }
 
-/** What the patch sets must stand in the order list, in that order. */
+/** Checks that the patch's elements occur in the order list, in the same order. */
 function checkOrder(given: readonly unknown[], order: readonly unknown[], key: string): void {
   const set = given.filter((x) => !(isMap(x) && DIRECTIVE in x));
   if (set.length === 0 || order.length === 0) return;

@@ -3,19 +3,19 @@ import type { PodSpec } from '../../api/core/pod/fields.ts';
 import type { ObjectMeta } from '../../api/meta/ObjectMeta.ts';
 import type { Level } from './policyOf.ts';
 
-/** Why a Pod is not as a level wants it. */
+/** A Pod's violation of a level. */
 export interface Violation {
   readonly reason: string;
   readonly detail: string;
 }
 
-/** One thing that a level asks of Pods. */
+/** One requirement of a level. */
 export interface Check {
   readonly id: string;
   readonly level: Exclude<Level, 'privileged'>;
-  /** The minor version that brought it. */
+  /** The minor version that introduced it. */
   readonly since: number;
-  /** The check of the level below that it stands for. */
+  /** The check of the lower level that it overrides. */
   readonly instead?: string;
   run(spec: PodSpec, meta: ObjectMeta, minor: number): Violation | undefined;
 }
@@ -30,7 +30,7 @@ export function named(one: string, names: readonly string[]): string {
   return `${names.length === 1 ? one : `${one}s`} ${quoted(names)}`;
 }
 
-/** The different ones in order. */
+/** Returns the distinct values, sorted. */
 export function distinct(values: readonly string[]): readonly string[] {
   return [...new Set(values)].toSorted((a, b) => (a < b ? -1 : 1));
 }
@@ -44,14 +44,14 @@ export function containersOf(spec: PodSpec): readonly Container[] {
   ] as readonly Container[];
 }
 
-/** Names of the containers that are so. */
+/** Returns the names of the containers that match a predicate. */
 export function namesOf(spec: PodSpec, is: (c: Container) => boolean): readonly string[] {
   return containersOf(spec)
     .filter(is)
     .map((c) => c.name ?? '');
 }
 
-/** Who sets what may not be: the Pod, its containers, or both. */
+/** Lists where a forbidden value is set: the Pod, its containers, or both. */
 export function settersOf(pod: boolean, containers: readonly string[]): readonly string[] {
   return [
     ...(pod ? ['pod'] : []),
@@ -59,12 +59,12 @@ export function settersOf(pod: boolean, containers: readonly string[]): readonly
   ];
 }
 
-/** Users of the Pod are not those of the node. Models: relaxPolicyForUserNamespacePod */
+/** Whether the Pod runs in its own user namespace. Models: relaxPolicyForUserNamespacePod */
 export function hasOwnUsers(spec: PodSpec): boolean {
   return spec.hostUsers === false;
 }
 
-/** The Pod says that it is for Windows. */
+/** Whether the Pod's OS is Windows. */
 export function isWindows(spec: PodSpec): boolean {
   return spec.os?.name === 'windows';
 }

@@ -15,7 +15,7 @@ const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** Sysctls that are safe, by the minor version since which. */
+/** Safe sysctls, each with the minor version since which it is allowed. */
 const SYSCTLS: Readonly<Record<string, number>> = {
   'kernel.shm_rmid_forced': 0,
   'net.ipv4.ip_local_port_range': 0,
@@ -164,7 +164,7 @@ const PRIVILEGED: Check = {
   },
 };
 
-/** What mounts of /proc are wrong. Models: procMount_1_0 */
+/** Checks for forbidden `procMount` values. Models: procMount_1_0 */
 export function procMounts(spec: PodSpec): Violation | undefined {
   const oddOf = (c: Container): readonly string[] => {
     const m = c.securityContext?.procMount;
@@ -210,7 +210,7 @@ const SELINUX: Check = {
   },
 };
 
-/** Profiles that are set to what may not be. Models: seccompProfileBaseline_1_19 */
+/** Checks for forbidden seccomp profiles. Models: seccompProfileBaseline_1_19 */
 export function badSeccomp(spec: PodSpec): Violation | undefined {
   const bad = (p: { readonly type?: string } | undefined): boolean =>
     p !== undefined && !isSafeProfile(p.type);
@@ -275,7 +275,7 @@ const WINDOWS_HOST_PROCESS: Check = {
   },
 };
 
-/** What the baseline asks, by id. Models: pod-security-admission/policy */
+/** The checks of the baseline level, by id. Models: pod-security-admission/policy */
 export const BASELINE: readonly Check[] = [
   APP_ARMOR_PROFILE,
   CAPABILITIES_BASELINE,

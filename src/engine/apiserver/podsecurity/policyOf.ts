@@ -1,7 +1,7 @@
 import type { FieldError } from '../../api/meta/FieldError.ts';
 import { invalid } from '../../api/meta/FieldError.ts';
 
-/** How strict a policy is, from the laxest. */
+/** The levels, from least to most strict. */
 export const LEVELS = ['privileged', 'baseline', 'restricted'] as const;
 export type Level = (typeof LEVELS)[number];
 
@@ -11,7 +11,7 @@ export interface LevelVersion {
   readonly minor: number | undefined;
 }
 
-/** What a namespace's labels ask of its Pods. */
+/** The policy that a namespace's labels set for its Pods. */
 export interface SecurityPolicy {
   readonly enforce: LevelVersion;
   readonly warn: LevelVersion;
@@ -30,7 +30,7 @@ export function textOf(v: LevelVersion): string {
   return `${v.level}:${v.minor === undefined ? 'latest' : `v1.${v.minor}`}`;
 }
 
-/** Above 0: `a` is stricter. */
+/** Returns a positive number when `a` is stricter. */
 export function compareLevels(a: Level, b: Level): number {
   return LEVELS.indexOf(a) - LEVELS.indexOf(b);
 }

@@ -149,7 +149,10 @@ const SECCOMP_RESTRICTED: Check = {
   },
 };
 
-/** What is asked above the baseline, by id. Models: pod-security-admission/policy */
+/**
+ * The checks that the restricted level adds to the baseline, by id.
+ * Models: pod-security-admission/policy
+ */
 export const RESTRICTED: readonly Check[] = [
   ESCALATION,
   CAPABILITIES_RESTRICTED,

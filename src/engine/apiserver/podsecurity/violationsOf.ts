@@ -16,7 +16,7 @@ function checksOf(level: LevelVersion['level'], minor: number): readonly Check[]
   return [...base.filter((c) => !more.some((m) => m.instead === c.id)), ...more];
 }
 
-/** What of a Pod is not as a level wants it. Models: pod-security-admission/policy EvaluatePod */
+/** Returns a Pod's violations of a level. Models: pod-security-admission/policy EvaluatePod */
 export function violationsOf(
   v: LevelVersion,
   meta: ObjectMeta,
@@ -27,12 +27,12 @@ export function violationsOf(
   return checksOf(v.level, minor).flatMap((c) => c.run(spec, meta, minor) ?? []);
 }
 
-/** `reason (detail), …` */
+/** Formats violations as `reason (detail), …` */
 export function detailOf(all: readonly Violation[]): string {
   return all.map((v) => `${v.reason} (${v.detail})`).join(', ');
 }
 
-/** `reason, …` */
+/** Formats violations as `reason, …` */
 export function reasonOf(all: readonly Violation[]): string {
   return all.map((v) => v.reason).join(', ');
 }

@@ -58,7 +58,7 @@ function validateBinding(b: Binding): readonly FieldError[] {
   return errors;
 }
 
-/** A POST of a Binding: the scheduler gives a Pod its node. */
+/** Handles a POST of a Binding, by which the scheduler assigns a Pod to a node. */
 export function beginBind(c: RequestContext, env: Environment): Task<Bound> | ApiResponse {
   const { request } = c;
   const refusal = tooLarge(request.body) ?? checkWriteOptions(request, 'CreateOptions');
@@ -84,7 +84,7 @@ export function beginBind(c: RequestContext, env: Environment): Task<Bound> | Ap
   };
 }
 
-/** Why a Pod can get no node now. */
+/** Returns why a Pod cannot be bound now. */
 function hindrance(pod: Pod): string | undefined {
   const name = pod.metadata?.name ?? '';
   if (pod.metadata?.deletionTimestamp !== undefined) {
@@ -137,7 +137,7 @@ export const BIND: Procedure<Bound> = {
   },
 };
 
-/** What an object's subresource answers when it has done its work. */
+/** The response of a subresource after a successful POST. */
 export const SUCCESS: ApiResponse = {
   code: 201,
   body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 },

@@ -11,15 +11,15 @@ import { answer } from './writing.ts';
 /** A new object that is charged to one quota after another before it is stored. */
 interface Charging {
   readonly object: KubeObject;
-  /** Keys of the quotas to come. */
+  /** Keys of the remaining quotas. */
   readonly rest: readonly string[];
   readonly then: Task;
 }
 
 /**
- * The task that stores a new object, behind those that charge it to the quotas of its namespace.
- * Models: the ResourceQuota admission plugin, last of the chain; changes of what is stored already
- * are counted by the controller only
+ * Prepends tasks that charge a new object to its namespace's quotas to the task that stores it.
+ * Updates of stored objects are counted by the controller only.
+ * Models: the ResourceQuota admission plugin, last of the chain
  */
 export function behindQuotas(
   c: RequestContext,

@@ -17,18 +17,18 @@ import type { Environment, Procedure, Task } from '../Task.ts';
 import { behindQuotas } from './charge.ts';
 import { answer, attributes, joined } from './writing.ts';
 
-/** A new object under way to the store. */
+/** A new object that is being stored. */
 interface Creating {
   readonly object: KubeObject;
   readonly warnings: readonly string[];
-  /** Names drawn so far; 0 when the name was given. */
+  /** Number of names generated so far; 0 when the name was given. */
   readonly tries: number;
 }
 
-/** How often a generated name is drawn anew when it is taken. */
+/** Maximum number of attempts to generate a free name. */
 const TRIES_MAX = 8;
 
-/** Reads and decodes the body of a create; a Status when it cannot be. */
+/** Reads and decodes the body of a create; returns a Status on failure. */
 function decodeNew(
   c: RequestContext,
 ): { readonly object: KubeObject; readonly warnings: readonly string[] } | ApiResponse {
@@ -46,7 +46,10 @@ function decodeNew(
   return onceOwned({ object, warnings: decoded.warnings });
 }
 
-/** System fields, defaults, admission and validation of a new object; an applied one has owners. */
+/**
+ * Runs system fields, defaults, admission and validation for a new object. An applied one already
+ * has its managers.
+ */
 export function prepareNew(
   c: RequestContext,
   given: KubeObject,
@@ -57,7 +60,7 @@ export function prepareNew(
   const dryRun = isDryRun(c.request);
   const defaulted = kind.defaults(withSystemFields(given, env.now, env.prng));
   const filled = applied ? defaulted : tracked(c, defaulted, undefined, env.now);
-  // Upstream draws a generated name only after this part of admission, which speaks of its prefix.
+  // Upstream generates the name after this part of admission, whose messages use the prefix.
   const { name, generateName } = metaOf(given);
   const asked = attributes(c, 'CREATE', filled, { old: undefined, dryRun });
   const admitted = admit({ ...asked, name: name || generateName || asked.name }, env);
@@ -87,7 +90,7 @@ function taskFor(
   };
 }
 
-/** A POST to a collection. */
+/** Handles a POST to a collection. */
 export function beginCreate(c: RequestContext, env: Environment): Task | ApiResponse {
   const decoded = decodeNew(c);
   if ('code' in decoded) return decoded;

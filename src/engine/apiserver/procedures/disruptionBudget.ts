@@ -13,7 +13,7 @@ interface Condition {
   readonly message: string;
 }
 
-/** What an eviction reads of a PodDisruptionBudget. */
+/** The fields of a PodDisruptionBudget that an eviction reads. */
 export interface DisruptionBudget extends KubeObject {
   readonly spec?: { readonly unhealthyPodEvictionPolicy?: string };
   readonly status?: {
@@ -39,12 +39,12 @@ function refusal(message: string, retryAfterSeconds: number): ApiResponse {
     : r;
 }
 
-/** The budget's controller has not caught up: ask again. */
+/** Returns 429 while the budget's controller has not caught up; the client should retry. */
 export function tooManyRequests(name: string): ApiResponse {
   return refusal(`The disruption budget ${name} is still being processed by the server.`, 10);
 }
 
-/** Why no disruption is left. */
+/** Explains why no disruption is left. */
 function noneLeft(name: string, status: NonNullable<DisruptionBudget['status']>): string {
   const { currentHealthy = 0, desiredHealthy = 0 } = status;
   const denied = status.conditions?.find((c) => c.type === ALLOWED && c.status === 'False');
@@ -62,7 +62,7 @@ function noneLeft(name: string, status: NonNullable<DisruptionBudget['status']>)
 }
 
 /**
- * The budget with one disruption less and the Pod noted, or why there is none to give.
+ * Decrements the budget's allowed disruptions and records the Pod, or returns the rejection.
  * Models: pkg/registry/core/pod/storage/eviction.go checkAndDecrement
  */
 export function checkAndDecrement(
@@ -96,7 +96,10 @@ export function checkAndDecrement(
   };
 }
 
-/** The conditions of a budget of which nothing is left. Models: pkg/apis/policy UpdateDisruptionAllowedCondition */
+/**
+ * Returns the conditions of an exhausted budget.
+ * Models: pkg/apis/policy UpdateDisruptionAllowedCondition
+ */
 function exhausted(b: DisruptionBudget, now: SimTime): readonly Condition[] {
   const conditions = b.status?.conditions ?? [];
   const old = conditions.find((c) => c.type === ALLOWED);

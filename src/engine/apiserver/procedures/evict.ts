@@ -35,17 +35,17 @@ const EVICTION = {
 
 type Eviction = TypeOf<(typeof EVICTION)['fields']>;
 
-/** Where an eviction stands: asked, its budget taken, the Pod told why, the Pod going. */
+/** The progress of an eviction: check, charge the budget, set the Pod's condition, delete it. */
 interface Evicting {
   readonly stage: 'ask' | 'budget' | 'tell' | 'remove' | 'removeMarked';
   readonly options: DeleteOptions;
   /** Budget that the Pod is evicted under; '' for none. */
   readonly budget: string;
-  /** The Pod's version was fixed by us: a change since means asking again. */
+  /** True when the server added the resourceVersion precondition; a conflict then retries. */
   readonly fixed: boolean;
 }
 
-/** A POST of an Eviction. */
+/** Handles a POST of an Eviction. */
 export function beginEvict(c: RequestContext): Task<Evicting> | ApiResponse {
   const { request } = c;
   const refusal = tooLarge(request.body) ?? checkWriteOptions(request, 'CreateOptions');
@@ -88,7 +88,7 @@ function budgetsOf(pod: Pod, env: Environment): readonly DisruptionBudget[] {
   });
 }
 
-/** The options with the Pod fixed to the version that was looked at. */
+/** Adds a precondition on the resourceVersion of the Pod that was checked. */
 function fixedTo(pod: KubeObject, o: DeleteOptions): DeleteOptions {
   const resourceVersion = pod.metadata?.resourceVersion;
   if (o.preconditions?.resourceVersion !== undefined || resourceVersion === undefined) return o;
@@ -99,7 +99,7 @@ function next(task: Task<Evicting>, data: Partial<Evicting>, key?: string): Task
   return { ...task, ...(key === undefined ? {} : { key }), data: { ...task.data, ...data } };
 }
 
-/** Whether the eviction needs no leave: the Pod does not run, or not well, while others do. */
+/** Whether an unready Pod can be evicted without charging the budget. */
 function isFree(pod: Pod, b: DisruptionBudget): boolean {
   if (isReady(pod)) return false;
   if (b.spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
@@ -135,7 +135,7 @@ function ask(task: Task<Evicting>, pod: Pod, env: Environment): Outcome {
   return { do: 'next', task: next(task, { stage: 'budget', budget: name }, key) };
 }
 
-/** The Pod says why it goes. Models: eviction.go addConditionAndDeletePod */
+/** Sets the Pod's DisruptionTarget condition. Models: eviction.go addConditionAndDeletePod */
 function tell(task: Task<Evicting>, pod: Pod, now: SimTime): Outcome {
   const c = contextOf(task.call);
   if (task.dryRun) return { do: 'next', task: next(task, { stage: 'remove' }) };
@@ -162,7 +162,7 @@ function afterBudget(task: Task<Evicting>): Step {
   return { task: next(task, { stage: 'tell' }, keyOf(c.kind, c.info.namespace, c.info.name)) };
 }
 
-/** The Pod was told: a precondition on its version moves on with what we wrote. */
+/** After the condition is written, moves a resourceVersion precondition to the new version. */
 function afterTelling(task: Task<Evicting>, pod: KubeObject): Step {
   const { options } = task.data;
   const moved =

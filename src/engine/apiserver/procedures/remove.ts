@@ -21,13 +21,13 @@ import { answer, attributes } from './writing.ts';
 /** A deletion under way. */
 export interface Removing {
   readonly options: DeleteOptions;
-  /** Marked by this request with no time left: what was marked goes next. */
+  /** True when this request marked the object with zero grace; the next step removes it. */
   readonly marked?: boolean;
   /** The object as it was marked. */
   readonly last?: KubeObject;
 }
 
-/** A DELETE of one object. */
+/** Handles a DELETE of one object. */
 export function beginRemove(c: RequestContext): Task<Removing> | ApiResponse {
   const options = tooLarge(c.request.body) ?? readDeleteOptions(c.request);
   if ('code' in options) return options;
@@ -40,7 +40,10 @@ export function beginRemove(c: RequestContext): Task<Removing> | ApiResponse {
   };
 }
 
-/** A namespace is emptied by its controller before it goes. Models: namespace/storage REST.Delete */
+/**
+ * A namespace is emptied by its controller before it is removed.
+ * Models: namespace/storage REST.Delete
+ */
 function removeNamespace(
   kind: Kind,
   old: KubeObject,
@@ -69,7 +72,7 @@ function removeNamespace(
   return { do: 'put', object: withFinalizers(marked, deletionFinalizers(kind, old, o)) };
 }
 
-/** What a deletion of a present object comes to, whoever asks for it. */
+/** Computes the outcome of deleting an existing object, for every kind of delete request. */
 export function removal(kind: Kind, old: KubeObject, data: Removing, env: Environment): Outcome {
   const { options } = data;
   if (kind.kind === 'Namespace' && kind.group === '') {
@@ -88,14 +91,14 @@ export function removal(kind: Kind, old: KubeObject, data: Removing, env: Enviro
   return d.do === 'remove' ? { do: 'delete' } : answer(removedAnswer(kind, old));
 }
 
-/** Whether what was written must go at once: no time is left and nothing holds it. */
+/** Whether the written object must be removed at once: zero grace and no finalizers. */
 export function goesNow(kind: Kind, o: KubeObject): boolean {
   const meta = metaOf(o);
   const timed = kind.gracePeriod !== undefined && meta.deletionGracePeriodSeconds === 0;
   return timed && (meta.finalizers?.length ?? 0) === 0;
 }
 
-/** What is answered for an object that is gone (or whose end is under way). */
+/** Returns the response for an object that is deleted or terminating. */
 function removedAnswer(kind: Kind, o: KubeObject): ApiResponse {
   if (kind.deleteAnswersObject) return { code: 200, body: o };
   return deleted(kind, metaOf(o).name ?? '', metaOf(o).uid ?? '');
@@ -111,7 +114,7 @@ export const REMOVE: Procedure<Removing> = {
   compute(task, current, env) {
     const c = contextOf(task.call);
     const { last } = task.data;
-    // A kubelet may be quicker with what was marked: then it is gone as asked for.
+    // A kubelet may remove the marked object first; that counts as success.
     if (last && current?.metadata?.uid !== last.metadata?.uid) {
       return answer(removedAnswer(c.kind, last));
     }

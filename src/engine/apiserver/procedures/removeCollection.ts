@@ -29,7 +29,7 @@ function taskAt(task: Pick<Task, 'call' | 'dryRun'>, data: RemovingAll): Step {
   };
 }
 
-/** A DELETE of what a list answered, one after the other. */
+/** Deletes the items of a list, one after the other. */
 export function beginRemoveCollection(
   c: RequestContext,
   list: { readonly items: readonly KubeObject[] },
@@ -40,7 +40,7 @@ export function beginRemoveCollection(
   return taskAt({ call: c.call, dryRun }, { options, list, at: 0 });
 }
 
-/** Refuses a deletion's options before the collection is listed. */
+/** Validates a deletion's options before the collection is listed. */
 export function checkRemoveCollection(c: RequestContext): ApiResponse | undefined {
   const options = tooLarge(c.request.body) ?? readDeleteOptions(c.request);
   return 'code' in options ? options : undefined;

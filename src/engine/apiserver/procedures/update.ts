@@ -35,18 +35,18 @@ import type { Environment, Outcome, Procedure, Task } from '../Task.ts';
 import { prepareNew } from './create.ts';
 import { answer, attributes, joined } from './writing.ts';
 
-/** A PUT's object as decoded, or the type of a patch that is applied to whatever is there. */
+/** A PUT's object as decoded, or the type of a patch that is applied to the current object. */
 type Updating =
   | { readonly object: KubeObject; readonly warnings: readonly string[] }
   | { readonly patch: string };
 
-/** What comes out of a request for a present object. */
+/** The object that a request makes of the current one. */
 interface Asked {
   readonly object: KubeObject;
   readonly warnings: readonly string[];
 }
 
-/** What bodies at an endpoint are: in the version that is asked for. */
+/** Returns the type of an endpoint's bodies, in the requested version. */
 function bodyOf(c: RequestContext, e: Endpoint): BodyType {
   return (e.body === c.kind && c.info.alternative) || e.body;
 }
@@ -55,7 +55,7 @@ function asStored(c: RequestContext, e: Endpoint, o: KubeObject): KubeObject {
   return e.body === c.kind && c.info.alternative ? c.info.alternative.toStored(o) : o;
 }
 
-/** The object as patches at an endpoint see it. */
+/** Returns the object as patches at an endpoint see it. */
 function target(c: RequestContext, e: Endpoint, old: KubeObject): KubeObject {
   if (e.shown) return e.shown(old, c.kind);
   return c.info.alternative ? c.info.alternative.fromStored(old) : old;
@@ -80,7 +80,7 @@ function checkPatch(c: RequestContext): string | ApiResponse {
   return refusal ?? checkWriteOptions(c.request, 'PatchOptions', isApply(type)) ?? type;
 }
 
-/** A PUT or PATCH of an object or of one of its subresources. */
+/** Handles a PUT or PATCH of an object or of one of its subresources. */
 export function beginUpdate(c: RequestContext): Task<Updating> | ApiResponse {
   const e = endpointOf(c.kind, c.info.subresource)!;
   const asked = c.request.method === 'PUT' ? decodePut(c, e) : checkPatch(c);
@@ -109,7 +109,7 @@ function askedOf(
   return placed(c, { ...patched, object });
 }
 
-/** What was sent or patched, if it is the object that the path names. */
+/** Checks that the sent or patched object has the path's namespace and name. */
 function placed(c: RequestContext, patched: Asked): Asked | ApiResponse {
   const object = inNamespace(patched.object, c.kind, c.info);
   if ('code' in object) return warned(object, patched.warnings);
@@ -119,7 +119,7 @@ function placed(c: RequestContext, patched: Asked): Asked | ApiResponse {
   return onceOwned({ ...patched, object }, when);
 }
 
-/** A PUT is meant for the object whose uid it names. */
+/** Treats the uid in a PUT's object as a precondition. */
 function checkUid(
   c: RequestContext,
   key: string,
@@ -135,7 +135,7 @@ function checkUid(
   return conflict(c.kind, c.info.name, text);
 }
 
-/** Who wrote since the asker read wins; without a version only some kinds take the last write. */
+/** Rejects a stale resourceVersion. Only some kinds allow an update without one. */
 function checkVersion(
   c: RequestContext,
   object: KubeObject,
@@ -150,7 +150,10 @@ function checkVersion(
   return c.kind.unconditionalUpdate ? undefined : versionRequired(c.kind, c.info.name);
 }
 
-/** Marked for deletion, and nothing holds it any more. Models: store.go ShouldDeleteDuringUpdate */
+/**
+ * Whether an object is marked for deletion and nothing blocks its removal any more.
+ * Models: store.go ShouldDeleteDuringUpdate
+ */
 function isReleased(object: KubeObject, old: KubeObject): boolean {
   const was = metaOf(old);
   if (was.deletionTimestamp === undefined || (was.deletionGracePeriodSeconds ?? 0) > 0)
@@ -200,7 +203,10 @@ function change(task: Task<Updating>, old: KubeObject, env: Environment): Outcom
   return { do: 'put', object, warnings: all };
 }
 
-/** The object as it will be read: without empty lists and maps, a status' object with its defaults. */
+/**
+ * Normalizes the object as a read would: drops empty lists and maps, and applies defaults after a
+ * status update.
+ */
 function asRead(c: RequestContext, e: Endpoint, o: KubeObject): KubeObject {
   if (c.kind.custom) return o;
   const told = e.status === true && typeof c.request.body === 'string';
@@ -217,8 +223,8 @@ interface WithOwnersInput {
 }
 
 /**
- * The object with who owns its fields: an apply has found that out, else it is seen from what was
- * asked for, before the endpoint keeps what it may not change.
+ * Sets the managed fields. An apply has computed them; otherwise they follow from the requested
+ * object, before the endpoint restores the fields that it may not change.
  */
 function withOwners(
   c: RequestContext,
@@ -233,7 +239,10 @@ function withOwners(
   return withOwnersOf(o.defaulted, from);
 }
 
-/** Nothing differs but when somebody wrote. Models: IgnoreManagedFieldsTimestampsTransformer */
+/**
+ * Whether only the timestamps of the managed fields differ.
+ * Models: IgnoreManagedFieldsTimestampsTransformer
+ */
 function isOnlyTouched(object: KubeObject, old: KubeObject): boolean {
   const { managedFields, ...meta } = metaOf(object);
   const { managedFields: had, ...was } = metaOf(old);
@@ -245,7 +254,7 @@ function shownAs(c: RequestContext, e: Endpoint, object: KubeObject): ApiRespons
   return { code: 200, body: e.shown?.(object, c.kind) ?? object };
 }
 
-/** An apply of what is not there creates it. */
+/** Creates the object of an apply that does not exist yet. */
 function createApplied(c: RequestContext, env: Environment): Outcome {
   const config = applyRequest(c, undefined, env.now);
   if ('code' in config) return answer(config);

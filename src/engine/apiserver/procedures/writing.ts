@@ -7,12 +7,12 @@ import type { Outcome } from '../Task.ts';
 
 const NONE: readonly string[] = [];
 
-/** Nothing is written: the response stands. */
+/** Returns an outcome that responds without writing. */
 export function answer(response: ApiResponse, warnings: readonly string[] = NONE): Outcome {
   return { do: 'answer', response: warned(response, warnings) };
 }
 
-/** What admission sees of a request. */
+/** Returns a request's admission attributes. */
 export function attributes(
   c: RequestContext,
   operation: Attributes['operation'],
@@ -32,7 +32,7 @@ export function attributes(
   };
 }
 
-/** Warnings in the order in which they came up; one list is handed on as it is. */
+/** Concatenates warnings in order; a single list is returned without a copy. */
 export function joined(...lists: (readonly string[] | undefined)[]): readonly string[] {
   const some = lists.filter((l) => l !== undefined && l.length > 0) as (readonly string[])[];
   return some.length > 1 ? some.flat() : (some[0] ?? NONE);

@@ -3,20 +3,20 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { UserInfo } from '../Request.ts';
 import type { Environment } from '../Task.ts';
 
-/** What somebody wants to do. Models: apiserver pkg/authorization/authorizer Attributes */
+/** An action to authorize. Models: apiserver pkg/authorization/authorizer Attributes */
 export interface Access {
   readonly verb: string;
-  /** '' where a path is meant. */
+  /** '' for a non-resource path. */
   readonly resource: string;
   readonly group: string;
   readonly subresource: string;
   readonly namespace: string;
   readonly name: string;
-  /** A path that is no resource; '' otherwise. */
+  /** The non-resource path; '' otherwise. */
   readonly path: string;
 }
 
-/** Whether it may be done, and because of what. */
+/** An authorization decision with its reason. */
 export interface Decision {
   readonly allowed: boolean;
   readonly reason: string;
@@ -90,7 +90,7 @@ export function rulesOfRef(
   return role && (role.rules ?? []);
 }
 
-/** Tells every rule that a user has in a namespace and why, until it is answered `false`. */
+/** Calls `tell` with each rule of a user in a namespace and its source, until it returns false. */
 function visit(
   user: UserInfo,
   namespace: string,
@@ -118,7 +118,7 @@ function visit(
   each(env.list('rolebindings', namespace), namespace);
 }
 
-/** All rules that a user has in a namespace. */
+/** Returns all rules that a user has in a namespace. */
 export function rulesOf(user: UserInfo, namespace: string, env: Lookup): readonly PolicyRule[] {
   const out: PolicyRule[] = [];
   visit(user, namespace, env, (r) => {

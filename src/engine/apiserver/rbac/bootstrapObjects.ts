@@ -65,7 +65,7 @@ function kindOf(full: string, kind: string): string {
   return full.includes('/') ? kind : `Cluster${kind}`;
 }
 
-/** The rules of the roles that an aggregated one takes in, as its controller would write them. */
+/** Collects the rules of an aggregated role, as its controller would. */
 function aggregated(all: readonly Block[], labels: readonly string[]): readonly PolicyRule[] {
   const taken = all.filter((b) => b.head.some((h) => labels.some((l) => h === `>${l}`)));
   return taken.flatMap((b) => {

@@ -1,7 +1,7 @@
 /**
- * The roles that a cluster begins with, a block each: its name (`<label` takes in the roles with that
- * label, `>label` is given to it), then a rule a line: verbs, API groups (`-` is core), resources,
- * names; or verbs and paths.
+ * The roles that a cluster begins with, a block each: its name (`<label` aggregates the roles with
+ * that label, `>label` labels this role), then a rule a line: verbs, API groups (`-` is core),
+ * resources, names; or verbs and paths.
  * Models: plugin/pkg/auth/authorizer/rbac/bootstrappolicy
  */
 export const CLUSTER_ROLES = `
@@ -386,7 +386,7 @@ system:volume-scheduler
 view <aggregate-to-view >aggregate-to-edit
 `;
 
-/** As `CLUSTER_ROLES`, of namespaces: `namespace/name`. */
+/** Namespaced roles in the format of `CLUSTER_ROLES`, named `namespace/name`. */
 export const ROLES = `
 kube-public/system:controller:bootstrap-signer
  get,list,watch - configmaps
@@ -409,7 +409,7 @@ kube-system/system:controller:token-cleaner
  create,patch,update -,events.k8s.io events
 `;
 
-/** Who has which role: the binding, its role where that is called otherwise, and the subjects. */
+/** The initial bindings: name, role (when its name differs) and subjects. */
 export const BINDINGS = `
 cluster-admin g:system:masters
 system:basic-user g:system:authenticated

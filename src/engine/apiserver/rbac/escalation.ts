@@ -3,7 +3,7 @@ import type { UserInfo } from '../Request.ts';
 import type { Environment } from '../Task.ts';
 import { rulesOf } from './RbacAuthorizer.ts';
 
-/** A rule for one verb on one resource or path. */
+/** Splits a rule into rules with one verb and one resource or path each. */
 function breakDown(r: PolicyRule): PolicyRule[] {
   const out: PolicyRule[] = [];
   const names: readonly (readonly string[])[] = r.resourceNames?.length
@@ -67,7 +67,7 @@ function compactText(r: PolicyRule): string {
   return `{${parts.join(', ')}}`;
 }
 
-/** Rules that differ in their verb only are one. Models: CompactRules */
+/** Merges rules that differ only in their verbs. Models: CompactRules */
 function compacted(rules: readonly PolicyRule[]): readonly PolicyRule[] {
   const out = new Map<string, PolicyRule>();
   for (const r of rules) {
@@ -80,8 +80,8 @@ function compacted(rules: readonly PolicyRule[]): readonly PolicyRule[] {
 }
 
 /**
- * Why a user may not give rules away: nobody grants what he does not have. Undefined when he has
- * them all. Models: pkg/registry/rbac/validation ConfirmNoEscalation
+ * Returns an error when a user grants rules that they do not hold; otherwise undefined.
+ * Models: pkg/registry/rbac/validation ConfirmNoEscalation
  */
 export function escalation(
   user: UserInfo,

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { ApiResponse } from '../Request.ts';
 import type { ObjectList } from './render.ts';
 
-/** An answer with its objects in the version that was asked for; a Status stays what it is. */
+/** Converts a response's objects to the requested version; a Status is unchanged. */
 export function inVersion(r: ApiResponse, a: Alternative): ApiResponse {
   const body = r.body as KubeObject | ObjectList | undefined;
   if (typeof body !== 'object' || body === null) return r;

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 
-/** A field of DaemonSets before they had an apps/v1, which is not told as an annotation here. */
+/** Removes the annotation that holds a DaemonSet field from before apps/v1. */
 function withoutGeneration(o: KubeObject): KubeObject {
   const own = o.metadata?.annotations;
   if (own?.[TEMPLATE_GENERATION] === undefined) return o;

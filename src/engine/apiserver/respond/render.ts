@@ -8,7 +8,7 @@ import { badRequest, failure } from '../status.ts';
 import { partialOf } from './partialMetadata.ts';
 import { tableOf } from './table.ts';
 
-/** A list as it is answered. */
+/** A list in a response. */
 export interface ObjectList {
   readonly kind: string;
   readonly apiVersion: string;
@@ -31,7 +31,7 @@ function goType(kind: Kind, list: boolean): string {
 /** Values of `includeObject`. */
 const INCLUDE: ReadonlySet<string> = new Set(['', 'Metadata', 'Object', 'None']);
 
-/** What `Accept` asks for that the answer cannot be: refused before anything is done. */
+/** Rejects an invalid `includeObject` for a Table before the request is processed. */
 export function checkInclude(include: string, media: OutputMedia): ApiResponse | undefined {
   if (media.as !== 'Table' || INCLUDE.has(include)) return undefined;
   return badRequest(
@@ -79,7 +79,7 @@ function transformed(
 }
 
 /**
- * An answer as `Accept` asks for it. A Status stays what it is.
+ * Renders a response in the format of `Accept`. A Status is not converted.
  * Models: apiserver pkg/endpoints/handlers/response.go
  */
 export function render(

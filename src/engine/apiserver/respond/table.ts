@@ -11,7 +11,7 @@ interface TableOptions {
   readonly now: SimTime;
 }
 
-/** In a list objects do not say what they are, in a table they do. */
+/** Adds kind and apiVersion, which list items omit and table rows include. */
 function typed(o: KubeObject, kind: Kind): KubeObject {
   return o.kind ? o : { kind: kind.kind, apiVersion: apiVersionOf(kind), ...o };
 }

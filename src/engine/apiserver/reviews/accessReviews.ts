@@ -54,7 +54,7 @@ function accessOfSpec(s: AccessSpec): Access {
 }
 
 /**
- * Whether somebody (or who asks) may do something.
+ * Reviews whether a given user, or the requesting one, may perform an action.
  * Models: pkg/registry/authorization subjectaccessreview, selfsubjectaccessreview, localsubject…
  */
 export function accessReview(
@@ -80,7 +80,10 @@ function resourceRule(r: PolicyRule): object {
   return { verbs, apiGroups, resources, ...(resourceNames?.length ? { resourceNames } : {}) };
 }
 
-/** What who asks may do in a namespace. Models: registry/authorization/selfsubjectrulesreview */
+/**
+ * Returns the requesting user's rules in a namespace.
+ * Models: registry/authorization/selfsubjectrulesreview
+ */
 export function rulesReview(o: RulesReview, asker: UserInfo, env: Environment): ApiResponse {
   const namespace = o.spec?.namespace ?? '';
   if (namespace === '') return badRequest('no namespace on request');

@@ -95,7 +95,7 @@ function type<F>(group: string, kind: string, fields: F) {
   return { group, version: 'v1', kind, fields } as const;
 }
 
-/** What bodies of reviews are decoded as, by resource. */
+/** Body types of reviews, by resource. */
 export const REVIEWS = {
   subjectaccessreviews: type(AUTHZ, 'SubjectAccessReview', ACCESS_FIELDS),
   selfsubjectaccessreviews: type(AUTHZ, 'SelfSubjectAccessReview', ACCESS_FIELDS),
@@ -105,5 +105,5 @@ export const REVIEWS = {
   tokenreviews: type(AUTHN, 'TokenReview', TOKEN_FIELDS),
 } as const;
 
-/** What the body of `/token` is decoded as. */
+/** Body type of `/token`. */
 export const TOKEN_REQUEST = type(AUTHN, 'TokenRequest', TOKEN_REQUEST_FIELDS);

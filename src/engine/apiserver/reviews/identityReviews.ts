@@ -23,13 +23,13 @@ function shown(u: UserInfo): object {
   };
 }
 
-/** Who am I. Models: pkg/registry/authentication/selfsubjectreview */
+/** Returns the requesting user's identity. Models: pkg/registry/authentication/selfsubjectreview */
 export function selfReview(o: KubeObject, asker: UserInfo, env: Environment): ApiResponse {
   const metadata = { ...o.metadata, creationTimestamp: rfc3339(env.now) };
   return { code: 201, body: { ...o, metadata, status: { userInfo: shown(asker) } } };
 }
 
-/** Whose token is this. Models: pkg/registry/authentication/tokenreview */
+/** Returns the user of a token. Models: pkg/registry/authentication/tokenreview */
 export function tokenReview(o: TokenReview, tokens: TokenFile, env: Environment): ApiResponse {
   const token = o.spec?.token ?? '';
   if (token === '') return badRequest('token is required for TokenReview in authentication');
@@ -63,7 +63,7 @@ const BOUND: Readonly<Record<string, string>> = {
   'v1/Node': 'nodes',
 };
 
-/** What a token is bound to, as its claims say it. */
+/** Returns the claims for the object that a token is bound to. */
 function boundClaims(
   ref: Ref,
   c: RequestContext,
@@ -98,7 +98,10 @@ function checkAccount(pod: KubeObject | undefined, name: string): FieldError[] {
   return [invalid('spec.boundObjectRef', has, text)];
 }
 
-/** A token for a ServiceAccount. Models: pkg/registry/core/serviceaccount/storage/token.go */
+/**
+ * Issues a token for a ServiceAccount.
+ * Models: pkg/registry/core/serviceaccount/storage/token.go
+ */
 export function tokenFor(c: RequestContext, o: TokenRequest, env: Environment): ApiResponse {
   const { namespace, name } = c.info;
   const account = env.get('serviceaccounts', namespace, name);

@@ -25,7 +25,7 @@ function read(
   return 'code' in body ? body : decodeObject<never>(body, as, fieldValidation(r));
 }
 
-/** Answers a question that is posted and not stored. */
+/** Handles a review: a POST that gets a response and stores nothing. */
 export function review(
   r: ApiRequest,
   info: RequestInfo,
@@ -56,12 +56,12 @@ export function review(
   return warned(answer(), decoded.warnings);
 }
 
-/** Whether a resource is a question that is answered here. */
+/** Whether a resource is a review that this file handles. */
 export function isReview(resource: string): boolean {
   return Object.hasOwn(REVIEWS, resource);
 }
 
-/** A POST to a ServiceAccount's `/token`. */
+/** Handles a POST to a ServiceAccount's `/token`. */
 export function requestToken(c: RequestContext, env: Environment): ApiResponse {
   const decoded = read(c.request, TOKEN_REQUEST);
   if ('code' in decoded) return decoded;

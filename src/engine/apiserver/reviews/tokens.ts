@@ -5,7 +5,7 @@ import type { UserInfo } from '../Request.ts';
 import { accountGroups, accountUser } from '../serviceAccountNames.ts';
 import type { Environment } from '../Task.ts';
 
-/** Who issues the tokens of ServiceAccounts, and whom they are for. */
+/** Issuer and audience of ServiceAccount tokens. */
 export const ISSUER = 'https://kubernetes.default.svc.cluster.local';
 
 const GROUPS_ALL = 'system:authenticated';
@@ -15,7 +15,7 @@ interface Bound {
   readonly uid: string;
 }
 
-/** What a token says. Models: pkg/serviceaccount/claims.go */
+/** The claims of a token. Models: pkg/serviceaccount/claims.go */
 interface Claims {
   readonly aud: readonly string[];
   readonly exp: number;
@@ -42,7 +42,7 @@ function fromUrl(text: string): string {
 
 const HEADER = url(base64Encode('{"alg":"RS256","kid":"kubarium"}'));
 
-/** Stands in for the signature: there are no keys here. */
+/** Returns a hash in place of the signature; the simulation has no keys. */
 function signature(text: string): string {
   return url(base64Bytes(sha256(Uint8Array.from(text, (c) => c.charCodeAt(0)))));
 }
@@ -68,8 +68,9 @@ function isThere(env: Lookup, resource: string, namespace: string, b: Bound | un
 }
 
 /**
- * Whom a ServiceAccount's token stands for; undefined when it is none, is over, or when what it is
- * bound to is gone. Models: pkg/serviceaccount/jwt.go, claims.go
+ * Returns the user of a ServiceAccount token. Returns undefined when the token is invalid or
+ * expired, or its bound object is gone.
+ * Models: pkg/serviceaccount/jwt.go, claims.go
  */
 export function userOfToken(token: string, env: Lookup): UserInfo | undefined {
   const claims = readClaims(token);

@@ -5,7 +5,7 @@ export interface Requirement {
   readonly values: readonly string[];
 }
 
-/** Text that is no selector, with upstream's words. */
+/** An invalid selector, with upstream's message. */
 export class SelectorError extends Error {}
 
 function isInteger(text: string): boolean {

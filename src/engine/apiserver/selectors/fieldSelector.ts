@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Requirement } from './Requirement.ts';
 import { meets, SelectorError } from './Requirement.ts';
 
-/** Splits at commas; a backslash takes the next character's meaning. */
+/** Splits at commas; a backslash escapes the next character. */
 function split(text: string): string[] {
   const out: string[] = [];
   let from = 0;
@@ -31,7 +31,7 @@ function unescape(text: string): string {
 }
 
 /**
- * Parses `a=b,c!=d`; throws a `SelectorError` with upstream's words.
+ * Parses `a=b,c!=d`; throws a `SelectorError` with upstream's message.
  * Models: apimachinery pkg/fields/selector.go ParseSelector
  */
 export function parseFieldSelector(text: string): readonly Requirement[] {
@@ -65,7 +65,7 @@ export function checkFields(kind: Kind, requirements: readonly Requirement[]): v
   }
 }
 
-/** Requirements by the names that fields have in the stored version. */
+/** Renames the requirements' fields to their names in the stored version. */
 export function renamedFields(
   list: readonly Requirement[],
   names: Readonly<Record<string, string>>,

@@ -43,7 +43,7 @@ function scanSymbol(s: string, at: number): Token {
   return { type: text as Symbol, text };
 }
 
-/** Reads a selector by upstream's grammar, with its words for what does not fit. */
+/** Parses a selector with upstream's grammar and error messages. */
 class Parser {
   readonly #tokens: readonly Token[];
   #at = 0;
@@ -73,7 +73,7 @@ class Parser {
     }
   }
 
-  /** In a place of values the words `in` and `notin` are identifiers. */
+  /** Where a value is expected, `in` and `notin` are identifiers. */
   #peek(): Token {
     const t = this.#tokens[this.#at] ?? END;
     return t.type === 'in' || t.type === 'notin' ? { type: 'id', text: t.text } : t;
@@ -158,7 +158,7 @@ class Parser {
   }
 }
 
-/** A mistake within a requirement. */
+/** Throws a parse error for a requirement. */
 function fail(why: string): never {
   throw new SelectorError(`unable to parse requirement: ${why}`);
 }
@@ -181,7 +181,7 @@ function checked(r: Requirement): Requirement {
 }
 
 /**
- * Parses `a=b,c in (d,e),!f`; throws a `SelectorError` with upstream's words.
+ * Parses `a=b,c in (d,e),!f`; throws a `SelectorError` with upstream's message.
  * Models: apimachinery pkg/labels/selector.go
  */
 export function parseLabelSelector(text: string): readonly Requirement[] {

@@ -9,8 +9,9 @@ const OPERATORS: Readonly<Record<string, Requirement['op']>> = {
 };
 
 /**
- * Requirements of an object's selector: none match everything, no selector matches nothing
- * (undefined). Models: apimachinery pkg/apis/meta/v1 LabelSelectorAsSelector
+ * Converts a selector to requirements. An empty list matches everything; an absent selector gives
+ * undefined, which matches nothing.
+ * Models: apimachinery pkg/apis/meta/v1 LabelSelectorAsSelector
  */
 export function requirementsOf(s: LabelSelector | undefined): readonly Requirement[] | undefined {
   if (!s) return undefined;

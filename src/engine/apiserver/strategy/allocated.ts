@@ -6,8 +6,9 @@ import type { Environment } from '../Task.ts';
 import { metaOf } from './metaOf.ts';
 
 /**
- * The object with what its kind gives it before it is checked (a Service's address and ports), or
- * why it gets nothing. Models: generic/registry/store.go BeginCreate, BeginUpdate
+ * Runs the kind's allocation (a Service's address and ports) before validation. Returns the object
+ * or an error.
+ * Models: generic/registry/store.go BeginCreate, BeginUpdate
  */
 export function allocated(
   kind: Kind,

@@ -11,7 +11,7 @@ import { metaOf } from './metaOf.ts';
 import { generatedName, newUid } from './newName.ts';
 
 /**
- * A new object with what the system fills in: name, uid, time of creation.
+ * Sets the system fields of a new object: name, uid, creation time.
  * Models: apiserver pkg/registry/rest FillObjectMetaSystemFields
  */
 export function withSystemFields(o: KubeObject, now: SimTime, prng: Prng): KubeObject {
@@ -36,7 +36,7 @@ export function withSystemFields(o: KubeObject, now: SimTime, prng: Prng): KubeO
 
 const TIME = 'creationTimestamp';
 
-/** Fields that stand before the uid (0) and between it and the time of creation (1). */
+/** Fields that come before the uid (0) and between it and the time of creation (1). */
 const PLACES: Readonly<Record<string, number>> = {
   generateName: 0,
   namespace: 0,
@@ -45,7 +45,7 @@ const PLACES: Readonly<Record<string, number>> = {
 };
 const AFTER = 2;
 
-/** What the system fills in or what a creator may not say. */
+/** Fields that the system sets, or that a client may not set on creation. */
 const OWN = new Set([
   'name',
   'uid',
@@ -56,7 +56,7 @@ const OWN = new Set([
 ]);
 
 /**
- * A new object as it will be stored, or why it may not be.
+ * Prepares and validates a new object. Returns the object to store, or an error.
  * Models: apiserver pkg/registry/rest BeforeCreate
  */
 export function beforeCreate(
@@ -75,7 +75,7 @@ export function beforeCreate(
   return invalidObject(kind, name, validateObjectMeta(meta, kind.namespaced, pathSegment));
 }
 
-/** Whether a name cannot stand in a path. */
+/** Whether a name is invalid as a path segment. */
 function isOdd(name: string): boolean {
   return pathSegment(name).length > 0;
 }

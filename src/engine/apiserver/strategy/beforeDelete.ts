@@ -11,8 +11,9 @@ import { deletionFinalizers, withFinalizers } from './dependents.ts';
 import { metaOf } from './metaOf.ts';
 
 /**
- * What a deletion makes of an object: it goes (`remove`), is marked (and goes at once if it has no
- * time left), or is left as it is because its end is under way (`pending`) or was announced (`keep`).
+ * The effect of a deletion: the object is removed (`remove`), marked (and removed at once with zero
+ * grace), or unchanged because its graceful deletion is in progress (`pending`) or it is already
+ * marked (`keep`).
  */
 export type Deletion =
   | { readonly do: 'remove' | 'pending' | 'keep' }
@@ -48,7 +49,7 @@ function raised(meta: ObjectMeta): Partial<ObjectMeta> {
   return meta.generation ? { generation: meta.generation + 1 } : {};
 }
 
-/** The end is announced already: it may only come nearer. */
+/** Handles an object that is already marked: its grace period can only be shortened. */
 function shortened(meta: ObjectMeta, asked: number | undefined, now: SimTime): Graceful {
   const left = meta.deletionGracePeriodSeconds ?? 0;
   const plain = { graceful: false, pending: false, meta };
@@ -78,7 +79,10 @@ function graceful(kind: Kind, o: KubeObject, asked: number | undefined, now: Sim
   return { graceful: true, pending: false, meta: { ...meta, ...changed } };
 }
 
-/** Marked without grace, because finalizers hold it. Models: store.go markAsDeleting */
+/**
+ * Marks an object that finalizers block as deleted, with zero grace.
+ * Models: store.go markAsDeleting
+ */
 function marked(meta: ObjectMeta, now: SimTime): ObjectMeta {
   const at = meta.deletionTimestamp;
   const first = at === undefined;
@@ -92,7 +96,7 @@ function marked(meta: ObjectMeta, now: SimTime): ObjectMeta {
 }
 
 /**
- * What a deletion makes of an object.
+ * Returns the effect of a deletion on an object.
  * Models: apiserver pkg/registry/rest BeforeDelete, generic/registry/store.go Delete
  */
 export function beforeDelete(

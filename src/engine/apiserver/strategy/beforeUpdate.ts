@@ -12,7 +12,7 @@ import type { ApiResponse } from '../Request.ts';
 import { invalidObject } from '../status.ts';
 import { metaOf } from './metaOf.ts';
 
-/** What a client may not change of the metadata comes from the stored object. */
+/** Restores the metadata that a client may not change from the stored object. */
 function keptMeta(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
   if (given === old) return old;
   const { selfLink: _, ...rest } = given;
@@ -34,7 +34,7 @@ function setOrDrop(o: Record<string, unknown>, k: string, v: unknown): void {
   else o[k] = v;
 }
 
-/** Parts of the new object that equal the old one's become the old one's. */
+/** Reuses the old object's parts where the new ones are equal. */
 function sharing(o: KubeObject, old: KubeObject): KubeObject {
   const now = o as Readonly<Record<string, unknown>>;
   const was = old as Readonly<Record<string, unknown>>;
@@ -49,7 +49,7 @@ function sharing(o: KubeObject, old: KubeObject): KubeObject {
   return same ? old : ((out ?? o) as KubeObject);
 }
 
-/** Whose rules a change goes by: the kind's, those of `/status`, or a subresource's own. */
+/** The rules for an update: the kind's, those of `/status`, or a subresource's own. */
 export interface ChangeRules {
   readonly status?: boolean;
   readonly prepare?: Kind['prepareForUpdate'];
@@ -67,7 +67,7 @@ function ownErrors(
   return kind.validateUpdate(object, old);
 }
 
-/** Kinds that are checked as if they were new before their change is looked at. */
+/** Kinds whose updates first run the validation for new objects. */
 const CHECKED_AS_NEW = new Set([
   'Job',
   'Namespace',
@@ -86,14 +86,14 @@ const CHECKED_AS_NEW = new Set([
   'RuntimeClass',
 ]);
 
-/** Kinds that do not ask for well-known finalizers. */
+/** Kinds that do not require well-known finalizers. */
 const ANY_FINALIZER = new Set(['Lease', 'RuntimeClass', 'CustomResourceDefinition']);
 
 function isFinalizer(e: FieldError): boolean {
   return e.message.endsWith('name is neither a standard finalizer name nor is it fully qualified');
 }
 
-/** How many errors of a change the kind would find in a new object as well, where they come first. */
+/** Counts the leading errors of an update that validation of a new object also reports. */
 function sharedErrors(kind: Kind, object: KubeObject, own: readonly FieldError[]): number {
   if (!CHECKED_AS_NEW.has(kind.kind)) return 0;
   const before = kind.validate(object);
@@ -101,8 +101,8 @@ function sharedErrors(kind: Kind, object: KubeObject, own: readonly FieldError[]
 }
 
 /**
- * Mistakes in upstream's order: what is common to all kinds, then what the kind says, which looks
- * at the metadata once or twice more.
+ * Returns errors in upstream's order: the common ones, then the kind's, whose validation checks the
+ * metadata once or twice more.
  */
 function errorsOf(
   kind: Kind,
@@ -132,7 +132,8 @@ function errorsOf(
 }
 
 /**
- * A changed object as it will be stored, or why it may not be; `old` itself when nothing changes.
+ * Prepares and validates an update. Returns the object to store, an error, or `old` itself when
+ * nothing changes.
  * Models: apiserver pkg/registry/rest BeforeUpdate
  */
 export function beforeUpdate(

@@ -3,13 +3,13 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { DeleteOptions } from '../options/deleteOptions.ts';
 import { metaOf } from './metaOf.ts';
 
-/** Finalizers by which the garbage collector is told what happens to dependents. */
+/** Finalizers that select how the garbage collector treats dependents. */
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
 
 const NONE: readonly string[] = [];
 
-/** What becomes of dependents: options, else a finalizer that is there, else the kind's default. */
+/** Returns the propagation policy: from the options, else a finalizer, else the kind's default. */
 function policyOf(kind: Kind, finalizers: readonly string[], o: DeleteOptions): string {
   if (o.orphanDependents !== undefined) return o.orphanDependents ? 'Orphan' : 'Background';
   if (o.propagationPolicy !== undefined) return o.propagationPolicy;
@@ -19,8 +19,9 @@ function policyOf(kind: Kind, finalizers: readonly string[], o: DeleteOptions): 
 }
 
 /**
- * The finalizers that a deletion gives an object for the sake of its dependents; the same list when
- * nothing changes. Models: generic/registry/store.go deletionFinalizersForGarbageCollection
+ * Returns the finalizers that a deletion gives an object for its dependents; the same list when
+ * nothing changes.
+ * Models: generic/registry/store.go deletionFinalizersForGarbageCollection
  */
 export function deletionFinalizers(
   kind: Kind,
@@ -36,7 +37,7 @@ export function deletionFinalizers(
   return same ? old : next;
 }
 
-/** The object with other finalizers; the same when they are its own. */
+/** Sets an object's finalizers; returns the same object when they are unchanged. */
 export function withFinalizers<T extends KubeObject>(o: T, finalizers: readonly string[]): T {
   if (finalizers === (metaOf(o).finalizers ?? NONE)) return o;
   const { finalizers: _, ...rest } = metaOf(o);

@@ -12,8 +12,8 @@ export function metaOf(o: KubeObject): ObjectMeta {
 const NONE: ObjectMeta = {};
 
 /**
- * The object in the namespace of its request; one that names another is refused. A kind of the
- * cluster's scope loses a namespace that it was given.
+ * Sets the request's namespace on an object and rejects a different one. Clears the namespace of a
+ * cluster-scoped kind.
  * Models: apiserver pkg/registry/rest EnsureObjectNamespaceMatchesRequestNamespace
  */
 export function inNamespace<T extends KubeObject>(

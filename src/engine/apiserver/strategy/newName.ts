@@ -5,7 +5,10 @@ import type { Prng } from '../../sim/Prng.ts';
 const PREFIX_MAX = 58;
 const SUFFIX = 5;
 
-/** Five characters as generated names end with. Models: apimachinery pkg/util/rand */
+/**
+ * Returns the five random characters at the end of a generated name.
+ * Models: apimachinery pkg/util/rand
+ */
 export function nameSuffix(prng: Prng): string {
   let s = '';
   for (let i = 0; i < SUFFIX; i++) s += NAME_ALPHABET[prng.int(NAME_ALPHABET.length)];

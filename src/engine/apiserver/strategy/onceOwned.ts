@@ -2,14 +2,14 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { equalJson } from '../patch/json.ts';
 import { metaOf } from './metaOf.ts';
 
-/** An object with what its sender is warned of. */
+/** An object with warnings for the client. */
 interface Warned {
   readonly object: KubeObject;
   readonly warnings: readonly string[];
 }
 
 /**
- * The same owner twice is one; its sender is warned. `when` it was found out.
+ * Removes duplicate owner references and adds a warning. `when` names the stage that found them.
  * Models: apiserver pkg/endpoints/handlers/rest.go dedupOwnerReferencesAndAddWarning
  */
 export function onceOwned<T extends Warned>(given: T, when = ''): T {

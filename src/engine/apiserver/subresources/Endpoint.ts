@@ -4,29 +4,29 @@ import type { SimTime } from '../../sim/time.ts';
 import type { BodyType } from '../body/readAs.ts';
 import type { ApiResponse } from '../Request.ts';
 
-/** What is served at an object's path or below it. */
+/** The handling of an object's path or of one of its subresources. */
 export interface Endpoint {
-  /** Methods that are answered; others are 405. */
+  /** Allowed methods; others get 405. */
   readonly methods: readonly string[];
-  /** What bodies of PUT and PATCH are decoded as. */
+  /** Type of PUT and PATCH bodies. */
   readonly body: BodyType;
-  /** Changes through it go by the rules of `/status`. */
+  /** True when updates follow the rules of `/status`. */
   readonly status?: boolean;
-  /** What is shown of the stored object, and what patches are applied to; absent: itself. */
+  /** Returns the view that clients read and patch; the stored object itself when absent. */
   readonly shown?: (o: KubeObject, kind: Kind) => KubeObject;
-  /** The stored object with what this endpoint may change taken from the asked one. */
+  /** Copies the fields that this endpoint may change from the requested to the stored object. */
   readonly merge?: (
     asked: KubeObject,
     old: KubeObject,
     kind: Kind,
     now: SimTime,
   ) => KubeObject | ApiResponse;
-  /** Keeps what it may not change, in place of the kind's own rule. */
+  /** Restores the fields that it may not change; replaces the kind's own function. */
   readonly prepare?: Kind['prepareForUpdate'];
-  /** Its own rules for a change, in place of the kind's. */
+  /** Validates an update; replaces the kind's own function. */
   readonly validate?: Kind['validateUpdate'];
-  /** What is done for a POST. */
+  /** The procedure for a POST. */
   readonly post?: 'bind' | 'evict' | 'token';
-  /** The request goes on to the kubelet of the Pod's node. */
+  /** True when the request is forwarded to the kubelet of the Pod's node. */
   readonly connect?: boolean;
 }

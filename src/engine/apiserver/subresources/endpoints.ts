@@ -10,7 +10,7 @@ import { SCALE_ENDPOINT, SCALED } from './scale.ts';
 const CONNECT: Endpoint['methods'] = ['GET', 'POST'];
 const PROXY: Endpoint['methods'] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
-/** A namespace's own finalizers, which its controller takes away when it is empty. */
+/** Updates a namespace's own finalizers, which its controller removes when it is empty. */
 function finalized(asked: KubeObject, old: KubeObject): KubeObject {
   const spec = (asked as { spec?: object }).spec ?? {};
   return { ...old, metadata: asked.metadata ?? {}, spec } as KubeObject;
@@ -95,7 +95,7 @@ function make(kind: Kind, subresource: string): Endpoint | undefined {
 
 const cache = new WeakMap<Kind, Map<string, Endpoint | undefined>>();
 
-/** What is served at an object's path below a name; undefined: nothing (404). */
+/** Returns the endpoint of a kind's subresource, or undefined (404). */
 export function endpointOf(kind: Kind, subresource: string): Endpoint | undefined {
   let own = cache.get(kind);
   if (!own) cache.set(kind, (own = new Map()));

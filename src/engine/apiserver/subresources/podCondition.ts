@@ -11,7 +11,7 @@ interface Given {
 }
 
 /**
- * The Pod's status with a condition set; the time of its transition moves only with its status.
+ * Sets a condition in the Pod's status. Its transition time changes only with its status.
  * Models: pkg/api/v1/pod UpdatePodCondition
  */
 export function withPodCondition(pod: Pod, given: Given, now: SimTime): Pod['status'] {

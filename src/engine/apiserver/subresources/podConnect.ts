@@ -13,7 +13,10 @@ function names(list: readonly Named[] | undefined): readonly string[] {
   return (list ?? []).map((c) => c.name ?? '');
 }
 
-/** The container that is meant, or why none can be. Models: registry/core/pod/strategy.go validateContainer */
+/**
+ * Returns the name of the selected container, or an error.
+ * Models: registry/core/pod/strategy.go validateContainer
+ */
 export function containerOf(pod: Pod, asked: string): string | ApiResponse {
   const { initContainers, containers, ephemeralContainers } = pod.spec ?? {};
   const main = names(containers);
@@ -28,7 +31,7 @@ export function containerOf(pod: Pod, asked: string): string | ApiResponse {
   return badRequest(main.length === 0 ? must : `${must}, choose one of: [${all.join(' ')}]`);
 }
 
-/** Refuses options of a log that make no sense. Models: core/validation ValidatePodLogOptions */
+/** Validates log options. Models: core/validation ValidatePodLogOptions */
 export function checkLogOptions(r: ApiRequest, name: string): ApiResponse | undefined {
   const errors: FieldError[] = [];
   const atLeast = (field: string, min: number, why: string): ApiResponse | undefined => {
@@ -54,8 +57,9 @@ export function checkLogOptions(r: ApiRequest, name: string): ApiResponse | unde
 }
 
 /**
- * What is said of a connection into a Pod: refused as upstream does where it cannot be, else not
- * modelled. Models: registry/core/pod/strategy.go streamLocation, ResourceLocation
+ * Responds to a connection into a Pod: with upstream's error where there is one, otherwise with
+ * "not modelled".
+ * Models: registry/core/pod/strategy.go streamLocation, ResourceLocation
  */
 export function connect(r: ApiRequest, pod: Pod, subresource: string): ApiResponse {
   if (subresource === 'proxy' || subresource.startsWith('proxy/')) {
@@ -73,7 +77,7 @@ function hosted(pod: Pod): ApiResponse | undefined {
   return badRequest(`pod ${pod.metadata?.name ?? ''} does not have a host assigned`);
 }
 
-/** The container that a command is for, or why there is none. */
+/** Returns the container that a command runs in, or an error. */
 export function runningIn(r: ApiRequest, pod: Pod): string | ApiResponse {
   const container = containerOf(pod, param(r, 'container'));
   return typeof container === 'string' ? (hosted(pod) ?? container) : container;

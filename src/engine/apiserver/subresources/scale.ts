@@ -91,7 +91,10 @@ function scaled(given: KubeObject, old: KubeObject, kind: Kind): KubeObject | Ap
   return withValueAt({ ...old, metadata }, path, replicas) as KubeObject;
 }
 
-/** How many there shall be, the same for every kind that has it. Models: registry/apps/…/storage ScaleREST */
+/**
+ * The `/scale` endpoint, shared by all kinds that have one.
+ * Models: registry/apps/…/storage ScaleREST
+ */
 export const SCALE_ENDPOINT: Endpoint = {
   methods: ['GET', 'PUT', 'PATCH'],
   body: SCALE,
