@@ -8,7 +8,7 @@ interface Dropped {
   readonly bytes: readonly number[];
 }
 
-test('a file dropped onto the editor opens, or is refused in words', async ({ page, editor }) => {
+test('a file dropped onto the page opens, or is refused in words', async ({ page, editor }) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   const drop = async (file: Dropped): Promise<void> => {
     const dataTransfer = await page.evaluateHandle(({ name, bytes }) => {
@@ -16,14 +16,14 @@ test('a file dropped onto the editor opens, or is refused in words', async ({ pa
       transfer.items.add(new File([Uint8Array.from(bytes)], name));
       return transfer;
     }, file);
-    await editor.region.dispatchEvent('drop', { dataTransfer });
+    await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
   };
   const utf16 = Array.from(`\uFEFF${MAP}`, (c) => c.charCodeAt(0)).flatMap((n) => [
     n & 255,
     n >> 8,
   ]);
   await drop({ name: 'map.yml', bytes: utf16 });
-  await expect(editor.region.getByRole('button', { name: 'map.yaml', exact: true })).toBeVisible();
+  await expect(editor.region.getByRole('button', { name: 'map.yml', exact: true })).toBeVisible();
   await expect(editor.region).toContainText('dropped');
   await drop({ name: 'photo.png', bytes: [0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13] });
   await expect(editor.region.getByRole('alert')).toHaveText('photo.png is not a text file.');

@@ -13,7 +13,7 @@ import { handover, PlainText } from './PlainText.tsx';
 import { StandingClock } from './StandingClock.tsx';
 import { RefusedList } from './RefusedList.tsx';
 import { useApply } from './useApply.ts';
-import { useIncoming } from './useIncoming.ts';
+import { limitPaste } from './incoming.ts';
 import { Verdicts } from './Verdicts.tsx';
 import { withTexts } from '../i18n/withTexts.ts';
 import { fetchLate } from '../kit/fetchLate.ts';
@@ -62,10 +62,9 @@ export function Editor() {
   const broken = useEditor((s) => s.broken);
   const [dialog, setDialog] = useState<'gallery' | 'preview' | undefined>();
   const { Pane, from } = useMonaco();
-  const incoming = useIncoming();
   const { pending, applying, apply: onApply, stop } = useApply();
   return (
-    <section className="editor" aria-label={t('editor')} {...incoming.handlers}>
+    <section className="editor" aria-label={t('editor')} onPasteCapture={limitPaste}>
       <FileTabs />
       <div className="editor-tools">
         <button type="button" data-id="button/templates" onClick={() => setDialog('gallery')}>
@@ -91,7 +90,7 @@ export function Editor() {
           {t('broken')} <code>{broken}</code>
         </p>
       )}
-      <RefusedList refused={incoming.refused} onForget={incoming.forget} />
+      <RefusedList />
       {Pane ? (
         <Pane file={file} verdicts={verdicts} from={from} onApply={onApply} />
       ) : (

@@ -1,16 +1,12 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { MANIFEST_MAX } from './decodeManifest.ts';
-import type { Refused } from './useIncoming.ts';
-
-interface Props {
-  readonly refused: readonly Refused[];
-  readonly onForget: () => void;
-}
+import { MANIFEST_MAX } from '../../kubectl/manifest/decodeManifest.ts';
+import { useRefused } from './incoming.ts';
 
 /** Files and texts that the editor did not take, each with its reason. What was open is unchanged. */
-export function RefusedList({ refused, onForget }: Props) {
+export function RefusedList() {
   const { t } = useTranslation('editor');
+  const refused = useRefused();
   if (refused.length === 0) return null;
   return (
     <div role="alert" className="refused">
@@ -19,7 +15,12 @@ export function RefusedList({ refused, onForget }: Props) {
           <li key={i}>{t(`refused.${code}`, { ...params, limit: MANIFEST_MAX / 1e6 })}</li>
         ))}
       </ul>
-      <button type="button" className="icon" aria-label={t('forget')} onClick={onForget}>
+      <button
+        type="button"
+        className="icon"
+        aria-label={t('forget')}
+        onClick={() => useRefused.setState([], true)}
+      >
         <X size={14} aria-hidden />
       </button>
     </div>

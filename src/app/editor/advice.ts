@@ -1,5 +1,5 @@
-import type { OddText } from './oddText.ts';
-import { oddText } from './oddText.ts';
+import type { OddText } from '../../kubectl/manifest/oddText.ts';
+import { oddText } from '../../kubectl/manifest/oddText.ts';
 
 /** A short note about what is in the editor, and an edit that would help. */
 export interface Advice {

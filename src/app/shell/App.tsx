@@ -1,6 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { scenarioConfig, scenarioOf } from '../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
+import { acceptDrops } from '../editor/incoming.ts';
 import { fetchClicked } from '../kit/fetchLate.ts';
 import { Guard } from '../kit/Guard.tsx';
 import { late } from '../kit/late.tsx';
@@ -47,6 +48,7 @@ async function begin(settings: Settings): Promise<void> {
   session.send({ type: 'traffic', background: true });
   linkSelection();
   followApplied();
+  if (embed === '') acceptDrops();
   if (settings.embed === '') void session.started.then(fetchRest);
   window.addEventListener('hashchange', () => void openCode());
 }

@@ -7,6 +7,7 @@ import { Editor } from '../editor/Editor.tsx';
 import { Inspector } from '../inspector/Inspector.tsx';
 import { WhyOverlay } from '../inspector/why/WhyOverlay.tsx';
 import { Guard } from '../kit/Guard.tsx';
+import { editorShown } from '../stores/editorStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { Bar } from './Bar.tsx';
 import { Caption } from './Caption.tsx';
@@ -45,6 +46,8 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
     else dock.current?.collapse();
   }, [open, dock]);
   useEffect(() => setOpen(size.dock > 36), [size, setOpen]);
+  const editor = usePanelRef();
+  useEffect(() => editorShown.subscribe(() => editor.current?.expand()), [editor]);
   const remember = useDockHeight(dock);
   return (
     <main className="app">
@@ -56,6 +59,7 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
           <Group orientation="horizontal" id="sides" style={{ height: '100%' }}>
             <Panel
               id="editor"
+              panelRef={editor}
               className="panel"
               defaultSize={size.editor}
               minSize={200}

@@ -14,6 +14,7 @@ import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { ProfilesButton } from '../profiles/ProfilesButton.tsx';
 import { StoryList } from '../sequence/StoryList.tsx';
 import { PANELS } from '../stores/panels.ts';
+import { editorShown } from '../stores/editorStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { useWhy } from '../stores/whyStore.ts';
 import { Scrubber } from '../timeline/Scrubber.tsx';
@@ -140,6 +141,10 @@ function useTab(): readonly [Tab, (tab: Tab) => void] {
       useView.subscribe((now, was) => {
         if (now.selected === was.selected || now.selected === '') return;
         setTab('pod');
+        setDockOpen(false);
+      }),
+      editorShown.subscribe(() => {
+        setTab('yaml');
         setDockOpen(false);
       }),
       useWhy.subscribe((now, was) => {

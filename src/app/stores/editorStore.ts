@@ -106,12 +106,35 @@ export function setText(id: number, text: string): void {
   }));
 }
 
-function freeName(files: readonly EditorFile[], wanted: string): string {
+/** Returns `web.yaml`, or `web-2.yaml` and so on when a file has that name. */
+export function freeName(files: readonly EditorFile[], wanted: string): string {
   const taken = new Set(files.map((f) => f.name));
   for (let n = 1; ; n++) {
-    const name = n === 1 ? `${wanted}.yaml` : `${wanted}-${n}.yaml`;
+    const name = n === 1 ? wanted : wanted.replace(/(\.\w+)?$/, `-${n}$1`);
     if (!taken.has(name)) return name;
   }
+}
+
+function nextId(s: EditorState): number {
+  return Math.max(s.closed?.id ?? 0, ...s.files.map((f) => f.id)) + 1;
+}
+
+/** Replaces or creates the file with exactly this name; returns its id. */
+export function writeFile(name: string, text: string): number {
+  const s = useEditor.getState();
+  const there = s.files.find((f) => f.name === name);
+  const id = there?.id ?? nextId(s);
+  if (there) setText(id, text);
+  else useEditor.setState({ files: [...s.files, { id, name, text }] });
+  return id;
+}
+
+/** Counts the requests to bring a folded or hidden editor into view. */
+export const editorShown = create(() => 0);
+
+/** Brings the editor into view. */
+export function showEditor(): void {
+  editorShown.setState((n) => n + 1, true);
 }
 
 /** Opens a manifest in a file of its own; an open one with the same text is shown instead. */
@@ -119,8 +142,11 @@ export function openFile(name: string, text: string): void {
   useEditor.setState((s) => {
     const open = s.files.find((f) => f.text === text && text !== '');
     if (open) return { active: open.id };
-    const id = Math.max(...s.files.map((f) => f.id)) + 1;
-    return { files: [...s.files, { id, name: freeName(s.files, name), text }], active: id };
+    const id = nextId(s);
+    return {
+      files: [...s.files, { id, name: freeName(s.files, `${name}.yaml`), text }],
+      active: id,
+    };
   });
 }
 

@@ -18,7 +18,7 @@ export function goYamlError(e: YAMLError, lines: LineCounter, text: string): Yam
   const at = lines.linePos(e.pos[0]);
   const lineText = text.split('\n')[at.line - 1] ?? '';
   const { problem, grammar } = problemOf(e, lineText, at.col);
-  const named = grammar ? at.line - 1 : at.line;
+  const named = grammar || at.line === 1 ? at.line - 1 : at.line;
   const where = named > 0 ? `line ${named}: ` : '';
   return { line: at.line, column: at.col, message: `yaml: ${where}${problem}` };
 }
@@ -39,6 +39,7 @@ function grammar(problem: string): Problem {
 
 function problemOf(e: YAMLError, line: string, column: number): Problem {
   const rest = line.slice(column - 1);
+  if (/^[`@]/.test(rest)) return token('found character that cannot start any token');
   switch (e.code) {
     case 'TAB_AS_INDENT':
       return token('found character that cannot start any token');

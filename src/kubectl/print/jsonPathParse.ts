@@ -167,7 +167,7 @@ const ESCAPED: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '
 
 function slice(text: string): Step {
   const m = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/.exec(text);
-  if (!m || text === '') throw new Error(`invalid array index ${text}`);
+  if (!m) throw new Error(`invalid array index ${text}`);
   if (m[2] === undefined) return { type: 'index', index: Number(m[1]) };
   const part = (s: string | undefined): number | undefined =>
     s === undefined || s === '' || s === ':' ? undefined : Number(s.replace(':', ''));

@@ -1,9 +1,16 @@
 import type { Alias, CST, Document, Node, ParsedNode } from 'yaml';
-import { Composer, isAlias, isCollection, isPair, LineCounter, Parser } from 'yaml';
+import { Composer, isAlias, isCollection, isPair, Lexer, LineCounter, Parser } from 'yaml';
 import { DEPTH_MAX, TOO_DEEP } from './depth.ts';
+import { LenientLexer } from './LenientLexer.ts';
+import { goTags } from './yamlSchema.ts';
 
-/** Options of the `yaml` package for documents. */
-type Options = ConstructorParameters<typeof Composer>[0];
+const OPTIONS: ConstructorParameters<typeof Composer>[0] = {
+  version: '1.1',
+  schema: 'yaml-1.1',
+  customTags: goTags,
+  uniqueKeys: false,
+  logLevel: 'silent',
+};
 
 /** A text as syntax trees; `deepAt` is where it nests too deeply to be read. */
 export interface ComposedYaml {
@@ -12,17 +19,31 @@ export interface ComposedYaml {
   readonly deepAt: number | undefined;
 }
 
-/**
- * Reads the syntax trees of a text. Its tokens are counted first: the reader of trees works by
- * recursion and runs out of stack on a text of a few kB.
- */
-export function composeYaml(text: string, options: Options): ComposedYaml {
+/** Reads the syntax trees of a text as Go's reader does. */
+export function composeYaml(text: string): ComposedYaml {
+  const strict = compose(text, new Lexer().lex(text));
+  if (strict.documents.every((d) => d.errors.length === 0)) return strict;
+  // Errors come from the strict pass: it reports an open quote near where the quote begins.
+  const lenient = compose(text, new LenientLexer().lex(text));
+  return lenient.documents.every((d) => d.errors.length === 0) ? lenient : strict;
+}
+
+/** Checks the depth first: the composer is recursive and overflows the stack on a few kB. */
+function compose(text: string, lexemes: Iterable<string>): ComposedYaml {
   const lines = new LineCounter();
-  const tokens = [...new Parser(lines.addNewLine).parse(text)];
+  lines.addNewLine(0);
+  const parser = new Parser(lines.addNewLine);
+  const tokens: CST.Token[] = [];
+  for (const lexeme of lexemes) for (const token of parser.next(lexeme)) tokens.push(token);
+  for (const token of parser.end()) tokens.push(token);
   const deepAt = tooDeep(tokens);
   if (deepAt !== undefined) return { documents: [], lines, deepAt };
-  const composer = new Composer(options);
-  const documents = [...composer.compose(tokens, true, text.length)] as Document.Parsed[];
+  const documents = [
+    ...new Composer(OPTIONS).compose(tokens, true, text.length),
+  ] as Document.Parsed[];
+  for (const d of documents) {
+    d.errors = d.errors.filter((e) => !e.message.startsWith('Comments must be separated'));
+  }
   return { documents, lines, deepAt: undefined };
 }
 

@@ -1,4 +1,4 @@
-import type { LineCounter, ScalarTag, Tags, YAMLMap, YAMLParseError } from 'yaml';
+import type { LineCounter, YAMLMap, YAMLParseError } from 'yaml';
 import { isMap, isScalar, visit } from 'yaml';
 import { bindAliases, composeYaml } from '../../api/meta/composeYaml.ts';
 import { TOO_DEEP } from '../../api/meta/depth.ts';
@@ -10,14 +10,6 @@ export interface ParsedYaml {
   readonly duplicates: readonly string[];
   /** go-yaml's words for text that is no YAML. */
   readonly error: string | undefined;
-}
-
-/** YAML 1.1 as go-yaml reads it: `no` is false; times and base 60 stay text. */
-function tags(all: Tags): Tags {
-  return all.filter((t) => {
-    if (typeof t === 'string') return true;
-    return (t as ScalarTag).format !== 'TIME' && t.tag !== 'tag:yaml.org,2002:timestamp';
-  });
 }
 
 /** Words of go-yaml for the mistakes that the parser names by code. */
@@ -38,13 +30,7 @@ function wordsFor(e: YAMLParseError): string {
 
 /** Reads the first document. Models: sigs.k8s.io/yaml, go.yaml.in/yaml/v2 */
 export function parseYaml(text: string): ParsedYaml {
-  const { documents, lines, deepAt } = composeYaml(text, {
-    version: '1.1',
-    customTags: tags,
-    uniqueKeys: false,
-    merge: true,
-    logLevel: 'silent',
-  });
+  const { documents, lines, deepAt } = composeYaml(text);
   if (deepAt !== undefined) {
     const { line } = lines.linePos(deepAt);
     return { value: undefined, duplicates: [], error: `yaml: line ${line}: ${TOO_DEEP}` };

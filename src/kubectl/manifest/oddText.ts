@@ -1,12 +1,13 @@
-import { resolvesToText } from '../../kubectl/print/yamlScalar.ts';
+import { resolvesToText } from '../print/yamlScalar.ts';
 
 /** What YAML reads otherwise than it looks, and the text without it. */
 export interface OddText {
-  readonly code: 'fence' | 'tabs' | 'blanks' | 'dashes' | 'quotes' | 'notText';
+  readonly code: keyof typeof MENDS | 'utf16' | 'template' | 'notText';
   /** The first line that has it, from 1. */
   readonly line: number;
   readonly params: Readonly<Record<string, string>>;
-  readonly fixed: string;
+  /** Is undefined when only the author can correct it. */
+  readonly fixed?: string;
 }
 
 /** Blanks that YAML does not count as blanks, and characters without any width. */
@@ -25,15 +26,20 @@ const QUOTED = /(^|[:[{,]\s*|-\s+)[“”„‟‘’‚‛]/;
 /** A mistake that comes with copying: mends one line, and returns an equal line where there is none. */
 type Mend = (line: string) => string;
 
-const MENDS: Readonly<Record<'fence' | 'tabs' | 'blanks' | 'dashes' | 'quotes', Mend>> = {
+const MENDS = {
   // Three backticks around an example, as Markdown has them.
-  fence: (line) => line.replace(/^```.*$/, ''),
+  fence: (line) => line.replace(/^ *(?:```|~~~).*/, ''),
+  // The first and the last line of a here-document.
+  command: (line) => line.replace(/^(?:\$ )?(?:cat|kubectl|k|tee) .*<<.*|^EOF\s*$/, ''),
   tabs: (line) => line.replace(/^[ \t]+/, (lead) => lead.replaceAll('\t', '  ')),
   blanks: (line) =>
     line.replace(HEAD, (head) => head.replace(ODD_BLANK, ' ').replace(NO_WIDTH, '')),
   dashes: (line) => line.replace(/^(\s*)[–—]\s+/, '$1- '),
   quotes: (line) => (QUOTED.test(line) ? line.replace(DOUBLE, '"').replace(SINGLE, "'") : line),
-};
+} satisfies Record<string, Mend>;
+
+/** `{{` where a key or a value begins, or one of Helm's objects anywhere before a comment. */
+const TEMPLATE = /^\s*(?:- +)?(?:[\w./-]+: +)?\{[{%]|^[^#]*\{\{-? *\.(?:Values|Release|Chart)\b/;
 
 /** Which lines lie in a block scalar (`|` or `>`): they are a text, whatever they hold. */
 function blocks(lines: readonly string[]): readonly boolean[] {
@@ -77,9 +83,14 @@ function notTexts(
 
 /** Characters that slides, web pages and word processors put into a manifest; one note for each kind. */
 export function oddText(lines: readonly string[]): readonly OddText[] {
+  if (lines.slice(0, 2).join('').slice(0, 16).split('\0').length > 3) {
+    return [{ code: 'utf16', line: 1, params: {} }];
+  }
   const found: OddText[] = [];
   const inBlock = blocks(lines);
-  for (const code of ['fence', 'tabs', 'blanks', 'dashes', 'quotes'] as const) {
+  const template = lines.findIndex((l, i) => !inBlock[i] && TEMPLATE.test(l));
+  if (template >= 0) found.push({ code: 'template', line: template + 1, params: {} });
+  for (const code of Object.keys(MENDS) as (keyof typeof MENDS)[]) {
     const at = lines.findIndex((l, i) => mended(l, inBlock[i]!, MENDS[code]) !== l);
     if (at < 0) continue;
     const fixed = lines.map((l, i) => mended(l, inBlock[i]!, MENDS[code])).join('\n');

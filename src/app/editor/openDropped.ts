@@ -1,0 +1,64 @@
+import { decodeManifest, MANIFEST_MAX } from '../../kubectl/manifest/decodeManifest.ts';
+import { freeName, useEditor, writeFile } from '../stores/editorStore.ts';
+
+/** Why a file or a text was refused: a key of `editor.json` and its parameters. */
+export interface Refused {
+  readonly code: 'tooLarge' | 'binary' | 'encoding' | 'folder' | 'unreadable' | 'pasteTooLarge';
+  readonly params: Readonly<Record<string, string | number>>;
+}
+
+/** Files and subfolders that a dropped folder may contain. */
+const ENTRIES_MAX = 100;
+
+/** Opens a file under its own name, or under a free one when that has other content. */
+async function openOne(file: File, name: string): Promise<readonly Refused[]> {
+  if (file.size > MANIFEST_MAX) return [{ code: 'tooLarge', params: { name } }];
+  const decoded = decodeManifest(new Uint8Array(await file.arrayBuffer()));
+  if ('refused' in decoded) {
+    const line = decoded.refused === 'encoding' ? decoded.line : 0;
+    return [{ code: decoded.refused, params: { name, line } }];
+  }
+  const others = useEditor.getState().files.filter((f) => f.text !== decoded.text);
+  useEditor.setState({ active: writeFile(freeName(others, name), decoded.text) });
+  return [];
+}
+
+async function openFolder(folder: FileSystemEntry): Promise<readonly Refused[]> {
+  const entries = [folder];
+  for (const entry of entries) {
+    const reader = entry.isDirectory && (entry as FileSystemDirectoryEntry).createReader();
+    for (let more = true; reader && more;) {
+      const batch = await new Promise<FileSystemEntry[]>((ok, fail) =>
+        reader.readEntries(ok, fail),
+      );
+      entries.push(...batch.filter((e) => e.isFile || !e.name.startsWith('.')));
+      more = batch.length > 0;
+      if (entries.length - 1 > ENTRIES_MAX) {
+        return [{ code: 'folder', params: { name: folder.name, most: ENTRIES_MAX } }];
+      }
+    }
+  }
+  const refused: Refused[] = [];
+  for (const entry of entries.filter((e) => e.isFile && e.name !== '.DS_Store')) {
+    const file = await new Promise<File>((ok, fail) =>
+      (entry as FileSystemFileEntry).file(ok, fail),
+    );
+    refused.push(...(await openOne(file, entry.fullPath.slice(1))));
+  }
+  return refused;
+}
+
+/** Opens dropped files and folders in the editor; returns those that were refused. */
+export async function openDropped(
+  dropped: readonly (File | FileSystemEntry)[],
+): Promise<readonly Refused[]> {
+  const refused: Refused[] = [];
+  for (const one of dropped) {
+    try {
+      refused.push(...(await (one instanceof File ? openOne(one, one.name) : openFolder(one))));
+    } catch {
+      refused.push({ code: 'unreadable', params: { name: one.name } });
+    }
+  }
+  return refused;
+}
