@@ -30,6 +30,8 @@ export type Order =
   | { readonly ask: 'restore'; readonly bytes: Uint8Array }
   /** The cluster as it was at a time; the clock stands. */
   | { readonly ask: 'seek'; readonly at: number; readonly branch?: number }
+  /** Makes the present moment the earliest one that a seek or Undo reaches. Commands stay recorded. */
+  | { readonly ask: 'dropPast' }
   /** After a crash: the newest keyframe before it. */
   | { readonly ask: 'recover' };
 
@@ -42,5 +44,11 @@ export interface Results extends Answers, ProfileResults, KeepResults {
   readonly command: number;
   readonly restore: undefined;
   readonly seek: undefined;
+  readonly dropPast: undefined;
   readonly recover: undefined;
 }
+
+/** Sends an order to the worker and resolves to its result. */
+export type SendOrder = <A extends Order['ask']>(
+  order: Extract<Order, { ask: A }>,
+) => Promise<Results[A]>;

@@ -250,6 +250,10 @@ export class Host {
         return this.#command(run, o.command);
       case 'seek':
         return this.#seek(run, id, o.at, o.branch);
+      case 'dropPast':
+        return this.#begin(
+          new Run(run.cluster.config, { cluster: run.cluster.save(), commands: run.commands }),
+        );
       case 'recover':
         run.recover();
         this.#running = false;

@@ -13,11 +13,13 @@ import { beginFork, endFork, forkOutlook, forkRequest, forkRun } from './preview
 import { objectAnswer, relatedRows } from './objectAnswer.ts';
 import { connectionsAnswer, explainedRules, rulesAnswer } from './rulesAnswer.ts';
 import type { Run } from './Run.ts';
+import { sceneAnswer } from './sceneAnswer.ts';
 import { schedulerOf } from './schedulerOf.ts';
 import { encodeSnapshot } from './snapshot.ts';
 import { traceRows } from './traceRows.ts';
 import type { TraceQuestion } from './traceRows.ts';
 import { trafficAnswer } from './trafficAnswer.ts';
+import { whoCan } from './whoCan.ts';
 import type { CellQuestion } from './why.ts';
 import { movesUnder, schedulerConfiguration, whatWouldHelp, whyAnswer, whyCell } from './why.ts';
 
@@ -83,7 +85,11 @@ export const QUESTIONS = {
   controlPlane: ({ cluster }: Run) => controlPlaneView(cluster),
   /** The result of a `traffic` command, by its root; undefined while it runs. */
   traffic: ({ cluster }: Run, q: { readonly root: number }) => trafficAnswer(cluster, q.root),
-  /** Copies the cluster for a preview; the copy made before is dropped. Answers its number. */
+  /** Objects of some kinds, processes and commands: the input of a lesson's checks. */
+  scene: sceneAnswer,
+  /** The subjects that RBAC allows an action, each with binding, role and rule. */
+  whoCan,
+  /** Copies the cluster; the last copy for the same purpose is dropped. Answers its number. */
   fork: beginFork,
   /** Sends a request to the copy and runs it for a slice. */
   forkRequest,

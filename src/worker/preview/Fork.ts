@@ -1,8 +1,11 @@
-import type { RequestCommand } from '../../engine/api/ClusterCommand.ts';
+import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
 import type { ApiResponse } from '../../engine/apiserver/Request.ts';
 import { Cluster } from '../../engine/Cluster.ts';
 import { stoppingFault } from '../../engine/sim/StepFault.ts';
+import type { TrafficAnswer } from '../../protocol/networkAnswers.ts';
 import { newestMember } from '../newestMember.ts';
+import { Refusal } from '../Refusal.ts';
+import { trafficAnswer } from '../trafficAnswer.ts';
 import type { Outlook } from './outlook.ts';
 import { outlook } from './outlook.ts';
 
@@ -20,6 +23,8 @@ export interface ForkAnswer {
   readonly ticket: number;
   /** The API server's answer to it, once there is one. */
   readonly response?: ApiResponse;
+  /** The result of a `traffic` command, once there is one. */
+  readonly traffic?: TrafficAnswer;
   /** The engine's fault after which the fork runs no further. */
   readonly fault?: string;
 }
@@ -29,6 +34,9 @@ export interface ForkGoal {
   readonly ticket?: number;
   readonly until?: number;
 }
+
+/** A request to the API, or a client program that sends traffic. */
+export type ForkRequest = Extract<ClusterCommand, { do: 'request' | 'traffic' }>;
 
 function textOf(error: unknown): string {
   return error instanceof Error ? error.message : JSON.stringify(error);
@@ -63,7 +71,9 @@ export class Fork {
   }
 
   /** Sends a request and runs a slice towards its answer. */
-  request(request: RequestCommand): ForkAnswer {
+  request(request: ForkRequest): ForkAnswer {
+    const refusal = request.do === 'traffic' ? this.#cluster.refusal(request) : undefined;
+    if (refusal !== undefined) throw new Refusal('BadArgument', refusal);
     return this.run({ ticket: this.#cluster.command(request) });
   }
 
@@ -72,7 +82,9 @@ export class Fork {
     const { sim } = this.#cluster;
     const started = performance.now();
     let n = 0;
-    while (!this.#answers.has(ticket) && !stoppingFault(sim.faults)) {
+    const answered = (): boolean =>
+      this.#answers.has(ticket) || this.#cluster.traffic.result(ticket) !== undefined;
+    while (!answered() && !stoppingFault(sim.faults)) {
       if (!sim.step(until)) {
         if (until !== Infinity) sim.idleUntil(until);
         break;
@@ -81,11 +93,13 @@ export class Fork {
     }
     const response = this.#answers.get(ticket);
     this.#answers.delete(ticket);
+    const traffic = trafficAnswer(this.#cluster, ticket);
     const fault = stoppingFault(sim.faults);
     return {
       now: sim.now,
       ticket,
       ...(response ? { response } : {}),
+      ...(traffic ? { traffic } : {}),
       ...(fault ? { fault: textOf(fault.error) } : {}),
     };
   }

@@ -40,7 +40,7 @@ describe('a fork of the cluster', () => {
     const run = new Run(CONFIG);
     const other = new Run(CONFIG);
     const request = pod('web', {});
-    const { fork, now } = beginFork(run);
+    const { fork, now } = beginFork(run, {});
     expect(answer(run, fork, request).code).toBe(201);
     runUntil(run, fork, now + MINUTE);
     const [ahead] = forkOutlook(run, { fork, keys: ['Pod/default/web'] }).objects;
@@ -60,7 +60,7 @@ describe('a fork of the cluster', () => {
 
   it('says what the cluster makes of objects, with reasons', () => {
     const run = new Run(CONFIG);
-    const { fork, now } = beginFork(run);
+    const { fork, now } = beginFork(run, {});
     const labels = { app: 'web' };
     const spec = { containers: [{ name: 'c', image: 'nginx:1.27' }] };
     const template = { metadata: { labels }, spec };

@@ -1,6 +1,5 @@
-import type { RequestCommand } from '../../engine/api/ClusterCommand.ts';
 import type { Run } from '../Run.ts';
-import type { ForkAnswer, ForkGoal } from './Fork.ts';
+import type { ForkAnswer, ForkGoal, ForkRequest } from './Fork.ts';
 import { Fork } from './Fork.ts';
 import type { Outlook } from './outlook.ts';
 
@@ -9,29 +8,30 @@ interface OfFork {
   readonly fork: number;
 }
 
-/** The newest fork of each run: a run has one at a time. */
-const forks = new WeakMap<Run, { readonly id: number; readonly fork: Fork }>();
+/** The forks of each run, by number: one at a time for each purpose. */
+const forks = new WeakMap<Run, Map<number, { readonly purpose: string; readonly fork: Fork }>>();
 
 let ids = 0;
 
 function forkOf(run: Run, { fork: id }: OfFork): Fork {
-  const newest = forks.get(run);
-  if (newest?.id !== id) throw new Error(`fork ${id} has ended`);
-  return newest.fork;
+  const found = forks.get(run)?.get(id);
+  if (!found) throw new Error(`fork ${id} has ended`);
+  return found.fork;
 }
 
 /** Answers `fork`. */
-export function beginFork(run: Run): { readonly fork: number; readonly now: number } {
+export function beginFork(
+  run: Run,
+  { purpose = 'preview' }: { readonly purpose?: 'preview' | 'check' },
+): { readonly fork: number; readonly now: number } {
   const fork = new Fork(run.cluster);
-  forks.set(run, { id: ++ids, fork });
+  const others = [...(forks.get(run) ?? [])].filter(([, f]) => f.purpose !== purpose);
+  forks.set(run, new Map(others).set(++ids, { purpose, fork }));
   return { fork: ids, now: fork.now };
 }
 
 /** Answers `forkRequest`. */
-export function forkRequest(
-  run: Run,
-  q: OfFork & { readonly request: RequestCommand },
-): ForkAnswer {
+export function forkRequest(run: Run, q: OfFork & { readonly request: ForkRequest }): ForkAnswer {
   return forkOf(run, q).request(q.request);
 }
 
@@ -47,5 +47,5 @@ export function forkOutlook(run: Run, q: OfFork & { readonly keys: readonly stri
 
 /** Answers `endFork`: gives the fork's memory back. */
 export function endFork(run: Run, q: OfFork): void {
-  if (forks.get(run)?.id === q.fork) forks.delete(run);
+  forks.get(run)?.delete(q.fork);
 }

@@ -1,11 +1,11 @@
 import type { AppliedObject } from '../../../kubectl/apply/applyText.ts';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
+import { forkTransport, runFork } from '../../../kubectl/client/forkTransport.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { session } from '../../session/session.ts';
 import { namespaceOf, useContextOf } from '../../stores/contextStore.ts';
 import type { DocumentDiff } from './diffOf.ts';
 import { diffOf } from './diffOf.ts';
-import { forkTransport, runFork } from './forkTransport.ts';
 
 /** How far a preview looks, in the cluster's time. */
 export const AHEAD_S = 60;
@@ -42,7 +42,8 @@ async function tryOut(
 ): Promise<void> {
   const { fork: id, now: began } = fork;
   const diffs: DocumentDiff[] = [];
-  const transport = forkTransport(id, began, signal);
+  const handle = { ...fork, order: session.order.bind(session) };
+  const transport = forkTransport(handle, signal);
   const onResult = (r: AppliedObject): void => {
     diffs.push(diffOf(r));
     tell({ diffs: [...diffs] });
@@ -58,7 +59,7 @@ async function tryOut(
   if (taken.length > 0 && !signal.aborted) {
     const seconds = (t: number): number => Math.floor((t - began) / 1e6);
     const goal = { until: began + AHEAD_S * 1e6 };
-    ({ now } = await runFork(id, goal, signal, (t) => tell({ seconds: seconds(t) })));
+    ({ now } = await runFork(handle, goal, signal, (t) => tell({ seconds: seconds(t) })));
   }
   const outlook = await session.order({ ask: 'forkOutlook', fork: id, keys: taken });
   const seconds = Math.floor((now - began) / 1e6);

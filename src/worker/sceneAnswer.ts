@@ -1,0 +1,46 @@
+import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
+import type { ComponentRow } from '../protocol/rows.ts';
+import { newestMember } from './newestMember.ts';
+import type { Typed } from './preview/stored.ts';
+import { controlPlaneRows, otherRows } from './rows/componentRows.ts';
+import type { Run } from './Run.ts';
+
+/** The state of a cluster at one moment, as the checks of a lesson read it. */
+export interface Scene {
+  /** Virtual time, µs. */
+  readonly now: number;
+  /** The stored objects of the requested kinds. */
+  readonly objects: readonly Typed[];
+  readonly components: readonly ComponentRow[];
+  /** Names of the machines without power. */
+  readonly off: readonly string[];
+  /** The commands of this branch up to now, each as one line. */
+  readonly commands: readonly { readonly at: number; readonly text: string }[];
+}
+
+function lineOf(c: ClusterCommand): string {
+  if (c.do === 'open') return lineOf(c.request);
+  if (c.do === 'traffic') return c.command.join(' ');
+  if (c.do === 'fault') return `${c.fault.kind} ${c.fault.target}`;
+  if (c.do !== 'request') return c.do;
+  return [c.method, c.path, ...Object.values(c.query ?? {}).flat()].join(' ');
+}
+
+/** Answers `scene`. Reads the store directly, so it also works without an API server. */
+export function sceneAnswer(run: Run, q: { readonly kinds: readonly string[] }): Scene {
+  const { cluster } = run;
+  const objects: Typed[] = [];
+  newestMember(cluster).state.kvs.range('/registry/', '/registry0', (kv) => {
+    const object = kv.value as Typed;
+    if (q.kinds.includes(object.kind ?? '')) objects.push(object);
+  });
+  const controlPlane = controlPlaneRows(cluster);
+  const down = cluster.kernels.filter((k) => !k.up && !cluster.removed.includes(k.machine));
+  return {
+    now: cluster.sim.now,
+    objects,
+    components: [...controlPlane, ...otherRows(cluster, new Set(controlPlane.map((c) => c.id)))],
+    off: down.map((k) => k.machine),
+    commands: run.commands.map(({ at, command }) => ({ at, text: lineOf(command) })),
+  };
+}
