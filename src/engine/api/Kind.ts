@@ -8,8 +8,8 @@ import type { TablePrinter } from './meta/TablePrinter.ts';
 import { DEFAULT_TABLE } from './meta/TablePrinter.ts';
 
 /**
- * A kind of the API with all that the API server needs to serve it. Functions get and answer
- * immutable objects; an unchanged object comes back as the same reference.
+ * A kind of the API with all that the API server needs to serve it. Functions take and return
+ * immutable objects; an unchanged object is returned as the same reference.
  */
 export interface Kind<T extends KubeObject = KubeObject> {
   /** '' for core. */
@@ -20,52 +20,52 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly resource: string;
   readonly singular: string;
   readonly shortNames: readonly string[];
-  /** Names that stand for several resources: `all`. */
+  /** Categories that include this resource, such as `all`. */
   readonly categories?: readonly string[];
   readonly namespaced: boolean;
   readonly fields: Struct;
-  /** Mistakes of `metadata.name`. */
+  /** Validates `metadata.name`. */
   readonly validateName: (name: string) => readonly string[];
   /** Sets defaults, before admission. */
   readonly defaults: (o: T) => T;
-  /** Gives what no other object has, before the object is checked: a Service's address. */
+  /** Allocates unique values, such as a Service's address, before validation. */
   readonly allocate?: (o: T, old: T | undefined, pool: AllocationPool) => Allocation<T>;
-  /** Drops what a creator may not set (status), begins generations. */
+  /** Clears fields that may not be set on creation (status) and initializes the generation. */
   readonly prepareForCreate: (o: T) => T;
   /** Keeps what this endpoint may not change; raises the generation when the spec changed. */
   readonly prepareForUpdate: (o: T, old: T) => T;
   readonly validate: (o: T) => readonly FieldError[];
   readonly validateUpdate: (o: T, old: T) => readonly FieldError[];
   /**
-   * `validateUpdate` looks at no metadata but its change, as upstream's does for this kind: a bad
-   * label is then told once less often.
+   * True when `validateUpdate` checks only the change of the metadata, as upstream does for this
+   * kind. A bad label is then reported one time fewer.
    */
   readonly updateSparesMeta?: boolean;
-  /** Mistakes of a change through `/status`. */
+  /** Validates a change through `/status`. */
   readonly validateStatusUpdate?: (o: T, old: T) => readonly FieldError[];
-  /** What the server warns of although it takes the object; `old` is absent at creation. */
+  /** Returns warnings for an accepted object; `old` is absent at creation. */
   readonly warnings?: (o: T, old: T | undefined) => readonly string[];
-  /** What every request to the resource is warned of: its deprecation. */
+  /** Deprecation warning for every request to the resource. */
   readonly deprecation?: string;
-  /** Dependents when a deletion says nothing: deleted, unless `orphan`; Events know of none. */
+  /** Default for dependents on deletion: deleted unless `orphan`; `unsupported` for Events. */
   readonly dependentsOnDelete?: 'orphan' | 'unsupported';
-  /** What a deletion without options is warned of. */
+  /** Warning for a deletion without options. */
   readonly deleteWarning?: string;
   /** The `/status` endpoint; absent when the kind has none. */
   readonly prepareForStatusUpdate?: (o: T, old: T, now: SimTime) => T;
-  /** Seconds a deletion waits for its owner (kubelet); undefined: deleted at once. */
+  /** Returns the seconds that a deletion waits for the kubelet. When absent, it is immediate. */
   readonly gracePeriod?: (o: T, asked: number | undefined) => number;
-  /** A PUT without resourceVersion takes the last write; else it is refused. */
+  /** Whether a PUT without resourceVersion overwrites the object; otherwise it is rejected. */
   readonly unconditionalUpdate: boolean;
-  /** A PUT to a name that does not exist creates. */
+  /** Whether a PUT to a name that does not exist creates the object. */
   readonly createOnUpdate: boolean;
-  /** DELETE answers the object instead of a Status. */
+  /** Whether DELETE returns the object instead of a Status. */
   readonly deleteAnswersObject: boolean;
   /** Fields that selectors may name beside metadata.name and metadata.namespace, and their values. */
   readonly selectable?: Readonly<Record<string, (o: T) => string>>;
-  /** Objects of it cannot be made. */
+  /** True when objects of this kind cannot be created. */
   readonly notModelled?: boolean;
-  /** Of custom resources alone. */
+  /** Set for custom resources only. */
   readonly custom?: CustomTraits;
   /** Columns and cells of the Table format; Name and Created At unless the kind has its own. */
   readonly table: TablePrinter<T>;
@@ -100,7 +100,7 @@ export function kind<T extends KubeObject>(
   return whole as unknown as Kind;
 }
 
-/** `v1`, `apps/v1`. */
+/** Returns a kind's apiVersion: `v1`, `apps/v1`. */
 export function apiVersionOf(k: Pick<Kind, 'group' | 'version'>): string {
   return k.group === '' ? k.version : `${k.group}/${k.version}`;
 }

@@ -60,7 +60,7 @@ describe('the list of kinds', () => {
   });
 });
 
-/** What a real API server says of new objects. */
+/** The expected results are those of a real API server for new objects. */
 describe('rules of kinds', () => {
   it('take empty text for a value where Go has a pointer', () => {
     const rolling = { type: 'RollingUpdate', rollingUpdate: { maxSurge: '' } };

@@ -24,7 +24,7 @@ const BINARY: Readonly<Record<string, bigint>> = {
 
 type Format = 'binary' | 'decimal' | 'exponent';
 
-/** A parsed quantity in billionths, as Go keeps at the finest. */
+/** A parsed quantity in billionths, Go's finest precision. */
 interface Parsed {
   readonly nano: bigint;
   readonly format: Format;
@@ -32,7 +32,7 @@ interface Parsed {
 
 const NANO = 1_000_000_000n;
 
-/** What is remembered of a text. */
+/** The cached results for a quantity string. */
 interface Known {
   readonly parsed: Parsed;
   readonly canonical: string;
@@ -105,8 +105,9 @@ const SPLIT = /^[+-]?0*(\d*)(?:\.(\d*))?(.*)$/;
 const DIGITS_MAX = 18;
 
 /**
- * Whether Go keeps the text as it was written: what its fast path takes for canonical already,
- * which spares a plus sign. Models: ParseQuantity
+ * Whether Go keeps the string as written: its fast path treats it as canonical, even with a plus
+ * sign.
+ * Models: ParseQuantity
  */
 function isKept(text: string, format: Format): boolean {
   const [, whole = '', fraction = '', suffix = ''] = SPLIT.exec(text)!;
@@ -137,19 +138,19 @@ function lookUp(text: string): Known | undefined {
 }
 
 /**
- * A quantity in its canonical form, or undefined when it is none.
+ * Returns a quantity's canonical form; undefined when invalid.
  * Models: staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go
  */
 export function canonicalQuantity(text: string): string | undefined {
   return lookUp(text)?.canonical;
 }
 
-/** Thousandths, rounded up: what the scheduler counts CPU in. 0 for what is no quantity. */
+/** Returns thousandths, rounded up (the scheduler's CPU unit); 0 when invalid. */
 export function milliValue(text: string | undefined): number {
   return text === undefined ? 0 : (lookUp(text)?.milli ?? 0);
 }
 
-/** Whole units, rounded up: bytes of memory, numbers of devices. 0 for what is no quantity. */
+/** Returns whole units, rounded up (bytes of memory, numbers of devices); 0 when invalid. */
 export function quantityValue(text: string | undefined): number {
   return text === undefined ? 0 : (lookUp(text)?.value ?? 0);
 }
@@ -158,19 +159,19 @@ function ceilDiv(n: bigint, by: bigint): bigint {
   return n > 0n ? (n + by - 1n) / by : n / by;
 }
 
-/** Billionths, exactly: for sums that are rounded only at their end. 0 for what is no quantity. */
+/** Returns exact billionths, for sums that are rounded only at the end; 0 when invalid. */
 export function nanoValue(text: string | undefined): bigint {
   return (text === undefined ? undefined : lookUp(text)?.parsed.nano) ?? 0n;
 }
 
-/** -1, 0 or 1. */
+/** Returns -1, 0 or 1. */
 export function compareQuantities(x: string, y: string): number {
   const a = lookUp(x)?.parsed.nano ?? 0n;
   const b = lookUp(y)?.parsed.nano ?? 0n;
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** The sum, in the first one's notation. Models: Quantity.Add */
+/** Returns the sum, in the first one's notation. Models: Quantity.Add */
 export function addQuantities(x: string, y: string): string {
   const a = lookUp(x)?.parsed;
   const b = lookUp(y)?.parsed;
@@ -178,7 +179,7 @@ export function addQuantities(x: string, y: string): string {
   return format({ nano: a.nano + b.nano, format: a.nano === 0n ? b.format : a.format });
 }
 
-/** Rounded up to thousandths. Models: Quantity.RoundUp(Milli) */
+/** Rounds up to thousandths. Models: Quantity.RoundUp(Milli) */
 export function roundUpToMilli(text: string): string {
   const last = text.charCodeAt(text.length - 1);
   if (last !== 110 && last !== 117) return text;

@@ -13,7 +13,7 @@ const PERCENT_TEXT = regexError(
   '93%',
 );
 
-/** A number of Pods or a share of them. Models: ValidatePositiveIntOrPercent */
+/** Validates a number or percentage of Pods. Models: ValidatePositiveIntOrPercent */
 export function checkIntOrPercent(v: IntOrPercent, field: string, out: FieldError[]): void {
   if (typeof v === 'string') {
     if (!PERCENT.test(v)) out.push(invalid(field, v, PERCENT_TEXT));
@@ -26,7 +26,7 @@ export function checkAtMost100(v: IntOrPercent, field: string, out: FieldError[]
   out.push(invalid(field, v, 'must not be greater than 100%'));
 }
 
-/** The number of either form; 0 for what is neither. Models: getIntOrPercentValue */
+/** Returns the number in an integer or percentage; 0 when invalid. Models: getIntOrPercentValue */
 export function intOrPercentValue(v: IntOrPercent): number {
   if (typeof v !== 'string') return v ?? 0;
   if (PERCENT.test(v)) return parseInt(v, 10);

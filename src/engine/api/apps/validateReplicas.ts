@@ -13,7 +13,7 @@ export function isUsable(s: LabelSelector | undefined): boolean {
   return wrong.length === 0;
 }
 
-/** What a selector that does not fit the template is told. */
+/** Error message for a selector that does not match the template. */
 export const NO_MATCH = '`selector` does not match template `labels`';
 
 /** A selector must be there, select something, and be well formed. */
@@ -28,7 +28,7 @@ export function checkRequiredSelector(
   if (isEmptySelector(s)) out.push(invalid(path, {}, `empty selector is invalid for ${of}`));
 }
 
-/** Pods of a template restart always, and for ever. */
+/** Checks that a template's Pods always restart and have no deadline. */
 export function checkAlwaysRunning(
   t: PodTemplateSpec,
   of: string,
@@ -62,12 +62,12 @@ export function checkReplicaTemplate(
 
 type Counts = Readonly<Record<string, unknown>>;
 
-/** Numbers of a status. */
+/** Checks that a status's counts are not negative. */
 export function checkCounts(status: Counts, names: readonly string[], out: FieldError[]): void {
   for (const k of names) checkNonnegative(status[k] as number | undefined, `status.${k}`, out);
 }
 
-/** Parts of a whole in a status. */
+/** Checks that a status's counts do not exceed the total `whole`. */
 export function checkAtMost(
   status: Counts,
   names: readonly string[],
@@ -95,7 +95,7 @@ interface Selecting {
   readonly spec?: { readonly selector?: LabelSelector };
 }
 
-/** What is wrong with a changed object: what is with it itself, and a changed selector. */
+/** Validates an updated object, and that its selector is unchanged. */
 export function validateSelectingUpdate<T extends Selecting>(
   o: T,
   old: T,

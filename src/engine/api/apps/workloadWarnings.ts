@@ -11,14 +11,17 @@ function isUnchanged(o: KubeObject, old: KubeObject | undefined): boolean {
   return old !== undefined && o.metadata?.generation === old.metadata?.generation;
 }
 
-/** Of a workload with one template. Models: WarningsOnCreate, WarningsOnUpdate of registry/apps */
+/**
+ * Returns the warnings of a workload with one template.
+ * Models: WarningsOnCreate, WarningsOnUpdate of registry/apps
+ */
 export function workloadWarnings(o: Workload, old: Workload | undefined): readonly string[] {
   if (isUnchanged(o, old)) return [];
   const template = templateWarnings(o.spec?.template, undefined, 'spec.template');
   return old ? template : [...nameWarnings(o), ...template];
 }
 
-/** As `workloadWarnings`, without the name: DaemonSets, StatefulSets. */
+/** Like `workloadWarnings` without the name check, for DaemonSets and StatefulSets. */
 export function templateOnlyWarnings(o: Workload, old: Workload | undefined): readonly string[] {
   if (isUnchanged(o, old)) return [];
   return templateWarnings(o.spec?.template, old?.spec?.template, 'spec.template');

@@ -6,10 +6,10 @@ import { dns1123Label } from '../meta/names.ts';
 /** The fields of a volume's source. */
 type Source = Readonly<Record<string, unknown>>;
 
-/** `persistent`: of a PersistentVolume, not of a Pod. */
+/** `persistent` is true for a PersistentVolume's source, false for a Pod's. */
 type Check = (v: Source, path: string, out: FieldError[], persistent: boolean) => void;
 
-/** What each type asks for, in upstream's order. */
+/** Required fields of each type, in upstream's order. */
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {
   awsElasticBlockStore: ['volumeID'],
   azureDisk: ['diskName', 'diskURI'],
@@ -136,7 +136,7 @@ const checkAzureDisk: Check = (v, path, out) => {
   if (!uri.startsWith(start)) out.push(notSupported(`${path}.diskURI`, uri, [form]));
 };
 
-/** What types ask for beside their required fields. */
+/** Further checks of each type. */
 const CHECKS: Readonly<Record<string, Check>> = {
   awsElasticBlockStore: checkPartition,
   azureDisk: checkAzureDisk,
@@ -175,7 +175,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
 };
 
 /**
- * Types of volumes that this cluster does not have: objects may still name them.
+ * Validates volume types that this cluster does not provide but objects may still use.
  * Models: pkg/apis/core/validation validateVolumeSource, ValidatePersistentVolumeSpec
  */
 export function checkOtherVolume(

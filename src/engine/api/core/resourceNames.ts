@@ -28,7 +28,7 @@ const QUOTA = new Set([
 const STANDARD = new Set([...QUOTA, 'storage']);
 const INTEGER = new Set(COUNTS);
 
-/** `hugepages-2Mi`. */
+/** Whether a resource is huge pages, such as `hugepages-2Mi`. */
 export function isHugePages(name: string): boolean {
   return name.startsWith(HUGE_PAGES);
 }
@@ -37,18 +37,21 @@ function isQuotaHugePages(name: string): boolean {
   return isHugePages(name) || name.startsWith(`requests.${HUGE_PAGES}`);
 }
 
-/** Of Kubernetes itself: without a domain, or in kubernetes.io. */
+/** Whether a resource is native: without a domain, or in kubernetes.io. */
 export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/');
 }
 
-/** `example.com/gpu`. Models: pkg/apis/core/helper IsExtendedResourceName */
+/**
+ * Whether a resource is an extended one, such as `example.com/gpu`.
+ * Models: pkg/apis/core/helper IsExtendedResourceName
+ */
 export function isExtendedResource(name: string): boolean {
   if (isNativeResource(name) || name.startsWith('requests.')) return false;
   return qualifiedName(`requests.${name}`).length === 0;
 }
 
-/** What a quota may limit without a domain. */
+/** Whether a quota may limit a resource of this name without a domain. */
 export function isStandardQuotaResource(name: string): boolean {
   return QUOTA.has(name) || isQuotaHugePages(name);
 }

@@ -22,13 +22,13 @@ export interface Field<T = unknown> {
   readonly pointer?: boolean;
   /** Printed even when empty: no `omitempty`, or a struct. */
   readonly always?: boolean;
-  /** The API asks for it; printed even when empty. */
+  /** Required by the API; printed even when empty. */
   readonly required?: boolean;
   /** Go's name of a named string type, as its JSON errors print it: `v1.Protocol`. */
   readonly go?: string;
   /** The value that an absent field has, by its schema. */
   readonly default?: unknown;
-  /** Of type `any`: server-side apply looks into its maps. */
+  /** For type `any`: server-side apply tracks the keys of its maps. */
   readonly open?: true;
   readonly enum?: readonly string[];
   readonly of?: Field;
@@ -39,11 +39,11 @@ export interface Field<T = unknown> {
   readonly keys?: readonly string[];
   /** A list that server-side apply merges as a set. */
   readonly set?: boolean;
-  /** Server-side apply takes it whole, although patches merge it. */
+  /** Atomic for server-side apply, although patches merge it. */
   readonly atomic?: boolean;
   /** `patchStrategy: retainKeys`. */
   readonly retainKeys?: boolean;
-  /** Accepted and stored; what it does is not modelled: the API server's caller is told. */
+  /** The field is accepted and stored, but its effect is not modelled; the user is notified. */
   readonly notModelled?: boolean;
   /** Type of the decoded value; never set. */
   readonly value?: T;
@@ -53,7 +53,7 @@ export interface Field<T = unknown> {
 export interface Struct<F extends Fields = Fields> {
   readonly go: string;
   readonly fields: F;
-  /** What fields are that it does not declare; absent: there are none. */
+  /** The type of undeclared fields; absent when none are allowed. */
   readonly others?: Field;
 }
 

@@ -2,12 +2,12 @@ import type { Field, Struct } from './Field.ts';
 
 /** How a struct's values are made. Derived from the struct. */
 export interface Plan {
-  /** Its values have this constructor: so they are known to be in decoded form. */
+  /** Constructor of its values; it marks them as already decoded. */
   readonly Form: new () => Record<string, unknown>;
   readonly slots: ReadonlyMap<string, Slot>;
   /** Slots in the struct's order. */
   readonly order: readonly Slot[];
-  /** Slots that are printed although nothing is given, in order. */
+  /** Slots that are printed even when unset, in order. */
   readonly always: readonly Slot[];
 }
 
@@ -17,9 +17,9 @@ export interface Slot {
   readonly at: number;
   readonly field: Field;
   readonly reader: Reader;
-  /** A string, as most are. */
+  /** True for a string, the most common type. */
   readonly text: boolean;
-  /** A zero value is kept: of a pointer, or of what has no zero. */
+  /** True when a zero value is kept: for pointers, and for types without a zero value. */
   readonly kept: boolean;
   readonly always: boolean;
 }
@@ -45,14 +45,14 @@ export const CODES = {
 /** How a value is read. */
 export interface Reader {
   readonly code: number;
-  /** Of the elements of a list or map. */
+  /** Reader of the elements of a list or map. */
   readonly of: Reader | undefined;
-  /** Of a struct; found at its first use, as structs may name each other. */
+  /** The plan of a struct; resolved on first use, because structs may reference each other. */
   plan: Plan | undefined;
   readonly field: Field;
 }
 
-/** What Go's encoder never leaves out: structs, of which intOrString is one, and raw values. */
+/** Types that Go's encoder never omits: structs, including intOrString, and raw values. */
 const WITHOUT_ZERO: ReadonlySet<Field['type']> = new Set(['struct', 'any', 'intOrString']);
 
 const plans = new Map<Struct, Plan>();
@@ -63,7 +63,7 @@ function readerOf(field: Field): Reader {
   return { code: CODES[field.type], of, plan: undefined, field };
 }
 
-/** The plan of a struct, made once. */
+/** Returns the plan of a struct, made once. */
 export function planOf(s: Struct): Plan {
   const known = plans.get(s);
   if (known) return known;
@@ -82,7 +82,7 @@ export function planOf(s: Struct): Plan {
   return plan;
 }
 
-/** Whether Go's encoder leaves a value out where the field says `omitempty`. */
+/** Whether Go's encoder omits a value in an `omitempty` field. */
 export function isZero(f: Field, v: unknown): boolean {
   switch (f.type) {
     case 'list':
@@ -99,7 +99,7 @@ export function isZero(f: Field, v: unknown): boolean {
   }
 }
 
-/** What is printed of a field that is not given and has no `omitempty`. */
+/** Returns the printed value of an unset field without `omitempty`. */
 export function zeroOf(f: Field): unknown {
   if (f.pointer) return null;
   switch (f.type) {

@@ -19,7 +19,7 @@ const KINDS: Readonly<Record<string, string>> = {
   float64: 'float64',
 };
 
-/** Go converts a number to a text, so it is refused in other words than what cannot be. */
+/** Go can convert a number to a string, so that mismatch has its own error message. */
 function scalarError(f: Field, v: unknown): string | undefined {
   const got = kindOf(v);
   const want = KINDS[f.type]!;
@@ -31,7 +31,7 @@ function scalarError(f: Field, v: unknown): string | undefined {
   return `unrecognized type: ${want}`;
 }
 
-/** Types that read themselves are read from JSON: their own words. */
+/** Types with a custom unmarshaler are decoded from JSON and have their own errors. */
 function ownError(f: Field, v: unknown): string | undefined {
   if (f.type === 'quantity' && canonicalQuantity(String(v)) !== undefined) return undefined;
   const { error } = decode(struct('v1.Value', { value: f }), { value: v });
@@ -70,9 +70,10 @@ function fieldError(f: Field, v: unknown): string | undefined {
 }
 
 /**
- * Why a merged object is no object of the struct, as the API server says it of strategic merges and
- * applies, which are not read from JSON again: the first mistake in the struct's order, without a
- * path. Models: apimachinery pkg/runtime/converter.go FromUnstructured
+ * Returns the API server's error when a merged object does not match the struct: the first one in
+ * field order, without a path. Used for strategic merges and applies, which are not decoded from
+ * JSON again.
+ * Models: apimachinery pkg/runtime/converter.go FromUnstructured
  */
 export function convertError(s: Struct, data: unknown): string | undefined {
   if (kindOf(data) !== 'map') return `cannot restore struct from: ${kindOf(data)}`;

@@ -6,7 +6,7 @@ import type { Struct, TypeOf } from './Field.ts';
 import type { Plan, Reader, Slot } from './Plan.ts';
 import { CODES, planOf, zeroOf } from './Plan.ts';
 
-/** Something is to be told of a value: it is decoded again, with paths. */
+/** Signals that a value has a problem to report; it is then decoded again with paths. */
 const ODD = Symbol('odd');
 
 const NONE: readonly string[] = [];
@@ -14,8 +14,8 @@ const INT32_MAX = 2_147_483_647;
 const INT64_MAX = 2 ** 63;
 
 /**
- * Decodes plain JSON data as a Go struct. What was decoded as it before comes back as the same
- * reference and is not walked: parts of stored objects come again in every update.
+ * Decodes plain JSON data as a Go struct. Already decoded values are returned as they are, without
+ * traversal, because parts of stored objects recur in every update.
  * Models: sigs.k8s.io/json, encoding/json
  */
 export function decode(s: Struct, input: unknown, keepsEmpty = false): Decoded {
@@ -26,12 +26,12 @@ export function decode(s: Struct, input: unknown, keepsEmpty = false): Decoded {
   return decodeWithPaths(s, input, keepsEmpty);
 }
 
-/** A constant in a struct's form: where objects share it, it is known as decoded. */
+/** Decodes a constant once, so that objects that share it skip its decoding. */
 export function formed<S extends Struct>(s: S, value: TypeOf<S>): TypeOf<S> {
   return decode(s, value).value as TypeOf<S>;
 }
 
-/** An object with one field set, at its place: what is in the struct's form stays so. */
+/** Sets one field at its position in the struct, so that a decoded object stays decoded. */
 export function withFormField<T extends object>(
   s: Struct,
   o: T,
@@ -55,7 +55,7 @@ export function withFormField<T extends object>(
   return out as T;
 }
 
-/** The value in the struct's form when there is nothing to tell of it. */
+/** Decodes a value, or returns ODD when there is a problem to report. */
 function readStruct(plan: Plan, given: object, keepsEmpty: boolean): unknown {
   if (given.constructor === plan.Form) return given;
   if (Array.isArray(given)) return ODD;
@@ -79,7 +79,7 @@ function readStruct(plan: Plan, given: object, keepsEmpty: boolean): unknown {
   return out;
 }
 
-/** As `readStruct`, of a value whose fields stand in another order; `some` are read already. */
+/** Like `readStruct`, for fields in another order; `some` are already decoded. */
 function inOrder(
   plan: Plan,
   from: Record<string, unknown>,
@@ -93,7 +93,7 @@ function inOrder(
   let next = 0;
   for (const slot of found) {
     const { name } = slot;
-    // What stands in a place that is always printed may be its zero.
+    // The value in an always-printed slot may be a filled-in zero.
     const known = slot.always ? undefined : some[name];
     const value = known ?? readSlot(slot, from[name], keepsEmpty);
     if (value === undefined) continue;
@@ -105,7 +105,7 @@ function inOrder(
   return out;
 }
 
-/** The slots of the fields that are given, in the struct's order; undefined: one is unknown. */
+/** Returns the slots of the given fields in struct order; undefined when a field is unknown. */
 function foundIn(plan: Plan, from: Record<string, unknown>): readonly Slot[] | undefined {
   const found: Slot[] = [];
   for (const name in from) {
@@ -118,7 +118,7 @@ function foundIn(plan: Plan, from: Record<string, unknown>): readonly Slot[] | u
   return found;
 }
 
-/** Writes the zeros of slots before another one that are not given; answers the next to write. */
+/** Writes zeros for the unset slots before `slot`; returns the index of the next one. */
 function addMissing(
   always: readonly Slot[],
   from: number,
@@ -199,7 +199,7 @@ function isInteger(v: unknown, max: number): boolean {
   return typeof v === 'number' && Number.isInteger(v) && v <= max && v >= -max;
 }
 
-/** Times that were read before: the same seconds come again and again. */
+/** Cache of parsed times; the same seconds recur often. */
 const times = new Map<string, string>();
 
 function readTime(v: string): unknown {
@@ -211,7 +211,7 @@ function readTime(v: string): unknown {
   return text;
 }
 
-/** As it is printed: UTC, six digits of fraction. */
+/** Whether a time is in printed form: UTC with six fraction digits. */
 function isMicroTime(v: string): boolean {
   if (v.length !== 27 || v[19] !== '.' || v[26] !== 'Z') return false;
   for (let i = 20; i < 26; i++) {

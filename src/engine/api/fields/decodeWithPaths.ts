@@ -5,11 +5,11 @@ import { goTimeError } from './goTime.ts';
 import type { Plan, Slot } from './Plan.ts';
 import { isZero, planOf, zeroOf } from './Plan.ts';
 
-/** What decoding found. */
+/** The result of decoding. */
 export interface Decoded {
-  /** The object in the struct's field order, without what the struct does not know. */
+  /** The object in the struct's field order, without unknown fields. */
   readonly value: unknown;
-  /** Paths of unknown fields, in order of the struct they stand in: `spec.containers[0].foo`. */
+  /** Paths of unknown fields, in order of their containing struct: `spec.containers[0].foo`. */
   readonly unknown: readonly string[];
   /** Go's text for the first value of a wrong type; undefined when all fit. */
   readonly error: string | undefined;
@@ -18,21 +18,21 @@ export interface Decoded {
 interface Context {
   readonly unknown: string[];
   error: string | undefined;
-  /** Where decoding is: fields, indexes of lists, and keys of maps (in a list of one). */
+  /** The current path: fields, list indexes, and map keys (as one-element arrays). */
   readonly at: (string | number | readonly [string])[];
   /** Nothing after the error was read. */
   stopped: boolean;
-  /** Structs of the fields on the way. */
+  /** The structs along the current path. */
   readonly owners: Struct[];
   /** Whether empty lists and maps stay, as Go's decoder leaves them until they are stored. */
   readonly keepsEmpty: boolean;
-  /** One stayed: what holds it is not in the form of stored values. */
+  /** True when an empty one was kept, so that its container is not in stored form. */
   loose: boolean;
 }
 
 const DROP = Symbol('drop');
 
-/** Decodes step by step, so that what is wrong can be told with its path. */
+/** Decodes while tracking paths, so that errors can be reported with them. */
 export function decodeWithPaths(s: Struct, input: unknown, keepsEmpty: boolean): Decoded {
   const c: Context = {
     unknown: [],
@@ -82,7 +82,7 @@ function goType(f: Field): string {
   }
 }
 
-/** Structs that Go embeds in others, and whose names its errors tell on the way to their fields. */
+/** Structs that Go embeds in others; their names appear in the paths of its errors. */
 const EMBEDDED: Readonly<Record<string, readonly [name: string, own: readonly string[]]>> = {
   'v1.Volume': ['VolumeSource', ['name']],
   'v1.Probe': [
@@ -100,7 +100,7 @@ const EMBEDDED: Readonly<Record<string, readonly [name: string, own: readonly st
   'v1.IngressRule': ['IngressRuleValue', ['host']],
 };
 
-/** As `EMBEDDED`, by the fields that are the embedded struct's. */
+/** Returns the name of the embedded struct that a field belongs to. */
 function embeddedName(s: Struct, field: string): string | undefined {
   const found = EMBEDDED[s.go];
   if (found) return found[1].includes(field) ? undefined : found[0];
@@ -112,7 +112,7 @@ function embeddedName(s: Struct, field: string): string | undefined {
 
 const OF_VOLUME = new Set(['claimRef', 'nodeAffinity']);
 
-/** Go names fields without the indexes and keys on the way. */
+/** Go's errors omit indexes and keys from the path. */
 function mismatch(
   c: Context,
   v: unknown,
@@ -134,7 +134,9 @@ function mismatch(
   else c.error ??= text;
 }
 
-/** A type that reads itself ends the reading; of other errors the first is told at the end. */
+/**
+ * A custom unmarshaler's error stops decoding; of other errors the first is reported at the end.
+ */
 function stop(c: Context, error: string): void {
   if (c.stopped) return;
   c.error = error;
@@ -152,7 +154,7 @@ function decodeStruct(s: Struct, input: unknown, c: Context, owner: Struct): unk
   return decodeFields(s, plan, input as Record<string, unknown>, c);
 }
 
-/** The struct's fields in their order; unknown ones are told in the order in which they stand. */
+/** Decodes fields in struct order; reports unknown ones in input order. */
 function decodeFields(
   s: Struct,
   plan: Plan,
@@ -222,7 +224,7 @@ function decodeList(f: Field, v: readonly unknown[], c: Context, owner: Struct):
 
 function decodeMap(f: Field, v: Record<string, unknown>, c: Context, owner: Struct): unknown {
   const all = Object.keys(v);
-  // A merged patch leaves what it takes away as undefined.
+  // A merged patch leaves removed keys as undefined.
   const keys = all.filter((k) => v[k] !== undefined);
   let same = keys.length === all.length;
   for (let i = 1; same && i < keys.length; i++) same = keys[i - 1]! < keys[i]!;

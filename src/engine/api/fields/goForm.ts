@@ -129,7 +129,10 @@ function hostFields(s: Struct, v: Json): Json {
   return out;
 }
 
-/** What upstream shows of a forbidden change. Models: apimachinery/pkg/util/diff Diff */
+/**
+ * Returns the diff that upstream prints for a forbidden change.
+ * Models: apimachinery/pkg/util/diff Diff
+ */
 export function goDiff(s: Struct, old: object, now: object): string {
   const text = (v: object): string => JSON.stringify(goForm(s, v), null, 1);
   return unifiedDiff(text(old), text(now));

@@ -21,7 +21,7 @@ function daysOf(year: number, month: number): number {
 }
 
 /**
- * Why a text is no time, in Go's words; `micro` when six digits of fraction are asked for.
+ * Returns Go's error for an invalid time. `micro` requires six fraction digits.
  * Models: time.Parse with RFC3339 and RFC3339Micro
  */
 export function goTimeError(text: string, micro: boolean): string {

@@ -22,7 +22,7 @@ export interface JsonSchema {
 /** Text for a field of a Go struct (`v1.PodSpec`, `nodeName`), or for the struct (no field). */
 export type Describe = (struct: string, field?: string) => string | undefined;
 
-/** Structs by the name under which they stand in `definitions`. */
+/** Structs by their name in `definitions`. */
 class Definitions {
   readonly made: Record<string, JsonSchema> = {};
   readonly #names = new Map<Struct, string>();

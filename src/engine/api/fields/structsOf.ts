@@ -1,11 +1,11 @@
 import type { Field, Struct } from './Field.ts';
 
-/** What a field holds in the end: the element of lists and maps. */
+/** Returns a field's innermost element type, through lists and maps. */
 export function innermost(f: Field): Field {
   return f.of ? innermost(f.of) : f;
 }
 
-/** Every struct that these are made of, once, each before those that its fields name. */
+/** Returns each struct reachable from `roots` once, before those that its fields reference. */
 export function structsOf(roots: readonly Struct[]): readonly Struct[] {
   const found = new Set<Struct>();
   const walk = (s: Struct): void => {

@@ -1,19 +1,19 @@
 import type { FieldError } from './FieldError.ts';
 import type { KubeObject } from './ObjectMeta.ts';
 
-/** What a kind needs to give an object something that no other object has. */
+/** Inputs for allocating unique values to an object. */
 export interface AllocationPool {
   /** All objects of the kind. */
   readonly objects: () => readonly KubeObject[];
   /** A seeded random number below a bound. */
   readonly random: (below: number) => number;
-  /** Nothing will be stored: a placeholder will do. */
+  /** True when nothing is stored, so that a placeholder is enough. */
   readonly dryRun: boolean;
-  /** Range of the Services' addresses; undefined: kubeadm's. */
+  /** Range of the Services' addresses; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
 }
 
-/** The object with what it was given; or what is wrong; or why the server cannot. */
+/** The object with its allocated values, validation errors, or an internal error. */
 export type Allocation<T> =
   | { readonly object: T }
   | { readonly errors: readonly FieldError[] }

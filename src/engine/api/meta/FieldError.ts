@@ -12,12 +12,12 @@ export type FieldErrorType =
   | 'FieldValueTypeInvalid'
   | 'InternalError';
 
-/** One mistake in an object. Models: apimachinery/pkg/util/validation/field Error */
+/** A validation error. Models: apimachinery/pkg/util/validation/field Error */
 export interface FieldError {
   readonly type: FieldErrorType;
   /** `spec.containers[0].image` */
   readonly field: string;
-  /** `Required value: …`: what the cause says after the field. */
+  /** The cause's text after the field: `Required value: …`. */
   readonly message: string;
 }
 
@@ -31,7 +31,7 @@ function shown(value: unknown): string {
 
 const HTML: Readonly<Record<string, string>> = { '<': '\\u003c', '>': '\\u003e', '&': '\\u0026' };
 
-/** Empty lists and maps that `omitempty` leaves out; internal types, with capitals, show them. */
+/** Drops empty lists and maps as `omitempty` does; internal types (capitalized keys) keep them. */
 function withoutEmpty(key: string, v: unknown): unknown {
   if (Array.isArray(v)) return v.length === 0 && /^[a-z]/.test(key) ? undefined : v;
   if (!/^(?:l|matchL)abels$|^annotations$/.test(key) || typeof v !== 'object') return v;
@@ -82,20 +82,20 @@ export function notSupported(field: string, value: unknown, values: readonly str
   return { type: 'FieldValueNotSupported', field, message };
 }
 
-/** `most` is the most bytes. */
+/** Returns a "Too long" error; `most` is the limit in bytes. */
 export function tooLong(field: string, most: number): FieldError {
   const message = `Too long: may not be more than ${most} bytes`;
   return { type: 'FieldValueTooLong', field, message };
 }
 
-/** A list of `count` elements that may have `most`. */
+/** Returns a "Too many" error for `count` elements with the limit `most`. */
 export function tooMany(field: string, count: number, most: number): FieldError {
   const items = most === 1 ? 'item' : 'items';
   const message = `Too many: ${count}: must have at most ${most} ${items}`;
   return { type: 'FieldValueTooMany', field, message };
 }
 
-/** One `invalid` for each thing wrong with a value. */
+/** Adds one `invalid` error for each detail. */
 export function invalidEach(
   out: FieldError[],
   field: string,

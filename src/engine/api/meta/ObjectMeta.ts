@@ -1,7 +1,7 @@
 import type { Struct, TypeOf } from '../fields/Field.ts';
 import { any, bool, int64, list, map, obj, str, struct, time } from '../fields/Field.ts';
 
-/** Who made or owns an object. Models: meta/v1 OwnerReference */
+/** A reference to an object's owner. Models: meta/v1 OwnerReference */
 const OWNER_REFERENCE = struct('v1.OwnerReference', {
   apiVersion: str({ required: true }),
   kind: str({ required: true }),
@@ -11,7 +11,7 @@ const OWNER_REFERENCE = struct('v1.OwnerReference', {
   blockOwnerDeletion: bool({ pointer: true }),
 });
 
-/** Who set which fields. Models: meta/v1 ManagedFieldsEntry */
+/** The fields that one manager owns. Models: meta/v1 ManagedFieldsEntry */
 const MANAGED_FIELDS_ENTRY = struct('v1.ManagedFieldsEntry', {
   manager: str(),
   operation: str({ go: 'v1.ManagedFieldsOperationType' }),
@@ -62,7 +62,7 @@ export type OwnerReference = TypeOf<typeof OWNER_REFERENCE>;
 export type ManagedFieldsEntry = TypeOf<typeof MANAGED_FIELDS_ENTRY>;
 export type LabelSelector = TypeOf<typeof LABEL_SELECTOR>;
 
-/** What every object has. Stored objects are immutable and shared. */
+/** The fields common to all objects. Stored objects are immutable and shared. */
 export interface KubeObject {
   readonly kind?: string;
   readonly apiVersion?: string;

@@ -13,7 +13,10 @@ export interface TableColumn {
   readonly priority: number;
 }
 
-/** Why a row may be left out by a client: a finished Pod. Models: meta/v1 TableRowCondition */
+/**
+ * A condition by which a client may hide a row, such as a finished Pod.
+ * Models: meta/v1 TableRowCondition
+ */
 export interface TableRowCondition {
   readonly type: 'Completed';
   readonly status: 'True';
@@ -21,7 +24,7 @@ export interface TableRowCondition {
   readonly message: string;
 }
 
-/** A cell: what JSON can hold. */
+/** A table cell: a JSON scalar. */
 export type TableCell = string | number | boolean | null;
 
 /**
@@ -30,7 +33,7 @@ export type TableCell = string | number | boolean | null;
  */
 export interface TablePrinter<T extends KubeObject = KubeObject> {
   readonly columns: readonly TableColumn[];
-  /** One cell a column, wide columns included. `now` is for ages. */
+  /** Returns one cell per column, wide columns included. `now` is for ages. */
   readonly cells: (o: T, now: SimTime) => readonly TableCell[];
   readonly conditions?: (o: T) => readonly TableRowCondition[];
 }

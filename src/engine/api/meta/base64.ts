@@ -24,13 +24,13 @@ export function base64Encode(text: string): string {
   return encode(utf8(text));
 }
 
-/** How many bytes a base64 text stands for. */
+/** Returns the decoded length of base64 in bytes. */
 export function base64Length(text: string): number {
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
   return (text.length / 4) * 3 - padding;
 }
 
-/** The text that base64 stands for, a character a byte. */
+/** Decodes base64 to one character per byte. */
 export function base64Decode(text: string): string {
   let out = '';
   let bits = 0;

@@ -4,11 +4,11 @@ import type { FieldError } from './FieldError.ts';
 import { invalid, notSupported } from './FieldError.ts';
 import { semanticEqual } from './semanticEqual.ts';
 
-/** What a negative number is told. */
+/** Error message for a negative number. */
 export const NEGATIVE = 'must be greater than or equal to 0';
-/** What zero or a negative number is told. */
+/** Error message for zero or a negative number. */
 export const NOT_POSITIVE = 'must be greater than zero';
-/** What a changed field is told that may not change. */
+/** Error message for a change of an immutable field. */
 export const IMMUTABLE = 'field is immutable';
 
 /** Models: ValidateNonnegativeField */
@@ -21,7 +21,7 @@ export function checkPositive(v: number, field: string, out: FieldError[]): void
   if (v <= 0) out.push(invalid(field, v, NOT_POSITIVE));
 }
 
-/** Without empty lists and maps in it, which Go's JSON leaves out. */
+/** Removes empty lists and maps, which Go's JSON omits. */
 function withoutEmpty(v: unknown): unknown {
   if (typeof v !== 'object' || v === null || Array.isArray(v)) return v;
   const isEmpty = (x: unknown): boolean =>
@@ -29,7 +29,7 @@ function withoutEmpty(v: unknown): unknown {
   return Object.fromEntries(Object.entries(v).filter(([, x]) => !isEmpty(x)));
 }
 
-/** `s` is what a struct is told as. Models: ValidateImmutableField */
+/** Rejects a changed value. `s` is the struct used to print it. Models: ValidateImmutableField */
 export function checkImmutable(
   v: unknown,
   old: unknown,
@@ -42,7 +42,7 @@ export function checkImmutable(
   out.push(invalid(field, told ?? null, IMMUTABLE));
 }
 
-/** One of a closed set. `listed` is the order in which the set is told. */
+/** Checks that a value is in a closed set. The error prints the set in the order of `listed`. */
 export function checkOneOf(
   v: string,
   listed: readonly string[],
@@ -52,24 +52,27 @@ export function checkOneOf(
   if (!listed.includes(v)) out.push(notSupported(field, v, listed));
 }
 
-/** Modes of files in a volume. */
+/** Validates the mode of a file in a volume. */
 export function checkFileMode(mode: number | undefined, field: string, out: FieldError[]): void {
   if (mode === undefined || (mode >= 0 && mode <= 0o777)) return;
   out.push(invalid(field, mode, 'must be a number between 0 and 0777 (octal), both inclusive'));
 }
 
-/** A path may not go up. Models: validatePathNoBacksteps */
+/** Rejects `..` in a path. Models: validatePathNoBacksteps */
 export function checkNoBacksteps(path: string, field: string, out: FieldError[]): void {
   if (path.split('/').includes('..')) out.push(invalid(field, path, "must not contain '..'"));
 }
 
-/** A relative path that does not go up. Models: validateLocalDescendingPath */
+/** Requires a relative path without `..`. Models: validateLocalDescendingPath */
 export function checkDescendingPath(path: string, field: string, out: FieldError[]): void {
   if (path.startsWith('/')) out.push(invalid(field, path, 'must be a relative path'));
   checkNoBacksteps(path, field, out);
 }
 
-/** Nor begins with two dots. Models: ValidateLocalNonReservedPath */
+/**
+ * Like `checkDescendingPath`, and rejects a path that begins with two dots.
+ * Models: ValidateLocalNonReservedPath
+ */
 export function checkNonReservedPath(path: string, field: string, out: FieldError[]): void {
   checkDescendingPath(path, field, out);
   if (path.startsWith('..') && !path.startsWith('../')) {

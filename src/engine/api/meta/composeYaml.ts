@@ -68,7 +68,7 @@ function tooDeep(tokens: readonly CST.Token[]): number | undefined {
   return undefined;
 }
 
-/** Small documents may come from aliases nearly whole, large ones by a tenth. */
+/** Small documents may consist almost entirely of alias expansions, large ones by a tenth. */
 const SMALL = 400_000;
 const LARGE = 4_000_000;
 
@@ -129,10 +129,7 @@ class AliasWalk {
   }
 }
 
-/**
- * Binds the aliases of a document to what they stand for. Answers Go's words where that cannot be;
- * undefined when it can.
- */
+/** Resolves a document's aliases. Returns Go's error on failure, otherwise undefined. */
 export function bindAliases(doc: Document, text: string): string | undefined {
   if (!text.includes('*')) return undefined;
   try {

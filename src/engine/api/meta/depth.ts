@@ -4,5 +4,8 @@
  */
 export const DEPTH_MAX = 250;
 
-/** What the readers say of a text that nests too deeply. Models: encoding/json, go.yaml.in/yaml/v2 */
+/**
+ * The parsers' error for a text that nests too deeply.
+ * Models: encoding/json, go.yaml.in/yaml/v2
+ */
 export const TOO_DEEP = `exceeded max depth of ${DEPTH_MAX}`;

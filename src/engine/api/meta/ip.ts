@@ -15,7 +15,7 @@ function isLeadingZeros(text: string): boolean {
   return V4_SLOPPY.test(text) && text.split('.').every((o) => Number(o) <= 255);
 }
 
-/** An address, leading zeros passed over, in the form Go prints; undefined when it is none. */
+/** Returns an address as Go prints it, ignoring leading zeros; undefined when invalid. */
 export function sloppyIP(text: string): string | undefined {
   if (isLeadingZeros(text)) return text.split('.').map(Number).join('.');
   const g = text.includes(':') ? groupsOf(text) : undefined;
@@ -59,7 +59,7 @@ function isMapped(text: string): boolean {
   return g !== undefined && g.slice(0, 5).every((x) => x === 0) && g[5] === 0xffff;
 }
 
-/** Mistakes of an address. Models: util/validation parseIP, strict */
+/** Validates an address. Models: util/validation parseIP, strict */
 export function checkIP(text: string, field: string, out: FieldError[]): boolean {
   const before = out.length;
   if (isLeadingZeros(text) && !isIPv4(text)) {
@@ -83,7 +83,7 @@ function hasHostBits(address: string, bits: number): boolean {
   });
 }
 
-/** Mistakes of a range of addresses. Models: util/validation parseCIDR, strict */
+/** Validates a range of addresses. Models: util/validation parseCIDR, strict */
 export function checkCIDR(text: string, field: string, out: FieldError[]): boolean {
   const before = out.length;
   const [address = '', length = '', ...rest] = text.split('/');
@@ -122,7 +122,7 @@ export function checkEndpointIP(text: string, field: string, out: FieldError[]):
   }
 }
 
-/** An IPv6 address in its shortest form, or undefined when it is none. Models: RFC 5952 */
+/** Returns an IPv6 address in its shortest form; undefined when invalid. Models: RFC 5952 */
 export function canonicalIPv6(text: string): string | undefined {
   const g = text.includes(':') ? groupsOf(text) : undefined;
   if (!g) return undefined;

@@ -10,7 +10,7 @@ export function ipWarning(out: string[], field: string, ip: string): void {
   } else out.push(`${field}: non-standard IP address ${was} is invalid: use ${want}`);
 }
 
-/** As `ipWarning`, of a range that was accepted. Models: GetWarningsForCIDR */
+/** Like `ipWarning`, for an accepted CIDR. Models: GetWarningsForCIDR */
 export function cidrWarning(out: string[], field: string, cidr: string): void {
   const [ip = '', bits = ''] = cidr.split('/');
   const best = `${sloppyIP(ip)}/${bits}`;

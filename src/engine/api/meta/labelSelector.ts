@@ -28,7 +28,7 @@ export function hasLabels(want: Labels, labels: Labels = NONE): boolean {
 }
 
 /**
- * Whether a selector chooses labels: none chooses nothing, an empty one everything.
+ * Whether a selector matches labels. An absent one matches nothing, an empty one everything.
  * Models: apimachinery meta/v1 LabelSelectorAsSelector
  */
 export function selects(s: LabelSelector | undefined, labels: Labels = NONE): boolean {
@@ -36,7 +36,7 @@ export function selects(s: LabelSelector | undefined, labels: Labels = NONE): bo
   return s.matchExpressions?.every((e) => holds(e, labels)) ?? true;
 }
 
-/** Whether a selector asks for nothing. */
+/** Whether a selector has no requirements. */
 export function isEmptySelector(s: LabelSelector | undefined): boolean {
   return (
     Object.keys(s?.matchLabels ?? NONE).length === 0 && (s?.matchExpressions?.length ?? 0) === 0

@@ -1,7 +1,7 @@
 import { dns1123Label } from './names.ts';
 import type { KubeObject } from './ObjectMeta.ts';
 
-/** Names of Pods and hosts are made of a workload's name; `where` it is used. */
+/** Warns when a workload's name is not a DNS label; `where` names the places that use it. */
 export function nameWarnings(o: KubeObject, where = 'Pod names and hostnames'): readonly string[] {
   const mistakes = dns1123Label(o.metadata?.name ?? '');
   if (mistakes.length === 0) return [];

@@ -9,7 +9,10 @@ const UNDERSCORED_LABEL_FORMAT = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
 const UNDERSCORED_FORMAT = `${UNDERSCORED_LABEL_FORMAT}(\\.${UNDERSCORED_LABEL_FORMAT})*`;
 const QUALIFIED_FORMAT = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
 
-/** What a value that does not match is told. Models: util/validation RegexError */
+/**
+ * Returns the error message for a value that does not match a pattern.
+ * Models: util/validation RegexError
+ */
 export function regexError(text: string, format: string, ...examples: readonly string[]): string {
   const list = examples.map((e) => `'${e}', `).join(' or ');
   if (list === '') return `${text} (regex used for validation is '${format}')`;
@@ -82,7 +85,7 @@ function check(value: string, max: number, pattern: RegExp, text: string): reado
   return out;
 }
 
-/** Mistakes of an RFC 1123 label (at most 63 bytes): namespaces, containers, volumes. */
+/** Validates an RFC 1123 label (at most 63 bytes): namespaces, containers, volumes. */
 export function dns1123Label(value: string): readonly string[] {
   const dots = value.includes('.') && SUBDOMAIN.test(value);
   return check(value, 63, LABEL, dots ? 'must not contain dots' : LABEL_TEXT);
@@ -95,17 +98,17 @@ const LABEL_1035_TEXT = regexError(
   'abc-123',
 );
 
-/** Mistakes of an RFC 1035 label: names of custom resources. */
+/** Validates an RFC 1035 label: names of custom resources. */
 export function dns1035Label(value: string): readonly string[] {
   return check(value, 63, /^[a-z]([-a-z0-9]*[a-z0-9])?$/, LABEL_1035_TEXT);
 }
 
-/** Mistakes of an RFC 1123 subdomain (at most 253 bytes): names of most kinds. */
+/** Validates an RFC 1123 subdomain (at most 253 bytes): names of most kinds. */
 export function dns1123Subdomain(value: string): readonly string[] {
   return check(value, 253, SUBDOMAIN, SUBDOMAIN_TEXT);
 }
 
-/** Mistakes of a subdomain whose labels may hold underscores: DNS search domains. */
+/** Validates a subdomain whose labels may hold underscores: DNS search domains. */
 export function dns1123SubdomainWithUnderscore(value: string): readonly string[] {
   return check(value, 253, UNDERSCORED, UNDERSCORED_TEXT);
 }
@@ -116,7 +119,7 @@ const WILDCARD_TEXT = regexError(
   '*.example.com',
 );
 
-/** Mistakes of `*.example.com`. */
+/** Validates `*.example.com`. */
 export function wildcardSubdomain(value: string): readonly string[] {
   const fits = value.startsWith('*.') && SUBDOMAIN.test(value.slice(2));
   const out: string[] = [];
@@ -130,7 +133,7 @@ export function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name;
 }
 
-/** Mistakes of a qualified name: keys of labels and annotations, names of resources. */
+/** Validates a qualified name: keys of labels and annotations, names of resources. */
 export function qualifiedName(value: string): readonly string[] {
   const slash = value.indexOf('/');
   const name = slash < 0 ? value : value.slice(slash + 1);
@@ -152,7 +155,7 @@ export function qualifiedName(value: string): readonly string[] {
   return out;
 }
 
-/** Mistakes of a label's value. */
+/** Validates a label's value. */
 export function labelValue(value: string): readonly string[] {
   if (value === '' || (value.length <= 63 && QUALIFIED.test(value))) return NONE;
   const out: string[] = [];
@@ -161,12 +164,12 @@ export function labelValue(value: string): readonly string[] {
   return out;
 }
 
-/** Mistakes of an environment variable's name. */
+/** Validates an environment variable's name. */
 export function envVarName(value: string): readonly string[] {
   return /^[\x20-\x3c\x3e-\x7e]+$/.test(value) ? NONE : [ENV_TEXT];
 }
 
-/** Mistakes of a key of a ConfigMap or Secret. */
+/** Validates a key of a ConfigMap or Secret. */
 export function configMapKey(value: string): readonly string[] {
   const out = check(value, 253, /^[-._a-zA-Z0-9]+$/, CONFIG_KEY_TEXT);
   if (value === '.') return [...out, "must not be '.'"];
@@ -174,7 +177,7 @@ export function configMapKey(value: string): readonly string[] {
   return value.startsWith('..') ? [...out, "must not start with '..'"] : out;
 }
 
-/** Mistakes of a port's name. */
+/** Validates a port's name. */
 export function portName(value: string): readonly string[] {
   if (/^[a-z][a-z0-9]{0,14}$/.test(value)) return NONE;
   const out: string[] = [];
@@ -190,7 +193,7 @@ export function portName(value: string): readonly string[] {
   return out;
 }
 
-/** Mistakes of a port's number. */
+/** Validates a port's number. */
 export function portNumber(value: number): readonly string[] {
   return value >= 1 && value <= 65_535 ? NONE : ['must be between 1 and 65535, inclusive'];
 }

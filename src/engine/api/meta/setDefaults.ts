@@ -1,6 +1,5 @@
 /**
- * Sets what is absent (or empty text) of an object. Comes back as the same reference when nothing
- * is missing.
+ * Sets the fields that are absent or empty strings. Returns the same object when none is missing.
  */
 export function setDefaults<T extends object>(o: T, defaults: Partial<T>): T {
   for (const k in defaults) {
@@ -10,20 +9,20 @@ export function setDefaults<T extends object>(o: T, defaults: Partial<T>): T {
   return o;
 }
 
-/** What is set of an object. */
+/** Returns the fields of an object that are set. */
 function filled<T extends object>(o: T): Partial<T> {
   const out: Partial<T> = {};
   for (const k in o) if (o[k] !== undefined && o[k] !== null && o[k] !== '') out[k] = o[k];
   return out;
 }
 
-/** As `setDefaults` for Go pointers: empty text is a value. */
+/** Like `setDefaults` for Go pointers, where an empty string counts as set. */
 export function setPointers<T extends object>(o: T, defaults: Partial<T>): T {
   const missing = Object.entries(defaults).filter(([k]) => o[k as keyof T] === undefined);
   return missing.length === 0 ? o : { ...o, ...(Object.fromEntries(missing) as Partial<T>) };
 }
 
-/** The list with each element replaced; the same reference when no element changes. */
+/** Maps a list; returns the same list when no element changes. */
 export function mapSame<T>(list: readonly T[], f: (x: T) => T): readonly T[] {
   let out: T[] | undefined;
   for (let i = 0; i < list.length; i++) {
@@ -36,19 +35,19 @@ export function mapSame<T>(list: readonly T[], f: (x: T) => T): readonly T[] {
   return out ?? list;
 }
 
-/** The object with one field replaced; the same reference when that changes nothing. */
+/** Sets one field; returns the same object when that changes nothing. */
 export function withField<T extends object, K extends keyof T>(o: T, k: K, v: T[K]): T {
   return o[k] === v ? o : { ...o, [k]: v };
 }
 
-/** The object without a field: of a feature that is off, whose fields upstream drops. */
+/** Removes a field, as upstream does for disabled features. */
 export function withoutField<T extends object>(o: T, k: keyof T): T {
   if (o[k] === undefined) return o;
   const { [k]: _, ...rest } = o;
   return rest as T;
 }
 
-/** One field of an object through a function; absent stays absent. */
+/** Applies a function to one field of an object, if it is set. */
 export function mapField<T extends object, K extends keyof T>(
   o: T,
   k: K,
@@ -60,7 +59,7 @@ export function mapField<T extends object, K extends keyof T>(
 
 type ElementOf<L> = NonNullable<L> extends readonly (infer E)[] ? E : never;
 
-/** The elements of a list in a field through a function. */
+/** Applies a function to each element of a list field. */
 export function mapList<T extends object, K extends keyof T>(
   o: T,
   k: K,

@@ -29,7 +29,7 @@ const BEFORE_GENERATION = new Set([
   'resourceVersion',
 ]);
 
-/** Metadata with a generation at its place, so that decoding need not sort it. */
+/** Sets the generation at its position in the metadata, so that decoding need not sort. */
 export function metaWithGeneration(meta: ObjectMeta, generation: number): ObjectMeta {
   const from = meta as Readonly<Record<string, unknown>>;
   const out = new (meta.constructor as new () => Record<string, unknown>)();
@@ -46,23 +46,23 @@ export function metaWithGeneration(meta: ObjectMeta, generation: number): Object
   return out as ObjectMeta;
 }
 
-/** The generation of an updated object: one more when the spec changed. */
+/** Returns the generation of an updated object: one more when the spec changed. */
 export function raisedGeneration<T extends SpecObject>(o: T, old: T): T {
   const generation = old.metadata?.generation ?? 0;
   return withGeneration(o, semanticEqual(o.spec, old.spec) ? generation : generation + 1);
 }
 
-/** The status that a new object of a kind has: what Go's zero value prints. */
+/** Returns the status that a new object of a kind has: what Go's zero value prints. */
 export function zeroStatus(fields: Struct): object {
   return decode(fields.fields['status']!.struct!(), {}).value as object;
 }
 
-/** What the `/status` endpoint writes: everything but the spec. */
+/** Restores the old spec: the `/status` endpoint writes everything else. */
 export function statusOnly<T extends SpecObject>(o: T, old: T): T {
   return { ...o, spec: old.spec };
 }
 
-/** As `statusOnly`, and the labels stay as they are. */
+/** Like `statusOnly`, and also restores the labels. */
 export function statusWithoutLabels<T extends SpecObject>(o: T, old: T): T {
   const { labels: _, ...rest } = o.metadata ?? {};
   const labels = old.metadata?.labels;
@@ -70,8 +70,8 @@ export function statusWithoutLabels<T extends SpecObject>(o: T, old: T): T {
 }
 
 /**
- * The strategy of kinds without a generation: a creator sets no status, a writer of the spec leaves
- * it as it is. Models: pkg/registry/core/resourcequota/strategy.go and its likes
+ * The strategy of kinds without a generation: a creation clears the status, an update keeps it.
+ * Models: pkg/registry/core/resourcequota/strategy.go and similar
  */
 export function statusStrategy<T extends SpecObject>(fields: Struct): Strategy<T> {
   const status = zeroStatus(fields);
@@ -84,7 +84,7 @@ export function statusStrategy<T extends SpecObject>(fields: Struct): Strategy<T
 
 /**
  * The strategy of kinds with a generation: it begins at 1 and a changed spec raises it.
- * Models: pkg/registry/apps/replicaset/strategy.go and its likes
+ * Models: pkg/registry/apps/replicaset/strategy.go and similar
  */
 export function specStrategy<T extends SpecObject>(fields: Struct): Strategy<T> {
   const status = zeroStatus(fields);

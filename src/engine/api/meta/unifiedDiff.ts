@@ -15,7 +15,7 @@ interface Change {
 
 const CONTEXT = 3;
 
-/** Where each line stands in the new text; very common lines of long texts do not count. */
+/** Indexes the new text's lines by content; skips very common lines of long texts. */
 function indexOf(b: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const at = new Map<string, number[]>();
   b.forEach((line, i) => {
@@ -58,7 +58,7 @@ class Matcher {
     return this.#extended(best, a1, a2, { b1, b2 });
   }
 
-  /** Lines that do not count still lengthen a run. */
+  /** Extends a match over equal lines that the index skips. */
   #extended(
     m: Match,
     a1: number,

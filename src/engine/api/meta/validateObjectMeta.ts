@@ -10,7 +10,7 @@ const IMMUTABLE = 'field is immutable';
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
 
-/** Maps that were found without mistakes: objects share them. Derived, not state. */
+/** Cache of valid maps, which objects share. Derived, not state. */
 const good = new WeakSet<object>();
 
 type Texts = Readonly<Record<string, string>>;
@@ -22,7 +22,7 @@ function once(map: Texts | undefined, check: (map: Texts) => FieldError[]): read
   return errors;
 }
 
-/** Mistakes of labels. Models: meta/v1/validation ValidateLabels */
+/** Validates labels. Models: meta/v1/validation ValidateLabels */
 export function validateLabels(labels: Texts | undefined, field: string): readonly FieldError[] {
   return once(labels, (map) =>
     Object.entries(map).flatMap(([k, v]) => [
@@ -32,7 +32,7 @@ export function validateLabels(labels: Texts | undefined, field: string): readon
   );
 }
 
-/** Mistakes of annotations. Models: apimachinery pkg/api/validation ValidateAnnotations */
+/** Validates annotations. Models: apimachinery pkg/api/validation ValidateAnnotations */
 export function validateAnnotations(
   annotations: Texts | undefined,
   field: string,
@@ -49,7 +49,7 @@ export function validateAnnotations(
   });
 }
 
-/** An apiVersion that has a version: `v1`, `apps/v1`. */
+/** Whether an apiVersion has a version: `v1`, `apps/v1`. */
 function hasVersion(apiVersion: string): boolean {
   const parts = apiVersion.split('/');
   return parts.length <= 2 && parts[parts.length - 1] !== '';
@@ -99,7 +99,7 @@ function validateFinalizers(finalizers: readonly string[]): readonly FieldError[
   return out;
 }
 
-/** Mistakes of a finalizer that has no domain. Models: core/validation validateKubeFinalizerName */
+/** Validates a finalizer that has no domain. Models: core/validation validateKubeFinalizerName */
 export function standardFinalizer(name: string, field: string): readonly FieldError[] {
   if (name.includes('/') || STANDARD_FINALIZERS.has(name)) return [];
   const why = 'name is neither a standard finalizer name nor is it fully qualified';
@@ -115,18 +115,18 @@ function checkCommon(meta: ObjectMeta, out: FieldError[]): void {
   }
 }
 
-/** A prefix may end with a dash where a name may not; what stands before it is not looked at. */
+/** Masks a prefix's trailing dash, which a name may not have, and the character before it. */
 function masked(prefix: string): string {
   return prefix.length > 1 && prefix.endsWith('-') ? `${prefix.slice(0, -2)}a` : prefix;
 }
 
-/** Of kinds whose rules look at no metadata: that is looked at when nothing else is wrong. */
+/** Accepts any name, for kinds whose rules skip metadata; it is checked if nothing else fails. */
 export function anyName(): readonly string[] {
   return NONE;
 }
 
 /**
- * Mistakes of an object's metadata; `nameOf` are the kind's rules for names.
+ * Validates an object's metadata; `nameOf` are the kind's rules for names.
  * Models: pkg/apis/core/validation ValidateObjectMeta
  */
 export function validateObjectMeta(
@@ -171,7 +171,7 @@ function goStrings(list: readonly string[]): string {
 }
 
 /**
- * Mistakes of a change of an object's metadata.
+ * Validates a change of an object's metadata.
  * Models: apimachinery pkg/api/validation ValidateObjectMetaAccessorUpdate
  */
 export function validateObjectMetaUpdate(meta: ObjectMeta, old: ObjectMeta): readonly FieldError[] {
@@ -195,7 +195,7 @@ export function validateObjectMetaUpdate(meta: ObjectMeta, old: ObjectMeta): rea
   return out;
 }
 
-/** Mistakes that every kind's metadata is held to on a change. */
+/** Validates a name as a path segment, which every kind requires on an update. */
 export function pathSegment(name: string): readonly string[] {
   if (name === '.' || name === '..') return [`may not be '${name}'`];
   if (!name.includes('/') && !name.includes('%')) return NONE;

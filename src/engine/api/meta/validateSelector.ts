@@ -5,7 +5,7 @@ import type { LabelSelector } from './ObjectMeta.ts';
 
 type Strings = Readonly<Record<string, string>>;
 
-/** Keys and values of labels, of a node selector, of `matchLabels`. */
+/** Validates keys and values of labels, of a node selector, of `matchLabels`. */
 export function checkLabels(labels: Strings | undefined, path: string, out: FieldError[]): void {
   for (const k in labels) {
     invalidEach(out, path, k, qualifiedName(k));
@@ -13,7 +13,7 @@ export function checkLabels(labels: Strings | undefined, path: string, out: Fiel
   }
 }
 
-/** The key of a label. */
+/** Validates the key of a label. */
 export function checkLabelName(name: string, path: string, out: FieldError[]): void {
   invalidEach(out, path, name, qualifiedName(name));
 }
@@ -42,7 +42,7 @@ export function checkSelector(s: LabelSelector | undefined, path: string, out: F
   s.matchExpressions?.forEach((r, i) => checkRequirement(r, `${path}.matchExpressions[${i}]`, out));
 }
 
-/** A selector that selects everything. */
+/** Whether a selector has no requirements. */
 export function isEmptySelector(s: LabelSelector | undefined): boolean {
   if (!s) return true;
   return Object.keys(s.matchLabels ?? {}).length + (s.matchExpressions?.length ?? 0) === 0;

@@ -12,7 +12,7 @@ import { validateDaemonSet, validateDaemonSetStatus, validateDaemonSetUpdate } f
 
 const STRATEGY = specStrategy<DaemonSet>(DAEMON_SET_FIELDS);
 
-/** Where `apps/v1` keeps the template generation, once a field. */
+/** Annotation in which `apps/v1` stores the template generation, formerly a field. */
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 
 function templateGeneration(o: DaemonSet): number {

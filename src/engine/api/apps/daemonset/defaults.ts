@@ -11,7 +11,7 @@ function defaultStrategy(given: Strategy): Strategy {
   if (s.type === 'RollingUpdate') {
     return withField(s, 'rollingUpdate', setPointers(s.rollingUpdate ?? {}, ROLLING));
   }
-  // Upstream's internal form has numbers there, never nothing.
+  // In upstream's internal form these are numbers and never absent.
   return mapField(s, 'rollingUpdate', (r) => setPointers(r, { maxUnavailable: 0, maxSurge: 0 }));
 }
 

@@ -16,7 +16,7 @@ import {
 
 const STRATEGY = specStrategy<Deployment>(DEPLOYMENT_FIELDS);
 
-/** Annotations count too: they are copied to ReplicaSets. */
+/** Changed annotations raise the generation too, because they are copied to ReplicaSets. */
 function prepareForUpdate(o: Deployment, old: Deployment): Deployment {
   const next = STRATEGY.prepareForUpdate(o, old);
   const was = old.metadata?.annotations ?? {};

@@ -15,7 +15,7 @@ function share(n: number | undefined, none: string): string {
   return n === undefined ? none : `${n}%`;
 }
 
-/** Of the Pods' own resources: raw, or as a share of what they ask for. */
+/** Formats a resource metric: as a raw value, or as a percentage of the Pods' requests. */
 function resourceCell(
   name: string,
   t: MetricTarget | undefined,
@@ -28,7 +28,7 @@ function resourceCell(
   return `${name}: ${current}/${share(t?.averageUtilization, '<auto>')}`;
 }
 
-/** Of anything else: a value, or one a Pod. */
+/** Formats any other metric: as a value, or as an average per Pod. */
 function valueCell(t: MetricTarget | undefined, now: MetricValueStatus | undefined): string {
   if (t?.averageValue !== undefined) {
     return `${now?.averageValue ?? UNKNOWN}/${t.averageValue} (avg)`;

@@ -11,7 +11,7 @@ const TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 const POPULATE = 'must populate information for the given metric source';
 const TARGETS = ['Utilization', 'Value', 'AverageValue'];
 
-/** The field that goes with a type, in the order in which the fields are looked at. */
+/** The field of each metric type, in validation order. */
 const SOURCES = {
   Object: 'object',
   External: 'external',
@@ -44,7 +44,7 @@ function checkIdentifier(m: MetricIdentifier | undefined, path: string, out: Fie
   else invalidEach(out, `${path}.name`, name, pathSegment(name));
 }
 
-/** Raw or by utilization, not both. */
+/** Requires either a raw value or a utilization, not both. */
 function checkEither(t: MetricTarget, path: string, out: FieldError[]): void {
   const { averageUtilization: share, averageValue: raw } = t;
   if (share === undefined && raw === undefined) {

@@ -3,7 +3,7 @@ import { invalid, invalidEach, required } from '../../meta/FieldError.ts';
 import { pathSegment } from '../../meta/validateObjectMeta.ts';
 import type { CrossVersionObjectReference } from './fields.ts';
 
-/** What a scale target or a described object is checked for. `core` takes objects of core too. */
+/** Validates a scale target or described object. `core` also allows the core group. */
 export function checkReference(
   r: CrossVersionObjectReference | undefined,
   core: boolean,

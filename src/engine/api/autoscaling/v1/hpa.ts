@@ -30,7 +30,7 @@ function json(list: readonly unknown[] | undefined): string | undefined {
   return list?.length ? JSON.stringify(list) : undefined;
 }
 
-/** What v1 has no fields for, as annotations. */
+/** Returns annotations for the data that v1 has no fields for. */
 function annotationsOf(o: HorizontalPodAutoscaler): Annotations {
   const { behavior, metrics } = o.spec ?? {};
   const { currentMetrics, conditions } = o.status ?? {};
@@ -87,7 +87,7 @@ function parsed(text: string | undefined): unknown {
   }
 }
 
-/** The names of a Go struct as its JSON names them. */
+/** Converts a Go struct's field names to its JSON names. */
 function lowered(v: unknown): unknown {
   if (Array.isArray(v)) return v.map(lowered);
   if (typeof v !== 'object' || v === null) return v;
@@ -125,7 +125,7 @@ function toStored(given: KubeObject): KubeObject {
   } as HorizontalPodAutoscaler;
 }
 
-/** The first version of HorizontalPodAutoscalers, which knew CPU only. */
+/** The first version of HorizontalPodAutoscalers, which supports CPU only. */
 export const HPA_V1: Alternative = {
   group: 'autoscaling',
   version: 'v1',

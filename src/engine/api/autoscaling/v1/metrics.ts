@@ -2,7 +2,7 @@ import type { MetricSpec, MetricStatus } from '../horizontalpodautoscaler/fields
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Only what is set. */
+/** Removes null and undefined fields. */
 function some(o: Json): Json {
   return Object.fromEntries(Object.entries(o).filter(([, v]) => v !== undefined && v !== null));
 }
@@ -90,7 +90,7 @@ function typed(target: Json): Json {
   return some({ type, ...target });
 }
 
-/** The other way. */
+/** Converts a metric from an autoscaling/v1 annotation; the inverse of `oldMetric`. */
 export function newMetric(given: Json): MetricSpec {
   const part = (k: string): Json | undefined => given[k] as Json | undefined;
   const own = (v: Json): Json =>

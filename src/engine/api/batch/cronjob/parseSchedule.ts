@@ -39,7 +39,7 @@ const DESCRIPTORS: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
 };
 
-/** What is wrong with a schedule, in the words of robfig/cron. */
+/** An invalid schedule, with robfig/cron's message. */
 class ScheduleError extends Error {}
 
 function toInt(text: string): number {
@@ -139,8 +139,9 @@ function parse(text: string): Schedule {
 }
 
 /**
- * A schedule, or what is wrong with it. Time zones inside the text are passed over: the API server
- * refuses them. Models: github.com/robfig/cron/v3 ParseStandard
+ * Parses a schedule, or returns the error message. Ignores time zones in the text, which the API
+ * server rejects.
+ * Models: github.com/robfig/cron/v3 ParseStandard
  */
 export function parseSchedule(text: string): Schedule | string {
   try {

@@ -26,7 +26,7 @@ const AREAS = new Set([
 ]);
 const PLAIN = /^(UTC|GMT|UCT|Zulu|CET|CST6CDT|EET|EST|EST5EDT|HST|MET|MST|MST7MDT|PST8PDT|WET)$/;
 
-/** Whether a zone may exist; which cities do is not known here. */
+/** Whether a zone name is plausible; city names are not checked. */
 function mayExist(zone: string): boolean {
   const parts = zone.split('/');
   const bad = parts.some((p) => /^\.{1,2}$|^-/.test(p) || !/^[A-Za-z.\-_0-9+]{1,14}$/.test(p));

@@ -32,7 +32,7 @@ function defaultRule(r: PodFailurePolicyRule): PodFailurePolicyRule {
   return mapList(r, 'onPodConditions', defaultPattern);
 }
 
-/** Defaults of a Job's spec as it stands in a CronJob. */
+/** Applies the defaults that a Job's spec gets inside a CronJob. */
 export function defaultJobSpecParts(given: JobSpec): JobSpec {
   const s = mapField(given, 'podFailurePolicy', (p) => mapList(p, 'rules', defaultRule));
   return withField(s, 'template', defaultPodTemplate(s.template ?? {}));

@@ -8,8 +8,8 @@ export const CONTROLLER_UID_LABELS = [
 ] as const;
 
 /**
- * The Job with a selector of its own and a template that it matches; labels that are the
- * template's, or none, stay the template's.
+ * Generates a Job's selector and the matching template labels. Job labels that are absent or are
+ * the template's keep following the template.
  */
 export function generateSelector(o: Job): Job {
   const spec = o.spec ?? {};

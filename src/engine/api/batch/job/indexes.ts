@@ -5,7 +5,7 @@ interface Interval {
 
 const INTEGER = /^[+-]?\d+$/;
 
-/** `3` or `3-7`, or what is wrong with it. Models: parseIndexInterval */
+/** Parses `3` or `3-7`, or returns an error message. Models: parseIndexInterval */
 function parseInterval(text: string, completions: number): Interval | string {
   const parts = text.split('-');
   if (parts.length > 2) {
@@ -23,7 +23,7 @@ function parseInterval(text: string, completions: number): Interval | string {
 }
 
 /**
- * How many indexes a text like `1,3-5` names, or what is wrong with it.
+ * Counts the indexes in a text like `1,3-5`, or returns an error message.
  * Models: pkg/apis/batch/validation validateIndexesFormat
  */
 export function parseIndexes(text: string, completions: number): number | string {

@@ -47,7 +47,7 @@ const COUNTS = [
   'backoffLimitPerIndex',
 ] as const;
 
-/** Rules of Jobs whose Pods are numbered. */
+/** Validates an Indexed Job. */
 function checkIndexed(s: JobSpec, path: string, out: FieldError[]): void {
   const { completions, parallelism, maxFailedIndexes: max } = s;
   const less = 'must be less than or equal to';
@@ -176,7 +176,7 @@ export function validateJob(o: Job): readonly FieldError[] {
   return out;
 }
 
-/** The old template with what may change of a suspended Job's put to the new. */
+/** Copies the fields that may change in a suspended Job from the new template to the old. */
 function tolerant(t: PodTemplateSpec, old: PodTemplateSpec): PodTemplateSpec {
   const { affinity: now, nodeSelector, tolerations, schedulingGates } = t.spec ?? {};
   const { nodeAffinity: _, ...others } = old.spec?.affinity ?? {};

@@ -24,7 +24,7 @@ function validValues(values: readonly string[]): string {
   return `valid values: [${values.map((v) => JSON.stringify(v)).join(' ')}]`;
 }
 
-/** A mistake that upstream tells without the value. */
+/** Returns an error that omits the value, as upstream does here. */
 function withoutValue(field: string, detail: string): FieldError {
   return { type: 'FieldValueInvalid', field, message: `Invalid value: ${detail}` };
 }

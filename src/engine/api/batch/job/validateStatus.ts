@@ -28,7 +28,7 @@ function checkUncounted(s: JobStatus, out: FieldError[]): void {
   }
 }
 
-/** What changed between two statuses; rules hold only for what was touched. */
+/** Returns the changes between two statuses; rules apply only to changed fields. */
 function changesOf(o: Job, old: Job) {
   const [s, was] = [o.status ?? {}, old.status ?? {}];
   const flipped = (type: string): boolean => has(o, type) !== has(old, type);
@@ -159,7 +159,7 @@ function checkCriteria(o: Job, refuse: Refuse): void {
   }
 }
 
-/** What may not go back. Models: ValidateJobStatusUpdate */
+/** Rejects status changes that revert progress. Models: ValidateJobStatusUpdate */
 function checkTransition(
   o: Job,
   old: Job,

@@ -19,7 +19,7 @@ function validate(o: Lease): readonly FieldError[] {
   return out;
 }
 
-/** Fields behind the gate CoordinatedLeaderElection, which is off. */
+/** Drops fields behind the gate CoordinatedLeaderElection, which is off. */
 function withoutElection(o: Lease): Lease {
   if (o.spec?.strategy === undefined && o.spec?.preferredHolder === undefined) return o;
   const { strategy: _, preferredHolder: __, ...spec } = o.spec;

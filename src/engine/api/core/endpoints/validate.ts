@@ -45,7 +45,7 @@ export function validateEndpoints(o: Endpoints): readonly FieldError[] {
   return out;
 }
 
-/** Unchanged subsets are not looked at again. Models: ValidateEndpointsUpdate */
+/** Unchanged subsets are not validated again. Models: ValidateEndpointsUpdate */
 export function validateEndpointsUpdate(o: Endpoints, old: Endpoints): readonly FieldError[] {
   return semanticEqual(o.subsets, old.subsets) ? [] : validateEndpoints(o);
 }

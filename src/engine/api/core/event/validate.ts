@@ -19,7 +19,7 @@ function checkText(
   if (byteLength(text) > max) out.push(invalid(field, '', `can have at most ${max} characters`));
 }
 
-/** Events of today's kind say who reports what. `reporter` is the field's name in the version. */
+/** Validates the reporter fields of new-style Events. `reporter` is the version's field name. */
 function checkReporter(o: KubeEvent, reporter: string, out: FieldError[]): void {
   const own = o.metadata?.namespace ?? '';
   const inside = o.involvedObject?.namespace ?? '';
@@ -60,7 +60,7 @@ function checkSeries(o: KubeEvent, out: FieldError[]): void {
   if (!o.series.lastObservedTime) out.push(required('series.lastObservedTime'));
 }
 
-/** What events.k8s.io/v1 asks for beside. Models: ValidateEventCreate */
+/** Runs the additional validation of events.k8s.io/v1. Models: ValidateEventCreate */
 export function validateStrictEvent(o: KubeEvent): readonly FieldError[] {
   const out: FieldError[] = [];
   const name = o.metadata?.name ?? '';
@@ -81,7 +81,7 @@ export function validateStrictEvent(o: KubeEvent): readonly FieldError[] {
   return out;
 }
 
-/** Fields that stay, in the order in which they are looked at. */
+/** Immutable fields, in validation order. */
 const FIXED = [
   'involvedObject',
   'reason',

@@ -6,7 +6,7 @@ import type { LimitRange, LimitRangeItem } from './fields.ts';
 import { LIMIT_RANGE_FIELDS } from './fields.ts';
 import { validateLimitRange } from './validate.ts';
 
-/** The maximum is the default, the default the default request, else the minimum. */
+/** `default` falls back to `max`; `defaultRequest` falls back to `default`, then `min`. */
 function defaultItem(i: LimitRangeItem): LimitRangeItem {
   if (i.type !== 'Container') return i;
   const limits = { ...i.max, ...i.default };

@@ -23,7 +23,7 @@ function checkName(type: string, name: string, path: string, out: FieldError[]):
   else checkResourceName(name, path, out);
 }
 
-/** Bounds that contradict one another for one resource. */
+/** Rejects bounds that contradict one another for one resource. */
 function checkBounds(i: LimitRangeItem, k: string, path: string, out: FieldError[]): void {
   const pod = i.type === 'Pod';
   const [min, max] = [i.min?.[k], i.max?.[k]];

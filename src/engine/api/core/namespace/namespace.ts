@@ -10,7 +10,7 @@ import { NAMESPACE_TABLE } from './table.ts';
 
 const NAME_LABEL = 'kubernetes.io/metadata.name';
 
-/** The label that names the namespace for selectors; it cannot be changed. */
+/** Sets the label that names the namespace for selectors; it cannot be changed. */
 function withNameLabel(o: Namespace): Namespace {
   const name = o.metadata?.name;
   if (name === undefined || o.metadata?.labels?.[NAME_LABEL] === name) return o;

@@ -17,7 +17,7 @@ function withCIDRs(o: Node): Node {
   return { ...o, spec: { ...o.spec, podCIDR: podCIDRs[0] } };
 }
 
-/** A kubelet's configuration is no longer taken from the API. */
+/** Drops `configSource`: kubelets no longer read their configuration from the API. */
 function withoutConfig(o: Node): Node {
   if (!o.spec?.configSource) return o;
   const { configSource: _, ...spec } = o.spec;

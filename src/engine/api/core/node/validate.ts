@@ -71,7 +71,7 @@ function checkFeatures(list: readonly string[], path: string, out: FieldError[])
   });
 }
 
-/** Models: pkg/apis/core/validation ValidateNode; annotations of old taints are not looked at */
+/** Models: pkg/apis/core/validation ValidateNode; annotations of old taints are not validated */
 export function validateNode(o: Node): readonly FieldError[] {
   const out: FieldError[] = [];
   checkTaints(o.spec?.taints ?? [], 'metadata.taints', out);
@@ -118,7 +118,10 @@ export function validateNodeChange(o: Node, old: Node): readonly FieldError[] {
   return out;
 }
 
-/** A change of the node itself goes by both sets of rules. Models: nodeStrategy ValidateUpdate */
+/**
+ * Validates an update of the node itself with both sets of rules.
+ * Models: nodeStrategy ValidateUpdate
+ */
 export function validateNodeUpdate(o: Node, old: Node): readonly FieldError[] {
   return [...validateNode(o), ...validateNodeChange(o, old)];
 }

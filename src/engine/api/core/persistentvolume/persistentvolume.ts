@@ -24,7 +24,10 @@ function defaults(o: PersistentVolume): PersistentVolume {
   return pv.status?.phase ? pv : { ...pv, status: { ...pv.status, phase: 'Pending' } };
 }
 
-/** A changed phase says when it changed, unless its writer does. Models: PrepareForUpdate of the status */
+/**
+ * Sets `lastPhaseTransitionTime` when the phase changed, unless the client set it.
+ * Models: PrepareForUpdate of the status
+ */
 function withPhaseTime(o: PersistentVolume, old: PersistentVolume, now: SimTime): PersistentVolume {
   const next = statusOnly(o, old);
   const told = next.status?.lastPhaseTransitionTime;

@@ -18,7 +18,7 @@ const INLINE = 'in the context of inline volumes';
 const AFFINITY_FIXED = 'field is immutable, except for updating from beta label to GA';
 const SOURCE_FIXED = 'spec.persistentvolumesource is immutable after creation';
 
-/** Sources in the order in which they are looked for. */
+/** Sources in validation order. */
 const SOURCES = [
   'hostPath',
   'gcePersistentDisk',
@@ -184,7 +184,7 @@ function checkClasses(s: PersistentVolumeSpec, inline: boolean, path: string, ou
   if (!s.csi) out.push(required(`${path}.csi`, text));
 }
 
-/** `inline`: the spec stands in a VolumeAttachment. Models: ValidatePersistentVolumeSpec */
+/** `inline` is true for a spec inside a VolumeAttachment. Models: ValidatePersistentVolumeSpec */
 export function checkVolumeSpec(
   s: PersistentVolumeSpec,
   inline: boolean,
@@ -223,7 +223,10 @@ function sourceOf(s: PersistentVolumeSpec): PersistentVolumeSpec {
   return Object.fromEntries(Object.entries(s).filter(([k]) => SOURCES.includes(k as never)));
 }
 
-/** What is wrong with the object itself is told twice, as upstream tells it. Models: ValidatePersistentVolumeUpdate */
+/**
+ * Reports the object's own errors twice, as upstream does.
+ * Models: ValidatePersistentVolumeUpdate
+ */
 export function validateVolumeUpdate(
   o: PersistentVolume,
   old: PersistentVolume,

@@ -12,7 +12,7 @@ import { validateClaim } from './validate.ts';
 import { claimSpecWarnings } from './warnings.ts';
 import { validateClaimStatusUpdate, validateClaimUpdate } from './validateUpdate.ts';
 
-/** Only claims and snapshots are known as the older kind of source. */
+/** The older `dataSource` supports only claims and snapshots. */
 function isOldSource(d: NonNullable<PersistentVolumeClaimSpec['dataSource']>): boolean {
   const group = d.apiGroup ?? '';
   if (group === '') return d.kind === 'PersistentVolumeClaim';
@@ -28,7 +28,7 @@ function withoutForeignSource(
   return mapField(o, 'spec', (s) => withoutField(s, 'dataSourceRef'));
 }
 
-/** Others are passed over. Models: EnforceDataSourceBackwardsCompatibility */
+/** Drops a `dataSource` of any other kind. Models: EnforceDataSourceBackwardsCompatibility */
 function withoutOddSource(
   o: PersistentVolumeClaim,
   old: PersistentVolumeClaim | undefined,
@@ -38,7 +38,10 @@ function withoutOddSource(
   return !dataSource || spec.dataSourceRef || isOldSource(dataSource) ? o : { ...o, spec };
 }
 
-/** Either of the two sources is told in the other one too. Models: NormalizeDataSources */
+/**
+ * Copies `dataSource` to `dataSourceRef`, or the reverse, when only one is set.
+ * Models: NormalizeDataSources
+ */
 function withSources(o: PersistentVolumeClaim): PersistentVolumeClaim {
   const { dataSource, dataSourceRef } = o.spec ?? {};
   if (dataSource && !dataSourceRef) {

@@ -10,7 +10,7 @@ import type { PersistentVolumeClaim, PersistentVolumeClaimSpec } from './fields.
 
 const MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
 
-/** How a volume may be mounted; `ReadWriteOncePod` stands alone. */
+/** Validates access modes; `ReadWriteOncePod` cannot be combined with others. */
 export function checkAccessModes(modes: readonly string[], path: string, out: FieldError[]): void {
   for (const m of modes) if (!MODES.includes(m)) out.push(notSupported(path, m, MODES));
   const others = modes.some((m) => m !== 'ReadWriteOncePod' && MODES.includes(m));
@@ -86,7 +86,7 @@ export function validateClaim(o: PersistentVolumeClaim): readonly FieldError[] {
   return out;
 }
 
-/** A claim that is made from a Pod. Models: ValidatePersistentVolumeClaimTemplate */
+/** Validates a claim template in a Pod. Models: ValidatePersistentVolumeClaimTemplate */
 export function checkClaimTemplate(
   t: { readonly metadata?: ObjectMeta; readonly spec?: PersistentVolumeClaimSpec },
   path: string,
@@ -97,7 +97,7 @@ export function checkClaimTemplate(
   out.push(...validateAnnotations(annotations, `${at}.annotations`));
   out.push(...validateLabels(labels, `${at}.labels`));
   for (const k in others) {
-    // Upstream makes the name of a field from Go's: UID.
+    // Upstream derives the field name from Go's `UID`.
     out.push(forbidden(`${at}.${k === 'uid' ? 'uID' : k}`, 'cannot be set'));
   }
   checkClaimSpec(t.spec ?? {}, `${path}.spec`, out);

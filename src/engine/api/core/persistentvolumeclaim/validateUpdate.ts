@@ -41,7 +41,7 @@ function getsClass(o: PersistentVolumeClaim, old: PersistentVolumeClaim): boolea
   return was === undefined || name === was;
 }
 
-/** The new spec with what may change as it was. */
+/** Returns both specs with the mutable fields made equal, for comparison. */
 function comparable(
   o: PersistentVolumeClaim,
   old: PersistentVolumeClaim,

@@ -18,7 +18,7 @@ import type {
   ResourceRequirements,
 } from './containerFields.ts';
 
-/** The tag of an image, `latest` when it has neither tag nor digest. */
+/** Returns the tag of an image, `latest` when it has neither tag nor digest. */
 export function imageTag(image: string): string {
   const at = image.indexOf('@');
   const name = image.slice(image.lastIndexOf('/', at < 0 ? undefined : at) + 1);
@@ -47,7 +47,7 @@ function isImage(image: string): boolean {
   return prefix.length + name.length <= NAME_MAX;
 }
 
-/** `Always` for no tag or `:latest`, else `IfNotPresent`, also for what names no image. */
+/** Returns `Always` for no tag or `:latest`, else `IfNotPresent`, also for invalid names. */
 export function pullPolicy(image: string): 'Always' | 'IfNotPresent' {
   const latest = imageTag(image) === 'latest' && isImage(image);
   return latest ? 'Always' : 'IfNotPresent';
@@ -106,7 +106,7 @@ function defaultPort(p: ContainerPort): ContainerPort {
   return p.protocol ? p : { ...p, protocol: 'TCP' };
 }
 
-/** Models: pkg/apis/core/v1/defaults.go SetDefaults_Container and what lies in a container */
+/** Models: pkg/apis/core/v1/defaults.go SetDefaults_Container and the defaults of nested types */
 export function defaultContainer(given: Container): Container {
   let c = given;
   if (!c.terminationMessagePath || !c.terminationMessagePolicy || !c.imagePullPolicy) {
@@ -125,7 +125,7 @@ export function defaultContainer(given: Container): Container {
   return mapField(c, 'lifecycle', defaultLifecycle);
 }
 
-/** Requests that are not given are the limits; only of Pods, not of templates. */
+/** Defaults missing requests to the limits; for Pods only, not templates. */
 export function requestsFromLimits(list: readonly Container[]): readonly Container[] {
   return mapSame(list, (c) => {
     const { limits, requests } = c.resources ?? {};
@@ -140,7 +140,7 @@ export function requestsFromLimits(list: readonly Container[]): readonly Contain
   });
 }
 
-/** With the host's network a container's ports are the host's; only of Pods. */
+/** With `hostNetwork`, defaults `hostPort` to `containerPort`; for Pods only. */
 export function hostPorts(list: readonly Container[]): readonly Container[] {
   return mapSame(list, (c) =>
     mapList(c, 'ports', (p: ContainerPort) =>

@@ -15,7 +15,7 @@ import { defaultFieldRef, pullPolicy } from './defaultContainer.ts';
 const MODE = 0o644;
 const TOKEN_SECONDS = 3600;
 
-/** Volume types whose defaults stand in their fields. */
+/** Volume types whose defaults are declared in their fields. */
 const BY_FIELDS = ['iscsi', 'rbd', 'azureDisk', 'scaleIO'] as const;
 type Sources = { readonly [K in (typeof BY_FIELDS)[number]]?: object };
 const AZURE = { cachingMode: 'ReadWrite', kind: 'Shared' } as const;
@@ -32,7 +32,7 @@ function defaultProjection(p: VolumeProjection): VolumeProjection {
   );
 }
 
-/** The defaults that a struct's fields say. */
+/** Applies the defaults declared in a struct's fields. */
 function byFields<T extends object>(o: T, s: Struct): T {
   const wanted: Record<string, unknown> = {};
   for (const [k, f] of Object.entries(s.fields)) {
@@ -46,7 +46,7 @@ function isBare(v: Volume): boolean {
   return true;
 }
 
-/** Defaults of what Pods and PersistentVolumes have alike; `s` describes where the sources stand. */
+/** Defaults the sources that Pods and PersistentVolumes share; `s` is the containing struct. */
 export function defaultSources<T extends object>(given: T, s: Struct): T {
   const v = mapField(given as Volume, 'azureDisk', (a) => setPointers(a, AZURE)) as Sources;
   const out: Record<string, object> = {};

@@ -27,7 +27,8 @@ function withServiceAccount(s: PodSpec): PodSpec {
 }
 
 /**
- * Defaults of a Pod's spec, also in a template. The same reference when nothing is missing.
+ * Applies the defaults of a Pod's spec, also in a template. Returns the same reference when nothing
+ * is missing.
  * Models: pkg/apis/core/v1/defaults.go SetDefaults_PodSpec, SetDefaults_Container …
  */
 export function defaultPodSpec(spec: PodSpec): PodSpec {
@@ -41,7 +42,7 @@ export function defaultPodSpec(spec: PodSpec): PodSpec {
   return setDefaults(s, SPEC_DEFAULTS);
 }
 
-/** The account by its name and by the name that it had once. Models: core/v1/conversion.go */
+/** Sets both `serviceAccountName` and its deprecated alias. Models: core/v1/conversion.go */
 function withAccount(spec: PodSpec): PodSpec {
   const name = spec.serviceAccountName || spec.serviceAccount;
   if (!name) return spec;

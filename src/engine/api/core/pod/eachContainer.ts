@@ -1,7 +1,7 @@
 import type { Container } from './containerFields.ts';
 import type { PodSpec } from './fields.ts';
 
-/** Every container of a Pod with its path. */
+/** Calls `f` for every container of a Pod with its path. */
 export function eachContainer(
   spec: PodSpec,
   path: string,

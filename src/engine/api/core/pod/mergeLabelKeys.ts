@@ -9,7 +9,7 @@ interface Keyed {
   readonly mismatchLabelKeys?: readonly string[];
 }
 
-/** The term's selector also asks for the Pod's own values of the keys that it names. */
+/** Adds the Pod's own values of the term's label keys to the term's selector. */
 function merged<T extends Keyed>(t: T, labels: Labels): T {
   const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = t;
   if (!labelSelector || matchLabelKeys.length + mismatchLabelKeys.length === 0) return t;

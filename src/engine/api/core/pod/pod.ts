@@ -15,7 +15,7 @@ import { validatePodStatus } from './validateStatus.ts';
 import { validatePodUpdate } from './validateUpdate.ts';
 import { newPodWarnings } from './warnings.ts';
 
-/** What a gated Pod's status says from the beginning. */
+/** Returns the initial condition of a gated Pod. */
 function gated(o: Pod): PodCondition {
   return {
     type: 'PodScheduled',
@@ -26,7 +26,7 @@ function gated(o: Pod): PodCondition {
   };
 }
 
-/** Less than no time to end is a second. Models: Convert_v1_Pod_To_core_Pod */
+/** Replaces a negative grace period with one second. Models: Convert_v1_Pod_To_core_Pod */
 function withGrace(s: PodSpec): PodSpec {
   return (s.terminationGracePeriodSeconds ?? 0) < 0
     ? { ...s, terminationGracePeriodSeconds: 1 }
@@ -54,14 +54,17 @@ function prepareForUpdate(o: Pod, old: Pod): Pod {
   return withGeneration({ ...o, status: old.status ?? {} }, same ? generation : generation + 1);
 }
 
-/** The first address has a field of its own, which decides. Models: Convert_v1_PodStatus_To_core_PodStatus */
+/**
+ * Keeps `podIP` and the first of `podIPs` equal; `podIP` wins.
+ * Models: Convert_v1_PodStatus_To_core_PodStatus
+ */
 function withSameIP(s: PodStatus): PodStatus {
   const first = s.podIPs?.[0]?.ip;
   if ((s.podIP ?? '') === (first ?? '')) return s;
   return s.podIP ? { ...s, podIPs: [{ ip: s.podIP }] } : { ...s, podIP: first! };
 }
 
-/** The owners stay: old kubelets spoilt them. */
+/** Keeps the owner references, which old kubelets corrupted. */
 function prepareForStatusUpdate(o: Pod, old: Pod): Pod {
   const { ownerReferences: _, ...rest } = o.metadata ?? {};
   const owners = old.metadata?.ownerReferences;

@@ -25,14 +25,14 @@ function withOverhead(sums: Record<string, string>, pod: Pod, all: boolean): Qua
 }
 
 /**
- * What a Pod asks for, with its overhead; what its status tells of a resize is not looked at.
+ * Returns a Pod's requests including overhead; ignores resize values in its status.
  * Models: component-helpers resource/helpers.go PodRequests
  */
 export function requestsOfPod(pod: Pod): Quantities {
   return withOverhead(whole(pod, 'requests'), pod, true);
 }
 
-/** What a Pod may use at most. Models: component-helpers resource/helpers.go PodLimits */
+/** Returns a Pod's limits. Models: component-helpers resource/helpers.go PodLimits */
 export function limitsOfPod(pod: Pod): Quantities {
   return withOverhead(whole(pod, 'limits'), pod, false);
 }

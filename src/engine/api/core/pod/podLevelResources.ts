@@ -23,8 +23,9 @@ function raise(to: Sums, list: Quantities): void {
 }
 
 /**
- * What all containers of a Pod come to: sidecars run beside the others, init containers one by one
- * before them. Models: component-helpers/resource AggregateContainerRequests, -Limits
+ * Aggregates the resources of a Pod's containers: sidecars run beside the others, init containers
+ * one by one before them.
+ * Models: component-helpers/resource AggregateContainerRequests, -Limits
  */
 export function aggregate(spec: PodSpec, of: Of): Quantities {
   const sum: Sums = {};
@@ -44,7 +45,10 @@ export function aggregate(spec: PodSpec, of: Of): Quantities {
   return sum;
 }
 
-/** Huge pages that containers limit limit the Pod. Models: defaultHugePagePodLimits */
+/**
+ * Defaults a Pod's huge page limits to those of its containers.
+ * Models: defaultHugePagePodLimits
+ */
 function defaultLimits(spec: PodSpec): Quantities | undefined {
   const { limits, requests } = spec.resources ?? {};
   const all = aggregate(spec, (c) => c.resources?.limits);
@@ -75,7 +79,7 @@ function defaultRequests(spec: PodSpec, limits: Quantities): Quantities | undefi
   return changed ? out : requests;
 }
 
-/** Limits and requests of a whole Pod, where it has some. The same reference when all are set. */
+/** Defaults pod-level limits and requests, if any. Returns the same spec when all are set. */
 export function defaultPodLevelResources(spec: PodSpec): PodSpec {
   const r = spec.resources;
   if (!r || Object.keys({ ...r.limits, ...r.requests }).length === 0) return spec;

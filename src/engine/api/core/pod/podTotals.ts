@@ -5,8 +5,9 @@ import { aggregate } from './podLevelResources.ts';
 type Quantities = Readonly<Record<string, string>>;
 
 /**
- * What a whole Pod asks for: its own resources where it has some, else its containers', and its
- * overhead. Models: component-helpers/resource PodRequests, PodLimits
+ * Returns a Pod's total requests or limits: pod-level resources where set, otherwise its
+ * containers', plus overhead.
+ * Models: component-helpers/resource PodRequests, PodLimits
  */
 export function podTotals(spec: PodSpec, of: 'requests' | 'limits'): Quantities {
   const out: Record<string, string> = {

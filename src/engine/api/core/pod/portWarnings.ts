@@ -11,7 +11,7 @@ function goPort(p: ContainerPort): string {
   return `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`;
 }
 
-/** How two definitions of one container port disturb each other. */
+/** Describes the conflict between two definitions of one container port. */
 function clash(p: ContainerPort, other: ContainerPort): string | undefined {
   const [a, b] = [p.hostPort ?? 0, other.hostPort ?? 0];
   const [x, y] = [p.hostIP ?? '', other.hostIP ?? ''];
@@ -20,7 +20,7 @@ function clash(p: ContainerPort, other: ContainerPort): string | undefined {
   return a === b && (x === '') !== (y === '') ? 'dangerously ambiguous' : undefined;
 }
 
-/** Ports that are defined twice. Models: pkg/api/pod/warnings.go */
+/** Warns about ports that are defined twice. Models: pkg/api/pod/warnings.go */
 export function portWarnings(
   each: (f: (c: Container, path: string) => void) => void,
   out: string[],

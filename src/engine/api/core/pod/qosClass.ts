@@ -20,7 +20,10 @@ function guaranteed(c: Asking): boolean {
   return COUNTED.every((r) => positive(limits?.[r]) && requests?.[r] === limits?.[r]);
 }
 
-/** Resources of the Pod itself stand for those of its containers. Models: pkg/apis/core/v1/helper/qos */
+/**
+ * Returns the QoS class. Pod-level resources replace those of the containers.
+ * Models: pkg/apis/core/v1/helper/qos
+ */
 export function qosClass(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEffort' {
   const own: readonly Asking[] | undefined = spec.resources && [{ resources: spec.resources }];
   const all = own ?? [...(spec.containers ?? []), ...(spec.initContainers ?? [])];

@@ -12,7 +12,7 @@ type Lists = 'containers' | 'initContainers';
 const MIRROR = 'kubernetes.io/config.mirror';
 const ONLY = 'only cpu and memory resources are mutable';
 
-/** Containers of the old spec with the asked resources; a change of names or order is kept. */
+/** Containers of the old spec with the requested resources; a change of names or order is kept. */
 function resized(asked: PodSpec, old: PodSpec, k: Lists): readonly Container[] | undefined {
   const now = asked[k];
   const was = old[k];
@@ -26,7 +26,10 @@ function resized(asked: PodSpec, old: PodSpec, k: Lists): readonly Container[] |
   });
 }
 
-/** What `/resize` takes of a Pod's spec. Models: registry/core/pod/strategy.go dropNonResizeUpdates */
+/**
+ * Returns the spec with only the changes that `/resize` accepts.
+ * Models: registry/core/pod/strategy.go dropNonResizeUpdates
+ */
 export function resizedSpec(asked: PodSpec, old: PodSpec): PodSpec {
   const lengths = (s: PodSpec): string =>
     `${s.containers?.length}/${s.initContainers?.length ?? 0}`;
@@ -76,7 +79,7 @@ function isOther(c: Container, old: Container): boolean {
   return !semanticEqual({ ...c, resources }, old);
 }
 
-/** Answers whether to stop. */
+/** Returns true when validation must stop. */
 function checkOrder(now: PodSpec, old: PodSpec, out: FieldError[]): boolean {
   const before = out.length;
   for (const k of ['containers', 'initContainers'] as const) {
@@ -93,14 +96,15 @@ function checkOrder(now: PodSpec, old: PodSpec, out: FieldError[]): boolean {
   return out.length > before;
 }
 
-/** Whether the node's kubelet says what its containers have got. */
+/** Whether the node's kubelet reports its containers' actual resources. */
 function isSupported(old: Pod): boolean {
   const running = old.status?.containerStatuses?.find((s) => s.state?.running);
   return !running || running.resources !== undefined;
 }
 
 /**
- * A change through `/resize`. Resources of a whole Pod and claims of devices cannot be resized.
+ * Validates a change through `/resize`. Resources of a whole Pod and claims of devices cannot be
+ * resized.
  * Models: pkg/apis/core/validation ValidatePodResize
  */
 export function validatePodResize(o: Pod, old: Pod): readonly FieldError[] {

@@ -6,7 +6,7 @@ import type { Pod } from './fields.ts';
 type ContainerStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 type Terminated = NonNullable<NonNullable<ContainerStatus['state']>['terminated']>;
 
-/** What has been counted so far. */
+/** Running totals. */
 interface Count {
   restarts: number;
   /** Latest end of a container that was restarted; 0 for none. */
@@ -25,7 +25,7 @@ function endOf(t: Terminated): string {
   return t.signal ? `Signal:${t.signal}` : `ExitCode:${t.exitCode ?? 0}`;
 }
 
-/** Why a Pod is still initializing, as a word; undefined when it is not. */
+/** Returns the STATUS text of an initializing Pod, otherwise undefined. */
 function initWord(pod: Pod, all: Count, sidecars: Count): string | undefined {
   const specs = new Map(pod.spec?.initContainers?.map((c) => [c.name, c]));
   const list = pod.status?.initContainerStatuses ?? [];
@@ -51,7 +51,7 @@ function isTrue(pod: Pod, type: string): boolean {
   return pod.status?.conditions?.some((c) => c.type === type && c.status === 'True') ?? false;
 }
 
-/** The word of the app containers; `given` when none of them says more. */
+/** Returns the STATUS text from the app containers, or `given` when they have none. */
 function appWord(pod: Pod, count: Count, given: string): string {
   let word = given;
   let running = false;

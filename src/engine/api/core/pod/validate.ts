@@ -16,7 +16,7 @@ function checkTokens(o: Pod, out: FieldError[]): void {
   );
 }
 
-/** Mistakes of annotations and spec. Models: validatePodMetadataAndSpec */
+/** Validates annotations and spec. Models: validatePodMetadataAndSpec */
 export function checkPod(o: Pod, out: FieldError[]): void {
   const spec = o.spec ?? {};
   checkPodAnnotations(o.metadata?.annotations, spec, 'metadata.annotations', out);

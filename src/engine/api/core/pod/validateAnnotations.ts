@@ -45,7 +45,10 @@ function checkAppArmor(
   out.push(invalid(`${path}[${k}]`, p, `invalid AppArmor profile name: ${JSON.stringify(p)}`));
 }
 
-/** Annotations that mean something on a Pod. Models: ValidatePodSpecificAnnotations */
+/**
+ * Validates the annotations that have a meaning on a Pod.
+ * Models: ValidatePodSpecificAnnotations
+ */
 export function checkPodAnnotations(
   annotations: Annotations | undefined,
   spec: PodSpec,
@@ -105,7 +108,7 @@ interface Profile {
   readonly localhostProfile?: string;
 }
 
-/** A field and its older annotation must say the same. */
+/** A field and its older annotation must agree. */
 function checkSame(
   value: string | undefined,
   p: Profile | undefined,

@@ -19,7 +19,7 @@ import { checkLifecycle, checkProbes } from './validateProbe.ts';
 import { checkContainerResources } from './validateResources.ts';
 import { checkSecurityContext } from './validateSecurity.ts';
 
-/** What containers are checked against. */
+/** The context for validating containers. */
 interface Context {
   readonly spec: PodSpec;
   readonly volumes: ReadonlyMap<string, Volume>;
@@ -224,7 +224,7 @@ export function checkEphemeralContainers(path: string, c: Context): void {
   });
 }
 
-/** Of Pods only, not of templates. Models: validateContainerOnlyForPod */
+/** Applies to Pods only, not templates. Models: validateContainerOnlyForPod */
 export function checkImageSpaces(c: Container, path: string, out: FieldError[]): void {
   const image = c.image ?? '';
   if (image.trim().length === image.length) return;
@@ -244,7 +244,7 @@ export function checkHostNetwork(spec: PodSpec, isPod: boolean, path: string, ou
   );
 }
 
-/** What a Pod restarts. */
+/** Validates a Pod's restart policy. */
 export function checkPodRestartPolicy(spec: PodSpec, path: string, out: FieldError[]): void {
   const p = spec.restartPolicy;
   if (!p) return void out.push(required(path));

@@ -20,7 +20,7 @@ import type {
   ResourceFieldSelector,
 } from './containerFields.ts';
 
-/** What the environment may ask of its Pod. */
+/** Pod fields that environment variables may reference. */
 const ENV_FIELDS = [
   'metadata.name',
   'metadata.namespace',
@@ -33,7 +33,7 @@ const ENV_FIELDS = [
   'status.podIPs',
 ];
 
-/** Fields that the downward API knows at all. Models: ConvertDownwardAPIFieldLabel */
+/** All fields of the downward API. Models: ConvertDownwardAPIFieldLabel */
 const KNOWN_FIELDS = new Set([
   ...ENV_FIELDS,
   'metadata.annotations',

@@ -10,7 +10,7 @@ import { checkPodAnnotationUpdate } from './validateAnnotations.ts';
 const MIRROR = 'kubernetes.io/config.mirror';
 
 /**
- * A change through `/ephemeralcontainers`: what is there stays as it is.
+ * Validates an update through `/ephemeralcontainers`: existing containers must not change.
  * Models: pkg/apis/core/validation ValidatePodEphemeralContainersUpdate
  */
 export function validateEphemeral(o: Pod, old: Pod): readonly FieldError[] {

@@ -231,7 +231,7 @@ function checkFileKeyRefs(spec: PodSpec, path: string, out: FieldError[]): void 
 }
 
 /**
- * Mistakes of a Pod's spec, at `path`, in upstream's order. `meta` is that of a Pod, absent in a
+ * Validates a Pod's spec, at `path`, in upstream's order. `meta` is that of a Pod, absent in a
  * template.
  * Models: pkg/apis/core/validation ValidatePodSpec
  */

@@ -22,10 +22,10 @@ export function checkAnnotations(
   if (size > ANNOTATIONS_MAX) out.push(tooLong(path, ANNOTATIONS_MAX));
 }
 
-/** Templates that were found without mistakes: workloads share them. Derived, not state. */
+/** Cache of valid templates, which workloads share. Derived, not state. */
 const good = new WeakSet<PodTemplateSpec>();
 
-/** Mistakes of a Pod template. Models: pkg/apis/core/validation ValidatePodTemplateSpec */
+/** Validates a Pod template. Models: pkg/apis/core/validation ValidatePodTemplateSpec */
 export function checkPodTemplate(t: PodTemplateSpec, path: string, out: FieldError[]): void {
   if (good.has(t)) return;
   const before = out.length;

@@ -38,7 +38,7 @@ function checkSleep(seconds: number, grace: number | undefined, path: string, ou
 
 const KINDS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'] as const;
 
-/** One handler, and it must be right. Models: validateHandler */
+/** Requires exactly one handler and validates it. Models: validateHandler */
 function checkHandler(
   h: Handler,
   grace: number | undefined,
@@ -80,7 +80,7 @@ function checkProbe(p: Probe, grace: number | undefined, path: string, out: Fiel
   }
 }
 
-/** The three probes of a container. */
+/** Validates the three probes of a container. */
 export function checkProbes(
   c: Container,
   grace: number | undefined,

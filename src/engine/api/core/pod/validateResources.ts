@@ -119,7 +119,7 @@ function checkRequirements(
   if (r.claims) checkClaims(r, spec, path, out);
 }
 
-/** Resources of a container. Models: ValidateContainerResourceRequirements */
+/** Validates the resources of a container. Models: ValidateContainerResourceRequirements */
 export function checkContainerResources(
   r: ResourceRequirements | undefined,
   spec: PodSpec,
@@ -137,7 +137,7 @@ function checkPodResourceName(name: string, field: string, out: FieldError[]): v
   out.push(notSupported(field, name, POD_LEVEL));
 }
 
-/** Containers may not ask for more than their Pod. Models: validatePodResourceConsistency */
+/** Containers may not request more than their Pod. Models: validatePodResourceConsistency */
 function checkConsistency(spec: PodSpec, path: string, out: FieldError[]): void {
   const { limits, requests } = spec.resources ?? {};
   const asked = aggregate(spec, (c) => c.resources?.requests);
@@ -165,7 +165,7 @@ function checkConsistency(spec: PodSpec, path: string, out: FieldError[]): void 
   });
 }
 
-/** Resources of a whole Pod. Models: validatePodResources */
+/** Validates pod-level resources. Models: validatePodResources */
 export function checkPodResources(spec: PodSpec, path: string, out: FieldError[]): void {
   const r = spec.resources;
   if (!r) return;

@@ -15,7 +15,7 @@ const SYSCTL_TEXT =
 const ID_MAX = 2_147_483_647;
 const ID_TEXT = `must be between 0 and ${ID_MAX}, inclusive`;
 
-/** Users and groups. */
+/** Validates a user or group id. */
 function checkId(id: number | undefined, field: string, out: FieldError[]): void {
   if (id !== undefined && (id < 0 || id > ID_MAX)) out.push(invalid(field, id, ID_TEXT));
 }
@@ -60,7 +60,7 @@ function goSecurityContext(sc: SecurityContext): object {
   return goForm(SECURITY_CONTEXT, sc);
 }
 
-/** Of a container. Models: ValidateSecurityContext */
+/** Validates a container's security context. Models: ValidateSecurityContext */
 export function checkSecurityContext(
   sc: SecurityContext | undefined,
   spec: PodSpec,
@@ -112,7 +112,7 @@ function checkSysctls(spec: PodSpec, path: string, out: FieldError[]): void {
   });
 }
 
-/** Of a whole Pod. Models: validatePodSpecSecurityContext */
+/** Validates a Pod's security context. Models: validatePodSpecSecurityContext */
 export function checkPodSecurityContext(spec: PodSpec, path: string, out: FieldError[]): void {
   const sc = spec.securityContext;
   if (!sc) return;

@@ -19,7 +19,7 @@ const UPDATABLE = [
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
 ].join(',');
 
-/** Answers whether to stop. Models: ValidateContainerUpdates */
+/** Returns true when validation must stop. Models: ValidateContainerUpdates */
 function checkContainers(
   now: readonly Container[] = [],
   was: readonly Container[] = [],
@@ -37,7 +37,7 @@ function checkContainers(
   return false;
 }
 
-/** Answers whether to stop. */
+/** Returns true when validation must stop. */
 function checkDeadline(now: PodSpec, was: PodSpec, out: FieldError[]): boolean {
   const at = 'spec.activeDeadlineSeconds';
   const { activeDeadlineSeconds: seconds } = now;
@@ -115,7 +115,7 @@ function checkAffinityMutation(
   });
 }
 
-/** The new spec of a gated Pod with what may change put back. */
+/** Returns a gated Pod's new spec with its mutable fields reset to the old values. */
 function ungated(now: PodSpec, was: PodSpec, out: FieldError[]): PodSpec {
   let munged = now;
   if (!semanticEqual(now.nodeSelector, was.nodeSelector)) {
@@ -138,7 +138,7 @@ function ungated(now: PodSpec, was: PodSpec, out: FieldError[]): PodSpec {
   return without(munged, 'affinity', empty ? undefined : kept);
 }
 
-/** One field put to a value, or taken out. */
+/** Sets one field, or removes it for undefined. */
 function without<K extends keyof PodSpec>(s: PodSpec, k: K, v: PodSpec[K] | undefined): PodSpec {
   const { [k]: _, ...rest } = s;
   return v === undefined ? rest : ({ ...rest, [k]: v } as PodSpec);
@@ -149,7 +149,7 @@ function imagesOf(now: PodSpec, was: PodSpec, k: 'containers' | 'initContainers'
   return { ...now, [k]: now[k].map((c, i) => ({ ...c, image: was[k]![i]!.image })) };
 }
 
-/** Everything that may change is put back; the rest must be equal. */
+/** Resets all mutable fields to their old values; the rest must be equal. */
 function checkRest(now: PodSpec, was: PodSpec, out: FieldError[]): void {
   let s = imagesOf(imagesOf(now, was, 'containers'), was, 'initContainers');
   s = without(s, 'activeDeadlineSeconds', was.activeDeadlineSeconds);

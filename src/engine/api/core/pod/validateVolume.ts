@@ -90,7 +90,7 @@ function checkToken(
 }
 
 /** Models: validateProjectionSources */
-/** Sources that were found without mistakes: Pods share the one of their token. Derived, not state. */
+/** Cache of valid sources; Pods share that of their token. Derived, not state. */
 const good = new WeakSet<ProjectedVolumeSource>();
 
 function checkProjected(p: ProjectedVolumeSource, path: string, out: FieldError[]): void {
@@ -207,7 +207,7 @@ const CHECKS: { readonly [K in keyof Volume]?: Check<K> } = {
   },
 };
 
-/** Types of volumes in the order in which they are looked for. */
+/** Volume types in validation order. */
 const TYPES = [
   'emptyDir',
   'hostPath',
@@ -241,7 +241,7 @@ const TYPES = [
   'image',
 ] as const satisfies readonly (keyof Volume)[];
 
-/** Types that errors about a second one spell in their own way. */
+/** Types that the error for more than one volume type spells differently. */
 const SPELT: { readonly [K in keyof Volume]?: string } = {
   cephfs: 'cephFS',
   downwardAPI: 'downwarAPI',
@@ -274,7 +274,7 @@ function checkEphemeralName(v: Volume, meta: ObjectMeta, path: string, out: Fiel
 }
 
 /**
- * Checks the volumes and answers the good ones by name, which mounts may name.
+ * Validates the volumes and returns the valid ones by name, for mounts to reference.
  * Models: ValidateVolumes
  */
 export function checkVolumes(

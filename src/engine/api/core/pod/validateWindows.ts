@@ -53,7 +53,10 @@ export function checkWindowsOptions(o: Options | undefined, path: string, out: F
   if (user !== undefined) invalidEach(out, `${path}.runAsUserName`, user, nameMistakes(user));
 }
 
-/** All containers are processes of the host, or none. Models: validateWindowsHostProcessPod */
+/**
+ * Either all containers or none must be HostProcess containers.
+ * Models: validateWindowsHostProcessPod
+ */
 export function checkHostProcesses(spec: PodSpec, path: string, out: FieldError[]): void {
   const whole = spec.securityContext?.windowsOptions?.hostProcess;
   let [all, some] = [0, 0];
@@ -77,7 +80,9 @@ export function checkHostProcesses(spec: PodSpec, path: string, out: FieldError[
   out.push(invalid(`${path}.hostNetwork`, false, text));
 }
 
-/** In upstream's order; fields of the spec that stand in the internal security context are named so. */
+/**
+ * In upstream's order. Spec fields that are in the internal security context are named that way.
+ */
 const NOT_OF_POD = [
   'securityContext.appArmorProfile',
   'securityContext.seLinuxOptions',
@@ -109,7 +114,7 @@ const NOT_OF_CONTAINER = [
 ] as const;
 const LINUX_ONLY = 'cannot be set for a windows pod';
 
-/** What only Linux has. Models: validateWindows */
+/** Rejects Linux-only fields in a Windows Pod. Models: validateWindows */
 export function checkWindowsPod(spec: PodSpec, path: string, out: FieldError[]): void {
   for (const field of NOT_OF_POD) {
     let at: unknown = spec;

@@ -49,7 +49,10 @@ function quoted(name: string | undefined): string {
   return JSON.stringify(name ?? '');
 }
 
-/** Files of a volume that hide each other. Models: warningsForOverlappingVirtualPaths */
+/**
+ * Warns about files of a volume that hide each other.
+ * Models: warningsForOverlappingVirtualPaths
+ */
 export function volumePathWarnings(volumes: readonly Volume[], out: string[]): void {
   for (const v of volumes) {
     const say = (what: string, list: readonly Placed[]): void => {
@@ -74,5 +77,5 @@ export function volumePathWarnings(volumes: readonly Volume[], out: string[]): v
   }
 }
 
-/** Sources of which nothing was to be told: Pods share those of their token. Derived, not state. */
+/** Cache of sources without warnings; Pods share those of their token. Derived, not state. */
 const harmless = new WeakSet<object>();

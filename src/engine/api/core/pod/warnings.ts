@@ -49,7 +49,7 @@ const VOLUME_NAMES: Readonly<Record<string, string>> = { storageos: 'storageOS' 
 const SECCOMP = 'non-functional in v1.27+; use the "seccompProfile" field instead';
 const NO_SELECTOR = 'a null labelSelector results in matching no pod';
 
-/** What is said of a label of nodes that has another name now. */
+/** Returns the warning for a deprecated node label. */
 export function nodeLabelWarning(label: string): string | undefined {
   return Object.hasOwn(NODE_LABELS, label) ? NODE_LABELS[label] : undefined;
 }
@@ -111,7 +111,7 @@ function isFractional(q: string | undefined): boolean {
   return q !== undefined && milliValue(q) % 1000 !== 0;
 }
 
-/** Bytes cannot be split. */
+/** Warns about fractional byte values. */
 function fractions(
   list: Readonly<Record<string, string>> | undefined,
   path: string,
@@ -159,7 +159,7 @@ function eachOf(spec: PodSpec, path: string): EachContainer {
   };
 }
 
-/** Annotations that were fields' forerunners. */
+/** Warns about annotations that fields have replaced. */
 function profileWarnings(
   c: Container,
   spec: PodSpec,
@@ -239,8 +239,9 @@ function lateWarnings(spec: PodSpec, path: string, out: string[]): void {
 }
 
 /**
- * What is odd in a Pod although it is allowed. `prefix` is '' for a Pod, else the path of its
- * template with a dot: `spec.template.`. Models: pkg/api/pod/warnings.go
+ * Returns the warnings for a valid Pod. `prefix` is '' for a Pod, else the path of its template
+ * with a dot: `spec.template.`.
+ * Models: pkg/api/pod/warnings.go
  */
 function podWarnings(
   spec: PodSpec,
@@ -284,7 +285,7 @@ export function templateWarnings(
   return podWarnings(t.spec ?? {}, t.metadata, `${path}.`);
 }
 
-/** Only of new Pods. Models: podStrategy WarningsOnCreate */
+/** Returns warnings for new Pods only. Models: podStrategy WarningsOnCreate */
 export function newPodWarnings(o: Pod, old: Pod | undefined): readonly string[] {
   if (old) return [];
   const own = nameWarnings(o, "the Pod's hostname");

@@ -14,7 +14,7 @@ function terminates(pod: Pod): boolean {
   return (pod.spec?.activeDeadlineSeconds ?? -1) >= 0;
 }
 
-/** Whether a Pod wants or shuns Pods of other namespaces. */
+/** Whether a Pod has affinity or anti-affinity to Pods of other namespaces. */
 function crossesNamespaces(pod: Pod): boolean {
   const { podAffinity, podAntiAffinity } = pod.spec?.affinity ?? {};
   const terms = [podAffinity, podAntiAffinity].flatMap((a) => [

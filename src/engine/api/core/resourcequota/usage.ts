@@ -31,7 +31,7 @@ const POD_NAMES = new Set([
   'count/pods',
 ]);
 
-/** `count/deployments.apps`: how many objects of a kind there are. */
+/** Returns the name of a kind's object count: `count/deployments.apps`. */
 function countName(k: Named): string {
   return k.group === '' ? `count/${k.resource}` : `count/${k.resource}.${k.group}`;
 }
@@ -52,7 +52,10 @@ function isServiceName(name: string): boolean {
   return name === 'services' || name.startsWith('services.') || name === 'count/services';
 }
 
-/** Which of a quota's names objects of a kind count for. Models: Evaluator.MatchingResources */
+/**
+ * Returns those of a quota's resource names that objects of a kind count towards.
+ * Models: Evaluator.MatchingResources
+ */
 export function trackedNames(k: Named, names: readonly string[]): readonly string[] {
   const core = k.group === '' ? k.resource : '';
   if (core === 'pods') return names.filter(isPodName);
@@ -62,7 +65,10 @@ export function trackedNames(k: Named, names: readonly string[]): readonly strin
   return names.filter((n) => n === count || (n === core && ALIASES.has(core)));
 }
 
-/** Whether a Pod counts: it has not finished, and its time to end is not over. Models: QuotaV1Pod */
+/**
+ * Whether a Pod counts: it has not finished, and its grace period is not over.
+ * Models: QuotaV1Pod
+ */
 export function isCharged(pod: Pod, now: SimTime): boolean {
   const { phase } = pod.status ?? {};
   if (phase === 'Failed' || phase === 'Succeeded') return false;
@@ -91,7 +97,7 @@ function computeUsage(requests: Amounts, limits: Amounts): Record<string, string
   return out;
 }
 
-/** What a container's own figures give names for: those that a quota may demand. */
+/** Returns a container's usage, under the names that a quota may require. */
 export function containerUsage(requests: Amounts = {}, limits: Amounts = {}): Amounts {
   return computeUsage(requests, limits);
 }
@@ -128,7 +134,10 @@ function claimUsage(c: PersistentVolumeClaim): Amounts {
   return out;
 }
 
-/** What an object uses, by name. Models: pkg/quota/v1/evaluator/core, without resource claims */
+/**
+ * Returns an object's usage by resource name.
+ * Models: pkg/quota/v1/evaluator/core, without resource claims
+ */
 export function quotaUsage(k: Named, o: KubeObject, now: SimTime): Amounts {
   const core = k.group === '' ? k.resource : '';
   if (core === 'pods') return podUsage(o as Pod, now);
@@ -137,14 +146,14 @@ export function quotaUsage(k: Named, o: KubeObject, now: SimTime): Amounts {
   return { [countName(k)]: '1', ...(ALIASES.has(core) ? { [core]: '1' } : {}) };
 }
 
-/** Only some names of what is used. */
+/** Returns only the amounts with the given names. */
 export function masked(amounts: Amounts, names: readonly string[]): Amounts {
   const out: Record<string, string> = {};
   for (const n of names) if (amounts[n] !== undefined) out[n] = amounts[n];
   return out;
 }
 
-/** Two uses together. */
+/** Adds two usages. */
 export function addedAmounts(a: Amounts, b: Amounts): Amounts {
   const out: Record<string, string> = { ...a };
   for (const k in b) out[k] = out[k] === undefined ? b[k]! : addQuantities(out[k], b[k]!);

@@ -11,7 +11,7 @@ const SIZE_MAX = 1024 * 1024;
 const ACCOUNT = 'kubernetes.io/service-account.name';
 const TLS = 'kubernetes.io/tls';
 
-/** Keys of types that hold JSON. */
+/** The key that must contain JSON, by Secret type. */
 const JSON_KEYS: Readonly<Record<string, string>> = {
   'kubernetes.io/dockercfg': '.dockercfg',
   'kubernetes.io/dockerconfigjson': '.dockerconfigjson',
@@ -23,7 +23,7 @@ function requireKeys(keys: readonly string[], data: Data, out: FieldError[]): vo
   for (const k of keys) if (data[k] === undefined) out.push(required(`data[${k}]`));
 }
 
-/** What a type asks for. */
+/** Checks the requirements of the Secret's type. */
 function checkType(o: Secret, data: Data, out: FieldError[]): void {
   const { type = '' } = o;
   const key = JSON_KEYS[type];
@@ -72,7 +72,7 @@ export function validateSecretUpdate(o: Secret, old: Secret): readonly FieldErro
 
 const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g;
 
-/** Why a text holds no PEM block of a kind; undefined when it does. */
+/** Returns a warning when a text has no PEM block of this kind, otherwise undefined. */
 function pemWarning(text: string, of: 'certificate' | 'key'): string | undefined {
   const types = [...text.matchAll(BLOCK)].map((m) => m[1]!);
   const wanted = (t: string): boolean =>
@@ -94,8 +94,9 @@ function pemWarning(text: string, of: 'certificate' | 'key'): string | undefined
 }
 
 /**
- * What is wrong with a pair of certificate and key. Whether they belong together is not looked at:
- * there is no cryptography here. Models: registry/core/secret warningsForSecret
+ * Returns warnings for a certificate and key. Does not check that they match, because cryptography
+ * is not modelled.
+ * Models: registry/core/secret warningsForSecret
  */
 export function secretWarnings(o: Secret): readonly string[] {
   if (o.type !== TLS) return [];

@@ -8,7 +8,7 @@ import { addressOf, isInRange, SERVICE_CIDR, serviceRange } from './serviceRange
 import { hasNodePorts, isHeadless, needsHealthCheck, nodePortsOf, sameList } from './traits.ts';
 import { checkClusterIPs } from './validateAddresses.ts';
 
-/** Dry runs are shown ports from above it, which nobody will get. */
+/** Dry runs get ports above this number, which are never allocated. */
 const DUMMY_PORT = 32_768;
 const PORTS = { first: 30_000, dynamic: 30_086, last: 32_767 };
 
@@ -83,7 +83,7 @@ function checkPolicy(s: ServiceSpec, was: ServiceSpec | undefined, out: FieldErr
   return next;
 }
 
-/** Families of addresses that were asked for; only IPv4 is configured. */
+/** Derives the families of the requested addresses; only IPv4 is configured. */
 function familiesOfIPs(s: ServiceSpec, out: FieldError[]): ServiceSpec {
   const families = [...(s.ipFamilies ?? [])];
   const ips = s.clusterIPs ?? [];
@@ -157,7 +157,7 @@ function allocateIP(o: Service, s: ServiceSpec, pool: AllocationPool): Tried {
   return { spec: { ...s, clusterIP: addressOf(n), clusterIPs: [addressOf(n)] } };
 }
 
-/** What is wrong with an address outside the range, which a dry run says in its own words. */
+/** Returns the error for an address outside the range; a dry run has its own message. */
 function outside(ip: string, pool: AllocationPool): string {
   if (!pool.dryRun) return IP_RANGE;
   const cidr = pool.serviceCIDR ?? SERVICE_CIDR;
@@ -168,7 +168,7 @@ function allocatesPorts(s: ServiceSpec): boolean {
   return s.type === 'NodePort' || s.allocateLoadBalancerNodePorts === true;
 }
 
-/** Ports that are given, of this operation and of other Services. */
+/** The node ports allocated by this operation and by other Services. */
 class NodePorts {
   readonly #used: Set<number>;
   readonly #own: number[] = [];
@@ -181,7 +181,7 @@ class NodePorts {
     this.#pool = pool;
   }
 
-  /** What is wrong with a port that was asked for; undefined when it is given. */
+  /** Allocates a requested port. Returns the error, or undefined on success. */
   take(port: number): string | undefined {
     const { dryRun } = this.#pool;
     if (!dryRun && (port < PORTS.first || port > PORTS.last)) return PORT_RANGE;
@@ -256,8 +256,8 @@ function needsNewIP(old: Service | undefined): boolean {
 }
 
 /**
- * Gives a Service its address and ports before it is checked. What is taken is read from the
- * Services themselves; upstream keeps IPAddress objects and a bitmap beside them.
+ * Allocates a Service's address and ports before validation. Used values are read from the Services
+ * themselves; upstream keeps IPAddress objects and a bitmap beside them.
  * Models: pkg/registry/core/service/storage storage.go beginCreate, beginUpdate; alloc.go
  */
 export function allocateService(

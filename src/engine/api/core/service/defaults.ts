@@ -34,7 +34,7 @@ function defaultSpec(given: ServiceSpec): ServiceSpec {
   return s;
 }
 
-/** Addresses of a load balancer are virtual ones unless it says otherwise. */
+/** Defaults the `ipMode` of a load balancer's addresses to VIP. */
 export function withIpModes(o: Service): Service {
   if (o.spec?.type !== 'LoadBalancer') return o;
   return mapField(o, 'status', (s) =>

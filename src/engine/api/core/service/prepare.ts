@@ -34,8 +34,9 @@ function withoutNodePorts(s: ServiceSpec): ServiceSpec {
 }
 
 /**
- * Takes away what the old type needed and the new one may not have, if the writer left it as it
- * was. Models: pkg/registry/core/service/strategy.go dropTypeDependentFields
+ * Drops fields that the old type needed and the new type forbids, if the client left them
+ * unchanged.
+ * Models: pkg/registry/core/service/strategy.go dropTypeDependentFields
  */
 export function dropTypeDependentFields(o: Service, old: Service): Service {
   const was = old.spec ?? {};
@@ -76,7 +77,7 @@ function allocatesPorts(s: ServiceSpec): boolean {
 }
 
 /**
- * A writer who leaves out what was given keeps it.
+ * Keeps allocated values that an update omits.
  * Models: pkg/registry/core/service/storage patchAllocatedValues
  */
 export function patchAllocatedValues(o: Service, old: Service): Service {
@@ -93,7 +94,7 @@ export function patchAllocatedValues(o: Service, old: Service): Service {
   return s === o.spec ? o : { ...o, spec: s };
 }
 
-/** `clusterIP` and `clusterIPs` say the same. Models: normalizeClusterIPs */
+/** Keeps `clusterIP` and `clusterIPs` consistent. Models: normalizeClusterIPs */
 export function normalizeClusterIPs(o: Service, old: Service | undefined): Service {
   const s = o.spec ?? {};
   if (!old) {

@@ -16,7 +16,7 @@ const STRATEGY = statusStrategy<Service>(SERVICE_FIELDS);
 /** Readers see no internal policy on ExternalName. Models: defaultOnReadInternalTrafficPolicy */
 function asRead(o: Service): Service {
   const policy = o.spec?.internalTrafficPolicy;
-  // A wrong one is left for the checks to find.
+  // An invalid value is kept, so that validation rejects it.
   if (o.spec?.type !== 'ExternalName' || (policy !== 'Cluster' && policy !== 'Local')) return o;
   return { ...o, spec: omit(o.spec, 'internalTrafficPolicy') };
 }

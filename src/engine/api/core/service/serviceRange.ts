@@ -6,7 +6,7 @@ export const SERVICE_CIDR = '10.96.0.0/12';
 /** Addresses for Services as numbers, in two bands. */
 export interface ServiceRange {
   readonly first: number;
-  /** The first one that is given by chance; those below are left for fixed addresses. */
+  /** The first randomly allocated address; lower ones are reserved for static allocation. */
   readonly dynamic: number;
   readonly last: number;
 }

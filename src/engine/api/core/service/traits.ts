@@ -1,17 +1,17 @@
 import type { Service, ServiceSpec } from './fields.ts';
 
-/** `clusterIP: None`: DNS answers the Pods themselves. */
+/** Whether `clusterIP` is `None`, so that DNS returns the Pods' addresses. */
 export function isHeadless(s: ServiceSpec): boolean {
   return s.clusterIPs?.length === 1 && s.clusterIPs[0] === 'None';
 }
 
-/** Reachable from outside. Models: pkg/api/service ExternallyAccessible */
+/** Whether a Service is reachable from outside. Models: pkg/api/service ExternallyAccessible */
 export function isExternal(s: ServiceSpec): boolean {
   if (s.type === 'LoadBalancer' || s.type === 'NodePort') return true;
   return s.type === 'ClusterIP' && (s.externalIPs?.length ?? 0) > 0;
 }
 
-/** Has a port for the load balancer's health checks. Models: NeedsHealthCheck */
+/** Whether a Service has a port for the load balancer's health checks. Models: NeedsHealthCheck */
 export function needsHealthCheck(s: ServiceSpec): boolean {
   return s.type === 'LoadBalancer' && s.externalTrafficPolicy === 'Local';
 }
@@ -31,7 +31,7 @@ export function sameList(x: readonly unknown[] = [], y: readonly unknown[] = [])
   return x.length === y.length && x.every((v, i) => v === y[i]);
 }
 
-/** The node ports of a Service, health checks left out. */
+/** Returns the node ports of a Service, health checks left out. */
 export function nodePortsOf(o: Service): readonly number[] {
   return (o.spec?.ports ?? []).flatMap((p) => (p.nodePort ? [p.nodePort] : []));
 }

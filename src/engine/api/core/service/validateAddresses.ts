@@ -20,7 +20,7 @@ function checkFamilies(s: ServiceSpec, out: FieldError[]): void {
   }
 }
 
-/** Answers whether every address is one. */
+/** Returns whether all addresses are valid. */
 function checkEach(list: readonly string[], old: Service | undefined, out: FieldError[]): boolean {
   let good = true;
   list.forEach((ip, i) => {

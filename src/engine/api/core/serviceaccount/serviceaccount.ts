@@ -6,7 +6,7 @@ import type { ServiceAccount } from './fields.ts';
 import { SERVICE_ACCOUNT_FIELDS } from './fields.ts';
 import { SERVICE_ACCOUNT_TABLE } from './table.ts';
 
-/** Of Secrets only the names are kept. Models: cleanSecretReferences */
+/** Keeps only the names in references to Secrets. Models: cleanSecretReferences */
 function withNames(o: ServiceAccount): ServiceAccount {
   return mapList(o, 'secrets', (s) => (s.name === undefined ? {} : { name: s.name }));
 }

@@ -120,7 +120,7 @@ export function validateEndpointSlice(o: EndpointSlice): readonly FieldError[] {
   return checkSlice(o, true);
 }
 
-/** Unchanged endpoints are not looked at again. Models: ValidateEndpointSliceUpdate */
+/** Unchanged endpoints are not validated again. Models: ValidateEndpointSliceUpdate */
 export function validateEndpointSliceUpdate(
   o: EndpointSlice,
   old: EndpointSlice,

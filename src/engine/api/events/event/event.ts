@@ -10,10 +10,10 @@ import type { KubeObject } from '../../meta/ObjectMeta.ts';
 import type { EventV1 } from './fields.ts';
 import { EVENT_V1_FIELDS } from './fields.ts';
 
-/** What both call alike. */
+/** Fields with the same name in both versions. */
 const SAME = ['metadata', 'eventTime', 'series', 'action', 'reason', 'related', 'type'] as const;
 
-/** Other names of the same: of events/v1 and of core/v1. */
+/** Renamed fields: the events/v1 name to the core/v1 name. */
 const RENAMED = {
   reportingController: 'reportingComponent',
   reportingInstance: 'reportingInstance',
@@ -58,7 +58,7 @@ const REGARDING = [
   'fieldPath',
 ];
 
-/** The Events of core/v1 in the group that has them today. */
+/** The Events of core/v1, served as events.k8s.io/v1. */
 export const EVENT_V1: Alternative = {
   group: 'events.k8s.io',
   version: 'v1',

@@ -30,7 +30,7 @@ function checkPort(p: NetworkPolicyPort, path: string, out: FieldError[]): void 
   }
 }
 
-/** Models: ValidateIPBlock; ranges that were there before are not looked at again */
+/** Models: ValidateIPBlock; ranges that were there before are not validated again */
 function checkBlock(b: IPBlock, path: string, had: ReadonlySet<string>, out: FieldError[]): void {
   const { cidr = '' } = b;
   if (cidr === '') return void out.push(required(`${path}.cidr`));
