@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CSP } from './src/server/csp.ts';
+import { libraryTypesPlugin } from './src/tools/build/libraryTypesPlugin.ts';
 import { lateFilesPlugin } from './src/tools/lateFilesPlugin.ts';
 import { revisionPlugin } from './src/tools/revisionPlugin.ts';
 import { schemaPlugin } from './src/tools/reference/schemaPlugin.ts';
@@ -37,6 +38,7 @@ const node: BuildOptions = {
   rolldownOptions: {
     input: {
       kubarium: 'src/server/kubarium.ts',
+      library: 'src/library/library.ts',
       golden: 'src/tools/golden/golden.ts',
       bench: 'src/tools/bench/bench.ts',
     },
@@ -53,7 +55,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     lateFilesPlugin(),
     schemaPlugin(),
     revisionPlugin(),
-    isSsrBuild && spreadPlugin(),
+    isSsrBuild && [spreadPlugin(), libraryTypesPlugin()],
   ],
   // The package has no dependencies at run time: its builds include them.
   ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),

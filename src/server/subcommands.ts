@@ -16,4 +16,9 @@ export const SUBCOMMANDS: readonly Entry[] = [
     summary: 'Serve the page on loopback and open it (the default; takes --port N)',
     load: () => import('./open.ts'),
   },
+  {
+    name: 'run',
+    summary: 'Apply manifests and check that their workloads become available',
+    load: () => import('./run/run.ts'),
+  },
 ];

@@ -1,0 +1,47 @@
+import type { Order, Results } from '../../protocol/orders.ts';
+import { ALL_SCENARIOS, scenarioConfig } from '../../scenarios/scenarios.ts';
+import type { Clusters } from './Clusters.ts';
+
+/** What holds the profiles: the page's worker, or the library's driver in Node. */
+export interface ProfileHost {
+  readonly order: <A extends Order['ask']>(
+    order: Extract<Order, { ask: A }>,
+  ) => Promise<Results[A]>;
+  /** Is called after another profile was opened. */
+  readonly onOpen: (name: string) => void;
+  readonly onRemove: (name: string) => void;
+}
+
+/** Implements the profiles of `minikube` by orders to a host. */
+export function profileClusters({ order, onOpen, onRemove }: ProfileHost): Clusters {
+  return {
+    list: () => order({ ask: 'profiles' }),
+    async open(name) {
+      await order({ ask: 'openProfile', name });
+      onOpen(name);
+    },
+    /** Starts the largest scenario that fits and adds the remaining workers. */
+    async start(name, { controlPlanes, workers }) {
+      const from = ALL_SCENARIOS.findLast(
+        (s) => s.controlPlanes.length === controlPlanes && s.workers.length <= workers,
+      )!;
+      const { config } = await order({ ask: 'input' });
+      await order({ ask: 'startProfile', name, config: scenarioConfig(from.id, config.seed + 1) });
+      onOpen(name);
+      for (let i = from.workers.length; i < workers; i++) {
+        await order({ ask: 'command', command: { do: 'addWorker' } });
+      }
+    },
+    async remove(name) {
+      await order({ ask: 'deleteProfile', name });
+      onRemove(name);
+    },
+    async kernel(node) {
+      const [rules, connections] = await Promise.all([
+        order({ ask: 'rules', node }),
+        order({ ask: 'connections', node }),
+      ]);
+      return rules && { tables: rules.tables, connections: connections?.text ?? '' };
+    },
+  };
+}

@@ -1,0 +1,63 @@
+import type { KubeConfig } from '../kubectl/cli/Command.ts';
+import { durationText } from '../kubectl/cli/goDuration.ts';
+import type { ProfileHost } from '../kubectl/shell/profileClusters.ts';
+import { profileClusters } from '../kubectl/shell/profileClusters.ts';
+import type { ShellFiles, ShellIo } from '../kubectl/shell/Shell.ts';
+import { pageConfig, Shell } from '../kubectl/shell/Shell.ts';
+import type { Order } from '../protocol/orders.ts';
+import type { ProfileOrder } from '../protocol/profiles.ts';
+import type { Profiles } from '../worker/profiles.ts';
+import { profileOrder } from '../worker/profiles.ts';
+import { QUESTIONS } from '../worker/questions.ts';
+import { Refusal } from '../worker/Refusal.ts';
+import type { Driver } from './Driver.ts';
+
+/** The exit code of `timeout` for a command that it ended. */
+const TIMED_OUT = 124;
+
+function execute(driver: Driver, profiles: Profiles, order: Order): unknown {
+  if (order.ask === 'command') return driver.command(order.command);
+  if (order.ask in QUESTIONS) {
+    return QUESTIONS[order.ask as keyof typeof QUESTIONS](driver.run, order as never);
+  }
+  const result = profileOrder(profiles, driver.run, order as ProfileOrder);
+  if ('refusal' in result) throw new Refusal('BadArgument', result.refusal);
+  return 'rows' in result ? result.rows : driver.replace(result.run);
+}
+
+/** Creates the shell of the page's terminal, with minikube's profiles, on a driver. */
+export function createShell(driver: Driver, files?: ShellFiles): Shell {
+  const profiles: Profiles = { open: 'lab', aside: new Map() };
+  const namespaces = new Map<string, string>();
+  const clusters = profileClusters({
+    order: (async (order: Order) => execute(driver, profiles, order)) as ProfileHost['order'],
+    onOpen(name) {
+      namespaces.set(config.context, config.namespace);
+      const namespace = namespaces.get(name) ?? 'default';
+      Object.assign(config, { context: name, cluster: name, namespace });
+    },
+    onRemove: (name) => namespaces.delete(name),
+  });
+  const config: KubeConfig = {
+    ...pageConfig(),
+    context: profiles.open,
+    cluster: profiles.open,
+    others: { names: async () => (await clusters.list()).map((p) => p.name), use: clusters.open },
+  };
+  return new Shell(driver, { config, clusters, files });
+}
+
+/** Runs a command and interrupts it after `us` of cluster time. Returns its exit code. */
+export async function withTimeout(
+  driver: Driver,
+  us: number,
+  io: ShellIo,
+  command: (signal: AbortSignal) => Promise<number>,
+): Promise<number> {
+  const stop = new AbortController();
+  const clear = driver.after(us, () => stop.abort());
+  const code = await command(stop.signal).finally(clear);
+  if (!stop.signal.aborted) return code;
+  io.err(`kubarium: interrupted after ${durationText(us)} of cluster time\n`);
+  return TIMED_OUT;
+}

@@ -1,0 +1,43 @@
+import { durationText } from '../../kubectl/cli/goDuration.ts';
+import type { Report, WorkloadReport } from './checkManifests.ts';
+
+/** Pods and warnings that are printed for one workload; `-o json` has all. */
+const DETAILS_MAX = 5;
+
+function shortened(lines: readonly string[]): readonly string[] {
+  if (lines.length <= DETAILS_MAX) return lines;
+  return [...lines.slice(0, DETAILS_MAX), `and ${lines.length - DETAILS_MAX} more`];
+}
+
+function workloadLines(w: WorkloadReport, width: number): readonly string[] {
+  const head = `${w.available ? 'ok  ' : 'FAIL'}  ${w.key.padEnd(width)}  ${w.status}`;
+  if (w.available) return [head];
+  const pods = w.pods
+    .toSorted((a, b) => parseInt(a.ready) - parseInt(b.ready))
+    .map((p) => `pod/${p.name}  ${p.ready}  ${p.status}  restarts: ${p.restarts}`);
+  return [head, ...[...shortened(pods), ...shortened(w.warnings)].map((line) => `        ${line}`)];
+}
+
+/** Formats a report for people. Mistakes begin with `FILE:LINE:`, which editors and CI link. */
+export function reportText({ objects, workloads, notModelled, seconds }: Report): string {
+  const applied = objects.flatMap((o) => [
+    ...o.warnings.map((warning) => `${o.file}:${o.line}: Warning: ${warning}`),
+    o.verb === 'failed' ? `${o.file}:${o.line}: ${o.message}` : o.message,
+  ]);
+  const width = Math.max(...workloads.map((w) => w.key.length));
+  const accepted = objects.filter((o) => o.verb !== 'failed').length;
+  const available = workloads.filter((w) => w.available).length;
+  const summary =
+    `Objects accepted: ${accepted} of ${objects.length}. ` +
+    `Workloads available after ${durationText(seconds * 1e6)}: ${available} of ${workloads.length}.`;
+  const sections = [
+    applied,
+    workloads.flatMap((w) => workloadLines(w, width)),
+    notModelled.map((text) => `Note: ${text}`),
+    [summary],
+  ];
+  return sections
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
+}

@@ -1,0 +1,46 @@
+import { createCluster } from '../../library/library.ts';
+import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterOptions, durationFlag } from '../clusterFlags.ts';
+import { parseFlags, UsageError } from '../Subcommand.ts';
+import { checkManifests } from './checkManifests.ts';
+import { readManifests } from './readManifests.ts';
+import { reportText } from './reportText.ts';
+
+/** The text of `--help`. */
+export const USAGE = `Usage: kubarium run FILE... [--for 2m] [--seed N] [--nodes N] [-o json]
+
+Applies manifests to a simulated cluster and runs it at full speed. Exits with 0 only if every
+object is accepted and every workload is available. FILE is a file, a folder, or - for stdin.
+
+  --for DURATION       Cluster time to run, up to 24h (default: 2m)
+  -n, --namespace NAME Namespace for objects without one; it is created (default: default)
+  -o, --output FORMAT  text or json (default: text)
+${CLUSTER_USAGE}`;
+
+/** Checks manifests and prints the report. */
+export async function main(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseFlags({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      ...CLUSTER_FLAGS,
+      for: { type: 'string', default: '2m' },
+      namespace: { type: 'string', short: 'n', default: 'default' },
+      output: { type: 'string', short: 'o', default: 'text' },
+    },
+  });
+  const output = values.output.replace(/^=/, '');
+  if (positionals.length === 0) throw new UsageError('Name at least one file');
+  if (output !== 'text' && output !== 'json')
+    throw new UsageError(`-o must be text or json, not "${output}"`);
+  const ms = durationFlag('--for', values.for) / 1000;
+  const options = clusterOptions(values);
+  const files = await readManifests(positionals);
+  const report = await checkManifests(await createCluster(options), files, {
+    ms,
+    namespace: values.namespace,
+  });
+  process.stdout.write(
+    `${output === 'json' ? JSON.stringify(report, null, 2) : reportText(report)}\n`,
+  );
+  return report.ok ? 0 : 1;
+}
