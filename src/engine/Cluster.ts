@@ -43,6 +43,7 @@ export interface ClusterSize {
   readonly workers: number | readonly MachineConfig[];
   /** Absent: the cluster begins without add-ons. */
   readonly addons?: boolean;
+  readonly epoch?: number;
 }
 
 /** An immutable past of a cluster: of its processes, and which machines there were. */
@@ -124,10 +125,11 @@ export class Cluster {
     const controlPlanes = listOf(size.controlPlanes, controlPlaneMachine);
     const workers = listOf(size.workers, workerMachine);
     const addons = size.addons ?? false;
-    this.config = { seed: size.seed, controlPlanes, workers, addons };
+    const { seed, epoch } = size;
+    this.config = { seed, controlPlanes, workers, addons, ...(epoch !== undefined && { epoch }) };
     const wide = controlPlanes.length + workers.length > WIDE;
     this.#podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
-    this.sim = new Simulation(size.seed);
+    this.sim = new Simulation(seed, epoch);
     const etcds: EtcdActor[] = [];
     const apiServers: ApiServerActor[] = [];
     const managers: ControllerManager[] = [];
@@ -226,13 +228,19 @@ export class Cluster {
     const root = this.sim.command();
     switch (c.do) {
       case 'request':
+        if (c.background) this.sim.endCommand();
         this.kubectl.submit(requestOf(c), root);
         break;
       case 'open':
+        if (c.request.background) this.sim.endCommand();
         this.kubectl.open(requestOf(c.request), root);
         break;
       case 'cancel':
         this.kubectl.cancel(c.ticket);
+        break;
+      case 'resume':
+        this.sim.because(c.root, c.root);
+        this.apiServers[c.server]?.after(0, 'apiserver.resume', c.call);
         break;
       case 'fault':
         applyFault(this, c.fault);

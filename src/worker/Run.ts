@@ -189,7 +189,16 @@ export class Run {
     if (before(this.#branch.until, stamp)) this.#branch.until = stamp;
   }
 
-  /** Makes a keyframe of now. */
+  /** Forgets the commands and keyframes before now and returns these commands. For endless runs. */
+  dropPast(): readonly RecordedCommand[] {
+    const dropped = this.#branch.commands.splice(0);
+    this.#next = 0;
+    this.#branch.keyframes = [];
+    this.keep();
+    return dropped;
+  }
+
+  /** Stores a keyframe of the current moment. */
   keep(): void {
     const stamp = this.stamp();
     this.advanceHead();

@@ -9,6 +9,12 @@ export interface RequestCommand {
   readonly query?: Readonly<Record<string, string | readonly string[]>>;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
+  /** The authenticated client of `kubarium serve`; absent: the administrator. */
+  readonly user?: { readonly username: string; readonly groups: readonly string[] };
+  /** Replaces the client's timeout of 10 s. */
+  readonly timeoutUs?: number;
+  /** The request begins no chain. */
+  readonly background?: boolean;
 }
 
 /** A fault, or its end. Targets: `worker-1` a machine, `cp-1/etcd` a process. */
@@ -66,6 +72,13 @@ export type ClusterCommand =
   | { readonly do: 'open'; readonly request: RequestCommand }
   /** Ends the stream that the command with this ticket opened. */
   | { readonly do: 'cancel'; readonly ticket: number }
+  /** An API server continues a call in the chain `root` after a webhook has answered. */
+  | {
+      readonly do: 'resume';
+      readonly server: number;
+      readonly call: unknown;
+      readonly root: number;
+    }
   | { readonly do: 'fault'; readonly fault: Fault }
   /** Sets the KubeSchedulerConfiguration of every kube-scheduler, in the form of its file. */
   | { readonly do: 'configureScheduler'; readonly configuration: unknown }

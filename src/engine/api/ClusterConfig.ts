@@ -25,4 +25,6 @@ export interface ClusterConfig {
   readonly workers: readonly MachineConfig[];
   /** With what kubeadm adds: kube-proxy, CoreDNS, a CNI plugin, and the control plane as Pods. */
   readonly addons: boolean;
+  /** The time at which the clock starts, µs; absent: 2026-01-01. */
+  readonly epoch?: number;
 }

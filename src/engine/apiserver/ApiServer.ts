@@ -26,7 +26,7 @@ import { infoOf } from './RequestContext.ts';
 import { requestInfo } from './requestInfo.ts';
 import { inVersion } from './respond/inVersion.ts';
 import { render } from './respond/render.ts';
-import { panicked, warnedFirst } from './status.ts';
+import { panicked, warned, warnedFirst } from './status.ts';
 import { prefixOf } from './storage.ts';
 import type { Environment } from './Task.ts';
 import type { EventLease } from './Transactor.ts';
@@ -35,6 +35,9 @@ import type { Change } from './WatchCache.ts';
 import { EVERYTHING, WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watchers.ts';
 import { WatchHub } from './WatchHub.ts';
+import type { HostServices } from './HostServices.ts';
+import { SUSPENDED } from './HostServices.ts';
+import { compactByCount } from './Compactor.ts';
 
 /** Processing time of a request before the call to etcd. */
 const HANDLING_US = 300;
@@ -73,6 +76,7 @@ export class ApiServer implements Part {
   };
   readonly handlers: Handlers = {
     request: this.#contained((call: ApiCall) => this.#onRequest(call)),
+    resume: this.#contained((call: ApiCall) => this.#dispatch(call)),
     cancel: (d: { id: number; client: number }) => this.#hub.cancel(d),
     afterSync: (a: EtcdAnswer<undefined>) => this.#afterSync(a),
     afterWatch: () => undefined,
@@ -95,6 +99,8 @@ export class ApiServer implements Part {
   onDefinition: ((name: string) => void) | undefined;
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   serviceCIDR: string | undefined;
+  /** Is set by `kubarium serve`. */
+  host: HostServices | undefined;
   /** Users by bearer token. */
   readonly tokens: TokenFile;
   readonly #actor: Actor;
@@ -167,6 +173,11 @@ export class ApiServer implements Part {
     return this.#cache;
   }
 
+  /** What admission and authentication read. */
+  get env(): Environment {
+    return this.#env;
+  }
+
   onStart(): void {
     this.#health.begun();
     this.#forget();
@@ -218,6 +229,7 @@ export class ApiServer implements Part {
     for (const change of d.events) {
       this.#cache.apply(change);
       this.#deliver(change);
+      if (this.host) compactByCount(this.#etcd, change.kv.modRevision);
       if (change.kv.key.startsWith(DEFINED)) this.#heard(change.kv.key);
     }
     this.#cache.advance(d.revision);
@@ -266,13 +278,20 @@ export class ApiServer implements Part {
     const definition = askedDefinition(info, this.#env);
     const asked = request === given.request ? given : { ...given, request };
     const call = definition ? { ...asked, definition } : asked;
-    const refusal =
-      authorize(request, info, this.#env) ?? this.#dispatcher.begin(call, this.state.ready);
+    const refusal = authorize(request, info, this.#env);
     if (refusal) this.#reply(call, refusal);
+    else this.#dispatch(call);
+  }
+
+  #dispatch(call: ApiCall): void {
+    const response = this.#dispatcher.begin(call, this.state.ready);
+    if (response) this.#reply(call, response);
   }
 
   #reply(call: ApiCall, given: ApiResponse): void {
-    this.#send(call, this.#rendered(call, given));
+    if (given.code === SUSPENDED.code) return;
+    const response = call.admission ? warned(given, call.admission.warnings) : given;
+    this.#send(call, this.#rendered(call, response));
   }
 
   #send(call: ApiCall, response: ApiResponse): void {
@@ -308,7 +327,7 @@ export class ApiServer implements Part {
 function environment(
   actor: Actor,
   cache: WatchCache,
-  flags: Pick<ApiServer, 'serviceCIDR'>,
+  flags: Pick<ApiServer, 'serviceCIDR' | 'host'>,
 ): Environment {
   return {
     get now() {
@@ -319,6 +338,9 @@ function environment(
     list: (resource, namespace) => cache.list(resource, namespace),
     get serviceCIDR() {
       return flags.serviceCIDR;
+    },
+    get host() {
+      return flags.host;
     },
   };
 }

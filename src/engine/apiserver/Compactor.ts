@@ -66,3 +66,15 @@ export class Compactor implements Part {
     this.#etcd.call({ type: 'compact', revision: before }, 'compactor.compacted', undefined);
   }
 }
+
+/** Revisions that etcd keeps at least, and at most twice, under `compactByCount`. */
+const REVISIONS = 10_000;
+
+/**
+ * Bounds etcd's history under clients that write faster than the rounds compact.
+ * Models: etcd --auto-compaction-mode=revision
+ */
+export function compactByCount(etcd: EtcdClient, revision: number): void {
+  if (revision % REVISIONS !== 0 || revision === REVISIONS) return;
+  etcd.call({ type: 'compact', revision: revision - REVISIONS }, 'compactor.compacted', undefined);
+}

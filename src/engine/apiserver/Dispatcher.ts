@@ -1,5 +1,4 @@
 import type { Kind } from '../api/Kind.ts';
-import type { Pod } from '../api/core/pod/fields.ts';
 import { documentAt, unknownPath } from './discovery/documentAt.ts';
 import { otherResource } from './discovery/otherResources.ts';
 import { DEFINITIONS } from './custom/definitions.ts';
@@ -43,7 +42,7 @@ import {
 } from './status.ts';
 import { objectOf, prefixOf } from './storage.ts';
 import { endpointOf } from './subresources/endpoints.ts';
-import { connect, runningIn } from './subresources/podConnect.ts';
+import { connect } from './subresources/connect.ts';
 import { version } from './version.ts';
 import type { Environment, Task } from './Task.ts';
 import type { Transactor } from './Transactor.ts';
@@ -153,7 +152,8 @@ export class Dispatcher {
   #serve(c: RequestContext): ApiResponse | undefined {
     const { info, request } = c;
     if (info.name === '' || info.watch) return this.#collection(c);
-    if (endpointOf(c.kind, info.subresource)!.connect) return this.#connect(c);
+    if (endpointOf(c.kind, info.subresource)!.connect)
+      return connect(c, this.#in.env, this.#in.kubelets);
     switch (request.method) {
       case 'GET':
         return this.#in.reader.get(c);
@@ -168,25 +168,6 @@ export class Dispatcher {
       default:
         return this.#run(beginUpdate(c));
     }
-  }
-
-  /** Handles connecting subresources, such as a Pod's log, which comes from its kubelet. */
-  #connect(c: RequestContext): ApiResponse | undefined {
-    const { namespace, name, subresource } = c.info;
-    if (c.kind.kind !== 'Pod') {
-      const found = this.#in.env.get(c.kind.resource, namespace, name);
-      return found ? notModelled(`${c.kind.resource}/proxy`) : notFound(c.kind, name);
-    }
-    const pod: Pod | undefined = this.#in.env.get('pods', namespace, name);
-    if (!pod) return notFound(c.kind, name);
-    if (subresource === 'log') return this.#in.kubelets.logs(c.call, pod);
-    if (subresource === 'exec' && c.request.headers?.['upgrade'] !== undefined) {
-      const container = runningIn(c.request, pod);
-      return typeof container === 'string'
-        ? this.#in.kubelets.exec(c.call, pod, container)
-        : container;
-    }
-    return connect(c.request, pod, subresource);
   }
 
   #post(c: RequestContext): ApiResponse | undefined {
@@ -287,6 +268,7 @@ function withNamespace(env: Environment, ns: KubeObject): Environment {
       return env.now;
     },
     prng: env.prng,
+    host: env.host,
     get: (resource, namespace, name) =>
       resource === 'namespaces' && name === ns.metadata?.name
         ? ns

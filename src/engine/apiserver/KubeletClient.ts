@@ -5,7 +5,7 @@ import { PMap } from '../sim/PMap.ts';
 import { SECOND } from '../sim/time.ts';
 import { param } from './query.ts';
 import type { ApiCall, ApiResponse, KubeletCall, KubeletReply } from './Request.ts';
-import { badRequest, plainError } from './status.ts';
+import { plainError } from './status.ts';
 import { checkLogOptions, containerOf } from './subresources/podConnect.ts';
 
 /** Timeout of Go's dialer. Models: client-go transport cache, net.Dialer Timeout */
@@ -13,6 +13,15 @@ const TIMEOUT_US = 30 * SECOND;
 
 /** Linux sends three ARP requests before it reports a host as unreachable. */
 const ARP_US = 3_060_000;
+
+/** The kubelet's handlers, with the paths that errors name. */
+const PATHS = {
+  logs: 'containerLogs',
+  exec: 'exec',
+  attach: 'attach',
+  forward: 'portForward',
+  proxy: 'proxy',
+};
 
 interface Waiting {
   readonly call: ApiCall;
@@ -54,28 +63,21 @@ export class KubeletClient implements Part {
     const container = containerOf(pod, param(call.request, 'container'));
     if (typeof container !== 'string') return container;
     if (!pod.spec?.nodeName) return { code: 204, body: '' };
-    return this.#ask(call, pod, container, undefined);
+    return this.send(call, pod, 'logs', { container });
   }
 
-  /** Runs a command in a container; the answer comes when it has ended. */
-  exec(call: ApiCall, pod: Pod, container: string): ApiResponse | undefined {
-    const given = call.request.query?.['command'];
-    const command = typeof given === 'string' ? [given] : (given ?? []);
-    if (command.length === 0)
-      return badRequest('you must specify at least 1 command for the container');
-    return this.#ask(call, pod, container, command);
-  }
-
-  #ask(
+  /** Calls a handler of the kubelet of a Pod's node. Its answer becomes the response. */
+  send(
     call: ApiCall,
     pod: Pod,
-    container: string,
-    command: readonly string[] | undefined,
-  ): ApiResponse | undefined {
+    handler: keyof typeof PATHS,
+    given: Pick<KubeletCall, 'container' | 'command' | 'input' | 'http'>,
+  ): undefined {
+    const { container } = given;
     const node = pod.spec?.nodeName ?? '';
     const { name, namespace, uid = '' } = pod.metadata ?? {};
     const host = `${pod.status?.hostIP ?? node}:10250`;
-    const path = `${command ? 'exec' : 'containerLogs'}/${namespace}/${name}/${container}`;
+    const path = `${PATHS[handler]}/${namespace}/${name}/${container}`;
     const url = `Get "https://${host}/${path}": dial tcp ${host}`;
     const kubelet = this.#actor.sim.find(`${node}/kubelet`);
     const id = this.state.next++;
@@ -90,14 +92,13 @@ export class KubeletClient implements Part {
       id,
       client: this.#actor.id,
       uid,
-      container,
       query: call.request.query ?? {},
       ...(known ? { status: known } : {}),
-      ...(command ? { command } : {}),
+      ...given,
     };
     const object = `${namespace}/${name}/${container}`;
-    const trace = { kind: 'request', verb: command ? 'POST' : 'GET', object } as const;
-    this.#actor.send(kubelet, command ? 'server.exec' : 'server.logs', asked, {
+    const trace = { kind: 'request', verb: handler === 'logs' ? 'GET' : 'POST', object } as const;
+    this.#actor.send(kubelet, `server.${handler}`, asked, {
       bounce: 'kubeletClient.refused',
       trace,
     });

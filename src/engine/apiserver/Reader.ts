@@ -26,6 +26,8 @@ import {
 import { keyOf, objectOf, placeOf, prefixEnd, prefixOf, REGISTRY } from './storage.ts';
 import { endpointOf } from './subresources/endpoints.ts';
 import type { WatchCache } from './WatchCache.ts';
+import type { ContinueFrom } from './continueToken.ts';
+import { withReadDefaults } from './custom/withReadDefaults.ts';
 
 /** How long a read waits for a version that is not there yet. */
 const LATE_US = 3 * SECOND;
@@ -110,7 +112,7 @@ export class Reader {
 
   #found(c: RequestContext, kv: KeyValue | undefined): ApiResponse {
     if (!kv) return notFound(c.kind, c.info.name);
-    const o = objectOf(kv);
+    const o = withReadDefaults(c.kind, objectOf(kv));
     const { shown } = endpointOf(c.kind, c.info.subresource)!;
     return { code: 200, body: shown ? shown(o, c.kind) : o };
   }
@@ -182,7 +184,11 @@ export class Reader {
     if (o.resourceVersion !== '' && o.resourceVersion !== '0') {
       return badRequest('specifying resource version is not allowed when using continue');
     }
-    return this.#fromStore(c, from.revision, from.start);
+    return this.#fromStore(
+      c,
+      from.revision < 0 ? this.#in.cache.revision : from.revision,
+      from.start,
+    );
   }
 
   #fromStore(c: RequestContext, revision: number, start: string): undefined {
@@ -204,14 +210,22 @@ export class Reader {
     } else if (response.type === 'error' && response.reason === 'futureRevision') {
       this.#in.reply(call, tooLargeVersion(revision, response.revision));
     } else if (response.type === 'error' && response.reason === 'compacted') {
-      this.#in.reply(call, expired(o.continue === '' ? OLD_VERSION : OLD_TOKEN));
+      this.#in.reply(call, o.continue === '' ? expired(OLD_VERSION) : expiredToken(o.continue));
     } else this.#in.reply(call, storeError(response));
   }
 }
 
 const OLD_VERSION = 'The resourceVersion for the provided list is too old.';
 const OLD_TOKEN =
-  'The provided continue parameter is too old to display a consistent list result. You must start a new list without the continue parameter.';
+  'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.';
+
+/** Returns 410 with a token that continues at the same key in the newest revision. */
+function expiredToken(token: string): ApiResponse {
+  const { start } = readContinueToken(token) as ContinueFrom;
+  const { code, body } = expired(OLD_TOKEN);
+  const metadata = { continue: continueToken(-1, start.slice(0, -1)) };
+  return { code, body: { ...(body as object), metadata } };
+}
 
 /** The matching records, and the last key that was scanned. */
 interface Found {
@@ -242,6 +256,8 @@ function listOf(
     kind: custom?.listKind ?? `${c.kind.kind}List`,
     apiVersion: apiVersionOf(c.kind),
     metadata,
-    items: page.map((kv) => (custom ? objectOf(kv) : itemOf(objectOf(kv)))),
+    items: page.map((kv) =>
+      custom ? withReadDefaults(c.kind, objectOf(kv)) : itemOf(objectOf(kv)),
+    ),
   };
 }

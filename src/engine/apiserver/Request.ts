@@ -24,7 +24,7 @@ export interface ApiRequest {
   readonly path: string;
   /** Query parameters as written; a list when repeated. */
   readonly query?: Readonly<Record<string, string | readonly string[]>>;
-  /** Lower-case names. Components share one constant with their `user-agent`. */
+  /** Names are lower case. The values of a repeated `impersonate-…` header are joined by line feeds. */
   readonly headers?: Readonly<Record<string, string>>;
   /**
    * A string is the text as it came over the wire (JSON or YAML by `content-type`); an object is
@@ -64,6 +64,37 @@ export interface ApiCall {
   readonly request: ApiRequest;
   /** The definition for the path of a custom resource; set by the server. */
   readonly definition?: Definition;
+  /** Is present when the call is repeated after a webhook has answered. */
+  readonly admission?: AdmissionProgress;
+}
+
+/** What admission webhooks have answered to a call so far. */
+interface AdmissionProgress {
+  readonly answers: Readonly<Record<string, unknown>>;
+  readonly warnings: readonly string[];
+  /** The generated name and uid that a validating webhook has seen. The new object keeps them. */
+  readonly identity?: { readonly name: string; readonly uid: string };
+}
+
+/** The body of `pods/exec` and `pods/attach` for a session with input. */
+export interface SessionInput {
+  /** Is absent in the first request, which opens the session. */
+  readonly session?: string | number;
+  readonly stdin?: string;
+  readonly eof?: boolean;
+  readonly interrupt?: boolean;
+  readonly close?: boolean;
+}
+
+/** One HTTP request to a port of a Pod; without `ip` and `port` the body of `pods/portforward`. */
+export interface PodRequest {
+  readonly ip: string;
+  readonly port: number;
+  readonly method: string;
+  /** With the query. */
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: string;
 }
 
 /** The answer to an `ApiCall`. */
@@ -99,6 +130,10 @@ export interface KubeletCall {
   readonly status?: ContainerStatus;
   /** The command to run, for `server.exec`. */
   readonly command?: readonly string[];
+  /** For `server.exec` and `server.attach`. */
+  readonly input?: SessionInput;
+  /** For `server.forward` and `server.proxy`. */
+  readonly http?: PodRequest;
 }
 
 /**

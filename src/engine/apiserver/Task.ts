@@ -2,6 +2,7 @@ import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { EtcdCompare, EtcdOp } from '../etcd/EtcdApi.ts';
 import type { Prng } from '../sim/Prng.ts';
 import type { SimTime } from '../sim/time.ts';
+import type { HostServices } from './HostServices.ts';
 import type { ApiCall, ApiResponse } from './Request.ts';
 
 /**
@@ -51,6 +52,8 @@ export interface Environment {
   list(resource: string, namespace: string): readonly KubeObject[];
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
+  /** Is undefined in the browser. */
+  readonly host?: HostServices | undefined;
 }
 
 /**

@@ -22,6 +22,7 @@ import { objectOf, placeOf, prefixOf, REGISTRY } from './storage.ts';
 import type { Change, WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watchers.ts';
 import { kindOfKey, Transition, Watchers } from './Watchers.ts';
+import { withReadDefaults } from './custom/withReadDefaults.ts';
 
 /** Interval of bookmarks, for watchers that requested them. */
 const BOOKMARK_US = MINUTE;
@@ -42,7 +43,7 @@ interface Surroundings {
   reply(call: ApiCall, r: ApiResponse): void;
 }
 
-const blank = new Map<Kind, KubeObject>();
+const blank = new WeakMap<Kind, KubeObject>();
 
 /** Returns an object of a kind with nothing but a version, as bookmarks hold it. */
 function bookmarkOf(kind: Kind, revision: number, initial: boolean): KubeObject {
@@ -176,7 +177,11 @@ export class WatchHub {
     { given, kv }: { readonly given: WatchEvent; readonly kv: KeyValue | undefined },
   ): void {
     const { actor } = this.#in;
-    const event = this.#shown(id, w, kind, given);
+    const read =
+      kind.custom && kv
+        ? { ...given, object: withReadDefaults(kind, given.object as KubeObject) }
+        : given;
+    const event = this.#shown(id, w, kind, read);
     const { cause, root } = kv ?? NO_CAUSE;
     if (kv) actor.sim.because(cause === 0 ? actor.sim.cause : cause, root);
     const trace: TraceInfo = {

@@ -12,15 +12,27 @@ const AUTHENTICATED = 'system:authenticated';
 const UNAUTHENTICATED = 'system:unauthenticated';
 const AUTHN = 'authentication.k8s.io';
 
+const EXTRA = 'impersonate-extra-';
+
 type Lookup = Pick<Environment, 'get' | 'list'>;
+
+function extraOf(r: ApiRequest): Pick<UserInfo, 'extra'> {
+  const entries = Object.entries(r.headers ?? {})
+    .filter(([name]) => name.startsWith(EXTRA))
+    .map(([name, values]) => [
+      name.slice(EXTRA.length).replace(/%[0-7][0-9a-f]/g, decodeURIComponent),
+      values.split('\n'),
+    ]);
+  return entries.length > 0 ? { extra: Object.fromEntries(entries) } : {};
+}
 
 /** Returns the user in a request's impersonation headers, or undefined without such headers. */
 function wanted(r: ApiRequest): UserInfo | ApiResponse | undefined {
   const username = r.headers?.['impersonate-user'] ?? '';
   const group = r.headers?.['impersonate-group'];
   const uid = r.headers?.['impersonate-uid'];
-  const groups = group === undefined ? [] : [group];
-  if (username !== '') return { username, groups, ...(uid ? { uid } : {}) };
+  const groups = group === undefined ? [] : group.split('\n');
+  if (username !== '') return { username, groups, ...(uid ? { uid } : {}), ...extraOf(r) };
   if (group === undefined && uid === undefined) return undefined;
   const list =
     groups.length > 0
@@ -39,7 +51,10 @@ function rights(u: UserInfo, verb: string, group: string): readonly Access[] {
     : { ...base, resource: 'users', name: u.username };
   const groups = u.groups.map((name) => ({ ...base, resource: 'groups', name }));
   const uid = u.uid ? [{ ...base, group: AUTHN, resource: 'uids', name: u.uid }] : [];
-  return [self, ...groups, ...uid];
+  const extras = Object.entries(u.extra ?? {}).flatMap(([subresource, values]) =>
+    values.map((name) => ({ ...base, group: AUTHN, resource: 'userextras', subresource, name })),
+  );
+  return [self, ...groups, ...uid, ...extras];
 }
 
 function modeOf(u: UserInfo): string {

@@ -16,7 +16,7 @@ import { MS, SECOND } from '../sim/time.ts';
 const TIMEOUT_US = 10 * SECOND;
 
 /** Commands in containers and logs: the API server itself gives up a kubelet that is not there. */
-const UNLIMITED = /\/(?:exec|log)$/;
+const UNLIMITED = /\/(?:exec|attach|portforward|log)$/;
 
 interface Waiting {
   readonly then: string;
@@ -58,7 +58,7 @@ export interface ApiClientOptions {
 }
 
 /** What `request` takes; `user` only when it acts as somebody else than the process. */
-export type ClientRequest = ApiRequest;
+export type ClientRequest = ApiRequest & { readonly timeoutUs?: number };
 
 const JSON_HEADERS: Readonly<Record<string, string>> = { 'content-type': 'application/json' };
 const MERGE: Readonly<Record<string, string>> = {
@@ -117,7 +117,9 @@ export class ApiClient implements Part {
     const id = this.state.next++;
     const server = this.#dial();
     const { cause, root } = this.#actor.sim;
-    const deadline = UNLIMITED.test(r.path) ? Infinity : this.#actor.now + TIMEOUT_US;
+    const deadline = UNLIMITED.test(r.path)
+      ? Infinity
+      : this.#actor.now + (r.timeoutUs ?? TIMEOUT_US);
     const { id: at = -1, incarnation = 0 } = server ?? {};
     const waiting = { then, data, server: at, incarnation, deadline, cause, root };
     this.state.waiting.set(id, waiting);

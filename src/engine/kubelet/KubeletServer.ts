@@ -10,6 +10,8 @@ import { programKind, programName } from './runtime/process/programs.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { LogLine } from './runtime/containerLog.ts';
 import { LINES_MAX } from './runtime/containerLog.ts';
+import type { Finished } from '../network/client/NetClients.ts';
+import { fetchFromPod, fetchResult } from './podHttp.ts';
 
 /** The part of the container runtime that the server reads. */
 interface ContainerLogs {
@@ -100,6 +102,10 @@ export class KubeletServer implements Part {
   readonly handlers: Handlers = {
     logs: (c: KubeletCall) => this.#reply(c, this.#read(c)),
     exec: (c: KubeletCall) => this.#exec(c),
+    attach: (c: KubeletCall) => this.#reply(c, internalError('not modelled: pods/attach')),
+    forward: (c: KubeletCall) => this.#fetch(c, 'forward'),
+    proxy: (c: KubeletCall) => this.#fetch(c, 'proxy'),
+    fetched: (f: Finished) => this.#reply(...fetchResult(f)),
     ran: (a: CriAnswer<KubeletCall>) => this.#reply(a.data, ranAnswer(a)),
   };
   readonly #cri: CriClient;
@@ -135,6 +141,11 @@ export class KubeletServer implements Part {
     }
     const id = (status.containerID ?? '').replace('containerd://', '');
     this.#cri.ask({ call: 'exec', id, command, timeoutUs: 0 }, 'server.ran', c);
+  }
+
+  #fetch(c: KubeletCall, via: 'forward' | 'proxy'): void {
+    const error = fetchFromPod(this.#actor, c, via);
+    if (error) this.#reply(c, error);
   }
 
   #read(c: KubeletCall): ApiResponse {

@@ -29,6 +29,7 @@ function objectField(s: SchemaProps, name: string, open: boolean): Field {
   const { properties } = s;
   const flags = { pointer: true, atomic: s['x-kubernetes-map-type'] === 'atomic' };
   const other = otherSchema(s);
+  if (s['x-kubernetes-embedded-resource']) return obj(() => schemaStruct(s, name), flags);
   if (properties) return obj(() => structOf(properties, name, open), flags);
   if (other) return map(fieldOf(other, name, open), flags);
   return open ? UNDECLARED : any();

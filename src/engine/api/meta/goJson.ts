@@ -8,6 +8,8 @@ export interface ParsedJson {
   readonly value: unknown;
   /** Paths of repeated keys, in the text's order; the last value counts. */
   readonly duplicates: readonly string[];
+  /** Paths of all keys, in the text's order. */
+  readonly paths: readonly string[];
 }
 
 const SPACE = ' \t\r\n';
@@ -44,11 +46,12 @@ function shown(c: string): string {
 export function parseGoJson(text: string): ParsedJson {
   const reader = new Reader(text);
   const value = reader.document();
-  return { value, duplicates: reader.duplicates };
+  return { value, duplicates: reader.duplicates, paths: reader.paths };
 }
 
 class Reader {
   readonly duplicates: string[] = [];
+  readonly paths: string[] = [];
   readonly #text: string;
   #at = 0;
   #depth = 0;
@@ -195,6 +198,7 @@ class Reader {
       const key = this.#string();
       const at = path === '' ? key : `${path}.${key}`;
       if (Object.hasOwn(out, key)) this.duplicates.push(at);
+      this.paths.push(at);
       this.#skip();
       if (this.#text[this.#at] !== ':') this.#bad('after object key');
       this.#at++;

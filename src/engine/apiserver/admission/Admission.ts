@@ -1,21 +1,7 @@
-import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { ApiResponse, UserInfo } from '../Request.ts';
+import type { ApiResponse } from '../Request.ts';
 import type { Environment } from '../Task.ts';
-
-/** A request as passed to admission plugins. Models: apiserver pkg/admission Attributes */
-export interface Attributes {
-  readonly operation: 'CREATE' | 'UPDATE' | 'DELETE';
-  readonly kind: Kind;
-  readonly namespace: string;
-  readonly name: string;
-  readonly subresource: string;
-  readonly object: KubeObject | undefined;
-  /** The stored object of an update or deletion. */
-  readonly old: KubeObject | undefined;
-  readonly user: UserInfo;
-  readonly dryRun: boolean;
-}
+import type { Attributes } from './Attributes.ts';
 
 /**
  * A step of the admission chain. `admit` comes before validation and returns the object, changed or

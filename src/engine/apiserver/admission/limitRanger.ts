@@ -6,7 +6,8 @@ import { podTotals } from '../../api/core/pod/podTotals.ts';
 import { compareQuantities, milliValue } from '../../api/quantity.ts';
 import { forbiddenBy } from '../status.ts';
 import type { Environment } from '../Task.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 import { newPodOf } from './pods.ts';
 

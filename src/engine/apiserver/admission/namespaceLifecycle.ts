@@ -1,7 +1,8 @@
 import type { Namespace } from '../../api/core/namespace/fields.ts';
 import { NAMESPACE } from '../../api/core/namespace/namespace.ts';
 import { forbiddenBy, forbiddenText, notFound, qualified } from '../status.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 
 const IMMORTAL = new Set(['default', 'kube-system', 'kube-public']);

@@ -3,7 +3,8 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import { requestsOfPod } from '../../api/core/pod/podAmounts.ts';
 import { compareQuantities, milliValue, quantityValue } from '../../api/quantity.ts';
 import { forbiddenBy } from '../status.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 
 function refuse(a: Attributes, why: string, cause?: string): Refusal {

@@ -7,7 +7,8 @@ import { compareLevels, policyOf, textOf } from '../podsecurity/policyOf.ts';
 import { detailOf, reasonOf, violationsOf } from '../podsecurity/violationsOf.ts';
 import { forbiddenBy, invalidObject } from '../status.ts';
 import type { Environment } from '../Task.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 
 /** Maximum number of Pods that are checked when a namespace's level changes. */

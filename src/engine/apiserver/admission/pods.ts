@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { pathSegment } from '../../api/meta/validateObjectMeta.ts';
-import type { Attributes } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 
 /** Returns the Pod of a request to the Pod itself; undefined for other requests. */
 export function podOf(a: Attributes): Pod | undefined {

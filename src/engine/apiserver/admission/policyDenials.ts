@@ -29,7 +29,7 @@ import { isEmptySelector, selects } from '../../api/meta/validateSelector.ts';
 import { isTrusted } from '../authorize.ts';
 import { decide } from '../rbac/RbacAuthorizer.ts';
 import type { Environment } from '../Task.ts';
-import type { Attributes } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 
 const BINDINGS = 'validatingadmissionpolicybindings';
 const POLICIES = 'validatingadmissionpolicies';

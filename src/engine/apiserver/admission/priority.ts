@@ -2,7 +2,8 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { forbiddenBy } from '../status.ts';
 import type { Environment } from '../Task.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 import { podOf } from './pods.ts';
 

@@ -6,7 +6,8 @@ import { escalation } from '../rbac/escalation.ts';
 import { decide, rulesOfRef } from '../rbac/RbacAuthorizer.ts';
 import { forbiddenBy, notFound } from '../status.ts';
 import type { Environment } from '../Task.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 
 const ROLES = new Set(['Role', 'ClusterRole']);

@@ -3,7 +3,8 @@ import type { RuntimeClass } from '../../api/node/runtimeclass/fields.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import { forbiddenBy, plainError } from '../status.ts';
 import type { Environment } from '../Task.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 import { newPodOf, oddName } from './pods.ts';
 

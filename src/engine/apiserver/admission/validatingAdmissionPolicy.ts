@@ -1,6 +1,7 @@
 import { failure } from '../status.ts';
 import type { Environment } from '../Task.ts';
-import type { AdmissionPlugin, Attributes } from './Admission.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 import { Refusal } from './Admission.ts';
 import type { Denial } from './policyDenials.ts';
 import { policyDenials } from './policyDenials.ts';

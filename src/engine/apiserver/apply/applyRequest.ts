@@ -22,6 +22,8 @@ import type { Managers, Owned } from './Managers.ts';
 import { readManagers } from './Managers.ts';
 import { managerOf, ownershipOf, withManagers, zeroObject } from './ownership.ts';
 import { compare, fieldsOf } from './walk.ts';
+import type { Alternative } from '../../api/Alternative.ts';
+import type { Kind } from '../../api/Kind.ts';
 
 const BEFORE = 'before-first-apply';
 const NOT_YAML = 'error decoding YAML: error converting YAML to JSON';
@@ -144,6 +146,23 @@ function ownersBefore(c: RequestContext, live: KubeObject, now: SimTime): Manage
  * Models: apiserver pkg/endpoints/handlers/patch.go applyPatcher, managedfields FieldManager.Apply
  */
 export function applyRequest(
+  c: RequestContext,
+  live: KubeObject | undefined,
+  now: SimTime,
+): DecodedObject | ApiResponse {
+  const { alternative } = c.info;
+  if (!alternative) return applyAs(c, live, now);
+  const asked = { ...c, kind: inVersion(c.kind, alternative) };
+  const applied = applyAs(asked, live && alternative.fromStored(live), now);
+  return 'code' in applied ? applied : { ...applied, object: alternative.toStored(applied.object) };
+}
+
+/** Returns the kind with the fields of a served version that is not the stored one. */
+function inVersion(kind: Kind, { group, version, fields, custom }: Alternative): Kind {
+  return { ...kind, group, version, fields, ...(custom ? { custom } : {}) };
+}
+
+function applyAs(
   c: RequestContext,
   live: KubeObject | undefined,
   now: SimTime,

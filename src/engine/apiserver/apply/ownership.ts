@@ -33,7 +33,7 @@ function managerName(r: ApiRequest): string {
   return given !== '' || typeof r.body !== 'string' ? given : agentOf(r);
 }
 
-const zeros = new Map<Kind, KubeObject>();
+const zeros = new WeakMap<Kind, KubeObject>();
 
 /** Returns the zero value of a kind. */
 export function zeroObject(kind: Kind): KubeObject {

@@ -6,7 +6,7 @@ import type { ApiResponse } from '../Request.ts';
 import { badRequest } from '../status.ts';
 import { decodeCustomObject } from './decodeCustomObject.ts';
 import type { BodyType, DecodedObject } from './readAs.ts';
-import { readAs, strictText, strictWarnings } from './readAs.ts';
+import { complaints, readAs, strictText } from './readAs.ts';
 import type { Body } from './readBody.ts';
 
 const NONE: readonly string[] = [];
@@ -71,8 +71,9 @@ export function decodeObject<T = KubeObject>(
   const cannot = `${as.kind} in version "${as.version}" cannot be handled as a ${as.kind}`;
   if (error !== undefined) return badRequest(`${cannot}: ${error}`);
   if (level === 'Strict' && unknown.length + body.duplicates.length > 0) {
-    return badRequest(`${cannot}: strict decoding error: ${strictText(body, unknown)}`);
+    const text = body.yaml ? strictText(body, unknown) : complaints(body, unknown).join(', ');
+    return badRequest(`${cannot}: strict decoding error: ${text}`);
   }
-  const warnings = level === 'Ignore' ? NONE : strictWarnings(body.duplicates, unknown);
+  const warnings = level === 'Ignore' ? NONE : complaints(body, unknown);
   return { object: typed(value as KubeObject, as) as T, warnings };
 }

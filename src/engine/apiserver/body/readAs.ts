@@ -39,3 +39,15 @@ export function strictWarnings(
   if (duplicates.length === 0 && unknown.length === 0) return NONE;
   return [...duplicates, ...unknown.map((f) => `unknown field ${JSON.stringify(f)}`)];
 }
+
+/** Returns the complaints about a typed object; those about JSON are in the order of its text. */
+export function complaints(body: Body, unknown: readonly string[]): readonly string[] {
+  const all = strictWarnings(body.duplicates, unknown);
+  if (!body.paths || body.duplicates.length === 0 || unknown.length === 0) return all;
+  const places = new Map<string, number>();
+  body.paths.forEach((path, i) => {
+    const field = `field ${JSON.stringify(path)}`;
+    places.set(`${places.has(`unknown ${field}`) ? 'duplicate' : 'unknown'} ${field}`, i);
+  });
+  return all.toSorted((x, y) => (places.get(x) ?? 0) - (places.get(y) ?? 0));
+}

@@ -10,13 +10,17 @@ export interface Body {
   /** `duplicate field "metadata.name"`, `line 6: key "a" already set in map` */
   readonly duplicates: readonly string[];
   readonly yaml: boolean;
+  /** For JSON text: the paths of all keys in their order. */
+  readonly paths?: readonly string[];
 }
 
 /** Bytes of a body that the server reads at most. */
 export const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
 const NONE: readonly string[] = [];
-const TYPES = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
+
+/** The media types of bodies, as errors list them. */
+export const TYPES = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
 
 /** A media type without its parameters. */
 export function mediaType(header: string | undefined): string {
@@ -63,7 +67,7 @@ const GO_META = String.raw`struct { APIVersion string "json:\"apiVersion,omitemp
 
 function readJson(text: string, of: string): Body | ApiResponse {
   try {
-    const { value, duplicates } = parseGoJson(text);
+    const { value, duplicates, paths } = parseGoJson(text);
     const wrong = notAnObject(value);
     if (wrong)
       return unrecognized(
@@ -75,6 +79,7 @@ function readJson(text: string, of: string): Body | ApiResponse {
       data: value,
       duplicates: duplicates.map((d) => `duplicate field ${JSON.stringify(d)}`),
       yaml: false,
+      paths,
     };
   } catch (error) {
     if (!(error instanceof JsonSyntaxError)) throw error;

@@ -58,7 +58,11 @@ export function prepareNew(
 ): KubeObject | ApiResponse {
   const { kind } = c;
   const dryRun = isDryRun(c.request);
-  const defaulted = kind.defaults(withSystemFields(given, env.now, env.prng));
+  const named = withSystemFields(given, env.now, env.prng);
+  const seen = c.call.admission?.identity;
+  const defaulted = kind.defaults(
+    seen ? { ...named, metadata: { ...named.metadata, ...seen } } : named,
+  );
   const filled = applied ? defaulted : tracked(c, defaulted, undefined, env.now);
   // Upstream generates the name after this part of admission, whose messages use the prefix.
   const { name, generateName } = metaOf(given);

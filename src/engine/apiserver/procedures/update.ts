@@ -34,6 +34,7 @@ import { endpointOf } from '../subresources/endpoints.ts';
 import type { Environment, Outcome, Procedure, Task } from '../Task.ts';
 import { prepareNew } from './create.ts';
 import { answer, attributes, joined } from './writing.ts';
+import { withReadDefaults } from '../custom/withReadDefaults.ts';
 
 /** A PUT's object as decoded, or the type of a patch that is applied to the current object. */
 type Updating =
@@ -293,7 +294,11 @@ function createInstead(task: Task<Updating>, env: Environment): Outcome {
 /** Models: generic/registry/store.go Update */
 export const UPDATE: Procedure<Updating> = {
   compute(task, current, env) {
-    return current ? change(task, current, env) : createInstead(task, env);
+    if (!current) return createInstead(task, env);
+    const old = task.call.definition
+      ? withReadDefaults(contextOf(task.call).kind, current)
+      : current;
+    return change(task, old, env);
   },
   done(task, result) {
     const c = contextOf(task.call);

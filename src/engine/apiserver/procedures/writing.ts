@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { Attributes } from '../admission/Admission.ts';
+import type { Attributes } from '../admission/Attributes.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import type { ApiResponse } from '../Request.ts';
 import { warned } from '../status.ts';
@@ -29,6 +29,7 @@ export function attributes(
     old,
     user: c.user,
     dryRun,
+    call: c.call,
   };
 }
 

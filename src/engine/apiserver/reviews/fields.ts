@@ -1,5 +1,5 @@
 import type { TypeOf } from '../../api/fields/Field.ts';
-import { bool, int64, list, map, obj, str, struct, time } from '../../api/fields/Field.ts';
+import { any, bool, int64, list, map, obj, str, struct, time } from '../../api/fields/Field.ts';
 import { kindStruct } from '../../api/meta/ObjectMeta.ts';
 
 const AUTHZ = 'authorization.k8s.io';
@@ -56,6 +56,7 @@ const RULES_SPEC = struct('v1.SelfSubjectRulesReviewSpec', { namespace: str() })
 
 const RULES_FIELDS = kindStruct('v1.SelfSubjectRulesReview', {
   spec: obj(() => RULES_SPEC, { required: true }),
+  status: any(),
 });
 
 /** Models: authorization/v1 SelfSubjectRulesReview */
@@ -65,6 +66,7 @@ const TOKEN_SPEC = struct('v1.TokenReviewSpec', { token: str(), audiences: list(
 
 const TOKEN_FIELDS = kindStruct('v1.TokenReview', {
   spec: obj(() => TOKEN_SPEC, { required: true }),
+  status: any(),
 });
 
 /** Models: authentication/v1 TokenReview */
@@ -101,7 +103,11 @@ export const REVIEWS = {
   selfsubjectaccessreviews: type(AUTHZ, 'SelfSubjectAccessReview', ACCESS_FIELDS),
   localsubjectaccessreviews: type(AUTHZ, 'LocalSubjectAccessReview', ACCESS_FIELDS),
   selfsubjectrulesreviews: type(AUTHZ, 'SelfSubjectRulesReview', RULES_FIELDS),
-  selfsubjectreviews: type(AUTHN, 'SelfSubjectReview', kindStruct('v1.SelfSubjectReview', {})),
+  selfsubjectreviews: type(
+    AUTHN,
+    'SelfSubjectReview',
+    kindStruct('v1.SelfSubjectReview', { status: any() }),
+  ),
   tokenreviews: type(AUTHN, 'TokenReview', TOKEN_FIELDS),
 } as const;
 

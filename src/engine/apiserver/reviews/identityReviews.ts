@@ -33,9 +33,10 @@ export function selfReview(o: KubeObject, asker: UserInfo, env: Environment): Ap
 export function tokenReview(o: TokenReview, tokens: TokenFile, env: Environment): ApiResponse {
   const token = o.spec?.token ?? '';
   if (token === '') return badRequest('token is required for TokenReview in authentication');
-  const user = Object.hasOwn(tokens, token) ? tokens[token] : userOfToken(token, env);
-  const asked = o.spec?.audiences;
-  const audiences = (asked ?? [ISSUER]).filter((a) => a === ISSUER);
+  const fixed = Object.hasOwn(tokens, token) ? tokens[token] : env.host?.staticUser(token);
+  const asked = o.spec?.audiences ?? [ISSUER];
+  const audiences = asked.filter((a) => (fixed ? a === ISSUER : userOfToken(token, env, a)));
+  const user = fixed ?? userOfToken(token, env, audiences[0] ?? asked[0]);
   const status = user
     ? { authenticated: true, user: shown(user), audiences }
     : { user: {}, error: 'invalid bearer token' };
@@ -118,15 +119,18 @@ export function tokenFor(c: RequestContext, o: TokenRequest, env: Environment): 
   if (mismatch.length > 0) return invalidObject(TOKEN_REQUEST, name, mismatch);
   const uid = account.metadata?.uid ?? '';
   const iat = Math.floor(env.now / SECOND);
-  const token = issueToken({
-    aud: audiences,
-    exp: iat + expirationSeconds,
-    iat,
-    iss: ISSUER,
-    'kubernetes.io': { namespace, ...bound, serviceaccount: { name, uid } },
-    nbf: iat,
-    sub: accountUser(namespace, name),
-  });
+  const token = issueToken(
+    {
+      aud: audiences,
+      exp: iat + expirationSeconds,
+      iat,
+      iss: ISSUER,
+      'kubernetes.io': { namespace, ...bound, serviceaccount: { name, uid } },
+      nbf: iat,
+      sub: accountUser(namespace, name),
+    },
+    env.host,
+  );
   const body = {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',

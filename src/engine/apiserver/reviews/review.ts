@@ -1,17 +1,18 @@
 import type { BodyType } from '../body/readAs.ts';
 import { decodeObject } from '../body/decodeObject.ts';
-import { readBody, tooLarge } from '../body/readBody.ts';
+import { readBody, tooLarge, TYPES } from '../body/readBody.ts';
 import type { TokenFile } from '../authenticate.ts';
 import { userOf } from '../authenticate.ts';
 import { checkWriteOptions, fieldValidation } from '../options/writeOptions.ts';
 import type { ApiRequest, ApiResponse } from '../Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import type { RequestInfo } from '../requestInfo.ts';
-import { warned } from '../status.ts';
+import { failure, warned } from '../status.ts';
 import type { Environment } from '../Task.ts';
 import { accessReview, rulesReview } from './accessReviews.ts';
 import { REVIEWS, TOKEN_REQUEST } from './fields.ts';
 import { selfReview, tokenFor, tokenReview } from './identityReviews.ts';
+import { negotiate } from '../negotiate.ts';
 
 type Resource = keyof typeof REVIEWS;
 
@@ -35,6 +36,10 @@ export function review(
   const resource = info.resource as Resource;
   const decoded = read(r, REVIEWS[resource]);
   if ('code' in decoded) return decoded;
+  const media = negotiate(r.headers?.['accept']?.split(',').at(-1));
+  if ('as' in media && media.as === 'Table') {
+    return failure(406, 'NotAcceptable', `only the following media types are accepted: ${TYPES}`);
+  }
   const o = decoded.object;
   const asker = userOf(r);
   const answer = (): ApiResponse => {

@@ -4,6 +4,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { UserInfo } from '../Request.ts';
 import { accountGroups, accountUser } from '../serviceAccountNames.ts';
 import type { Environment } from '../Task.ts';
+import type { TokenSigner } from '../HostServices.ts';
 
 /** Issuer and audience of ServiceAccount tokens. */
 export const ISSUER = 'https://kubernetes.default.svc.cluster.local';
@@ -42,26 +43,27 @@ function fromUrl(text: string): string {
 
 const HEADER = url(base64Encode('{"alg":"RS256","kid":"kubarium"}'));
 
-/** Returns a hash in place of the signature; the simulation has no keys. */
-function signature(text: string): string {
-  return url(base64Bytes(sha256(Uint8Array.from(text, (c) => c.charCodeAt(0)))));
-}
+/** Signs with a plain hash: a cluster in the browser has no keys. */
+const KEYLESS: TokenSigner = {
+  sign: (text) => url(base64Bytes(sha256(Uint8Array.from(text, (c) => c.charCodeAt(0))))),
+  verify: (text, signature) => KEYLESS.sign(text) === signature,
+};
 
 /** A token in JWT's form. */
-export function issueToken(claims: Claims): string {
+export function issueToken(claims: Claims, signer = KEYLESS): string {
   const payload = url(base64Encode(JSON.stringify(claims)));
   const text = `${HEADER}.${payload}`;
-  return `${text}.${signature(text)}`;
+  return `${text}.${signer.sign(text)}`;
 }
 
-function readClaims(token: string): Claims | undefined {
-  const [header, payload, signed, ...rest] = token.split('.');
+function readClaims(token: string, signer = KEYLESS): Claims | undefined {
+  const [header, payload, signed = '', ...rest] = token.split('.');
   if (!header || !payload || rest.length > 0) return undefined;
-  if (signature(`${header}.${payload}`) !== signed) return undefined;
+  if (!signer.verify(`${header}.${payload}`, signed)) return undefined;
   return JSON.parse(fromUrl(payload)) as Claims;
 }
 
-type Lookup = Pick<Environment, 'get' | 'now'>;
+type Lookup = Pick<Environment, 'get' | 'now' | 'host'>;
 
 function isThere(env: Lookup, resource: string, namespace: string, b: Bound | undefined): boolean {
   return b === undefined || env.get(resource, namespace, b.name)?.metadata?.uid === b.uid;
@@ -72,9 +74,9 @@ function isThere(env: Lookup, resource: string, namespace: string, b: Bound | un
  * expired, or its bound object is gone.
  * Models: pkg/serviceaccount/jwt.go, claims.go
  */
-export function userOfToken(token: string, env: Lookup): UserInfo | undefined {
-  const claims = readClaims(token);
-  if (!claims || claims.exp * SECOND <= env.now) return undefined;
+export function userOfToken(token: string, env: Lookup, audience = ISSUER): UserInfo | undefined {
+  const claims = readClaims(token, env.host);
+  if (!claims?.aud.includes(audience) || claims.exp * SECOND <= env.now) return undefined;
   const { namespace, serviceaccount, pod, secret } = claims['kubernetes.io'];
   if (!isThere(env, 'serviceaccounts', namespace, serviceaccount)) return undefined;
   if (!isThere(env, 'pods', namespace, pod)) return undefined;

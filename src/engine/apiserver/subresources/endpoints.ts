@@ -100,5 +100,5 @@ export function endpointOf(kind: Kind, subresource: string): Endpoint | undefine
   let own = cache.get(kind);
   if (!own) cache.set(kind, (own = new Map()));
   if (!own.has(subresource) && own.size < 100) own.set(subresource, make(kind, subresource));
-  return own.get(subresource);
+  return own.get(subresource) ?? make(kind, subresource);
 }

@@ -3,7 +3,7 @@ import type { FieldError } from '../../api/meta/FieldError.ts';
 import { forbidden, invalid } from '../../api/meta/FieldError.ts';
 import { param, parseInteger } from '../query.ts';
 import type { ApiRequest, ApiResponse } from '../Request.ts';
-import { badRequest, invalidObject, notModelled } from '../status.ts';
+import { badRequest, invalidObject } from '../status.ts';
 
 interface Named {
   readonly name?: string;
@@ -56,23 +56,8 @@ export function checkLogOptions(r: ApiRequest, name: string): ApiResponse | unde
   return invalidObject({ group: '', kind: 'PodLogOptions' }, name, errors);
 }
 
-/**
- * Responds to a connection into a Pod: with upstream's error where there is one, otherwise with
- * "not modelled".
- * Models: registry/core/pod/strategy.go streamLocation, ResourceLocation
- */
-export function connect(r: ApiRequest, pod: Pod, subresource: string): ApiResponse {
-  if (subresource === 'proxy' || subresource.startsWith('proxy/')) {
-    const ip = pod.status?.podIP ?? '';
-    return ip === '' ? badRequest('address not allowed') : notModelled('pods/proxy');
-  }
-  const container = subresource === 'portforward' ? hosted(pod) : runningIn(r, pod);
-  return container && typeof container !== 'string'
-    ? container
-    : notModelled(`pods/${subresource}`);
-}
-
-function hosted(pod: Pod): ApiResponse | undefined {
+/** Refuses a Pod without a node. */
+export function hosted(pod: Pod): ApiResponse | undefined {
   if (pod.spec?.nodeName) return undefined;
   return badRequest(`pod ${pod.metadata?.name ?? ''} does not have a host assigned`);
 }

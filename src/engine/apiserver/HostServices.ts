@@ -1,0 +1,29 @@
+import type { KubeObject } from '../api/meta/ObjectMeta.ts';
+import type { Attributes } from './admission/Attributes.ts';
+import type { ApiResponse, UserInfo } from './Request.ts';
+
+/** Signs the tokens of ServiceAccounts. Signatures are base64url text. */
+export interface TokenSigner {
+  sign(text: string): string;
+  verify(text: string, signature: string): boolean;
+}
+
+/** The result of the webhooks of one phase: the admitted object, or the response that ends the request. */
+export type WebhookResult = { readonly object: KubeObject | undefined } | ApiResponse;
+
+/**
+ * Ends the handling of a request without a response. The host repeats the request with the command
+ * `resume` when a webhook has answered.
+ */
+export const SUSPENDED: ApiResponse = { code: 102, body: undefined };
+
+/**
+ * What `kubarium serve` adds to an API server: everything that needs secrets or real sockets.
+ * It is not state, and equal arguments give equal results.
+ */
+export interface HostServices extends TokenSigner {
+  /** Returns the user of a static bearer token. */
+  staticUser(token: string): UserInfo | undefined;
+  /** Applies the answers of the matching webhooks; returns `SUSPENDED` when one is missing. */
+  webhooks(phase: 'mutating' | 'validating', a: Attributes): WebhookResult;
+}
