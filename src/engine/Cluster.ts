@@ -36,36 +36,38 @@ import { Simulation } from './sim/Simulation.ts';
 import { SECOND } from './sim/time.ts';
 import { beginTraffic, trafficError } from './traffic.ts';
 
-/** A config with plain numbers of machines of the usual kind where lists of machines may stand. */
+/** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {
   readonly seed: number;
   readonly controlPlanes: number | readonly MachineConfig[];
   readonly workers: number | readonly MachineConfig[];
-  /** Absent: the cluster begins without add-ons. */
+  /** When absent, the cluster starts without add-ons. */
   readonly addons?: boolean;
   readonly epoch?: number;
 }
 
-/** An immutable past of a cluster: of its processes, and which machines there were. */
+/** An immutable snapshot of a cluster: its processes and its machines. */
 export interface ClusterKeyframe {
   readonly sim: Keyframe;
   /** Workers added while it ran, in their order. */
   readonly added: readonly MachineConfig[];
-  /** Workers taken away for good. */
+  /** Workers that were removed permanently. */
   readonly removed: readonly string[];
 }
 
 const PROXY_MODES: readonly ClusterProxyMode[] = ['iptables', 'nftables', 'ipvs', 'userspace'];
 const SCHEDULERS = new Set(['rr', 'wrr', 'lc', 'wlc', 'sh', 'dh', 'sed', 'nq', 'mh']);
 
-/** Where all Pods' addresses come from, a /24 a node: kubeadm's --pod-network-cidr, or a wider one. */
+/**
+ * The range of all Pod addresses, one /24 per node: kubeadm's --pod-network-cidr, or a wider one.
+ */
 const POD_CIDR = '10.244.0.0/16';
 const WIDE_POD_CIDR = '10.128.0.0/9';
 
-/** Machines from which on the wider range is needed, with some to be added. */
+/** Number of machines from which the wider range is used, leaving room to add some. */
 const WIDE = 200;
 
-/** Longest time that a boot may take before it is a fault. */
+/** Timeout of a boot. */
 const BOOT_US = 120 * SECOND;
 
 function listOf(
@@ -76,7 +78,7 @@ function listOf(
   return Array.from({ length: machines }, (_, i) => machine(i));
 }
 
-/** Whether a process has seen everything that its informers list. */
+/** Whether all running informers of a process have synced. */
 function hasSynced(a: Actor): boolean {
   for (const p of a.parts.values())
     if (p instanceof Informer && p.state.running && !p.synced) return false;
@@ -84,7 +86,7 @@ function hasSynced(a: Actor): boolean {
 }
 
 /**
- * A Kubernetes cluster: the only file that knows every component. It constructs them in a fixed
+ * A Kubernetes cluster: the only file that imports every component. It constructs them in a fixed
  * order, so that a keyframe of one cluster can be loaded into another of the same config.
  */
 export class Cluster {
@@ -98,22 +100,22 @@ export class Cluster {
   readonly runtimes: readonly ContainerdActor[] = [];
   readonly kernels: readonly KernelActor[] = [];
   readonly proxies: readonly KubeProxyActor[] = [];
-  /** One a machine; those run whose machine has a container of CoreDNS. */
+  /** One per machine; runs while its machine has a container of CoreDNS. */
   readonly dns: readonly CoreDnsActor[] = [];
-  /** One a machine: the agent of the Pod network. */
+  /** One per machine: the agent of the Pod network. */
   readonly agents: readonly OverlayCniActor[] = [];
-  /** One a machine; those run whose machine has a container of ingress-nginx. */
+  /** One per machine; runs while its machine has a container of ingress-nginx. */
   readonly ingresses: readonly IngressControllerActor[] = [];
-  /** Who gives load balancers; undefined without add-ons. */
+  /** The provider of load balancers; undefined without add-ons. */
   readonly cloud: CloudActor | undefined;
-  /** What lies between the machines. */
+  /** The network between the machines. */
   readonly fabric: ClusterFabric;
-  /** Whoever sends packets from outside. */
+  /** The kernel that sends packets from outside. */
   readonly outside: KernelActor;
-  /** What came of client programs that commands began. */
+  /** Results of client programs that commands started. */
   readonly traffic: Traffic;
   readonly kubectl: KubectlActor;
-  /** Every machine that was ever there, in order; those taken away stand in `removed`. */
+  /** All machines ever added, in order, including those in `removed`. */
   readonly machines: readonly MachineConfig[] = [];
   #removed: readonly string[] = [];
   readonly #models = new ProxyModels();
@@ -158,24 +160,24 @@ export class Cluster {
     this.#actors = this.sim.actors.length;
   }
 
-  /** Names of machines that were taken away for good. */
+  /** Names of machines that were removed permanently. */
   get removed(): readonly string[] {
     return this.#removed;
   }
 
-  /** Machines that are there, running or not. */
+  /** Returns the machines that were not removed, running or not. */
   present(): readonly MachineConfig[] {
     if (this.#removed.length === 0) return this.machines;
     return this.machines.filter((m) => !this.#removed.includes(m.name));
   }
 
-  /** API servers whose watch cache is filled: whom the cluster's one address balances over. */
+  /** Returns the API servers with a filled watch cache: the backends of the cluster's address. */
   readyServers(): readonly Actor[] {
     return this.apiServers.filter((s) => s.apiServer.ready);
   }
 
   /**
-   * Starts every process, but for those of machines that join later, and runs until the cluster
+   * Starts every process, except those of machines that join later, and runs until the cluster
    * serves. Throws when it does not.
    */
   boot(later: readonly string[] = []): void {
@@ -189,7 +191,7 @@ export class Cluster {
     }
   }
 
-  /** Why a command cannot be done, or undefined. */
+  /** Returns why a command is invalid, or undefined. */
   refusal(c: ClusterCommand): string | undefined {
     switch (c.do) {
       case 'fault':
@@ -223,7 +225,7 @@ export class Cluster {
     }
   }
 
-  /** Does a command now, which must not be refused; answers its root, also a request's ticket. */
+  /** Runs a command that `refusal` accepts. Returns its root, which is also a request's ticket. */
   command(c: ClusterCommand): number {
     const root = this.sim.command();
     switch (c.do) {
@@ -270,12 +272,12 @@ export class Cluster {
     return root;
   }
 
-  /** A keyframe that is whole and may go elsewhere. */
+  /** Returns a complete keyframe that can be used outside of this cluster. */
   save(): ClusterKeyframe {
     return this.#saved(this.sim.save());
   }
 
-  /** A keyframe of this cluster, which goes on by steps and commands: made whole as it changes. */
+  /** Returns a lazy keyframe, completed as later steps and commands change the cluster. */
   keyframe(): ClusterKeyframe {
     return this.#saved(this.sim.keyframe());
   }
@@ -287,8 +289,8 @@ export class Cluster {
   }
 
   /**
-   * Goes to a keyframe of this config: machines of then are constructed, later ones dropped.
-   * Returns the processes with parts that the keyframe lacks.
+   * Loads a keyframe of this config: constructs its machines and drops later ones. Returns the
+   * processes with parts that the keyframe lacks.
    */
   load(k: ClusterKeyframe): readonly Actor[] {
     const { controlPlanes, workers } = this.config;
@@ -380,7 +382,7 @@ export class Cluster {
     });
   }
 
-  /** The control plane as its machine's kubelet shows it. */
+  /** Returns the static Pods of a control-plane machine. */
   #staticPods(machine: MachineConfig) {
     const { addons, controlPlanes } = this.config;
     if (!addons || !controlPlanes.includes(machine)) return [];

@@ -11,18 +11,18 @@ import type { Simulation } from './sim/Simulation.ts';
 /** Steps that a request may take at most when it is waited for. */
 const STEPS_MAX = 2_000_000;
 
-/** Something of an open stream: its answer, its events, its end. */
+/** A message of an open stream: its response, an event, or its end. */
 export type StreamStep = Answer<number> | WatchStep<number>;
 
-/** Who is told what comes back. Outside of the cluster: nothing of it is state. */
+/** Receives responses. It is outside of the cluster and not part of the state. */
 export interface KubectlListener {
   answered(ticket: number, response: ApiResponse): void;
   streamed(ticket: number, step: StreamStep): void;
 }
 
 /**
- * Whoever acts from outside: the page's Apply, its terminal, its menus. A client like any other,
- * on a machine of its own, as the cluster's administrator. A request's ticket is its root.
+ * The client for all actions from outside: the page's Apply, terminal and menus. It is an ordinary
+ * client on its own machine, with administrator rights. A request's ticket is its root.
  */
 export class KubectlActor extends Actor implements Part {
   readonly state = {
@@ -34,7 +34,7 @@ export class KubectlActor extends Actor implements Part {
     streamed: (s: StreamStep) => this.#streamed(s),
   };
   listener: KubectlListener | undefined;
-  /** What is to be put into the cluster at its start; undefined: nothing. */
+  /** Creates the cluster's initial objects; undefined when there are none. */
   readonly kubeadm: Kubeadm | undefined;
   readonly #api: ApiClient;
 
@@ -57,7 +57,7 @@ export class KubectlActor extends Actor implements Part {
     this.state.streams.set(ticket, id);
   }
 
-  /** Ends a stream; nothing more comes of it. */
+  /** Closes a stream; no further events are delivered. */
   cancel(ticket: number): void {
     const id = this.state.streams.get(ticket);
     if (id === undefined) return;
@@ -66,8 +66,8 @@ export class KubectlActor extends Actor implements Part {
   }
 
   /**
-   * Sends a request and lets the cluster run exactly until its answer; for tests and tools, which
-   * may look at every step.
+   * Sends a request and lets the cluster run exactly until its response; for tests and tools, which
+   * may inspect every step.
    */
   ask(request: ClientRequest, look?: () => void): { response: ApiResponse; root: number } {
     const answers = new Map<number, ApiResponse>();

@@ -9,7 +9,7 @@ import { MINUTE, MS, SECOND } from './sim/time.ts';
 const SEEDS = Number(process.env['KUBARIUM_CLUSTER_SEEDS'] ?? 6);
 const FIRST = Number(process.env['KUBARIUM_CLUSTER_SEED'] ?? 1);
 
-/** Disturbances a seed, then time without any, until all must be at rest. */
+/** Number of disturbances per seed, and the quiet time after which all must have settled. */
 const ROUNDS = 24;
 const REST_US = 150 * SECOND;
 
@@ -35,7 +35,7 @@ function deployment(name: string, replicas: number, port: number): unknown {
   };
 }
 
-/** One cluster under trouble. Chance is the cluster's own, so that a seed tells all. */
+/** One cluster under faults. It uses the cluster's Prng, so that the seed determines everything. */
 class Swarm {
   readonly cluster: Cluster;
   readonly checker: ClusterChecker;
@@ -110,7 +110,7 @@ class Swarm {
     for (const { name } of this.cluster.present()) this.fault({ kind: 'start', target: name });
   }
 
-  /** What users do all day. */
+  /** Makes a random everyday change, as a user would. */
   churn(): void {
     const worker = `worker-${1 + this.int(4)}`;
     const path = `/api/v1/nodes/${worker}`;
@@ -154,7 +154,7 @@ class Swarm {
     return out;
   }
 
-  /** All is mended: caches come up to date, and every Deployment gets what it asks for. */
+  /** Repairs all faults; caches must catch up and every Deployment must reach its desired state. */
   rest(): void {
     for (const { name } of this.cluster.present()) this.mend(name);
     this.run(10 * SECOND);
@@ -179,7 +179,7 @@ class Swarm {
     const until = cluster.sim.now + us;
     this.checker.runUntil(until);
     const end = cluster.sim.hash();
-    // What has not changed since then is saved only now.
+    // Completes the keyframe with the state that has not changed since.
     cluster.save();
     const fresh = new Cluster({ ...cluster.config, seed: 0 });
     fresh.load(key);

@@ -84,13 +84,13 @@ export type ClusterCommand =
   | { readonly do: 'configureScheduler'; readonly configuration: unknown }
   /** Sends traffic by a client program: `curl http://web.default.svc`, `nslookup web`. */
   | { readonly do: 'traffic'; readonly from: TrafficFrom; readonly command: readonly string[] }
-  /** Without a config: the next free name with the facts of the last worker. */
+  /** Adds a worker. Without a config it gets the next free name and the last worker's settings. */
   | { readonly do: 'addWorker'; readonly machine?: MachineConfig }
-  /** Deletes the Node object and takes the machine away for good. */
+  /** Deletes the Node object and removes the machine permanently. */
   | { readonly do: 'removeWorker'; readonly machine: string }
   /**
-   * kube-proxy starts anew in another mode, on one machine or on all. `scheduler` is the
-   * configuration's `ipvs.scheduler`; without it, it stays.
+   * Restarts kube-proxy in another mode, on one machine or on all. `scheduler` sets the
+   * configuration's `ipvs.scheduler`, which is otherwise unchanged.
    */
   | {
       readonly do: 'proxyMode';

@@ -6,7 +6,7 @@ export interface MachineConfig {
   readonly ip: string;
   readonly cpu: string;
   readonly memory: string;
-  /** `false`: its kubelet keeps nothing free, as `--eviction-hard=` without thresholds. */
+  /** When `false`, its kubelet reserves nothing, as with an empty `--eviction-hard=`. */
   readonly evictionHard?: false;
   /** Labels beside those that a kubelet sets itself. */
   readonly labels: Readonly<Record<string, string>>;
@@ -16,14 +16,16 @@ export interface MachineConfig {
   readonly images: readonly string[];
 }
 
-/** What a cluster is made of. The whole input of a run is this and its commands. */
+/** A cluster's configuration. Together with the commands it is the whole input of a run. */
 export interface ClusterConfig {
   readonly seed: number;
   /** 1 to 7; each has etcd, kube-apiserver, kube-scheduler and kube-controller-manager. */
   readonly controlPlanes: readonly MachineConfig[];
   /** 0 and more; each has a kubelet and a container runtime, as control-plane machines do. */
   readonly workers: readonly MachineConfig[];
-  /** With what kubeadm adds: kube-proxy, CoreDNS, a CNI plugin, and the control plane as Pods. */
+  /**
+   * Whether to include kube-proxy, CoreDNS, a CNI plugin and control-plane Pods, as with kubeadm.
+   */
   readonly addons: boolean;
   /** The time at which the clock starts, µs; absent: 2026-01-01. */
   readonly epoch?: number;

@@ -5,19 +5,19 @@ import { MS, SECOND } from '../sim/time.ts';
 import type { Manifest } from './manifests.ts';
 import { MANIFESTS } from './manifests.ts';
 
-/** The API server is asked from this moment on, and again after a refusal. */
+/** Delays before the first request, and before a retry after a rejection. */
 const BEGIN_US = 2 * SECOND;
 const RETRY_US = 200 * MS;
 
-/** Whether Pods may go to a node, as far as the cluster itself keeps them away at first. */
+/** Whether a node is ready and free of the cluster's initial taints. */
 function isReady({ spec, status }: Node): boolean {
   const ready = status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True');
   return ready === true && !spec?.taints?.some((t) => t.key === 'node.kubernetes.io/not-ready');
 }
 
 /**
- * What an administrator does once in a new cluster: `kubeadm init`'s uploads and add-ons, and the
- * CNI plugin. One object after the other; what is there already is left alone.
+ * The one-time setup of a new cluster: `kubeadm init`'s uploads and add-ons, and the CNI plugin.
+ * Creates the objects one by one and skips existing ones.
  * Models: cmd/kubeadm/app/phases
  */
 export class Kubeadm implements Part {
@@ -39,7 +39,7 @@ export class Kubeadm implements Part {
     actor.addPart('kubeadm', this);
   }
 
-  /** Everything was created. */
+  /** Whether everything was created. */
   get done(): boolean {
     return this.state.applied === MANIFESTS.length;
   }

@@ -3,7 +3,7 @@ import type { MachineConfig } from '../api/ClusterConfig.ts';
 import { SERVICE_CIDR } from '../api/core/service/serviceRange.ts';
 import { VERSION } from './manifests.ts';
 
-/** What a static Pod of kubeadm is made of. */
+/** The description of one of kubeadm's static Pods. */
 interface Component {
   readonly name: string;
   readonly image: string;
@@ -15,7 +15,7 @@ interface Component {
   /** Paths of the probes; a controller-manager has no readiness probe. */
   readonly live: string;
   readonly ready?: string;
-  /** Directories and files of the machine that it sees. */
+  /** Host directories and files that it mounts. */
   readonly paths: Readonly<Record<string, string>>;
   readonly annotations?: Readonly<Record<string, string>>;
 }
@@ -170,7 +170,7 @@ function podOf(c: Component, node: string): Pod {
 
 /**
  * The static Pods of a control-plane machine as kubeadm writes them into its kubelet's manifest
- * folder, without what we have not: certificates and flags about them.
+ * folder, without certificates and their flags, which are not modelled.
  * Models: cmd/kubeadm/app/phases/controlplane, phases/etcd, util/staticpod
  */
 export function controlPlanePods(

@@ -6,14 +6,12 @@ export interface Manifest {
   /** The collection. */
   readonly path: string;
   readonly object: KubeObject;
-  /** Waits until the nodes are ready, so that its Pods find different ones. */
+  /** Waits until the nodes are ready, so that its Pods spread over them. */
   readonly needsNodes?: true;
 }
 
-/** The release that all components are of. */
+/** The release of all components. */
 export const VERSION = 'v1.36.3';
-
-/** The address that Pods ask for names. */
 
 const DNS_IP = '10.96.0.10';
 
@@ -314,9 +312,10 @@ const STANDARD_CLASS: Manifest = {
 };
 
 /**
- * What an administrator puts into a new cluster, in this order: what `kubeadm init` uploads, its
- * two add-ons, a CNI plugin, without which no node is ready, and a StorageClass; CoreDNS' Pods come
- * last. Models: cmd/kubeadm/app/phases/addons, uploadconfig, bootstraptoken
+ * The initial objects of a new cluster, in this order: the uploads of `kubeadm init`, its two
+ * add-ons, a CNI plugin, without which no node is ready, and a StorageClass; CoreDNS' Pods come
+ * last.
+ * Models: cmd/kubeadm/app/phases/addons, uploadconfig, bootstraptoken
  */
 export const MANIFESTS: readonly Manifest[] = [
   configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: CLUSTER_CONFIGURATION }),

@@ -17,7 +17,7 @@ function checked(): ClusterChecker {
   return new ClusterChecker(cluster);
 }
 
-/** Writes past the API server: what no component can do. */
+/** Writes directly to etcd, which no component can do. */
 function write(key: string, change: (o: never) => unknown): void {
   const { store, state } = cluster.etcds[0]!.etcd;
   const value = change(state.kvs.get(key)!.value as never);

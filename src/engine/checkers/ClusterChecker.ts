@@ -8,15 +8,15 @@ import { PlacementChecker } from './PlacementChecker.ts';
 import { RaftChecker } from './checkRaft.ts';
 import { StoreHistory } from './StoreHistory.ts';
 
-/** Longest way of a change from the store to a cache. */
+/** Maximum delay of a change from the store to a cache. */
 const HEARD_US = 100 * MS;
 
-/** Steps between two looks at an informer; they take turns. */
+/** Steps between two informer checks; the informers are checked in turn. */
 const INFORMER_STEPS = 20;
 
 /**
- * Everything that must hold in a cluster at any moment, looked at after each step. Remembers what
- * it saw: ask it from its creation on.
+ * Checks all invariants of a cluster after each step. It keeps a history, so it must be called for
+ * every step since its creation.
  */
 export class ClusterChecker {
   readonly #cluster: Cluster;
@@ -31,7 +31,7 @@ export class ClusterChecker {
     this.#placement = new PlacementChecker(this.#history);
   }
 
-  /** Runs the cluster to a time, looking after each step. Throws at what does not hold. */
+  /** Runs the cluster to a time and checks after each step. Throws at a violation. */
   runUntil(until: SimTime): void {
     const { sim } = this.#cluster;
     while (sim.step(until)) this.look();
@@ -56,7 +56,7 @@ export class ClusterChecker {
     if (this.#steps++ % INFORMER_STEPS === 0) this.#oneInformer();
   }
 
-  /** Nothing is disturbed any more: soon all caches hold what the store holds now. */
+  /** Runs briefly after all faults have ended, then checks that all caches have caught up. */
   runToPresent(): void {
     const { revision } = this.#history;
     this.runUntil(this.#cluster.sim.now + HEARD_US);

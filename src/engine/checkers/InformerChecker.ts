@@ -8,7 +8,7 @@ import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { StoreHistory } from './StoreHistory.ts';
 
-/** The informers of processes that run, those that list. */
+/** Returns the active informers of running processes. */
 export function informersOf(
   actors: readonly Actor[],
 ): { at: string; informer: Informer<KubeObject> }[] {
@@ -21,7 +21,7 @@ export function informersOf(
     );
 }
 
-/** What an informer should hold at a revision: resourceVersions by key. */
+/** Returns an informer's expected content at a revision: resourceVersions by key. */
 function truth(history: StoreHistory, informer: Informer<KubeObject>, revision: number) {
   const { path, query } = informer.options;
   const { kind, namespace } = requestInfo(path);
@@ -62,7 +62,7 @@ function compare(
   }
 }
 
-/** An informer's cache is the store as it was at the informer's resourceVersion. */
+/** Checks that an informer's cache is the store as it was at the informer's resourceVersion. */
 export function checkPast(history: StoreHistory, at: string, informer: Informer<KubeObject>): void {
   const revision = Number(informer.state.resourceVersion);
   if (revision < history.since) return;
@@ -70,7 +70,7 @@ export function checkPast(history: StoreHistory, at: string, informer: Informer<
   compare(history, at, informer, revision);
 }
 
-/** Every cache is the store as it was at a revision that all should have heard of, or later. */
+/** Checks that every cache equals the store at `revision` or later. */
 export function checkPresent(h: StoreHistory, actors: readonly Actor[], revision: number): void {
   for (const { at, informer } of informersOf(actors)) {
     compare(h, at, informer, Math.max(revision, Number(informer.state.resourceVersion)));

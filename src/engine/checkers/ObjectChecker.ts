@@ -2,13 +2,13 @@ import { objectOf, REGISTRY } from '../apiserver/storage.ts';
 import type { Change } from '../etcd/mvcc/Store.ts';
 import type { ObjectMeta } from '../api/meta/ObjectMeta.ts';
 
-/** What one object may never change. */
+/** Immutable metadata fields. */
 const FIXED = ['uid', 'name', 'namespace', 'creationTimestamp'] as const;
 
 /**
- * What every write of an object keeps, whoever made it: its identity, a generation that only
- * rises, a deletion that is not taken back, finalizers that nobody adds to a dying object, and
- * that hold it until they are gone.
+ * Checks the invariants of every write: identity is unchanged, the generation only rises, a
+ * deletion is not reverted, and a terminating object gains no finalizers and stays until they are
+ * gone.
  */
 export function checkChange(c: Change): void {
   if (!c.kv.key.startsWith(REGISTRY) || !c.prev) return;

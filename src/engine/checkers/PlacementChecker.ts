@@ -9,7 +9,7 @@ import { podRequests } from '../scheduler/framework/podRequests.ts';
 const PODS = `${REGISTRY}pods/`;
 const NODES = `${REGISTRY}nodes/`;
 
-/** A Pod that a node has taken and that has not ended. */
+/** Whether a node has admitted a Pod and it has not ended. */
 function runs(p: Pod): boolean {
   return p.status?.phase === 'Running';
 }
@@ -24,8 +24,8 @@ function hostPorts(p: Pod): readonly string[] {
 }
 
 /**
- * Where Pods are: bound to a node that there was, and what runs on a node fits into it. Two
- * schedulers, one after the other, may bind more than fits; the kubelet then refuses.
+ * Checks that Pods are bound to nodes that existed, and that running Pods fit their node. Two
+ * successive schedulers may bind more than fits; the kubelet then rejects the Pod.
  */
 export class PlacementChecker {
   readonly #nodes = new Map<string, Node>();

@@ -14,9 +14,9 @@ function resourceOf(key: string): string {
 }
 
 /**
- * Everything that the store ever held since the checker began, compaction or not: the truth that
- * caches are held against. It follows whichever member has applied most; Raft's checker proves
- * that members agree.
+ * Everything that the store ever held since the checker began, compaction or not: the reference for
+ * checking caches. It follows whichever member has applied most; Raft's checker proves that members
+ * agree.
  */
 export class StoreHistory {
   /** Versions before this are not known. */
@@ -31,7 +31,7 @@ export class StoreHistory {
     kvs.forEach((kv, key) => this.#add(key, { revision: kv.modRevision, kv }));
   }
 
-  /** Reads on; `look` gets every change in order. */
+  /** Reads new changes and calls `look` for each, in order. */
   advance(members: readonly Etcd[], look: (c: Change) => void): void {
     const member = ahead(members);
     const { state, store } = member;

@@ -3,7 +3,7 @@ import { parseRfc3339 } from '../sim/rfc3339.ts';
 import type { SimTime } from '../sim/time.ts';
 import { SECOND } from '../sim/time.ts';
 
-/** Leads, and the lease that it wrote last has not run out by its clock. */
+/** Whether an elector leads and its last written lease has not expired by its clock. */
 function holds(e: LeaderElector, now: SimTime): boolean {
   if (!e.leading) return false;
   const { renewTime, leaseDurationSeconds } = e.state.observed?.spec ?? {};
@@ -11,7 +11,7 @@ function holds(e: LeaderElector, now: SimTime): boolean {
   return now < renewed + (leaseDurationSeconds ?? 0) * SECOND;
 }
 
-/** Of those who stand for one lease at most one holds it. */
+/** Checks that at most one candidate holds a lease. */
 export function checkLeaders(electors: readonly LeaderElector[], now: SimTime): void {
   let leading = 0;
   for (const e of electors) if (e.leading) leading++;

@@ -1,8 +1,8 @@
 import type { Etcd } from '../etcd/Etcd.ts';
 
 /**
- * Raft's promises over all members: one leader a term, committed entries equal, nothing applied
- * that is not committed and on disk. Remembers what it saw, so call it after every step.
+ * Checks Raft's invariants over all members: one leader per term, equal committed entries, nothing
+ * applied before it is committed and on disk. It keeps a history, so call it after every step.
  */
 export class RaftChecker {
   readonly #leaders = new Map<number, number>();
@@ -10,7 +10,7 @@ export class RaftChecker {
   readonly #applied = new Map<number, string>();
   readonly #seen = new Map<number, number>();
 
-  /** Throws at the first promise that is broken. */
+  /** Throws at the first violated invariant. */
   check(members: readonly Etcd[]): void {
     for (const m of members) {
       const s = m.state;

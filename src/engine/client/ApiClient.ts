@@ -12,43 +12,43 @@ import { PMap } from '../sim/PMap.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import { MS, SECOND } from '../sim/time.ts';
 
-/** A request that gets no answer is given up. Models: client-go rest.Config Timeout of components */
+/** Timeout of a request. Models: client-go rest.Config Timeout of components */
 const TIMEOUT_US = 10 * SECOND;
 
-/** Commands in containers and logs: the API server itself gives up a kubelet that is not there. */
+/** Exec and log requests have no timeout; the API server detects a missing kubelet itself. */
 const UNLIMITED = /\/(?:exec|attach|portforward|log)$/;
 
 interface Waiting {
   readonly then: string;
   readonly data: unknown;
   readonly server: number;
-  /** Of the server's process: a connection does not outlive it. */
+  /** Incarnation of the server's process; a connection does not outlive it. */
   readonly incarnation: number;
-  /** µs; 0 once a watch is open, Infinity for a command that runs as long as it likes. */
+  /** µs; 0 once a watch is open, Infinity for a command without a time limit. */
   readonly deadline: number;
   readonly cause: number;
   readonly root: number;
 }
 
 /**
- * A watch on a connection without a sign of life: asked after so long, given up after so much more.
+ * Idle time before a watch's connection is pinged, and the timeout of the ping.
  * Models: apimachinery pkg/util/net ReadIdleTimeout, PingTimeout
  */
 const KEEP_ALIVE_US = 30 * SECOND;
 const PING_US = 15 * SECOND;
 
-/** What a continuation gets. Code 0: no answer; `body` then says why, as text. */
+/** The argument of a continuation. Code 0 means no response; `body` is then the reason as text. */
 export interface Answer<D = undefined> {
   readonly response: ApiResponse;
   readonly data: D;
 }
 
-/** What the continuation of a watch gets for each event, and once when it ends. */
+/** The argument of a watch's continuation, for each event and once at its end. */
 export type WatchStep<D = unknown> =
   | { readonly step: 'event'; readonly reply: ApiWatchReply; readonly data: D }
   | { readonly step: 'closed'; readonly reason: string; readonly data: D };
 
-/** How a client presents itself and whom it dials. */
+/** A client's identity and servers. */
 export interface ApiClientOptions {
   readonly user: UserInfo;
   /** `kubelet`, `kube-scheduler` …: the `user-agent`. */
@@ -57,7 +57,7 @@ export interface ApiClientOptions {
   readonly servers: () => readonly Actor[];
 }
 
-/** What `request` takes; `user` only when it acts as somebody else than the process. */
+/** The argument of `request`; `user` is set only to override the process's identity. */
 export type ClientRequest = ApiRequest & { readonly timeoutUs?: number };
 
 const JSON_HEADERS: Readonly<Record<string, string>> = { 'content-type': 'application/json' };
@@ -78,7 +78,9 @@ export class ApiClient implements Part {
     waiting: new PMap<number, Waiting>(),
     /** Actor id of the API server it is connected to; -1 for none. */
     server: -1,
-    /** Requests wait and are looked through each second; watches each 30 seconds. */
+    /**
+     * Whether the sweeps are scheduled: every second for requests, every 30 seconds for watches.
+     */
     sweeping: false,
     watching: false,
   };
@@ -112,7 +114,7 @@ export class ApiClient implements Part {
     this.state.watching = false;
   }
 
-  /** Sends a request; the answer comes to the actor's handler `then` as an `Answer`. */
+  /** Sends a request. The actor's handler `then` receives an `Answer`. */
   request(r: ClientRequest, then: string, data?: unknown): number {
     const id = this.state.next++;
     const server = this.#dial();
@@ -160,12 +162,12 @@ export class ApiClient implements Part {
     return this.request({ method: 'PUT', path, headers: JSON_HEADERS, body }, then, data);
   }
 
-  /** Merge patch. */
+  /** Sends a merge patch. */
   patch(path: string, body: unknown, then: string, data?: unknown): number {
     return this.request({ method: 'PATCH', path, headers: MERGE, body }, then, data);
   }
 
-  /** Strategic merge patch. */
+  /** Sends a strategic merge patch. */
   strategicPatch(path: string, body: unknown, then: string, data?: unknown): number {
     return this.request({ method: 'PATCH', path, headers: STRATEGIC, body }, then, data);
   }
@@ -178,7 +180,7 @@ export class ApiClient implements Part {
     );
   }
 
-  /** Gives a request or watch up; nothing more comes of it. */
+  /** Cancels a request or watch; its handler is not called again. */
   cancel(id: number): void {
     const w = this.state.waiting.get(id);
     if (!w) return;
@@ -187,7 +189,7 @@ export class ApiClient implements Part {
     if (server) this.#actor.send(server, 'apiserver.cancel', { id, client: this.#actor.id });
   }
 
-  /** The server it talks to, unless that went out of service: the load balancer knows. */
+  /** Returns the current server, or another one when it is not ready, as a load balancer would. */
   #dial(): Actor | undefined {
     const ready = this.#options.servers();
     for (const s of ready) if (s.id === this.state.server) return s;
@@ -219,7 +221,7 @@ export class ApiClient implements Part {
     this.#actor.call(w.then, { step: 'closed', reason: d.reason, data: w.data }, e);
   }
 
-  /** A connection is lost: everything on it fails, the next request dials anew. */
+  /** Handles a lost connection: everything on it fails, and the next request reconnects. */
   #lost(id: number, reason: string, e: SimEvent): void {
     const w = this.state.waiting.get(id);
     if (!w) return;
@@ -260,29 +262,29 @@ export class ApiClient implements Part {
     else this.#actor.after(KEEP_ALIVE_US, 'api.keepAlive', undefined);
   }
 
-  /** The time for the answer to a ping is over. */
+  /** Handles the timeout of a ping. */
   #onPinged(e: SimEvent): void {
     this.state.watching = false;
     const open = this.#giveUp(e, (w) => w.deadline === 0 && (this.#gone(w) || this.#silent(w)));
     if (open.watches) this.#armKeepAlive();
   }
 
-  /** Its server has died. */
+  /** Whether a request's server has stopped or restarted. */
   #gone(w: Waiting): boolean {
     if (w.server < 0) return false;
     const { up, incarnation } = this.#actor.sim.actor(w.server);
     return !up || incarnation !== w.incarnation;
   }
 
-  /** Its server cannot be heard. */
+  /** Whether a request's server is unreachable. */
   #silent(w: Waiting): boolean {
     const { sim } = this.#actor;
     return w.server >= 0 && sim.silent(this.#actor, sim.actor(w.server));
   }
 
   /**
-   * Gives up what is due, and with it everything else on a connection that is silent; tells what
-   * is left.
+   * Fails overdue requests and all others on an unresponsive connection. Returns whether requests
+   * and watches remain.
    */
   #giveUp(e: SimEvent, isDue: (w: Waiting) => boolean): { requests: boolean; watches: boolean } {
     const due: number[] = [];
@@ -305,7 +307,7 @@ export class ApiClient implements Part {
     return open;
   }
 
-  /** Closes connections; what else is on them is due, too. */
+  /** Closes connections and adds their other requests to `due`. */
   #hangUp(servers: ReadonlySet<number>, due: number[]): void {
     const { sim } = this.#actor;
     for (const id of servers) sim.hangUp(this.#actor, sim.actor(id));

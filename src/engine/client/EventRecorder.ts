@@ -5,7 +5,7 @@ import { PMap } from '../sim/PMap.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
 
-/** Events of one source and type about one object: 25 at once, then one in 300 s; others are lost. */
+/** Rate limit per source, type and object: a burst of 25, then one in 300 s. Others are dropped. */
 const BURST = 25;
 const REFILL_US = 300 * SECOND;
 
@@ -27,11 +27,11 @@ interface Seen {
   readonly name: string;
   readonly count: number;
   readonly first: string;
-  /** It was let through at least once. */
+  /** True once it has passed the rate limit. */
   readonly written: boolean;
 }
 
-/** Where events go: an `ApiClient`, or one with an identity and limits of its own. */
+/** The destination of events: an `ApiClient`, or one with an identity and limits of its own. */
 export interface EventSink {
   create(path: string, body: unknown, then: string, data?: unknown): unknown;
   patch(path: string, body: unknown, then: string, data?: unknown): unknown;
@@ -79,7 +79,7 @@ export class EventRecorder implements Part {
     this.state.seen.clear();
   }
 
-  /** Models: EventCorrelate: combined, counted, and only then held back. */
+  /** Aggregates, counts, and only then rate-limits an event. Models: EventCorrelate */
   record(r: Report): void {
     const source = `${this.#component} ${r.about.uid ?? ''} ${r.about.name ?? ''} ${r.type}`;
     const group = `${source} ${r.reason}`;

@@ -4,21 +4,21 @@ import { PMap } from '../sim/PMap.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient, WatchStep } from './ApiClient.ts';
 
-/** What is called when the cache changes; causes are set for the duration of the call. */
+/** Callbacks for cache changes; causes are set for the duration of the call. */
 export interface ResourceEventHandler<T> {
   add?(o: T): void;
   update?(old: T, o: T): void;
   delete?(o: T): void;
 }
 
-/** What an informer lists and watches. */
+/** The resource that an informer lists and watches. */
 export interface InformerOptions<T> {
   /** Path of the collection: `/api/v1/pods`. */
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
   /** Derived indexes: name → values of an object. */
   readonly indexers?: Readonly<Record<string, (o: T) => readonly string[]>>;
-  /** Does not list before `start` is called: a process that stands by. */
+  /** Does not list until `start` is called; for a standby process. */
   readonly manual?: true;
 }
 
@@ -43,7 +43,7 @@ interface ObjectList {
 const BACKOFF_US = 800 * MS;
 const BACKOFF_US_MAX = 30 * SECOND;
 
-/** A watch is asked to last 5 to 10 minutes. */
+/** Watches request a timeout of 5 to 10 minutes. */
 const WATCH_SECONDS = 300;
 
 /**
@@ -70,7 +70,6 @@ export class Informer<T extends KubeObject> implements Part {
   readonly #actor: Actor;
   readonly #api: ApiClient;
   readonly #name: string;
-  /** What it lists and watches. */
   readonly options: InformerOptions<T>;
   readonly #listeners: ResourceEventHandler<T>[] = [];
   readonly #onSynced: (() => void)[] = [];
@@ -90,7 +89,7 @@ export class Informer<T extends KubeObject> implements Part {
     return this.state.synced;
   }
 
-  /** Grows with every change of the cache: for memos. */
+  /** Increases with every change of the cache. Used for memoization. */
   get version(): number {
     return this.state.store.version;
   }
@@ -100,7 +99,7 @@ export class Informer<T extends KubeObject> implements Part {
     this.#listeners.push(handler);
   }
 
-  /** Is called when the first list is in the cache. */
+  /** Registers a callback for when the first list is in the cache. */
   onSynced(f: () => void): void {
     this.#onSynced.push(f);
   }
@@ -109,27 +108,27 @@ export class Informer<T extends KubeObject> implements Part {
     return this.state.store.get(key)?.object;
   }
 
-  /** All objects in key order. */
+  /** Returns all objects in key order. */
   list(): T[] {
     const out: T[] = [];
     this.state.store.forEach((c) => void out.push(c.object));
     return out;
   }
 
-  /** Objects whose indexer answers a value, in key order. */
+  /** Returns the objects with this value in an index, in key order. */
   byIndex(index: string, value: string): T[] {
     const keys = this.#indexes.get(index)?.get(value);
     if (!keys) return [];
     return [...keys].sort().map((k) => this.state.store.get(k)!.object);
   }
 
-  /** Entry and root that made the object as it is in the cache. */
+  /** Returns entry and root that made the object as it is in the cache. */
   causeOf(key: string): { readonly cause: number; readonly root: number } {
     const { cause = 0, root = 0 } = this.state.store.get(key) ?? {};
     return { cause, root };
   }
 
-  /** Calls `f` for the objects of a namespace in key order, until it answers false. */
+  /** Calls `f` for the objects of a namespace in key order, until it returns false. */
   eachIn(namespace: string, f: (o: T) => boolean | void): void {
     // '0' follows '/'.
     this.state.store.range(`${namespace}/`, `${namespace}0`, (c) => f(c.object));
@@ -147,7 +146,7 @@ export class Informer<T extends KubeObject> implements Part {
     this.#list();
   }
 
-  /** Gives the watch up and forgets everything; nobody is told. */
+  /** Cancels the watch and clears the cache without calling handlers. */
   stop(): void {
     if (this.state.request > 0) this.#api.cancel(this.state.request);
     this.#reset();
@@ -171,7 +170,7 @@ export class Informer<T extends KubeObject> implements Part {
     this.state.store.forEach((c, key) => this.#index(key, undefined, c.object));
   }
 
-  /** Never back in time: a list is at least as new as what is known. */
+  /** Lists at a version at least as new as the cache, so that it never goes back in time. */
   #list(): void {
     const { path, query } = this.options;
     const known = this.state.resourceVersion === '' ? '0' : this.state.resourceVersion;
@@ -206,7 +205,7 @@ export class Informer<T extends KubeObject> implements Part {
     } else this.#retry();
   }
 
-  /** What the list no longer has was deleted while nobody watched. */
+  /** Replaces the cache; objects missing from the list were deleted between watches. */
   #replace(items: readonly T[]): void {
     const keys = new Set(items.map(keyOfObject));
     for (const key of this.state.store.keys()) {
@@ -315,7 +314,7 @@ function removeKey(index: Map<string, Set<string>>, value: string, key: string):
 
 const typed = new WeakMap<KubeObject, KubeObject>();
 
-/** An item of a list as a watch would tell it: items do not repeat their list's type. */
+/** Adds kind and apiVersion to a list item, as in a watch event. */
 function withType<T extends KubeObject>(item: T, { kind = '', apiVersion }: ObjectList): T {
   if (item.kind !== undefined || apiVersion === undefined) return item;
   let o = typed.get(item);

@@ -6,7 +6,7 @@ import { PMap } from '../sim/PMap.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
 import { MINUTE } from '../sim/time.ts';
 
-/** Series are written again this often, and given up after this long without a repetition. */
+/** Interval at which a series is rewritten, and the idle time after which it ends. */
 const REFRESH_US = 30 * MINUTE;
 const FINISH_US = 6 * MINUTE;
 
@@ -29,10 +29,11 @@ interface Known {
 }
 
 /**
- * Writes events of events.k8s.io: the first of a sort at once, the second as the beginning of a
+ * Writes events of events.k8s.io: the first occurrence at once, the second as the beginning of a
  * series, further ones are counted and written every 30 minutes and when 6 minutes pass without
- * one. The sort is all but the note. They are written through the core/v1 path, which stores the
- * same object. Models: client-go tools/events/event_broadcaster.go
+ * one. Events that differ only in the note count as the same. They are written through the core/v1
+ * path, which stores the same object.
+ * Models: client-go tools/events/event_broadcaster.go
  */
 export class SeriesRecorder implements Part {
   readonly state = {

@@ -31,8 +31,8 @@ interface Later {
 const NEW: Item = { dirty: false, processing: false, failures: 0, cause: 0, root: 0 };
 
 /**
- * A queue of keys: a key added twice is worked on once, one added while it is worked on comes once
- * more afterwards, failures come back later and later. A key keeps its newest cause.
+ * A queue of keys. A key added twice is processed once; a key added during its processing is
+ * processed again afterwards; failures are retried with back-off. A key keeps its newest cause.
  * Models: client-go util/workqueue
  */
 export class WorkQueue implements Part {
@@ -40,7 +40,7 @@ export class WorkQueue implements Part {
     items: new PMap<string, Item>(),
     /** Keys in the order in which they wait. */
     waiting: new PMap<number, string>(),
-    /** When a key that was added for later comes; the earliest counts. */
+    /** Due time of each delayed key; the earliest wins. */
     delayed: new PMap<string, SimTime>(),
     seq: 0,
     busy: 0,
@@ -75,12 +75,12 @@ export class WorkQueue implements Part {
     s.scheduled = false;
   }
 
-  /** Adds a key, because of what the present step was caused by. */
+  /** Adds a key with the cause of the current step. */
   add(key: string): void {
     this.#add(key, this.#actor.sim.cause, this.#actor.sim.root);
   }
 
-  /** Adds a key after a while; a key that waits already comes at the earlier time. */
+  /** Adds a key after a delay; if it is already delayed, the earlier time wins. */
   addAfter(key: string, delayUs: number): void {
     const { cause, root } = this.#actor.sim;
     if (delayUs <= 0) {
@@ -109,7 +109,7 @@ export class WorkQueue implements Part {
     this.addAfter(key, delay);
   }
 
-  /** Forgets the failures of a key. */
+  /** Resets a key's failure count. */
   forget(key: string): void {
     const item = this.state.items.get(key);
     if (item && item.failures > 0) this.state.items.set(key, { ...item, failures: 0 });
@@ -119,7 +119,7 @@ export class WorkQueue implements Part {
     return this.state.items.get(key)?.failures ?? 0;
   }
 
-  /** A key's work is finished. */
+  /** Marks a key as processed. */
   done(key: string): void {
     const s = this.state;
     const item = s.items.get(key);

@@ -33,14 +33,14 @@ import { TTLController } from './ttl/TTLController.ts';
 import { TTLAfterFinishedController } from './ttlafterfinished/TTLAfterFinishedController.ts';
 import { TaintEvictionController } from './tainteviction/TaintEvictionController.ts';
 
-/** From filled informers to working controllers: they look at their caches each 100 ms. */
+/** Delay from synced informers to running controllers, which poll their caches every 100 ms. */
 const START_US = 100 * MS;
 
 /**
  * The process `<machine>/kube-controller-manager`: an election, and for the leader one set of
  * shared informers and the controllers, each with a client of its own.
- * Models: cmd/kube-controller-manager/app/controllermanager.go; a process that loses its lease
- * ends in Kubernetes and is started anew, ours stands by at once.
+ * Models: cmd/kube-controller-manager/app/controllermanager.go; a process that loses its lease ends
+ * in Kubernetes and restarts; ours goes to standby at once.
  */
 export class ControllerManager extends Actor implements Part {
   readonly state = { working: false };
@@ -49,7 +49,7 @@ export class ControllerManager extends Actor implements Part {
   readonly #informers: Informers;
   readonly #controllers: readonly Controller[];
 
-  /** `server` answers the API server on the same machine; `clusterCIDR`: --cluster-cidr. */
+  /** `server` returns the API server on the same machine; `clusterCIDR`: --cluster-cidr. */
   constructor(
     sim: Simulation,
     machine: string,

@@ -66,7 +66,7 @@ function reviveAll(c: Cluster): void {
   }
 }
 
-/** The whole wish is there, and nothing of the past. */
+/** Expects that the desired state is reached and no old replicas remain. */
 function expectSettled(c: Cluster, image: string, replicas: number): void {
   const d = get(c, `${APPS}/deployments/web`) as Deployment;
   expect(d.status).toMatchObject({

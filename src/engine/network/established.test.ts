@@ -20,7 +20,7 @@ function pod(c: Cluster, name: string, labels: object, container: object, node: 
   post(c, PODS, { metadata: { name, labels }, spec: { nodeName: node, containers } });
 }
 
-/** `web-0` … `web-2` behind a Service, under a load of connections that are kept, so many that each has some. */
+/** `web-0` … `web-2` behind a Service, with enough keep-alive connections that each has some. */
 function underLoad(mode: ClusterProxyMode): Cluster {
   const c = networked(41);
   c.command({ do: 'proxyMode', mode });
@@ -46,7 +46,7 @@ function endpoints(calls: readonly LoadCall[]): ReadonlySet<string> {
   return new Set(calls.map((x) => x.endpoint));
 }
 
-/** Connections to port 80 that the client's node tracks as standing, by the endpoint's address. */
+/** Returns the endpoint addresses of the client node's established connections to port 80. */
 function standing(c: Cluster): readonly string[] {
   const all = c.kernels[1]!.kernel.conntrack.list(c.sim.now);
   const own = all.filter((x) => x.state === 'ESTABLISHED' && x.reply.sport === 80);
@@ -58,7 +58,7 @@ function stored(c: Cluster, key: string): object {
   return (kv!.value as Pod).spec!;
 }
 
-/** Takes a Pod out of its Service, and lets it run on. Answers its address. */
+/** Removes a Pod from its Service but keeps it running. Returns its address. */
 function relabelled(c: Cluster, name: string): string {
   const path = `${PODS}/${name}`;
   const headers = { 'content-type': 'application/merge-patch+json' };

@@ -141,7 +141,7 @@ describe('[PX14] modes of one cluster', () => {
     for (const s of ['rr', 'wrr', 'lc', 'wlc', 'sed', 'nq'] as const) {
       expect([s, ...spread(s)]).toEqual([s, 10, 10, 10, 10]);
     }
-    // By the client's address, and by the Service's: all to one.
+    // Hashing the client's or the Service's address sends everything to one endpoint.
     for (const s of ['sh', 'dh'] as const) expect([s, ...spread(s)]).toEqual([s, 40]);
     // By the client's address and port.
     expect(spread('mh').length).toBeGreaterThan(1);
@@ -200,7 +200,7 @@ describe('[PX14] modes of one cluster', () => {
       const annotations = { 'kubectl.kubernetes.io/restartedAt': `${c.sim.now}` };
       const spec = { template: { metadata: { annotations } } };
       patch(c, 'apis/apps/v1', 'daemonsets', { spec });
-      // Long enough for tracked attempts to be forgotten, too.
+      // Long enough for tracked attempts to expire, too.
       run(c, 130);
     };
     const modes = (): ReadonlySet<string> =>

@@ -70,7 +70,7 @@ function natOf(r: NodeRules): IptablesKernel['nat'] {
   return r.tables.nat;
 }
 
-/** A connection attempt and, when somebody got it, the way back. */
+/** Sends a connection attempt and, if it was delivered, the response. */
 function roundTrip(c: Cluster, origin: Origin, t: Tuple) {
   const there = fly(c, origin, t, 'open');
   const { end } = there;

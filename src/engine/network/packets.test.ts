@@ -32,7 +32,7 @@ function switchTo(c: Cluster, modes: readonly ClusterProxyMode[]): void {
   expect(c.sim.faults).toEqual([]);
 }
 
-/** Of `PACKETS` probes those for which something is not as it ought to be. */
+/** Sends `PACKETS` probes and returns those that fail the check. */
 function wrong(prober: Prober, check: (p: Probe) => unknown): readonly unknown[] {
   const found: unknown[] = [];
   for (let i = 0; i < PACKETS; i++) {
@@ -56,7 +56,7 @@ function isAnswered(prober: Prober, { attempt, origin, packet }: Probe, there: F
   return isHome && JSON.stringify(back.packet) === JSON.stringify(reversed(packet));
 }
 
-/** What a node's rules make of a packet, chance falls by its port. */
+/** Returns the rules' verdict on a packet; its port determines random choices. */
 function verdict(c: Cluster, rules: NodeRules, p: Probe): string {
   const n = netfilterOf(rules, new IpvsBalancer());
   const { from, judge, machine } = p.attempt;

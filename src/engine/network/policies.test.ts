@@ -46,7 +46,7 @@ function field(o: ClientOutput, name: string): string {
   return new RegExp(`^${name}: (.*)$`, 'm').exec(o.stdout)?.[1] ?? `exit ${o.exit}`;
 }
 
-/** Who answered each of twelve requests; `exit 28` for nobody. */
+/** Returns the hosts that responded to twelve requests; `exit 28` for a timeout. */
 function answerers(c: Cluster, from: TrafficFrom, to: string): ReadonlySet<string> {
   return new Set(Array.from({ length: 12 }, () => field(curl(c, from, to), 'Hostname')));
 }

@@ -67,7 +67,7 @@ function reasons(c: Cluster): readonly string[] {
   return [...new Set(all.filter((r) => r.startsWith('Topology')))].sort();
 }
 
-/** Who answers requests from a node. */
+/** Returns the Pods that respond to requests from a node. */
 function answerers(c: Cluster, node: string): readonly string[] {
   const { clusterIP } = (stored(c, '/registry/services/default/web') as Service).spec!;
   const from = { at: 'node', name: node } as const;
@@ -100,7 +100,7 @@ describe.each(['iptables', 'nftables', 'ipvs'] as const)(
       });
       expect(answerers(c, 'worker-1')).toEqual(['worker-1', 'worker-4']);
       expect(answerers(c, 'worker-2')).toEqual(['worker-2']);
-      // A node without a zone takes all.
+      // A node without a zone uses all endpoints.
       expect(answerers(c, 'cp-1')).toEqual(ALL);
     });
 

@@ -1,9 +1,9 @@
 import { DEPTH_MAX, TOO_DEEP } from './depth.ts';
 
-/** Text that is no JSON, with the words of Go's encoding/json. */
+/** Invalid JSON, with the message of Go's encoding/json. */
 export class JsonSyntaxError extends Error {}
 
-/** What a JSON text holds. */
+/** The result of parsing JSON. */
 export interface ParsedJson {
   readonly value: unknown;
   /** Paths of repeated keys, in the text's order; the last value counts. */
@@ -39,8 +39,8 @@ function shown(c: string): string {
 }
 
 /**
- * Reads JSON as Go does: its error texts, and the keys that stand twice. Used for text that came
- * from outside; bodies of components are decoded already.
+ * Parses JSON with Go's error messages, and reports duplicate keys. Used for text that came from
+ * outside; bodies of components are decoded already.
  * Models: encoding/json scanner, sigs.k8s.io/json UnmarshalStrict
  */
 export function parseGoJson(text: string): ParsedJson {
@@ -219,7 +219,7 @@ function setOwn(out: Record<string, unknown>, key: string, value: unknown): void
   } else out[key] = value;
 }
 
-/** Why a text is no JSON object, in Go's words; undefined when it is one (or null). */
+/** Returns Go's error when a text is neither a JSON object nor null, otherwise undefined. */
 export function mapError(text: string): string | undefined {
   try {
     const { value } = parseGoJson(text);

@@ -14,7 +14,7 @@ export function defaultRoleRef(r: RoleRef): RoleRef {
   return r.apiGroup ? r : { ...r, apiGroup: RBAC_GROUP };
 }
 
-/** Mistakes of an RBAC object's name: it may hold anything that a path segment may. */
+/** Validates an RBAC object's name, which may be any valid path segment. */
 export function pathSegmentName(name: string): readonly string[] {
   if (name === '.' || name === '..') return [`may not be '${name}'`];
   return ['/', '%'].filter((c) => name.includes(c)).map((c) => `may not contain '${c}'`);

@@ -94,7 +94,7 @@ export function validateBinding(o: Bound, namespaced: boolean): readonly FieldEr
   return out;
 }
 
-/** The role of a binding stays. Models: ValidateRoleBindingUpdate */
+/** Validates an update; a binding's role is immutable. Models: ValidateRoleBindingUpdate */
 export function validateBindingUpdate(
   o: Bound,
   old: Bound,

@@ -9,24 +9,24 @@ import type { ClientLimits } from './ControllerClient.ts';
 import { ControllerClient, MERGE, STRATEGIC } from './ControllerClient.ts';
 import { reference } from './reference.ts';
 
-/** A key under work: requests whose answers are awaited, and whether one of them failed. */
+/** A key being processed: its pending requests, and whether one of them failed. */
 interface Turn {
   readonly open: number;
   readonly failed: boolean;
 }
 
-/** What becomes of a request's answer. */
+/** The handling of a request's response. */
 export interface Then<D = unknown> {
   /** Handler that gets the answer as a `Step` when it succeeded or its code is tolerated. */
   readonly then?: string;
-  /** Handler that gets any other answer; the key comes back later in any case. */
+  /** Handler for any other response; the key is retried in any case. */
   readonly failed?: string;
   readonly data?: D;
   /** Codes that are no failure: 404 of a deletion, 409 of a creation. */
   readonly tolerate?: readonly number[];
 }
 
-/** What a continuation gets. */
+/** The argument of a continuation. */
 export interface Step<D = unknown> {
   readonly key: string;
   readonly response: ApiResponse;
@@ -37,13 +37,13 @@ interface Asked extends Then {
   readonly key: string;
 }
 
-/** How a controller presents itself. */
+/** A controller's identity and settings. */
 export interface ControllerOptions<S extends object> {
   /** Name of its part, as `kube-controller-manager --controllers` writes it. */
   readonly name: string;
   /** Service account in kube-system; the audit's actor. */
   readonly account: string;
-  /** Source of its events; absent: the account. */
+  /** Source of its events; the account when absent. */
   readonly component?: string;
   /** Keys worked on at a time: `--concurrent-…-syncs`. */
   readonly workers: number;
@@ -57,9 +57,9 @@ export interface ControllerOptions<S extends object> {
 }
 
 /**
- * The runner that all controllers share: event handlers add keys, `sync` does the work for one
- * key, a key is finished when all requests of its sync are answered, and comes back later when one
- * of them failed. A controller works only while its process leads and its informers are filled.
+ * The runner that all controllers share: event handlers add keys, `sync` does the work for one key,
+ * a key is finished when all requests of its sync are answered, and is retried when one of them
+ * failed. A controller works only while its process leads and its informers have synced.
  * Models: pkg/controller/replicaset/replica_set.go processNextWorkItem
  */
 export abstract class Controller<S extends object = object> implements Part {
@@ -94,13 +94,13 @@ export abstract class Controller<S extends object = object> implements Part {
     });
   }
 
-  /** Brings the cluster nearer to what the object under the key wants. */
+  /** Reconciles the object with this key. */
   protected abstract sync(key: string): void;
 
-  /** A sync was broken off by an exception: forgets what it still expects to see. */
+  /** Called when an exception aborted a sync, to clear its expectations. */
   protected abandoned(_key: string): void {}
 
-  /** Informers are filled and the process leads: look at everything once. */
+  /** Called when the informers have synced and the process leads, to process all objects once. */
   protected abstract begin(): void;
 
   onStart(): void {
@@ -108,24 +108,24 @@ export abstract class Controller<S extends object = object> implements Part {
     for (const v of Object.values(this.state)) if (v instanceof PMap) v.clear();
   }
 
-  /** Works from now on. */
+  /** Starts processing. */
   activate(): void {
     this.state.active = true;
     this.begin();
   }
 
-  /** Forgets everything; answers under way come to nothing. */
+  /** Clears all state; pending responses are ignored. */
   deactivate(): void {
     this.onStart();
     this.queue.onStart();
   }
 
-  /** Works now. */
+  /** Whether the controller is processing. */
   get active(): boolean {
     return this.state.active;
   }
 
-  /** Adds a key because of what the present step was caused by. */
+  /** Adds a key with the cause of the current step. */
   protected enqueue(key: string): void {
     if (this.state.active) this.queue.add(key);
   }
@@ -134,7 +134,7 @@ export abstract class Controller<S extends object = object> implements Part {
     if (this.state.active) this.queue.addAfter(key, Math.max(0, delayUs));
   }
 
-  /** A request of the present sync: the key is not finished before its answer. */
+  /** Sends a request for the current sync; the key is not finished before its response. */
   protected ask(key: string, request: Parameters<ControllerClient['request']>[0], t?: Then): void {
     const turn = this.state.turns.get(key) ?? { open: 0, failed: false };
     this.state.turns.set(key, { ...turn, open: turn.open + 1 });
@@ -149,23 +149,23 @@ export abstract class Controller<S extends object = object> implements Part {
     this.ask(key, { method: 'PUT', path, body }, t);
   }
 
-  /** Merge patch. */
+  /** Sends a merge patch. */
   protected patch(key: string, path: string, body: unknown, t?: Then): void {
     this.ask(key, { method: 'PATCH', path, body, headers: { 'content-type': MERGE } }, t);
   }
 
-  /** Strategic merge patch. */
+  /** Sends a strategic merge patch. */
   protected strategicPatch(key: string, path: string, body: unknown, t?: Then): void {
     this.ask(key, { method: 'PATCH', path, body, headers: { 'content-type': STRATEGIC } }, t);
   }
 
-  /** A deletion; an object that is gone already is no failure. */
+  /** Sends a DELETE; an object that is already gone is not a failure. */
   protected remove(key: string, path: string, options?: unknown, t?: Then): void {
     const request = { method: 'DELETE', path, ...(options === undefined ? {} : { body: options }) };
     this.ask(key, request, { tolerate: [404], ...t });
   }
 
-  /** The present sync failed: the key comes back later. */
+  /** Marks the current sync as failed, so that the key is retried. */
   protected fail(key: string): void {
     const turn = this.state.turns.get(key);
     if (turn) this.state.turns.set(key, { ...turn, failed: true });
@@ -197,7 +197,7 @@ export abstract class Controller<S extends object = object> implements Part {
   }
 
   /**
-   * Takes a step of a sync. After an exception the key comes back later, and other keys go on.
+   * Runs a step of a sync. After an exception the key is retried; other keys continue.
    * Models: apimachinery pkg/util/runtime HandleCrash, with ReallyCrash off
    */
   #contain(key: string, step: () => void): void {

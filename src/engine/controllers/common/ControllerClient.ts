@@ -3,7 +3,10 @@ import type { ApiClient, ClientRequest } from '../../client/ApiClient.ts';
 import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { SECOND } from '../../sim/time.ts';
 
-/** Requests a second and at once. Models: pkg/controller/apis/config/v1alpha1/defaults.go */
+/**
+ * Client rate limit: requests per second and burst.
+ * Models: pkg/controller/apis/config/v1alpha1/defaults.go
+ */
 const QPS = 20;
 const BURST = 30;
 
@@ -11,7 +14,7 @@ const BURST = 30;
 export const MERGE = 'application/merge-patch+json';
 export const STRATEGIC = 'application/strategic-merge-patch+json';
 
-/** Multiples of the process's QPS and burst that some controllers ask for. */
+/** Multiples of the process's QPS and burst that some controllers use. */
 export interface ClientLimits {
   readonly qps?: number;
   readonly burst?: number;
@@ -90,7 +93,7 @@ export class ControllerClient implements Part {
     this.request({ method: 'POST', path, body }, then, data);
   }
 
-  /** Merge patch. */
+  /** Sends a merge patch. */
   patch(path: string, body: unknown, then: string, data?: unknown): void {
     const headers = { 'content-type': MERGE };
     this.request({ method: 'PATCH', path, body, headers }, then, data);

@@ -3,7 +3,7 @@ import { PMap } from '../../sim/PMap.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { MINUTE } from '../../sim/time.ts';
 
-/** What is never observed is given up after this time. */
+/** Time after which unmet expectations expire. */
 const TIMEOUT_US = 5 * MINUTE;
 
 interface Expected {
@@ -14,8 +14,8 @@ interface Expected {
 }
 
 /**
- * What a controller has asked for and its informer has not shown yet: until then the cache is
- * stale and the controller must not act on it again.
+ * Creations and deletions that a controller requested but its informer has not observed yet. Until
+ * then the cache is stale and the controller must not act on it again.
  * Models: pkg/controller/controller_utils.go UIDTrackingControllerExpectations
  */
 export class Expectations implements Part {
@@ -47,18 +47,18 @@ export class Expectations implements Part {
     this.state.expected.set(key, { adds: 0, deletions: names, at: this.#actor.now });
   }
 
-  /** Both at once, as a DaemonSet does. */
+  /** Expects creations and deletions together, as a DaemonSet does. */
   expect(key: string, adds: number, deletions: readonly string[]): void {
     this.state.expected.set(key, { adds, deletions, at: this.#actor.now });
   }
 
-  /** A creation was seen, or failed. */
+  /** Records that a creation was seen, or failed. */
   creationObserved(key: string): void {
     const e = this.state.expected.get(key);
     if (e && e.adds > 0) this.state.expected.set(key, { ...e, adds: e.adds - 1 });
   }
 
-  /** A deletion was seen, or failed. */
+  /** Records that a deletion was seen, or failed. */
   deletionObserved(key: string, name: string): void {
     const e = this.state.expected.get(key);
     if (!e?.deletions.includes(name)) return;

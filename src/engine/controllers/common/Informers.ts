@@ -13,7 +13,7 @@ function byController(o: KubeObject): readonly string[] {
   return uid === undefined ? [] : [uid];
 }
 
-/** Orphans of a namespace: whom a controller may adopt. */
+/** Indexes orphans, which a controller may adopt, by namespace. */
 function byOrphanage(o: KubeObject): readonly string[] {
   return controllerOf(o) ? [] : [o.metadata?.namespace ?? ''];
 }
@@ -35,8 +35,9 @@ function collectionPath(k: Kind): string {
 }
 
 /**
- * The informers that the controllers of one process share: one a resource, started when the
- * process leads. Models: client-go informers/factory.go SharedInformerFactory
+ * The informers that the controllers of one process share: one per resource, started when the
+ * process leads.
+ * Models: client-go informers/factory.go SharedInformerFactory
  */
 export class Informers {
   readonly #actor: Actor;
@@ -70,13 +71,13 @@ export class Informers {
     return informer as unknown as Informer<T>;
   }
 
-  /** Every resource holds its first list. */
+  /** Whether all informers have synced. */
   get synced(): boolean {
     for (const i of this.#all.values()) if (!i.synced) return false;
     return true;
   }
 
-  /** Is called whenever one more is filled. */
+  /** Registers a callback for each informer that syncs. */
   onSynced(f: () => void): void {
     for (const i of this.#all.values()) i.onSynced(f);
   }

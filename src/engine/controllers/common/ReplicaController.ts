@@ -24,14 +24,14 @@ import { countPods, newStatus } from './replicaStatus.ts';
 /** Pods made or deleted in one sync at most. */
 const BURST = 500;
 
-/** What tells the two kinds apart. */
+/** The differences between ReplicaSets and ReplicationControllers. */
 export interface ReplicaKind {
   /** `replicaset-controller`: service account and source of Events. */
   readonly name: string;
   readonly version: string;
   readonly kind: 'ReplicaSet' | 'ReplicationController';
   readonly resource: string;
-  /** The status counts Pods that end. */
+  /** Whether the status counts terminating Pods. */
   readonly countsTerminating: boolean;
 }
 
@@ -71,9 +71,9 @@ function selectorOf(rs: Replicated): LabelSelector | undefined {
 }
 
 /**
- * Keeps as many Pods as a ReplicaSet or a ReplicationController asks for.
- * Models: pkg/controller/replicaset/replica_set.go; adopts without asking the API again whether the
- * owner still lives
+ * Keeps the desired number of Pods of a ReplicaSet or ReplicationController. Adopts without
+ * re-reading the owner from the API.
+ * Models: pkg/controller/replicaset/replica_set.go
  */
 export abstract class ReplicaController extends Controller<Own> {
   readonly #kind: ReplicaKind;
@@ -156,7 +156,7 @@ export abstract class ReplicaController extends Controller<Own> {
     this.#claim(key, rs);
   }
 
-  /** Sorts the Pods; adopts orphans that match, lets go those that match no more. */
+  /** Classifies the Pods; adopts matching orphans and releases Pods that no longer match. */
   #claim(key: string, rs: Replicated): void {
     const active: Pod[] = [];
     const adopting: Pod[] = [];
@@ -304,7 +304,7 @@ export abstract class ReplicaController extends Controller<Own> {
     this.#lookAgain(key, data);
   }
 
-  /** Ready Pods that are not available yet will be. */
+  /** Requeues the key for when a ready Pod becomes available. */
   #lookAgain(key: string, c: Counts): void {
     if (c.ready !== c.available && c.nextUs !== undefined) this.enqueueAfter(key, c.nextUs);
   }

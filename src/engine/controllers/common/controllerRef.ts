@@ -29,7 +29,7 @@ export function adoptPatch(owner: KubeObject, orphan: KubeObject, finalizer?: st
   };
 }
 
-/** Strategic merge patch by which a controller lets an object go. */
+/** Strategic merge patch by which a controller releases an object. */
 export function releasePatch(owner: KubeObject, o: KubeObject, finalizer?: string): unknown {
   return {
     metadata: {
@@ -40,7 +40,7 @@ export function releasePatch(owner: KubeObject, o: KubeObject, finalizer?: strin
   };
 }
 
-/** What claiming does about one object. */
+/** The result of claiming one object. */
 export type Claim = 'ours' | 'adopt' | 'release' | 'none';
 
 /**

@@ -1,6 +1,9 @@
 import { NAME_ALPHABET } from '../../api/meta/names.ts';
 
-/** Letters by which a name carries a number. Models: apimachinery/pkg/util/rand SafeEncodeString */
+/**
+ * Encodes a number's text with the alphabet of generated names.
+ * Models: apimachinery/pkg/util/rand SafeEncodeString
+ */
 function safeEncode(text: string): string {
   let out = '';
   for (let i = 0; i < text.length; i++) {

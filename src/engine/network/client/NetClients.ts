@@ -17,23 +17,23 @@ import type { TaskRequest } from './NetRequest.ts';
 import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
 import type { Then } from './Then.ts';
 
-/** A name server is waited for, and asked so often. Models: resolv.conf(5) timeout, attempts */
+/** Timeout and number of attempts of a DNS query. Models: resolv.conf(5) timeout, attempts */
 const DNS_WAIT_US = 5 * SECOND;
 const DNS_ATTEMPTS = 2;
 const DNS_PORT = 53;
 
 /**
- * Waits for an answer to a SYN before it is sent again: the kernel's default gives up after 135 s.
+ * Retransmission timeouts of a SYN: the kernel's default gives up after 135 s.
  * Models: linux net.ipv4.tcp_syn_retries = 6, tcp_syn_linear_timeouts = 4; timers are 3 % late
  */
 const SYN_WAITS_US: readonly number[] = [1, 1, 1, 1, 1, 2, 4, 8, 16, 32, 64].map(
   (s) => (s * SECOND * 103) / 100,
 );
 
-/** Nobody answers ARP: three questions, then the host is unreachable. */
+/** Time for three unanswered ARP requests, after which the host is unreachable. */
 const ARP_US = 3_060_000;
 
-/** What a client program is given. */
+/** The input of a client program. */
 export interface NewTask {
   readonly request: TaskRequest;
   readonly source: Source;
@@ -41,7 +41,7 @@ export interface NewTask {
   readonly then: Then;
 }
 
-/** What `then` is called with. */
+/** The argument of the handler `then`. */
 export interface Finished {
   readonly task: number;
   readonly data: unknown;
@@ -58,8 +58,8 @@ interface Transmission {
 }
 
 /**
- * Client programs at work on a machine: they resolve names by the search path, connect, send a
- * request, wait, try again, all as packets of their kernel.
+ * Runs a machine's client programs: they resolve names by the search path, connect, send a request,
+ * wait and retry, all with packets through the kernel.
  * Models: glibc resolv/res_query.c, linux net/ipv4/tcp_timer.c
  */
 export class NetClients implements Part {
@@ -90,7 +90,7 @@ export class NetClients implements Part {
     if (how === 'power') this.state.tasks.clear();
   }
 
-  /** Begins a client program; `then` is told when it ends. Answers its number. */
+  /** Starts a client program and returns its id. Calls `then` when it ends. */
   begin(n: NewTask): number {
     this.#kernel.touched();
     const id = this.state.next++;
@@ -122,20 +122,20 @@ export class NetClients implements Part {
     return id;
   }
 
-  /** The program was killed: nothing more comes of it. */
+  /** Cancels a killed program; no handler is called. */
   cancel(id: number): void {
     this.#kernel.touched();
     this.state.tasks.delete(id);
   }
 
-  /** Whether a connection that was dialled still stands, and nothing is asked on it. */
+  /** Whether a dialled connection is open and idle. */
   isOpen(id: number): boolean {
     return this.state.tasks.get(id)?.phase === 'open';
   }
 
   /**
-   * Sends a request on a connection that was dialled; `then` is told what came of it, after
-   * `maxTimeUs` at the latest (0: whenever). The server ends the connection after the last one.
+   * Sends a request on a dialled connection. Calls `then` with the result, after `maxTimeUs` at the
+   * latest (0 for no limit). The server closes the connection after the `last` request.
    */
   write(id: number, line: HttpRequestLine, then: Then, maxTimeUs = 0, last = false): void {
     this.#kernel.touched();
@@ -148,7 +148,7 @@ export class NetClients implements Part {
     this.#actor.after(maxTimeUs, 'clients.overdue', late);
   }
 
-  /** Ends a connection that was dialled: the other side hears of it. */
+  /** Closes a dialled connection and notifies the peer. */
   close(id: number): void {
     this.#kernel.touched();
     const t = this.state.tasks.get(id);
@@ -190,7 +190,7 @@ export class NetClients implements Part {
     return { ...o, origin, costs: t.costs };
   }
 
-  /** Asks a name server for the first of the names: IPv4 and IPv6 addresses at once. */
+  /** Queries a name server for the first name: IPv4 and IPv6 addresses in parallel. */
   #ask(id: number, old: NetTask): void {
     const name = old.names[0];
     if (name === undefined || old.server === '') return this.#end(id, old, 'not found');
@@ -221,7 +221,7 @@ export class NetClients implements Part {
     this.#notDelivered(id, t, f);
   }
 
-  /** What the sender hears of a packet that nobody got. */
+  /** Reports an undelivered packet to its sender. */
   #notDelivered(id: number, t: NetTask, f: Flight): void {
     const { end } = f;
     if (end.end !== 'rejected' && end.end !== 'unreachable') return;
@@ -236,7 +236,7 @@ export class NetClients implements Part {
   #current(r: Returned): NetTask | undefined {
     const t = this.state.tasks.get(r.task);
     if (!t || t.round !== r.round) return undefined;
-    // An answer that bears another address than the one asked belongs to no socket.
+    // A response from another address than the requested one matches no socket.
     const asked = t.phase === 'resolve' ? t.server : t.ip;
     return r.from === undefined || r.from === asked ? t : undefined;
   }
@@ -310,7 +310,7 @@ export class NetClients implements Part {
     this.#transmit({ task: id, round: t.round, method, line, tries: 0 });
   }
 
-  /** Sends a request; as long as nobody gets it, again. */
+  /** Sends a request and retransmits it until it is delivered. */
   #transmit(d: Transmission): void {
     const t = this.#current(d);
     if (!t || !('host' in t.request)) return;
@@ -348,7 +348,7 @@ export class NetClients implements Part {
     else this.#end(r.task, t, r.why ?? 'refused');
   }
 
-  /** The other side ended the connection, before it answered or while nothing was asked. */
+  /** Handles a close by the peer, before its response or while the connection is idle. */
   #closed(r: Returned): void {
     const t = this.#current(r);
     if (t?.phase === 'exchange') this.#end(r.task, t, 'closed');
@@ -374,7 +374,7 @@ export class NetClients implements Part {
     }
   }
 
-  /** No answer: once more, then it is given up. */
+  /** Retries an unanswered query once, then fails. */
   #dnsFailed(id: number, t: NetTask): void {
     const tries = t.tries + 1;
     if (tries >= DNS_ATTEMPTS || t.request.kind === 'relay') this.#end(id, t, 'dns timeout');
@@ -421,12 +421,12 @@ function arrivedAt(f: Flight, client: ClientRef): Arrived {
   return { packet: f.packet, to, client };
 }
 
-/** busybox's nslookup asks for all names of the search path at once. */
+/** busybox's nslookup queries all names of the search path at once. */
 function asksAtOnce(r: TaskRequest): boolean {
   return r.kind === 'lookup' && r.tool === 'busybox';
 }
 
-/** What is asked together. */
+/** Returns the DNS questions that are sent in parallel. */
 function questionsOf({ names, request }: NetTask): readonly DnsQuestion[] {
   const together = asksAtOnce(request) ? names : names.slice(0, 1);
   return typesOf(request).flatMap((type) => together.map((name) => ({ name, type })));
@@ -437,7 +437,7 @@ function inOrder(t: NetTask): readonly Asked[] {
   return questionsOf(t).map((q) => t.asked.find((a) => a.name === q.name && a.type === q.type)!);
 }
 
-/** Kinds of addresses that a program asks for. */
+/** Returns the record types that a program queries. */
 function typesOf(r: TaskRequest): readonly DnsType[] {
   if (r.kind === 'lookup') return r.types;
   if (r.kind === 'relay') return [r.type];

@@ -1,15 +1,15 @@
 import type { DnsType } from '../dns/Dns.ts';
 import type { Then } from './Then.ts';
 
-/** A fetch over HTTP, as `curl` or `wget` was told to do it. */
+/** An HTTP request from the command line of `curl` or `wget`. */
 export interface HttpRequest {
   readonly kind: 'http';
   readonly tool: 'curl' | 'wget';
   readonly host: string;
-  /** Where `--resolve` says that the host is; '' to ask for it. */
+  /** The host's address from `--resolve`; '' to look it up. */
   readonly address: string;
   readonly port: number;
-  /** IPv6 addresses are not asked for. */
+  /** Skips the query for IPv6 addresses. */
   readonly ipv4Only: boolean;
   readonly path: string;
   readonly method: 'GET' | 'HEAD';
@@ -18,9 +18,9 @@ export interface HttpRequest {
   readonly quiet: boolean;
   /** Headers are printed too. */
   readonly include: boolean;
-  /** The connection is told about, too. */
+  /** Prints details of the connection too. */
   readonly verbose?: boolean;
-  /** Where the body goes: '' to standard output. */
+  /** Output file for the body; '' for standard output. */
   readonly file: string;
   readonly writeOut: string;
   /** Codes of 400 and more are a failure. */
@@ -30,12 +30,12 @@ export interface HttpRequest {
   readonly maxTimeUs: number;
 }
 
-/** A look-up, as `nslookup` (BIND's or busybox's) or `dig` was told to do it. */
+/** A DNS lookup from the command line of `nslookup` (BIND's or busybox's) or `dig`. */
 export interface LookupRequest {
   readonly kind: 'lookup';
   readonly tool: 'nslookup' | 'busybox' | 'dig';
   readonly name: string;
-  /** What is asked for, all at once. */
+  /** Record types, queried in parallel. */
   readonly types: readonly DnsType[];
   /** '' for that of resolv.conf. */
   readonly server: string;
@@ -47,12 +47,12 @@ export interface LookupRequest {
   readonly search: boolean;
 }
 
-/** What a client program is to do. */
+/** The request of a client program. */
 export type NetRequest = HttpRequest | LookupRequest;
 
 /**
- * A connection that a process of the node opens for itself. It is told when it stands, and may
- * then send one request on it.
+ * A connection that a node process opens for itself. The process is notified when it is
+ * established, and may then send one request.
  */
 export interface DialRequest {
   readonly kind: 'dial';
@@ -61,11 +61,11 @@ export interface DialRequest {
   readonly connectTimeoutUs: number;
   /** It stays open after an answer, for the next request. */
   readonly keep?: boolean;
-  /** Who is told when the other side ends it while nothing is asked. */
+  /** Handler that is called when the peer closes the idle connection. */
   readonly closed?: Then;
 }
 
-/** A question that a process of the node sends on, once. */
+/** A DNS query that a node process forwards, without retries. */
 export interface RelayRequest {
   readonly kind: 'relay';
   readonly name: string;
@@ -74,7 +74,7 @@ export interface RelayRequest {
   readonly port: number;
 }
 
-/** What a kernel's clients carry out. */
+/** Any request that a kernel's clients run. */
 export type TaskRequest = NetRequest | DialRequest | RelayRequest;
 
 /** A command line that cannot be carried out. */

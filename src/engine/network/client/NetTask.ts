@@ -28,25 +28,25 @@ export type Outcome =
   /** The other side does not speak HTTP. */
   | 'not http';
 
-/** A question that was asked and what came of it. */
+/** A DNS query and its result. */
 export interface Asked {
   readonly name: string;
   readonly type: DnsType;
   readonly answer: DnsAnswer;
   /** µs from question to answer. */
   readonly us: number;
-  /** Its number, and when it was answered. */
+  /** The query's id and the time of its answer. */
   readonly id: number;
   readonly at: SimTime;
 }
 
-/** An answer with what was asked. */
+/** A DNS answer with its question. */
 export interface Heard {
   readonly question: DnsQuestion;
   readonly answer: DnsAnswer;
 }
 
-/** What a client program learned, from which its output is made. */
+/** The result of a client program, from which its output is formatted. */
 export interface Finding {
   readonly outcome: Outcome;
   readonly asked: readonly Asked[];
@@ -57,7 +57,7 @@ export interface Finding {
   readonly response?: HttpResponse;
   /** Where its first packet arrived, after all translation. */
   readonly endpoint?: string;
-  /** A program that says more than one finding can tell: its words, and its exit code. */
+  /** Output and exit code of a program whose output covers more than one result. */
   readonly printed?: { readonly text: string; readonly exit: number };
   /** µs since it began: name resolved, connected, answered or given up. */
   readonly resolvedUs: number;
@@ -65,7 +65,7 @@ export interface Finding {
   readonly totalUs: number;
 }
 
-/** A client program under way. Immutable: another one after each step. */
+/** A running client program. Immutable: each step creates a new value. */
 export interface NetTask {
   readonly request: TaskRequest;
   readonly source: Source;
@@ -73,17 +73,17 @@ export interface NetTask {
   readonly then: Then;
   readonly costs: HopCosts;
   readonly startedAt: number;
-  /** `open`: connected, nothing asked yet. */
+  /** `open` means connected, with no request sent yet. */
   readonly phase: 'resolve' | 'connect' | 'open' | 'exchange';
-  /** Counts packets that are waited for: what belongs to an earlier one is void. */
+  /** Number of the awaited packet; responses to earlier rounds are ignored. */
   readonly round: number;
-  /** Names still to be asked for, the present one first. */
+  /** Names still to be queried, the current one first. */
   readonly names: readonly string[];
   readonly server: string;
   readonly tries: number;
   readonly askedAt: number;
   readonly asked: readonly Asked[];
-  /** Answers about the present name, while others are still waited for. */
+  /** Answers received for the current name, while others are pending. */
   readonly heard: readonly Heard[];
   readonly ip: string;
   /** IP at which its first packet arrived. */

@@ -1,4 +1,4 @@
-/** Who is told when a client program ends: a handler of an actor, with its data. */
+/** The actor's handler to call when a client program ends, with its data. */
 export interface Then {
   readonly actor: number;
   readonly what: string;

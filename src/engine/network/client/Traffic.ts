@@ -7,10 +7,10 @@ import type { Finding } from './NetTask.ts';
 import { clientOutput } from './clientOutput.ts';
 import { parseCommand } from './parseCommand.ts';
 
-/** Results that are kept, the newest. */
+/** Number of most recent results that are kept. */
 const KEPT = 200;
 
-/** A client program that a user had run from somewhere, and what came of it. */
+/** A client program that a user ran, with its origin and result. */
 export interface TrafficResult {
   readonly root: number;
   readonly from: TrafficFrom;
@@ -19,10 +19,10 @@ export interface TrafficResult {
   readonly output: ClientOutput;
 }
 
-/** What travels with such a program until it ends. */
+/** The data that such a program carries until it ends. */
 export type TrafficAsked = Pick<TrafficResult, 'root' | 'from' | 'command'>;
 
-/** Collects what came of client programs that commands began. */
+/** Collects the results of client programs that commands started. */
 export class Traffic implements Part {
   readonly state = { results: new PMap<number, TrafficResult>() };
   readonly handlers: Handlers = { done: (d: Finished) => this.#done(d) };
@@ -31,7 +31,7 @@ export class Traffic implements Part {
     actor.addPart('traffic', this);
   }
 
-  /** What came of a command; undefined: it is under way, or forgotten. */
+  /** Returns a command's result; undefined while it runs or after it was discarded. */
   result(root: number): TrafficResult | undefined {
     return this.state.results.get(root);
   }

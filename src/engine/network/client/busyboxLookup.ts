@@ -24,8 +24,8 @@ function answerText({ name, answer }: Asked): string {
 }
 
 /**
- * What busybox's nslookup prints: the answer to each of its questions, also to those about names of the
- * search path that nobody has. As tried with busybox 1.35.
+ * Formats the output of busybox's nslookup: the answer to each query, including nonexistent names
+ * of the search path. Checked against busybox 1.35.
  */
 export function busyboxOutput(r: LookupRequest, f: Finding): ClientOutput {
   if (f.outcome === 'dns timeout') {

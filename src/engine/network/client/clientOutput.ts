@@ -5,7 +5,7 @@ import { digOutput, nslookupOutput } from './lookupOutput.ts';
 import type { NetRequest } from './NetRequest.ts';
 import type { Finding } from './NetTask.ts';
 
-/** The output of a client program by what it found. */
+/** Formats a client program's result as its output. */
 export function clientOutput(r: NetRequest, f: Finding): ClientOutput {
   if (r.kind === 'lookup') {
     if (r.tool === 'busybox') return busyboxOutput(r, f);

@@ -1,7 +1,7 @@
-/** Client programs that the pretend runtime has. */
+/** Client programs of the simulated runtime. */
 export const CLIENT_PROGRAMS = ['curl', 'wget', 'nslookup', 'dig', 'fortio', 'busybox'] as const;
 
-/** What a client program printed, and how it ended. */
+/** The output and exit code of a client program. */
 export interface ClientOutput {
   readonly stdout: string;
   readonly stderr: string;

@@ -3,7 +3,7 @@ import type { Finding, Outcome } from './NetTask.ts';
 
 const IPV4 = /^\d+\.\d+\.\d+\.\d+$/;
 
-/** Why the kernel gave up a connection that did not come to be. */
+/** The kernel's error messages for a failed connection attempt. */
 const FAILED: Readonly<Partial<Record<Outcome, string>>> = {
   refused: 'Connection refused',
   unreachable: 'Host is unreachable',
@@ -21,8 +21,9 @@ function sent({ method, path, host, port, headers }: HttpRequest): readonly stri
 }
 
 /**
- * What `curl -v` tells of its connection. `headers`: of the answer, if there was one; `error`: what
- * curl ends with. Models: curl 8.14 lib/connect.c, src/tool_cb_dbg.c
+ * Formats the connection log of `curl -v`. `headers` are the response's, if any; `error` is curl's
+ * final error.
+ * Models: curl 8.14 lib/connect.c, src/tool_cb_dbg.c
  */
 export function curlTalk(r: HttpRequest, f: Finding, headers: string, error: string): string {
   const asked = !IPV4.test(r.host) && r.address === '';

@@ -14,7 +14,7 @@ const REASONS: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 };
 
-/** `404 Not Found`. nginx has words of its own for 503. */
+/** Formats a status: `404 Not Found`. nginx has its own reason phrase for 503. */
 function statusText({ status, server }: HttpResponse): string {
   const reason = status === 503 && server === 'nginx' ? 'Service Temporarily Unavailable' : '';
   return `${status} ${reason || (REASONS[status] ?? '')}`.trimEnd();
@@ -52,7 +52,10 @@ function writtenOut(r: HttpRequest, f: Finding): string {
     .replaceAll('\\t', '\t');
 }
 
-/** How curl ends without an answer. Models: curl(1) EXIT CODES, curl 8.14 lib/connect.c */
+/**
+ * Returns curl's exit code and message when there is no response.
+ * Models: curl(1) EXIT CODES, curl 8.14 lib/connect.c
+ */
 function curlError(r: HttpRequest, f: Finding): readonly [number, string] {
   const ms = Math.round(f.totalUs / 1000);
   switch (f.outcome) {
@@ -90,7 +93,7 @@ function curlError(r: HttpRequest, f: Finding): readonly [number, string] {
   }
 }
 
-/** What curl prints; its progress meter is left out. */
+/** Formats curl's output, without the progress meter. */
 export function curlOutput(r: HttpRequest, f: Finding): ClientOutput {
   const after = writtenOut(r, f);
   const { response } = f;
@@ -143,7 +146,7 @@ function wgetError(r: HttpRequest, f: Finding): string {
   }
 }
 
-/** What busybox's wget prints; its progress bar is left out. */
+/** Formats the output of busybox's wget, without the progress bar. */
 export function wgetOutput(r: HttpRequest, f: Finding): ClientOutput {
   const { response } = f;
   const port = r.port === 80 ? '' : `:${r.port}`;

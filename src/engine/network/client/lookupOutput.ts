@@ -21,7 +21,7 @@ function recordLines(r: DnsRecord): readonly string[] {
   }
 }
 
-/** What BIND's nslookup prints. */
+/** Formats the output of BIND's nslookup. */
 export function nslookupOutput(r: LookupRequest, f: Finding): ClientOutput {
   const server = `${f.server}#${r.port}`;
   const timedOut = `;; communications error to ${server}: timed out\n`;
@@ -40,12 +40,12 @@ export function nslookupOutput(r: LookupRequest, f: Finding): ClientOutput {
     return { stdout: `${[...head, text, ''].join('\n')}\n`, stderr: '', exit: 1 };
   }
   const records = f.asked.filter((a) => a.name === last.name).flatMap((a) => a.answer.answers);
-  // An alias is told once, though both questions were answered with it.
+  // An alias is printed once, although both answers contain it.
   const lines = [...new Set(records.map((x) => recordLines(x).join('\n')))];
   return { stdout: `${[...head, ...lines, ''].join('\n')}\n`, stderr: '', exit: 0 };
 }
 
-/** Words at columns that tabs lead to; after one space where the line is longer already. */
+/** Aligns words to columns with tabs; uses one space when the line is already past a column. */
 function columns(words: readonly (readonly [column: number, word: string])[]): string {
   let line = '';
   let used = 0;
@@ -114,7 +114,7 @@ function digAnswer(asked: Asked, r: LookupRequest, server: string): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** What dig prints. */
+/** Formats dig's output. */
 export function digOutput(r: LookupRequest, f: Finding): ClientOutput {
   const last = f.asked.at(-1);
   if (!last) {

@@ -21,7 +21,7 @@ interface Flags {
   readonly unknown: string | undefined;
 }
 
-/** Reads flags: `spec` says by their short name which exist and whether a value follows. */
+/** Parses flags. `spec` maps each short name to whether it takes a value. */
 function readFlags(
   argv: readonly string[],
   spec: Readonly<Record<string, boolean>>,
@@ -195,7 +195,7 @@ function nslookup(argv: readonly string[], tool: 'nslookup' | 'busybox'): NetReq
   }
   const line = argv.join(' ');
   if (name === undefined) return notModelled('nslookup', 'without a name');
-  // busybox knows the search path from the same file as the server, and for names without dots.
+  // busybox uses the search path only with resolv.conf's server, and for names without dots.
   const search = tool === 'nslookup' || (server === '' && !name.includes('.'));
   return lookup(tool, name, types, { server, port: 53, line, short: false, search });
 }

@@ -3,12 +3,12 @@ import { PMap } from '../../sim/PMap.ts';
 import { ipv4Text } from '../netfilter/ranges.ts';
 import { nextAddress, rangeOf } from './hostLocal.ts';
 
-/** What CNI ADD came to. */
+/** The result of CNI ADD. */
 export type CniResult = { readonly ip: string } | { readonly error: string };
 
 /**
- * The CNI plugins of a machine, called by its container runtime: a bridge `cni0`, a veth pair a
- * Pod, addresses of the node's own range. Its notes lie on disk and outlive every process.
+ * The CNI plugins of a machine, called by its container runtime: a bridge `cni0`, one veth pair per
+ * Pod, addresses of the node's own range. Their state is on disk and outlives every process.
  * Models: containernetworking/plugins main/bridge, ipam/host-local
  */
 export class Cni implements Part {
@@ -31,17 +31,20 @@ export class Cni implements Part {
     actor.addPart('cni', this);
   }
 
-  /** What the runtime says of its network; a configuration that only lacks its range will do. */
+  /** The runtime's network readiness; a template that only lacks the range counts as ready. */
   get ready(): boolean {
     return this.#hasTemplate || this.state.podCIDR !== '';
   }
 
-  /** The kubelet told the runtime its node's range. Models: containerd cri UpdateRuntimeConfig */
+  /**
+   * Fills the template with the Pod CIDR that the kubelet sent to the runtime.
+   * Models: containerd cri UpdateRuntimeConfig
+   */
   fillTemplate(podCIDR: string): void {
     if (this.#hasTemplate) this.configure(podCIDR);
   }
 
-  /** The configuration in `/etc/cni/net.d` is written anew. */
+  /** Rewrites the configuration in `/etc/cni/net.d`. */
   configure(podCIDR: string): void {
     if (this.state.podCIDR === podCIDR) return;
     this.#actor.sim.changes(this.#actor);
@@ -65,19 +68,19 @@ export class Cni implements Part {
     return { ip };
   }
 
-  /** CNI DEL: the address is free again. Of one that another sandbox has by now nothing is taken. */
+  /** CNI DEL: releases the address, unless another sandbox has it by now. */
   remove(ip: string, owner: string): void {
     if (this.state.leases.get(ip) === owner) this.state.leases.delete(ip);
   }
 
-  /** The agent of the network, if it runs, hears of a new address. */
+  /** Notifies the network agent, if it runs, of a new address. */
   #tell(): void {
     const { sim, machine } = this.#actor;
     const agent = sim.find(`${machine}/overlay-cni`);
     if (agent?.up) sim.schedule(agent, sim.now, 'policyAgent.podChanged', undefined);
   }
 
-  /** The Pod (uid) that has an address now. */
+  /** Returns the Pod (uid) that has an address now. */
   ownerOf(ip: string): string | undefined {
     return this.state.leases.get(ip);
   }

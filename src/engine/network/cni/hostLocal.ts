@@ -25,7 +25,7 @@ export function gatewayOf(cidr: string): string {
 }
 
 /**
- * The next free address after the one that was reserved last, round and round.
+ * Returns the next free address after the last reserved one, wrapping around.
  * Models: containernetworking/plugins ipam/host-local backend/allocator RangeIter
  */
 export function nextAddress(

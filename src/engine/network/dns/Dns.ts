@@ -1,4 +1,4 @@
-/** Types of records that are asked for. */
+/** Record types that can be queried. */
 export type DnsType = 'A' | 'AAAA' | 'CNAME' | 'SRV' | 'PTR' | 'SOA';
 
 /** One record. `data` as `dig` prints it: an address, `0 100 80 name.`, `name.` */

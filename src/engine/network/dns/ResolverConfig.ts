@@ -1,4 +1,4 @@
-/** What `/etc/resolv.conf` and `/etc/hosts` tell the resolver of a process. */
+/** A process's resolver settings from `/etc/resolv.conf` and `/etc/hosts`. */
 export interface ResolverConfig {
   readonly nameservers: readonly string[];
   readonly search: readonly string[];
@@ -34,7 +34,7 @@ export function resolverConfig(resolvConf: string, hostsFile: string): ResolverC
   };
 }
 
-/** Full names that are asked for one after the other. Models: resolv.conf(5) ndots, search */
+/** Returns the full names to query, in order. Models: resolv.conf(5) ndots, search */
 export function candidates(name: string, c: ResolverConfig): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
   const dots = name.split('.').length - 1;

@@ -13,9 +13,9 @@ export interface Tuple {
 }
 
 /**
- * What is known of a TCP connection, or whether a UDP flow was answered. ASSURED: it was answered
- * and still used two seconds after it began. The handshake's last packet is not flown: a connection
- * is ESTABLISHED with the answer to its SYN.
+ * The state of a TCP connection or UDP flow. ASSURED means answered and still in use two seconds
+ * after its start. The handshake's last packet is not simulated: a connection is ESTABLISHED with
+ * the SYN-ACK.
  */
 export type ConnState =
   | 'SYN_SENT'
@@ -26,7 +26,7 @@ export type ConnState =
   | 'REPLIED'
   | 'ASSURED';
 
-/** A tracked connection: as it was asked for, and as the answers come. */
+/** A tracked connection: its original tuple and its reply tuple. */
 export interface Connection {
   readonly original: Tuple;
   readonly reply: Tuple;
@@ -49,7 +49,7 @@ const TIMEOUT_US: Readonly<Record<ConnState, number>> = {
 /** nf_conntrack_max of a node with more than 4 GiB of memory, until kube-proxy sets its own. */
 const ENTRIES_MAX = 262_144;
 
-/** Below so many entries nobody looks for overdue ones. */
+/** Expired entries are not purged below this table size. */
 const PURGE_MIN = 256;
 
 /** A tuple as a key. */
@@ -57,7 +57,7 @@ export function tupleKey(t: Tuple): string {
   return `${t.protocol} ${t.src}:${t.sport}>${t.dst}:${t.dport}`;
 }
 
-/** The tuple of the other direction. */
+/** Returns the tuple of the other direction. */
 export function reversed(t: Tuple): Tuple {
   return { protocol: t.protocol, src: t.dst, sport: t.dport, dst: t.src, dport: t.sport };
 }
@@ -80,7 +80,7 @@ export interface ConntrackState {
 
 /**
  * The connections that a node's kernel tracks: NAT is decided for the first packet and then holds
- * for all, in both directions. Overdue entries are removed when the table grows.
+ * for all, in both directions. Expired entries are removed when the table grows.
  * Models: linux/net/netfilter nf_conntrack_core.c, nf_nat_core.c
  */
 export class Conntrack {
@@ -105,7 +105,7 @@ export class Conntrack {
     this.#replies.clear();
   }
 
-  /** The connection of a packet, unless it is new. */
+  /** Returns a packet's connection, or undefined for a new one. */
   find(t: Tuple, now: SimTime): Tracked | undefined {
     const key = tupleKey(t);
     const own = this.#state.connections.get(key);
@@ -116,7 +116,7 @@ export class Conntrack {
   }
 
   /**
-   * A SYN on a connection that has ended begins another one: the old entry is forgotten.
+   * Removes the entry of a closed connection when a SYN reopens it.
    * Models: linux nf_conntrack_proto_tcp.c nf_conntrack_tcp_packet
    */
   reopened({ connection: c, reply }: Tracked): boolean {
@@ -142,7 +142,7 @@ export class Conntrack {
     return true;
   }
 
-  /** A packet of a known connection passed: its state, and how long it is kept. */
+  /** Updates a connection's state and expiry after a packet. */
   note(c: Connection, state: ConnState, now: SimTime): void {
     const key = tupleKey(c.original);
     const expires = now + TIMEOUT_US[state];
@@ -151,7 +151,7 @@ export class Conntrack {
     }
   }
 
-  /** Forgets connections, as `conntrack -D` does. Answers how many. */
+  /** Deletes connections, as `conntrack -D` does. Returns their number. */
   delete(stale: (c: Connection) => boolean): number {
     const keys: string[] = [];
     this.#state.connections.forEach((c, key) => {
@@ -161,7 +161,7 @@ export class Conntrack {
     return keys.length;
   }
 
-  /** All that are not overdue, in the order of their keys. */
+  /** Returns all unexpired connections in key order. */
   list(now: SimTime): readonly Connection[] {
     return this.#state.connections.values().filter((c) => c.expires > now);
   }

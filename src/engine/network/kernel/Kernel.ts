@@ -12,7 +12,10 @@ import { Conntrack } from './Conntrack.ts';
 import type { NodeRules } from './NodeRules.ts';
 import { netfilterOf } from '../netfilter/netfilterOf.ts';
 
-/** ICMP errors to one address: one a second, six at once. Models: linux icmp_ratelimit, inet_peer_xrlim_allow */
+/**
+ * Rate limit of ICMP errors to one address: one per second, with a burst of six.
+ * Models: linux icmp_ratelimit, inet_peer_xrlim_allow
+ */
 const ICMP_US = SECOND;
 const ICMP_BURST = 6;
 
@@ -24,7 +27,7 @@ interface IcmpCredit {
   readonly at: number;
 }
 
-/** Lets through what it is asked about: a kernel without rules. */
+/** Accepts every packet: a kernel without rules. */
 const NO_RULES: Netfilter = {
   at: (_, p) => ({
     verdict: 'ACCEPT',
@@ -37,8 +40,8 @@ const NO_RULES: Netfilter = {
 };
 
 /**
- * A node's kernel as packets meet it: rules of kube-proxy, tracked connections, limits. It outlives
- * every process of the node and ends with its power.
+ * A node's network kernel: kube-proxy's rules, tracked connections, limits. It outlives every
+ * process of the node and is reset when the node loses power.
  */
 export class Kernel implements Part {
   readonly state = {
@@ -49,11 +52,11 @@ export class Kernel implements Part {
     conntrackFull: 0,
     matched: new PMap<string, number>(),
     judged: [] as readonly Judged[],
-    /** When a list of session affinity saw an address last, by `list address`. */
+    /** Time at which a session affinity list last recorded an address, by `list address`. */
     recent: new PMap<string, number>(),
     icmp: new PMap<string, IcmpCredit>(),
     nextPort: PORTS[0],
-    /** What the schedulers of the ipvs mode remember. */
+    /** State of the IPVS schedulers. */
     ipvsLast: new PMap<string, string>(),
     ipvsLoads: new PMap<string, Load>(),
     /** Programs of the node that listen beside its containers, by `tcp 34567`. */
@@ -90,12 +93,12 @@ export class Kernel implements Part {
     this.conntrack.clear();
   }
 
-  /** Another process' step is about to change this kernel: packets and system calls do. */
+  /** Must be called before another process's step (a packet, a system call) changes this kernel. */
   touched(): void {
     this.#actor.sim.changes(this.#actor);
   }
 
-  /** kube-proxy puts its rules in force, all at once. */
+  /** Replaces kube-proxy's rules atomically. */
   write(rules: NodeRules): void {
     this.touched();
     if (rules === this.state.rules) return;
@@ -103,7 +106,7 @@ export class Kernel implements Part {
     this.log.clear();
   }
 
-  /** A program of the node begins to listen on a port, or stops to. */
+  /** Opens or closes a listening port of a node program. */
   listen(protocol: Transport, port: number, program: string, on = true): void {
     this.touched();
     const key = `${protocol} ${port}`;
@@ -111,14 +114,14 @@ export class Kernel implements Part {
     else if (this.state.listening.get(key) === program) this.state.listening.delete(key);
   }
 
-  /** A program has ended: its sockets are closed. */
+  /** Closes all sockets of a program that has ended. */
   closeAll(program: string): void {
     this.touched();
     const { listening } = this.state;
     for (const key of listening.keys()) if (listening.get(key) === program) listening.delete(key);
   }
 
-  /** The running process of the node that listens on a port. */
+  /** Returns the running process of the node that listens on a port. */
   listener(protocol: Transport, port: number): Actor | undefined {
     const program = this.state.listening.get(`${protocol} ${port}`);
     if (program === undefined) return undefined;
@@ -131,7 +134,7 @@ export class Kernel implements Part {
     return rules ? netfilterOf(rules, this.balancer) : NO_RULES;
   }
 
-  /** What rules may ask of this node; `local` are its own addresses, `redirectTo` one of them. */
+  /** Returns the environment for rules. `local` tests for own addresses; `redirectTo` is one. */
   env(local: (ip: string) => boolean, redirectTo: string): HookEnv {
     const { prng } = this.#actor;
     const chance = (of: number): boolean => prng.int(of) === 0;
@@ -146,7 +149,7 @@ export class Kernel implements Part {
     note: (list, ip) => this.state.recent.set(`${list} ${ip}`, this.#actor.now),
   };
 
-  /** A free local port for a connection that its process does not bind. */
+  /** Returns a free local port for a connection that its process does not bind. */
   port(): number {
     const port = this.state.nextPort;
     this.state.nextPort = port >= PORTS[1] ? PORTS[0] : port + 1;

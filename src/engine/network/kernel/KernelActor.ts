@@ -17,7 +17,7 @@ export class KernelActor extends Actor {
   readonly clients: NetClients;
   readonly loads: LoadRuns;
 
-  /** `servers` answers the listening processes of its containers; undefined: there are none. */
+  /** `servers` returns the listening processes of its containers, or undefined for none. */
   constructor(
     sim: Simulation,
     machine: string,

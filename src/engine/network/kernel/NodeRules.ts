@@ -4,13 +4,13 @@ import type { IpvsData } from '../../proxy/ipvs/IpvsKernel.ts';
 import type { NftOwn } from '../../proxy/nftables/NftData.ts';
 import type { NftData } from '../../proxy/nftables/NftTable.ts';
 
-/** What kube-proxy has left in a node's kernel. Plain data; nodes with equal rules share it. */
+/** kube-proxy's rules in a node's kernel. Plain data; nodes with equal rules share it. */
 export type NodeRules =
   | {
-      /** The userspace mode has tables of its own for each node: its ports are drawn. */
+      /** In the userspace mode each node has its own tables, because its ports are random. */
       readonly mode: 'iptables' | 'userspace';
       readonly tables: IptablesKernel;
-      /** What the ipvs mode left behind: iptables mode takes none of it away. */
+      /** Leftovers of the ipvs mode, which the iptables mode does not remove. */
       readonly left?: IpvsData;
     }
   | { readonly mode: 'nftables'; readonly shared: NftData; readonly own: NftOwn }
@@ -19,15 +19,19 @@ export type NodeRules =
 /** Modes of kube-proxy whose rules a node's kernel can hold. */
 export type ProxyMode = ClusterProxyMode;
 
-/** What a mode of tables leaves to the next one. Models: cmd/kube-proxy/app platformCleanup */
+/**
+ * The rules that an iptables-based mode leaves to the next mode.
+ * Models: cmd/kube-proxy/app platformCleanup
+ */
 export interface Leftover {
   readonly tables: IptablesKernel;
   readonly ipvs?: IpvsData;
 }
 
 /**
- * What stays of these rules when another mode takes over. nftables takes all away, and is taken;
- * so is userspace, whose last kube-proxy has to be run with `--cleanup` before a newer one starts.
+ * Returns the rules that remain after a mode change. Nothing remains on a change to or from
+ * nftables, nor from userspace, whose kube-proxy must run with `--cleanup` before a newer one
+ * starts.
  */
 export function leftoverOf(r: NodeRules | null, next: ProxyMode): Leftover | null {
   if (!r || r.mode === 'nftables' || r.mode === 'userspace' || next === 'nftables') return null;
@@ -36,7 +40,7 @@ export function leftoverOf(r: NodeRules | null, next: ProxyMode): Leftover | nul
   return left;
 }
 
-/** Nodes with one object of rules have one object of leftovers, and share what is made of it. */
+/** Nodes that share a rules object share its leftovers, and all that is derived from them. */
 const leftovers = new WeakMap<NodeRules, Leftover>();
 
 function leftoverIn(r: Exclude<NodeRules, { mode: 'nftables' }>): Leftover {
@@ -44,14 +48,14 @@ function leftoverIn(r: Exclude<NodeRules, { mode: 'nftables' }>): Leftover {
   return r.left ? { tables: r.tables, ipvs: r.left } : { tables: r.tables };
 }
 
-/** The mode by which rules were made, of ipvs with the scheduler of its virtual servers: `ipvs rr`. */
+/** Returns the mode that wrote the rules; for ipvs with its scheduler: `ipvs rr`. */
 export function modeName(r: NodeRules): string {
   if (r.mode !== 'ipvs') return r.mode;
   for (const key in r.ipvs.servers) return `ipvs ${r.ipvs.servers[key]!.spec.scheduler}`;
   return r.mode;
 }
 
-/** How many rules, elements or virtual servers find a Service: what a sync is told by. */
+/** Counts the rules, elements or virtual servers that match Services; reported with each sync. */
 export function rulesCount(r: NodeRules): number {
   switch (r.mode) {
     case 'iptables':

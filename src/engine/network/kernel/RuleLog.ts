@@ -5,13 +5,13 @@ import type { RuleHit } from '../netfilter/Netfilter.ts';
 import type { Tuple } from './Conntrack.ts';
 import { lineId } from './lineId.ts';
 
-/** New connections that are remembered, the newest. */
+/** Number of most recent new connections that are logged. */
 const KEPT = 12;
 
 /** A new connection as the rules of a node judged it. */
 export interface Judged {
   readonly at: SimTime;
-  /** As it came, and as it went on. */
+  /** The packet before and after the rules. */
   readonly asked: Tuple;
   readonly sent: Tuple;
   readonly end: NodeJudgement['end'];
@@ -28,22 +28,22 @@ export interface RuleLogState {
   judged: readonly Judged[];
 }
 
-/** The lines that a match stands for: a rule and, when a map or a scheduler answered, what it chose. */
+/** Returns the lines of a match: the rule, and the entry that a map or scheduler chose. */
 function linesOf(h: RuleHit): readonly string[] {
   const chosen = h.entry ? [lineId(h.entry.table, h.entry.group, h.entry.key)] : [];
   return h.table === 'ipvs' ? chosen : [lineId(h.table, h.chain, h.index), ...chosen];
 }
 
-/** Who refused the packet, else who gave it its destination. */
+/** Returns the match that rejected the packet, otherwise the one that set its destination. */
 function decidingHit({ steps }: NodeJudgement): RuleHit | undefined {
   const refused = steps.find((s) => s.result.verdict !== 'ACCEPT');
   return refused ? refused.result.hits.at(-1) : steps.find((s) => s.result.to)?.result.by;
 }
 
 /**
- * What the rules of a node did to new connections since they were written: the packet counters of
- * `iptables -v`, and the way of the newest connections through the lines. nftables and ipvs count
- * less themselves. Later packets pass by connection tracking and are not counted, as in Linux.
+ * Records how a node's rules handled new connections since they were written: the packet counters
+ * of `iptables -v`, and the lines that the newest connections matched. Real nftables and ipvs have
+ * fewer counters. Later packets use connection tracking and are not counted, as in Linux.
  */
 export class RuleLog {
   readonly #state: RuleLogState;

@@ -8,7 +8,7 @@ function tupleText(t: Tuple): string {
   return `src=${t.src} dst=${t.dst} sport=${t.sport} dport=${t.dport}`;
 }
 
-/** Seconds until a connection is forgotten. */
+/** Returns the seconds until a connection expires. */
 export function secondsLeft(c: Connection, now: SimTime): number {
   return Math.ceil((c.expires - now) / SECOND);
 }

@@ -29,7 +29,7 @@ import type { NodeRules } from './NodeRules.ts';
 
 /** A line of a node's rules, as its tool prints it and in plain words. */
 export interface ExplainedLine {
-  /** By which the kernel's log names it. */
+  /** The line's id in the kernel's RuleLog. */
   readonly id: string;
   readonly text: string;
   readonly says: Explanation;
@@ -119,7 +119,7 @@ function ofIpvs(d: IpvsData): readonly ExplainedGroup[] {
   return [...servers, ...sets];
 }
 
-/** All that stands in a node's kernel, line by line, each with what it does. Made on reading. */
+/** Returns all rules of a node's kernel line by line, with explanations. Computed on demand. */
 export function rulesExplained(r: NodeRules): readonly ExplainedGroup[] {
   switch (r.mode) {
     case 'iptables':

@@ -27,7 +27,10 @@ function ipvsText(d: IpvsData): readonly RulesText[] {
   ];
 }
 
-/** The rules as `iptables-save`, `nft list table`, `ipvsadm -Ln` and `ipset list` print them. */
+/**
+ * Returns the rules as `iptables-save`, `nft list table`, `ipvsadm -Ln` and `ipset list` print
+ * them.
+ */
 export function rulesTextOf(r: NodeRules): readonly RulesText[] {
   switch (r.mode) {
     case 'iptables':

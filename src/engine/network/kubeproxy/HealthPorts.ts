@@ -10,8 +10,8 @@ import type { HttpResponse } from '../sockets/PodServers.ts';
 const HEALTH_PORT = 10_256;
 
 /**
- * Where load balancers ask kube-proxy: port 10256 of every node, and the health check node port of
- * each Service of type LoadBalancer with externalTrafficPolicy Local.
+ * kube-proxy's health endpoints for load balancers: port 10256 of every node, and the health check
+ * node port of each Service of type LoadBalancer with externalTrafficPolicy Local.
  * Models: pkg/proxy/healthcheck
  */
 export class HealthPorts implements Part {
@@ -34,7 +34,7 @@ export class HealthPorts implements Part {
     this.#kernel().listen('tcp', HEALTH_PORT, 'kube-proxy');
   }
 
-  /** The ports as a sync has left them. */
+  /** Updates the ports after a sync. */
   sync(ports: readonly ProxiedPort[]): void {
     const old = this.state.checked;
     const checked = ports.filter((p) => p.port.healthCheckNodePort !== 0);
@@ -45,7 +45,7 @@ export class HealthPorts implements Part {
     this.state.checked = checked;
   }
 
-  /** The answer to a request; undefined: nobody listens for it here. */
+  /** Returns the response to a request, or undefined when the port is not served here. */
   answer(port: number, path: string): HttpResponse | undefined {
     const facts = this.#facts();
     if (port === HEALTH_PORT) return { server: '', ...proxyHealth(path, facts) };

@@ -54,7 +54,7 @@ const RULES: Readonly<
 const CONNTRACK_A_CORE = 32_768;
 const CONNTRACK_MIN = 131_072;
 
-/** By which the cluster autoscaler says that it will take a node away. */
+/** Taint with which the cluster autoscaler marks a node for removal. */
 const LEAVING_TAINT = 'ToBeDeletedByClusterAutoscaler';
 
 const ZONE = 'topology.kubernetes.io/zone';
@@ -62,18 +62,18 @@ const ZONE = 'topology.kubernetes.io/zone';
 /** Name of the index of slices by their Service. */
 export const BY_SERVICE = 'service';
 
-/** Syncs that are remembered. */
+/** Number of syncs kept in the history. */
 const SYNCS_MAX = 10;
 
-/** A sync that was written, and what it went by. */
+/** A completed sync and its inputs. */
 export interface SyncNote extends SyncDone {
-  /** When it was in force, and how long it took, µs. */
+  /** Time at which it took effect, and its duration, in µs. */
   readonly at: number;
   readonly us: number;
   readonly full: boolean;
 }
 
-/** What a proxier works with. */
+/** Dependencies of a proxier. */
 export interface KubeProxyOptions {
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
@@ -87,7 +87,7 @@ export interface KubeProxyOptions {
   /** Shared by all proxiers of a cluster. */
   readonly models: ProxyModels;
   readonly userspace: UserspaceMode;
-  /** Tells an Event about the node. */
+  /** Records an Event about the node. */
   readonly tell: (type: 'Normal' | 'Warning', reason: string, note: string) => void;
 }
 
@@ -101,13 +101,13 @@ export class KubeProxy implements Part {
     mode: 'iptables' as ProxyMode,
     /** How the ipvs mode chooses endpoints. */
     scheduler: 'rr',
-    /** What its configuration file said when it started last. */
+    /** The content of its configuration file at the last start. */
     file: { mode: 'iptables', scheduler: '' } as ProxyFile,
-    /** What the mode before left in the kernel. */
+    /** The previous mode's leftovers in the kernel. */
     left: null as Leftover | null,
     /** Services (`namespace/name`) whose rules are due. */
     changed: new PMap<string, true>(),
-    /** Everything is due. */
+    /** True when a full sync is due. */
     full: true,
     /** When the last sync ended. */
     endedAt: -SECOND,
@@ -117,12 +117,12 @@ export class KubeProxy implements Part {
     busy: false,
     /** The sync that is being written is a full one. */
     writesFull: false,
-    /** What is being written: the rules, and the ports that they are for. */
+    /** The rules being written, and their ports. */
     rules: null as NodeRules | null,
     ports: null as readonly ProxiedPort[] | null,
-    /** Services that it is for; null: all. */
+    /** Services of the running sync; null for all. */
     due: null as readonly string[] | null,
-    /** When that began. */
+    /** Start time of the running sync. */
     begunAt: 0,
     /** The ports that the kernel's rules are for. */
     inForce: [] as readonly ProxiedPort[],
@@ -144,7 +144,7 @@ export class KubeProxy implements Part {
   readonly #o: KubeProxyOptions;
   /** Derived: the configuration with the scheduler of the state. */
   #config: ProxyConfig;
-  /** Derived: what the last sync went by; undefined: to be worked out anew. */
+  /** Derived: the model of the last sync; undefined when it must be recomputed. */
   #model: ProxyModel | undefined;
 
   constructor(actor: Actor, options: KubeProxyOptions) {
@@ -251,7 +251,7 @@ export class KubeProxy implements Part {
     }
   }
 
-  /** The userspace mode writes no rules for endpoints: its balancer knows them at once. */
+  /** The userspace mode writes no rules for endpoints: its balancer gets them at once. */
   #balance(service: string): void {
     const { services, models, userspace } = this.#o;
     const s = services.get(service);
@@ -272,8 +272,7 @@ export class KubeProxy implements Part {
   }
 
   /**
-   * Takes another mode or ipvs scheduler, as a restart with another configuration does: a full
-   * sync follows.
+   * Switches mode or ipvs scheduler, like a restart with a new configuration. A full sync follows.
    */
   setMode(mode: ProxyMode, scheduler = this.state.scheduler): void {
     const s = this.state;
@@ -301,7 +300,9 @@ export class KubeProxy implements Part {
     this.#o.tell('Warning', 'IPVSDeprecation', `${text} Please use 'nftables' instead.`);
   }
 
-  /** Names the Service port behind an address, or '' for none, as this node's proxier knows them. */
+  /**
+   * Returns a lookup from address to Service port name ('' for none), from this proxier's cache.
+   */
   serviceNames(): (t: Tuple) => string {
     const names = new Map<string, string>();
     for (const s of this.#o.services.list()) {
@@ -322,7 +323,7 @@ export class KubeProxy implements Part {
     this.#ask();
   }
 
-  /** Asks for a run: at once, or when a second has passed since the last. */
+  /** Schedules a run: at once, or when a second has passed since the last. */
   #ask(): void {
     const s = this.state;
     if (s.pendingSince === 0) s.pendingSince = this.#actor.now;
@@ -352,13 +353,13 @@ export class KubeProxy implements Part {
     s.full = false;
     s.rules = rules;
     s.ports = model.ports;
-    // ipvs works everything out each time, but calls the kernel only for what it lacks.
+    // ipvs recomputes everything each time, but writes only the differences to the kernel.
     const anew = s.mode === 'ipvs' ? this.#o.kernel().state.rules?.mode !== 'ipvs' : s.writesFull;
     const ms = syncMs(MEASURED_SYNCS, s.mode, model.services.size, { full: anew, runs });
     this.#actor.after(Math.round(ms * MS), 'proxier.written', undefined);
   }
 
-  /** What a mode makes of the model, in how many runs of its tool. */
+  /** Returns the mode's rules for the model, and the number of runs of its tool. */
   #rulesOf(model: ProxyModel): { readonly rules: NodeRules; readonly runs: number } {
     const { mode, left, full, changed } = this.state;
     const before = this.#o.kernel().state.rules === null ? null : left;
@@ -389,7 +390,7 @@ export class KubeProxy implements Part {
     return { service, slices: this.#o.slices.byIndex(BY_SERVICE, keyOfObject(service)) };
   }
 
-  /** The kernel has the rules: all at once, as `iptables-restore` is atomic. */
+  /** Installs the rules in the kernel, all at once, because `iptables-restore` is atomic. */
   #written(): void {
     const s = this.state;
     s.busy = false;
@@ -405,7 +406,7 @@ export class KubeProxy implements Part {
       kernel.write(s.rules);
       // Flows of the userspace mode end at kube-proxy itself.
       if (s.mode !== 'userspace') staleUdp(kernel, s.ports, this.#actor.now);
-      // The userspace mode knew no health checks of Services.
+      // The userspace mode had no health checks of Services.
       this.health.sync(s.mode === 'userspace' ? [] : s.ports);
       this.#tell(s.rules);
     }

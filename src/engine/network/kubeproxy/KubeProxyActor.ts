@@ -14,7 +14,7 @@ import { BY_SERVICE, KubeProxy } from './KubeProxy.ts';
 import type { ProxyModels } from './ProxyModel.ts';
 import { UserspaceMode } from './UserspaceMode.ts';
 
-/** What a node's proxier is given. */
+/** Dependencies of a node's proxier. */
 export interface KubeProxyFacts {
   readonly ip: string;
   readonly clusterCIDR: string;
@@ -25,7 +25,7 @@ export interface KubeProxyFacts {
   readonly models: ProxyModels;
 }
 
-/** kubeadm's KubeProxyConfiguration on a node with one wire. */
+/** kubeadm's KubeProxyConfiguration on a node with one network interface. */
 function configOf(machine: string, f: KubeProxyFacts): ProxyConfig {
   return {
     nodeName: machine,
@@ -53,7 +53,7 @@ function configOf(machine: string, f: KubeProxyFacts): ProxyConfig {
 export class KubeProxyActor extends Actor {
   readonly proxier: KubeProxy;
 
-  /** `servers` answers the API servers behind the cluster's address. */
+  /** `servers` returns the API servers behind the cluster's address. */
   constructor(
     sim: Simulation,
     machine: string,

@@ -7,10 +7,10 @@ import { servicePortsOf, usesLocalEndpoints } from '../../proxy/model/ServicePor
 
 /** A Service with the endpoints that a node uses for its ports. */
 interface Known {
-  /** Running number, by which models are told apart. */
+  /** Sequence number that distinguishes models. */
   readonly id: number;
   readonly ports: readonly ProxiedPort[];
-  /** Endpoints before any choice. */
+  /** Number of endpoints before filtering. */
   readonly endpoints: number;
 }
 
@@ -23,7 +23,7 @@ export interface ProxyModel {
   readonly endpoints: number;
 }
 
-/** Where a proxier is: endpoints near it may be preferred. */
+/** A proxier's location, for preferring near endpoints. */
 export interface Place {
   readonly node: string;
   readonly zone: string;
@@ -49,25 +49,25 @@ function byName(x: ProxiedPort, y: ProxiedPort): number {
   return a < b ? -1 : 1;
 }
 
-/** Local endpoints or hints may be asked for: nodes see the Service differently. */
+/** Whether a Service's endpoints differ by node, because of a Local policy or hints. */
 function dependsOnPlace(s: Service, slices: readonly EndpointSlice[]): boolean {
   if (servicePortsOf(s, 'IPv4').some(usesLocalEndpoints)) return true;
   return slices.some((x) => x.endpoints?.some((e) => e.hints !== undefined) ?? false);
 }
 
 /**
- * Works out what nodes see of Services, once for all nodes that see the same, so that a thousand
- * proxiers cost little more than one. Nothing of it is state: the same inputs give equal models.
+ * Computes the Service model once for all nodes with the same view, so that a thousand proxiers
+ * cost little more than one. Nothing of it is state: the same inputs give equal models.
  */
 export class ProxyModels {
   #ids = 0;
   #known = new WeakMap<Service, Remembered[]>();
   #next = new WeakMap<ProxyModel, Map<string, ProxyModel>>();
   #whole = new Map<string, ProxyModel>();
-  /** A proxier that knows no Services. */
+  /** The model without Services. */
   readonly empty: ProxyModel = { services: new Map(), ports: [], endpoints: 0 };
 
-  /** What a node sees of a Service. */
+  /** Returns a node's view of a Service. */
   #knownOf(s: Service, slices: readonly EndpointSlice[], place: Place): Known {
     let all = this.#known.get(s);
     if (!all) this.#known.set(s, (all = []));
@@ -83,7 +83,7 @@ export class ProxyModels {
     return known;
   }
 
-  /** A Service's ports with the endpoints that a node uses for them. */
+  /** Returns a Service's ports with the endpoints that a node uses for them. */
   portsOf({ service, slices }: ServiceView, place: Place): readonly ProxiedPort[] {
     return this.#knownOf(service, slices, place).ports;
   }
@@ -118,7 +118,7 @@ export class ProxyModels {
     return model;
   }
 
-  /** The model of these Services, worked out from nothing. */
+  /** Computes the model of these Services from scratch. */
   of(services: ReadonlyMap<string, ServiceView>, place: Place): ProxyModel {
     const known = [...services].map(([key, v]): readonly [string, Known] => [
       key,
@@ -127,7 +127,7 @@ export class ProxyModels {
     return this.#shared(changed(this.empty, known));
   }
 
-  /** Ways that lead to the same Services end in one model. */
+  /** Deduplicates models that contain the same Services. */
   #shared(model: ProxyModel): ProxyModel {
     const ids = [...model.services.values()].map((k) => k.id).sort((x, y) => x - y);
     const key = ids.join(' ');

@@ -13,19 +13,19 @@ import type { HttpResponse } from '../sockets/PodServers.ts';
 import { afterAnswer } from '../sockets/messages.ts';
 import type { Answering, Arrived, DnsArrived, HttpArrived, HungUp } from '../sockets/messages.ts';
 
-/** How long an answer to a datagram is waited for. Models: --udp-timeout, as of 1.25 */
+/** Timeout for the response to a datagram. Models: --udp-timeout, as of 1.25 */
 const UDP_IDLE_US = 250 * MS;
 
 const NO_RESOLVER: ResolverConfig = { nameservers: [], search: [], ndots: 1, hosts: {} };
 
-/** A client's connection to kube-proxy. Immutable: another one after each step. */
+/** A client's connection to kube-proxy. Immutable: each step creates a new value. */
 interface Proxied {
   readonly service: string;
   readonly client: Arrived;
-  /** The endpoint's connection: a task of the kernel's clients, and whether it stands. */
+  /** The endpoint's connection: a task of the kernel's clients, and whether it is established. */
   readonly upstream?: number;
   readonly open?: boolean;
-  /** What the client has sent and nobody has read yet. */
+  /** The client's request, received but not yet read. */
   readonly request?: HttpArrived;
 }
 
@@ -34,20 +34,21 @@ interface Dialled {
   readonly dial: Dial;
 }
 
-/** What kube-proxy itself answers on a port; undefined: the port is not one of its own. */
+/** Returns kube-proxy's own response on a port; undefined for other ports. */
 export type OwnAnswer = (port: number, path: string) => HttpResponse | undefined;
 
 /**
- * The process of the userspace mode: accepts what the portal rules lead to its ports, dials
- * endpoints until one answers, and copies both ways. A port accepts its next connection only when
- * it has an endpoint for the one before. A client whose Service has none sees a connection that
- * stands, and then its end. Models: pkg/proxy/userspace/proxysocket.go, as of 1.25
+ * The process of the userspace mode: accepts connections that the portal rules redirect to its
+ * ports, dials endpoints until one responds, and copies data both ways. A port accepts the next
+ * connection only after the previous one has an endpoint. Without endpoints, the client's
+ * connection is established and then closed.
+ * Models: pkg/proxy/userspace/proxysocket.go, as of 1.25
  */
 export class ProxySockets implements Part {
   readonly state = {
-    /** By the client's packet. */
+    /** Connections by the client's tuple. */
     connections: new PMap<string, Proxied>(),
-    /** Connections without an endpoint by Service port, in order; for the first one it dials. */
+    /** Connections without an endpoint by Service port, in order; the first is being dialled. */
     backlog: new PMap<string, readonly string[]>(),
   };
   readonly handlers: Handlers = {
@@ -93,7 +94,7 @@ export class ProxySockets implements Part {
     this.#node().kernel.closeAll('kube-proxy');
   }
 
-  /** The process ends, or takes another mode: what went through it ends with it. */
+  /** Closes all proxied connections when the process stops or changes mode. */
   endAll(): void {
     for (const key of this.state.connections.keys()) this.#hangUp(key);
     this.state.backlog.clear();
@@ -151,7 +152,7 @@ export class ProxySockets implements Part {
     this.#next(c.service);
   }
 
-  /** The port's loop goes on with the next connection of its backlog. */
+  /** Accepts the next connection in a port's backlog. */
   #next(service: string): void {
     const rest = (this.state.backlog.get(service) ?? []).slice(1);
     if (rest.length === 0) this.state.backlog.delete(service);
@@ -199,7 +200,7 @@ export class ProxySockets implements Part {
     this.#tell('sockets.respond', answer, PROXY_US.copy);
   }
 
-  /** The client has ended its connection, and so kube-proxy ends the one behind it. */
+  /** Closes the endpoint's connection after the client has closed its own. */
   #finished(a: Arrived): void {
     const key = tupleKey(a.packet);
     const c = this.state.connections.get(key);
@@ -213,12 +214,12 @@ export class ProxySockets implements Part {
     if (!c) return;
     this.state.connections.delete(key);
     if (c.upstream !== undefined) this.#node().clients.close(c.upstream);
-    // The client has gone on since: it writes its request, and reads the end.
+    // The client is already in its next round: it writes its request and reads the close.
     const end: HungUp = { ...(c.request ?? afterAnswer(c.client)), reset: c.request !== undefined };
     this.#tell('sockets.hungUp', end);
   }
 
-  /** Each question comes from a port of its own, and so gets an endpoint of its own. */
+  /** Each query has its own source port, so an endpoint is chosen for each. */
   #datagram(a: DnsArrived): void {
     const service = this.#proxier().serviceAt('udp', a.packet.dport);
     if (service === undefined) return;
@@ -247,7 +248,7 @@ export class ProxySockets implements Part {
     return this.#node().clients.begin({ request, source, resolver: NO_RESOLVER, then });
   }
 
-  /** A system call: the node's kernel does it. */
+  /** Schedules a system call in the node's kernel. */
   #tell(what: string, data: unknown, afterUs = 0): void {
     this.#actor.sim.schedule(this.#node(), this.#actor.now + afterUs, what, data);
   }

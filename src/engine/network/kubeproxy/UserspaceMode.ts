@@ -26,7 +26,7 @@ export class UserspaceMode {
   readonly #actor: Actor;
   readonly #node: () => KernelActor;
 
-  /** `own` answers on ports that kube-proxy has in every mode. */
+  /** `own` serves the ports that kube-proxy has in every mode. */
   constructor(actor: Actor, node: () => KernelActor, config: ProxyConfig, own: OwnAnswer) {
     this.#actor = actor;
     this.#node = node;
@@ -39,12 +39,12 @@ export class UserspaceMode {
     return (this.#made ??= new UserspaceProxier(this.#config, undefined, this.#state));
   }
 
-  /** The mode begins, or the process anew: over what another mode left. */
+  /** Starts the mode, or restarts the process, on top of another mode's leftovers. */
   begin(left: Leftover | null): void {
     this.#proxier.restart(left?.tables ?? EMPTY_KERNEL);
   }
 
-  /** Another mode follows: connections through the process end. */
+  /** Leaves the mode and closes the connections through the process. */
   end(): void {
     this.#sockets.endAll();
     const { kernel } = this.#node();

@@ -1,7 +1,7 @@
 import type { ProxyConfig } from '../../proxy/model/ProxyConfig.ts';
 import type { ProxyModel } from './ProxyModel.ts';
 
-/** What rules depend on beside the model; nodes with equal keys share. */
+/** Returns a key of the settings that affect rules; nodes with equal keys share their rules. */
 export function configKey(m: ProxyModel, c: ProxyConfig): string {
   const ranges = m.ports.some((p) => p.port.sourceRanges.length > 0);
   const addresses = c.nodePortAddresses.length > 0;

@@ -6,7 +6,7 @@ import type { Leftover, NodeRules } from '../kernel/NodeRules.ts';
 import { configKey } from './configKey.ts';
 import type { ProxyModel } from './ProxyModel.ts';
 
-/** A cluster is large above so many endpoints: remarks on endpoints are left out. */
+/** Above this number of endpoints, comments in endpoint rules are omitted. */
 const LARGE = 1000;
 
 const CLEAN: Leftover = { tables: FRESH_KERNEL };
@@ -27,8 +27,8 @@ function tablesOf(m: ProxyModel, config: ProxyConfig, before: IptablesKernel): I
 }
 
 /**
- * The tables that stand in a node's kernel after a sync of the iptables mode, one object for all
- * nodes with the same model. What a partial sync leaves is the same as what a full one makes.
+ * Returns a kernel's tables after a sync in the iptables mode; one object for all nodes with the
+ * same model. A partial sync has the same result as a full one.
  */
 export function iptablesRules(
   m: ProxyModel,

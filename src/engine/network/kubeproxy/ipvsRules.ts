@@ -9,8 +9,8 @@ const CLEAN: Leftover = { tables: EMPTY_KERNEL };
 const made = new WeakMap<ProxyModel, WeakMap<Leftover, Map<string, NodeRules>>>();
 
 /**
- * What stands in a node's kernel after a sync of the ipvs mode. Node ports and hairpins are by
- * node: each has its own.
+ * Returns a kernel's rules after a sync in the ipvs mode. Node ports and hairpin entries differ by
+ * node.
  */
 export function ipvsNodeRules(
   m: ProxyModel,

@@ -15,8 +15,8 @@ interface Made {
 const made = new WeakMap<ProxyModel, Made>();
 
 /**
- * The table that stands in a node's kernel after a sync of the nftables mode: one for all nodes
- * with the same model, and the few elements that are a node's own.
+ * Returns the table in a node's kernel after a sync of the nftables mode: one for all nodes with
+ * the same model, and the few elements that are a node's own.
  */
 export function nftablesRules(m: ProxyModel, config: ProxyConfig): NodeRules {
   let known = made.get(m);

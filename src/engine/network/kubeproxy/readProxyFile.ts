@@ -1,9 +1,9 @@
 import type { ProxyMode } from '../kernel/NodeRules.ts';
 
-/** What kube-proxy takes of its configuration file. */
+/** The settings that kube-proxy reads from its configuration file. */
 export interface ProxyFile {
   readonly mode: ProxyMode;
-  /** Of the ipvs mode; '' for rr. */
+  /** The ipvs scheduler; '' for rr. */
   readonly scheduler: string;
 }
 

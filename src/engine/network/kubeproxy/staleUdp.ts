@@ -3,8 +3,9 @@ import type { ProxiedPort } from '../../proxy/model/ProxyTracker.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 
 /**
- * Forgets UDP flows to Service addresses that go to endpoints which serve no more, unless the
- * Service has none left; TCP is never cut. Models: pkg/proxy/conntrack/cleanup.go CleanStaleEntries
+ * Deletes UDP flows from Service addresses to endpoints that no longer serve, unless the Service
+ * has no endpoints left. TCP is never cut.
+ * Models: pkg/proxy/conntrack/cleanup.go CleanStaleEntries
  */
 export function staleUdp(kernel: Kernel, ports: readonly ProxiedPort[], now: number): void {
   if (kernel.state.connections.size === 0) return;

@@ -14,7 +14,7 @@ function run(c: Cluster, seconds: number): void {
   expect(c.sim.faults).toEqual([]);
 }
 
-/** What a client program in the Pod `shell` came to. */
+/** Runs a client program in the Pod `shell` and returns its output. */
 function exec(c: Cluster, ...command: readonly string[]): ClientOutput {
   const from = { at: 'pod', name: 'default/shell' } as const;
   const root = c.command({ do: 'traffic', from, command });
@@ -28,7 +28,7 @@ function pod(c: Cluster, name: string, container: object, nodeName: string): voi
   post(c, PODS, { metadata, spec: { nodeName, containers: [{ name: 'c', ...container }] } });
 }
 
-/** Pods `web-0` … behind a Service `web`, and `shell` on worker-1, which asks it. */
+/** Pods `web-0` … behind a Service `web`, and `shell` on worker-1, its client. */
 function world(seed: number, mode: ClusterProxyMode, pods: number): Cluster {
   const c = networked(seed);
   c.command({ do: 'proxyMode', mode });
@@ -55,7 +55,7 @@ function curl(c: Cluster, ...more: readonly string[]): ClientOutput {
   return exec(c, 'curl', '-s', '-S', ...more, `http://${clusterIP(c)}`);
 }
 
-/** Hostname of who answered. */
+/** Returns the hostname of the responding Pod. */
 function answerer(r: ClientOutput): string {
   return /^Hostname: (.*)$/m.exec(r.stdout)?.[1] ?? '';
 }
@@ -81,7 +81,7 @@ describe('[PX15] userspace: a running process', () => {
     const c = world(2, 'userspace', 0);
     const all = Array.from({ length: 20 }, () => curl(c).stderr);
     const empty = 'curl: (52) Empty reply from server\n';
-    // Whose request arrives before the proxy closes sees a reset.
+    // A client whose request arrives before the proxy closes gets a reset.
     const reset = 'curl: (56) Recv failure: Connection reset by peer\n';
     expect(all.filter((x) => x === empty).length).toBeGreaterThan(10);
     expect(all.every((x) => x === empty || x === reset)).toBe(true);

@@ -6,10 +6,10 @@ import { MEASURED } from './measured.ts';
 /** Pairs of veth that a first round trip passes. */
 const VETHS = 4;
 
-/** Clusters that run here have lists of at most so many rules. */
+/** Upper bound of the rule list's length in simulated clusters. */
 const RULES = 1000;
 
-/** What the hops of one new connection cost: its place in the distribution is drawn once. */
+/** Returns the hop costs of a new connection; its quantile is drawn once. */
 export function connectionCosts(prng: Prng): HopCosts {
   const { base, setupUs, walkUs } = MEASURED;
   const u = prng.int(1_000_000) / 1_000_000;

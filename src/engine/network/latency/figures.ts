@@ -5,7 +5,7 @@ import type { LatencyModel } from './LatencyModel.ts';
 export interface MeasuredRow {
   readonly mode: 'iptables-legacy' | 'iptables-nft' | 'nftables' | 'userspace';
   readonly services: number;
-  /** The Service asked: the last in the list, or another one each time. */
+  /** The requested Service: the last in the list, or another one each time. */
   readonly place: 'last' | 'random';
   /** `connect()`, or connecting and the first reply of one byte. */
   readonly until: 'connect' | 'reply';
@@ -272,7 +272,7 @@ export function publishedFigures(mode: AnyMode, services: number): readonly Figu
   return SHARES.map((share, i) => ({ share, us: us[i]! }));
 }
 
-/** What of our measurement a mode of the lab is held against: a random Service each time. */
+/** Returns our measurements to compare a lab mode with: those with a random Service each time. */
 export function measuredFigures(
   m: LatencyModel,
   mode: AnyMode,

@@ -4,39 +4,39 @@ import { along, quantile } from './LatencyModel.ts';
 /** Any mode of kube-proxy, also the one that was removed. */
 export type AnyMode = KernelMode | 'userspace';
 
-/** What one new connection met on its way to an endpoint. */
+/** The counts that determine a new connection's cost. */
 export interface Met {
-  /** Rules that were looked at for the client's packet. */
+  /** Rules that were evaluated for the client's packet. */
   readonly rules: number;
-  /** Rules that were looked at for kube-proxy's own packet to the endpoint; userspace only. */
+  /** Rules that were evaluated for kube-proxy's own packet to the endpoint; userspace only. */
   readonly dialRules: number;
   /** Services in the list. */
   readonly services: number;
 }
 
-/** What rules cost the packets of a connection, µs. */
+/** Returns the cost of the rules for a connection's packets, µs. */
 export function rulesUs(m: LatencyModel, mode: AnyMode, met: Met): number {
   if (mode !== 'userspace') return along(m.walkUs.value, met.rules);
   const other = along(m.proxy.otherServiceUs.value, met.services);
   return along(m.proxy.walkUs.value, met.rules) + along(m.walkUs.value, met.dialRules) + other;
 }
 
-/** What does not depend on rules: wire, sockets, tracking, and kube-proxy in the userspace mode. */
+/** Returns the rule-independent cost: wire, sockets, tracking, and the userspace proxy. */
 export function fixedUs(m: LatencyModel, mode: AnyMode, u: number): number {
   if (mode === 'userspace') return quantile(m.proxy.reachUs.value, u);
   return quantile(m.base.value, u) + m.setupUs[mode].value;
 }
 
 /**
- * Time of a request and its answer on a connection that stands: no rule of a Service is asked
- * again, whatever their number.
+ * Returns the round-trip time on an established connection. No Service rule is evaluated again, so
+ * their number has no effect.
  */
 export function establishedUs(m: LatencyModel, mode: AnyMode, u: number): number {
   const { value } = mode === 'userspace' ? m.proxy.establishedUs : m.establishedUs;
   return quantile(value, u);
 }
 
-/** Until a client's `connect()` returns: in the userspace mode kube-proxy itself has answered. */
+/** Returns the duration of `connect()`; in the userspace mode kube-proxy itself accepts. */
 export function listenUs(m: LatencyModel, mode: AnyMode, u: number): number {
   return mode === 'userspace' ? quantile(m.proxy.listenUs.value, u) : fixedUs(m, mode, u);
 }

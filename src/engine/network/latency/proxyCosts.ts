@@ -6,19 +6,18 @@ function median({ value }: Constant<Points>): number {
   return quantile(value, 0.5);
 }
 
-/** A way between a Pod and its node: a quarter of a round trip between two Pods. */
+/** Latency between a Pod and its node: a quarter of a round trip between two Pods. */
 const VETH_US = median(MEASURED.base) / 4;
 
 const COPY_US = (median(MEASURED.proxy.establishedUs) - median(MEASURED.establishedUs)) / 2;
 
 /**
- * What the process of the userspace mode takes beside the packets, µs. Out of the measured medians:
- * what an established round trip costs more than without it, and the time until it has reached an
- * endpoint less the packets in it.
+ * Processing times of the userspace proxy, without packets, µs. Derived from the measured medians:
+ * the extra cost of an established round trip, and the time to reach an endpoint minus its packets.
  */
 export const PROXY_US = {
-  /** It wakes up for a connection or its data, and passes them on. */
+  /** Time to wake up for a connection or its data and forward it. */
   copy: Math.round(COPY_US),
-  /** It opens a connection of its own. */
+  /** Time to open its own connection. */
   dial: Math.round(median(MEASURED.proxy.reachUs) - COPY_US - 3 * VETH_US),
 } as const;

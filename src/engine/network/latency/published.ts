@@ -14,7 +14,7 @@ const WALK: Points = [
   [30_000, 681],
 ];
 
-/** As published in 2025. What was not published is assumed, and says from what. */
+/** As published in 2025. Unpublished values are assumed and name their basis. */
 export const PUBLISHED: LatencyModel = {
   id: 'published',
   base: published<Points>(

@@ -18,7 +18,7 @@ export function eachRun(run: Constant<Points>): SyncCost {
   return { full: run, partial: run };
 }
 
-/** ipvs was not there to be measured. A new Service is one more run of `ipset` at least. */
+/** ipvs was not available for measuring. A new Service costs at least one more run of `ipset`. */
 export const IPVS_SYNC: SyncCost = {
   full: {
     value: [
@@ -38,7 +38,7 @@ export const IPVS_SYNC: SyncCost = {
   },
 };
 
-/** As measured with iptables-legacy: what the kube-proxies of a cluster take. */
+/** Sync times measured with iptables-legacy; used by a cluster's kube-proxies. */
 export const MEASURED_SYNCS: SyncCosts = {
   iptables: {
     full: {
@@ -110,7 +110,7 @@ export const MEASURED_SYNCS: SyncCosts = {
   }),
 };
 
-/** How long a sync over so many Services takes, ms. `runs`: of the tool that writes the rules. */
+/** Returns a sync's duration in ms. `runs` counts the runs of the tool that writes the rules. */
 export function syncMs(
   costs: SyncCosts,
   mode: ProxyMode,

@@ -1,16 +1,16 @@
 import type { ProxyMode } from '../kernel/NodeRules.ts';
 import type { LatencyModel } from './LatencyModel.ts';
 
-/** A sync that somebody timed. */
+/** A measured sync. */
 export interface SyncFigure {
   readonly model: LatencyModel['id'];
   readonly mode: ProxyMode;
   readonly full: boolean;
   readonly services: number;
   readonly ms: number;
-  /** Runs of the tool that writes rules: one but in the userspace mode. */
+  /** Runs of the tool that writes rules: one, except in the userspace mode. */
   readonly runs: number;
-  /** Where it is told. */
+  /** The source of the figure. */
   readonly by: string;
 }
 
@@ -37,7 +37,7 @@ const PUBLISHED: readonly Row[] = [
   ['userspace', true, 100, 40_000, 'kubernetes issue 20479', 800],
 ];
 
-/** Numbers of Services that we measured syncs at; with fewer, the start of the tool is all there is. */
+/** Numbers of Services at which we measured syncs; with fewer, the tool's startup dominates. */
 const SERVICES = [100, 1000, 5000, 10_000, 20_000, 30_000];
 
 type Cells = readonly [model: LatencyModel['id'], ProxyMode, full: boolean, ms: readonly number[]];

@@ -41,8 +41,8 @@ const MEASURED_NFT_SYNCS: SyncCosts = {
 };
 
 /**
- * What others saw on machines and kernels of their own. Nobody told of fewer than some thousand
- * Services: there our own measurement stands.
+ * Sync times published by others, on their machines and kernels. None cover fewer than some
+ * thousand Services; that range uses our own measurement.
  */
 const PUBLISHED_SYNCS: SyncCosts = {
   iptables: {

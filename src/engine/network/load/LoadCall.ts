@@ -7,7 +7,7 @@ export interface LoadCall {
   readonly status: number;
   /** `ok`, or why there was no answer. */
   readonly outcome: string;
-  /** IP of the Pod that answered, or that was asked in vain; '' for none. */
+  /** IP of the Pod that responded or failed to respond; '' for none. */
   readonly endpoint: string;
   /** The mode of the rules on the client's node, of ipvs with its scheduler: `ipvs rr`. */
   readonly mode: string;

@@ -15,10 +15,10 @@ import type { LoadRequest } from './parseFortio.ts';
 /** fortio gives up on a request after this. Models: fhttp HTTPReqTimeOutDefaultValue */
 const PATIENCE_US = 3 * SECOND;
 
-/** Calls of a client that are kept for whoever looks. */
+/** Number of calls kept per client for display. */
 const KEPT = 1000;
 
-/** What `fortio load` is given. */
+/** The input of `fortio load`. */
 export interface LoadOrder {
   readonly request: LoadRequest;
   readonly source: Source;
@@ -92,7 +92,7 @@ export class LoadRuns implements Part {
     return found;
   }
 
-  /** Begins a load; `then` is told at its end, with what the program prints. */
+  /** Starts a load run. Calls `then` with the program's output at its end. */
   begin(order: LoadOrder): void {
     this.#kernel.touched();
     const run = this.state.next++;
@@ -214,7 +214,7 @@ export class LoadRuns implements Part {
     state.calls.delete(key(ip, state.count - KEPT));
   }
 
-  /** A thread has done its part; the last one ends the program. */
+  /** Ends a thread; the last one ends the program. */
   #leave(t: Turn, r: Run): void {
     const own = key(t.run, t.thread);
     const kept = this.state.kept.get(own);

@@ -20,7 +20,7 @@ function codes(calls: readonly LoadCall[]): readonly string[] {
 }
 
 /**
- * What `fortio load` prints at the end, without the tables of its histograms.
+ * Formats the final output of `fortio load`, without the tables of its histograms.
  * Models: fortio.org/fortio periodic, fhttp/httprunner.go
  */
 export function fortioOutput(

@@ -1,12 +1,12 @@
 import type { BadCommand } from '../client/NetRequest.ts';
 
-/** A load that `fortio load` was told to make. */
+/** The parsed command line of `fortio load`. */
 export interface LoadRequest {
   readonly url: string;
   readonly host: string;
   readonly port: number;
   readonly path: string;
-  /** Requests a second over all connections; 0: as many as can be. */
+  /** Requests per second over all connections; 0 for no limit. */
   readonly qps: number;
   readonly connections: number;
   readonly durationUs: number;

@@ -8,7 +8,7 @@ import { writtenRule } from '../../proxy/iptables/ruleText.ts';
 import type { Hook, HookEnv, HookPacket, HookResult, Netfilter, RuleHit } from './Netfilter.ts';
 import { inRange } from './ranges.ts';
 
-/** Tables asked at a hook, in the kernel's order; `nat` only for the first packet. */
+/** Tables evaluated at a hook, in the kernel's order; `nat` only for the first packet. */
 const TABLES: Readonly<Record<Hook, readonly IptablesTable[]>> = {
   PREROUTING: ['nat'],
   INPUT: ['filter', 'nat'],
@@ -18,15 +18,15 @@ const TABLES: Readonly<Record<Hook, readonly IptablesTable[]>> = {
 };
 
 /**
- * A chain longer than this is looked through by address. The kernel looks at every rule: what it
- * looks at is counted all the same.
+ * Longer chains are searched through an index by address. The real kernel evaluates every rule, so
+ * skipped rules are still counted.
  */
 const LONG = 32;
 
-/** Jumps within jumps that are followed at most: rules have no loops. */
+/** Maximum nesting of jumps; rules have no loops. */
 const DEPTH_MAX = 16;
 
-/** What rules of the ipvs mode ask of their kernel beside the tables. */
+/** Kernel lookups that the rules of the ipvs mode need besides the tables. */
 export interface IpvsLookups {
   /** Whether the parts `of` a packet (`dst,dst,src`) are an entry of an IP set. */
   inSet(name: string, of: string, p: HookPacket): boolean;
@@ -34,7 +34,7 @@ export interface IpvsLookups {
   cameThrough(ip: string, protocol: string, port: number, p: HookPacket): boolean;
 }
 
-/** The iptables mode writes no rule that asks for either. */
+/** The iptables mode writes no rule that uses either. */
 const NO_IPVS: IpvsLookups = { inSet: () => false, cameThrough: () => false };
 
 type Verdict = 'ACCEPT' | 'DROP' | 'REJECT' | 'NAT' | undefined;
@@ -226,7 +226,7 @@ export function iptablesNetfilter(kernel: IptablesKernel): Netfilter {
   return n;
 }
 
-/** What the tables of a kernel decide at a hook. */
+/** Evaluates a kernel's tables at a hook. */
 export function judgeByIptables(
   k: IptablesKernel,
   hook: Hook,

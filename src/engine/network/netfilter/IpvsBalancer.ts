@@ -8,7 +8,7 @@ import { addressHash, hash32, maglevTable } from './ipvsHash.ts';
 const TABLE_BITS = 8;
 const TABLE_SIZE = 1 << TABLE_BITS;
 
-/** An active connection counts as so many that have ended. Models: ip_vs_dest_conn_overhead */
+/** Weight of an active connection relative to an inactive one. Models: ip_vs_dest_conn_overhead */
 const ACTIVE_WEIGHT = 256;
 
 /** Connections of a real server. */
@@ -17,7 +17,7 @@ export interface Load {
   readonly inactive: number;
 }
 
-/** What schedulers remember. */
+/** State of the schedulers. */
 export interface BalancerState {
   /** Address of the real server that was chosen last, by virtual server. */
   readonly last: PMap<string, string>;
@@ -25,7 +25,7 @@ export interface BalancerState {
   readonly loads: PMap<string, Load>;
 }
 
-/** Nothing chosen yet. */
+/** Returns the initial state. */
 function newBalancerState(): BalancerState {
   return { last: new PMap(), loads: new PMap() };
 }
@@ -45,7 +45,7 @@ export class IpvsBalancer {
     this.state = state;
   }
 
-  /** A real server for a new connection; undefined when there is none. */
+  /** Returns a real server for a new connection; undefined when there is none. */
   pick(key: string, server: VirtualServer, p: HookPacket): RealServer | undefined {
     const all = [...server.realServers].reverse();
     const ready = all.filter((r) => r.weight > 0);
@@ -77,7 +77,7 @@ export class IpvsBalancer {
     }
   }
 
-  /** A connection to a real server began (1), ended (0, -1 active), or was forgotten. */
+  /** Updates a real server's counts when a connection begins, ends or expires. */
   note(key: string, real: RealServer, change: 'began' | 'ended' | 'forgotten'): void {
     const at = loadKey(key, real);
     const { active, inactive } = this.state.loads.get(at) ?? IDLE;
@@ -89,7 +89,7 @@ export class IpvsBalancer {
     else this.state.loads.set(at, load);
   }
 
-  /** A tracked connection has ended: it counts no more. */
+  /** Removes a tracked connection that has ended from the counts. */
   over(original: Tuple, reply: Tuple): void {
     const key = `${original.protocol.toUpperCase()} ${hostPort(original.dst, original.dport)}`;
     const at = `${key}/${hostPort(reply.src, reply.sport)}`;
@@ -122,7 +122,7 @@ export class IpvsBalancer {
     return best;
   }
 
-  /** Round robin; wrr is the same, for all weights are 1. */
+  /** Round robin; wrr is the same, because all weights are 1. */
   #next(key: string, ready: readonly RealServer[]): RealServer {
     const last = this.state.last.get(key);
     const at = ready.findIndex((r) => hostPort(r.address, r.port) === last);

@@ -12,7 +12,7 @@ import type { IpvsBalancer } from './IpvsBalancer.ts';
 import type { Hook, HookEnv, HookPacket, HookResult, Netfilter, RuleHit } from './Netfilter.ts';
 import { inRange } from './ranges.ts';
 
-/** Where a packet asked to go before IPVS took it: rules may ask for that. */
+/** A packet's destination before IPVS changed it; rules can match on it. */
 interface Origin {
   readonly ip: string;
   readonly protocol: string;
@@ -70,18 +70,18 @@ class IpvsJudge implements Netfilter {
   }
 
   /**
-   * A process of the node asks for one of the addresses of kube-ipvs0: Linux takes that address as
-   * source too. IPVS chooses between the tables nat and filter.
+   * When a node process connects to an address of kube-ipvs0, Linux uses that address as source
+   * too. IPVS chooses between the tables nat and filter.
    */
   #output(p: HookPacket, env: HookEnv): HookResult {
     const sent = this.owns(p.dst) ? { ...p, src: p.dst } : p;
     if (p.state !== 'NEW') return this.#tables('OUTPUT', sent, env, undefined);
     const nat = this.#tables('OUTPUT', sent, env, undefined, ['nat']);
-    // What a rule has sent elsewhere is asked for there.
+    // After a DNAT, the lookup uses the new destination.
     const asked = nat.to ? { dst: nat.to.ip, dport: nat.to.port, dnat: true } : {};
     const served = this.#serve({ ...sent, ...asked, mark: nat.mark }, env, nat);
     if (served === nat) return this.#tables('OUTPUT', sent, env, undefined);
-    // As recorded, the node's own filter speaks first even when no real server is there.
+    // As recorded, the node's filter table applies first, even without a real server.
     const origin = { ip: p.dst, protocol: p.protocol, port: p.dport };
     const { ip, port } = served.to ?? origin;
     const moved: HookPacket = { ...sent, mark: served.mark, dst: ip, dport: port };

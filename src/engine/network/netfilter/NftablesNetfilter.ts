@@ -5,7 +5,7 @@ import { nftRuleBody } from '../../proxy/nftables/nftText.ts';
 import type { Hook, HookEnv, HookPacket, HookResult, Netfilter, RuleHit } from './Netfilter.ts';
 import { inRange } from './ranges.ts';
 
-/** Base chains asked at a hook, by priority; those of `nat` only for the first packet. */
+/** Base chains evaluated at a hook, by priority; those of `nat` only for the first packet. */
 const CHAINS: Readonly<Record<Hook, readonly string[]>> = {
   PREROUTING: ['filter-prerouting-pre-dnat', 'nat-prerouting'],
   INPUT: ['filter-input'],
@@ -14,13 +14,13 @@ const CHAINS: Readonly<Record<Hook, readonly string[]>> = {
   POSTROUTING: ['nat-postrouting'],
 };
 
-/** Chains within chains that are followed at most: the kernel refuses loops. */
+/** Maximum nesting of chains; the kernel rejects loops. */
 const DEPTH_MAX = 16;
 
-/** What ends a chain; `undefined`: it goes on behind the jump that led to it. */
+/** A chain's verdict; `undefined` continues after the jump that entered it. */
 type End = 'DROP' | 'REJECT' | 'NAT' | undefined;
 
-/** What a rule came to. */
+/** The result of a rule. */
 type Outcome = { readonly end: End } | 'next';
 
 function keyOf(by: 'service' | 'nodePort', p: HookPacket): string {
@@ -88,7 +88,7 @@ class Walk {
     return 'next';
   }
 
-  /** Undefined for a part that does something. */
+  /** Evaluates a match; returns undefined for an action. */
   #match(m: NftPart): boolean | undefined {
     const p = this.packet;
     switch (m.is) {

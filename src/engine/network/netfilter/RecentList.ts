@@ -8,5 +8,5 @@ export interface RecentList {
   note(list: string, ip: string): void;
 }
 
-/** Remembers nothing: every connection is the first of its client. */
+/** Stores nothing: every connection is the first of its client. */
 export const NO_RECENT: RecentList = { seen: () => false, note: () => undefined };

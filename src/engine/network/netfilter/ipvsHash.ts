@@ -30,7 +30,7 @@ export function hash32(text: string, seed: number): number {
 
 const tables = new Map<string, readonly number[]>();
 
-/** Which server has which bucket: a server that goes moves few of the others' buckets. */
+/** Assigns buckets to servers; removing a server moves few of the others' buckets. */
 export function maglevTable(servers: readonly string[]): readonly number[] {
   const key = servers.join(' ');
   let table = tables.get(key);

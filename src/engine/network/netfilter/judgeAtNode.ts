@@ -6,11 +6,11 @@ export interface HookStep {
   readonly result: HookResult;
 }
 
-/** What became of the first packet of a connection at one node. */
+/** The outcome of a connection's first packet at one node. */
 export interface NodeJudgement {
   /** Delivered to a process of the node, sent on, refused with an ICMP error, or silently gone. */
   readonly end: 'HOST' | 'FORWARD' | 'REJECT' | 'DROP';
-  /** The destination that a rule put instead of the one that was asked for. */
+  /** The DNAT destination that a rule set. */
   readonly to?: { readonly ip: string; readonly port: number };
   readonly masquerade: boolean;
   readonly sticky: boolean;
@@ -32,7 +32,7 @@ class Passage {
     this.#env = env;
   }
 
-  /** True when the packet goes on. */
+  /** Runs a hook. Returns true when the packet continues. */
   pass(hook: Hook): boolean {
     const result = this.#netfilter.at(hook, this.packet, this.#env);
     this.steps.push({ hook, result });
@@ -60,7 +60,7 @@ class Passage {
 
 /**
  * Takes the first packet of a connection through the hooks of a node, from its wire or Pods
- * (`inInterface`) or from a process of its own (''). Exactly one of four ends.
+ * (`inInterface`) or from a process of its own (''). Returns exactly one of four outcomes.
  * Models: linux/net/ipv4 ip_rcv, ip_local_deliver, ip_forward, ip_local_out
  */
 export function judgeAtNode(n: Netfilter, packet: HookPacket, env: HookEnv): NodeJudgement {

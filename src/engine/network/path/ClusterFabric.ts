@@ -61,7 +61,7 @@ export class ClusterFabric implements Fabric {
     return this.#wire(from, to);
   }
 
-  /** Machines came or went, or a keyframe was loaded. */
+  /** Clears the indexes after machines were added or removed, or a keyframe was loaded. */
   forget(): void {
     this.#byName = new Map();
     this.#byIP = new Map();

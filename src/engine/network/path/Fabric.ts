@@ -3,7 +3,7 @@ import type { PodFirewall } from '../cni/policy/PodFirewall.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 
-/** The machine that stands for everybody outside of the cluster. */
+/** The machine that represents all clients outside of the cluster. */
 export const OUTSIDE = 'client';
 
 /** A machine as packets see it. */
@@ -18,19 +18,19 @@ export interface NetMachine {
 }
 
 /**
- * What lies between machines: a network on which every node has a route to every other node's Pod
- * range (`10.244.2.0/24 via 10.0.0.22`). Routes are there as soon as a node's CNI is configured: no agent
+ * The network between machines: every node has a route to every other node's Pod range
+ * (`10.244.2.0/24 via 10.0.0.22`). Routes are there as soon as a node's CNI is configured: no agent
  * writes them.
  */
 export interface Fabric {
-  /** The range of all Pods: what leaves it bears its node's address. */
+  /** The range of all Pods; packets that leave it are masqueraded with the node's address. */
   readonly podNetwork: string;
   byName(machine: string): NetMachine | undefined;
   byNodeIP(ip: string): NetMachine | undefined;
   /** The machine whose Pod range holds an address. */
   byPodIP(ip: string): NetMachine | undefined;
-  /** The machine that a packet from outside is led to whose address is no machine's. */
+  /** Returns the machine that gets an outside packet addressed to no machine's own IP. */
   gateway(p: Tuple): NetMachine | undefined;
-  /** Time over the wire, µs, drawn now; -1: lost. */
+  /** Draws the time over the wire in µs; -1 when the packet is lost. */
   wire(from: string, to: string): number;
 }

@@ -9,7 +9,7 @@ export interface HopRule {
   readonly text: string;
 }
 
-/** A station of a packet. */
+/** One step on a packet's path. */
 export interface Hop {
   /** µs since it was sent. */
   readonly at: number;
@@ -17,40 +17,40 @@ export interface Hop {
   readonly machine: string;
   /** `veth`, `bridge`, `wire`, `conntrack`, a hook such as `PREROUTING`, or `socket`. */
   readonly place: string;
-  /** What was done: `DNAT`, `MASQUERADE`, `route`, `ACCEPT`, `REJECT`, `DROP`, `NAT` … */
+  /** The action: `DNAT`, `MASQUERADE`, `route`, `ACCEPT`, `REJECT`, `DROP`, `NAT` … */
   readonly what: string;
   /** Addresses after this hop. */
   readonly packet: Tuple;
-  /** Rules looked at. */
+  /** Number of rules evaluated. */
   readonly walked: number;
   readonly rules: readonly HopRule[];
 }
 
-/** Where a packet ended. Exactly one. */
+/** A packet's outcome; each packet has exactly one. */
 export type End =
   /** Handed to a Pod's network namespace. */
   | { readonly end: 'pod'; readonly machine: string; readonly uid: string }
   /** Handed to a process of a machine itself. */
   | { readonly end: 'host'; readonly machine: string }
-  /** Handed to somebody outside of the cluster who had asked. */
+  /** Delivered to the client outside of the cluster that opened the connection. */
   | { readonly end: 'outside' }
   /** A rule refused it with an ICMP error. */
   | { readonly end: 'rejected'; readonly machine: string }
-  /** A rule, or a full connection table, swallowed it. */
+  /** A rule, or a full connection table, dropped it. */
   | { readonly end: 'dropped'; readonly machine: string }
-  /** Nobody in the node's Pod range has this address: nobody answers its ARP. */
+  /** No Pod in the node's range has this address, so ARP gets no reply. */
   | { readonly end: 'unreachable'; readonly machine: string }
-  /** No machine has this address: the way out of the cluster swallows it. */
+  /** No machine has this address; the packet is lost on the way out of the cluster. */
   | { readonly end: 'noRoute'; readonly machine: string }
   /** The wire lost it, or the machine has no power. */
   | { readonly end: 'lost'; readonly machine: string };
 
-/** The way of one packet. */
+/** The path of one packet. */
 export interface Flight {
   readonly hops: readonly Hop[];
-  /** From its sender to its end. */
+  /** Time from sending to the outcome. */
   readonly us: number;
   readonly end: End;
-  /** As it arrives. */
+  /** The addresses on arrival. */
   readonly packet: Tuple;
 }

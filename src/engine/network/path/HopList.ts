@@ -4,13 +4,13 @@ import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import type { HookResult } from '../netfilter/Netfilter.ts';
 import type { End, Flight, Hop, HopRule } from './Flight.ts';
 
-/** What hops of one connection cost, µs: drawn once a connection. */
+/** The hop costs of one connection in µs, drawn once per connection. */
 export interface HopCosts {
   /** From a Pod to its node or back. */
   readonly vethUs: number;
   /** A new connection's entry and translation. */
   readonly natUs: number;
-  /** A rule looked at. */
+  /** Cost of evaluating one rule. */
   readonly ruleUs: number;
 }
 
@@ -19,7 +19,7 @@ function decision(r: HookResult): string {
   return r.to ? 'DNAT' : r.masquerade ? 'MASQUERADE' : 'ACCEPT';
 }
 
-/** Collects the stations of a packet while it flies. */
+/** Collects the hops of a packet. */
 export class HopList {
   readonly #costs: HopCosts;
   readonly #hops: Hop[] = [];
@@ -45,7 +45,7 @@ export class HopList {
     this.#add({ machine, place: 'conntrack', what: 'table full', packet, costUs: 0 });
   }
 
-  /** A new connection: what each hook decided. */
+  /** Records each hook's result for a new connection. */
   judged(machine: string, j: NodeJudgement, before: Tuple, after: Tuple): void {
     let packet = before;
     for (const { hook, result } of j.steps) {
@@ -65,7 +65,7 @@ export class HopList {
     }
   }
 
-  /** The network's own rule: what a Pod sends out of the Pods' range bears its node's address. */
+  /** Records the Pod network's masquerade rule for packets that leave the Pods' range. */
   leftPodNetwork(machine: string, from: string, network: string, packet: Tuple): void {
     const text = `-A POSTROUTING -s ${from} ! -d ${network} -j MASQUERADE --random-fully`;
     const rules = [{ table: 'nat', chain: 'POSTROUTING', index: 0, text }];
@@ -73,7 +73,7 @@ export class HopList {
     this.#add({ machine, place: 'CNI', what: 'MASQUERADE', packet, costUs, walked: 1, rules });
   }
 
-  /** What NetworkPolicies said: the one that allows it, or all that leave it no way. */
+  /** Records the NetworkPolicy that allows a packet, or all that deny it. */
   policies(machine: string, verdicts: readonly PolicyVerdict[], packet: Tuple): void {
     for (const { direction, allowedBy, policies, walked } of verdicts) {
       const names = allowedBy === undefined ? policies : [allowedBy];
@@ -90,7 +90,7 @@ export class HopList {
     }
   }
 
-  /** A packet of a known connection: its entry translates it, rules are not asked for NAT. */
+  /** Records a packet of a tracked connection: its entry translates it, without NAT rules. */
   tracked(machine: string, j: NodeJudgement, before: Tuple, after: Tuple): void {
     const same = before.src === after.src && before.dst === after.dst;
     const verdict = j.end === 'DROP' || j.end === 'REJECT' ? j.end : same ? 'ESTABLISHED' : 'NAT';

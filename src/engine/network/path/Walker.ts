@@ -13,7 +13,7 @@ import type { End, Flight } from './Flight.ts';
 import { HopList } from './HopList.ts';
 import type { HopCosts } from './HopList.ts';
 
-/** What a packet is to its connection. */
+/** A packet's role in its connection. */
 export type Flag = 'open' | 'answer' | 'data' | 'reset' | 'close';
 
 /** Where a packet is sent from. */
@@ -22,7 +22,7 @@ export type Origin =
   /** Through the wire of a machine that it is addressed to. */
   | { readonly from: 'outside' };
 
-/** Machines that a packet may pass. Models: its time to live, much shorter */
+/** Maximum number of machines that a packet passes. Models: its time to live, much shorter */
 const MACHINES_MAX = 8;
 
 /** Models: linux nf_nat_core.c, which tries 128 ports */
@@ -55,7 +55,7 @@ function stateAfter(flag: Flag, t: Tracked, now: number): ConnState {
   return t.reply || t.connection.state !== 'SYN_SENT' ? 'ESTABLISHED' : 'SYN_SENT';
 }
 
-/** Takes packets through the kernels of the machines on their way, by what stands in these now. */
+/** Moves packets through the kernels on their path, using the kernels' current state. */
 export class Walker {
   readonly #fabric: Fabric;
   readonly #prng: Prng;
@@ -69,7 +69,7 @@ export class Walker {
     this.#costs = costs;
   }
 
-  /** The way of one packet, from its sender to its one end. */
+  /** Returns the path of one packet, from its sender to its outcome. */
   fly(origin: Origin, sent: Tuple, flag: Flag): Flight {
     const hops = new HopList(this.#costs);
     let packet = sent;
@@ -102,7 +102,7 @@ export class Walker {
     return hops.end({ end: 'lost', machine: m.name }, packet);
   }
 
-  /** To itself: loopback and the Pod's own address never leave its network namespace. */
+  /** Handles loopback and the Pod's own address, which never leave its network namespace. */
   #withinPod(m: NetMachine, p: Tuple, hops: HopList): Flight | undefined {
     const loopback = [p.src, p.dst].find((ip) => ip.startsWith('127.'));
     if (p.dst !== p.src && loopback === undefined) return undefined;
@@ -115,7 +115,7 @@ export class Walker {
     return this.#fabric.byNodeIP(p.dst) ?? this.#fabric.gateway(p);
   }
 
-  /** Answers find the way out to whoever asked; anything else is lost behind the gateway. */
+  /** Delivers responses to the outside client; other packets are lost behind the gateway. */
   #leaves(m: NetMachine, p: Tuple, flag: Flag, hops: HopList): Flight {
     if (flag === 'open') return hops.end({ end: 'noRoute', machine: m.name }, p);
     const us = this.#fabric.wire(m.name, OUTSIDE);
@@ -123,7 +123,7 @@ export class Walker {
     return hops.end(us < 0 ? { end: 'lost', machine: m.name } : { end: 'outside' }, p);
   }
 
-  /** The packet's end at this machine, or undefined: it goes on over the wire. */
+  /** Returns the packet's outcome at this machine, or undefined when it continues over the wire. */
   #arrived(m: NetMachine, { end, packet }: Passed, hops: HopList): End | undefined {
     if (end === 'REJECT') return { end: 'rejected', machine: m.name };
     if (end === 'DROP') return { end: 'dropped', machine: m.name };
@@ -139,7 +139,9 @@ export class Walker {
     return { end: 'pod', machine: m.name, uid };
   }
 
-  /** Through one kernel: a known connection by its entry, a new one by the rules. */
+  /**
+   * Passes a packet through one kernel: a known connection by its entry, a new one by the rules.
+   */
   #pass(m: NetMachine, p: Tuple, inInterface: string, flag: Flag, hops: HopList): Passed {
     m.kernel.touched();
     const known = m.kernel.conntrack.find(p, this.#now);
@@ -201,13 +203,16 @@ export class Walker {
     return judgeAtNode(m.kernel.netfilter, packet, env);
   }
 
-  /** A Pod's packet to somebody who is no Pod, which no rule masquerades. Models: flannel --ip-masq */
+  /**
+   * Whether a Pod's packet goes to a non-Pod address and no rule masquerades it.
+   * Models: flannel --ip-masq
+   */
   #leavesPodNetwork(m: NetMachine, p: Tuple, inInterface: string, j: NodeJudgement): boolean {
     if (inInterface !== 'cni0' || j.end !== 'FORWARD' || j.masquerade) return false;
     return !inRange(this.#fabric.podNetwork, j.to?.ip ?? p.dst);
   }
 
-  /** Source and destination after NAT. */
+  /** Returns source and destination after NAT. */
   #translated(m: NetMachine, p: Tuple, j: NodeJudgement, leaves: boolean): Tuple {
     const to = j.to ? { ...p, dst: j.to.ip, dport: j.to.port } : p;
     if (!j.masquerade && !leaves) return this.#unique(m, to);
@@ -222,8 +227,8 @@ export class Walker {
   }
 
   /**
-   * Answers must find back: a packet whose answers would look like those of another connection gets
-   * another source port. Models: linux nf_nat_core.c get_unique_tuple
+   * Changes the source port when the reply tuple would collide with another connection's.
+   * Models: linux nf_nat_core.c get_unique_tuple
    */
   #unique(m: NetMachine, out: Tuple): Tuple {
     let t = out;

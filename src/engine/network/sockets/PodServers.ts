@@ -1,18 +1,18 @@
-/** What a client asks for. */
+/** An HTTP request. */
 export interface HttpRequestLine {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** An answer over HTTP. */
+/** An HTTP response. */
 export interface HttpResponse {
   /** 0: it is not HTTP; without a body the server just closed the connection. */
   readonly status: number;
   readonly server: string;
   readonly body: string;
-  /** Beside those that every answer has. */
+  /** Headers besides the standard ones. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** IP of the Pod that made it. It does not travel; whoever counts answers asks for it. */
+  /** IP of the responding Pod. Not part of the message; used for counting responses. */
   readonly by?: string;
 }
 
@@ -22,7 +22,7 @@ export interface PodServers {
   listener(uid: string, port: number): string | undefined;
   /** The program of a container: `nginx`, `coredns`. */
   programOf(container: string): string;
-  /** What a container answers to a GET, and after how many µs. */
+  /** Returns a container's response to a GET, and its delay in µs. */
   http(
     container: string,
     request: HttpRequestLine,

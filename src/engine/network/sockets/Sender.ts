@@ -14,7 +14,7 @@ export interface Outgoing {
   readonly packet: Tuple;
   readonly flag: Flag;
   readonly costs: HopCosts;
-  /** `SYN`, `SYN-ACK`, `GET`, `A? web.default.svc.cluster.local`: what trace and picture say. */
+  /** Label in the trace and on the page: `SYN`, `GET`, `A? web.default.svc.cluster.local`. */
   readonly verb: string;
 }
 
@@ -23,8 +23,8 @@ function textOf(t: Tuple): string {
 }
 
 /**
- * Sends packets of a kernel: each flies at once by what stands in the kernels now, and arrives as
- * an entry of the queue when its time is over.
+ * Sends a kernel's packets. Each path is computed at once from the kernels' current state; the
+ * packet arrives as a queue entry after its latency.
  */
 export class Sender {
   readonly #actor: Actor;
@@ -39,15 +39,12 @@ export class Sender {
     return this.#fabric;
   }
 
-  /** The kernel of a machine. */
+  /** Returns the kernel of a machine. */
   kernelOf(machine: string): Actor | undefined {
     return this.#actor.sim.find(`${machine}/kernel`);
   }
 
-  /**
-   * Sends a packet; when somebody gets it, `what` of the kernel there is called with
-   * `arrived(flight)`.
-   */
+  /** Sends a packet. On delivery, calls the receiving kernel's `what` with `arrived(flight)`. */
   send(o: Outgoing, what: string, arrived: (f: Flight) => unknown): Flight {
     const { sim } = this.#actor;
     const flight = new Walker(this.#fabric, sim.prng, sim.now, o.costs).fly(

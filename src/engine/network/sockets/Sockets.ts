@@ -22,7 +22,7 @@ const SERVE_US = 9;
 
 const INGRESS_CONTROLLER = 'nginx-ingress-controller';
 
-/** What TLS servers say to plain HTTP. */
+/** A TLS server's response to plain HTTP. */
 const PLAIN_HTTP: HttpResponse = {
   status: 400,
   server: '',
@@ -46,17 +46,17 @@ interface Back {
   readonly tries: number;
 }
 
-/** What TCP sees to: a lost SYN-ACK or reset is the client's matter. */
+/** Messages that TCP retransmits. After a lost SYN-ACK or reset, the client retries. */
 const RESENT = new Set(['clients.response', 'clients.closed']);
 
 /**
- * The listening ends of a machine: sockets of its Pods and of its own programs. What arrives is
- * answered by the process that listens, or refused. A process that listens by itself
- * (`Kernel.listen`) has a part `ports` with handlers `accepted`, `read`, `finished` and `datagram`.
+ * The server sockets of a machine: those of its Pods and of its own programs. An incoming packet
+ * goes to the listening process or is refused. A process that listens by itself (`Kernel.listen`)
+ * has a part `ports` with handlers `accepted`, `read`, `finished` and `datagram`.
  */
 export class Sockets implements Part {
   readonly state = {
-    /** Connections to Pods on which a next request may come: the last one, by Pod and packet. */
+    /** Keep-alive connections to Pods with their last request, by Pod and tuple. */
     kept: new PMap<string, Arrived>(),
   };
   readonly handlers: Handlers = {
@@ -86,7 +86,7 @@ export class Sockets implements Part {
     if (how === 'power') this.state.kept.clear();
   }
 
-  /** A container of a Pod has ended: connections to ports that nobody listens on any more end. */
+  /** Closes connections to ports without a listener, after a Pod's container has ended. */
   closeEnded(pod: SocketOf): void {
     const ended: Arrived[] = [];
     this.state.kept.range(`${pod} `, `${pod}!`, (a) => {
@@ -103,7 +103,7 @@ export class Sockets implements Part {
     return this.#actor.sim.find(`${this.#actor.machine}/${program}`)?.up ?? false;
   }
 
-  /** Hands what arrived to the node's process that listens by itself; false: there is none. */
+  /** Passes a packet to the node process that listens on its port; returns false without one. */
   #handed(a: Arrived, what: string): boolean {
     const { protocol, dport } = a.packet;
     const process = a.to === 'host' ? this.#kernel.listener(protocol, dport) : undefined;
@@ -136,7 +136,7 @@ export class Sockets implements Part {
     } else this.#back(a, 'reset', 'RST', 'clients.failed', { why: 'refused' });
   }
 
-  /** The process of an Ingress controller, which asks others before it answers. */
+  /** Returns the process of an Ingress controller, which forwards requests to backends. */
   #proxyOf(container: string): Actor | undefined {
     if (this.#servers()?.programOf(container) !== INGRESS_CONTROLLER) return undefined;
     const { sim, machine } = this.#actor;
@@ -179,7 +179,7 @@ export class Sockets implements Part {
     this.#back(a, 'answer', answer.rcode, 'clients.answered', { question, answer });
   }
 
-  /** The client has ended its connection. */
+  /** Handles a close by the client. */
   #finished(a: Arrived): void {
     this.state.kept.delete(keyOf(a));
     this.#handed(a, 'ports.finished');
@@ -195,7 +195,7 @@ export class Sockets implements Part {
     this.#send({ a, flag, verb, what, more, tries: 0 });
   }
 
-  /** Sends an answer the way back; data of a connection again as long as nobody gets it. */
+  /** Sends a response; retransmits connection data until it is delivered. */
   #send(b: Back): void {
     const { a, flag, verb, what, more, tries } = b;
     const { machine } = this.#actor;

@@ -3,17 +3,17 @@ import type { Tuple } from '../kernel/Conntrack.ts';
 import type { HopCosts } from '../path/HopList.ts';
 import type { HttpResponse } from './PodServers.ts';
 
-/** Who waits for an answer: a task of the clients of a kernel. */
+/** The client task that waits for a response. */
 export interface ClientRef {
   /** Actor id of its kernel. */
   readonly kernel: number;
   readonly task: number;
-  /** Answers to an earlier packet of the task are void. */
+  /** Answers to an earlier packet of the task are ignored. */
   readonly round: number;
   readonly costs: HopCosts;
 }
 
-/** Whose socket a packet was handed to: a Pod's (by uid), or `host`: the machine's own. */
+/** The owner of the receiving socket: a Pod's uid, or `host` for the machine. */
 export type SocketOf = string;
 
 /** A packet that has arrived at a machine, for its part `sockets`. */
@@ -23,12 +23,12 @@ export interface Arrived {
   readonly client: ClientRef;
 }
 
-/** The same connection once its client has heard an answer: what is sent then is of its next round. */
+/** Returns the connection in its next round, after the client has received a response. */
 export function afterAnswer<T extends Arrived>(a: T): T {
   return { ...a, client: { ...a.client, round: a.client.round + 1 } };
 }
 
-/** `sockets.http` */
+/** The data of `sockets.http` */
 export interface HttpArrived extends Arrived {
   readonly path: string;
   /** `Host` and what the client adds. */
@@ -37,12 +37,12 @@ export interface HttpArrived extends Arrived {
   readonly keep?: boolean;
 }
 
-/** `sockets.udp` */
+/** The data of `sockets.udp` */
 export interface DnsArrived extends Arrived {
   readonly question: DnsQuestion;
 }
 
-/** `sockets.respond`, `sockets.resolved` */
+/** The data of `sockets.respond`, `sockets.resolved` */
 export interface Answering extends Arrived {
   readonly keep?: boolean;
   readonly response?: HttpResponse;
@@ -55,15 +55,15 @@ export interface HungUp extends Arrived {
   readonly reset: boolean;
 }
 
-/** What comes back to a kernel's part `clients`. */
+/** A response delivered to a kernel's part `clients`. */
 export interface Returned {
   readonly task: number;
   readonly round: number;
-  /** Whose address the answer bears: absent for an error that a kernel tells. */
+  /** Source address of the response; absent for an error from a kernel. */
   readonly from?: string;
   readonly response?: HttpResponse;
   readonly question?: DnsQuestion;
   readonly answer?: DnsAnswer;
-  /** `refused`: an ICMP error or a reset. `unreachable`: nobody has the address. */
+  /** `refused`: an ICMP error or a reset. `unreachable`: no host has the address. */
   readonly why?: 'refused' | 'unreachable';
 }

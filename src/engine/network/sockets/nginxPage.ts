@@ -10,7 +10,10 @@ const TITLES: Readonly<Record<number, string>> = {
   504: '504 Gateway Time-out',
 };
 
-/** What nginx says for itself. Models: nginx src/http/ngx_http_special_response.c */
+/**
+ * Returns nginx's built-in page for a status.
+ * Models: nginx src/http/ngx_http_special_response.c
+ */
 export function nginxPage(status: number): HttpResponse {
   const title = TITLES[status] ?? String(status);
   const lines = [

@@ -12,7 +12,7 @@ export const SYSTEM_PRIORITIES: Readonly<Record<string, number>> = {
   'system-cluster-critical': 2_000_000_000,
 };
 
-/** Why a class may not be called as the system's are. */
+/** Returns why a class may not use a system name. */
 function systemMistake(o: PriorityClass, name: string): string | undefined {
   const value = SYSTEM_PRIORITIES[name];
   if (value === undefined) return `${name} is not a known system priority class`;

@@ -24,7 +24,7 @@ function defaults(o: CSIDriver): CSIDriver {
   return withField(o, 'spec', withField(s, 'volumeLifecycleModes', modes));
 }
 
-/** Behind a gate that is off. Models: PrepareForCreate, PrepareForUpdate */
+/** Drops a field whose feature gate is off. Models: PrepareForCreate, PrepareForUpdate */
 function withoutPrevention(o: CSIDriver): CSIDriver {
   return mapField(o, 'spec', (s) => withoutField(s, 'preventPodSchedulingIfMissing'));
 }

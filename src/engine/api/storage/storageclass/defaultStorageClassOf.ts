@@ -10,7 +10,7 @@ export function isDefaultStorageClass(c: KubeObject): boolean {
   return MARKS.some((k) => c.metadata?.annotations?.[k] === 'true');
 }
 
-/** The class of claims that name none: the newest of those marked. Models: GetDefaultClass */
+/** Returns the default class: the newest of those marked as default. Models: GetDefaultClass */
 export function defaultStorageClassOf(classes: readonly KubeObject[]): KubeObject | undefined {
   let found: KubeObject | undefined;
   for (const c of classes) {

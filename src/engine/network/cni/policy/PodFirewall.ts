@@ -7,8 +7,8 @@ import type { PolicyTable } from './PolicyTable.ts';
 const NOTHING: readonly PolicyVerdict[] = [];
 
 /**
- * The part of a node's kernel in which the CNI's agent keeps its decisions about Pods. It outlives
- * the agent and ends with the machine's power.
+ * The part of a node's kernel that holds the CNI agent's policy table. It outlives the agent and is
+ * lost when the machine loses power.
  */
 export class PodFirewall implements Part {
   readonly state = { table: null as PolicyTable | null };
@@ -24,19 +24,19 @@ export class PodFirewall implements Part {
     if (how === 'power') this.state.table = null;
   }
 
-  /** The agent puts its decisions into the kernel. */
+  /** Replaces the policy table; called by the agent. */
   replace(table: PolicyTable | null): void {
     this.#actor.sim.changes(this.#actor);
     this.state.table = table;
   }
 
-  /** The agent puts another table there; null: no policy has a say. */
+  /** Writes the agent's policy table; null when no policy applies. */
   write(table: PolicyTable | null): void {
     this.#actor.sim.changes(this.#actor);
     this.state.table = table;
   }
 
-  /** What policies say of a new connection that is forwarded to or from a Pod of this node. */
+  /** Evaluates policies for a new connection that is forwarded to or from a Pod of this node. */
   judge(p: Tuple): readonly PolicyVerdict[] {
     const { table } = this.state;
     return table ? judgePolicies(table, p) : NOTHING;

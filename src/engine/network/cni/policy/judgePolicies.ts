@@ -2,14 +2,14 @@ import type { Tuple } from '../../kernel/Conntrack.ts';
 import { inRange } from '../../netfilter/ranges.ts';
 import type { PeerSet, PolicyRule, PolicyRules, PolicyTable, PortMatch } from './PolicyTable.ts';
 
-/** What the policies of one Pod say of a new connection. */
+/** The verdict of one Pod's policies on a new connection. */
 export interface PolicyVerdict {
   readonly direction: 'ingress' | 'egress';
-  /** The policy that allows it; undefined: none does, it is dropped. */
+  /** The policy that allows it; undefined when none does and it is dropped. */
   readonly allowedBy: string | undefined;
   /** All policies that isolate the Pod in this direction. */
   readonly policies: readonly string[];
-  /** Rules looked at. */
+  /** Number of rules evaluated. */
   readonly walked: number;
 }
 
@@ -47,9 +47,9 @@ function verdict(
 }
 
 /**
- * What a node's table says of the first packet of a connection, after DNAT and before its source is
- * rewritten: first what its sender may send, then what its receiver may get. Ends with the refusal.
- * A Pod always reaches itself. Empty: no policy has a say.
+ * Evaluates a node's table for the first packet of a connection, after DNAT and before SNAT: the
+ * sender's egress first, then the receiver's ingress. Stops at a denial. A Pod always reaches
+ * itself. Returns an empty list when no policy applies.
  */
 export function judgePolicies(table: PolicyTable, p: Tuple): readonly PolicyVerdict[] {
   if (p.src === p.dst) return [];
