@@ -12,7 +12,7 @@ import { MS } from './sim/time.ts';
 /** Exit code of a process that SIGKILL ended. */
 const KILLED = 137;
 
-/** What faults need of a cluster. */
+/** The parts of a cluster that faults use. */
 interface Faulty {
   readonly sim: Simulation;
   readonly apiServers: readonly ApiServerActor[];
@@ -39,7 +39,7 @@ function runningContainer(c: Faulty, pod: string, name: string | undefined) {
   return found && { runtime, id: found.id };
 }
 
-/** Why a fault cannot be, or undefined. */
+/** Returns why a fault is invalid, or undefined. */
 export function faultError(c: Faulty, f: Fault): string | undefined {
   const machine = (name: string): string | undefined =>
     c.present().some((m) => m.name === name) ? undefined : `no machine ${name}`;
@@ -64,7 +64,7 @@ export function faultError(c: Faulty, f: Fault): string | undefined {
   }
 }
 
-/** Makes a fault now. Links are changed both ways unless the fault says otherwise. */
+/** Applies a fault. Links change in both directions unless the fault is one-way. */
 export function applyFault(c: Faulty, f: Fault): void {
   switch (f.kind) {
     case 'stop':

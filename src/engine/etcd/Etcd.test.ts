@@ -15,7 +15,7 @@ interface Answer {
   readonly request: EtcdRequest;
 }
 
-/** A client of one member that keeps all it hears; test state only. */
+/** A client of one member that records all that it receives; test state only. */
 class Client implements Part {
   readonly state = {};
   readonly answers: Answer[] = [];
@@ -289,8 +289,8 @@ function act(s: Scene, n: number): void {
 }
 
 /**
- * Linearizable: the revisions are an order of all writes; what ended before another began stands
- * before it; every read sees exactly the newest write at its revision.
+ * Checks linearizability: revisions order all writes; a call that ended before another began
+ * precedes it; every read returns exactly the newest write at its revision.
  */
 function checkHistory(s: Scene): number {
   const all = s.clients.flatMap((c) => c.client.answers);

@@ -5,9 +5,9 @@ export interface KeyValue {
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
-  /** Lease that ends it; 0 for none. */
+  /** The lease attached to it; 0 for none. */
   readonly lease: number;
-  /** Cause and root of the write, for those who learn of it by watching. */
+  /** Cause and root of the write, for watchers. */
   readonly cause: number;
   readonly root: number;
 }
@@ -30,7 +30,7 @@ export type EtcdOp =
  * A request to an etcd member, sent as `etcd.request` {id, client, request}; the answer comes to
  * the part `etcdClient` of the caller as `etcdClient.response` {id, response}; while the member is
  * down `etcdClient.refused`. `serializable` reads this member's own state, else it is linearizable
- * by ReadIndex. A proposal lost to a leader change answers `timeout` (7 s) or `noLeader`.
+ * by ReadIndex. A proposal lost to a leader change fails with `timeout` (7 s) or `noLeader`.
  */
 export type EtcdRequest =
   | {
@@ -54,7 +54,7 @@ export type EtcdRequest =
   | { readonly type: 'compact'; readonly revision: number }
   | { readonly type: 'watch'; readonly key: string; readonly end: string; readonly from: number }
   | { readonly type: 'watchCancel'; readonly watch: number }
-  /** Answers the member's progress: all events up to the revision answered were sent before. */
+  /** Returns the member's progress: all events up to the returned revision were already sent. */
   | { readonly type: 'progress' };
 
 /** Results of the operations of a transaction, in order. */
@@ -105,7 +105,7 @@ export type EtcdErrorReason =
   | 'tooLarge'
   | 'stopped';
 
-/** A change as a watch tells it, sent as `etcdClient.event`. */
+/** A change in a watch stream, sent as `etcdClient.event`. */
 export interface EtcdWatchReply {
   readonly watch: number;
   readonly revision: number;

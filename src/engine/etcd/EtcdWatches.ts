@@ -8,7 +8,7 @@ export interface WatchRecord {
   readonly client: number;
   readonly key: string;
   readonly end: string;
-  /** Index in the history of the next change to look at. */
+  /** Index in the history of the next change to process. */
   readonly next: number;
 }
 
@@ -29,7 +29,7 @@ export class EtcdWatches {
     this.#store = store;
   }
 
-  /** Opens a watch from a revision on, which must be kept. */
+  /** Opens a watch from a revision, which must not be compacted. */
   open(client: number, r: Extract<EtcdRequest, { type: 'watch' }>): EtcdResponse {
     const s = this.#state;
     const { revision } = s;
@@ -41,7 +41,7 @@ export class EtcdWatches {
     return { type: 'watch', revision, watch };
   }
 
-  /** Tells each watch what has changed since it was told last. */
+  /** Sends each watch the changes since its last notification. */
   notify(): void {
     const s = this.#state;
     const { end } = s.history;
@@ -61,7 +61,7 @@ export class EtcdWatches {
     }
   }
 
-  /** The store was replaced by a leader's: watches go on after its revision. */
+  /** Continues all watches after the current revision, when a snapshot has replaced the store. */
   skip(): void {
     const s = this.#state;
     const next = this.#store.firstChange(s.revision + 1);

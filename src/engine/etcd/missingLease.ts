@@ -1,7 +1,7 @@
 import type { PMap } from '../sim/PMap.ts';
 import type { EtcdOp, EtcdRequest } from './EtcdApi.ts';
 
-/** Whether a transaction would put a key under a lease that there is not. */
+/** Whether a transaction would put a key under a lease that does not exist. */
 export function missingLease(
   r: Extract<EtcdRequest, { type: 'txn' }>,
   leases: PMap<number, unknown>,

@@ -1,6 +1,6 @@
 import type { EtcdRequest } from './EtcdApi.ts';
 
-/** Bytes of a request that a member takes. Models: etcd server/embed DefaultMaxRequestBytes */
+/** Maximum size of a request. Models: etcd server/embed DefaultMaxRequestBytes */
 export const REQUEST_BYTES_MAX = 1.5 * 1024 * 1024;
 
 /** Tag and length of a field. */
@@ -15,7 +15,7 @@ function utf8Length(text: string): number {
   return bytes;
 }
 
-/** Bytes of a value, counted by its texts: names of fields are numbers on the disk. */
+/** Estimates a value's size from its strings; on disk, field names are numbers. */
 export function valueSize(value: unknown): number {
   if (typeof value === 'string') return utf8Length(value) + FIELD;
   if (typeof value !== 'object' || value === null) return FIELD;

@@ -32,7 +32,8 @@ function fnv32a(text: string): number {
 
 /**
  * Hash of a template by which ReplicaSets and revisions are named. As in Kubernetes an FNV-1a of 32
- * bits, but over the value's canonical JSON and not over Go's dump: other letters, same form.
+ * bits, but over the value's canonical JSON and not over Go's dump: the values differ, the format
+ * is the same.
  * Models: pkg/controller/controller_utils.go ComputeHash
  */
 export function computeHash(value: unknown, collisionCount: number | undefined): string {

@@ -4,22 +4,22 @@ import type { Informer } from '../../client/Informer.ts';
 import { controllerOf } from './controllerRef.ts';
 import { sameLabels } from '../../api/meta/labelSelector.ts';
 
-/** Who owns Pods, and what their owner's controller does about a change of one. */
+/** A controller's Pod owners, and its callbacks for changes of their Pods. */
 export interface PodOwners<T> {
   /** `ReplicaSet`, `DaemonSet` … */
   readonly kind: string;
   readonly owners: Informer<T & KubeObject>;
-  /** Whether the owner would have the Pod. */
+  /** Whether the owner's selector matches the Pod. */
   selects(owner: T, pod: Pod): boolean;
-  /** The controller works; else nothing is told. */
+  /** Whether the controller is active; otherwise no callback is called. */
   working(): boolean;
-  /** The owner is to be looked at. */
+  /** Enqueues the owner. */
   wake(owner: T): void;
-  /** A Pod of its own was seen for the first time. */
+  /** Called when an owned Pod is first observed. */
   created(owner: T): void;
-  /** A Pod of its own ends or is gone. */
+  /** Called when an owned Pod is terminating or gone. */
   deleted(owner: T, pod: Pod): void;
-  /** A Pod of its own changed; it is woken besides. */
+  /** Called when an owned Pod changed, in addition to `wake`. */
   changed?(owner: T, old: Pod, pod: Pod): void;
 }
 
@@ -83,8 +83,8 @@ function updated<T extends KubeObject>(o: PodOwners<T>, old: Pod, pod: Pod): voi
 }
 
 /**
- * Wakes the owners of Pods that change: the event handlers that all workload controllers share.
- * Models: addPod, updatePod, deletePod of pkg/controller/replicaset and its likes
+ * Enqueues the owners of Pods that change: the event handlers that all workload controllers share.
+ * Models: addPod, updatePod, deletePod of pkg/controller/replicaset and similar
  */
 export function followPods<T extends KubeObject>(pods: Informer<Pod>, o: PodOwners<T>): void {
   pods.onEvent({

@@ -13,8 +13,9 @@ export function isPodReady(pod: Pod): boolean {
 }
 
 /**
- * Conditions with one set; the same reference when nothing changes. The transition time moves with
- * the status only. Models: pkg/api/v1/pod UpdatePodCondition
+ * Sets a condition; returns the same list when nothing changes. The transition time changes only
+ * with the status.
+ * Models: pkg/api/v1/pod UpdatePodCondition
  */
 export function withPodCondition(
   pod: Pod,
@@ -36,7 +37,7 @@ export function withPodCondition(
   return was ? old.map((c, i) => (i === at ? made : c)) : [...old, made];
 }
 
-/** The condition that says why a Pod is taken away. */
+/** Returns the DisruptionTarget condition, which records why a Pod is removed. */
 export function disruptionTarget(reason: string, message: string) {
   return { type: 'DisruptionTarget', status: 'True', reason, message } as const;
 }

@@ -7,7 +7,7 @@ import { isPodActive } from './pods.ts';
 const PHASES: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 const COST = 'controller.kubernetes.io/pod-deletion-cost';
 
-/** A Pod with what decides when it goes. */
+/** A Pod with the values that determine its deletion order. */
 interface Ranked {
   readonly pod: Pod;
   readonly ready: boolean;
@@ -42,7 +42,7 @@ function cost(pod: Pod): number {
   return /^(0|-?[1-9]\d*)$/.test(text) ? Number(text) : 0;
 }
 
-/** Unready, unscheduled, crowded, young and often restarted Pods go first. */
+/** Unready, unscheduled, crowded, young and often restarted Pods are deleted first. */
 function compare(a: Ranked, b: Ranked): number {
   const bound = Number(Boolean(a.pod.spec?.nodeName)) - Number(Boolean(b.pod.spec?.nodeName));
   if (bound !== 0) return bound;
@@ -98,8 +98,9 @@ function compareAges(a: Ranked, b: Ranked): number {
 }
 
 /**
- * Which Pods go first when there are too many. `related` are the Pods of all ReplicaSets of the
- * same owner. Models: pkg/controller/controller_utils.go ActivePodsWithRanks (LogarithmicScaleDown)
+ * Returns the Pods to delete when scaling down. `related` are the Pods of all ReplicaSets of the
+ * same owner.
+ * Models: pkg/controller/controller_utils.go ActivePodsWithRanks (LogarithmicScaleDown)
  */
 export function podsToDelete(
   pods: readonly Pod[],

@@ -13,12 +13,15 @@ export function isPodTerminal(pod: Pod): boolean {
   return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 }
 
-/** Whether a Pod counts: not finished, not ending. Models: controller_utils.go IsPodActive */
+/**
+ * Whether a Pod is active: neither finished nor terminating.
+ * Models: controller_utils.go IsPodActive
+ */
 export function isPodActive(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata?.deletionTimestamp === undefined;
 }
 
-/** Whether a Pod is ending and not finished. */
+/** Whether a Pod is terminating and not finished. */
 export function isPodTerminating(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata?.deletionTimestamp !== undefined;
 }
@@ -31,14 +34,14 @@ export function isPodAvailable(pod: Pod, minReadySeconds: number, now: SimTime):
   return at !== undefined && at <= now;
 }
 
-/** When a ready Pod becomes available. */
+/** Returns when a ready Pod becomes available. */
 export function availableAt(pod: Pod, minReadySeconds: number): SimTime | undefined {
   const since = podConditionOf(pod, 'Ready')?.lastTransitionTime;
   const at = since === undefined ? undefined : parseRfc3339(since);
   return at === undefined ? undefined : at + minReadySeconds * SECOND;
 }
 
-/** µs until the next ready Pod becomes available; undefined when none is to come. */
+/** Returns µs until the next ready Pod becomes available; undefined when none is to come. */
 export function nextAvailability(
   pods: readonly Pod[],
   minReadySeconds: number,
@@ -53,7 +56,7 @@ export function nextAvailability(
   return next;
 }
 
-/** A Pod as an owner's template makes it. Models: controller_utils.go GetPodFromTemplate */
+/** Creates a Pod from an owner's template. Models: controller_utils.go GetPodFromTemplate */
 export function podFromTemplate(owner: KubeObject, template: PodTemplateSpec): Pod {
   const { labels, annotations, finalizers } = template.metadata ?? {};
   return {
@@ -70,10 +73,10 @@ export function podFromTemplate(owner: KubeObject, template: PodTemplateSpec): P
   };
 }
 
-/** By template, which belongs to one owner. Derived, not state. */
+/** Cache by template, which belongs to one owner. Derived, not state. */
 const shared = new WeakMap<PodTemplateSpec, Pod>();
 
-/** As `podFromTemplate`, for an owner that makes many that are equal: they share all parts. */
+/** Like `podFromTemplate`, for many identical replicas, which share all their parts. */
 export function replicaFromTemplate(owner: KubeObject, template: PodTemplateSpec): Pod {
   const known = shared.get(template);
   if (known?.metadata?.ownerReferences?.[0]?.uid === owner.metadata?.uid && known) return known;

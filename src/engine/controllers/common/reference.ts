@@ -1,7 +1,7 @@
 import type { ObjectReference } from '../../api/core/references.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 
-/** What an Event is about. Models: client-go tools/reference GetReference */
+/** Returns the object reference for an Event. Models: client-go tools/reference GetReference */
 export function reference(o: KubeObject): ObjectReference {
   const { namespace, name, uid, resourceVersion } = o.metadata ?? {};
   return {

@@ -11,7 +11,7 @@ export function messageOf(r: ApiResponse): string {
   return (r.body as Refused | undefined)?.message ?? '';
 }
 
-/** Whether a creation was refused because its namespace ends. */
+/** Whether a creation was refused because its namespace is terminating. */
 export function isNamespaceTerminating(r: ApiResponse): boolean {
   const causes = (r.body as Refused | undefined)?.details?.causes;
   return causes?.some((c) => c.reason === 'NamespaceTerminating') ?? false;

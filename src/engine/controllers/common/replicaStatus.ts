@@ -7,13 +7,13 @@ import { isPodReady } from './podCondition.ts';
 import type { Replicated } from './Replicated.ts';
 import { isPodAvailable, nextAvailability } from './pods.ts';
 
-/** What a ReplicaSet's Pods come to. */
+/** The counts of a ReplicaSet's Pods. */
 export interface Counts {
   readonly active: number;
   readonly labeled: number;
   readonly ready: number;
   readonly available: number;
-  /** Absent where the kind does not tell it. */
+  /** Undefined for a kind that does not report it. */
   readonly terminating: number | undefined;
   /** µs until the next ready Pod becomes available. */
   readonly nextUs: number | undefined;
@@ -65,7 +65,7 @@ function conditionsOf(
 }
 
 /**
- * The status that a ReplicaSet should have; undefined when it has it.
+ * Returns a ReplicaSet's new status, or undefined when it is unchanged.
  * Models: pkg/controller/replicaset/replica_set_utils.go calculateStatus, updateReplicaSetStatus
  */
 export function newStatus(

@@ -8,7 +8,7 @@ import { isPodTerminal } from './pods.ts';
 
 type ServicePort = NonNullable<NonNullable<Service['spec']>['ports']>[number];
 
-/** Keys of the Services that select a Pod. */
+/** Returns keys of the Services that select a Pod. */
 function servicesOf(services: Informer<Service>, pod: Pod): readonly string[] {
   const out: string[] = [];
   services.eachIn(pod.metadata?.namespace ?? '', (s) => {
@@ -18,7 +18,7 @@ function servicesOf(services: Informer<Service>, pod: Pod): readonly string[] {
   return out;
 }
 
-/** Whether something changed that an endpoint tells. Models: podEndpointsChanged */
+/** Whether a Pod's change affects its endpoint. Models: podEndpointsChanged */
 function endpointChanged(old: Pod, pod: Pod): boolean {
   const ends = old.metadata?.deletionTimestamp ?? pod.metadata?.deletionTimestamp;
   if (ends !== undefined || isPodReady(old) !== isPodReady(pod)) return true;
@@ -39,7 +39,7 @@ function servicesToUpdate(services: Informer<Service>, old: Pod, pod: Pod): read
 }
 
 /**
- * Wakes the Services whose endpoints a change of a Pod concerns.
+ * Enqueues the Services whose endpoints a Pod's change affects.
  * Models: endpointslice/util/controller_utils.go GetPodUpdateProjectionKey, GetServicesToUpdate
  */
 export function followServicePods(
@@ -60,7 +60,7 @@ export function followServicePods(
   });
 }
 
-/** Pods that a Service selects, in key order. */
+/** Returns Pods that a Service selects, in key order. */
 export function podsOfService(pods: Informer<Pod>, s: Service): readonly Pod[] {
   const out: Pod[] = [];
   const selector = s.spec?.selector ?? {};
@@ -77,7 +77,7 @@ export function isEndpoint(pod: Pod, terminatingToo: boolean): boolean {
   return terminatingToo || pod.metadata?.deletionTimestamp === undefined;
 }
 
-/** Whether the endpoint tells the Pod's host name. Models: ShouldSetHostname */
+/** Whether the endpoint includes the Pod's host name. Models: ShouldSetHostname */
 export function tellsHostname(pod: Pod, s: Service): boolean {
   return Boolean(pod.spec?.hostname) && pod.spec?.subdomain === s.metadata?.name;
 }
@@ -94,15 +94,16 @@ export function findPort(pod: Pod, port: ServicePort): number | undefined {
   return undefined;
 }
 
-/** Times of the last changes that a Service's endpoints have told. */
+/** Times of the last changes that a Service's endpoints reflect. */
 export interface TriggerTimes {
   readonly service: string;
   readonly pods: Readonly<Record<string, string>>;
 }
 
 /**
- * When the change was that endpoints tell now: the oldest among new readiness transitions; the
- * Service's creation for a new one. Models: endpointslice/util/trigger_time_tracker.go
+ * Returns the time of the change that triggered this update: the oldest new readiness transition,
+ * or the creation of a new Service.
+ * Models: endpointslice/util/trigger_time_tracker.go
  */
 export function triggerTime(
   old: TriggerTimes | undefined,

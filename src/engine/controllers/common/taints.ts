@@ -17,7 +17,7 @@ export function tolerates(t: Toleration, taint: Taint): boolean {
   return (t.value ?? '') === (taint.value ?? '');
 }
 
-/** The first taint that no toleration covers. */
+/** Returns the first taint that no toleration covers. */
 export function untolerated(
   taints: readonly Taint[],
   tolerations: readonly Toleration[],

@@ -42,7 +42,7 @@ function reasons(c: Cluster): readonly string[] {
   return items.filter((e) => e.involvedObject?.kind === 'CronJob').map((e) => e.reason ?? '');
 }
 
-/** To 5 s after a minute began. */
+/** Runs until 5 s after the start of a later minute. */
 function toMinute(c: Cluster, minutes: number): void {
   const next = (Math.floor(c.sim.now / MINUTE) + minutes) * MINUTE;
   c.sim.runUntil(next + 5 * SECOND);

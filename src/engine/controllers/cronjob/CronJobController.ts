@@ -20,14 +20,14 @@ import type { Calendar } from './schedule.ts';
 import { dueTime, rfc1123, untilNext } from './schedule.ts';
 import { zoneOffset } from './timeZone.ts';
 
-/** One look at a CronJob: its status as it will be written. */
+/** One sync of a CronJob, with the status that it will write. */
 interface Look {
   readonly cj: CronJob;
   readonly jobs: readonly Job[];
   readonly changed: boolean;
 }
 
-/** A look in which requests about Jobs are under way. */
+/** A sync with pending requests about Jobs. */
 interface About {
   readonly look: Look;
   readonly job: Job;
@@ -40,7 +40,7 @@ interface Due {
 }
 
 interface Own {
-  /** The look under work, by key: answers of several requests change it. */
+  /** The running sync by key; the responses of several requests update it. */
   readonly looks: PMap<string, Look>;
 }
 
@@ -53,8 +53,8 @@ function withoutJob(l: Look, uid: string | undefined): Look {
 }
 
 /**
- * Makes Jobs when their time has come, and keeps a few that ended. A look at one CronJob: old Jobs
- * go, then the list of active ones is set right, then a Job may be made, then the status is written.
+ * Creates Jobs on schedule and keeps a few finished ones. A sync deletes old Jobs, corrects the
+ * active list, may create a Job, and then writes the status.
  * Models: pkg/controller/cronjob/cronjob_controllerv2.go
  */
 export class CronJobController extends Controller<Own> {
@@ -99,7 +99,7 @@ export class CronJobController extends Controller<Own> {
     if (cj?.metadata?.uid === ref.uid) this.enqueue(keyOfObject(cj!));
   }
 
-  /** Another schedule: the CronJob is looked at when it comes. */
+  /** After a schedule change, enqueues the CronJob for its next run time. */
   #changed(old: CronJob, cj: CronJob): void {
     const same =
       old.spec?.schedule === cj.spec?.schedule && old.spec?.timeZone === cj.spec?.timeZone;
@@ -136,7 +136,7 @@ export class CronJobController extends Controller<Own> {
     this.remove(key, pathOfJob(job), options, { then, failed, data, tolerate: [] });
   }
 
-  /** Says how a deletion went; answers whether the Job is gone. */
+  /** Records a deletion's result as an Event; returns whether the Job is gone. */
   #tellDeletion(key: string, { response }: Step, job: Job, kept: boolean): boolean {
     const look = this.state.looks.get(key)!;
     if (kept) this.event(look.cj, 'Warning', 'FailedDelete', `Deleted job: ${messageOf(response)}`);
@@ -152,7 +152,9 @@ export class CronJobController extends Controller<Own> {
     if (this.isLast(s.key)) this.#reconcile(s.key);
   }
 
-  /** Jobs that run and are not told as active are looked up first: the cache may be old. */
+  /**
+   * Checks with the API first when a running Job is not listed as active: the cache may be stale.
+   */
   #reconcile(key: string): void {
     const { cj, jobs } = this.state.looks.get(key)!;
     const odd = jobs.some((j) => !finishedType(j) && !isActive(cj, j.metadata?.uid));
@@ -164,7 +166,7 @@ export class CronJobController extends Controller<Own> {
     this.#settle(key, response.body as CronJob);
   }
 
-  /** Sets the list of active Jobs right. Models: the first half of syncCronJob */
+  /** Corrects the list of active Jobs. Models: the first half of syncCronJob */
   #settle(key: string, fresh: CronJob): void {
     let look = this.state.looks.get(key)!;
     for (const job of look.jobs) {
@@ -241,7 +243,7 @@ export class CronJobController extends Controller<Own> {
     return false;
   }
 
-  /** The time for which a Job is to be made now. */
+  /** Returns the time for which a Job is to be made now. */
   #dueNow(cj: CronJob, calendar: Calendar): SimTime | undefined {
     const { now } = this.actor;
     const { due, missed, error } = dueTime(cj, now, calendar);
@@ -314,7 +316,7 @@ export class CronJobController extends Controller<Own> {
     this.#tellCreated(key, job, data);
   }
 
-  /** A Job of that name is there: it may be ours, made before the status could be written. */
+  /** Handles an existing Job of that name, which an earlier sync may have created. */
   #existing({ key, response, data }: Step<Due>): void {
     const { cj } = this.state.looks.get(key)!;
     const job = response.body as Job;
@@ -345,7 +347,7 @@ export class CronJobController extends Controller<Own> {
   }
 }
 
-/** The time of the last success. */
+/** Updates the time of the last success. */
 function succeeded(look: Look, job: Job, type: string): Look {
   const at = type === 'Complete' ? job.status?.completionTime : undefined;
   const last = look.cj.status?.lastSuccessfulTime;

@@ -14,7 +14,7 @@ export function finishedType(job: Job): string | undefined {
   return job.status?.conditions?.find((c) => ends(c.type) && c.status === 'True')?.type;
 }
 
-/** Whether a CronJob tells a Job as active. */
+/** Whether a CronJob lists a Job as active. */
 export function isActive(cj: CronJob, uid: string | undefined): boolean {
   return cj.status?.active?.some((a) => a.uid === uid) ?? false;
 }
@@ -34,7 +34,7 @@ function byStart(a: Job, b: Job): number {
   return (a.metadata?.name ?? '') < (b.metadata?.name ?? '') ? -1 : 1;
 }
 
-/** Finished Jobs beyond the limits of the history. Models: cleanupFinishedJobs */
+/** Returns finished Jobs beyond the limits of the history. Models: cleanupFinishedJobs */
 export function doomedJobs(cj: CronJob, jobs: readonly Job[]): readonly Job[] {
   const surplus = (type: string, limit: number | undefined): readonly Job[] => {
     const of = limit === undefined ? [] : jobs.filter((j) => finishedType(j) === type);
@@ -47,7 +47,10 @@ export function doomedJobs(cj: CronJob, jobs: readonly Job[]): readonly Job[] {
   ];
 }
 
-/** The Job for a scheduled time: its name carries the minute. Models: getJobFromTemplate2 */
+/**
+ * Returns the Job for a scheduled time: its name carries the minute.
+ * Models: getJobFromTemplate2
+ */
 export function jobOf(cj: CronJob, at: SimTime, { offset }: Calendar): Job {
   const template = cj.spec?.jobTemplate;
   return {

@@ -4,7 +4,7 @@ import type { SimTime } from '../../sim/time.ts';
 import { MINUTE, SECOND } from '../../sim/time.ts';
 
 const DAY_MINUTES = 24 * 60;
-/** A schedule that fits no day of five years never comes. */
+/** A schedule without a match within five years never runs. */
 const DAYS_MAX = 5 * 366;
 
 type Fields = Extract<Schedule, { type: 'fields' }>;
@@ -29,8 +29,9 @@ function fitsMinute(s: Fields, from: number): number | undefined {
 }
 
 /**
- * The first time after `t` that a schedule names, in a zone `offsetMinutes` east of UTC; undefined
- * when there is none. Models: github.com/robfig/cron/v3 SpecSchedule.Next, ConstantDelaySchedule
+ * Returns the first time after `t` that a schedule names, in a zone `offsetMinutes` east of UTC;
+ * undefined when there is none.
+ * Models: github.com/robfig/cron/v3 SpecSchedule.Next, ConstantDelaySchedule
  */
 export function nextTime(s: Schedule, t: SimTime, offsetMinutes: number): SimTime | undefined {
   const whole = Math.floor(t / SECOND) * SECOND;

@@ -5,7 +5,7 @@ import type { SimTime } from '../../sim/time.ts';
 import { MINUTE, MS, SECOND } from '../../sim/time.ts';
 import { nextTime } from './nextTime.ts';
 
-/** Added to a schedule's time before it is looked at: clocks differ a little. */
+/** Padding added to a scheduled time, to allow for clock skew. */
 const PADDING_US = 100 * MS;
 const NEVER = 'time difference between two schedules is less than 1 second';
 
@@ -50,16 +50,16 @@ function mostRecent(cj: CronJob, now: SimTime, c: Calendar, deadlineToo: boolean
   return { earliest, due, missed: n > 100 ? 'many' : 'few' };
 }
 
-/** µs until the CronJob is to be looked at again. Models: nextScheduleTimeDuration */
+/** Returns the µs until the CronJob's next sync. Models: nextScheduleTimeDuration */
 export function untilNext(cj: CronJob, now: SimTime, c: Calendar): number {
   const r = mostRecent(cj, now, c, false);
   const base = r.due ?? (r.error === undefined && r.missed === 'none' ? r.earliest : now);
   const next = nextTime(c.schedule, base, c.offset);
-  // A schedule that never comes is looked at as often as upstream's zero time makes it.
+  // A schedule that never runs is requeued at the rate that upstream's zero time causes.
   return next === undefined ? MINUTE : next + PADDING_US - now;
 }
 
-/** The time for which a Job is to be made, if any. Models: nextScheduleTime */
+/** Returns the time for which a Job is to be made, if any. Models: nextScheduleTime */
 export function dueTime(cj: CronJob, now: SimTime, c: Calendar): Omit<Recent, 'earliest'> {
   return mostRecent(cj, now, c, true);
 }

@@ -35,7 +35,7 @@ interface Work {
   readonly ds: DaemonSet;
   readonly hash: string;
   readonly old: readonly ControllerRevision[];
-  /** After what the nodes need comes the rolling update. */
+  /** The rolling update follows the per-node changes; true once it has run. */
   readonly rolled: boolean;
 }
 
@@ -62,7 +62,7 @@ interface Own {
 /**
  * Keeps one Pod on every node that fits, and replaces Pods of older templates node by node. Keys: a
  * DaemonSet's, and `node <name>` for a node whose labels or taints changed.
- * Models: pkg/controller/daemon; two revisions of the same template are not made one
+ * Models: pkg/controller/daemon; two revisions of the same template are not deduplicated
  */
 export class DaemonSetController extends Controller<Own> {
   readonly #sets: Informer<DaemonSet>;
@@ -144,7 +144,7 @@ export class DaemonSetController extends Controller<Own> {
     else this.#syncSet(key);
   }
 
-  /** A node changed: which DaemonSets would want something else there? */
+  /** Enqueues the DaemonSets that a node's change affects. */
   #syncNode(name: string): void {
     const node = this.#nodes.get(name);
     if (!node) return;
@@ -254,7 +254,7 @@ export class DaemonSetController extends Controller<Own> {
     );
   }
 
-  /** A finished Pod is told of; a failed one goes only after its back-off. */
+  /** Records an Event for a finished Pod. A failed one may be deleted only after its back-off. */
   #mayGo(key: string, ds: DaemonSet, { pod, node }: DeadPod): boolean {
     const where = `${pod.metadata?.namespace}/${pod.metadata?.name} on node ${node}`;
     if (pod.status?.phase === 'Succeeded') {
@@ -347,7 +347,7 @@ export class DaemonSetController extends Controller<Own> {
     if (this.isLast(key)) this.#changed(key, data.work);
   }
 
-  /** What the nodes need is done: the rolling update, old revisions, the status. */
+  /** Continues after the per-node changes: rolling update, old revisions, status. */
   #changed(key: string, w: Work): void {
     const failed = this.hasFailed(key);
     const rolls = w.ds.spec?.updateStrategy?.type === 'RollingUpdate';

@@ -7,7 +7,7 @@ import { computeHash } from '../common/hash.ts';
 
 export const HASH = 'controller-revision-hash';
 
-/** What a revision keeps of a DaemonSet: a patch that brings its template back. */
+/** Returns a revision's data: a patch that restores the DaemonSet's template. */
 function patchOf(ds: DaemonSet): unknown {
   return { spec: { template: { ...ds.spec?.template, $patch: 'replace' } } };
 }
@@ -39,7 +39,7 @@ export function snapshot(ds: DaemonSet, revision: number): ControllerRevision {
   };
 }
 
-/** Old revisions beyond the limit that no Pod is of. Models: cleanupHistory */
+/** Returns the old revisions beyond the limit that no Pod uses. Models: cleanupHistory */
 export function surplusRevisions(
   ds: DaemonSet,
   old: readonly ControllerRevision[],

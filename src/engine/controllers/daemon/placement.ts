@@ -143,13 +143,13 @@ export function daemonTemplate(ds: DaemonSet, node: string, hash: string): PodTe
   };
 }
 
-/** Generation of the template as its annotation says. */
+/** Returns the template generation from its annotation. */
 export function templateGeneration(ds: DaemonSet): string | undefined {
   const text = ds.metadata?.annotations?.['deprecated.daemonset.template.generation'];
   return text !== undefined && /^-?\d+$/.test(text) ? text : undefined;
 }
 
-/** The node that a Pod runs on or is meant for. */
+/** Returns the node that a Pod runs on or is meant for. */
 export function targetNode(pod: Pod): string | undefined {
   if (pod.spec?.nodeName) return pod.spec.nodeName;
   const required = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;

@@ -8,19 +8,19 @@ import { isPodAvailable, isPodTerminal } from '../common/pods.ts';
 import type { Fit } from './placement.ts';
 import { daemonTolerations, fitOf, isUpdated, targetNode } from './placement.ts';
 
-/** Nodes that get a Pod and Pods that go. */
+/** Nodes that need a Pod, and Pods to delete. */
 export interface NodeChanges {
   readonly create: readonly string[];
   readonly remove: readonly string[];
 }
 
-/** Pods found dead on their node, to be told and replaced. */
+/** A finished Pod on its node, to be reported and replaced. */
 export interface DeadPod {
   readonly pod: Pod;
   readonly node: string;
 }
 
-/** A DaemonSet with its Pods by node and what each node says. */
+/** A DaemonSet with its Pods by node and its fit on each node. */
 export interface View {
   readonly ds: DaemonSet;
   readonly hash: string;
@@ -76,7 +76,7 @@ function surgeOf(ds: DaemonSet, n: number): number {
   return scaledValue(rolling(ds)?.maxSurge, n, true);
 }
 
-/** Of several running Pods on a node one stays, two while the newer one gets ready. */
+/** Returns a node's surplus Pods. One stays, or two while the newer one becomes ready. */
 function surplus(v: View, running: readonly Pod[]): readonly string[] {
   const sorted = [...running].sort(byAge);
   if (surgeOf(v.ds, 1) === 0) return sorted.slice(1).map(nameOf);
@@ -94,7 +94,7 @@ function surplus(v: View, running: readonly Pod[]): readonly string[] {
 }
 
 /**
- * What a node needs. `dead` takes Pods that have finished; it answers whether they may go now.
+ * Returns a node's changes. `dead` gets each finished Pod and returns whether to delete it now.
  * Models: podsShouldBeOnNode
  */
 function nodeChanges(v: View, i: number, dead: (d: DeadPod) => boolean): NodeChanges {
@@ -211,7 +211,7 @@ function replaceBySurge(v: View, max: number, desired: number): NodeChanges {
   return { create: [...allowed, ...candidates.slice(0, left)], remove };
 }
 
-/** The status that a DaemonSet should have; undefined when it has it. */
+/** Returns a DaemonSet's new status, or undefined when it is unchanged. */
 export function newStatus(v: View, observe: boolean): DaemonSetStatus | undefined {
   const n = { current: 0, mis: 0, desired: 0, ready: 0, updated: 0, available: 0 };
   v.nodes.forEach((node, i) => {

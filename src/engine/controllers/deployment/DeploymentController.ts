@@ -22,15 +22,16 @@ import { withRevision } from './revision.ts';
 import type { Resize } from './scale.ts';
 import { resized } from './scale.ts';
 
-/** A request whose answer goes on with the work. */
+/** A request whose response continues the sync. */
 interface Asked {
   readonly work: Work;
   readonly action: Action;
 }
 
 /**
- * Keeps the ReplicaSet of a Deployment's template, and moves Pods to it from older ones as the
- * strategy says. Models: pkg/controller/deployment
+ * Keeps the ReplicaSet of a Deployment's template, and moves Pods to it from older ones according
+ * to the strategy.
+ * Models: pkg/controller/deployment
  */
 export class DeploymentController extends Controller {
   readonly #deployments: Informer<Deployment>;
@@ -94,7 +95,7 @@ export class DeploymentController extends Controller {
     });
   }
 
-  /** A Deployment that recreates goes on when its last Pod is gone. */
+  /** Enqueues a Recreate Deployment when its last Pod is gone. */
   #podDeleted(pod: Pod): void {
     const ref = this.active ? controllerOf(pod) : undefined;
     if (ref?.kind !== 'ReplicaSet') return;
@@ -154,7 +155,7 @@ export class DeploymentController extends Controller {
     this.#go(key, newWork(d, sets, false));
   }
 
-  /** Pods that old ReplicaSets still run. */
+  /** Whether old ReplicaSets still run Pods. */
   #oldPodsRun(w: Work): boolean {
     if (isRolling(w.d)) return false;
     return w.old.some((rs) =>
@@ -162,7 +163,7 @@ export class DeploymentController extends Controller {
     );
   }
 
-  /** Asks for the next thing, or ends. */
+  /** Sends the sync's next request, or ends the sync. */
   #go(key: string, work: Work): void {
     const fresh = work.phase === 'begin' ? { ...work, oldPods: this.#oldPodsRun(work) } : work;
     const w = advance(fresh, this.actor.now);
@@ -247,7 +248,7 @@ export class DeploymentController extends Controller {
     return { ...d, status: { ...d.status, conditions } };
   }
 
-  /** One of that name exists: it is ours and was not seen, or the hash collides. */
+  /** Handles AlreadyExists: the ReplicaSet is ours but was not cached, or the hash collides. */
   #exists(key: string, { work, action }: Asked): void {
     if (action.do !== 'create') return;
     const { d } = work;
@@ -280,7 +281,7 @@ export class DeploymentController extends Controller {
   }
 }
 
-/** Later changes of a ReplicaSet go on from its newest version. */
+/** Bases the remaining changes of a ReplicaSet on its newest version. */
 function renewed(actions: readonly Action[], rs: ReplicaSet): readonly Action[] {
   return actions.map((a) => {
     if (a.do !== 'resize' || a.change.rs.metadata?.uid !== rs.metadata?.uid) return a;

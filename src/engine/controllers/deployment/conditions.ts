@@ -29,8 +29,9 @@ export function withoutCondition(old: Conditions, type: string): Conditions {
 }
 
 /**
- * Conditions with one set, unless status and reason are as before; the transition time moves with
- * the status only. Models: pkg/controller/deployment/util SetDeploymentCondition
+ * Sets a condition, unless its status and reason are unchanged. The transition time changes only
+ * with the status.
+ * Models: pkg/controller/deployment/util SetDeploymentCondition
  */
 export function withCondition(old: Conditions, c: DeploymentCondition): Conditions {
   const was = old.find((x) => x.type === c.type);

@@ -19,7 +19,7 @@ export type Action =
   | { readonly do: 'delete'; readonly rs: ReplicaSet }
   | { readonly do: 'status' };
 
-/** Where a sync stands; `judged` is the end of one that judged a rollout's progress. */
+/** The phase of a sync; `judged` ends one that evaluated a rollout's progress. */
 type Phase =
   | 'begin'
   | 'revision'
@@ -45,13 +45,13 @@ export interface Work {
   readonly sets: readonly ReplicaSet[];
   readonly own: ReplicaSet | undefined;
   readonly old: readonly ReplicaSet[];
-  /** Pods of old ReplicaSets still run: only looked at to recreate. */
+  /** Whether old ReplicaSets still run Pods; used by Recreate only. */
   readonly oldPods: boolean;
   readonly phase: Phase;
   readonly actions: readonly Action[];
 }
 
-/** A sync's beginning. */
+/** Returns the initial state of a sync. */
 export function newWork(d: Deployment, sets: readonly ReplicaSet[], oldPods: boolean): Work {
   const own = findNew(d, sets);
   const old = sets.filter((rs) => rs !== own);
@@ -139,7 +139,7 @@ function recreateUp(w: Work): Work {
   return to(w, 'cleanup', step ? resizes(w, [step]) : []);
 }
 
-/** Old ReplicaSets beyond the history's length. Models: cleanupDeployment */
+/** Returns old ReplicaSets beyond the history's length. Models: cleanupDeployment */
 function surplus(w: Work): readonly Action[] {
   const limit = w.d.spec?.revisionHistoryLimit;
   if (limit === undefined) return [];
@@ -207,7 +207,7 @@ function isOver(w: Work): boolean {
 }
 
 /**
- * Goes on until there is something to ask the API for, or the sync is at its end.
+ * Advances a sync until it needs an API request or ends.
  * Models: pkg/controller/deployment/deployment_controller.go syncDeployment
  */
 export function advance(work: Work, now: SimTime): Work {

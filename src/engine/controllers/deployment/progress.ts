@@ -5,12 +5,12 @@ import { MS, SECOND } from '../../sim/time.ts';
 import { conditionOf } from './conditions.ts';
 import { sizeOf } from './replicaSets.ts';
 
-/** Reasons that time does not change. */
+/** Final reasons, which the progress deadline does not affect. */
 const SETTLED = new Set(['ProgressDeadlineExceeded', 'NewReplicaSetAvailable']);
 
 const FOREVER = 2_147_483_647;
 
-/** Whether a rollout that does not move is to be reported. */
+/** Whether a Deployment has a progress deadline. */
 export function hasDeadline(d: Deployment): boolean {
   const seconds = d.spec?.progressDeadlineSeconds;
   return seconds !== undefined && seconds !== FOREVER;
@@ -27,7 +27,7 @@ export function isComplete(d: Deployment, s: DeploymentStatus): boolean {
   );
 }
 
-/** Whether anything moved since the last status. Models: DeploymentProgressing */
+/** Whether the rollout progressed since the last status. Models: DeploymentProgressing */
 export function isProgressing(d: Deployment, s: DeploymentStatus): boolean {
   const old = d.status ?? {};
   const updated = s.updatedReplicas ?? 0;
@@ -45,14 +45,14 @@ function deadlineOf(d: Deployment, since: string | undefined): SimTime {
   return from + (d.spec?.progressDeadlineSeconds ?? 0) * SECOND;
 }
 
-/** Whether nothing moved for too long. Models: DeploymentTimedOut */
+/** Whether the progress deadline was exceeded. Models: DeploymentTimedOut */
 export function isTimedOut(d: Deployment, s: DeploymentStatus, now: SimTime): boolean {
   const c = conditionOf(s, 'Progressing');
   if (!hasDeadline(d) || !c || c.reason === 'NewReplicaSetAvailable') return false;
   return c.reason === 'ProgressDeadlineExceeded' || deadlineOf(d, c.lastUpdateTime) < now;
 }
 
-/** µs until progress is to be judged again; undefined when it need not be. */
+/** Returns µs until progress is to be judged again; undefined when it need not be. */
 export function nextCheck(d: Deployment, s: DeploymentStatus, now: SimTime): number | undefined {
   const c = conditionOf(d.status, 'Progressing');
   if (!hasDeadline(d) || !c) return undefined;

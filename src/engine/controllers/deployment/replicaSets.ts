@@ -12,7 +12,7 @@ export const REVISION = 'deployment.kubernetes.io/revision';
 
 type Sets = readonly ReplicaSet[];
 
-/** `spec.replicas`. */
+/** Returns `spec.replicas`. */
 export function sizeOf(o: ReplicaSet | Deployment): number {
   return o.spec?.replicas ?? 0;
 }
@@ -22,7 +22,7 @@ export function totalSize(sets: Sets): number {
   return sets.reduce((n, rs) => n + sizeOf(rs), 0);
 }
 
-/** ReplicaSets that want Pods. */
+/** Returns the ReplicaSets with more than zero replicas. */
 export function activeSets(sets: Sets): Sets {
   return sets.filter((rs) => sizeOf(rs) > 0);
 }
@@ -56,7 +56,7 @@ function bare(t: PodTemplateSpec): unknown {
   return { ...t.metadata, labels };
 }
 
-/** The ReplicaSet with the Deployment's template: the oldest, should there be several. */
+/** Returns the ReplicaSet with the Deployment's template: the oldest, should there be several. */
 export function findNew(d: Deployment, sets: Sets): ReplicaSet | undefined {
   const template = d.spec?.template ?? {};
   return [...sets].sort(byCreation).find((rs) => equalTemplates(rs.spec?.template ?? {}, template));
@@ -104,7 +104,7 @@ export function newSize(d: Deployment, all: Sets, own: number): number {
   return own + Math.min(max - current, sizeOf(d) - own);
 }
 
-/** Annotations by which a ReplicaSet remembers the Deployment's size; old ones if unchanged. */
+/** Returns the annotations that record the Deployment's size in a ReplicaSet. */
 export function sizeAnnotations(d: Deployment): Readonly<Record<string, string>> {
   return { [DESIRED]: String(sizeOf(d)), [MAX]: String(sizeOf(d) + maxSurge(d)) };
 }

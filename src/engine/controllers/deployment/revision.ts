@@ -16,7 +16,7 @@ const HISTORY = 'deployment.kubernetes.io/revision-history';
 const HISTORY_CHARS = 2000;
 const NAME_CHARS = 253;
 
-/** Annotations that stay with a Deployment. */
+/** Annotations that are not copied from a Deployment to its ReplicaSets. */
 const KEPT = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
   REVISION,
@@ -28,7 +28,7 @@ const KEPT = new Set([
 
 type Annotations = Readonly<Record<string, string>>;
 
-/** The revision that the newest ReplicaSet should carry. */
+/** Returns the revision that the newest ReplicaSet should carry. */
 export function nextRevision(old: readonly ReplicaSet[]): number {
   return old.reduce((max, rs) => Math.max(max, revisionOf(rs)), 0) + 1;
 }
@@ -65,7 +65,7 @@ export function annotationsOf(d: Deployment, old: Annotations, revision: number)
   return same ? old : out;
 }
 
-/** The newest ReplicaSet brought up to date; the same reference when it is. */
+/** Updates the newest ReplicaSet; returns the same object when it is up to date. */
 export function updatedNew(d: Deployment, rs: ReplicaSet, revision: number): ReplicaSet {
   const old = rs.metadata?.annotations ?? {};
   const annotations = annotationsOf(d, old, revision);
@@ -91,7 +91,7 @@ function replicaSetName(d: Deployment, hash: string): string {
   return `${(d.metadata?.name ?? '').slice(0, NAME_CHARS - 1 - hash.length)}-${hash}`;
 }
 
-/** The ReplicaSet for the Deployment's template. Models: getNewReplicaSet */
+/** Returns the ReplicaSet for the Deployment's template. Models: getNewReplicaSet */
 export function madeNew(d: Deployment, old: readonly ReplicaSet[]): ReplicaSet {
   const template = d.spec?.template ?? {};
   const hash = computeHash(template, d.status?.collisionCount);

@@ -11,7 +11,7 @@ import {
   totalSize,
 } from './replicaSets.ts';
 
-/** One step up of the new ReplicaSet. Models: reconcileNewReplicaSet */
+/** Scales the new ReplicaSet by one step. Models: reconcileNewReplicaSet */
 export function scaleNew(
   d: Deployment,
   own: ReplicaSet,
@@ -41,8 +41,8 @@ function takeAway(
 }
 
 /**
- * One step down of the old ReplicaSets: Pods that are not available first, since that costs
- * nothing, then no more than leaves enough available.
+ * Scales the old ReplicaSets down by one step: unavailable Pods first, then as many as minimum
+ * availability allows.
  * Models: pkg/controller/deployment/rolling.go reconcileOldReplicaSets
  */
 export function scaleOld(

@@ -27,7 +27,7 @@ export function resize(rs: ReplicaSet, to: number): Resize | undefined {
   return sizeOf(rs) === to ? undefined : { rs, from: sizeOf(rs), to };
 }
 
-/** The ReplicaSet as a change makes it; undefined when nothing is to be written. */
+/** Applies a resize to its ReplicaSet; returns undefined when nothing changes. */
 export function resized(d: Deployment, r: Resize): ReplicaSet | undefined {
   const old = r.rs.metadata?.annotations ?? {};
   const own = sizeAnnotations(d);
@@ -40,7 +40,7 @@ export function resized(d: Deployment, r: Resize): ReplicaSet | undefined {
   } as ReplicaSet;
 }
 
-/** Whether the Deployment's size changed since the ReplicaSets last heard of it. */
+/** Whether the Deployment's size differs from the one recorded in its active ReplicaSets. */
 export function isScaling(d: Deployment, all: readonly ReplicaSet[]): boolean {
   return activeSets(all).some((rs) => {
     const desired = numberAnnotation(rs, DESIRED);
@@ -48,7 +48,7 @@ export function isScaling(d: Deployment, all: readonly ReplicaSet[]): boolean {
   });
 }
 
-/** The one ReplicaSet that wants Pods, or the newest when none does. */
+/** Returns the only active ReplicaSet, or the newest when none is active. */
 function activeOrLatest(
   own: ReplicaSet | undefined,
   old: readonly ReplicaSet[],
@@ -73,7 +73,7 @@ function round(x: number): number {
   return x < 0 ? -Math.round(-x) : Math.round(x);
 }
 
-/** What one ReplicaSet's share of a change is. Models: GetReplicaSetProportion */
+/** Returns one ReplicaSet's share of a size change. Models: GetReplicaSetProportion */
 function share(d: Deployment, rs: ReplicaSet, toAdd: number, added: number): number {
   if (sizeOf(rs) === 0 || toAdd === 0 || toAdd === added) return 0;
   const before = numberAnnotation(rs, MAX) || (d.status?.replicas ?? 0);

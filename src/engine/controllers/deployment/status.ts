@@ -15,7 +15,7 @@ function sum(sets: Sets, f: (rs: ReplicaSet) => number | undefined): number {
   return sets.reduce((n, rs) => n + (f(rs) ?? 0), 0);
 }
 
-/** Undefined when a ReplicaSet that was looked at has not told. */
+/** Sums the terminating replicas; undefined when a synced ReplicaSet has not reported them. */
 function terminating(sets: Sets): number | undefined {
   let n = 0;
   for (const { status } of sets) {
@@ -42,7 +42,10 @@ function availability(d: Deployment, available: number, now: SimTime): Deploymen
       });
 }
 
-/** Status by what the ReplicaSets say. Models: pkg/controller/deployment/sync.go calculateStatus */
+/**
+ * Computes the status from the ReplicaSets' statuses.
+ * Models: pkg/controller/deployment/sync.go calculateStatus
+ */
 export function plainStatus(
   d: Deployment,
   own: ReplicaSet | undefined,
@@ -72,7 +75,7 @@ export function plainStatus(
   };
 }
 
-/** What the Progressing condition becomes. */
+/** Returns the conditions with Progressing updated. */
 function progressing(
   d: Deployment,
   own: ReplicaSet | undefined,

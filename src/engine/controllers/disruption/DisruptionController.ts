@@ -28,7 +28,7 @@ import {
 } from './budget.ts';
 import { selectorText } from './selectorText.ts';
 
-/** A Pod that was to be disrupted and still lives is told so no more after this time. */
+/** Time after which the DisruptionTarget condition of a surviving Pod is reset. */
 const STALE_US = 2 * MINUTE;
 const POD = 'pod ';
 
@@ -42,8 +42,8 @@ interface Scale {
 }
 
 /**
- * Tells in each PodDisruptionBudget how many of its Pods may be disrupted; evictions count down from
- * there. Keys: a budget's, and `pod <key>` for a Pod whose DisruptionTarget has become stale.
+ * Writes to each PodDisruptionBudget how many of its Pods may be disrupted; evictions count down
+ * from there. Keys: a budget's, and `pod <key>` for a Pod whose DisruptionTarget has become stale.
  * Models: pkg/controller/disruption/disruption.go
  */
 export class DisruptionController extends Controller {
@@ -88,7 +88,7 @@ export class DisruptionController extends Controller {
     this.#watchStale(pod);
   }
 
-  /** One budget of a Pod is woken; a second one is an error of who made it. */
+  /** Enqueues one budget of a Pod; a second matching budget is a user error. */
   #wakeBudget(pod: Pod): void {
     if (!this.active) return;
     const found: string[] = [];
@@ -110,7 +110,7 @@ export class DisruptionController extends Controller {
     if (left !== undefined) this.enqueueAfter(`${POD}${keyOfObject(pod)}`, left);
   }
 
-  /** µs until a Pod's DisruptionTarget is stale. */
+  /** Returns µs until a Pod's DisruptionTarget is stale. */
   #staleAfter(pod: Pod): number | undefined {
     if (pod.metadata?.deletionTimestamp !== undefined || isPodTerminal(pod)) return undefined;
     const c = podConditionOf(pod, 'DisruptionTarget');
@@ -184,7 +184,7 @@ export class DisruptionController extends Controller {
     this.update(key, path, { ...b, status } as PodDisruptionBudget, { tolerate: [404] });
   }
 
-  /** Replicas of all owners of the Pods, or why they cannot be told. Models: getExpectedScale */
+  /** Returns the total replicas of the Pods' owners, or an error. Models: getExpectedScale */
   #expectedScale(b: PodDisruptionBudget, pods: readonly Pod[]): number | string {
     const scales = new Map<string, number>();
     let unmanaged = false;

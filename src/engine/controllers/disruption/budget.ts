@@ -7,14 +7,14 @@ import { MINUTE } from '../../sim/time.ts';
 import { scaledValue } from '../common/percent.ts';
 import { isPodReady } from '../common/podCondition.ts';
 
-/** An evicted Pod that is not deleted after so long counts again. */
+/** An evicted Pod that is not deleted within this time counts again. */
 const DELETION_US = 2 * MINUTE;
 const ALLOWED = 'DisruptionAllowed';
 
 type Status = NonNullable<PodDisruptionBudget['status']>;
 type Disrupted = Readonly<Record<string, string>>;
 
-/** What a budget's Pods come to. */
+/** The counts of a budget's Pods. */
 export interface Counted {
   readonly healthy: number;
   readonly desired: number;
@@ -27,7 +27,7 @@ export interface Granted {
   readonly disrupted: Disrupted;
   /** Pods whose deletion never came. */
   readonly overdue: readonly Pod[];
-  /** When the next one is given up. */
+  /** Time at which the next one expires. */
   readonly recheckAt: SimTime | undefined;
 }
 
@@ -37,7 +37,10 @@ export function asksForScale(b: PodDisruptionBudget): boolean {
   return maxUnavailable !== undefined || typeof minAvailable === 'string';
 }
 
-/** How many healthy Pods a budget wants. Models: disruption.go getExpectedPodCount */
+/**
+ * Returns the number of healthy Pods that a budget requires.
+ * Models: disruption.go getExpectedPodCount
+ */
 export function desiredHealthy(b: PodDisruptionBudget, expected: number): number {
   const { minAvailable, maxUnavailable } = b.spec ?? {};
   if (maxUnavailable === undefined) return scaledValue(minAvailable, expected, true);
@@ -63,7 +66,7 @@ export function grantedOf(b: PodDisruptionBudget, pods: readonly Pod[], now: Sim
   return { disrupted, overdue, recheckAt };
 }
 
-/** Pods that are ready and will stay. Models: disruption.go countHealthyPods */
+/** Counts Pods that are ready and will stay. Models: disruption.go countHealthyPods */
 export function countHealthy(pods: readonly Pod[], disrupted: Disrupted): number {
   let n = 0;
   for (const pod of pods) {
@@ -103,7 +106,7 @@ function withCondition(
 }
 
 /**
- * The status that a budget should have; undefined when it has it.
+ * Returns a budget's new status, or undefined when it is unchanged.
  * Models: disruption.go updatePdbStatus, pkg/apis/policy UpdateDisruptionAllowedCondition
  */
 export function newBudgetStatus(
@@ -138,7 +141,7 @@ export function newBudgetStatus(
   return withCondition(status, allowed > 0, reason, { message: '', generation, now });
 }
 
-/** The status of a budget that cannot be reckoned: nothing is allowed. Models: failSafe */
+/** Returns the status after a failed computation: no disruptions are allowed. Models: failSafe */
 export function failedStatus(b: PodDisruptionBudget, why: string, now: SimTime): Status {
   const old = (b.status ?? {}) as Status;
   const status = { ...old, disruptionsAllowed: 0 } as Status;

@@ -19,7 +19,7 @@ import { reconcile } from './reconcile.ts';
 import { isTopologyAware } from './topologyMode.ts';
 
 const TRIGGER = 'endpoints.kubernetes.io/last-change-trigger-time';
-/** A slice that somebody else changed is looked at after a while. */
+/** Delay before syncing a slice that another client changed. */
 const FOREIGN_US = SECOND;
 
 interface Own {
@@ -80,13 +80,13 @@ export class EndpointSliceController extends Controller<Own> {
     for (const s of this.#services.list()) this.enqueue(keyOfObject(s));
   }
 
-  /** Services with topology aware routing go by the zones' CPU. */
+  /** Enqueues Services with topology aware routing, which depends on the zones' CPU. */
   #nodeSeen(old: Node | undefined, now: Node | undefined): void {
     if (!this.active || capacityOf(old) === capacityOf(now)) return;
     for (const s of this.#services.list()) if (isTopologyAware(s)) this.enqueue(keyOfObject(s));
   }
 
-  /** A slice of ours that is not as we wrote it wakes its Service. */
+  /** Enqueues the Service of a managed slice that differs from this controller's last write. */
   #sliceSeen(x: EndpointSlice): void {
     if (!this.active || x.metadata?.labels?.[MANAGED_BY] !== MANAGER) return;
     const expected = this.state.expected.get(x.metadata.uid ?? '');
@@ -183,7 +183,7 @@ export class EndpointSliceController extends Controller<Own> {
   }
 }
 
-/** What topology aware routing asks of a node. */
+/** Returns the node fields that topology aware routing depends on. */
 function capacityOf(n: Node | undefined): string {
   const ready = n?.status?.conditions?.find((c) => c.type === 'Ready')?.status;
   const zone = n?.metadata?.labels?.['topology.kubernetes.io/zone'];

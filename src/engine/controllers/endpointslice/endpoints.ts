@@ -42,7 +42,7 @@ export function portsOf(s: Service, pod: Pod): readonly EndpointPort[] {
   return out;
 }
 
-/** One text for equal sets of ports. */
+/** Returns a key that is equal for equal sets of ports. */
 export function portKey(ports: readonly EndpointPort[]): string {
   return ports
     .map((p) => `${p.name ?? ''}|${p.protocol ?? ''}|${p.port ?? ''}|${p.appProtocol ?? ''}`)
@@ -86,7 +86,7 @@ function hintsOf(s: Service, e: Endpoint): Endpoint['hints'] {
   return { ...(forZones ? { forZones } : {}), ...(forNodes ? { forNodes } : {}) };
 }
 
-/** Endpoints of the same Pod at the same addresses. */
+/** Returns a key that is equal for endpoints of the same Pod at the same addresses. */
 export function identityOf(e: Endpoint): string {
   return `${e.targetRef?.uid ?? ''} ${[...(e.addresses ?? [])].sort().join()} ${e.hostname ?? ''}`;
 }

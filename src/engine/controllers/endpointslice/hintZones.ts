@@ -3,13 +3,15 @@ import type { Endpoint } from '../../api/discovery/endpointslice/fields.ts';
 import { milliValue } from '../../api/quantity.ts';
 import { identityOf } from './endpoints.ts';
 
-/** An endpoint may get so much more than its share of a cluster's traffic. */
+/** Maximum overload of an endpoint, relative to its fair share of traffic. */
 const OVERLOAD = 0.2;
 
 const ZONE = 'topology.kubernetes.io/zone';
 const CONTROL_PLANE = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
 
-/** Zone of each ready endpoint (`identityOf`) that its packets come from; `why`: there can be no hints. */
+/**
+ * The zone hint of each ready endpoint, by `identityOf`; `why` is set when hints are impossible.
+ */
 export interface ZoneHints {
   readonly zones: ReadonlyMap<string, string>;
   readonly why?: string;
@@ -29,7 +31,7 @@ function isReady(n: Node): boolean {
   return n.status?.conditions?.find((c) => c.type === 'Ready')?.status === 'True';
 }
 
-/** Parts of the CPU that its zones have of a cluster; undefined when a node does not tell. */
+/** Returns each zone's share of the cluster's CPU; undefined when a node lacks the data. */
 function cpuByZone(nodes: readonly Node[]): ReadonlyMap<string, number> | undefined {
   const cpu = new Map<string, number>();
   let total = 0;
@@ -47,7 +49,7 @@ function cpuByZone(nodes: readonly Node[]): ReadonlyMap<string, number> | undefi
   return new Map(zones.map(([zone, own]) => [zone, own / total]));
 }
 
-/** How many endpoints each zone is to have; undefined when one would get too much. */
+/** Returns each zone's target number of endpoints; undefined when one would be overloaded. */
 function sharesOf(
   parts: ReadonlyMap<string, number>,
   n: number,
@@ -89,14 +91,14 @@ function kept(
   return holds ? zones : undefined;
 }
 
-/** The zone with the most, and how much that is. */
+/** Returns the zone with the largest count, and that count. */
 function most(all: ReadonlyMap<string, number>): readonly [zone: string, n: number] {
   let best: readonly [string, number] = ['', 0];
   for (const [zone, n] of all) if (n > best[1]) best = [zone, n];
   return best;
 }
 
-/** Who gives how many endpoints away, and who gets them. Models: getGivingAndReceivingZones */
+/** Returns how many endpoints each zone gives or receives. Models: getGivingAndReceivingZones */
 function exchange(shares: ReadonlyMap<string, Share>, has: ReadonlyMap<string, number>) {
   const over = new Map<string, number>();
   const under = new Map<string, number>();

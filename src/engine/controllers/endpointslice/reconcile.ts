@@ -27,14 +27,14 @@ const MAX = 100;
 type AddressType = ReturnType<typeof addressTypes>[number];
 type Slices = readonly EndpointSlice[];
 
-/** What is to be written. */
+/** The slices to create, update and delete. */
 export interface SliceChanges {
   readonly create: Slices;
   readonly update: Slices;
   readonly remove: Slices;
-  /** Pods whose node is not known: the sync is to come again. */
+  /** Errors for Pods whose node is unknown; the sync is retried. */
   readonly errors: readonly string[];
-  /** What there is to say of topology aware routing. */
+  /** Events about topology aware routing. */
   readonly told: readonly HintsNote[];
 }
 
@@ -89,7 +89,7 @@ function wantedOf(
   return out;
 }
 
-/** Divides endpoints among zones, as the Service's annotation asks. */
+/** Divides endpoints among zones, as the Service's annotation requests. */
 function hint(
   groups: ReadonlyMap<string, Wanted>,
   existing: Slices,
@@ -114,14 +114,14 @@ function hint(
   return [{ type: 'Normal', reason: 'TopologyAwareHintsEnabled', message }];
 }
 
-/** A slice under work. */
+/** A slice being edited. */
 interface Draft {
   readonly old: EndpointSlice | undefined;
   endpoints: Endpoint[];
   changed: boolean;
 }
 
-/** What stays of a slice; endpoints found are taken out of `wanted`. */
+/** Returns a slice with the endpoints that stay, and removes these from `wanted`. */
 function kept(slice: EndpointSlice, s: Service, wanted: Map<string, Endpoint>): Draft {
   const endpoints: Endpoint[] = [];
   const old = slice.endpoints ?? [];
@@ -146,7 +146,7 @@ function fill(d: Draft, wanted: Map<string, Endpoint>): void {
   }
 }
 
-/** The slice with the least room that still takes all that is left. */
+/** Returns the slice with the least room that still fits `n` endpoints. */
 function closest(drafts: readonly Draft[], n: number): Draft | undefined {
   let best: Draft | undefined;
   let least = MAX;
@@ -223,7 +223,7 @@ function isPlaceholder(slice: EndpointSlice, p: EndpointSlice): boolean {
   );
 }
 
-/** A slice to be deleted is rather filled with what a new one would hold. */
+/** Reuses a slice that would be deleted instead of creating a new one. */
 function recycled(s: Service, c: SliceChanges): SliceChanges {
   const create = [...c.create];
   const update = [...c.update];
@@ -246,7 +246,7 @@ interface ReconcileInput {
 }
 
 /**
- * What a Service's slices lack; `nodes` are asked for by topology aware routing only.
+ * Returns the changes to a Service's slices. Only topology aware routing calls `nodes`.
  * Models: k8s.io/endpointslice/reconciler.go Reconcile
  */
 export function reconcile(

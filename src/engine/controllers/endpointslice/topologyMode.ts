@@ -5,7 +5,7 @@ const ANNOTATIONS = [
   'service.kubernetes.io/topology-mode',
 ];
 
-/** Whether a Service asks for topology aware routing. Models: endpointslice/utils.go hintsEnabled */
+/** Whether a Service enables topology aware routing. Models: endpointslice/utils.go hintsEnabled */
 export function isTopologyAware(s: Service): boolean {
   const all = s.metadata?.annotations;
   const value = ANNOTATIONS.map((a) => all?.[a]).find((v) => v !== undefined);

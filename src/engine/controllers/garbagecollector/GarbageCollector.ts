@@ -22,7 +22,7 @@ import {
   pathOfItem,
 } from './Item.ts';
 
-/** Owners known to be absent that are remembered. */
+/** Size of the cache of absent owners. */
 const ABSENT_MAX = 500;
 
 /** References of an item, sorted while its owners are looked up one by one. */
@@ -36,9 +36,9 @@ interface Classified {
 }
 
 /**
- * Deletes objects whose owners are all gone, holds back or lets go dependents as a deletion's
- * propagation policy asks. Keys: an item to look at, `orphan <item>` to let its dependents go,
- * `owner <item>` an owner nobody has seen.
+ * Deletes objects whose owners are all gone, and deletes or orphans dependents by the propagation
+ * policy. Keys: an item to check, `orphan <item>` to orphan its dependents, `owner <item>` for an
+ * owner that no informer has observed.
  * Models: pkg/controller/garbagecollector; metadata is read from whole objects
  */
 export class GarbageCollector extends Controller<{ readonly absent: PMap<string, true> }> {
@@ -64,7 +64,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     this.#graph = new Graph(this.#informers);
   }
 
-  /** Derived: who depends on whom. */
+  /** Rebuilds the derived dependency graph. */
   rebuild(): void {
     this.#graph.rebuild();
   }
@@ -108,7 +108,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     if (o.metadata?.deletionTimestamp !== undefined) this.#transition(kind, old, o);
   }
 
-  /** Owners that were held back by this object and are not any more. */
+  /** Enqueues owners that this object no longer blocks. */
   #unblock(old: KubeObject, o: KubeObject): void {
     for (const r of ownersOf(old)) {
       const still = ownersOf(o).find((x) => x.uid === r.uid);
@@ -205,7 +205,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     this.#classify(key, { item, latest, left, solid: [], dangling: [], waiting: [] });
   }
 
-  /** Dependents that block it first; then its finalizer goes. */
+  /** Deletes the blocking dependents first, then removes the finalizer. */
   #deletingDependents(key: string, item: Item): void {
     const blocking = this.#graph.blocking(item.uid);
     if (blocking.length === 0) {
@@ -275,7 +275,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     }
   }
 
-  /** When the last dependent is let go, the owner is. */
+  /** Removes the owner's finalizer after the last dependent is orphaned. */
   #orphaned({ key }: Step): void {
     const open = this.state.turns.get(key);
     if (open?.open !== 1 || open.failed) return;

@@ -24,7 +24,7 @@ export function sameOwners(a: KubeObject, b: KubeObject): boolean {
 }
 
 /**
- * Who depends on whom: derived from the informers' caches, made anew after a keyframe.
+ * The dependency graph: derived from the informers' caches, rebuilt after a keyframe is loaded.
  * Models: pkg/controller/garbagecollector/graph.go uidToNode
  */
 export class Graph {
@@ -75,14 +75,14 @@ export class Graph {
     return this.#dependents.has(uid);
   }
 
-  /** The object of an item as the cache has it; undefined when it is gone or another one. */
+  /** Returns an item's cached object; undefined when it is gone or has another uid. */
   object(i: Item): KubeObject | undefined {
     const key = i.namespace === '' ? i.name : `${i.namespace}/${i.name}`;
     const o = this.#informers.get(i.kind)?.get(key);
     return o?.metadata?.uid === i.uid ? o : undefined;
   }
 
-  /** Dependents that hold the owner's deletion back. */
+  /** Returns the dependents that block the owner's deletion. */
   blocking(uid: string): readonly string[] {
     return this.dependents(uid).filter((key) => {
       const o = this.object(itemOf(key));

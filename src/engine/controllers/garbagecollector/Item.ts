@@ -3,7 +3,7 @@ import { apiVersionOf } from '../../api/Kind.ts';
 import { kindOfObject, KINDS } from '../../api/kinds.ts';
 import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
 
-/** Finalizers by which a deletion says what becomes of dependents. */
+/** Finalizers that select how dependents are handled. */
 export const FOREGROUND = 'foregroundDeletion';
 export const ORPHAN = 'orphan';
 
@@ -22,13 +22,13 @@ export function keyOfItem(i: Item): string {
   return `${apiVersionOf(i.kind)}/${i.kind.resource} ${i.namespace} ${i.name} ${i.uid}`;
 }
 
-/** The item behind a queue key. */
+/** Parses a queue key. */
 export function itemOf(key: string): Item {
   const [resource, namespace, name, uid] = key.split(' ');
   return { kind: kinds.get(resource!)!, namespace: namespace!, name: name!, uid: uid! };
 }
 
-/** The item that an object is. */
+/** Returns the item of an object. */
 export function itemOfObject(kind: Kind, o: KubeObject): Item {
   const { namespace = '', name = '', uid = '' } = o.metadata ?? {};
   return { kind, namespace, name, uid };
@@ -55,7 +55,7 @@ export function deletesDependents(o: KubeObject): boolean {
   return m?.deletionTimestamp !== undefined && (m.finalizers?.includes(FOREGROUND) ?? false);
 }
 
-/** Whether a deletion waits until the object's dependents are let go. */
+/** Whether a deletion waits until the object's dependents are orphaned. */
 export function orphansDependents(o: KubeObject): boolean {
   const m = o.metadata;
   return m?.deletionTimestamp !== undefined && (m.finalizers?.includes(ORPHAN) ?? false);

@@ -28,7 +28,7 @@ const UNFINALIZE = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKIN
 
 interface Creating {
   readonly work: Work;
-  /** Indexes to come, or as many `-1`. */
+  /** Indexes still to create; `-1` for each Pod of a non-indexed Job. */
   readonly todo: readonly number[];
   readonly size: number;
 }
@@ -104,7 +104,7 @@ export class JobController extends JobWatcher {
     }
     if (this.state.ended.has(uid)) return;
     if (Number(job.metadata?.resourceVersion) < (this.state.wrote.get(key) ?? 0)) {
-      // A newer cache is a matter of milliseconds.
+      // The cache catches up within milliseconds.
       this.enqueueAfter(key, 10_000);
       return;
     }
@@ -161,7 +161,7 @@ export class JobController extends JobWatcher {
     else this.#settle(key, w, false);
   }
 
-  /** The Job ends: nothing of it may go on. */
+  /** Deletes the active Pods of a Job that is finishing. */
   #deleteActive(key: string, w: Work): void {
     if (w.activePods.length === 0) {
       this.#afterDeletion(key, w);
@@ -314,7 +314,7 @@ export class JobController extends JobWatcher {
     this.#settle(key, without(data.work, data.doomed, lost), true);
   }
 
-  /** Whether the Job is complete, suspended or resumed. */
+  /** Determines whether the Job is complete, suspended or resumed. */
   #settle(key: string, w: Work, managed: boolean): void {
     const { now } = this.actor;
     const { completions } = w.job.spec ?? {};
@@ -410,7 +410,7 @@ export class JobController extends JobWatcher {
     if (this.isLast(key)) this.#finish(key, data);
   }
 
-  /** Counts what was released; says that the Job is over when everything is counted. */
+  /** Counts the released Pods; marks the Job finished when all are counted. */
   #finish(key: string, t: Tracked): void {
     const held = heldPods(t.work);
     for (const pod of t.release) {
@@ -450,7 +450,7 @@ function tracked(pod: Pod): Pod {
   return { ...pod, metadata: { ...pod.metadata, finalizers } };
 }
 
-/** Counts after Pods were deleted, but for those that were not. */
+/** Updates the counts after deleting Pods; `lost` deletions failed. */
 function without(w: Work, doomed: readonly Pod[], lost: number): Work {
   const n = doomed.length - lost;
   return {

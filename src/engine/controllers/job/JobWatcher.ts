@@ -16,16 +16,16 @@ import type { BackoffRecord } from './backoff.ts';
 import { deadlineUs } from './context.ts';
 import { isFinished, isTracked } from './tracked.ts';
 
-/** Changes of Pods are taken together for a second. */
+/** Pod changes are batched for this time. */
 export const BATCH_US = SECOND;
 
 interface Own {
   readonly backoff: PMap<string, BackoffRecord>;
-  /** Uids of Pods whose finalizer was taken away and not seen gone yet. */
+  /** Uids of Pods whose finalizer was removed, until the informer shows it. */
   readonly removing: PMap<string, true>;
   /** Uids of Pods that could not be freed of their finalizer in the present sync. */
   readonly kept: PMap<string, true>;
-  /** Uids of Jobs that ended and are not seen so yet. */
+  /** Uids of finished Jobs, until the informer shows them as finished. */
   readonly ended: PMap<string, true>;
   /** Requests of the present sync that failed, by key. */
   readonly lost: PMap<string, number>;
@@ -34,7 +34,7 @@ interface Own {
 }
 
 /**
- * The half of the Job controller that watches: which Job a change of a Job or Pod wakes.
+ * The Job controller's event handlers: they enqueue Jobs when a Job or Pod changes.
  * Models: pkg/controller/job/job_controller.go, its event handlers
  */
 export abstract class JobWatcher extends Controller<Own> {

@@ -50,7 +50,7 @@ export function nextRecord(
   return { failures: before + later.length, lastFailureAt: Math.max(...later) };
 }
 
-/** µs until a replacement may be made. */
+/** Returns µs until a replacement may be made. */
 export function remainingUs(failures: number, lastAt: SimTime | undefined, now: SimTime): number {
   if (failures === 0 || lastAt === undefined) return 0;
   const wait = Math.min(BACKOFF_US * 2 ** Math.min(failures - 1, 20), BACKOFF_US_MAX);

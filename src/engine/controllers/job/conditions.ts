@@ -21,7 +21,7 @@ export function trueCondition(job: Job, type: string): JobCondition | undefined 
 }
 
 /**
- * Conditions with one set; a False one is not added. The same reference when nothing changes.
+ * Sets a condition, but does not add a False one. Returns the same list when nothing changes.
  * Models: pkg/controller/job ensureJobConditionStatus
  */
 export function ensured(old: Conditions, c: JobCondition): Conditions {

@@ -63,7 +63,7 @@ function started(job: Job, now: SimTime): Job {
   return { ...job, status };
 }
 
-/** What a Job's Pods come to. */
+/** Builds the sync context from a Job's Pods. */
 export function contextOf(
   job: Job,
   pods: readonly Pod[],
@@ -120,7 +120,7 @@ function isIndexFailed(job: Job, pod: Pod, limit: number): boolean {
   return v.failIndex === true || (v.counts && indexFailures(pod) >= limit);
 }
 
-/** The last failed Pod of each index that is neither done nor at work. */
+/** The last failed Pod of each index that is neither done nor active. */
 function delayedPods(w: Work, failedIndexes: Intervals): Readonly<Record<number, Pod>> {
   const out: Record<number, Pod> = {};
   const active = new Set(w.activePods.map(indexOf));
@@ -148,7 +148,7 @@ function restartsExceeded(job: Job, pods: readonly Pod[]): boolean {
   return limit === 0 ? n > 0 : n >= limit;
 }
 
-/** µs until the Job's deadline; undefined without one. */
+/** Returns µs until the Job's deadline; undefined without one. */
 export function deadlineUs(job: Job, now: SimTime): number | undefined {
   const { activeDeadlineSeconds } = job.spec ?? {};
   const start = parseRfc3339(job.status?.startTime ?? '');
@@ -171,7 +171,7 @@ function failure(reason: string, message: string, now: SimTime): JobCondition {
   return newCondition('FailureTarget', 'True', reason, { message, now });
 }
 
-/** Why the Job ends, in upstream's order. */
+/** Returns why the Job ends, in upstream's order. */
 function finishOf(w: Work, now: SimTime): JobCondition | undefined {
   const { job, pods } = w;
   const met = trueCondition(job, 'SuccessCriteriaMet');

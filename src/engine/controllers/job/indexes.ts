@@ -66,7 +66,7 @@ export function indexOf(pod: Pod): number {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : -1;
 }
 
-/** The first indexes that nothing is known of. */
+/** Returns the first `count` indexes that are not taken. */
 export function pendingIndexes(taken: Intervals, count: number, completions: number): number[] {
   const out: number[] = [];
   for (let i = 0; i < completions && out.length < count; i++) if (!hasIndex(taken, i)) out.push(i);

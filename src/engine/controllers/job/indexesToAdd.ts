@@ -4,7 +4,9 @@ import type { Work } from './context.ts';
 import { indexOf, merged, pendingIndexes, withIndexes } from './indexes.ts';
 import { allIndexFailures, isIndexed, replacesFailedOnly } from './jobPods.ts';
 
-/** Which indexes get a Pod now, `-1` where Jobs have none; and µs until the next may. */
+/**
+ * Returns the indexes that get a Pod now (`-1` when not indexed), and the µs until the next may.
+ */
 export function indexesToAdd(
   w: Work,
   diff: number,

@@ -21,7 +21,7 @@ export function isSuspended(job: Job): boolean {
   return job.spec?.suspend ?? false;
 }
 
-/** Ending Pods are replaced only when they have failed. */
+/** Whether terminating Pods are replaced only after they have failed. */
 export function replacesFailedOnly(job: Job): boolean {
   return job.spec?.podReplacementPolicy === 'Failed' || job.spec?.podFailurePolicy !== undefined;
 }
@@ -48,7 +48,7 @@ export function allIndexFailures(pod: Pod): number {
   return count(pod, FAILURES) + count(pod, IGNORED);
 }
 
-/** Annotations by which a replacement knows how often its index failed. */
+/** Returns the annotations that give a replacement Pod its index's failure count. */
 function failureAnnotations(job: Job, replaced: Pod | undefined): Readonly<Record<string, string>> {
   if (job.spec?.backoffLimitPerIndex === undefined) return {};
   if (!replaced) return { [FAILURES]: '0' };
@@ -116,7 +116,7 @@ function duplicates(job: Job, pods: readonly Pod[]): { rm: Pod[]; left: Pod[] } 
   return { rm, left };
 }
 
-/** Active Pods that are too many. Models: activePodsForRemoval */
+/** Returns active Pods that are too many. Models: activePodsForRemoval */
 export function surplusPods(job: Job, active: readonly Pod[], atLeast: number): readonly Pod[] {
   const { rm, left } = isIndexed(job) ? duplicates(job, active) : { rm: [], left: [...active] };
   if (rm.length >= atLeast) return rm;

@@ -1,7 +1,7 @@
 import type { Job, PodFailurePolicyRule } from '../../api/batch/job/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 
-/** What a Job's policy says of a failed Pod. */
+/** The result of a Job's failure policy for a failed Pod. */
 export interface Verdict {
   /** The Job fails, with this message. */
   readonly failJob?: string;
@@ -29,7 +29,7 @@ function failedContainer(pod: Pod, r: OnExitCodes): { name: string; code: number
   return undefined;
 }
 
-/** How a rule matches, as the message of FailJob begins; undefined: it does not. */
+/** Returns the start of the FailJob message when a rule matches, otherwise undefined. */
 function matched(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
   const where = `${pod.metadata?.namespace}/${pod.metadata?.name}`;
   if (rule.onExitCodes) {

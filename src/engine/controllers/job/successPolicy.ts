@@ -2,7 +2,7 @@ import type { Job } from '../../api/batch/job/fields.ts';
 import type { Intervals } from './indexes.ts';
 import { countIndexes, hasIndex, parseIndexes } from './indexes.ts';
 
-/** Indexes that are in both. */
+/** Counts the indexes that are in both. */
 function overlap(a: Intervals, b: Intervals): number {
   let n = 0;
   for (const [first, last] of a) for (let i = first; i <= last; i++) if (hasIndex(b, i)) n++;
@@ -10,7 +10,7 @@ function overlap(a: Intervals, b: Intervals): number {
 }
 
 /**
- * The message by which a Job succeeds before all indexes have; undefined: not yet.
+ * Returns the message when the success policy is met, otherwise undefined.
  * Models: pkg/controller/job/success_policy.go
  */
 export function successMet(job: Job, succeeded: Intervals): string | undefined {

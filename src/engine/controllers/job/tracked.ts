@@ -9,7 +9,7 @@ export function isTracked(pod: Pod): boolean {
   return pod.metadata?.finalizers?.includes(TRACKING) ?? false;
 }
 
-/** A finished Job: nothing is done about it any more. */
+/** Whether a Job has the condition Complete or Failed. */
 export function isFinished(job: Job): boolean {
   const ends = (t: string | undefined): boolean => t === 'Complete' || t === 'Failed';
   return job.status?.conditions?.some((c) => ends(c.type) && c.status === 'True') ?? false;

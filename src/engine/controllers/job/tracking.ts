@@ -8,11 +8,11 @@ import { isFailedFor, isIndexed } from './jobPods.ts';
 import { judge } from './podFailurePolicy.ts';
 import { isTracked } from './tracked.ts';
 
-/** What is to be written before and after finalizers are taken away. */
+/** The writes before and after finalizers are removed. */
 export interface Tracking {
   readonly job: Job;
   readonly finished: JobCondition | undefined;
-  /** Pods that are counted, or whose Job ends: their finalizer goes. */
+  /** Pods whose finalizer is removed, because they are counted or their Job is ending. */
   readonly release: readonly Pod[];
   /** The status changed. */
   readonly flush: boolean;
@@ -125,7 +125,7 @@ function withIndexStatus(w: Work, job: Job, indexes: readonly number[]): Job {
   });
 }
 
-/** The condition that announces the end, and the one that will be it. */
+/** Adds the interim condition that precedes a Job's end, and returns the final one. */
 function announced(
   job: Job,
   finished: JobCondition | undefined,
@@ -165,7 +165,7 @@ export function track(w: Work, changed: boolean, now: SimTime): Tracking {
 }
 
 /**
- * The Job with its last condition, once nothing is uncounted and no Pod ends; else undefined.
+ * Adds the final condition once no Pod is uncounted or terminating; otherwise returns undefined.
  * Models: enactJobFinished
  */
 export function enacted(

@@ -15,16 +15,16 @@ import type { Informers } from '../common/Informers.ts';
 import type { Remaining } from './conditions.ts';
 import { namespaceConditions } from './conditions.ts';
 
-/** Time between a change of a namespace that ends and the next look. */
+/** Delay between a change of a terminating namespace and its sync. */
 const GRACE_US = 5 * SECOND;
-/** Seconds to wait for somebody else's finalizer. */
+/** Seconds to wait for another controller's finalizer. */
 const FINALIZER_SECONDS = 15;
 const TOKEN = 'kubernetes';
 
 const FIRST: readonly string[] = ['pods', 'endpointslices'];
 
 /**
- * Namespaced kinds, Pods first: everything else goes only after them. Upstream's order of the rest
+ * Namespaced kinds, Pods first: everything else is deleted after them. Upstream's order of the rest
  * is that of a Go map; here slices go before the Services that own them.
  */
 const CONTENT: readonly Kind[] = [
@@ -32,12 +32,12 @@ const CONTENT: readonly Kind[] = [
   ...KINDS.filter((k) => k.namespaced && !FIRST.includes(k.resource)),
 ];
 
-/** One look at all content, handed from request to request. */
+/** One pass over all content, carried from request to request. */
 interface Look {
   readonly ns: Namespace;
   /** Index in `CONTENT`. */
   readonly at: number;
-  /** Seconds that Pods were given to end. */
+  /** The Pods' grace period in seconds. */
   readonly grace: number;
   /** Longest wait found so far, in seconds. */
   readonly estimate: number;
@@ -47,8 +47,9 @@ interface Look {
 const NOTHING: Remaining = { resources: {}, finalizers: {}, errors: [] };
 
 /**
- * Empties a namespace that is being deleted, Pods before everything else, tells in its conditions
- * what is left, and lets it go when nothing is. Models: pkg/controller/namespace (+ deletion)
+ * Empties a terminating namespace, Pods first, reports the remaining content in its conditions, and
+ * finalizes it when it is empty.
+ * Models: pkg/controller/namespace (+ deletion)
  */
 export class NamespaceController extends Controller {
   readonly #namespaces: Informer<Namespace>;
@@ -102,7 +103,7 @@ export class NamespaceController extends Controller {
     this.ask(key, request, { then: 'pods', data: look });
   }
 
-  /** How long the Pods may take to end, if that time is not over. */
+  /** Estimates the Pods' termination time, unless their grace period is over. */
   #podsListed({ key, response, data }: Step<Look>): void {
     const pods = (response.body as { items: readonly Pod[] }).items;
     let grace = 0;

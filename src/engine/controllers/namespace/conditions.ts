@@ -4,7 +4,7 @@ import type { SimTime } from '../../sim/time.ts';
 
 type Condition = NonNullable<NonNullable<Namespace['status']>['conditions']>[number];
 
-/** What a look at a namespace that ends found. */
+/** The content that remains in a terminating namespace. */
 export interface Remaining {
   /** Objects by `resource.group`; absent when Pods still hold everything else back. */
   readonly resources: Readonly<Record<string, number>>;
@@ -75,7 +75,7 @@ function problems(r: Remaining): readonly Found[] {
 }
 
 /**
- * Conditions of a namespace that ends; the same reference when nothing changes.
+ * Returns a terminating namespace's conditions; the same list when nothing changes.
  * Models: pkg/controller/namespace/deletion/status_condition_utils.go
  */
 export function namespaceConditions(

@@ -10,10 +10,10 @@ import type { CidrSet } from './cidrSet.ts';
 import { cidrSet, pieceAt, pieceOf } from './cidrSet.ts';
 
 interface Ranges {
-  /** Node of each piece of the cluster's range that is taken. */
+  /** The node of each allocated subnet, by index. */
   readonly owners: PMap<number, string>;
   readonly pieces: PMap<string, number>;
-  /** Under `next`: the piece to be looked at first. */
+  /** Under `next`: the subnet to try first. */
   readonly cursor: PMap<'next', number>;
 }
 
@@ -45,7 +45,7 @@ export class NodeIpamController extends Controller<Ranges> {
     });
   }
 
-  /** Ranges that nodes have already are theirs before any is given out. */
+  /** Marks the nodes' existing ranges as used before allocating any. */
   protected begin(): void {
     const nodes = this.#nodes.list();
     for (const n of nodes) this.#occupy(n);

@@ -1,8 +1,8 @@
-/** A range that is cut into equal pieces, one a node. */
+/** A range that is split into equal subnets, one per node. */
 export interface CidrSet {
   /** First address of the range, as a number. */
   readonly base: number;
-  /** Addresses of a piece. */
+  /** Number of addresses in a subnet. */
   readonly size: number;
   readonly pieces: number;
 }
@@ -13,7 +13,7 @@ function number(ip: string): number {
   return ip.split('.').reduce((n, part) => n * 256 + Number(part), 0);
 }
 
-/** Cuts a range into pieces of /24. Models: pkg/controller/nodeipam/ipam/cidrset NewCIDRSet */
+/** Splits a range into /24 subnets. Models: pkg/controller/nodeipam/ipam/cidrset NewCIDRSet */
 export function cidrSet(clusterCIDR: string): CidrSet {
   const [ip = '', bits = ''] = clusterCIDR.split('/');
   return {
@@ -23,14 +23,14 @@ export function cidrSet(clusterCIDR: string): CidrSet {
   };
 }
 
-/** The i-th piece. */
+/** Returns the i-th subnet. */
 export function pieceAt(s: CidrSet, i: number): string {
   const n = s.base + i * s.size;
   const parts = [n / 16_777_216, n / 65_536, n / 256, n].map((x) => Math.floor(x) % 256);
   return `${parts.join('.')}/${NODE_BITS}`;
 }
 
-/** Which piece a range is; -1: none of this set. */
+/** Returns a subnet's index, or -1 when it is not in this set. */
 export function pieceOf(s: CidrSet, cidr: string): number {
   const [ip = '', bits = ''] = cidr.split('/');
   const i = (number(ip) - s.base) / s.size;

@@ -21,7 +21,7 @@ import type { Zone } from './zones.ts';
 import { NEW_ZONE, periodOf, waiting, withdrawn, zoneOf, zoneState } from './zones.ts';
 
 const MONITOR_US = 5 * SECOND;
-/** Waiting nodes are looked at in this rhythm. */
+/** Interval at which queued nodes are checked. */
 const TAINT_US = 100 * MS;
 
 const OS = ['kubernetes.io/os', 'beta.kubernetes.io/os'] as const;
@@ -32,7 +32,7 @@ interface Lifecycle {
   /** Nodes that were announced, with their uids. */
   readonly known: PMap<string, string>;
   readonly zones: PMap<string, Zone>;
-  /** A look at the waiting nodes is due. */
+  /** True when a check of the queued nodes is scheduled. */
   taintTimer: boolean;
 }
 
@@ -42,10 +42,10 @@ interface Tainting {
 }
 
 /**
- * Watches the nodes' signs of life: after 50 s without one a node's conditions become Unknown, its
- * Pods are not Ready, and it gets the taints by which Pods are kept away and evicted, in each zone
- * at a limited rate. Keys: `taint <node>` NoSchedule taints and labels, `lost <node>` a node that
- * was silent for too long, `noexec <node>` and `reach <node>` NoExecute taints, `pod <key>`.
+ * Monitors node heartbeats: after 50 s without one a node's conditions become Unknown, its Pods are
+ * not Ready, and it gets the taints by which Pods are kept away and evicted, in each zone at a
+ * limited rate. Keys: `taint <node>` NoSchedule taints and labels, `lost <node>` a node that was
+ * silent for too long, `noexec <node>` and `reach <node>` NoExecute taints, `pod <key>`.
  * Models: pkg/controller/nodelifecycle/node_lifecycle_controller.go
  */
 export class NodeLifecycleController extends Controller<Lifecycle> {
@@ -95,13 +95,13 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
     this.actor.after(0, `${this.name}.monitor`, undefined);
   }
 
-  /** A Pod was bound to a node that is not Ready. */
+  /** Handles a Pod that was bound to a node that is not Ready. */
   #bound(pod: Pod): void {
     const node = pod.spec?.nodeName;
     if (!this.active || !node) return;
     const ready = this.state.health.get(node)?.ready;
     if (ready === undefined || ready === 'True') return;
-    // Upstream's queue of Pods has workers of its own: such a Pod is looked at as it is now.
+    // Upstream's Pod queue has its own workers, so the Pod's current state is used.
     const own = podConditionOf(pod, 'Ready');
     if (own && own.status !== 'False') this.enqueue(`pod ${keyOfObject(pod)}`);
   }
@@ -151,7 +151,7 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
     );
   }
 
-  /** One node's turn; answers whether it is Ready. */
+  /** Checks one node; returns whether it is Ready. */
   #look(node: Node): boolean {
     const name = nameOf(node);
     const { now } = this.actor;

@@ -4,14 +4,14 @@ import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
 
-/** Without a sign of life for so long a node is unknown; a new one gets a little longer. */
+/** Time without a heartbeat after which a node is Unknown; a new node gets a little longer. */
 const GRACE_US = 50 * SECOND;
 const STARTUP_GRACE_US = 60 * SECOND;
 
 /** Conditions that become Unknown together. */
 const MONITORED = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
-/** What the controller last saw of a node, by its own clock. */
+/** A node's last observed health, with times by the controller's clock. */
 export interface Health {
   /** When a heartbeat or a renewal was last seen. */
   readonly probedAt: SimTime;
@@ -28,7 +28,7 @@ export function readyOf(node: Node): NodeCondition | undefined {
 }
 
 /**
- * Health after a look: a changed heartbeat or a renewed Lease is a sign of life.
+ * Returns the updated health. A changed heartbeat or a renewed Lease counts as alive.
  * Models: pkg/controller/nodelifecycle tryUpdateNodeHealth
  */
 export function looked(
@@ -52,7 +52,7 @@ export function isOverdue(h: Health, node: Node, now: SimTime): boolean {
   return now > h.probedAt + (readyOf(node) ? GRACE_US : STARTUP_GRACE_US);
 }
 
-/** The node with its conditions Unknown; the same reference when they are already. */
+/** Sets a node's conditions to Unknown; returns the same node when they already are. */
 export function withUnknown(node: Node, now: SimTime): Node {
   const old = node.status?.conditions ?? [];
   let conditions = old;

@@ -2,7 +2,7 @@ import type { Node } from '../../api/core/node/fields.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
 
-/** How a zone is. Models: pkg/controller/nodelifecycle ZoneState */
+/** The health of a zone. Models: pkg/controller/nodelifecycle ZoneState */
 export type ZoneState = 'Initial' | 'Normal' | 'FullDisruption' | 'PartialDisruption';
 
 /** µs between two nodes that are given a NoExecute taint: 0.1 and 0.01 a second; 0: never. */
@@ -51,13 +51,13 @@ export function periodOf(state: ZoneState, size: number): number {
   return size > LARGE_CLUSTER ? SECONDARY_US : 0;
 }
 
-/** A node waits for its taint, unless it does already. */
+/** Queues a node for tainting, unless it is already queued or tainted. */
 export function waiting(z: Zone, node: string): Zone {
   if (z.known.includes(node)) return z;
   return { ...z, queue: [...z.queue, node], known: [...z.known, node] };
 }
 
-/** A node waits no longer. */
+/** Removes a node from the queue. */
 export function withdrawn(z: Zone, node: string): Zone {
   if (!z.known.includes(node)) return z;
   return {

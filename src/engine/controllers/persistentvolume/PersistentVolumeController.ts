@@ -27,7 +27,7 @@ import {
   unboundVolume,
 } from './match.ts';
 
-/** What is unbound is looked at anew so often. Models: PVClaimBinderSyncPeriod */
+/** Resync period of unbound claims and volumes. Models: PVClaimBinderSyncPeriod */
 const RESYNC_US = 15 * SECOND;
 const CLAIM = 'claim ';
 const VOLUME = 'volume ';
@@ -111,7 +111,7 @@ export class PersistentVolumeController extends Controller<Own> {
     for (const c of this.#claims.list()) this.enqueue(CLAIM + keyOfObject(c));
   }
 
-  /** What is bound says nothing new by itself and is passed over. */
+  /** Skips bound objects, for which a resync changes nothing. */
   #resync(): void {
     if (!this.active || !this.state.resyncing) return;
     this.actor.after(RESYNC_US, `${this.name}.resync`, undefined);
@@ -168,7 +168,7 @@ export class PersistentVolumeController extends Controller<Own> {
 
   // Claims
 
-  /** Any volume will do. Models: syncUnboundClaim, its first half */
+  /** Syncs a claim that names no volume. Models: syncUnboundClaim, its first half */
   #syncUnbound(key: string, claim: Claim): void {
     const name = classOfClaim(claim);
     const storageClass = name === '' ? undefined : this.#classes.get(name);
@@ -257,7 +257,7 @@ export class PersistentVolumeController extends Controller<Own> {
     this.event(claim, 'Normal', 'ExternalProvisioning', text);
   }
 
-  /** The user names a volume. Models: syncUnboundClaim, its second half */
+  /** Syncs a claim that names a volume. Models: syncUnboundClaim, its second half */
   #syncNamed(key: string, claim: Claim, name: string): void {
     const volume = this.#volume(name);
     if (volume && isBoundTo(volume, claim)) {
@@ -361,7 +361,7 @@ export class PersistentVolumeController extends Controller<Own> {
     if (data) this.event(o, data.type, data.reason, data.message);
   }
 
-  /** Newer than what the informers have. */
+  /** Caches an object that is newer than the informer's. */
   #keep(o: Claim | Volume): void {
     const prefix = o.kind === 'PersistentVolume' ? VOLUME : CLAIM;
     this.state.newer.set(prefix + keyOfObject(o), o);
@@ -392,7 +392,7 @@ export class PersistentVolumeController extends Controller<Own> {
     this.ask(key, { method: 'GET', path }, t);
   }
 
-  /** The API server's word on a claim that the cache lacks. */
+  /** Handles the API server's response for a claim that the cache lacks. */
   #looked({ key, response, data: volume }: Step<Volume>): void {
     const claim = response.code === 404 ? undefined : (response.body as Claim);
     if (claim && claim.metadata?.uid === volume.spec?.claimRef?.uid) {
@@ -425,7 +425,7 @@ export class PersistentVolumeController extends Controller<Own> {
     this.event(claim, 'Warning', 'VolumeMismatch', ofClaim);
   }
 
-  /** The claim took another volume: this one is free again, or goes if it was made for the claim. */
+  /** The claim is bound elsewhere: unbinds this volume, or deletes it if it was provisioned. */
   #boundElsewhere(key: string, volume: Volume): void {
     const made = volume.metadata?.annotations?.[PROVISIONED_BY] !== undefined;
     const goes = made && volume.spec?.persistentVolumeReclaimPolicy === 'Delete';
@@ -450,7 +450,7 @@ export class PersistentVolumeController extends Controller<Own> {
     this.#reclaim(key, volume);
   }
 
-  /** Models: reclaimVolume; scrubbing (`Recycle`) is not modelled and said so */
+  /** Models: reclaimVolume; scrubbing (`Recycle`) is not modelled and is reported as such */
   #reclaim(key: string, volume: Volume): void {
     const policy = volume.spec?.persistentVolumeReclaimPolicy;
     const failed = (reason: string, message: string): void => {

@@ -13,7 +13,7 @@ export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 /** A controller bound it, not a user: it may be unbound again. */
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
 
-/** Name of the class a claim asks for; '' for none. Models: GetPersistentVolumeClaimClass */
+/** Name of the class that a claim requests; '' for none. Models: GetPersistentVolumeClaimClass */
 export function classOfClaim(c: Claim): string {
   return c.metadata?.annotations?.[STORAGE_CLASS] ?? c.spec?.storageClassName ?? '';
 }
@@ -22,7 +22,7 @@ function classOfVolume(v: Volume): string {
   return v.metadata?.annotations?.[STORAGE_CLASS] ?? v.spec?.storageClassName ?? '';
 }
 
-/** Whether a volume is promised to a claim. Models: IsVolumeBoundToClaim */
+/** Whether a volume is bound or pre-bound to a claim. Models: IsVolumeBoundToClaim */
 export function isBoundTo(v: Volume, c: Claim): boolean {
   const ref = v.spec?.claimRef;
   if (!ref || ref.name !== c.metadata?.name || ref.namespace !== c.metadata?.namespace) {
@@ -39,7 +39,7 @@ function isSmaller(v: Volume, c: Claim): boolean {
   return compareQuantities(sizeOf(v), c.spec?.resources?.requests?.['storage'] ?? '0') < 0;
 }
 
-/** Whether the two are not used in the same way, as files or as a device. */
+/** Whether the volume modes (Filesystem or Block) differ. */
 export function modesDiffer(v: Volume, c: Claim): boolean {
   return (v.spec?.volumeMode ?? 'Filesystem') !== (c.spec?.volumeMode ?? 'Filesystem');
 }
@@ -52,7 +52,10 @@ function allows(v: Volume, c: Claim): boolean {
   return (c.spec?.accessModes ?? []).every((m) => v.spec?.accessModes?.includes(m));
 }
 
-/** Why a volume that a claim names cannot be its. Models: checkVolumeSatisfyClaim */
+/**
+ * Returns why the volume that a claim names does not satisfy it.
+ * Models: checkVolumeSatisfyClaim
+ */
 export function mismatch(v: Volume, c: Claim): string | undefined {
   if (v.metadata?.deletionTimestamp !== undefined) {
     return `the volume is marked for deletion "${v.metadata.name}"`;
@@ -76,8 +79,8 @@ function isOffered(v: Volume, c: Claim): boolean {
 }
 
 /**
- * The volume promised to a claim, else the smallest that suits among those with the fewest access
- * modes. With `delayed` the scheduler chooses, and only a promised one is answered.
+ * Returns the volume pre-bound to a claim, else the smallest suitable one among those with the
+ * fewest access modes. With `delayed` the scheduler chooses, so only a pre-bound one is returned.
  * Models: component-helpers storage/volume FindMatchingVolume, persistentvolume/index.go
  */
 export function bestMatch(
@@ -104,7 +107,10 @@ function annotated<T extends Volume | Claim>(o: T, key: string): T {
   return { ...o, metadata: { ...o.metadata, annotations } };
 }
 
-/** The volume as a claim's own; the same reference when it is so. Models: GetBindVolumeToClaim */
+/**
+ * Binds a volume to a claim; returns the same object when it is already bound.
+ * Models: GetBindVolumeToClaim
+ */
 export function boundVolume(v: Volume, c: Claim): Volume {
   const by = isBoundTo(v, c) ? v : annotated(v, BOUND_BY_CONTROLLER);
   const { namespace, name, uid } = c.metadata ?? {};
@@ -113,7 +119,10 @@ export function boundVolume(v: Volume, c: Claim): Volume {
   return { ...by, spec: { ...by.spec, claimRef: reference(c) } };
 }
 
-/** The claim with its volume; the same reference when it has it. Models: bindClaimToVolume */
+/**
+ * Binds a claim to a volume; returns the same object when it is already bound.
+ * Models: bindClaimToVolume
+ */
 export function boundClaim(c: Claim, v: Volume): Claim {
   const name = v.metadata?.name ?? '';
   if (c.spec?.volumeName === name) return annotated(c, BIND_COMPLETED);
@@ -121,7 +130,7 @@ export function boundClaim(c: Claim, v: Volume): Claim {
   return annotated({ ...named, spec: { ...named.spec, volumeName: name } }, BIND_COMPLETED);
 }
 
-/** The volume let go. Models: unbindVolume */
+/** Returns the volume unbound from its claim. Models: unbindVolume */
 export function unboundVolume(v: Volume): Volume {
   if (v.metadata?.annotations?.[BOUND_BY_CONTROLLER] === undefined) {
     const { uid: _, ...claimRef } = v.spec?.claimRef ?? {};
@@ -132,7 +141,10 @@ export function unboundVolume(v: Volume): Volume {
   return { ...v, spec, metadata: { ...v.metadata, annotations } };
 }
 
-/** The status of a claim in a phase, with its volume or none; the same when it has it. Models: updateClaimStatus */
+/**
+ * Sets a claim's status for a phase and optional volume; returns the same object if unchanged.
+ * Models: updateClaimStatus
+ */
 export function claimInPhase(c: Claim, phase: 'Pending' | 'Bound' | 'Lost', v?: Volume): Claim {
   const old = c.status ?? {};
   const { accessModes: _, capacity: __, currentVolumeAttributesClassName: ___, ...rest } = old;

@@ -23,9 +23,9 @@ import { remembered, stabilized, stabilizedBy, withinBehavior, withinRules } fro
 import { parseSelector } from './parseSelector.ts';
 import { withFigures, withHpaCondition } from './status.ts';
 
-/** Every autoscaler is looked at so often. Models: --horizontal-pod-autoscaler-sync-period */
+/** Sync period of every autoscaler. Models: --horizontal-pod-autoscaler-sync-period */
 const SYNC_US = 15 * SECOND;
-/** No rule looks further back. */
+/** The longest history that any rule uses. */
 const MEMORY_US = 60 * MINUTE;
 const NO_PAST: Past = { recommendations: [], ups: [], downs: [] };
 
@@ -34,7 +34,7 @@ interface Scale extends KubeObject {
   readonly status?: { readonly replicas?: number; readonly selector?: string };
 }
 
-/** What a look decided. */
+/** The result of a sync. */
 interface Decision {
   readonly hpa: HorizontalPodAutoscaler;
   readonly current: number;
@@ -48,7 +48,7 @@ interface Rescaling {
   readonly scale: Scale;
 }
 
-/** What all metrics together come to; undefined replicas: nothing can be said. */
+/** The combined result of all metrics; `replicas` is undefined when it cannot be computed. */
 interface Computed {
   readonly hpa: HorizontalPodAutoscaler;
   readonly replicas: number | undefined;
@@ -64,8 +64,8 @@ interface Own {
 }
 
 /**
- * Sets the number of replicas by how much their Pods use, every 15 s. Figures are those that Pods
- * declare by annotation; without any it says what a cluster without a metrics server says.
+ * Scales replicas by their Pods' usage, every 15 s. Usage comes from Pod annotations; without any,
+ * it reports the errors of a cluster without a metrics server.
  * Models: pkg/controller/podautoscaler/horizontal.go
  */
 export class HorizontalController extends Controller<Own> {
@@ -158,7 +158,10 @@ export class HorizontalController extends Controller<Own> {
     else this.#rescale(key, { d, scale });
   }
 
-  /** What is to be done; undefined when that was written already. Models: reconcileAutoscaler */
+  /**
+   * Returns the scaling decision; undefined when the result was already written.
+   * Models: reconcileAutoscaler
+   */
   #decide(
     key: string,
     hpa: HorizontalPodAutoscaler,

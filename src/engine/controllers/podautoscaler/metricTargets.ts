@@ -9,21 +9,21 @@ import { replicasByUtilization, replicasByValue } from './replicaCalculator.ts';
 
 export type MetricStatus = NonNullable<HorizontalPodAutoscalerStatus['currentMetrics']>[number];
 
-/** What one metric comes to. */
+/** The result of one metric. */
 export interface Measured {
   readonly replicas: number;
-  /** How a change because of it is explained: `cpu resource utilization (percentage of request)`. */
+  /** Its name in a scaling reason: `cpu resource utilization (percentage of request)`. */
   readonly name: string;
   readonly status: MetricStatus;
 }
 
-/** Why a metric came to nothing. */
+/** The failure of one metric. */
 export interface Unmeasured {
   /** Reason of Event and condition. */
   readonly reason: string;
-  /** What its Event says. */
+  /** The message of its Event. */
   readonly message: string;
-  /** What the autoscaler's own Event says of it. */
+  /** The error in the autoscaler's own Event. */
   readonly error: string;
 }
 
@@ -96,7 +96,7 @@ function measureResource(
 const NO_CUSTOM =
   'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
 
-/** Metrics of others than Pods' resources come from API servers that no cluster has by itself. */
+/** Metrics other than Pod resources need metrics APIs that a cluster lacks by default. */
 function measureForeign(spec: MetricSpec, namespace: string): Unmeasured {
   const name = (spec.pods ?? spec.object ?? spec.external)?.metric?.name ?? '';
   if (spec.type === 'Pods') {

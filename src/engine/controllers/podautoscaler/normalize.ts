@@ -5,7 +5,7 @@ import type {
 import type { SimTime } from '../../sim/time.ts';
 import { MINUTE, SECOND } from '../../sim/time.ts';
 
-/** Without a behavior, fewer replicas are taken only when none was recommended for so long. */
+/** Scale-down stabilization window when no behavior is set. */
 const DOWNSCALE_US = 5 * MINUTE;
 
 /** A number of replicas that was recommended or changed, and when. */
@@ -14,7 +14,7 @@ export interface Stamped {
   readonly at: SimTime;
 }
 
-/** What an autoscaler remembers. */
+/** An autoscaler's history. */
 export interface Past {
   readonly recommendations: readonly Stamped[];
   readonly ups: readonly Stamped[];
@@ -28,7 +28,7 @@ export interface Verdict {
   readonly message: string;
 }
 
-/** What is asked of the rules. */
+/** The input of the scaling rules. */
 export interface Wish {
   readonly current: number;
   readonly desired: number;
@@ -55,7 +55,10 @@ export function stabilized(past: Past, w: Wish): number {
   return Math.max(w.desired, ...recent.map((r) => r.replicas));
 }
 
-/** At most twice as many, or four. Models: convertDesiredReplicasWithRules */
+/**
+ * Limits a scale-up to twice the current replicas, or to four.
+ * Models: convertDesiredReplicasWithRules
+ */
 export function withinRules(w: Wish): { readonly replicas: number; readonly verdict: Verdict } {
   const up = Math.max(2 * w.current, 4);
   if (w.desired < w.min) {
@@ -87,7 +90,7 @@ export function stabilizedBy(b: Behavior, past: Past, w: Wish): number {
   return Math.min(Math.max(w.current, up), most);
 }
 
-/** Replicas that came or went within a policy's period. */
+/** Sums the replicas added or removed within a policy's period. */
 function changed(events: readonly Stamped[], seconds: number, now: SimTime): number {
   const since = now - seconds * SECOND;
   return events.reduce((n, e) => n + (e.at > since ? e.replicas : 0), 0);
@@ -137,7 +140,7 @@ export function withinBehavior(
   return { replicas: Math.max(down, w.min), verdict };
 }
 
-/** The newest of a list that still count for any rule, with one more. */
+/** Appends an entry and drops those that are too old for any rule. */
 export function remembered(
   list: readonly Stamped[],
   one: Stamped,

@@ -2,7 +2,7 @@ import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
 
 const TERM = /^(!?)([\w./-]+)(?:\s*(=|==|!=)\s*([\w.-]*)|\s+(in|notin)\s+\(([^)]*)\))?$/;
 
-/** A selector as a Scale tells it, `app=web,tier in (a,b)`. Models: apimachinery labels.Parse */
+/** Parses a Scale's selector: `app=web,tier in (a,b)`. Models: apimachinery labels.Parse */
 export function parseSelector(text: string): LabelSelector {
   const matchLabels: Record<string, string> = {};
   const matchExpressions: NonNullable<LabelSelector['matchExpressions']>[number][] = [];

@@ -8,15 +8,15 @@ import { podConditionOf } from '../common/podCondition.ts';
 /** A young Pod's CPU use counts once it is ready. Models: --horizontal-pod-autoscaler-… defaults */
 const CPU_INITIALIZATION_US = 5 * MINUTE;
 const INITIAL_READINESS_US = 30 * SECOND;
-/** A sample tells the use of this time. Models: metrics-server --metric-resolution */
+/** The time window of a sample. Models: metrics-server --metric-resolution */
 const WINDOW_US = 15 * SECOND;
 
 /** Use by Pod name, in thousandths. */
 export type Metrics = Map<string, number>;
 
 /**
- * The use of a resource that Pods declare, `fake/cpu.<container>: 150m`, of those that run;
- * undefined when none of them declares any. There is no metrics server: it would tell the same.
+ * Returns the usage that running Pods declare (`fake/cpu.<container>: 150m`), or undefined when
+ * none does. This replaces a metrics server.
  */
 export function declaredUse(
   pods: readonly Pod[],
@@ -45,7 +45,7 @@ function usesOf(pod: Pod, resource: string): ReadonlyMap<string, number> {
   return out;
 }
 
-/** Pods by what their metrics are good for. */
+/** Pods grouped by whether their metrics are usable. */
 export interface Groups {
   readonly ready: number;
   readonly unready: ReadonlySet<string>;
@@ -53,7 +53,7 @@ export interface Groups {
   readonly ignored: ReadonlySet<string>;
 }
 
-/** Whether a sample of CPU use says nothing yet. */
+/** Whether a Pod's CPU sample is too early to count. */
 function isUnready(pod: Pod, now: SimTime): boolean {
   const c = podConditionOf(pod, 'Ready');
   const started = parseRfc3339(pod.status?.startTime ?? '');
@@ -87,7 +87,7 @@ export function groupPods(
   return { ready, unready, missing, ignored };
 }
 
-/** What Pods ask for, in thousandths, or why it cannot be told. Models: calculateRequests */
+/** Returns the Pods' requests in thousandths, or an error. Models: calculateRequests */
 export function requestsOf(
   pods: readonly Pod[],
   resource: string,

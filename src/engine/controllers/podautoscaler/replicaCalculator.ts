@@ -9,10 +9,10 @@ export interface Tolerances {
   readonly up: number;
 }
 
-/** What is asked of a resource's use. */
+/** The input of a replica calculation for one resource. */
 export interface Question {
   readonly resource: string;
-  /** Of one container; absent: of the whole Pod. */
+  /** The container to measure; the whole Pod when undefined. */
   readonly container: string | undefined;
   readonly pods: readonly Pod[];
   readonly current: number;
@@ -20,7 +20,7 @@ export interface Question {
   readonly now: SimTime;
 }
 
-/** How many replicas a metric asks for, and what it is now. */
+/** A metric's proposed replica count and current value. */
 export interface Proposal {
   readonly replicas: number;
   /** Mean use of a Pod, thousandths. */
@@ -71,12 +71,13 @@ function byValue(target: number): Measure {
   };
 }
 
-/** What missing Pods are taken to use when there are too many replicas. */
+/** Returns the assumed usage of a Pod without metrics during a scale-down. */
 type Fallback = (pod: string) => number;
 
 /**
- * Replicas by the ratio of use to target. Pods without figures count against the change, so that
- * it is never too large. Models: replica_calculator.go GetResourceReplicas, calcPlainMetricReplicas
+ * Computes replicas from the ratio of usage to target. Pods without metrics count against the
+ * change, so that it is never too large.
+ * Models: replica_calculator.go GetResourceReplicas, calcPlainMetricReplicas
  */
 function calculate(
   q: Question,
@@ -109,7 +110,7 @@ function calculate(
   return wrong ? stay : { ...told, replicas };
 }
 
-/** Why there are no figures: no metrics server is there and no Pod declares its use. */
+/** Returns the error for missing metrics: no metrics server, and no Pod declares its usage. */
 function unavailable(resource: string): string {
   return (
     `unable to get metrics for resource ${resource}: unable to fetch metrics from resource metrics API: ` +
@@ -138,7 +139,7 @@ export function replicasByUtilization(q: Question, target: number): Proposal | s
   return calculate(q, metrics, byUtilization(known, target), fallback);
 }
 
-/** Replicas for a target in thousandths a Pod. */
+/** Replicas for a target in thousandths per Pod. */
 export function replicasByValue(q: Question, target: number): Proposal | string {
   const metrics = metricsOf(q);
   if (typeof metrics === 'string') return metrics;

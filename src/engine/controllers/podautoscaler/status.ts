@@ -6,7 +6,7 @@ import type {
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 
-/** An autoscaler with a condition set; the transition time moves with the status. Models: setCondition */
+/** Sets a condition; its transition time changes only with its status. Models: setCondition */
 export function withHpaCondition(
   hpa: HorizontalPodAutoscaler,
   type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited',
@@ -36,7 +36,7 @@ interface WithFiguresInput {
   readonly scaledAt: SimTime | undefined;
 }
 
-/** An autoscaler with its figures. Models: setStatus */
+/** Sets the replica counts and metrics in an autoscaler's status. Models: setStatus */
 export function withFigures(
   hpa: HorizontalPodAutoscaler,
   current: number,

@@ -13,22 +13,22 @@ import type { Informers } from '../common/Informers.ts';
 import { disruptionTarget, withPodCondition } from '../common/podCondition.ts';
 
 const PERIOD_US = 20 * SECOND;
-/** A node must be missing for so long before its Pods go. */
+/** Time for which a node must be missing before its Pods are deleted. */
 const QUARANTINE_US = 40 * SECOND;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 interface Garbage {
-  /** When each missing node with Pods was first looked at; 0: not yet. */
+  /** Time at which each missing node with Pods was first checked; 0 before that. */
   readonly missing: PMap<string, SimTime>;
-  /** Pods that end without ever having been bound. */
+  /** Terminating Pods that were never bound. */
   readonly unscheduled: PMap<string, true>;
 }
 
 /**
  * Every 20 s removes Pods whose node is gone, that were never scheduled, or that hang on a node
- * declared out of service. What may be garbage is noted when it is seen, so that no look walks
- * over all Pods. Models: pkg/controller/podgc/gc_controller.go; the removal of terminated Pods
- * beyond 12,500 is not modelled
+ * declared out of service. Candidates are recorded from events, so that no run scans all Pods.
+ * Models: pkg/controller/podgc/gc_controller.go; the removal of terminated Pods beyond 12,500 is
+ * not modelled
  */
 export class PodGCController extends Controller<Garbage> {
   readonly #pods: Informer<Pod>;

@@ -11,7 +11,7 @@ import { isPodTerminal, podsPath } from '../common/pods.ts';
 
 const FINALIZER = 'kubernetes.io/pvc-protection';
 
-/** Names of the claims that a Pod's volumes are. */
+/** Returns the names of the claims that a Pod's volumes use. */
 function claimsOf(pod: Pod): readonly string[] {
   const out: string[] = [];
   for (const v of pod.spec?.volumes ?? []) {
@@ -21,13 +21,14 @@ function claimsOf(pod: Pod): readonly string[] {
   return out;
 }
 
-/** Whether a Pod that has its node uses a claim. */
+/** Whether a scheduled Pod uses a claim. */
 function uses(pod: Pod, claim: PersistentVolumeClaim): boolean {
   return Boolean(pod.spec?.nodeName) && claimsOf(pod).includes(claim.metadata?.name ?? '');
 }
 
 /**
- * Holds claims that end until no Pod uses them. Models: pkg/controller/volume/pvcprotection
+ * Blocks the deletion of a claim until no Pod uses it.
+ * Models: pkg/controller/volume/pvcprotection
  */
 export class PVCProtectionController extends Controller {
   readonly #claims: Informer<PersistentVolumeClaim>;
@@ -102,7 +103,7 @@ export class PVCProtectionController extends Controller {
   }
 }
 
-/** A claim that ends and is held here. */
+/** Whether a claim is terminating and has this controller's finalizer. */
 function isCandidate(c: PersistentVolumeClaim): boolean {
   const held = c.metadata?.finalizers?.includes(FINALIZER) ?? false;
   return held && c.metadata?.deletionTimestamp !== undefined;

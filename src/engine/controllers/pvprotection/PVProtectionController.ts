@@ -8,7 +8,10 @@ import type { Informers } from '../common/Informers.ts';
 
 const FINALIZER = 'kubernetes.io/pv-protection';
 
-/** Holds volumes that end until no claim is bound to them. Models: pkg/controller/volume/pvprotection */
+/**
+ * Blocks the deletion of a volume until no claim is bound to it.
+ * Models: pkg/controller/volume/pvprotection
+ */
 export class PVProtectionController extends Controller {
   readonly #volumes: Informer<PersistentVolume>;
 
@@ -42,7 +45,7 @@ export class PVProtectionController extends Controller {
   }
 }
 
-/** Its end is to be let happen, or the finalizer is missing. */
+/** Whether a volume's finalizer may have to be removed or added. */
 function asksForWork(v: PersistentVolume): boolean {
   const held = v.metadata?.finalizers?.includes(FINALIZER) ?? false;
   return held === (v.metadata?.deletionTimestamp !== undefined);

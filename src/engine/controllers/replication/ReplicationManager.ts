@@ -4,8 +4,8 @@ import type { Informers } from '../common/Informers.ts';
 import { ReplicaController } from '../common/ReplicaController.ts';
 
 /**
- * Keeps as many Pods as a ReplicationController asks for: as a ReplicaSet's controller, over the
- * older kind. Models: pkg/controller/replication/replication_controller.go
+ * Keeps the desired number of Pods of a ReplicationController, as for a ReplicaSet.
+ * Models: pkg/controller/replication/replication_controller.go
  */
 export class ReplicationManager extends ReplicaController {
   constructor(actor: Actor, api: ApiClient, informers: Informers) {

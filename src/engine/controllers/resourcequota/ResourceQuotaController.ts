@@ -25,10 +25,10 @@ import { MINUTE } from '../../sim/time.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
 
-/** Everything is counted anew so often. Models: --resource-quota-sync-period */
+/** Interval of the full recount. Models: --resource-quota-sync-period */
 const RESYNC_US = 5 * MINUTE;
 
-/** Kinds whose objects a quota may count; Events are none. */
+/** Kinds whose objects a quota may count; Events are excluded. */
 const COUNTED = KINDS.filter((k) => k.namespaced && k.kind !== 'Event');
 
 interface Own {
@@ -37,8 +37,8 @@ interface Own {
 }
 
 /**
- * Counts what a namespace uses of its quotas when something goes; what comes is charged by the API
- * server. Models: pkg/controller/resourcequota
+ * Recounts a namespace's quota usage when objects are removed. The API server charges new ones.
+ * Models: pkg/controller/resourcequota
  */
 export class ResourceQuotaController extends Controller<Own> {
   readonly #quotas: Informer<ResourceQuota>;
@@ -89,7 +89,7 @@ export class ResourceQuotaController extends Controller<Own> {
     for (const q of this.#quotas.list()) this.#wake(q);
   }
 
-  /** Something of a kind went: quotas that count it are looked at. Models: replenishQuota */
+  /** Enqueues the quotas that count a removed object's kind. Models: replenishQuota */
   #replenish(kind: Kind, o: KubeObject): void {
     if (!this.active) return;
     this.#quotas.eachIn(o.metadata?.namespace ?? '', (q) => {

@@ -11,7 +11,7 @@ const DESCRIPTION = 'kubernetes.io/description';
 const TEXT =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
 
-/** Stands for the cluster's certificate; nothing verifies it here. */
+/** Placeholder for the cluster's certificate; nothing verifies it here. */
 const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nS3ViYXJpdW0=\n-----END CERTIFICATE-----\n';
 
 /**

@@ -34,7 +34,7 @@ interface Doing extends Work {
 }
 
 /**
- * Keeps Pods with names and claims of their own, one after the other.
+ * Manages Pods with stable names and their own claims, one Pod at a time.
  * Models: pkg/controller/statefulset; claims are never deleted, sets of a lost revision collide
  */
 export class StatefulSetController extends Controller {
@@ -164,7 +164,7 @@ export class StatefulSetController extends Controller {
     if (plan.create.length + plan.remove.length === 0) this.#finish(key, work, plan);
   }
 
-  /** The Pod's missing claims, then the Pod. */
+  /** Creates the Pod's missing claims, then the Pod. */
   #makeClaims(key: string, d: Doing): void {
     const { namespace } = d.set.metadata ?? {};
     const missing = claimsOf(d.set, ordinalOf(d.set, d.pod)).find(
@@ -227,7 +227,7 @@ export class StatefulSetController extends Controller {
     else this.#expectations.deletionObserved(key, pod);
   }
 
-  /** The status, and revisions that nothing is of any more. */
+  /** Writes the status and deletes unused revisions. */
   #finish(key: string, { set, all }: Work, { status }: Plan): void {
     if (differs(set.status, status)) {
       const path = `${namespacePath(set)}/statefulsets/${set.metadata?.name}/status`;

@@ -7,7 +7,7 @@ import { REVISION } from './revisions.ts';
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX = 'apps.kubernetes.io/pod-index';
 
-/** Ordinal of a Pod of the set; -1: it is none of it. */
+/** Returns a Pod's ordinal, or -1 when it does not belong to the set. */
 export function ordinalOf(set: StatefulSet, pod: Pod): number {
   const m = /^(.*)-(\d+)$/.exec(pod.metadata?.name ?? '');
   return m && m[1] === set.metadata?.name ? Number(m[2]) : -1;

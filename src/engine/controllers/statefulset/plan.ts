@@ -16,7 +16,7 @@ export interface View {
   readonly now: SimTime;
 }
 
-/** What is to be done, and the status that follows. */
+/** The actions of a sync and the resulting status. */
 export interface Plan {
   readonly create: readonly Pod[];
   readonly remove: readonly Pod[];
@@ -39,7 +39,7 @@ function isUnavailable(v: View, pod: Pod | undefined): boolean {
   return !pod || !isAvailable(v, pod) || isEnding(pod);
 }
 
-/** Pods by ordinal from the first on, holes undefined; and those beyond, the last first. */
+/** Returns the Pods by ordinal, with undefined for gaps, and the surplus Pods, highest first. */
 function sorted(v: View): { slots: readonly (Pod | undefined)[]; condemned: readonly Pod[] } {
   const start = startOf(v.set);
   const n = v.set.spec?.replicas ?? 0;
@@ -54,7 +54,7 @@ function sorted(v: View): { slots: readonly (Pod | undefined)[]; condemned: read
   return { slots, condemned };
 }
 
-/** A Pod for a hole: of the current revision below the partition. */
+/** Creates the Pod for a missing ordinal; below the partition from the current revision. */
 function madeFor(v: View, ordinal: number): Pod {
   const { type, rollingUpdate } = v.set.spec?.updateStrategy ?? {};
   const below = rollingUpdate?.partition ?? v.set.status?.currentReplicas ?? 0;
@@ -73,7 +73,7 @@ interface Steps {
 const NOTHING: Steps = { create: [], remove: [], stop: false };
 const STOP: Steps = { create: [], remove: [], stop: true };
 
-/** One after the other: the next only when all before are ready. */
+/** Plans one Pod at a time: the next only when all earlier ones are ready. */
 function oneByOne(v: View, slots: readonly (Pod | undefined)[]): Steps {
   for (const [i, pod] of slots.entries()) {
     if (!pod) return { ...STOP, create: [madeFor(v, startOf(v.set) + i)] };
@@ -106,8 +106,8 @@ function scaleDown(v: View, slots: readonly (Pod | undefined)[], condemned: read
 }
 
 /**
- * The last Pod of an older revision down to the partition, when all after it are available. Models:
- * updateStatefulSet, its end (MaxUnavailableStatefulSet is off)
+ * Returns the highest outdated Pod at or above the partition, once all after it are available.
+ * Models: updateStatefulSet, its end (MaxUnavailableStatefulSet is off)
  */
 function roll(v: View, slots: readonly (Pod | undefined)[]): readonly Pod[] {
   const { type, rollingUpdate } = v.set.spec?.updateStrategy ?? {};
@@ -171,7 +171,7 @@ export function planOf(v: View): Plan {
   return { create: up.create, remove: [...remove, ...old], status };
 }
 
-/** Whether the set's status is another one. Models: inconsistentStatus */
+/** Whether the set's status has changed. Models: inconsistentStatus */
 export function differs(old: StatefulSetStatus | undefined, s: StatefulSetStatus): boolean {
   return (
     (s.observedGeneration ?? 0) > (old?.observedGeneration ?? 0) ||

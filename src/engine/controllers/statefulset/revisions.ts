@@ -61,7 +61,10 @@ export function revisionOf(pod: Pod): string | undefined {
   return pod.metadata?.labels?.[REVISION];
 }
 
-/** Revisions beyond the limit that neither the set nor a Pod is of. Models: truncateHistory */
+/**
+ * Returns the revisions beyond the limit that neither the set nor a Pod uses.
+ * Models: truncateHistory
+ */
 export function surplusRevisions(
   set: StatefulSet,
   all: readonly ControllerRevision[],

@@ -172,7 +172,7 @@ function sameTaints(a: readonly Taint[], b: readonly Taint[]): boolean {
   );
 }
 
-/** Seconds until the first used toleration ends; undefined: none ends. */
+/** Returns seconds until the first used toleration ends; undefined: none ends. */
 function shortest(
   taints: readonly Taint[],
   tolerations: readonly Toleration[],

@@ -16,7 +16,7 @@ const STEPS = [
 
 const ANNOTATION = 'node.alpha.kubernetes.io/ttl';
 
-/** The step of a number of nodes, from the one before: it changes back later than it came. */
+/** Returns the step for a number of nodes, with hysteresis from the previous step. */
 export function stepFor(nodes: number, before: number): number {
   let step = before;
   while (nodes > STEPS[step]!.most) step++;
@@ -30,7 +30,7 @@ interface Reckoned {
 }
 
 /**
- * Notes on every node how long its kubelet may keep what it has read of Secrets and ConfigMaps.
+ * Annotates every node with how long its kubelet may cache Secrets and ConfigMaps.
  * Models: pkg/controller/ttl/ttl_controller.go
  */
 export class TTLController extends Controller<Reckoned> {
@@ -51,7 +51,7 @@ export class TTLController extends Controller<Reckoned> {
     });
   }
 
-  /** Nodes that were there before this process led. */
+  /** Processes the nodes that existed before this process became leader. */
   protected begin(): void {
     const all = this.#nodes.list();
     this.state.nodes = all.length;

@@ -41,7 +41,7 @@ export class TTLAfterFinishedController extends Controller {
     this.ask(key, { method: 'GET', path: pathOf(job) }, { then: 'fresh', tolerate: [404] });
   }
 
-  /** Whether the time is over; comes back when it will be. */
+  /** Whether the TTL has expired; if not, requeues the Job for that time. */
   #isOver(key: string, job: Job): boolean {
     const at = expiry(job);
     if (at === undefined) return false;
@@ -63,7 +63,7 @@ function pathOf(job: Job): string {
   return `/apis/batch/v1/namespaces/${job.metadata?.namespace}/jobs/${job.metadata?.name}`;
 }
 
-/** When a finished Job is to be deleted. */
+/** Returns when a finished Job is to be deleted. */
 function expiry(job: Job): number | undefined {
   const ttl = job.spec?.ttlSecondsAfterFinished;
   if (ttl === undefined || job.metadata?.deletionTimestamp !== undefined) return undefined;

@@ -20,7 +20,7 @@ export interface Lease {
   readonly ends: number;
 }
 
-/** The containers of a store; they stand in the member's state. */
+/** The containers of a store; they are part of the member's state. */
 export interface StoreState extends Record<string, unknown> {
   readonly kvs: PMap<string, KeyValue>;
   /** Changes in order; old ones are dropped by compaction. */
@@ -79,7 +79,7 @@ export class Store {
     this.#s = state;
   }
 
-  /** Keys in [key, end), or the one key, in order. `revision` must lie in the kept past. */
+  /** Keys in [key, end), or the one key, in order. `revision` must not be compacted. */
   range(key: string, end: string | undefined, limit = 0, revision = 0): RangeResult {
     const past = revision > 0 && revision < this.#s.revision;
     if (end === undefined) {
@@ -139,7 +139,7 @@ export class Store {
     );
   }
 
-  /** Forgets the past before a revision. */
+  /** Discards the history before a revision. */
   compact(revision: number): void {
     this.#s.compacted = Math.max(this.#s.compacted, Math.min(revision, this.#s.revision));
     this.#s.history.dropBefore(this.firstChange(this.#s.compacted + 1));
@@ -171,7 +171,7 @@ export class Store {
     };
   }
 
-  /** Becomes another member's store. */
+  /** Replaces the store with another member's. */
   load(roots: StoreRoots): void {
     const s = this.#s;
     s.kvs.load(roots.kvs);
@@ -241,7 +241,7 @@ export class Store {
     return kv;
   }
 
-  /** The range as it was: today's, with later changes taken back. */
+  /** Returns a range at a past revision, by undoing later changes. */
   #pastRange(key: string, end: string, revision: number): KeyValue[] {
     const m = new PMap<string, KeyValue>();
     this.#s.kvs.range(key, end, (kv, k) => m.set(k, kv));

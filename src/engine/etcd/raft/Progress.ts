@@ -1,4 +1,7 @@
-/** What a leader knows of a follower. Invariant: match < next. Models: raft tracker.Progress */
+/**
+ * A follower's progress, as tracked by the leader. Invariant: match < next.
+ * Models: raft tracker.Progress
+ */
 export interface Progress {
   readonly match: number;
   readonly next: number;
@@ -9,13 +12,13 @@ export interface Progress {
   readonly paused: boolean;
 }
 
-/** What is being written still. */
+/** A mutable version of a type, for values under construction. */
 export type Draft<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Progress of all members, by id - 1. Immutable: a change makes a new list. */
 export type ProgressList = readonly Progress[];
 
-/** A member's progress, to be changed at once: the list and the record are copies. */
+/** Copies the list and one member's progress, and returns that copy for immediate editing. */
 export function editProgress(s: { progress: ProgressList }, id: number): Draft<Progress> {
   const list = s.progress.slice();
   const { match, next, state, recentActive, paused } = list[id - 1]!;
@@ -25,7 +28,7 @@ export function editProgress(s: { progress: ProgressList }, id: number): Draft<P
   return own;
 }
 
-/** As `editProgress`, of a member that was just heard of: it is there, and may be sent more. */
+/** Like `editProgress`, and marks a member that has just responded as active and unpaused. */
 export function answered(s: { progress: ProgressList }, id: number): Draft<Progress> {
   const own = editProgress(s, id);
   own.recentActive = true;

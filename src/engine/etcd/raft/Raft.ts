@@ -12,16 +12,16 @@ export const ELECTION_TICKS = 10;
 /** Entries in one MsgApp, at most. */
 const ENTRIES_MAX = 256;
 
-/** What the driver does for Raft: it holds the disk and the store. */
+/** Callbacks of the driver, which owns the disk and the store. */
 export interface RaftHost {
   readonly prng: Prng;
   /** A whole state at the applied index, for a follower that is too far behind. */
   snapshot(): RaftSnapshot;
   /** Replaces the store by a leader's. */
   restore(snapshot: RaftSnapshot): void;
-  /** A read that this member asked for may be answered once `index` is applied. */
+  /** Called when a read of this member may be served once `index` is applied. */
   readReady(context: number, index: number): void;
-  /** The leader is another one, or none. */
+  /** Called when the leader changes or is lost. */
   leaderChanged(): void;
 }
 
@@ -59,7 +59,7 @@ export class Raft {
     return log.at(index)?.term;
   }
 
-  /** A restart: only what is on the disk is left. */
+  /** Resets the state to what is on disk. */
   restart(): void {
     const s = this.state;
     s.log.dropFrom(s.stable + 1);
@@ -80,7 +80,7 @@ export class Raft {
     else if (s.electionElapsed >= s.randomizedTimeout) this.campaign();
   }
 
-  /** Begins an election: asks first whether it could be won. */
+  /** Begins an election with a pre-vote. */
   campaign(): void {
     const s = this.state;
     s.role = 'preCandidate';
@@ -94,7 +94,7 @@ export class Raft {
     this.#askVotes('MsgPreVote', s.term + 1);
   }
 
-  /** Appends data as leader, or forwards it. False when there is no leader: it is lost. */
+  /** Appends data as leader, or forwards it. Without a leader it drops it and returns false. */
   propose(data: readonly unknown[]): boolean {
     const s = this.state;
     if (s.role === 'leader') {
@@ -108,7 +108,7 @@ export class Raft {
     return true;
   }
 
-  /** Asks for the index at which a linearizable read may be answered. False without a leader. */
+  /** Requests the index for a linearizable read. Returns false without a leader. */
   readIndex(context: number): boolean {
     const s = this.state;
     if (s.role === 'leader') {
@@ -121,8 +121,8 @@ export class Raft {
   }
 
   /**
-   * The disk has the log up to an index whose entry was of `logTerm`, and this term and vote. An
-   * entry that was replaced meanwhile does not count.
+   * Records that the disk has the log up to an index whose entry was of `logTerm`, and this term
+   * and vote. An entry that was replaced meanwhile does not count.
    */
   saved(index: number, logTerm: number, term: number, vote: number): void {
     const s = this.state;
@@ -177,7 +177,7 @@ export class Raft {
     }
   }
 
-  /** A message of a later term; false when it is to be ignored. */
+  /** Handles a message of a later term; returns false to ignore it. */
   #stepHigherTerm(m: Message): boolean {
     const s = this.state;
     const asksVote = m.type === 'MsgVote' || m.type === 'MsgPreVote';
@@ -189,7 +189,7 @@ export class Raft {
     return true;
   }
 
-  /** A message of an earlier term: tell a stale leader or candidate of the present one. */
+  /** Handles a message of an earlier term: sends the current term to the stale sender. */
   #stepLowerTerm(m: Message): void {
     if (m.type === 'MsgHeartbeat' || m.type === 'MsgApp') post(this.state, m.from, 'MsgAppResp');
     else if (m.type === 'MsgPreVote') post(this.state, m.from, 'MsgPreVoteResp').reject = true;
@@ -311,7 +311,7 @@ export class Raft {
     }
   }
 
-  /** Check-quorum: a leader that has not heard of a majority for a timeout steps down. */
+  /** Check-quorum: a leader that has not heard from a majority for a timeout steps down. */
   #quorumActive(): boolean {
     const s = this.state;
     const active = s.peers.filter((id) => id === s.id || s.progress[id - 1]!.recentActive).length;
@@ -321,7 +321,7 @@ export class Raft {
     return active >= this.quorum;
   }
 
-  /** Tells all followers that it leads; `context` is the read that this confirms, or 0. */
+  /** Sends heartbeats to all followers; `context` is the read that they confirm, or 0. */
   broadcastHeartbeat(context: number): void {
     const s = this.state;
     for (const id of s.peers) {
@@ -446,7 +446,7 @@ export class Raft {
       return;
     }
     const next = Math.max(p.next, m.index + 1);
-    // Most answers to a commit index say what is known.
+    // Most responses to a new commit index change nothing.
     if (m.index > p.match || p.state !== 'replicate' || p.paused || !p.recentActive) {
       const follower = answered(s, m.from);
       follower.match = Math.max(p.match, m.index);
@@ -467,7 +467,7 @@ export class Raft {
     if (m.context !== 0) this.#reads.confirm(m.from, m.context);
   }
 
-  /** A follower that answers heartbeats but lacks entries: what was under way may be lost. */
+  /** Resends entries to a lagging follower that responds to heartbeats; they may have been lost. */
   #resendAppend(to: number): void {
     const p = this.state.progress[to - 1]!;
     if (p.state !== 'replicate') this.#sendAppend(to);
@@ -487,7 +487,7 @@ export class Raft {
     return true;
   }
 
-  /** A read was confirmed: whoever asked is told its index. */
+  /** Sends a confirmed read's index to the requesting member. */
   answerRead(r: PendingRead): void {
     if (r.from === this.state.id) this.#host.readReady(r.requestContext, r.index);
     else {

@@ -8,14 +8,14 @@ export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 /** A linearizable read that waits for a majority to confirm the leader. */
 export interface PendingRead {
   readonly context: number;
-  /** Member that asked. */
+  /** The requesting member. */
   readonly from: number;
   readonly requestContext: number;
   readonly index: number;
   readonly acks: readonly number[];
 }
 
-/** Everything a member's Raft remembers; small fields are replaced, never changed in place. */
+/** The state of a member's Raft; small fields are replaced, never changed in place. */
 export interface RaftState extends Record<string, unknown> {
   readonly id: number;
   readonly peers: readonly number[];
@@ -38,13 +38,13 @@ export interface RaftState extends Record<string, unknown> {
   heartbeatElapsed: number;
   randomizedTimeout: number;
   votes: Readonly<Record<number, boolean>>;
-  /** Of a leader only; else empty. */
+  /** Empty unless the member is the leader. */
   progress: ProgressList;
   reads: readonly PendingRead[];
   /** Reads that came before the leader had committed in its own term. */
   earlyReads: readonly PendingRead[];
   readSeq: number;
-  /** A leader has entries or a commit index to tell. */
+  /** True when a leader has entries or a commit index to send. */
   appendDue: boolean;
   outbox: readonly Message[];
 }

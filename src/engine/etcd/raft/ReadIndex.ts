@@ -1,6 +1,6 @@
 import type { PendingRead, RaftState } from './RaftState.ts';
 
-/** What reads need of a leader. */
+/** The leader functions that reads depend on. */
 interface ReadHost {
   readonly quorum: number;
   termAt(index: number): number | undefined;
@@ -9,8 +9,9 @@ interface ReadHost {
 }
 
 /**
- * Linearizable reads without a log entry: the leader notes its commit index, hears from a
- * majority that it still leads, and answers the index. Models: raft read_only.go, ReadOnlySafe
+ * Linearizable reads without a log entry: the leader records its commit index, confirms its
+ * leadership with a majority, and returns the index.
+ * Models: raft read_only.go, ReadOnlySafe
  */
 export class ReadIndex {
   readonly #state: RaftState;
@@ -21,7 +22,7 @@ export class ReadIndex {
     this.#host = host;
   }
 
-  /** A member asks this leader. */
+  /** Handles a member's read request at the leader. */
   ask(from: number, requestContext: number): void {
     const s = this.#state;
     const context = ++s.readSeq;
@@ -38,7 +39,7 @@ export class ReadIndex {
     this.#host.broadcastHeartbeat(context);
   }
 
-  /** The leader has committed in its own term: reads that came before begin now. */
+  /** Starts the deferred reads once the leader has committed in its own term. */
   committed(): void {
     const s = this.#state;
     if (s.earlyReads.length === 0) return;
@@ -47,7 +48,7 @@ export class ReadIndex {
     for (const r of early) this.ask(r.from, r.requestContext);
   }
 
-  /** A follower has answered a heartbeat that carried a read's context. */
+  /** Handles a follower's response to a heartbeat that carried a read's context. */
   confirm(from: number, context: number): void {
     const s = this.#state;
     if (s.reads.length === 0) return;

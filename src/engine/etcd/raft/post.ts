@@ -4,7 +4,9 @@ import type { RaftState } from './RaftState.ts';
 
 const NONE: readonly Entry[] = [];
 
-/** Puts a message of the present term into the outbox; the caller says the rest of it at once. */
+/**
+ * Adds a message of the current term to the outbox; the caller fills in the other fields at once.
+ */
 export function post(s: RaftState, to: number, type: MessageType): Draft<Message> {
   const m: Draft<Message> = {
     type,
@@ -24,7 +26,7 @@ export function post(s: RaftState, to: number, type: MessageType): Draft<Message
   return m;
 }
 
-/** A message to the leader on behalf of a client: it belongs to no term. */
+/** Posts a client's message to the leader; it has no term. */
 export function forward(s: RaftState, type: MessageType): Draft<Message> {
   const m = post(s, s.lead, type);
   m.term = 0;

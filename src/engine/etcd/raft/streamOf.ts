@@ -2,7 +2,7 @@ import type { Stream } from '../../sim/Connections.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Message } from './Message.ts';
 
-/** A reader that hears nothing for so long closes its stream. */
+/** Idle time after which a reader closes its stream. */
 const BREAKS_US = 5 * SECOND;
 const MSG_APP: Stream = { name: 'msgapp', breaksUs: BREAKS_US };
 const MESSAGE: Stream = { name: 'message', breaksUs: BREAKS_US };

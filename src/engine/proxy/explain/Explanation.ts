@@ -1,13 +1,12 @@
 /**
- * What a rule does, in plain words: the id of a text of the page (`rules.json` of each language)
- * and what is put into it.
+ * A rule's explanation: the id of a page text (`rules.json` of each language) and its parameters.
  */
 export interface Explanation {
   readonly id: string;
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-/** An explanation. */
+/** Creates an explanation. */
 export function explained(
   id: string,
   params: Readonly<Record<string, string | number>> = {},

@@ -38,7 +38,7 @@ const used = new Set<string>();
 
 const problems: string[] = [];
 
-/** Everything that a text asks for is there. */
+/** Checks that the text and all its parameters exist. */
 function check(e: Explanation, why: string): void {
   used.add(e.id);
   const text = EN[e.id];

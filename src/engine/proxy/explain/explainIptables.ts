@@ -38,7 +38,7 @@ function services(r: IptablesRule): Explanation | undefined {
   return explained(`${kind[1]}${firewall}`, params);
 }
 
-/** REJECT and DROP of Services that nobody can serve. */
+/** Explains REJECT and DROP rules of Services without endpoints. */
 function refused(r: IptablesRule): Explanation | undefined {
   const text = find(r, 'comment')?.text ?? '';
   const params = { service: serviceOf(r), to: towardsText(r) };
@@ -53,7 +53,7 @@ function nodePorts(r: IptablesRule): Explanation {
   return explained(has(r, 'nfacct') ? 'service.nodePort.localhost' : 'service.nodePort', params);
 }
 
-/** Sources of packets that a rule of a Service's chain is about. */
+/** Returns the packet source that a rule in a Service's chain matches. */
 function from(r: IptablesRule): string {
   return find(r, 'source')?.cidr ?? find(r, 'in')?.name ?? '';
 }
@@ -71,7 +71,7 @@ function firewall(r: IptablesRule): Explanation {
   return explained(r.target.to === 'nothing' ? 'fw.rest' : 'fw.allow', params);
 }
 
-/** KUBE-SVC and KUBE-SVL: who is masqueraded, then the endpoints. */
+/** Explains KUBE-SVC and KUBE-SVL rules: masquerading, then endpoint selection. */
 function balance(r: IptablesRule): Explanation {
   const chain = chainOf(r);
   if (chain === 'KUBE-MARK-MASQ') {
@@ -134,7 +134,7 @@ const CHAINS: Readonly<Record<string, Explain>> = {
   'KUBE-SEP': endpoint,
 };
 
-/** What a rule of the iptables, ipvs or userspace mode does. */
+/** Explains a rule of the iptables, ipvs or userspace mode. */
 export function explainIptables(r: IptablesRule): Explanation {
   return (
     explainIpvsRule(r) ??
@@ -144,7 +144,7 @@ export function explainIptables(r: IptablesRule): Explanation {
   );
 }
 
-/** What a chain is for: the head line above its rules. */
+/** Explains a chain's purpose, for the heading above its rules. */
 export function explainChain(chain: string): Explanation {
   return explained(`chain.${group(chain)}`, { chain });
 }

@@ -15,7 +15,7 @@ const NAMES: ReadonlyMap<string, IpsetName> = new Map(
   ]),
 );
 
-/** Rules that ask a set, by chain. */
+/** Explains rules that match a set, by chain. */
 function bySet(r: IptablesRule, set: IpsetName, name: string): Explanation {
   const params = { set: name };
   if (r.chain === 'KUBE-IPVS-FILTER') {
@@ -39,7 +39,7 @@ function bySet(r: IptablesRule, set: IpsetName, name: string): Explanation {
   return explained(local ? 'ipvs.nodePort.local' : `ipvs.${set}`, params);
 }
 
-/** What a rule that only the ipvs mode writes does; undefined for a rule of another mode. */
+/** Explains a rule that only the ipvs mode writes; returns undefined for others. */
 export function explainIpvsRule(r: IptablesRule): Explanation | undefined {
   const name = find(r, 'set')?.name;
   const set = name === undefined ? undefined : NAMES.get(name);
@@ -54,12 +54,12 @@ export function explainIpvsRule(r: IptablesRule): Explanation | undefined {
   return nodePort ? explained('ipvs.nodePorts') : undefined;
 }
 
-/** What a set holds. */
+/** Explains what a set holds. */
 export function explainIpset(set: IpsetName): Explanation {
   return explained(`ipset.${set}`);
 }
 
-/** What a virtual server does with a new connection. */
+/** Explains what a virtual server does with a new connection. */
 export function explainVirtualServer({ spec, realServers }: VirtualServer): Explanation {
   const params = {
     to: `${spec.protocol} ${hostPort(spec.address, spec.port)}`,
@@ -71,12 +71,12 @@ export function explainVirtualServer({ spec, realServers }: VirtualServer): Expl
   return explained(spec.persistent ? 'virtual.sticky' : 'virtual.server', params);
 }
 
-/** How a scheduler chooses. */
+/** Explains how a scheduler chooses. */
 export function explainScheduler(scheduler: string): Explanation {
   return explained(`scheduler.${scheduler}`);
 }
 
-/** What a real server gets. */
+/** Explains a real server. */
 export function explainRealServer(r: RealServer): Explanation {
   const params = { to: hostPort(r.address, r.port), weight: r.weight };
   return explained(r.weight === 0 ? 'real.leaving' : 'real.server', params);

@@ -81,7 +81,7 @@ const CHAINS: Readonly<Record<string, (r: NftRule) => Explanation | undefined>> 
   'reject-chain': () => explained('nft.reject'),
 };
 
-/** What a rule of the nftables mode does. */
+/** Explains a rule of the nftables mode. */
 export function explainNft(r: NftRule): Explanation {
   const vmap = find(r, 'vmap');
   if (vmap) return explained(`nft.vmap.${vmap.map}`);
@@ -94,20 +94,20 @@ export function explainNft(r: NftRule): Explanation {
   return CHAINS[group]?.(r) ?? explained('rule.other', { chain: r.chain });
 }
 
-/** What an element of a set or map says. */
+/** Explains an element of a set or map. */
 export function explainNftElement(e: NftElement): Explanation {
   const v = e.verdict;
   const chain = v && 'goto' in v ? v.goto : 'drop';
   return explained(`element.${e.set}`, { key: e.key, chain });
 }
 
-/** What a chain is for: the head line above its rules. */
+/** Explains a chain's purpose, for the heading above its rules. */
 export function explainNftChain(chain: string): Explanation {
   const group = chain.includes('/') ? chain.slice(0, chain.indexOf('-')) : chain;
   return explained(`nft.chain.${group}`, { service: serviceOf(chain) });
 }
 
-/** What a set or map is for: the head line above its elements. */
+/** Explains the purpose of a set or map, for the heading above its elements. */
 export function explainNftSet(set: string): Explanation {
   return explained(`nft.set.${set}`);
 }

@@ -17,7 +17,7 @@ function portOf(r: IptablesRule): string {
   return r.target.to === 'DNAT' ? hostPort(r.target.ip, r.target.port) : '';
 }
 
-/** What a rule of the userspace mode does; undefined for a rule of another mode. */
+/** Explains a rule of the userspace mode; returns undefined for others. */
 export function explainPortal(r: IptablesRule): Explanation | undefined {
   const id = WAYS[r.chain];
   if (id === undefined) return undefined;

@@ -16,14 +16,14 @@ export function has(r: IptablesRule, is: IptablesMatch['is']): boolean {
   return r.matches.some((m) => m.is === is);
 }
 
-/** The Service port that a rule's remark names: `namespace/name:port`. */
+/** The Service port that a rule's comment names: `namespace/name:port`. */
 export function serviceOf(r: IptablesRule): string {
   return (
     /[a-z0-9.-]+\/[a-z0-9.-]+(?::[a-z0-9.-]+)?/.exec(find(r, 'comment')?.text ?? '')?.[0] ?? ''
   );
 }
 
-/** Where packets of a rule want to go: `tcp 10.96.0.1:80`, `tcp :30080`. */
+/** Returns the destination that a rule matches: `tcp 10.96.0.1:80`, `tcp :30080`. */
 export function towardsText(r: IptablesRule): string {
   const ip = (find(r, 'destination')?.cidr ?? '').replace(/\/(32|128)$/, '');
   const port = find(r, 'dport')?.port ?? '';

@@ -2,7 +2,7 @@ import type { BuiltInJump } from './baseRules.ts';
 import type { IptablesRule, IptablesTable } from './IptablesRule.ts';
 import { savedRule, writtenBody, writtenRule } from './ruleText.ts';
 
-/** What one `iptables-restore --noflush` gets for a table. */
+/** The input of one `iptables-restore --noflush` for a table. */
 export interface TableInput {
   /** Chains that are made, or emptied when they exist. */
   readonly chains: readonly string[];
@@ -36,7 +36,7 @@ export const EMPTY_KERNEL: IptablesKernel = {
 
 const CANARY = 'KUBE-PROXY-CANARY';
 
-/** A kernel in which only kube-proxy's canary chains stand. */
+/** A kernel with only kube-proxy's canary chains. */
 export const FRESH_KERNEL: IptablesKernel = {
   filter: emptyTable('filter', CANARY),
   nat: emptyTable('nat', CANARY),
@@ -70,7 +70,7 @@ export function ensureJump(
   return { ...k, [j.table]: { ...made, [chain]: all } };
 }
 
-/** What `iptables-restore --noflush` leaves: it is atomic. */
+/** Applies `iptables-restore --noflush` to a table, atomically. */
 export function restoreTable(old: Chains, input: TableInput): Chains {
   const table: Record<string, readonly IptablesRule[]> = { ...old };
   const fresh = new Map<string, IptablesRule[]>(input.chains.map((c) => [c, []]));

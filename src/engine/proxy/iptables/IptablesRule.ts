@@ -24,7 +24,7 @@ export type IptablesMatch =
   | { readonly is: 'notBridged' }
   | { readonly is: 'nfacct'; readonly name: string };
 
-/** What a rule does with a packet. */
+/** A rule's target. */
 export type IptablesTarget =
   | { readonly to: 'chain'; readonly chain: string }
   | { readonly to: 'ACCEPT' | 'DROP' | 'REJECT' | 'RETURN' | 'MASQUERADE' }
@@ -34,7 +34,7 @@ export type IptablesTarget =
   /** To a port of the node itself. */
   | { readonly to: 'REDIRECT'; readonly port: number }
   | { readonly to: 'setMark' | 'clearMark'; readonly bits: number }
-  /** Counts and goes on. */
+  /** No target: only counts the packet. */
   | { readonly to: 'nothing' };
 
 /** A rule of a chain, as data; its texts are made by `ruleText.ts`. */
@@ -47,7 +47,7 @@ export interface IptablesRule {
 /** The tables that kube-proxy writes. */
 export type IptablesTable = 'filter' | 'nat';
 
-/** A rule with the conditions that are there. */
+/** Creates a rule; skips undefined conditions. */
 export function rule(
   chain: string,
   matches: readonly (IptablesMatch | undefined)[],
@@ -57,12 +57,12 @@ export function rule(
   return { chain, matches: matches.filter((m) => m !== undefined), target: to };
 }
 
-/** A remark. */
+/** Creates a comment match. */
 export function comment(text: string): IptablesMatch {
   return { is: 'comment', text };
 }
 
-/** Packets of a protocol to an address and port; '' and 0 for any. */
+/** Matches packets of a protocol to an address and port; '' and 0 for any. */
 export function towards(
   protocol: string,
   destination: string,

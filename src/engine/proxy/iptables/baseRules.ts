@@ -45,7 +45,7 @@ export const BUILT_IN_JUMPS: readonly BuiltInJump[] = [
   jump('filter', 'OUTPUT', 'KUBE-FIREWALL', []),
 ];
 
-/** Packets to 127.0.0.0/8 from elsewhere, which `route_localnet` would let in. */
+/** Blocks packets to 127.0.0.0/8 from elsewhere, which `route_localnet` would let in. */
 export function localnetRules(c: ProxyConfig, family: IPFamily): readonly IptablesRule[] {
   if (!servesLocalhost(c, family)) return [];
   const matches: IptablesMatch[] = [
@@ -84,7 +84,7 @@ export function masqueradeBaseRules(c: ProxyConfig): readonly IptablesRule[] {
   ];
 }
 
-/** The last rules of KUBE-SERVICES: whatever is meant for the node itself may be a node port. */
+/** The last rules of KUBE-SERVICES: any packet to the node itself may be for a node port. */
 export function nodePortRules(c: ProxyConfig, family: IPFamily): readonly IptablesRule[] {
   const text = comment(
     'kubernetes service nodeports; NOTE: this must be the last rule in this chain',

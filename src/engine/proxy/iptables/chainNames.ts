@@ -21,7 +21,7 @@ export function endpointChain(p: ServicePortInfo, e: EndpointInfo): string {
   return `KUBE-SEP-${nameHash(p.name + p.protocol + e.address, 16)}`;
 }
 
-/** A chain that belongs to a Service and is removed with it. */
+/** Whether a chain belongs to a Service and is removed with it. */
 export function isServiceChain(name: string): boolean {
   return /^KUBE-(SVC|SVL|EXT|FW|SEP)-/.test(name);
 }

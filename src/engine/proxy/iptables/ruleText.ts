@@ -18,7 +18,7 @@ function probability(of: number): string {
   return (1 / of).toFixed(10);
 }
 
-/** What the kernel keeps of it: a share of 2^31. */
+/** Returns the probability as the kernel stores it: a fraction of 2^31. */
 function keptProbability(of: number): string {
   return (Math.round(Number(probability(of)) * 2 ** 31) / 2 ** 31).toFixed(11);
 }
@@ -117,7 +117,7 @@ function savedHead(m: IptablesMatch): string {
   }
 }
 
-/** A remark as `iptables-save` prints it. */
+/** Formats a comment as `iptables-save` prints it. */
 function savedComment(text: string): string {
   return `"${text.replace(/["'\\]/g, '\\$&')}"`;
 }

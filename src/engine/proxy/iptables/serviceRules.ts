@@ -13,14 +13,14 @@ import { chainsOf, endpointChain } from './chainNames.ts';
 import type { IptablesMatch, IptablesRule } from './IptablesRule.ts';
 import { ACCEPT, comment, DROP, REJECT, rule, towards } from './IptablesRule.ts';
 
-/** What the rules of all Service ports of a proxier have in common. */
+/** The settings shared by the rules of all Service ports of a proxier. */
 export interface RuleContext {
   readonly local: LocalDetector | undefined;
   readonly masqueradeAll: boolean;
   readonly nodeIP: string;
-  /** Node ports are served on 127.0.0.1, and a counter tells how often. */
+  /** Node ports are served on 127.0.0.1, and such packets are counted. */
   readonly countLocalhost: boolean;
-  /** Above 1,000 endpoints the remarks on endpoints are left out. */
+  /** Above 1,000 endpoints the comments on endpoints are left out. */
   readonly large: boolean;
 }
 
@@ -34,7 +34,7 @@ export interface ServiceRules {
   readonly own: readonly IptablesRule[];
 }
 
-/** What decides about the chains of a Service port. */
+/** The inputs that determine a Service port's chains. */
 interface Plan {
   readonly p: ServicePortInfo;
   readonly chains: ServiceChains;
@@ -93,7 +93,7 @@ function dispatchRules(x: Plan): IptablesRule[] {
   return rules;
 }
 
-/** Rules of `filter`: what has no endpoint is refused, what a firewall did not let through dropped. */
+/** Returns the `filter` rules: reject without endpoints, drop what the firewall did not accept. */
 function filterRules(x: Plan): IptablesRule[] {
   const { p } = x;
   const rules: IptablesRule[] = [];
@@ -130,7 +130,7 @@ export function detectedSource(d: LocalDetector, not: boolean): IptablesMatch {
     : { is: 'in', name: d.name, ...negated };
 }
 
-/** Who must be answered through this node is masqueraded. */
+/** Masquerades packets whose replies must pass through this node. */
 function masqueradeRules(x: Plan): IptablesRule[] {
   const { p, context } = x;
   if (!x.hasInternal || (!context.masqueradeAll && !context.local)) return [];
@@ -173,7 +173,7 @@ function firewallRules(x: Plan): IptablesRule[] {
   ];
 }
 
-/** From a Service's chain to its endpoints: the one of last time, else any with equal chance. */
+/** Returns the jumps to endpoints: by session affinity first, otherwise uniformly at random. */
 function balanceRules(x: Plan, chain: string, endpoints: readonly EndpointInfo[]): IptablesRule[] {
   const { p, context } = x;
   const text = (e: EndpointInfo): IptablesMatch | undefined =>
@@ -231,7 +231,7 @@ export function serviceRules(
   return rules;
 }
 
-/** Makes what is asked for: most syncs want only the rules of the shared chains of a Service. */
+/** Builds rules on demand: most syncs need only a Service's rules in the shared chains. */
 class LazyRules implements ServiceRules {
   readonly filter: readonly IptablesRule[];
   readonly dispatch: readonly IptablesRule[];

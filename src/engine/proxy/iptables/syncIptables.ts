@@ -16,7 +16,7 @@ import { ensureJump, restoreTable } from './IptablesKernel.ts';
 import type { RuleContext } from './serviceRules.ts';
 import { serviceRules } from './serviceRules.ts';
 
-/** What one sync of the iptables proxier goes by. */
+/** The input of one sync of the iptables proxier. */
 export interface IptablesSyncInput {
   readonly config: ProxyConfig;
   readonly family: IPFamily;
@@ -27,11 +27,11 @@ export interface IptablesSyncInput {
   readonly full: boolean;
   /** More than 1,000 endpoints in all. */
   readonly large: boolean;
-  /** Chains that nobody needs any more are removed now. */
+  /** Whether unused chains are removed now. */
   readonly cleanUp: boolean;
 }
 
-/** What a sync writes. */
+/** The output of a sync. */
 export interface IptablesSync {
   readonly filter: TableInput;
   readonly nat: TableInput;
@@ -47,7 +47,7 @@ const FILTER_CHAINS = [
 
 const NAT_CHAINS = ['KUBE-SERVICES', 'KUBE-NODEPORTS', 'KUBE-POSTROUTING', 'KUBE-MARK-MASQ'];
 
-/** Contexts by configuration and what else they depend on: equal ones are one. */
+/** Cache of contexts by configuration and other inputs, so that equal ones are shared. */
 const contexts = new WeakMap<ProxyConfig, Map<string, RuleContext>>();
 
 function contextOf(i: IptablesSyncInput): RuleContext {
@@ -107,7 +107,7 @@ export function syncIptables(i: IptablesSyncInput, kernel: IptablesKernel): Ipta
   };
 }
 
-/** The kernel after a sync; a full one makes sure of the jumps from the built-in chains first. */
+/** Applies a sync to a kernel; a full one first ensures the jumps from the built-in chains. */
 export function applyIptables(k: IptablesKernel, s: IptablesSync, full: boolean): IptablesKernel {
   const ensured = full ? BUILT_IN_JUMPS.reduce((x, j) => ensureJump(x, j), k) : k;
   return {

@@ -9,8 +9,8 @@ import { entryKey } from './IpvsKernel.ts';
 import { IpvsProxier } from './IpvsProxier.ts';
 
 /**
- * What stands in a node's kernel after the first sync of a proxier. `before`: tables in which
- * another mode has left something.
+ * Returns a kernel's content after a proxier's first sync. `before` are the tables that another
+ * mode left.
  */
 export function ipvsData(
   ports: readonly ProxiedPort[],
@@ -23,7 +23,7 @@ export function ipvsData(
   return proxier.kernel.data();
 }
 
-/** What packets ask of the ipvs mode's kernel. */
+/** The lookups that packet processing needs in the ipvs mode. */
 export interface IpvsLookup {
   readonly tables: IptablesKernel;
   /** Whether an address is bound to kube-ipvs0. */
@@ -34,7 +34,7 @@ export interface IpvsLookup {
   netsOf(set: IpsetName, key: string): readonly string[];
 }
 
-/** What a kernel keeps as packets ask it. */
+/** Returns the lookups over a kernel's data. */
 export function ipvsLookup(d: IpvsData): IpvsLookup {
   return {
     tables: d.tables,

@@ -10,7 +10,7 @@ export interface RealServer {
   readonly weight: number;
 }
 
-/** A virtual server without those behind it. Models: pkg/proxy/ipvs/util/ipvs.go VirtualServer */
+/** A virtual server without its real servers. Models: pkg/proxy/ipvs/util/ipvs.go VirtualServer */
 export interface VirtualServerSpec {
   readonly address: string;
   readonly port: number;
@@ -30,7 +30,7 @@ export interface VirtualServer {
   readonly realServers: readonly RealServer[];
 }
 
-/** `TCP 10.96.0.1:80`: key of a virtual server. */
+/** Returns `TCP 10.96.0.1:80`: key of a virtual server. */
 export function virtualServerKey(
   s: Pick<VirtualServerSpec, 'protocol' | 'address' | 'port'>,
 ): string {
@@ -42,7 +42,7 @@ export function entryKey(set: IpsetName, entry: string): string {
   return `${set}\t${entry}`;
 }
 
-/** What the ipvs mode keeps in a kernel, as plain data. */
+/** The ipvs mode's kernel state, as plain data. */
 export interface IpvsData {
   readonly tables: IptablesKernel;
   /** By `virtualServerKey`. */
@@ -72,7 +72,7 @@ function netsOf(entries: Iterable<string>): IpvsData['nets'] {
 }
 
 /**
- * What the ipvs mode keeps in a node's kernel, of one family.
+ * The ipvs mode's state in a node's kernel, for one family.
  * Models: linux/net/netfilter/ipvs, ipset, the device kube-ipvs0
  */
 export class IpvsKernel {
@@ -81,12 +81,12 @@ export class IpvsKernel {
   readonly entries = new Map(IPSET_NAMES.map((set) => [set, new Set<string>()]));
   readonly addresses = new Set<string>();
 
-  /** `tables`: what stands in them already. */
+  /** `tables` are the existing iptables rules. */
   constructor(tables: IptablesKernel) {
     this.tables = tables;
   }
 
-  /** All of it as it is now. */
+  /** Returns the current state as plain data. */
   data(): IpvsData {
     const entries: Partial<Record<IpsetName, Readonly<Record<string, true>>>> = {};
     for (const [set, all] of this.entries) if (all.size > 0) entries[set] = marked(all);

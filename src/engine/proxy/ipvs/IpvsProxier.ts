@@ -33,7 +33,7 @@ export type IpvsCall =
       readonly real: RealServer;
     };
 
-/** One sync: what was done, and the input of `iptables-restore`. */
+/** One sync: its calls, and the input of `iptables-restore`. */
 export interface IpvsSync {
   readonly calls: readonly IpvsCall[];
   readonly tables: Readonly<Record<IptablesTable, TableInput>>;
@@ -60,15 +60,15 @@ function addressOf(r: RealServer): string {
 /** The set that holds the addresses of kube-ipvs0. */
 const ADDRESSES: IpsetName = 'KUBE-IPVS-IPS';
 
-/** What a sync has found to be done when the sets are filled. */
+/** The work that remains in a sync after the sets are filled. */
 interface Work {
-  /** By key; undefined: not wanted any more. */
+  /** By key; undefined for a server to delete. */
   readonly servers: Map<string, WantedServer | undefined>;
-  /** Addresses of kube-ipvs0 that nobody wants. */
+  /** Unused addresses of kube-ipvs0. */
   readonly unbound: Set<string>;
 }
 
-/** Who wants what. */
+/** The Services that need each kernel object. */
 interface AllClaims {
   readonly servers: Claims<WantedServer>;
   /** By `entryKey`. */
@@ -87,14 +87,14 @@ function claim(claims: AllClaims, by: string, p: IpvsServicePort, wanted: boolea
 }
 
 /**
- * The ipvs proxier of one family. Upstream computes everything at each sync; the calls that come
- * out are those for what changed, and so are ours. Models: pkg/proxy/ipvs/proxier.go,
- * graceful_termination.go
+ * The ipvs proxier of one family. Upstream computes everything at each sync; like ours, it makes
+ * calls only for the changes.
+ * Models: pkg/proxy/ipvs/proxier.go, graceful_termination.go
  */
 export class IpvsProxier {
   readonly kernel: IpvsKernel;
   readonly state = {
-    /** By Service: what the last sync took up. */
+    /** The ports of the last sync, by Service. */
     ports: new Map<string, readonly ProxiedPort[]>(),
     /** By Service: addresses that the node itself must not use. */
     denied: new Map<string, readonly DeniedAddress[]>(),
@@ -107,7 +107,7 @@ export class IpvsProxier {
   readonly #config: ProxyConfig;
   readonly #family: IPFamily;
   readonly #context: IpvsContext;
-  /** Made of the ports when only some Services are due. */
+  /** Built from the ports for partial syncs. */
   #claims: AllClaims | undefined;
 
   /** `before`: tables in which another mode has left something. */
@@ -118,14 +118,14 @@ export class IpvsProxier {
     this.#context = ipvsContext(config, family);
   }
 
-  /** One sync. `fails`: `iptables-restore` is refused, and the clean-up after it left out. */
+  /** Runs one sync. With `fails`, `iptables-restore` fails and the cleanup is skipped. */
   sync(tracker: DueServices, connections = NO_CONNECTIONS, fails = false): IpvsSync {
     const calls: IpvsCall[] = [];
     const tables = this.write(tracker, calls, connections, fails);
     return { calls, tables };
   }
 
-  /** The same; nobody reads the calls when `calls` is left out. */
+  /** Like `sync`; records the calls only when `calls` is given. */
   write(
     tracker: DueServices,
     calls?: IpvsCall[],
@@ -173,7 +173,7 @@ export class IpvsProxier {
     this.state.hasSets = true;
   }
 
-  /** Takes up all Services; what stands in the kernel is left over unless one of them wants it. */
+  /** Processes all Services; kernel objects that none of them needs are stale. */
   #takeAll(tracker: DueServices, calls: IpvsCall[] | undefined): Work {
     const { servers, entries, addresses } = this.kernel;
     const left = new Map([...entries].map(([set, all]) => [set, new Set(all)]));
@@ -205,7 +205,7 @@ export class IpvsProxier {
     return work;
   }
 
-  /** Takes up the Services that are due; others may want what they leave. */
+  /** Processes the changed Services; others may still need the objects that these release. */
   #takeSome(tracker: DueServices, calls: IpvsCall[] | undefined): Work {
     const claims = (this.#claims ??= this.#allClaims());
     const work: Work = { servers: new Map(), unbound: new Set() };
@@ -260,13 +260,13 @@ export class IpvsProxier {
     return claims;
   }
 
-  /** What a Service needed at the last sync. */
+  /** Returns a Service's kernel objects at the last sync. */
   #madeOf(service: string): readonly IpvsServicePort[] {
     const ports = this.state.ports.get(service) ?? [];
     return ports.map((p) => ipvsServicePort(p, this.#context));
   }
 
-  /** What a Service needs now. */
+  /** Returns a Service's current kernel objects. */
   #takeUp(service: string, tracker: DueServices): readonly IpvsServicePort[] {
     const ports = tracker.portsOf(service);
     if (ports.length > 0) this.state.ports.set(service, ports);
@@ -282,7 +282,7 @@ export class IpvsProxier {
     return made;
   }
 
-  /** Brings one virtual server and its real servers to what is wanted. */
+  /** Reconciles one virtual server and its real servers. */
   #serve(
     key: string,
     want: WantedServer,
@@ -313,7 +313,7 @@ export class IpvsProxier {
     servers.set(key, { spec, realServers: kept });
   }
 
-  /** What remains of a real server; those that stay wanted are taken out of `wanted`. */
+  /** Returns a real server if it stays in the kernel; removes still-needed ones from `wanted`. */
   #keep(
     key: string,
     server: VirtualServerSpec,
@@ -329,7 +329,7 @@ export class IpvsProxier {
       return real;
     }
     if (wanted.has(address)) {
-      // It comes back while it leaves: it is removed and added anew.
+      // A draining server that is needed again is removed and re-added.
       this.state.leaving.delete(leaving);
       calls?.push({ do: 'delete-real-server', server, real });
       return undefined;
@@ -369,7 +369,7 @@ export class IpvsProxier {
     };
   }
 
-  /** Unbinds addresses and deletes virtual servers that nobody wants. */
+  /** Unbinds unused addresses and deletes unused virtual servers. */
   #cleanUp(work: Work, calls: IpvsCall[] | undefined): void {
     const { addresses, servers } = this.kernel;
     for (const ip of work.unbound) addresses.delete(ip);

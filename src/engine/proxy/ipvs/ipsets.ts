@@ -11,7 +11,7 @@ export type IpsetType =
 /** An IP set that the ipvs mode keeps. Models: pkg/proxy/ipvs/ipset.go */
 export interface Ipset {
   readonly type: IpsetType;
-  /** Remark of the rules that ask it. */
+  /** Comment of the rules that match it. */
   readonly comment: string;
 }
 

@@ -33,13 +33,13 @@ const FILTER_CHAINS = [
   'KUBE-IPVS-OUT-FILTER',
 ];
 
-/** Chains that are made sure of at every sync, in order. */
+/** Chains that are ensured at every sync, in order. */
 export const IPVS_CHAINS: readonly (readonly [IptablesTable, string])[] = [
   ...NAT_CHAINS.map((c) => ['nat', c] as const),
   ...FILTER_CHAINS.map((c) => ['filter', c] as const),
 ];
 
-/** Jumps that are made sure of at every sync; each is put before the earlier ones. */
+/** Jumps that are ensured at every sync; each is put before the earlier ones. */
 export const IPVS_JUMPS: readonly BuiltInJump[] = [
   jump('nat', 'OUTPUT', 'KUBE-SERVICES', [comment('kubernetes service portals')]),
   jump('nat', 'PREROUTING', 'KUBE-SERVICES', [comment('kubernetes service portals')]),
@@ -55,7 +55,7 @@ export const IPVS_JUMPS: readonly BuiltInJump[] = [
 const RETURN: IptablesTarget = { to: 'RETURN' };
 const HERE: IptablesMatch = { is: 'local', side: 'dst' };
 
-/** A rule that stands only while its set has entries. */
+/** A rule that exists only while its set has entries. */
 interface SetRule {
   readonly set: IpsetName;
   readonly table: IptablesTable;
@@ -122,7 +122,7 @@ const SET_RULES: readonly SetRule[] = [
   },
 ];
 
-/** What the rules depend on. */
+/** Inputs of the rules. */
 export interface IpvsRulesInput {
   readonly config: ProxyConfig;
   readonly family: IPFamily;
@@ -156,7 +156,7 @@ class RuleWriter {
     });
   }
 
-  /** Who must be answered through this node is masqueraded. */
+  /** Masquerades packets whose replies must pass through this node. */
   clusterIPs(): readonly IptablesRule[] {
     const { config, family, isEmpty } = this.#i;
     if (isEmpty('KUBE-CLUSTER-IP')) return [];
@@ -186,7 +186,7 @@ class RuleWriter {
     ];
   }
 
-  /** The last rules of KUBE-SERVICES: what is meant for a virtual server passes. */
+  /** The last rules of KUBE-SERVICES: accept packets for virtual servers. */
   accepted(): readonly IptablesRule[] {
     const sets: readonly IpsetName[] = ['KUBE-CLUSTER-IP', 'KUBE-LOAD-BALANCER'];
     return sets

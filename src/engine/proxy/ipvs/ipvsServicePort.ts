@@ -9,7 +9,7 @@ import type { ServicePortInfo } from '../model/ServicePortInfo.ts';
 import type { IpsetName } from './ipsets.ts';
 import type { RealServer, VirtualServerSpec } from './IpvsKernel.ts';
 
-/** What all Service ports of a proxier have in common. */
+/** The settings shared by all Service ports of a proxier. */
 export interface IpvsContext {
   readonly scheduler: string;
   readonly nodeIP: string;
@@ -18,7 +18,7 @@ export interface IpvsContext {
   readonly nodeAddresses: ReadonlySet<string>;
   /** Where node ports are served. */
   readonly nodePortIPs: readonly string[];
-  /** What ports needed: most of them stay as they are from sync to sync. */
+  /** Cache of each port's kernel objects; most are unchanged between syncs. */
   readonly made: WeakMap<ProxiedPort, IpvsServicePort>;
 }
 
@@ -30,7 +30,7 @@ export interface IpsetEntry {
   readonly entry: string;
 }
 
-/** A virtual server and who is to be behind it. */
+/** A desired virtual server and its real servers. */
 export interface WantedServer {
   readonly spec: VirtualServerSpec;
   readonly realServers: readonly RealServer[];
@@ -43,7 +43,7 @@ export interface DeniedAddress {
   readonly port: number;
 }
 
-/** What one Service port needs of the kernel. */
+/** The kernel objects that one Service port needs. */
 export interface IpvsServicePort {
   readonly name: string;
   readonly servers: readonly WantedServer[];
@@ -101,7 +101,7 @@ function spec(
   };
 }
 
-/** Under policy Local without a local endpoint all endpoints serve: replies then miss their way. */
+/** With policy Local and no local endpoint, all endpoints are used; replies are then misrouted. */
 function behind(choice: EndpointChoice, local: boolean): readonly RealServer[] {
   const used: readonly EndpointInfo[] =
     local && choice.local.length > 0 ? choice.local : choice.cluster;
@@ -189,7 +189,10 @@ function servicePort({ port: p, choice, endpoints }: ProxiedPort, x: IpvsContext
   return made();
 }
 
-/** All that a Service port needs. Models: pkg/proxy/ipvs/proxier.go syncProxyRules */
+/**
+ * Returns all kernel objects that a Service port needs.
+ * Models: pkg/proxy/ipvs/proxier.go syncProxyRules
+ */
 export function ipvsServicePort(p: ProxiedPort, x: IpvsContext): IpvsServicePort {
   let made = x.made.get(p);
   if (!made) x.made.set(p, (made = servicePort(p, x)));

@@ -1,4 +1,4 @@
-/** A thing as one Service wants it. */
+/** One Service's claim on a kernel object. */
 interface Claim<T> {
   readonly by: string;
   readonly value: T;
@@ -17,32 +17,32 @@ function added<T>(c: Claim<T> | undefined, by: string, value: T): Claim<T> {
 }
 
 /**
- * Who wants which thing in the kernel: Services may share an address, a port or an endpoint, and
- * the thing stays until the last one leaves. Upstream finds that by walking all Services.
+ * Tracks which Services need each kernel object. Services may share an address, port or endpoint,
+ * and the object stays until its last claim is removed. Upstream scans all Services instead.
  */
 export class Claims<T> {
-  /** By thing: the last claim in name order. */
+  /** By object: the last claim in name order. */
   readonly #claims = new Map<string, Claim<T>>();
 
-  /** How the thing is wanted: by the last of its claimants in name order; undefined: not at all. */
+  /** Returns the value of the last claim in name order, or undefined without claims. */
   get(key: string): T | undefined {
     return this.#claims.get(key)?.value;
   }
 
-  /** A Service wants it so. */
+  /** Sets a Service's claim. */
   set(key: string, by: string, value: T): void {
     const old = this.#claims.get(key);
     this.#claims.set(key, added(old && without(old, by), by, value));
   }
 
-  /** A Service wants it no more. */
+  /** Removes a Service's claim. */
   remove(key: string, by: string): void {
     const left = without(this.#claims.get(key), by);
     if (left) this.#claims.set(key, left);
     else this.#claims.delete(key);
   }
 
-  /** All things that are wanted, in order of their keys. */
+  /** Returns all claimed objects in key order. */
   values(): readonly T[] {
     return [...this.#claims.keys()].sort().map((key) => this.#claims.get(key)!.value);
   }

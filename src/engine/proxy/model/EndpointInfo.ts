@@ -8,7 +8,7 @@ export interface EndpointInfo {
   readonly port: number;
   /** `IP:port`; endpoints are ordered by its bytes. */
   readonly address: string;
-  /** '' for one of no node. */
+  /** '' for an endpoint without a node. */
   readonly nodeName: string;
   readonly isLocal: boolean;
   readonly ready: boolean;

@@ -1,6 +1,6 @@
 import type { DueServices, ProxiedPort } from './ProxyTracker.ts';
 
-/** Ports of Services as a proxier of any mode takes them up: what is new counts as changed. */
+/** Service ports as input for a proxier of any mode; new ones count as changed. */
 export class PortsInForce implements DueServices {
   readonly state = {
     services: new Map<string, ProxiedPort[]>(),
@@ -8,7 +8,7 @@ export class PortsInForce implements DueServices {
     moved: false,
   };
 
-  /** Other ports take effect; `changed`: Services whose rules are due, all when it is left out. */
+  /** Replaces the ports. `changed` lists the Services to sync; all when omitted. */
   set(ports: readonly ProxiedPort[], changed?: readonly string[]): this {
     const { services } = this.state;
     services.clear();
@@ -26,7 +26,7 @@ export class PortsInForce implements DueServices {
     return this.state.services.get(service) ?? [];
   }
 
-  /** What a sync of the userspace mode takes. */
+  /** Returns and clears the changed Services, for a sync of the userspace mode. */
   take(): ReadonlyMap<string, readonly ProxiedPort[]> {
     const due = new Map([...this.state.changed.keys()].map((s) => [s, this.portsOf(s)]));
     this.taken();

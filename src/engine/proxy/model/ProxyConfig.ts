@@ -1,7 +1,7 @@
 import type { IPFamily } from './ipFamily.ts';
 import { cidrContains, familyOf, isLoopback, isZeroCIDR } from './ipFamily.ts';
 
-/** How a proxier tells that a packet comes from a Pod of its node. */
+/** How a proxier detects that a packet comes from a Pod of its node. */
 export type DetectLocalMode =
   | 'ClusterCIDR'
   | 'NodeCIDR'
@@ -36,12 +36,12 @@ export interface ProxyConfig {
   readonly ipvsStrictARP: boolean;
 }
 
-/** The bit of a packet's mark by which masquerading is asked for; the highest one is no sign. */
+/** Returns the mark bit that requests masquerading; unsigned, even for the highest bit. */
 export function masqueradeMark(c: ProxyConfig): number {
   return 2 ** c.masqueradeBit;
 }
 
-/** What tells local Pods from others: a source range or an interface; undefined: nothing does. */
+/** Identifies local Pods by source range or interface; undefined when there is no detection. */
 export type LocalDetector =
   | { readonly by: 'source'; readonly cidr: string }
   | { readonly by: 'interface'; readonly name: string };
@@ -70,7 +70,7 @@ export function localDetector(c: ProxyConfig, family: IPFamily): LocalDetector |
 export interface NodePortAddresses {
   /** Every local address. */
   readonly all: boolean;
-  /** Else these. */
+  /** The addresses when `all` is false. */
   readonly ips: readonly string[];
 }
 

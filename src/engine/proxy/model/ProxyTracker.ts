@@ -13,7 +13,7 @@ import { servicePortsOf, serviceSignature } from './ServicePortInfo.ts';
 export interface ProxiedPort {
   readonly port: ServicePortInfo;
   readonly choice: EndpointChoice;
-  /** All endpoints before any choice. */
+  /** All endpoints before filtering. */
   readonly endpoints: readonly EndpointInfo[];
 }
 
@@ -22,20 +22,20 @@ interface Keys {
   forEach(f: (value: unknown, key: string) => void): void;
 }
 
-/** What a proxier asks of a tracker: Services by `namespace/name`, and which of them are due. */
+/** A proxier's view of a tracker: Services by `namespace/name`, and which of them need a sync. */
 export interface DueServices {
   readonly state: {
     readonly services: Keys;
     readonly changed: Keys;
-    /** Everything is due. */
+    /** True when all Services need a sync. */
     readonly moved: boolean;
   };
   portsOf(service: string): readonly ProxiedPort[];
-  /** A sync took all changes. */
+  /** Clears the changes after a sync. */
   taken(): void;
 }
 
-/** What has been worked out of one Service, and how many endpoints it has before any choice. */
+/** The computed ports of one Service, and its number of endpoints before filtering. */
 interface Known {
   readonly ports: readonly ProxiedPort[];
   readonly endpoints: number;
@@ -52,7 +52,7 @@ function byName(x: ProxiedPort, y: ProxiedPort): number {
   return x.port.protocol < y.port.protocol ? -1 : 1;
 }
 
-/** Two lists in order as one. */
+/** Merges two sorted lists. */
 function merged(x: readonly ProxiedPort[], y: readonly ProxiedPort[]): ProxiedPort[] {
   const out: ProxiedPort[] = [];
   let j = 0;
@@ -65,8 +65,9 @@ function merged(x: readonly ProxiedPort[], y: readonly ProxiedPort[]): ProxiedPo
 }
 
 /**
- * The Services and EndpointSlices that a proxier of one family knows, and which Services changed
- * since its last sync. Models: pkg/proxy ServiceChangeTracker, EndpointsChangeTracker
+ * The Services and EndpointSlices of one family's proxier, and which Services changed since its
+ * last sync.
+ * Models: pkg/proxy ServiceChangeTracker, EndpointsChangeTracker
  */
 export class ProxyTracker implements DueServices {
   readonly state = {
@@ -74,18 +75,18 @@ export class ProxyTracker implements DueServices {
     slices: new PMap<string, EndpointSlice>(),
     /** `namespace/name` of Services whose rules are due. */
     changed: new PMap<string, true>(),
-    /** Of those: what the Service was at the last sync, null for nothing. */
+    /** Each changed Service at the last sync; null when it did not exist. */
     before: new PMap<string, Service | null>(),
-    /** Of those: a slice changed. */
+    /** The changed Services of which a slice changed. */
     moving: new PMap<string, true>(),
     /** `topology.kubernetes.io/zone` of the node. */
     zone: '',
-    /** The node's labels changed: everything is due. */
+    /** True when the node's labels changed, so that all Services need a sync. */
     moved: false,
   };
   readonly #family: IPFamily;
   readonly #nodeName: string;
-  /** Derived: keys of the slices of a Service, and what is known of each Service. */
+  /** Derived: keys of the slices of a Service, and the computed ports of each Service. */
   #slicesOf = new Map<string, Set<string>>();
   #known = new Map<string, Known>();
   /** All ports in order, as of the Services that are not in `#unsorted`. */
@@ -97,7 +98,7 @@ export class ProxyTracker implements DueServices {
     this.#nodeName = nodeName;
   }
 
-  /** Makes the derived indexes anew. */
+  /** Rebuilds the derived indexes. */
   rebuild(): void {
     this.#slicesOf = new Map();
     this.#known = new Map();
@@ -120,7 +121,7 @@ export class ProxyTracker implements DueServices {
     this.#serviceIs(keyOf(s), undefined);
   }
 
-  /** A Service that is again what it was at the last sync has not changed. */
+  /** Stores a Service. One that equals its state at the last sync counts as unchanged. */
   #serviceIs(key: string, now: Service | undefined): void {
     const { services, before, changed, moving } = this.state;
     const old = services.get(key);
@@ -159,7 +160,7 @@ export class ProxyTracker implements DueServices {
     this.#touchSlice(old);
   }
 
-  /** The node's labels changed: everything is due, also when the zone is the same. */
+  /** Handles changed node labels: all Services need a sync, even when the zone is the same. */
   setZone(zone: string): void {
     this.state.zone = zone;
     this.state.moved = true;
@@ -167,7 +168,7 @@ export class ProxyTracker implements DueServices {
     this.#forgetOrder();
   }
 
-  /** A sync took all changes, whether it succeeded or not. */
+  /** Clears the changes after a sync, successful or not. */
   taken(): void {
     this.state.changed.clear();
     this.state.before.clear();
@@ -175,7 +176,7 @@ export class ProxyTracker implements DueServices {
     this.state.moved = false;
   }
 
-  /** The Services that changed, with their ports as they are now; a sync takes them. */
+  /** Returns the changed Services with their current ports, and clears the changes. */
   take(): ReadonlyMap<string, readonly ProxiedPort[]> {
     const due = this.state.changed.keys();
     const ports = new Map(due.map((s) => [s, this.portsOf(s)]));
@@ -200,7 +201,7 @@ export class ProxyTracker implements DueServices {
     return s ? this.#of(service, s).ports : [];
   }
 
-  /** Endpoints of all ports before any choice: above 1,000 a cluster is large. */
+  /** Endpoints of all ports before filtering: above 1,000 a cluster is large. */
   endpointCount(): number {
     let n = 0;
     this.state.services.forEach((s, key) => {

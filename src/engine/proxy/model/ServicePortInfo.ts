@@ -32,7 +32,7 @@ export interface ServicePortInfo {
   readonly healthCheckNodePort: number;
 }
 
-/** Label by which a Service asks for another proxy. */
+/** Label by which a Service selects another proxy. */
 const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name';
 
 function isProxied(s: Service): boolean {
@@ -48,13 +48,13 @@ function rangesOf(s: Service, family: IPFamily): readonly string[] {
     .map(canonicalCIDR);
 }
 
-/** Ranges of a family; one that allows everybody takes the restriction away. */
+/** Returns a family's source ranges; a range of all addresses removes the restriction. */
 function sourceRangesOf(s: Service, family: IPFamily): readonly string[] {
   const ranges = rangesOf(s, family);
   return ranges.some(isZeroCIDR) ? [] : ranges;
 }
 
-/** kube-proxy looks at the status alone, whatever the type. */
+/** kube-proxy reads only the status, regardless of the type. */
 function vipsOf(s: Service, family: IPFamily): readonly string[] {
   return (s.status?.loadBalancer?.ingress ?? [])
     .filter((i) => (i.ip ?? '') !== '' && (i.ipMode ?? 'VIP') === 'VIP')
@@ -105,7 +105,8 @@ export function servicePortsOf(s: Service, family: IPFamily): readonly ServicePo
 
 /**
  * Text that differs when a Service counts as changed: its ports in any order, and whether a range
- * that allows everybody is named. Models: pkg/proxy/servicechangetracker.go Update
+ * of all addresses is named.
+ * Models: pkg/proxy/servicechangetracker.go Update
  */
 export function serviceSignature(s: Service, family: IPFamily): string {
   const ports = servicePortsOf(s, family).map((p) => JSON.stringify(p));
@@ -113,17 +114,17 @@ export function serviceSignature(s: Service, family: IPFamily): string {
   return `${ports.sort().join()}${open}`;
 }
 
-/** Reachable by a node port, a load balancer's address or an external one. */
+/** Whether a port is reachable by a node port, a load balancer's address or an external one. */
 export function isExternallyAccessible(p: ServicePortInfo): boolean {
   return p.nodePort !== 0 || p.loadBalancerVIPs.length > 0 || p.externalIPs.length > 0;
 }
 
-/** Some traffic may go to endpoints anywhere: Pods and nodes reach them even past policy Local. */
+/** Whether cluster-wide endpoints are used; Pods and nodes reach them despite policy Local. */
 export function usesClusterEndpoints(p: ServicePortInfo): boolean {
   return !p.internalLocal || isExternallyAccessible(p);
 }
 
-/** Some traffic may go to endpoints of its own node only. */
+/** Whether some traffic may go to endpoints of its own node only. */
 export function usesLocalEndpoints(p: ServicePortInfo): boolean {
   return p.internalLocal || (p.externalLocal && isExternallyAccessible(p));
 }

@@ -8,15 +8,15 @@ export interface EndpointChoice {
   readonly cluster: readonly EndpointInfo[];
   /** For policy Local. */
   readonly local: readonly EndpointInfo[];
-  /** Any of both, in order. */
+  /** The union of both, in order. */
   readonly reachable: readonly EndpointInfo[];
-  /** Something would serve, if not here then elsewhere. */
+  /** True when a usable endpoint exists on any node. */
   readonly hasAny: boolean;
 }
 
 type Topology = '' | 'node' | 'zone';
 
-/** Hints are followed only when every ready endpoint carries them and one is meant for here. */
+/** Hints apply only when every ready endpoint has them and one is for this node or zone. */
 function topologyOf(all: readonly EndpointInfo[], node: string, zone: string): Topology {
   const ready = all.filter((e) => e.ready);
   if (ready.length === 0) return '';
@@ -42,8 +42,9 @@ function merged(x: readonly EndpointInfo[], y: readonly EndpointInfo[]): readonl
 }
 
 /**
- * Chooses the endpoints of a Service port on a node: ready ones; those that leave only when none
- * is ready; near ones when hints say so. Models: pkg/proxy/topology.go CategorizeEndpoints
+ * Chooses the endpoints of a Service port on a node: ready ones; terminating ones only when none is
+ * ready; near ones when hints apply.
+ * Models: pkg/proxy/topology.go CategorizeEndpoints
  */
 export function categorizeEndpoints(
   all: readonly EndpointInfo[],

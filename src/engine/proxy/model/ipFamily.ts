@@ -8,7 +8,9 @@ export function familyOf(address: string): IPFamily {
   return address.includes(':') ? 'IPv6' : 'IPv4';
 }
 
-/** Whether an address lies in a range; false when one of them is none, or of the other family. */
+/**
+ * Whether an address lies in a range; false when one of them is invalid, or of the other family.
+ */
 export function cidrContains(cidr: string, address: string): boolean {
   if (!ipaddr.isValid(address) || !ipaddr.isValidCIDR(cidr)) return false;
   const ip = ipaddr.parse(address);

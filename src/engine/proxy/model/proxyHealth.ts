@@ -4,7 +4,7 @@ import { rfc3339Micro } from '../../sim/rfc3339.ts';
 /** Changes that wait longer than twice the sync period make kube-proxy unhealthy. */
 const LATE_US = 60 * SECOND;
 
-/** What kube-proxy's health goes by. Times in µs. */
+/** Inputs of kube-proxy's health. Times are in µs. */
 export interface ProxyHealthFacts {
   readonly now: number;
   /** When the last sync ended; 0 before the first. */
@@ -21,8 +21,9 @@ export function isProxyHealthy({ now, updatedAt, pendingSince }: ProxyHealthFact
 }
 
 /**
- * What kube-proxy answers on port 10256: `/healthz` tells load balancers whether the node may get
- * traffic, `/livez` whether the process is well. Models: pkg/proxy/healthcheck/proxy_health.go
+ * Returns kube-proxy's response on port 10256. `/healthz` reports whether load balancers may send
+ * traffic to the node, `/livez` whether the process is healthy.
+ * Models: pkg/proxy/healthcheck/proxy_health.go
  */
 export function proxyHealth(
   path: string,

@@ -1,6 +1,6 @@
 import type { ProxiedPort } from './ProxyTracker.ts';
 
-/** What a node answers on a Service's health check node port. */
+/** A node's response on a Service's health check node port. */
 export interface HealthAnswer {
   readonly port: number;
   /** 200 with a ready endpoint of its own, else 503: a load balancer then leaves the node out. */
@@ -30,8 +30,8 @@ function answer(service: string, port: number, count: number, healthy: boolean):
 }
 
 /**
- * The answers of all health check node ports of a node, by port. Endpoints that leave do not count,
- * and one of several ports counts once. `healthy`: kube-proxy's own last sync was not long ago.
+ * Returns the responses of a node's health check node ports, by port. Terminating endpoints do not
+ * count, and one with several ports counts once. `healthy` is true when kube-proxy synced recently.
  */
 export function serviceHealth(
   ports: readonly ProxiedPort[],

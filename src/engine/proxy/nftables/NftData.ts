@@ -9,12 +9,12 @@ import type { NftData } from './NftTable.ts';
 import { elementKey } from './NftTable.ts';
 import { hairpinElements } from './servicePort.ts';
 
-/** Elements of one node: its endpoints that may talk to themselves, and its node port addresses. */
+/** Node-specific elements: hairpin endpoints and node port addresses. */
 export type NftOwn = Readonly<Record<string, NftElement>>;
 
 /**
- * What stands in the table after the first sync of a proxier, without what is of one node only:
- * nodes that see the same Services share it.
+ * Returns the table after a proxier's first sync, without node-specific elements, so that nodes
+ * with the same Services share it.
  */
 export function nftData(
   ports: readonly ProxiedPort[],
@@ -40,7 +40,7 @@ export function nftOwn(
   return own;
 }
 
-/** What packets ask of a table. */
+/** The lookups that packet processing needs in a table. */
 export interface NftLookup {
   rulesOf(chain: string): readonly NftRule[];
   element(set: string, key: string): NftElement | undefined;
@@ -50,7 +50,7 @@ export interface NftLookup {
 
 const NO_RULES: readonly NftRule[] = [];
 
-/** A table and a node's own elements as packets ask them. */
+/** Returns the lookups over a table and a node's own elements. */
 export function nftLookup({ chains, sets, elements }: NftData, own: NftOwn = {}): NftLookup {
   return {
     rulesOf: (chain) => chains[chain]?.rules ?? NO_RULES,

@@ -1,4 +1,4 @@
-/** Side of a packet that an address condition looks at. */
+/** Side of a packet that an address condition matches. */
 export type NftSide = 'saddr' | 'daddr';
 
 /**
@@ -73,11 +73,11 @@ export interface NftSetSpec {
   readonly map: boolean;
   readonly key: readonly NftKeyType[];
   readonly comment?: string;
-  /** Elements are put in by rules and leave after so many seconds. */
+  /** Rules add the elements, which expire after this time. */
   readonly timeoutSeconds?: number;
 }
 
-/** What an element of a map says. */
+/** The verdict of a map element. */
 export type NftVerdict = { readonly goto: string } | { readonly drop: true };
 
 /** An element of a set or map. */
@@ -99,7 +99,7 @@ export type NftOp =
   | { readonly do: 'flushSet' | 'deleteSet'; readonly name: string }
   | { readonly do: 'addElement' | 'deleteElement'; readonly element: NftElement };
 
-/** A rule. */
+/** Creates a rule. */
 export function nftRule(chain: string, parts: readonly NftPart[], comment?: string): NftRule {
   return comment === undefined ? { chain, parts } : { chain, parts, comment };
 }

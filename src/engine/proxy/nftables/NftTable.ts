@@ -24,7 +24,7 @@ function inOrder<T>(by: Readonly<Record<string, T>>): readonly T[] {
     .map((key) => by[key]!);
 }
 
-/** What a table holds, each in order of its names. */
+/** Returns a table's chains, sets and elements, each sorted by name. */
 export function contentsOf(t: NftData): {
   readonly chains: readonly NftChain[];
   readonly sets: readonly NftSetSpec[];
@@ -49,7 +49,7 @@ export class NftTable {
   /** By set, then by key. */
   readonly elements = new Map<string, Map<string, NftElement>>();
 
-  /** All of it as it is now. */
+  /** Returns the current state as plain data. */
   data(): NftData {
     const elements: Record<string, NftElement> = {};
     for (const [set, all] of this.elements) {

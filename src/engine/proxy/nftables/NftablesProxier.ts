@@ -10,13 +10,13 @@ import { elementKey, NftTable } from './NftTable.ts';
 import type { NftContext, NftServicePort } from './servicePort.ts';
 import { nftServicePort } from './servicePort.ts';
 
-/** One sync: what is sent to the kernel, in order. */
+/** One sync: the operations sent to the kernel, in order. */
 export interface NftSync {
   readonly full: boolean;
   readonly transactions: readonly (readonly NftOp[])[];
 }
 
-/** Chains that nobody needs are deleted by the first sync a second later. */
+/** Unused chains are deleted by the first sync at least a second later. */
 const STALE_MICROS = 1_000_000;
 
 function sameVerdict(x: NftVerdict | undefined, y: NftVerdict | undefined): boolean {
@@ -33,14 +33,14 @@ function byText<T>(items: Iterable<T>, text: (item: T) => string): T[] {
   });
 }
 
-/** What a sync has found so far. */
+/** The intermediate state of a sync. */
 interface Work {
   readonly chains: Set<string>;
   readonly sets: Map<string, NftSetSpec>;
   readonly rules: NftRule[];
   /** Chains and sets that a Service had. */
   readonly left: Set<string>;
-  /** Elements by set and key, as Services want them; undefined: not any more. */
+  /** Desired elements by set and key; undefined for one to delete. */
   readonly elements: Map<string, Map<string, NftElement | undefined>>;
 }
 
