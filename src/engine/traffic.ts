@@ -11,7 +11,7 @@ import { OUTSIDE } from './network/path/Fabric.ts';
 
 type TrafficCommand = Extract<ClusterCommand, { do: 'traffic' }>;
 
-/** What traffic needs of a cluster. */
+/** The parts of a cluster that traffic uses. */
 interface Networked {
   readonly kernels: readonly KernelActor[];
   readonly runtimes: readonly ContainerdActor[];
@@ -20,7 +20,7 @@ interface Networked {
   present(): readonly MachineConfig[];
 }
 
-/** Address of whoever sends from outside. */
+/** Address of the client outside of the cluster. */
 export const OUTSIDE_IP = '198.51.100.10';
 
 const NO_RESOLVER: ResolverConfig = { nameservers: [], search: [], ndots: 1, hosts: {} };
@@ -60,7 +60,7 @@ function placeOf(c: Networked, from: TrafficFrom): Place | string {
   return { source, resolver: NO_RESOLVER, kernel };
 }
 
-/** Why a client program cannot be run, or undefined. */
+/** Returns why a client program cannot be run, or undefined. */
 export function trafficError(c: Networked, t: TrafficCommand): string | undefined {
   const request = parseCommand(t.command);
   if (request.kind === 'bad') return request.text;
@@ -68,7 +68,7 @@ export function trafficError(c: Networked, t: TrafficCommand): string | undefine
   return typeof place === 'string' ? place : undefined;
 }
 
-/** Runs a client program now; `cluster.traffic` gets what comes of it. */
+/** Runs a client program now; `cluster.traffic` gets the result. */
 export function beginTraffic(c: Networked, t: TrafficCommand, root: number): void {
   const request = parseCommand(t.command);
   const place = placeOf(c, t.from);

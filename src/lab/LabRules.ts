@@ -3,10 +3,10 @@ import type { ProxiedPort } from '../engine/proxy/model/ProxyTracker.ts';
 import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import type { Netfilter, RuleHit } from '../engine/network/netfilter/Netfilter.ts';
 
-/** What rules of a mode are made from. */
+/** The input for a mode's rules. */
 export interface LabInput {
   readonly config: ProxyConfig;
-  /** All Services in the order in which kube-proxy comes to them: upstream walks a map. */
+  /** All Services in the order in which kube-proxy processes them: upstream walks a map. */
   readonly ports: readonly ProxiedPort[];
   /**
    * Those that packets are sent to: only their own chains are written. Nothing leads from one
@@ -18,11 +18,11 @@ export interface LabInput {
 /** A line of the rules as the mode's tool prints it. */
 export interface LabLine {
   readonly text: string;
-  /** It decided. */
+  /** True for the deciding line. */
   readonly lit: boolean;
 }
 
-/** What a rule did: the id of a text of the page (`lab.json`, `hop.<id>`) and what is put into it. */
+/** A rule's effect: the id of a page text (`lab.json`, `hop.<id>`) and its parameters. */
 export interface LabSaid {
   readonly id:
     | 'list'
@@ -40,10 +40,10 @@ export interface LabSaid {
 /** The rules of one mode over many Services. */
 export interface LabRules {
   readonly mode: AnyMode;
-  /** How they judge; `nth` connections came before, which matters where endpoints take turns. */
+  /** Returns the netfilter after `nth` earlier connections, which matters for round robin. */
   netfilter(nth: number): Netfilter;
-  /** What a rule that matched did; undefined for one that only leads from chain to chain. */
+  /** Describes a matching rule's effect; undefined for one that only jumps to another chain. */
   said(hit: RuleHit, to: string): LabSaid | undefined;
-  /** The rule that matched between its neighbours; `asked` was the address, `to` the endpoint. */
+  /** Returns the matching rule with its neighbours. `asked` is the address, `to` the endpoint. */
   around(hit: RuleHit, asked: string, to: string): readonly LabLine[];
 }

@@ -20,7 +20,7 @@ import type { ModeMet, Place } from './modeLatencies.ts';
 import { meetRules, shareOf, spread } from './modeLatencies.ts';
 import { rulesOfMode } from './rulesOfMode.ts';
 
-/** Modes as they came into Kubernetes. */
+/** The modes in the order of their introduction in Kubernetes. */
 const LAB_MODES: readonly AnyMode[] = ['userspace', 'iptables', 'ipvs', 'nftables'];
 
 const MODELS: Readonly<Record<LatencyModel['id'], LatencyModel>> = {
@@ -29,10 +29,10 @@ const MODELS: Readonly<Record<LatencyModel['id'], LatencyModel>> = {
   measuredNft: MEASURED_NFT,
 };
 
-/** Quantiles that a distribution is told by. */
+/** Number of quantiles that describe a distribution. */
 const SHARES = 60;
 
-/** Under which circumstances modes are compared. */
+/** The conditions under which modes are compared. */
 export interface LabSetting {
   /** Services beside those of the cluster. */
   readonly services: number;
@@ -40,25 +40,25 @@ export interface LabSetting {
   readonly model: LatencyModel['id'];
 }
 
-/** A request of a Pod of the living cluster, as its node would handle it in each mode. */
+/** A request of a Pod of the running cluster, as its node would handle it in each mode. */
 export interface LabRequest extends LabSetting {
   readonly config: ProxyConfig;
   readonly client: LabClient;
-  /** Service ports of the cluster, and which of them is asked. */
+  /** Service ports of the cluster, and the requested one. */
   readonly own: readonly ProxiedPort[];
   readonly asked: ProxiedPort;
-  /** By which of its addresses; undefined: its cluster IP. */
+  /** The requested address; the cluster IP when undefined. */
   readonly by?: LabTarget | undefined;
   /** Changes when `own` does. */
   readonly version: string;
-  /** The how manieth request it is: chance and turns go by it. */
+  /** The request's sequence number; determines random draws and round-robin turns. */
   readonly nth: number;
 }
 
-/** The way of one request in one mode. */
+/** The path of one request in one mode. */
 export interface ModeWay {
   readonly mode: AnyMode;
-  /** `IP:port` of who answers; '' for nobody. */
+  /** `IP:port` of the responding endpoint; '' for none. */
   readonly endpoint: string;
   readonly hops: readonly LabHop[];
 }
@@ -72,18 +72,18 @@ export interface ModeLatency {
   readonly p99: number;
   /** Quantiles at equal distances, from the fastest to the slowest. */
   readonly quantiles: readonly number[];
-  /** What was published or measured for just this case. */
+  /** Published or measured values for exactly this case. */
   readonly figures: readonly Figure[];
-  /** A request on a connection that stands: p50, p90, p99. */
+  /** Latency on an established connection: p50, p90, p99. */
   readonly established: readonly [number, number, number];
 }
 
-/** What the figures of a mode rest on. */
+/** Returns whether a mode's figures are measured, published or assumed. */
 function basisOf(m: LatencyModel, mode: AnyMode): Constant<unknown>['basis'] {
   return mode === 'userspace' ? m.proxy.reachUs.basis : m.setupUs[mode].basis;
 }
 
-/** The Service among the others at its place in the list that kube-proxy walks. */
+/** Returns kube-proxy's list of Services, with the requested one at position `at`. */
 function listOf(r: LabRequest, at: number): readonly ProxiedPort[] {
   const background = backgroundPorts(r.services);
   const others = r.own.filter((p) => p !== r.asked);
@@ -98,14 +98,14 @@ function listOf(r: LabRequest, at: number): readonly ProxiedPort[] {
 }
 
 /**
- * Four modes of kube-proxy side by side over as many Services as one likes: rules are made by their
- * makers, and judge. Keeps what it made for the next question; nothing of it is state.
+ * Compares the four modes of kube-proxy for any number of Services, by generating and evaluating
+ * their rules. Caches results between queries; none of it is simulation state.
  */
 export class ModeLab {
   readonly #met = new Map<string, ModeMet>();
   #rules: { readonly key: string; readonly modes: readonly LabRules[] } | undefined;
 
-  /** The way of one request in each mode. */
+  /** Returns the path of one request in each mode. */
   ways(r: LabRequest): readonly ModeWay[] {
     const model = MODELS[r.model];
     const prng = new Prng(r.nth + 1);
@@ -180,7 +180,7 @@ export interface LabSource {
   readonly value: Constant<unknown>['value'];
 }
 
-/** Of the userspace mode one: it is the same run of `iptables` whatever the sync. */
+/** The userspace mode has one constant: every sync uses the same run of `iptables`. */
 function syncConstants(id: LatencyModel['id']): Readonly<Record<string, Constant<unknown>>> {
   const { iptables, ipvs, nftables, userspace } = SYNC_MODELS[id];
   return {

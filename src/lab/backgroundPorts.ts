@@ -5,7 +5,7 @@ import { ipv4Number, ipv4Text } from '../engine/network/netfilter/ranges.ts';
 
 const ENDPOINTS = 3;
 
-/** Behind the range that the API server hands out, so that no real Service has one of them. */
+/** Starts after the API server's range, so that no real Service has one of these addresses. */
 const SERVICES = ipv4Number('10.97.0.0');
 const PODS = ipv4Number('10.160.0.0');
 
@@ -54,7 +54,7 @@ function make(i: number): ProxiedPort {
 
 const made: ProxiedPort[] = [];
 
-/** Services that a cluster could have beside its own, each with a port and three endpoints: the first `n`. */
+/** Returns the first `n` synthetic Services, each with one port and three endpoints. */
 export function backgroundPorts(n: number): readonly ProxiedPort[] {
   while (made.length < n) made.push(make(made.length));
   return made.slice(0, n);

@@ -4,7 +4,7 @@ import { iptablesNetfilter } from '../engine/network/netfilter/IptablesNetfilter
 import type { LabInput, LabRules } from './LabRules.ts';
 import { aroundRule, saidOfRule } from './tablesRules.ts';
 
-/** A cluster is large above so many endpoints: remarks on endpoints are left out. */
+/** Above this number of endpoints, comments in endpoint rules are omitted. */
 const LARGE = 1000;
 
 /** The tables of the iptables mode: all of KUBE-SERVICES, and the chains of the served Services. */

@@ -8,7 +8,7 @@ import type { HookPacket, Netfilter, RuleHit } from '../engine/network/netfilter
 import type { LabInput, LabRules, LabSaid } from './LabRules.ts';
 import { aroundRule, saidOfRule } from './tablesRules.ts';
 
-/** Any packet: rr, the default, does not look at it. */
+/** A placeholder packet; rr, the default scheduler, ignores it. */
 const ANY: HookPacket = {
   protocol: 'tcp',
   src: '',
@@ -21,7 +21,7 @@ const ANY: HookPacket = {
   dnat: false,
 };
 
-/** The kernel after so many connections to each virtual server. */
+/** Returns the kernel after `nth` connections to each virtual server. */
 function after(data: IpvsData, nth: number): Netfilter {
   const balancer = new IpvsBalancer();
   for (const [key, server] of Object.entries(data.servers)) {
@@ -49,7 +49,7 @@ export function ipvsLab({ config, served }: LabInput): LabRules {
     around: (hit, _, to) => {
       const server = data.servers[hit.chain];
       if (!server) return aroundRule(data.tables, hit);
-      // Columns stand closer than `ipvsadm` sets them.
+      // Narrows the columns of `ipvsadm`.
       return serverLines(server).map((text) => ({
         text: text.replace(/(\S) {2,}/g, '$1  '),
         lit: text.includes(`-> ${to} `),

@@ -5,9 +5,9 @@ import type { RuleHit } from '../engine/network/netfilter/Netfilter.ts';
 import type { LabLine, LabRules, LabSaid } from './LabRules.ts';
 import type { LabClient, LabWay } from './labWay.ts';
 
-/** A station of a request, and what it cost. */
+/** One hop of a request, with its cost. */
 export interface LabHop {
-  /** A chain, a virtual server, `kube-proxy`; '' for the client, the endpoint and what is left. */
+  /** A chain, a virtual server, `kube-proxy`; '' for the client, the endpoint and the remainder. */
   readonly name: string;
   readonly said:
     | LabSaid
@@ -16,7 +16,7 @@ export interface LabHop {
         readonly params: LabSaid['params'];
       };
   readonly us: number;
-  /** Rules that were looked at. */
+  /** Number of rules evaluated. */
   readonly walked: number;
   /** The rule that decided, between its neighbours; empty where no rule did. */
   readonly lines: readonly LabLine[];
@@ -27,7 +27,7 @@ interface Told {
   readonly said: LabSaid;
 }
 
-/** Rules that did something, the last of each chain: those before it led nowhere. */
+/** Returns the last effective rule of each chain; earlier ones did not decide. */
 function toldHits(rules: LabRules, steps: readonly HookStep[], to: string): readonly Told[] {
   const told = new Map<string, Told>();
   for (const hit of steps.flatMap((s) => s.result.hits)) {
@@ -37,7 +37,7 @@ function toldHits(rules: LabRules, steps: readonly HookStep[], to: string): read
   return [...told.values()];
 }
 
-/** Costs of rules along one walk: each further rule costs by how many came before. */
+/** Accumulates rule costs along one walk; a rule's cost depends on how many preceded it. */
 class Walk {
   #at = 0;
   readonly #us: (rules: number) => number;
@@ -72,7 +72,7 @@ function ruleHops(rules: LabRules, way: LabWay, asked: string, walk: Walk): read
   return left === 0 ? hops : [...hops, rest];
 }
 
-/** kube-proxy accepts, and asks the endpoint by a packet of its own, which walks the rules too. */
+/** Returns the proxy's hops: it accepts, then dials the endpoint, which passes the rules too. */
 function proxyHops(m: LatencyModel, way: LabWay, services: number, u: number): readonly LabHop[] {
   const { dialRules } = way.met;
   const other = along(m.proxy.otherServiceUs.value, services);
@@ -92,7 +92,7 @@ interface LabHopsInput {
   readonly u: number;
 }
 
-/** The stations of one request with their costs; `u` is its place in the distribution, 0 … 1. */
+/** Returns a request's hops with their costs; `u` is its quantile, 0 … 1. */
 export function labHops(
   m: LatencyModel,
   rules: LabRules,

@@ -14,11 +14,11 @@ export interface LabTarget {
   readonly port: number;
 }
 
-/** Who asks: a Pod of a node, the node itself, or somebody outside. */
+/** The client: a Pod on a node, the node itself, or a host outside. */
 export interface LabClient {
   readonly ip: string;
   readonly port: number;
-  /** By which its packets come to the node's kernel; '' for a process of the node. */
+  /** The interface on which its packets reach the kernel; '' for a process of the node. */
   readonly inInterface: string;
   /** The node's address on the bridge of its Pods. */
   readonly gateway: string;
@@ -27,22 +27,22 @@ export interface LabClient {
   readonly own: readonly string[];
 }
 
-/** The way of a connection's first packet through the rules of one mode. */
+/** The path of a connection's first packet through the rules of one mode. */
 export interface LabWay {
   readonly judged: NodeJudgement;
   /** kube-proxy's own packet to the endpoint: userspace only. */
   readonly dialled?: NodeJudgement;
-  /** `IP:port`; '' when nobody was reached. */
+  /** `IP:port`; '' when no endpoint was reached. */
   readonly endpoint: string;
   readonly met: Omit<Met, 'services'>;
 }
 
-/** Rules that were looked at. */
+/** Returns the number of rules evaluated. */
 export function walked(steps: readonly HookStep[]): number {
   return steps.reduce((n, s) => n + s.result.walked, 0);
 }
 
-/** The first packet of a client to a Service port, by its cluster IP unless told otherwise. */
+/** Returns a client's first packet to a Service port; to its cluster IP unless `to` is given. */
 export function packetTo(c: LabClient, p: ProxiedPort, to?: LabTarget): HookPacket {
   const { protocol, clusterIP, port } = p.port;
   return {
@@ -68,7 +68,7 @@ function nextInTurn(p: ProxiedPort, prng: Prng, nth: number): string | undefined
   return balancer.next(p.port.name, '', 0, false);
 }
 
-/** What rules may ask of the client's node. */
+/** Returns the rule environment of the client's node. */
 export function envOf(c: LabClient, prng: Prng): HookEnv {
   return {
     isLocal: (ip) => c.own.includes(ip),

@@ -12,15 +12,15 @@ import type { LabClient } from './labWay.ts';
 import { envOf, labWay, packetTo, walked } from './labWay.ts';
 import { rulesOfMode } from './rulesOfMode.ts';
 
-/** Services that are asked, each standing for as large a part of all connections. */
+/** Number of sampled Services; each represents an equal share of connections. */
 const PLACES = 40;
-/** Parts into which what does not depend on rules is divided. */
+/** Number of samples of the rule-independent cost. */
 const PARTS = 50;
 
-/** Where the Service stands in the lists of rules. */
+/** The Service's position in the rule lists. */
 export type Place = 'any' | 'first' | 'last';
 
-/** What first packets met, by mode: an equal share of connections each. */
+/** The rule counts of first packets, by mode; each represents an equal share of connections. */
 export type ModeMet = Readonly<Record<AnyMode, readonly Met[]>>;
 
 function partsOf(n: number): readonly number[] {
@@ -41,7 +41,7 @@ function targets(
   });
 }
 
-/** Sends first packets to Services at many places of a list of `n`, and notes what each met. */
+/** Sends first packets to Services at many positions in a list of `n`, and counts their rules. */
 export function meetRules(
   config: ProxyConfig,
   client: LabClient,
@@ -64,8 +64,8 @@ export function meetRules(
 }
 
 /**
- * Rules that a later packet of a connection meets at the client's node: connection tracking has
- * translated it before they are asked.
+ * Counts the rules that a later packet of a connection passes at the client's node. Connection
+ * tracking translates it before they are evaluated.
  */
 export function establishedRules(
   config: ProxyConfig,
@@ -83,7 +83,7 @@ export function establishedRules(
   return walked(judgeAtNode(rules.netfilter(0), packet, envOf(client, new Prng(1))).steps);
 }
 
-/** Times of a mode in rising order, µs: each stands for an equal share of connections. */
+/** Times of a mode in rising order, µs: each represents an equal share of connections. */
 export function spread(
   m: LatencyModel,
   mode: AnyMode,

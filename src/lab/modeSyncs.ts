@@ -11,14 +11,14 @@ import { backgroundPorts } from './backgroundPorts.ts';
 
 const MODES: readonly ProxyMode[] = ['userspace', 'iptables', 'ipvs', 'nftables'];
 
-/** What is written grows by as much with each Service: two numbers of them tell how much. */
+/** Output grows linearly with the Services, so two sample sizes determine it. */
 const FEW = 20;
 const MORE = 30;
 
-/** One kind of sync of a mode over so many Services. */
+/** One kind of sync of a mode over a number of Services. */
 export interface SyncRow {
   readonly mode: ProxyMode;
-  /** kube-proxy starts and writes all; otherwise one Service is new. */
+  /** True for the full sync at startup; false for the sync of one new Service. */
   readonly full: boolean;
   /** Lines for `iptables-restore` or `nft`. */
   readonly lines: number;
@@ -26,7 +26,7 @@ export interface SyncRow {
   readonly calls: number;
   readonly ms: number;
   readonly basis: Constant<unknown>['basis'];
-  /** What was published or measured for this number of Services, ms; 0: nothing was. */
+  /** The published or measured time for this number of Services in ms; 0 for none. */
   readonly heldMs: number;
 }
 
@@ -37,7 +37,7 @@ function done(mode: ProxyMode, full: boolean, n: number): SyncDone {
   return { mode, before: ports.slice(0, n), ports, changed: [added.port.service] };
 }
 
-/** What such a sync writes over `n` Services. */
+/** Returns the size of such a sync's output for `n` Services. */
 export function writtenOver(
   config: ProxyConfig,
   mode: ProxyMode,
@@ -54,7 +54,7 @@ export function writtenOver(
   return { lines: grown('lines'), calls: grown('calls') };
 }
 
-/** What kube-proxy writes in each mode, and how long it takes: at its start, and for one Service more. */
+/** Returns each mode's sync size and duration: at startup, and for one more Service. */
 export function modeSyncs(
   model: LatencyModel['id'],
   services: number,

@@ -12,7 +12,7 @@ const MAKERS: Readonly<Record<AnyMode, (i: LabInput) => LabRules>> = {
   nftables: nftablesLab,
 };
 
-/** What kube-proxy in a mode leaves in a kernel for these Services. */
+/** Returns the kernel rules that a mode of kube-proxy writes for these Services. */
 export function rulesOfMode(mode: AnyMode, input: LabInput): LabRules {
   return MAKERS[mode](input);
 }

@@ -11,7 +11,7 @@ function chainOf(k: IptablesKernel, hit: RuleHit): readonly IptablesRule[] {
   return k[hit.table as IptablesTable][hit.chain] ?? [];
 }
 
-/** What a rule of `iptables` did to a packet. */
+/** Describes the effect of an `iptables` rule on a packet. */
 export function saidOfRule(k: IptablesKernel, hit: RuleHit): LabSaid | undefined {
   const rules = chainOf(k, hit);
   const { matches, target } = rules[hit.index]!;

@@ -11,7 +11,7 @@ import { iptablesNetfilter } from '../engine/network/netfilter/IptablesNetfilter
 import type { LabInput, LabRules } from './LabRules.ts';
 import { aroundRule, saidOfRule } from './tablesRules.ts';
 
-/** kube-proxy was given `--proxy-port-range=10000-65535`: with the kernel's own range it has 28,232. */
+/** Assumes `--proxy-port-range=10000-65535`; the kernel's own range has only 28,232 ports. */
 const FIRST_PORT = 10_000;
 
 function withJumps(): IptablesKernel {
@@ -25,7 +25,7 @@ function withJumps(): IptablesKernel {
 
 const made = new WeakMap<ProxiedPort, readonly RuleEdit[]>();
 
-/** Rules of a port, made once: its listening port goes by its first place in a list. */
+/** Returns a port's cached rules; its first position in a list determines its listening port. */
 function editsOf(p: ProxiedPort, i: number, hostIP: string): readonly RuleEdit[] {
   let edits = made.get(p);
   if (!edits) {

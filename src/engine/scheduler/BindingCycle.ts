@@ -11,16 +11,16 @@ import type { PodVolumes } from './plugins/volumeBinding/podVolumes.ts';
 import { podPath } from './podReference.ts';
 import type { QueuedPod } from './queue/QueuedPod.ts';
 
-/** A Pod on its way to its node, as plain data. */
+/** A Pod that is being bound, as plain data. */
 export interface BindingTask {
   readonly queued: QueuedPod;
   readonly node: string;
   /** Volumes and claims that PreBind writes, then waits for. */
   readonly volumes: readonly string[];
   readonly claims: readonly string[];
-  /** Claims that static volumes are promised to. */
+  /** Claims that static volumes are pre-bound to. */
   readonly promised: readonly string[];
-  /** Writes without an answer. */
+  /** Number of pending writes. */
   readonly left: number;
   /** µs; 0: nothing to wait for. */
   readonly deadline: number;
@@ -31,15 +31,15 @@ interface Ref {
   readonly key: string;
 }
 
-/** What binding needs of the scheduler around it. */
+/** The binding cycle's dependencies in the scheduler. */
 export interface BindingOptions {
   readonly pod: (key: string) => Pod | undefined;
   readonly claim: (key: string) => Claim | undefined;
   /** Seconds PreBind waits for volumes. */
   readonly bindTimeoutSeconds: (schedulerName: string) => number;
-  /** The Pod is bound. */
+  /** Called when the Pod is bound. */
   readonly onBound: (task: BindingTask) => void;
-  /** The Pod could not be bound: what was reserved must be given back. */
+  /** Called when binding failed, so that reservations are released. */
   readonly onFailed: (task: BindingTask, message: string) => void;
 }
 
@@ -48,8 +48,8 @@ const BIND = 'running Bind plugin "DefaultBinder": ';
 
 /**
  * The binding cycle of Pods that have a node: PreBind writes the volumes and waits until they are
- * bound, looking each second; then the Binding is posted. Models: schedule_one.go bindingCycle,
- * plugins/volumebinding BindPodVolumes, plugins/defaultbinder
+ * bound, polling every second; then the Binding is posted.
+ * Models: schedule_one.go bindingCycle, plugins/volumebinding BindPodVolumes, plugins/defaultbinder
  */
 export class BindingCycle implements Part {
   readonly state = { tasks: new PMap<string, BindingTask>() };
@@ -188,7 +188,7 @@ export class BindingCycle implements Part {
     this.#options.onFailed(task, message);
   }
 
-  /** The Pod is gone or another process leads: nothing more is done for it. */
+  /** Cancels a binding when the Pod is gone or leadership is lost. */
   drop(key: string): BindingTask | undefined {
     const task = this.state.tasks.get(key);
     this.state.tasks.delete(key);

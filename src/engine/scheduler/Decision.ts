@@ -8,13 +8,13 @@ interface CandidateSummary {
   readonly budgetViolations: number;
 }
 
-/** How a Pod's preemption went. */
+/** The result of a Pod's preemption. */
 export interface PreemptionSummary {
   readonly candidates: readonly CandidateSummary[];
   /** The rule that left one node, or `tie`. */
   readonly decidedBy: string;
   readonly nominated: string;
-  /** Keys of the Pods that must go, most important first. */
+  /** Keys of the Pods to evict, most important first. */
   readonly victims: readonly string[];
 }
 
@@ -24,7 +24,7 @@ export interface RefusedNodes {
   readonly nodes: readonly string[];
 }
 
-/** How one of equals was drawn. */
+/** The random choice among equal nodes. */
 export interface TieBreak {
   readonly of: readonly string[];
   readonly drawn: number;
@@ -38,10 +38,10 @@ export interface Decision {
   readonly attempt: number;
   /** µs of virtual time. */
   readonly at: number;
-  /** What brought the Pod to this attempt: an event's label. */
+  /** Label of the event that triggered this attempt. */
   readonly wokenBy: string;
   readonly outcome: 'scheduled' | 'unschedulable' | 'error';
-  /** All nodes there were. */
+  /** Total number of nodes. */
   readonly nodes: number;
   /** Nodes that fit, in the order in which they were found. */
   readonly feasible: readonly string[];
@@ -49,17 +49,17 @@ export interface Decision {
   readonly refused: readonly RefusedNodes[];
   /** Status of nodes outside of a restriction, or of all when a PreFilter refused. */
   readonly otherwise?: PluginStatus;
-  /** Nodes that were not looked at, because enough were found. */
+  /** Nodes that were not evaluated, because enough were found. */
   readonly notSampled: number;
-  /** The nominated node fitted, so no other was looked at. */
+  /** The nominated node fitted, so no other was evaluated. */
   readonly nominated: boolean;
-  /** Empty with one feasible node: then nobody scores. */
+  /** Empty with one feasible node, because scoring is then skipped. */
   readonly scores: readonly PluginScores[];
   readonly total: readonly number[];
   readonly best: readonly string[];
   readonly tie?: TieBreak;
   readonly node?: string;
-  /** FailedScheduling's sentence, uncut. */
+  /** The FailedScheduling message, not truncated. */
   readonly message: string;
   /** Plugins whose events may wake the Pod. */
   readonly refusedBy: readonly string[];
@@ -74,6 +74,6 @@ export interface Attempt {
   readonly outcome: Decision['outcome'];
   readonly node?: string;
   readonly message: string;
-  /** Who had to go for it, when it preempted. */
+  /** Set when the attempt preempted other Pods. */
   readonly preemption?: PreemptionSummary;
 }

@@ -2,7 +2,7 @@ import type { Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { Attempt, Decision } from './Decision.ts';
 
-/** Tables kept: as many as have this many nodes together. */
+/** Limit on the total number of nodes in all kept tables. */
 const MAX_CELLS = 60_000;
 const MAX_DECISIONS = 1_000;
 const MAX_ATTEMPTS = 20;
@@ -31,7 +31,7 @@ export class DecisionLog implements Part {
     return this.state.attempts.get(key) ?? [];
   }
 
-  /** Keeps a table; old ones go when there are too many. */
+  /** Stores a table and evicts old ones beyond the limit. */
   add(d: Decision): void {
     const s = this.state;
     const before = s.decisions.get(d.key);
@@ -63,7 +63,7 @@ export class DecisionLog implements Part {
     this.state.attempts.set(d.key, [...old.slice(1 - MAX_ATTEMPTS), line]);
   }
 
-  /** The Pod is gone. */
+  /** Deletes the records of a removed Pod. */
   forget(key: string): void {
     const d = this.state.decisions.get(key);
     if (d) {

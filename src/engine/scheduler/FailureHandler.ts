@@ -9,7 +9,7 @@ import type { QueuedPod } from './queue/QueuedPod.ts';
 import type { SchedulingQueue } from './queue/SchedulingQueue.ts';
 import type { SeriesRecorder } from '../client/SeriesRecorder.ts';
 
-/** What the handler needs of the scheduler around it. */
+/** The handler's dependencies in the scheduler. */
 export interface FailureOptions {
   readonly info: (key: string) => PodInfo | undefined;
   readonly queue: SchedulingQueue;
@@ -18,8 +18,9 @@ export interface FailureOptions {
 }
 
 /**
- * What happens to a Pod that could not be scheduled: back into the queue, an event, its condition
- * and its nomination. Models: schedule_one.go handleSchedulingFailure
+ * Handles a Pod that could not be scheduled: requeues it, records an event, and updates its
+ * condition and nomination.
+ * Models: schedule_one.go handleSchedulingFailure
  */
 export class FailureHandler {
   readonly #actor: Actor;
@@ -34,12 +35,12 @@ export class FailureHandler {
     this.#options = options;
   }
 
-  /** No node fits. `nominate`: a node to wait for, '' for none any more, undefined: as it is. */
+  /** Handles a Pod that fits no node. `nominate` is a node, '' to clear, or undefined to keep. */
   refused(q: QueuedPod, d: Decision, nominate: string | undefined): void {
     this.#handle(q, d.refusedBy, 'Unschedulable', { message: d.message, nominate });
   }
 
-  /** The scheduler itself failed. */
+  /** Handles an internal error of the scheduler. */
   failed(q: QueuedPod, message: string): void {
     this.#handle(q, [], 'SchedulerError', { message, nominate: '' });
   }

@@ -27,18 +27,19 @@ interface Step {
   readonly victim: number;
 }
 
-/** What the executor needs of the scheduler around it. */
+/** The executor's dependencies in the scheduler. */
 export interface ExecutorOptions {
   /** A Pod as the informer has it. */
   readonly pod: (key: string) => Pod | undefined;
-  /** Something went wrong: the preemptor is tried again at once. */
+  /** Retries the preemptor at once; called after a failure. */
   readonly activate: (key: string) => void;
 }
 
 /**
- * Evicts the victims of a preemption in the background: says why in their status, deletes them,
- * the last one after all others, and reports it. Until the last is on its way out the preemptor
- * is gated. Models: pkg/scheduler/framework/preemption/executor.go
+ * Evicts the victims of a preemption in the background: writes the reason to their status, deletes
+ * them, the last one after all others, and reports it. Until the last is terminating, the preemptor
+ * is gated.
+ * Models: pkg/scheduler/framework/preemption/executor.go
  */
 export class PreemptionExecutor implements Part {
   readonly state = { tasks: new PMap<string, Task>() };
@@ -73,7 +74,7 @@ export class PreemptionExecutor implements Part {
     return last !== undefined && last.metadata?.deletionTimestamp === undefined;
   }
 
-  /** Begins to make room. `displaced` are Pods of lower priority nominated to the same node. */
+  /** Starts the evictions. `displaced` are Pods of lower priority nominated to the same node. */
   start(
     preemptor: PodInfo,
     node: string,

@@ -37,7 +37,7 @@ import { runCycle } from './schedulingCycle.ts';
 import { SeriesRecorder } from '../client/SeriesRecorder.ts';
 import { SchedulerWhy } from './why/SchedulerWhy.ts';
 
-/** What one scheduling cycle takes; binding goes on beside it. */
+/** Duration of one scheduling cycle; binding runs concurrently. */
 const CYCLE_US = 300;
 
 const ASSIGNED_DELETE: ClusterEvent = { resource: 'AssignedPod', action: ACTION.Delete };
@@ -48,8 +48,8 @@ function ended(p: Pod): boolean {
 }
 
 /**
- * kube-scheduler: gives each Pod without a node the best one, by the plugins of its profile, and
- * says why when there is none. Only the process that leads looks at anything.
+ * kube-scheduler: assigns each unscheduled Pod the best node by its profile's plugins, or reports
+ * why none fits. Only the leader is active.
  * Models: pkg/scheduler/scheduler.go, schedule_one.go, eventhandlers.go
  */
 export class Scheduler implements Part {
@@ -157,7 +157,7 @@ export class Scheduler implements Part {
     this.nominator.rebuild();
   }
 
-  /** The process leads from now on, or no longer. */
+  /** Starts or stops scheduling when leadership changes. */
   lead(active: boolean): void {
     this.state.active = active;
     if (active) this.#begin();
@@ -169,12 +169,12 @@ export class Scheduler implements Part {
     return this.log.get(key);
   }
 
-  /** Attempts of a Pod that was refused at least once, oldest first. */
+  /** Returns attempts of a Pod that was refused at least once, oldest first. */
   attempts(key: string): readonly Attempt[] {
     return this.log.attempts(key);
   }
 
-  /** What the page asks. */
+  /** Read-only queries for the page. */
   get why(): SchedulerWhy {
     return new SchedulerWhy({
       cache: this.cache,
@@ -187,8 +187,8 @@ export class Scheduler implements Part {
   }
 
   /**
-   * Takes another configuration and tries waiting Pods with it at once. Answers its mistakes; with
-   * any the old one stays.
+   * Applies a configuration and retries waiting Pods at once. Returns its validation errors; if
+   * there are any, the old configuration stays.
    */
   configure(c: KubeSchedulerConfiguration): readonly string[] {
     const mistakes = validateConfiguration(c);
@@ -360,7 +360,7 @@ export class Scheduler implements Part {
     if (own !== this.nominator.nodeOf(after.uid)) this.#nominate(after, own);
   }
 
-  /** A Pod that is being bound is deleted. Models: handleAssumedPodDeletion */
+  /** Handles the deletion of a Pod that is being bound. Models: handleAssumedPodDeletion */
   #forgetAssumed(p: PodInfo): void {
     this.binding.drop(p.key);
     this.#placements.remove(p.key);
@@ -390,7 +390,7 @@ export class Scheduler implements Part {
     this.#actor.after(CYCLE_US, 'scheduler.cycle', undefined);
   }
 
-  /** One Pod is scheduled. Models: ScheduleOne */
+  /** Schedules one Pod. Models: ScheduleOne */
   #cycle(): void {
     this.state.armed = false;
     if (!this.state.begun) return;
@@ -406,7 +406,7 @@ export class Scheduler implements Part {
     if (this.queue.poppable) this.#arm();
   }
 
-  /** An attempt was broken off by an exception: the Pod comes back after its back-off. */
+  /** Requeues a Pod with back-off after an exception aborted its attempt. */
   #abandon(q: QueuedPod): void {
     if (this.#placements.isAssumed(q.key)) this.#placements.remove(q.key);
     this.#failures.failed(q, 'the scheduler failed with an exception');

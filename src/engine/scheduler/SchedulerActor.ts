@@ -13,7 +13,7 @@ export class SchedulerActor extends Actor {
   readonly scheduler: Scheduler;
   readonly elector: LeaderElector;
 
-  /** `servers` answers the API server on the same machine. */
+  /** `servers` returns the API server on the same machine. */
   constructor(sim: Simulation, machine: string, servers: () => readonly Actor[]) {
     super(sim, machine, 'kube-scheduler');
     const user = { username: 'system:kube-scheduler', groups: ['system:authenticated'] };

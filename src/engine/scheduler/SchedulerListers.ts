@@ -23,7 +23,7 @@ import type { Labels } from './framework/Selector.ts';
 
 const STORAGE = '/apis/storage.k8s.io/v1';
 
-/** Is told of what may wake Pods. */
+/** Called for changes that may make Pods schedulable. */
 export type OnClusterEvent = (e: ClusterEvent, old: unknown, now: unknown) => void;
 
 function byNamespace(o: KubeObject): readonly string[] {
@@ -116,12 +116,12 @@ export class SchedulerListers implements Listers, AssumedVolumes {
 
   readonly #all: readonly Informer<KubeObject>[];
 
-  /** All first lists are here. */
+  /** Whether all informers have synced. */
   get synced(): boolean {
     return this.#all.every((i) => i.synced);
   }
 
-  /** Is called when any first list has come. */
+  /** Registers a callback for each informer that syncs. */
   onSynced(f: () => void): void {
     for (const i of this.#all) i.onSynced(f);
   }

@@ -13,7 +13,7 @@ function smaller(before: Resource, after: Resource): boolean {
 }
 
 /**
- * What a Pod's change means for waiting Pods.
+ * Returns the cluster events for a Pod's change.
  * Models: pkg/scheduler/framework/events.go PodSchedulingPropertiesChange
  */
 export function podChanges(old: PodInfo, now: PodInfo): readonly ClusterEvent[] {
@@ -43,7 +43,7 @@ function differs(a: unknown, b: unknown): boolean {
 }
 
 /**
- * What a node's change means for waiting Pods: a heartbeat means nothing.
+ * Returns the cluster events for a node's change; a heartbeat has none.
  * Models: pkg/scheduler/framework/events.go NodeSchedulingPropertiesChange
  */
 export function nodeChanges(old: Node, now: Node): readonly ClusterEvent[] {

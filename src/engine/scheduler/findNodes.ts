@@ -10,8 +10,9 @@ const MIN_FEASIBLE_NODES = 100;
 const MIN_PERCENTAGE = 5;
 
 /**
- * How many feasible nodes are enough: all of fewer than 100, else a share that falls from half to
- * a twentieth; one when nobody scores. Models: schedule_one.go numFeasibleNodesToFind
+ * How many feasible nodes are enough: all of fewer than 100, else a share that falls from half to a
+ * twentieth; one when no plugin scores.
+ * Models: schedule_one.go numFeasibleNodesToFind
  */
 function nodesToFind(f: Framework, nodes: number, percentage: number): number {
   if (f.points.score.length === 0) return 1;
@@ -21,17 +22,17 @@ function nodesToFind(f: Framework, nodes: number, percentage: number): number {
   return Math.max(found, MIN_FEASIBLE_NODES);
 }
 
-/** What filtering came to. */
+/** The result of filtering. */
 export interface FoundNodes {
   readonly feasible: readonly NodeInfo[];
   readonly diagnosis: Diagnosis;
-  /** The scheduler failed; the Pod is tried again. */
+  /** Set after an internal error; the Pod is retried. */
   readonly error?: PluginStatus;
-  /** Names that PreFilters left. */
+  /** The node names to which PreFilters restricted the Pod. */
   readonly restrictedTo?: readonly string[];
   /** A PreFilter refused before the others ran. */
   readonly endedInPreFilter: boolean;
-  /** The nominated node fitted: no other was looked at. */
+  /** The nominated node fitted: no other was evaluated. */
   readonly nominated: boolean;
   /** Where the next cycle begins. */
   readonly nextStart: number;
@@ -42,7 +43,7 @@ interface Range {
   readonly nodes: readonly NodeInfo[];
   readonly start: number;
   readonly enough: number;
-  /** Takes the refusals. */
+  /** Collects the rejections. */
   readonly diagnosis: Diagnosis;
 }
 
@@ -88,7 +89,7 @@ function refusedByPreFilter(d: Diagnosis, s: PluginStatus, start: number): Found
   return { ...base, endedInPreFilter: ended, ...(failed ? { error: s } : {}) };
 }
 
-/** Which part of the nodes a cycle looks at. */
+/** Which part of the nodes a cycle evaluates. */
 interface Sampling {
   /** Index of the first node: each cycle begins where the last one ended. */
   readonly start: number;

@@ -10,7 +10,7 @@ import { NO_CLAIMS, STATE_MISSING } from './plugins/dynamicResources.ts';
 const PREEMPTION = 'DefaultPreemption';
 const CLAIMS = 'DynamicResources';
 
-/** What PostFilter came to: the second half of the sentence, and a preemption. */
+/** The result of PostFilter: the second half of the failure message, and a preemption. */
 export interface PostFilterOutcome {
   readonly message: string;
   readonly preemption?: PreemptionResult;
@@ -24,7 +24,8 @@ interface RunPostFilterInput {
 
 /**
  * Runs PostFilter plugins in order. DynamicResources misses its state when a PreFilter ended the
- * cycle; it then fails, and nobody preempts. Models: RunPostFilterPlugins
+ * cycle; it then fails, and no preemption happens.
+ * Models: RunPostFilterPlugins
  */
 export function runPostFilter(
   f: Framework,

@@ -15,7 +15,7 @@ import { rateNodes } from './rateNodes.ts';
 
 const NO_NODES = 'no nodes available to schedule pods';
 
-/** What a cycle is run with. */
+/** The input of a cycle. */
 export interface CycleInput {
   readonly framework: Framework;
   readonly pod: PodInfo;
@@ -31,7 +31,7 @@ export interface CycleInput {
   readonly draw: (n: number) => number;
 }
 
-/** What a cycle came to; nothing is changed by it. */
+/** The result of a cycle, which has no side effects. */
 export interface CycleOutcome {
   readonly decision: Decision;
   readonly cycle: CycleState;
@@ -135,8 +135,9 @@ function chooseNode(names: readonly string[], draw: CycleInput['draw']) {
 }
 
 /**
- * One attempt to schedule a Pod: filter, score, choose; or find whom to evict. Changes nothing but
- * the draws. Models: pkg/scheduler/schedule_one.go schedulingAlgorithm, schedulePod
+ * One attempt to schedule a Pod: filter, score, choose; or find Pods to evict. Changes nothing but
+ * the random generator.
+ * Models: pkg/scheduler/schedule_one.go schedulingAlgorithm, schedulePod
  */
 export function runCycle(i: CycleInput): CycleOutcome {
   const { framework: f, pod } = i;

@@ -6,7 +6,7 @@ import type { StateRecord } from './state.ts';
 import type { SimTime } from './time.ts';
 import type { TraceInfo } from './Trace.ts';
 
-/** A step of a component. `data` is the entry's plain data; each handler knows its shape. */
+/** A step of a component. `data` is the entry's plain data; its shape depends on the handler. */
 export type Handler = (data: never, e: SimEvent) => void;
 
 /** Handlers by name. */
@@ -14,17 +14,17 @@ export type Handlers = Readonly<Record<string, Handler>>;
 
 /**
  * A piece of an actor with state and handlers of its own (a client, an informer, a work queue, a
- * controller). Its handlers stand in the actor's table as `<part>.<handler>`.
+ * controller). Its handlers are registered in the actor's table as `<part>.<handler>`.
  */
 export interface Part {
-  /** All that the piece remembers. See `StateRecord` for what may stand in it. */
+  /** The part's whole state. See `StateRecord` for the allowed values. */
   readonly state: StateRecord;
   readonly handlers: Handlers;
-  /** Makes derived indexes anew after the state was loaded. */
+  /** Rebuilds derived indexes after the state was loaded. */
   rebuild?(): void;
-  /** The process starts (also after a restart, with fresh state): arm timers here. */
+  /** Called when the process starts or restarts, with fresh state. Arm timers here. */
   onStart?(): void;
-  /** The process ends. `kill` and `term` let the kernel close sockets; `power` does not. */
+  /** Called when the process stops. The kernel closes sockets on `kill` and `term`, not `power`. */
   onStop?(how: StopKind): void;
 }
 
@@ -33,13 +33,13 @@ export type StopKind = 'term' | 'kill' | 'power';
 
 /** Options of a message. */
 export interface SendOptions {
-  /** Work before it leaves, µs of virtual time. */
+  /** Delay before it is sent, in µs of virtual time. */
   readonly delayUs?: number;
-  /** Handler of the sender that is told, with the same data, when no process listens there. */
+  /** Handler of the sender that is called, with the same data, when no process listens there. */
   readonly bounce?: string;
-  /** The connection that it travels on; absent: the two processes have one only. */
+  /** Its connection; absent when the two processes have only one. */
   readonly stream?: Stream;
-  /** What trace and picture say of it; absent: not traced. */
+  /** Its description for the trace and the page; not traced when absent. */
   readonly trace?: TraceInfo;
 }
 
@@ -55,14 +55,14 @@ export abstract class Actor {
   /** The machine it runs on. */
   readonly machine: string;
   readonly sim: Simulation;
-  /** Runs now. */
+  /** Whether the process is running. */
   up = false;
   /** How many times the process was started. */
   incarnation = 0;
-  /** Root of the command that ended it or cut it off; 0 for none. Only the trace asks. */
+  /** Root of the command that ended it or cut it off; 0 for none. Used only by the trace. */
   blame = 0;
   readonly parts = new Map<string, Part>();
-  /** Their names, in the order in which they were added. */
+  /** The parts' names, in the order in which they were added. */
   readonly partNames: readonly string[] = [];
   readonly #table = new Map<string, Handler>();
 
@@ -73,7 +73,7 @@ export abstract class Actor {
     this.id = sim.register(this);
   }
 
-  /** Adds a piece; its handlers are reachable as `<name>.<handler>`. */
+  /** Adds a part; its handlers are reachable as `<name>.<handler>`. */
   addPart<P extends Part>(name: string, part: P): P {
     this.parts.set(name, part);
     (this.partNames as string[]).push(name);
@@ -99,7 +99,7 @@ export abstract class Actor {
     this.sim.schedule(this, at < this.sim.now ? this.sim.now : at, what, data);
   }
 
-  /** Sends a message over the Link between the two machines; answers the entry's sequence. */
+  /** Sends a message over the Link between the two machines; returns the entry's sequence. */
   send(to: Actor, what: string, data: unknown, options?: SendOptions): number {
     return this.sim.send(this, to, what, data, options);
   }

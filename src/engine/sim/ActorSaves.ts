@@ -2,7 +2,7 @@ import type { Actor } from './Actor.ts';
 import type { SavedState } from './state.ts';
 import { loadState, saveState } from './state.ts';
 
-/** An immutable past of one process. */
+/** An immutable snapshot of one process. */
 export interface SavedActor {
   readonly up: boolean;
   readonly incarnation: number;
@@ -13,7 +13,9 @@ export interface SavedActor {
   readonly parts: readonly SavedState[];
 }
 
-/** A process in a keyframe. Its state stays open until the process changes or somebody asks for it. */
+/**
+ * A process in a keyframe. The slot is open (unsaved) until the process changes or it is needed.
+ */
 export interface ActorSlot {
   readonly name: string;
   saved: SavedActor | undefined;
@@ -33,18 +35,18 @@ export class ActorSaves {
     return actors.map((a) => (this.#open[a.id] ??= { name: a.name, saved: undefined }));
   }
 
-  /** A process is about to change. */
+  /** Saves a process that is about to change into its open slot. */
   touch(a: Actor): void {
     const slot = this.#open[a.id];
     if (slot) this.#close(a, slot);
   }
 
-  /** Anything may change: nothing stays open. */
+  /** Saves all processes that have open slots. */
   close(actors: readonly Actor[]): void {
     for (const a of actors) this.touch(a);
   }
 
-  /** Processes from the n-th on are forgotten. */
+  /** Drops the processes from index `n` on. */
   truncate(n: number): void {
     this.#open.length = Math.min(this.#open.length, n);
     this.#last.length = Math.min(this.#last.length, n);
@@ -74,7 +76,7 @@ function savedActor(a: Actor, last: SavedActor | undefined): SavedActor {
   return { up, incarnation, blame, names: a.partNames, parts };
 }
 
-/** Brings a process back to a past; false when that lacks parts which the process has. */
+/** Restores a process. Returns false when the snapshot lacks parts that the process has. */
 export function loadActor(a: Actor, saved: SavedActor): boolean {
   a.up = saved.up;
   a.incarnation = saved.incarnation;

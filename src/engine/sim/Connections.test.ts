@@ -6,7 +6,7 @@ import { PLog } from './PLog.ts';
 import { Simulation } from './Simulation.ts';
 import { MS, SECOND } from './time.ts';
 
-/** Keeps the numbers that it hears, and when. */
+/** Records the numbers that it receives, with their times. */
 class Ear implements Part {
   readonly state = { heard: new PLog<{ n: number; at: number }>() };
   readonly handlers: Handlers = {

@@ -11,9 +11,9 @@ import type { TraceInfo } from './Trace.ts';
 
 /** One of several TCP connections between two processes. */
 export interface Stream {
-  /** Tells it from the others of the same two processes. */
+  /** Distinguishes it from other connections between the same two processes. */
   readonly name: string;
-  /** After so long without anything getting through, µs, its data are lost. */
+  /** Time without delivery, in µs, after which the connection breaks and its data is lost. */
   readonly breaksUs: number;
 }
 
@@ -29,7 +29,7 @@ const RTO_US_MAX = 120 * SECOND;
 
 /** A message that was sent but has not got through. */
 export interface Unacked {
-  /** As it will be queued; `at` is when it left first. */
+  /** The entry to queue; `at` is the time of the first transmission. */
   readonly event: SimEvent;
   readonly info: TraceInfo | undefined;
 }
@@ -37,7 +37,7 @@ export interface Unacked {
 /** A connection on which something was lost. */
 interface Stall {
   readonly stream: Stream;
-  /** When the oldest message that waits left. */
+  /** Time at which the oldest waiting message was sent. */
   readonly since: SimTime;
   /** Pause before the next try. */
   readonly rtoUs: number;
@@ -45,14 +45,14 @@ interface Stall {
   readonly timer: number;
 }
 
-/** The way of a message: its connection, `from>to` machines, and the Link between these. */
+/** The route of a message: its connection, `from>to` machines, and the Link between these. */
 interface Way {
   readonly key: string;
   readonly machines: string;
   readonly link: Link;
 }
 
-/** An immutable past. */
+/** An immutable snapshot of all connections. */
 export interface ConnectionsRoot {
   readonly floors: PMapRoot<string, SimTime>;
   readonly stalls: PMapRoot<string, unknown>;
@@ -61,31 +61,31 @@ export interface ConnectionsRoot {
 }
 
 /**
- * What TCP does on Links that are not perfect: a connection delivers in order, and what a Link
- * loses is sent again after a timeout that doubles, everything behind it waiting. Empty as long as
- * all Links are as they should be. Models: Linux tcp_timer.c, without fast retransmit and SACK.
+ * TCP on faulty Links: a connection delivers in order, and a lost message is retransmitted after a
+ * doubling timeout while later ones wait. Has no state while all Links are healthy.
+ * Models: Linux tcp_timer.c, without fast retransmit and SACK.
  */
 export class Connections {
-  /** Nothing arrives before this, by connection and by `from>to` machines. State. */
+  /** Earliest arrival times, by connection and by `from>to` machines. State. */
   readonly #floors = new PMap<string, SimTime>();
   readonly #stalls = new PMap<string, Stall>();
   /** By connection and sequence. */
   readonly #unacked = new PMap<string, Unacked>();
-  /** No floor is later. */
+  /** The latest of all floors. */
   #calmAt = 0;
 
-  /** No connection remembers anything. */
+  /** Whether no connection has any state. */
   get calm(): boolean {
     return this.#floors.size === 0 && this.#stalls.size === 0;
   }
 
-  /** A Link became faster: what it carries now is not overtaken. */
+  /** Sets a Link's earliest arrival when it gets faster, so that no message overtakes another. */
   raiseFloor(machines: string, at: SimTime): void {
     this.#floors.set(machines, at);
     if (at > this.#calmAt) this.#calmAt = at;
   }
 
-  /** Arrival of a message; -1 when it does not get through at once. */
+  /** Returns a message's arrival time, or -1 when it is not delivered at once. */
   arrival(way: Way, leave: SimTime, prng: Prng): SimTime {
     const { key, link } = way;
     const stall = this.#stalls.get(key);
@@ -95,7 +95,7 @@ export class Connections {
     return this.#inOrder(way, leave, prng);
   }
 
-  /** A connection is broken and cannot be made anew: what is sent on it is lost. */
+  /** Whether a connection is broken and cannot be re-established; messages on it are lost. */
   broken(key: string): boolean {
     return this.#stalls.get(key)?.timer === 0;
   }
@@ -108,7 +108,7 @@ export class Connections {
     return true;
   }
 
-  /** When to try next; `timer` is the entry's sequence. */
+  /** Stores the sequence of a connection's retransmission timer. */
   armed(key: string, timer: number): void {
     this.#stalls.set(key, { ...this.#stalls.get(key)!, timer });
   }
@@ -124,7 +124,7 @@ export class Connections {
     return this.#stalls.get(key)?.timer ?? 0;
   }
 
-  /** One message that waits on a connection. */
+  /** Returns the first waiting message of a connection. */
   first(key: string): Unacked | undefined {
     let first: Unacked | undefined;
     this.#unacked.range(`${key}/`, `${key}0`, (u) => {
@@ -135,8 +135,8 @@ export class Connections {
   }
 
   /**
-   * A retransmission timeout: the arrival of everything that waits when it gets through, else -1;
-   * the connection may be broken then.
+   * Handles a retransmission timeout. Returns the arrival time of all waiting messages, or -1 when
+   * they are lost again, which may break the connection.
    */
   retry(way: Way, now: SimTime, prng: Prng): SimTime {
     const { key, link } = way;
@@ -151,7 +151,7 @@ export class Connections {
     return -1;
   }
 
-  /** Takes what waits on a connection, in order. */
+  /** Removes and returns a connection's waiting messages, in order. */
   take(key: string): readonly Unacked[] {
     const out: Unacked[] = [];
     const keys: string[] = [];
@@ -163,7 +163,7 @@ export class Connections {
     return out;
   }
 
-  /** A connection is closed: what waited on it is answered. */
+  /** Closes a connection and returns its waiting messages. */
   close(key: string): readonly Unacked[] {
     this.#stalls.delete(key);
     return this.take(key);
@@ -174,12 +174,12 @@ export class Connections {
     return this.#stalls.keys().filter((k) => k.startsWith(`${id}>`));
   }
 
-  /** Everything that waits. */
+  /** Returns all waiting messages. */
   waiting(): readonly Unacked[] {
     return this.#unacked.values();
   }
 
-  /** Forgets what has arrived by now; once all Links are `whole`, also what is broken. */
+  /** Drops expired floors and, once all Links are healthy (`whole`), broken connections. */
   settle(now: SimTime, whole: boolean): void {
     if (now > this.#calmAt && this.#floors.size > 0) this.#floors.clear();
     if (!whole) return;
@@ -207,7 +207,7 @@ export class Connections {
     return chain(chain(h, this.#stalls.sum()), this.#unacked.sum());
   }
 
-  /** Not before what was sent earlier on this connection or over this Link. */
+  /** Returns an arrival time not before that of earlier messages on this connection or Link. */
   #inOrder({ key, machines, link }: Way, leave: SimTime, prng: Prng): SimTime {
     const { latencyUs, jitterUs } = link;
     let at = leave + latencyUs + (jitterUs > 0 ? prng.int(jitterUs + 1) : 0);
@@ -223,7 +223,7 @@ function isLost(link: Link, prng: Prng): boolean {
   return link.cut || prng.chance(link.lossPpm, 1_000_000);
 }
 
-/** Sequences in the order of their digits. */
+/** Pads a sequence number, so that it sorts as a string. */
 function padded(seq: number): string {
   return String(seq).padStart(16, '0');
 }

@@ -78,7 +78,7 @@ export class EventQueue {
     this.#seq = seq;
   }
 
-  /** Lets an entry sink from the top to its place. */
+  /** Sifts an entry down from the top. */
   #down(e: SimEvent): void {
     const ats = this.#at;
     const seqs = this.#seq;

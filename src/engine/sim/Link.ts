@@ -1,4 +1,4 @@
-/** What a Link does to packets; fields of an override replace the defaults. */
+/** The properties of a Link; fields of an override replace the defaults. */
 export interface Link {
   /** One-way latency, µs. */
   readonly latencyUs: number;

@@ -9,7 +9,7 @@ const LOOPBACK: Link = { latencyUs: 20, jitterUs: 0, lossPpm: 0, cut: false };
 /** Between two machines of one data centre. */
 const WIRE: Link = { latencyUs: 250, jitterUs: 0, lossPpm: 0, cut: false };
 
-/** Links between machines, both directions apart, and what TCP makes of them. */
+/** Links between machines, one per direction, and the TCP connections over them. */
 export class Network {
   /** Overrides by `from>to` machine names. State. */
   readonly links = new PMap<string, Link>();
@@ -20,7 +20,7 @@ export class Network {
     this.#now = now;
   }
 
-  /** All Links are as they should be, and nothing of earlier trouble is left. */
+  /** Whether all Links are healthy and no state from earlier faults remains. */
   get perfect(): boolean {
     return this.links.size === 0 && this.connections.calm;
   }
@@ -46,14 +46,14 @@ export class Network {
     this.#keepOrder(from, to, old);
   }
 
-  /** Takes back what `set` did in one direction. */
+  /** Undoes `set` for one direction. */
   reset(from: string, to: string): void {
     const old = this.link(from, to);
     this.links.delete(`${from}>${to}`);
     this.#keepOrder(from, to, old);
   }
 
-  /** What a slower Link carries is not overtaken when it becomes faster. */
+  /** Keeps messages in order when a Link becomes faster. */
   #keepOrder(from: string, to: string, old: Link): void {
     if (this.link(from, to).latencyUs >= old.latencyUs) return;
     this.connections.raiseFloor(`${from}>${to}`, this.#now() + old.latencyUs);

@@ -10,7 +10,7 @@ interface Chunk<T> {
   h: Hash | null;
 }
 
-/** An immutable past of a `PLog`. */
+/** An immutable snapshot of a `PLog`. */
 export interface PLogRoot<T> {
   readonly chunks: readonly Chunk<T>[];
   /** Index of the first element of the first chunk; a multiple of the chunk size. */
@@ -61,7 +61,7 @@ export class PLog<T> {
     return this.#chunks[c]!.r[at - c * CHUNK];
   }
 
-  /** Forgets elements before index i. */
+  /** Drops elements before index i. */
   dropBefore(i: number): void {
     this.#snapped = undefined;
     this.first = Math.min(Math.max(this.first, i), this.end);
@@ -72,7 +72,7 @@ export class PLog<T> {
     }
   }
 
-  /** Forgets elements from index i on. */
+  /** Drops elements from index i on. */
   dropFrom(i: number): void {
     if (i >= this.end) return;
     this.#snapped = undefined;
@@ -90,7 +90,7 @@ export class PLog<T> {
     return out;
   }
 
-  /** Calls `f` for elements in [from, to), until it answers false. */
+  /** Calls `f` for elements in [from, to), until it returns false. */
   range(from: number, to: number, f: (x: T, i: number) => boolean | void): void {
     for (let i = Math.max(from, this.first); i < Math.min(to, this.end); i++) {
       if (f(this.at(i)!, i) === false) return;

@@ -16,7 +16,7 @@ interface TreeNode<K, V> {
   h: Hash | null;
 }
 
-/** An immutable past of a `PMap`. */
+/** An immutable snapshot of a `PMap`. */
 export interface PMapRoot<K, V> {
   readonly root: TreeNode<K, V>;
   readonly size: number;
@@ -51,7 +51,7 @@ export class PMap<K extends string | number, V> {
   /** The root that was given out last, if nothing has changed since. */
   #snapped: PMapRoot<K, V> | undefined;
 
-  /** Grows with every change and every `load`: for memos of what was read; not part of the state. */
+  /** Increases with every change and `load`. Used for memoization; not part of the state. */
   get version(): number {
     return this.#version;
   }
@@ -60,7 +60,7 @@ export class PMap<K extends string | number, V> {
     let n = this.#root;
     for (;;) {
       const { k, c } = n;
-      // As `upper`, in place: no other code runs so often.
+      // `upper`, inlined, because this is the hottest code path.
       let lo = 0;
       let hi = k.length;
       while (lo < hi) {
@@ -94,7 +94,7 @@ export class PMap<K extends string | number, V> {
   }
 
   /**
-   * The record under a key, safe to change until the event ends: copied once an epoch, so
+   * Returns the record under a key, safe to change until the event ends: copied once per epoch, so
    * snapshots keep their own. Undefined when there is none. Nested values stay immutable.
    */
   edit(key: K): V | undefined {
@@ -110,7 +110,7 @@ export class PMap<K extends string | number, V> {
     return n.v![i];
   }
 
-  /** Replaces the value under a key by what `f` makes of it; false when there is none. */
+  /** Replaces a key's value with the result of `f`. Returns false when the key is absent. */
   change(key: K, f: (value: V) => V): boolean {
     const n = this.#ownLeaf(key);
     const i = upper(n.k, key) - 1;
@@ -121,7 +121,7 @@ export class PMap<K extends string | number, V> {
     return true;
   }
 
-  /** The leaf in which a key stands or would stand, ready to be edited. */
+  /** Returns the leaf that contains or would contain a key, ready to be edited. */
   #ownLeaf(key: K): TreeNode<K, V> {
     let n = (this.#root = this.#own(this.#root));
     while (n.c) {
@@ -148,7 +148,7 @@ export class PMap<K extends string | number, V> {
     this.size = 0;
   }
 
-  /** Calls `f` for keys in [from, to) in order, until it answers false. Do not change the map. */
+  /** Calls `f` for keys in [from, to) in order, until it returns false. Do not change the map. */
   range(from: K | undefined, to: K | undefined, f: (value: V, key: K) => boolean | void): void {
     walk(this.#root, from, to, f);
   }
@@ -180,8 +180,8 @@ export class PMap<K extends string | number, V> {
   }
 
   /**
-   * Gives out the present as an immutable root; later changes copy what they touch. The same root
-   * again as long as nothing has changed.
+   * Returns an immutable snapshot; later changes copy the nodes that they touch. Returns the same
+   * root while nothing has changed.
    */
   snap(): PMapRoot<K, V> {
     if (!this.#snapped) {
@@ -223,7 +223,7 @@ export class PMap<K extends string | number, V> {
     };
   }
 
-  /** Puts into an owned node; answers the new right sibling when it split. */
+  /** Inserts into an owned node; returns the new right sibling after a split. */
   #put(n: TreeNode<K, V>, key: K, value: V): TreeNode<K, V> | null {
     if (n.c) {
       const i = Math.max(0, upper(n.k, key) - 1);

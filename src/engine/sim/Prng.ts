@@ -2,8 +2,8 @@
 export type PrngState = readonly [number, number, number, number];
 
 /**
- * The cluster's only source of chance: sfc32 over four 32-bit words. Decisions use integers only,
- * so every engine of JavaScript draws the same.
+ * The cluster's only source of randomness: sfc32 over four 32-bit words. Decisions use integers
+ * only, so every engine of JavaScript draws the same.
  */
 export class Prng {
   #a = 0;

@@ -19,11 +19,11 @@ export interface SimEvent {
   readonly root: number;
   /** Actor that sent it over a Link, or the actor itself for its own timers. */
   readonly from: number;
-  /** Handler of `from` that is told with the same data when the receiver is down. */
+  /** Handler of `from` that is called with the same data when the receiver is down. */
   readonly bounce: string | undefined;
 }
 
-/** Stands for the present entry outside of steps. */
+/** Placeholder for the current entry outside of steps. */
 export const NOTHING: SimEvent = {
   at: 0,
   seq: 0,

@@ -20,7 +20,7 @@ import { EPOCH } from './time.ts';
 import type { TraceInfo } from './Trace.ts';
 import { Trace } from './Trace.ts';
 
-/** An immutable past of the whole simulation. */
+/** An immutable snapshot of the whole simulation. */
 export interface Keyframe {
   readonly now: SimTime;
   readonly seq: number;
@@ -42,7 +42,7 @@ function keyOf(from: Actor, to: Actor, stream: Stream): string {
 }
 
 /**
- * The discrete-event loop: one clock, one queue, one generator of chance, Links, and the processes
+ * The discrete-event loop: one clock, one queue, one random generator, Links, and the processes
  * that take steps. Same seed and same commands give the same state hash anywhere.
  */
 export class Simulation {
@@ -83,17 +83,17 @@ export class Simulation {
     return this.#steps;
   }
 
-  /** Pending entries that a user's command caused; 0: its chain is at its end. */
+  /** Number of pending entries that users' commands caused; 0 when their chains have ended. */
   get caused(): number {
     return this.#caused;
   }
 
-  /** Grows whenever a process was started, stopped, added or loaded: for observers. */
+  /** Increases whenever a process was started, stopped, added or loaded: for observers. */
   get lifecycle(): number {
     return this.#lifecycle;
   }
 
-  /** Cause that new entries get: the present step's sequence unless `because` said otherwise. */
+  /** Cause that new entries get: the present step's sequence unless `because` overrode it. */
   get cause(): number {
     return this.#cause;
   }
@@ -121,7 +121,7 @@ export class Simulation {
     return this.#actors.length - 1;
   }
 
-  /** Forgets the processes registered after the first `n`; a keyframe without them is loaded next. */
+  /** Drops the processes registered after the first `n`; a keyframe without them is loaded next. */
   truncate(n: number): void {
     this.#saves.close(this.#actors);
     this.#saves.truncate(n);
@@ -159,14 +159,14 @@ export class Simulation {
     this.#lifecycle++;
   }
 
-  /** A step is about to change another process than its own: as packets change kernels. */
+  /** Must be called before a step changes another process, as packets change kernels. */
   changes(actor: Actor): void {
     this.#saves.touch(actor);
   }
 
   /**
-   * Queues a step of an actor. A tick that arms itself again is background from then on: what a
-   * command has started does not belong to its chain for ever.
+   * Queues a step of an actor. A tick that re-arms itself becomes background activity, so that a
+   * command's chain ends.
    */
   schedule(actor: Actor, at: SimTime, what: string, data: unknown): number {
     const tick = this.#root !== 0 && data === undefined && this.#current.what === what;
@@ -181,8 +181,8 @@ export class Simulation {
   }
 
   /**
-   * Sends a message over the Link between two machines; answers the entry's sequence. Messages of
-   * one connection arrive in their order; what a Link loses is sent again.
+   * Sends a message over the Link between two machines; returns the entry's sequence. Messages of
+   * one connection arrive in their order; lost ones are retransmitted.
    */
   send(from: Actor, to: Actor, what: string, data: unknown, o?: SendOptions): number {
     const leave = this.#now + (o?.delayUs ?? 0);
@@ -215,7 +215,7 @@ export class Simulation {
     return there.cut || back.cut || Math.max(there.lossPpm, back.lossPpm) >= 1_000_000;
   }
 
-  /** A process closes its connection to another: what has not got through never will. */
+  /** Closes the connection between two processes and drops its undelivered messages. */
   hangUp(a: Actor, b: Actor): void {
     if (this.network.perfect) return;
     for (const key of [keyOf(a, b, TCP), keyOf(b, a, TCP)]) {
@@ -231,8 +231,8 @@ export class Simulation {
   }
 
   /**
-   * Does a part of the present step that nothing else in it depends on. An exception is reported,
-   * `undo` puts right what the work left behind, and everything runs on.
+   * Runs an independent part of the current step. On an exception it records a fault, calls `undo`
+   * to clean up, and continues.
    */
   contain(work: () => void, undo: (error: unknown) => void): void {
     try {
@@ -244,15 +244,15 @@ export class Simulation {
   }
 
   /**
-   * Says that what follows in this step is done because of an earlier entry (a work-queue key's
-   * newest cause, a stored object's last write) and not because of the timer that woke it.
+   * Sets the cause for the rest of this step to an earlier entry (a work-queue key's newest cause,
+   * a stored object's last write) instead of the timer that triggered it.
    */
   because(cause: number, root: number): void {
     this.#cause = cause;
     this.#root = root;
   }
 
-  /** Does something because a process is silent: if a command made it so, in that one's chain. */
+  /** Runs `work` in the chain of the command, if any, that made a process unresponsive. */
   blaming(silent: Actor | undefined, work: () => void): void {
     const blame = silent?.blame ?? 0;
     if (blame === 0) {
@@ -266,7 +266,7 @@ export class Simulation {
     this.because(cause, root);
   }
 
-  /** Begins a user's command: what follows until the next step has this root. Answers the root. */
+  /** Begins a user's command and returns its root, which applies until the next step. */
   command(): number {
     this.#saves.close(this.#actors);
     const id = ++this.#seq;
@@ -275,12 +275,12 @@ export class Simulation {
     return id;
   }
 
-  /** Ends a command's reach outside of steps. */
+  /** Resets the cause after a command. */
   endCommand(): void {
     this.because(0, 0);
   }
 
-  /** Takes the next entry. False when the queue is empty or its head is later than `until`. */
+  /** Runs the next entry. Returns false when none is queued up to `until`. */
   step(until: SimTime = Infinity): boolean {
     const e = this.queue.pop(until);
     if (!e) return false;
@@ -309,7 +309,7 @@ export class Simulation {
     return true;
   }
 
-  /** Takes all entries up to and including a time; the clock then stands there. */
+  /** Runs all entries up to and including a time, and sets the clock to it. */
   runUntil(until: SimTime): void {
     while (this.step(until));
     if (this.#now < until) this.#now = until;
@@ -320,7 +320,7 @@ export class Simulation {
     if (until > this.#now && this.queue.peekAt() >= until) this.#now = until;
   }
 
-  /** A keyframe that is whole and may go elsewhere. */
+  /** Returns a complete keyframe that can be used outside of this simulation. */
   save(): Keyframe {
     const k = this.keyframe();
     this.#saves.close(this.#actors);
@@ -328,8 +328,8 @@ export class Simulation {
   }
 
   /**
-   * A keyframe of a simulation that goes on by steps and commands: a process is copied just before
-   * it changes, so that nothing of what does not change is.
+   * Returns a lazy keyframe for a simulation that continues with steps and commands. Each process
+   * is copied only just before it changes.
    */
   keyframe(): Keyframe {
     return {
@@ -345,8 +345,8 @@ export class Simulation {
   }
 
   /**
-   * Goes back (or over) to a keyframe. The same processes must have been constructed, in order.
-   * Returns those that have parts which the keyframe lacks: it is another version's.
+   * Loads a keyframe. The same processes must have been constructed, in order. Returns those with
+   * parts that the keyframe lacks because another version saved it.
    */
   load(k: Keyframe): readonly Actor[] {
     this.#saves.close(this.#actors);
@@ -368,7 +368,7 @@ export class Simulation {
     });
   }
 
-  /** The state hash: clock, queue, chance, Links and every component's state. */
+  /** The state hash: clock, queue, random generator, Links and every component's state. */
   hash(): string {
     let h: Hash = chain(hashValue(this.#now), hashValue(this.prng.save()));
     h = chain(h, hashValue(this.#seq));
@@ -430,7 +430,7 @@ export class Simulation {
     connections.armed(key, seq);
   }
 
-  /** A retransmission timeout of a connection. */
+  /** Handles a retransmission timeout of a connection. */
   #retry(key: string, timer: number): void {
     const { connections } = this.network;
     if (connections.timer(key) !== timer) return;
@@ -457,7 +457,7 @@ export class Simulation {
     for (const u of unacked) if (u.event.root !== 0) this.#caused--;
   }
 
-  /** A machine has lost its power: what its kernel held to send again is gone. */
+  /** Drops the unsent messages of a process whose machine lost power. */
   #forgetUnsent(actor: Actor): void {
     const { connections } = this.network;
     for (const key of connections.from(actor.id)) this.#drop(connections.close(key));

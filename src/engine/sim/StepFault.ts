@@ -6,13 +6,16 @@ export interface StepFault {
   readonly event: SimEvent;
   readonly error: unknown;
   /**
-   * The component caught it, answered whoever waited, and runs on. False: the step was broken off
-   * somewhere, and its process may be in a state that it cannot leave.
+   * True when the component caught it, responded to any waiting client, and continues. False when
+   * the step was aborted, which may leave its process stuck.
    */
   readonly survived: boolean;
 }
 
-/** The oldest fault after which a simulation should not run on; undefined when there is none. */
+/**
+ * Returns the oldest fault after which a simulation should not run on; undefined when there is
+ * none.
+ */
 export function stoppingFault(faults: readonly StepFault[]): StepFault | undefined {
   return faults.length === 0 ? undefined : faults.find((f) => !f.survived);
 }

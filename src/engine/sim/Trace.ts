@@ -1,7 +1,7 @@
 import type { SimEvent } from './SimEvent.ts';
 import type { SimTime } from './time.ts';
 
-/** What a trace row tells of. */
+/** The type of a trace row. */
 export type TraceKind =
   | 'request'
   | 'response'
@@ -25,7 +25,7 @@ const KINDS: readonly TraceKind[] = [
 
 const KIND_INDEX = Object.fromEntries(KINDS.map((k, i) => [k, i])) as Record<TraceKind, number>;
 
-/** What a sender says of a message or of work done, for trace, picture and story. */
+/** A sender's description of a message or of work done, for the trace, the map and the story. */
 export interface TraceInfo {
   readonly kind: TraceKind;
   /** `POST`, `ADDED`, `MsgApp`, `Bound` …: a word of Kubernetes, or a work reason code. */
@@ -34,7 +34,7 @@ export interface TraceInfo {
   readonly object: string;
   /** HTTP code, resourceVersion, Raft index …; 0 for none. */
   readonly num?: number;
-  /** What travels, by reference; shown when a message is opened. */
+  /** The payload, by reference; shown when a message is opened. */
   readonly body?: unknown;
 }
 
@@ -73,7 +73,7 @@ class Ring {
   readonly #bodies: unknown[];
   written = 0;
   #oldest = 0;
-  /** Rows from the oldest up to here are there, also those after `written`. */
+  /** End of the stored rows, including those after `written`. */
   #newest = 0;
 
   constructor(rows: number) {
@@ -108,7 +108,7 @@ class Ring {
     if (this.written - this.#oldest > this.#n) this.#oldest = this.written - this.#n;
   }
 
-  /** Goes to when so many rows were written; what was overwritten since or never here stays lost. */
+  /** Rewinds to a row count. Rows that were overwritten or never stored stay lost. */
   rewind(written: number): void {
     this.written = written;
     if (written >= this.#oldest && written <= this.#newest) return;
@@ -152,8 +152,8 @@ export interface TraceMarks {
 }
 
 /**
- * What travelled and what was done, with causes: two rings, one for what users' commands caused,
- * one for the background. Not part of the state; a replay makes it again.
+ * Messages and work, with causes: two rings, one for the effects of users' commands, one for the
+ * background. Not part of the state; a replay makes it again.
  */
 export class Trace {
   level: TraceLevel = 'all';
@@ -183,12 +183,12 @@ export class Trace {
     return n >= ring.first && n < ring.written ? ring.row(n) : undefined;
   }
 
-  /** Marks that stand for "from now on". */
+  /** Returns the current position of both rings. */
   marks(): TraceMarks {
     return { caused: this.#caused.written, background: this.#background.written };
   }
 
-  /** Rows that a replay will write again are forgotten. `marks` is what `marks` answered then. */
+  /** Drops the rows that a replay will write again. `marks` is an earlier result of `marks()`. */
   rewind(marks: TraceMarks): void {
     this.#caused.rewind(marks.caused);
     this.#background.rewind(marks.background);

@@ -8,7 +8,7 @@ export function nextEpoch(): number {
   return ++last;
 }
 
-/** Nodes of another process come in with a snapshot: epochs up to theirs are taken. */
+/** Reserves the epochs up to `to`, for tree nodes from another process's snapshot. */
 export function raiseEpoch(to: number): void {
   last = Math.max(last, to);
 }

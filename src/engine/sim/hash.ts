@@ -29,7 +29,7 @@ function hashText(s: string): Hash {
   return { a, b };
 }
 
-/** Hash of a string; short strings (field names mostly) are remembered. */
+/** Hash of a string; short strings (field names mostly) are cached. */
 export function hashString(s: string): Hash {
   if (s.length > 40) return hashText(s);
   let h = strings.get(s);

@@ -3,7 +3,7 @@ const SQRT2 = Math.SQRT2;
 
 /**
  * Natural logarithm of a number above 0 from + − × ÷ only, so that every engine of JavaScript
- * answers the same bits (`Math.log` need not). Off by at most a few units in the last place.
+ * returns the same bits (`Math.log` need not). Off by at most a few units in the last place.
  */
 export function ln(x: number): number {
   let k = 0;

@@ -75,7 +75,7 @@ export function rfc3339Micro(t: SimTime): string {
 const PATTERN =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:[Zz]|([+-])(\d\d):(\d\d))$/;
 
-/** The number that two digits write; NaN when they are none. */
+/** Parses two digits; returns NaN for other characters. */
 function twoAt(text: string, i: number): number {
   const tens = text.charCodeAt(i) - 48;
   const ones = text.charCodeAt(i + 1) - 48;
@@ -95,7 +95,9 @@ function isPlain(text: string): boolean {
   );
 }
 
-/** Parses an RFC 3339 timestamp to microseconds since the epoch, or undefined when it is none. */
+/**
+ * Parses an RFC 3339 timestamp to microseconds since the epoch, or undefined when it is invalid.
+ */
 export function parseRfc3339(text: string): SimTime | undefined {
   if (isPlain(text)) {
     const year = twoAt(text, 0) * 100 + twoAt(text, 2);

@@ -9,10 +9,10 @@ import { PMap } from './PMap.ts';
  */
 export type StateRecord = Record<string, unknown>;
 
-/** An immutable past of a `StateRecord`. */
+/** An immutable snapshot of a `StateRecord`. */
 export type SavedState = Readonly<Record<string, unknown>>;
 
-/** What a field is now; containers answer their root. */
+/** Returns a field's current value; for a container, its root. */
 function presentOf(v: unknown): unknown {
   return v instanceof PMap || v instanceof PLog ? v.snap() : v;
 }
@@ -23,8 +23,8 @@ function isAsIn(state: StateRecord, saved: SavedState): boolean {
 }
 
 /**
- * Gives out the present of a record; containers answer their roots. `last` is a past of the same
- * record, which is given out again when nothing differs.
+ * Returns a snapshot of a record, with containers as their roots. Returns `last`, an earlier
+ * snapshot of the same record, when nothing differs.
  */
 export function saveState(state: StateRecord, last?: SavedState): SavedState {
   if (last && isAsIn(state, last)) return last;
@@ -34,8 +34,8 @@ export function saveState(state: StateRecord, last?: SavedState): SavedState {
 }
 
 /**
- * Brings a record back to a past; containers keep their identity. A field that the past does not
- * have keeps its value: another version of the engine saved it, and the process is a fresh one.
+ * Restores a record from a snapshot; containers keep their identity. A field that the snapshot
+ * lacks keeps its value: another version of the engine saved it, and the process is a fresh one.
  */
 export function loadState(state: StateRecord, saved: SavedState): void {
   for (const k in state) {

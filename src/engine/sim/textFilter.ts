@@ -1,4 +1,4 @@
-/** What a filter of lines reads and was asked. */
+/** The input and arguments of a line filter. */
 export interface FilterInput {
   readonly args: readonly string[];
   readonly stdin: string;
@@ -6,7 +6,7 @@ export interface FilterInput {
   readonly read: (name: string) => string | undefined;
 }
 
-/** What a filter says, and its exit code. */
+/** A filter's output and exit code. */
 export interface Filtered {
   readonly stdout: string;
   readonly stderr: string;

@@ -54,9 +54,9 @@ interface Own {
 }
 
 /**
- * Binds claims to volumes and says what becomes of both. Keys: `claim <namespace/name>` and
- * `volume <name>`. Nothing provisions volumes here: for a class with a provisioner it waits for an
- * external one, as upstream does. Models: pkg/controller/volume/persistentvolume
+ * Binds claims to volumes and updates their status. Keys: `claim <namespace/name>`,
+ * `volume <name>`. A class with a provisioner waits for an external one, as upstream.
+ * Models: pkg/controller/volume/persistentvolume
  */
 export class PersistentVolumeController extends Controller<Own> {
   readonly #claims: Informer<Claim>;

@@ -122,7 +122,7 @@ function filterRules(x: Plan): IptablesRule[] {
   return rules;
 }
 
-/** Packets of local Pods, or all others. */
+/** Matches packets of local Pods, or all others. */
 export function detectedSource(d: LocalDetector, not: boolean): IptablesMatch {
   const negated = not ? { not } : {};
   return d.by === 'source'

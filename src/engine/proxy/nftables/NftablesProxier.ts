@@ -68,14 +68,15 @@ const CLAIMED = [
 ];
 
 /**
- * The nftables proxier of one family: which Service wants what of the table, and what it has
- * written. A partial sync works on the Services that changed only; its transaction is what the
- * real one sends after it has walked all. Models: pkg/proxy/nftables/proxier.go
+ * The nftables proxier of one family: tracks each Service's claims on the table and what was
+ * written. A partial sync processes only changed Services; its transaction equals upstream's after
+ * a scan of all.
+ * Models: pkg/proxy/nftables/proxier.go
  */
 export class NftablesProxier {
   readonly table = new NftTable();
   readonly state = {
-    /** By Service: what the last sync took up. */
+    /** The ports of the last sync, by Service. */
     ports: new Map<string, readonly ProxiedPort[]>(),
     /** Emptied chains, and since when. */
     stale: new Map<string, number>(),
@@ -86,7 +87,7 @@ export class NftablesProxier {
   readonly #config: ProxyConfig;
   readonly #family: IPFamily;
   readonly #context: NftContext;
-  /** Who wants which element; made of the ports when only some Services are due. */
+  /** The Services that need each element; built from the ports for partial syncs. */
   #claims: Claims<NftElement> | undefined;
 
   constructor(config: ProxyConfig, family: IPFamily) {
@@ -101,13 +102,13 @@ export class NftablesProxier {
   }
 
   /**
-   * One sync at a time in microseconds. `fails`: the kernel refuses its first transaction; when that
-   * is the one with the Services, the next sync is a full one.
+   * Runs one sync at `now` (µs). With `fails` the kernel rejects its first transaction; if that is
+   * the one with the Services, the next sync is a full one.
    */
   sync(tracker: DueServices, now: number, fails = false, forced = false): NftSync {
     const asked = this.state.needsFull || forced || tracker.state.moved;
     const removal = this.#removeStale(now, fails);
-    // When the removal is what is refused, all is written anew at once.
+    // A rejected removal causes an immediate full sync.
     const full = asked || (fails && removal.length > 0);
     const refused = fails && removal.length === 0;
     const setup = full ? baseTable(this.#config, this.#family, !this.state.renewed) : [];
@@ -152,7 +153,7 @@ export class NftablesProxier {
     return work;
   }
 
-  /** Takes up all Services; an element of the table is left over unless one of them wants it. */
+  /** Processes all Services; elements that none of them needs are stale. */
   #takeAll(tracker: DueServices, work: Work): void {
     for (const set of CLAIMED) {
       for (const key of this.table.elements.get(set)?.keys() ?? []) {
@@ -171,7 +172,7 @@ export class NftablesProxier {
     }
   }
 
-  /** Takes up the Services that are due; others may want what they leave. */
+  /** Processes the changed Services; others may still need the elements that these release. */
   #takeSome(tracker: DueServices, work: Work): void {
     const claims = (this.#claims ??= this.#allClaims());
     const touched: NftElement[] = [];
@@ -203,13 +204,13 @@ export class NftablesProxier {
     return claims;
   }
 
-  /** What a Service needed at the last sync. */
+  /** Returns a Service's table entries at the last sync. */
   #madeOf(service: string): readonly NftServicePort[] {
     const ports = this.state.ports.get(service) ?? [];
     return ports.map(({ port, choice }) => nftServicePort(port, choice, this.#context));
   }
 
-  /** What a Service needs now. */
+  /** Returns a Service's current table entries. */
   #takeUp(service: string, tracker: DueServices): readonly NftServicePort[] {
     const ports = tracker.portsOf(service);
     if (ports.length > 0) this.state.ports.set(service, ports);
@@ -217,7 +218,7 @@ export class NftablesProxier {
     return this.#madeOf(service);
   }
 
-  /** Chains that are emptied: nobody needs them, but an element may have led there. */
+  /** Returns the unused chains, which are only flushed because an element may point to them. */
   #staleChains(work: Work, full: boolean): readonly string[] {
     const found = new Set<string>();
     const { chains } = this.table;
@@ -236,7 +237,7 @@ export class NftablesProxier {
     return [...(full ? sets.keys() : work.left)].filter(isStale).sort();
   }
 
-  /** What a sync sends after the fixed part, in the order of the recordings. */
+  /** Returns a sync's operations after the fixed part, in the order of the recordings. */
   #transaction(work: Work, flushed: readonly string[], full: boolean): readonly NftOp[] {
     const chains = [...work.chains].sort().flatMap((name): NftOp[] => [
       { do: 'addChain', chain: { name } },

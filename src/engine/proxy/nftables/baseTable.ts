@@ -152,14 +152,14 @@ export function nodePortIPElements(c: ProxyConfig, f: IPFamily): readonly NftEle
   return acceptingIPs(nodePortsOf(c, f));
 }
 
-/** Whom a node port serves: packets to its addresses. */
+/** Matches packets to the addresses that serve node ports. */
 function nodePortWhere(at: NodePortAddresses, f: IPFamily): NftPart {
   if (!at.all) return { is: 'inSet', side: 'daddr', set: NODE_PORT_IPS.name };
   const ranges = [f === 'IPv6' ? '::1' : '127.0.0.0/8'];
   return { is: 'address', side: 'daddr', ranges, not: true, braces: false };
 }
 
-/** Packets of local Pods, or all others. */
+/** Matches packets of local Pods, or all others. */
 export function detectedBy(d: LocalDetector, not: boolean): NftPart {
   if (d.by === 'interface') return { is: 'in', name: d.name.replace(/\+$/, '*'), not };
   return { is: 'address', side: 'saddr', ranges: [d.cidr], not, braces: false };
@@ -225,8 +225,9 @@ function masqueradeRule(c: ProxyConfig, f: IPFamily): readonly NftOp[] {
 }
 
 /**
- * What a full sync sends before the Services: table, base chains, fixed chains, sets, maps and
- * their rules. Models: pkg/proxy/nftables/proxier.go setupNFTables
+ * Returns the operations of a full sync before the Services: table, base chains, fixed chains,
+ * sets, maps and their rules.
+ * Models: pkg/proxy/nftables/proxier.go setupNFTables
  */
 export function baseTable(c: ProxyConfig, f: IPFamily, first: boolean): readonly NftOp[] {
   const at = nodePortsOf(c, f);

@@ -42,12 +42,12 @@ export function nftEndpointNames(
   return { chain: `endpoint-${n}`, affinity: `affinity-${n}` };
 }
 
-/** A chain that belongs to a Service port: only those have a slash in their names. */
+/** Whether a chain belongs to a Service port: only those have a slash in their names. */
 export function isNftServiceChain(name: string): boolean {
   return name.includes('/');
 }
 
-/** A set that remembers who was sent to an endpoint. */
+/** Whether a set records an endpoint's clients for session affinity. */
 export function isAffinitySet(name: string): boolean {
   return name.startsWith('affinity-');
 }

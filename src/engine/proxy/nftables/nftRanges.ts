@@ -55,8 +55,8 @@ function intervalText(i: Interval, six: boolean): string {
 }
 
 /**
- * Ranges as the kernel keeps and `nft list` shows them: in order, joined where they touch. What was
- * given as a set stays one, whatever is left of it.
+ * Formats ranges as the kernel stores and `nft list` prints them: sorted and merged. A set is
+ * printed as a set even when only one range remains.
  */
 export function rangesText(ranges: readonly string[]): string {
   const six = ranges.some((r) => r.includes(':'));

@@ -10,7 +10,7 @@ import type {
   NftVerdict,
 } from './NftRule.ts';
 
-/** `ip` or `ip6`: the table's family, and the header that its rules look at. */
+/** `ip` or `ip6`: the table's family, and the header that its rules match. */
 export function nftFamily(f: IPFamily): 'ip' | 'ip6' {
   return f === 'IPv6' ? 'ip6' : 'ip';
 }
@@ -21,7 +21,7 @@ function hex(bits: number): string {
 
 function addresses(p: Extract<NftPart, { is: 'address' }>, ip: string): string {
   const not = p.not ? '!= ' : '';
-  // Refused sources are a set of kube-proxy's library, the Services' ranges a text of its own.
+  // Upstream's library joins denied sources; kube-proxy joins the Services' ranges itself.
   const ranges = p.ranges.join(p.not ? ' , ' : ',');
   return `${ip} ${p.side} ${not}${p.braces ? `{ ${ranges} }` : ranges}`;
 }

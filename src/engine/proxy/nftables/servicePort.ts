@@ -14,16 +14,16 @@ import { nftEndpointNames, nftServiceNames } from './nftNames.ts';
 import type { NftElement, NftPart, NftRule, NftSetSpec, NftVerdict } from './NftRule.ts';
 import { nftRule } from './NftRule.ts';
 
-/** What the chains of all Service ports of a proxier have in common. */
+/** The settings shared by the chains of all Service ports of a proxier. */
 export interface NftContext {
   readonly local: LocalDetector | undefined;
   readonly masqueradeBits: number;
   readonly nodeIP: string;
-  /** Whose endpoints may talk to themselves. */
+  /** The node whose endpoints get hairpin elements. */
   readonly nodeName: string;
 }
 
-/** What one Service port needs of the table. */
+/** The table entries that one Service port needs. */
 export interface NftServicePort {
   readonly chains: readonly string[];
   /** Affinity sets. */
@@ -64,7 +64,7 @@ function planOf(p: ServicePortInfo, choice: EndpointChoice, context: NftContext)
 const DROP: NftVerdict = { drop: true };
 const REFUSE: NftVerdict = { goto: REJECT_CHAIN };
 
-/** Elements of external ways in: external and load balancer addresses, and the node port. */
+/** Returns the elements for external IPs, load balancer addresses and the node port. */
 function externalElements(x: Plan): readonly NftElement[] {
   const { p, names, choice } = x;
   const way: NftVerdict = { goto: names.external };
@@ -91,7 +91,7 @@ function externalElements(x: Plan): readonly NftElement[] {
   return elements;
 }
 
-/** Endpoints of a node that may talk to themselves; without a node's name none. */
+/** Returns the hairpin elements of a node's endpoints; none without a node name. */
 export function hairpinElements(
   p: ServicePortInfo,
   { reachable }: EndpointChoice,
@@ -121,7 +121,7 @@ function elementsOf(x: Plan): readonly NftElement[] {
   ];
 }
 
-/** Rules for packets that come in by an external way. */
+/** Returns the rules for external traffic. */
 function externalRules(x: Plan): readonly NftRule[] {
   const { p, names, context } = x;
   if (!x.usesExternal) return [];
@@ -152,7 +152,7 @@ function firewallRules(x: Plan): readonly NftRule[] {
   return [nftRule(names.firewall, [outside, { is: 'drop' }])];
 }
 
-/** From a Service's chain to its endpoints. */
+/** Returns the rules from a Service's chain to its endpoints. */
 function balanceRules(x: Plan, chain: string, to: readonly EndpointInfo[]): readonly NftRule[] {
   const { p } = x;
   if (p.affinitySeconds === 0) {
@@ -185,7 +185,10 @@ function endpointRules(x: Plan): readonly NftRule[] {
   });
 }
 
-/** All that a Service port needs. Models: pkg/proxy/nftables/proxier.go syncProxyRules */
+/**
+ * Returns all table entries that a Service port needs.
+ * Models: pkg/proxy/nftables/proxier.go syncProxyRules
+ */
 export function nftServicePort(
   p: ServicePortInfo,
   choice: EndpointChoice,

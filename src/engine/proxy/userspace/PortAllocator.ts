@@ -1,7 +1,7 @@
 import type { PMap } from '../../sim/PMap.ts';
 import type { Draw } from './RoundRobin.ts';
 
-/** Ports that Linux gives to those who ask for none: net.ipv4.ip_local_port_range. */
+/** Linux's ephemeral ports: net.ipv4.ip_local_port_range. */
 const EPHEMERAL = { base: 32_768, size: 28_232 } as const;
 
 /** A range of ports. */
@@ -23,7 +23,7 @@ export class PortAllocator {
     this.#range = range;
   }
 
-  /** A free port; undefined when none is left. */
+  /** Returns a free port; undefined when none is left. */
   allocate(draw: Draw): number | undefined {
     const { base, size } = this.#range;
     if (this.#used.size >= size) return undefined;

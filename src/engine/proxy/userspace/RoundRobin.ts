@@ -3,7 +3,7 @@ import type { Balanced } from './userspaceState.ts';
 
 const MICROS = 1_000_000;
 
-/** Used until a Service says otherwise, and kept when its endpoints were known first. */
+/** Default affinity time. It also stays in effect when the endpoints arrive before the Service. */
 const TTL_SECONDS = 10_800;
 
 const NEW: Balanced = {
@@ -44,7 +44,7 @@ export class RoundRobin {
     this.state = state;
   }
 
-  /** A Service port is there. The time of an entry that exists already does not change. */
+  /** Registers a Service port. An existing entry keeps its TTL. */
   setService(name: string, sticky: boolean, ttlSeconds: number): void {
     const old = this.state.services.get(name);
     const ttl = ttlSeconds === 0 ? TTL_SECONDS : ttlSeconds;
@@ -55,7 +55,7 @@ export class RoundRobin {
     this.state.services.delete(name);
   }
 
-  /** The ready endpoints of a port. When their set changed they are shuffled anew. */
+  /** Sets a port's ready endpoints, and shuffles them when the set changed. */
   setEndpoints(name: string, endpoints: readonly string[], draw: Draw): void {
     const old = this.state.services.get(name) ?? NEW;
     if (sameSet(old.endpoints, endpoints)) return;
@@ -70,8 +70,8 @@ export class RoundRobin {
   }
 
   /**
-   * The endpoint of a new connection of a client at a time in microseconds; undefined when there
-   * is none. `reset`: the client's last one did not answer.
+   * Returns the endpoint for a client's new connection at `now` (µs), or undefined without
+   * endpoints. `reset` is true when the client's last endpoint did not respond.
    */
   next(name: string, client: string, now: number, reset: boolean): string | undefined {
     const s = this.state.services.get(name);
@@ -85,7 +85,7 @@ export class RoundRobin {
     return endpoint;
   }
 
-  /** Forgets clients that were away for too long: at every sync. */
+  /** Removes expired affinity entries; called at every sync. */
   forgetStale(name: string, now: number): void {
     const s = this.state.services.get(name);
     if (!s) return;

@@ -21,11 +21,11 @@ export interface SocketEdit {
   readonly open: boolean;
 }
 
-/** One sync: rules and sockets that were made or removed, and how many rules were looked for. */
+/** One sync: rules and sockets that were made or removed, and how many rules were checked. */
 export interface UserspaceSync {
   readonly calls: readonly RuleEdit[];
   readonly sockets: readonly SocketEdit[];
-  /** `iptables -C` runs: every sync looks for every rule of every Service. */
+  /** `iptables -C` runs: every sync checks every rule of every Service. */
   readonly checks: number;
 }
 
@@ -52,8 +52,8 @@ function sameConfig(x: ServicePortInfo, y: ServicePortInfo): boolean {
 /**
  * The userspace proxier, which 1.26 removed: a port of the node for every Service port, rules that
  * lead there, and a process that accepts, dials an endpoint and copies. IPv4 only; SCTP is not
- * served. It knows neither traffic policies, hints nor leaving endpoints: all ready endpoints
- * serve. Models: pkg/proxy/userspace, as of 1.25
+ * served. It ignores traffic policies, hints and terminating endpoints: all ready endpoints serve.
+ * Models: pkg/proxy/userspace, as of 1.25
  */
 export class UserspaceProxier {
   readonly balancer: RoundRobin;
@@ -72,8 +72,9 @@ export class UserspaceProxier {
   }
 
   /**
-   * The process starts: it knows nothing, and empties the chains that one before it left among the
-   * node's tables, for their ports are closed. Models: iptablesFlush
+   * Resets the state at process start, and flushes the chains of the previous process, whose ports
+   * are closed.
+   * Models: iptablesFlush
    */
   restart(tables: IptablesKernel): void {
     const { services, names, listeners, sockets, balanced, usedPorts } = this.state;
@@ -84,7 +85,7 @@ export class UserspaceProxier {
     this.state.tables = emptied;
   }
 
-  /** One sync at a time in microseconds; `draw` decides ports and the order of endpoints. */
+  /** Runs one sync at `now` (µs); `draw` chooses ports and the order of endpoints. */
   sync(changes: ChangedServices, now: number, draw: Draw): UserspaceSync {
     const edits: Edits = { calls: [], sockets: [] };
     this.#ensureJumps();
@@ -94,7 +95,7 @@ export class UserspaceProxier {
     return { ...edits, checks: PORTAL_JUMPS.length + this.state.rules };
   }
 
-  /** Endpoints changed: the balancer takes them at once, no rule knows of them. */
+  /** Passes changed endpoints to the balancer at once; no rule contains endpoints. */
   setEndpoints(ports: readonly ProxiedPort[], draw: Draw): void {
     for (const { port, endpoints } of ports) {
       if (!this.state.services.has(port.name)) continue;

@@ -21,7 +21,7 @@ const LAST: readonly IptablesMatch[] = [
   comment('handle service NodePorts; NOTE: this must be the last rule in the chain'),
 ];
 
-/** A jump that is made sure of, at the head of its chain or at its end. */
+/** A jump that is ensured, at the head of its chain or at its end. */
 export interface PortalJump extends BuiltInJump {
   readonly at: 'head' | 'end';
 }
@@ -64,7 +64,7 @@ interface Portal {
 const NOT_BRIDGED: IptablesMatch = { is: 'notBridged' };
 const HERE: IptablesMatch = { is: 'local', side: 'dst' };
 
-/** What all rules of a Service port begin with. */
+/** Returns the matches that all rules of a Service port begin with. */
 function common(p: ServicePortInfo, port: number, ip: string): readonly IptablesMatch[] {
   const cidr = ip.includes(':') ? `${ip}/128` : `${ip}/32`;
   return [
@@ -77,8 +77,8 @@ function common(p: ServicePortInfo, port: number, ip: string): readonly Iptables
 
 /**
  * The rules that lead a Service port's packets into kube-proxy itself: from Pods by REDIRECT, from
- * the node by DNAT to its own address. They have no endpoints in them, and stand also when there
- * is none. Models: pkg/proxy/userspace/proxier.go openPortal, as of 1.25
+ * the node by DNAT to its own address. They contain no endpoints, and exist even without any.
+ * Models: pkg/proxy/userspace/proxier.go openPortal, as of 1.25
  */
 export function portalRules(
   p: ServicePortInfo,

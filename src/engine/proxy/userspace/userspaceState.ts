@@ -9,18 +9,18 @@ export interface UserspaceService {
   readonly port: ServicePortInfo;
   readonly proxyPort: number;
   readonly rules: readonly PortalRule[];
-  /** Sockets that keep addresses and ports of the node from others: `IP:port/protocol`. */
+  /** Sockets that reserve addresses and ports of the node: `IP:port/protocol`. */
   readonly sockets: readonly string[];
 }
 
-/** Who was sent where, for session affinity. */
+/** A client's endpoint, for session affinity. */
 interface Client {
   readonly endpoint: string;
   /** Microseconds. */
   readonly lastUsed: number;
 }
 
-/** What the balancer knows of a Service port. */
+/** The balancer's state for a Service port. */
 export interface Balanced {
   /** `IP:port`, shuffled. */
   readonly endpoints: readonly string[];
@@ -31,7 +31,7 @@ export interface Balanced {
   readonly clients: Readonly<Record<string, Client>>;
 }
 
-/** What the userspace proxier keeps. Its code comes only when a visitor chooses that mode. */
+/** Returns the initial state of the userspace proxier. */
 export function userspaceState() {
   return {
     /** By name of the Service port. */

@@ -11,17 +11,17 @@ import { transactionText } from '../nftables/nftText.ts';
 import { UserspaceProxier } from '../userspace/UserspaceProxier.ts';
 import { PortsInForce } from '../model/PortsInForce.ts';
 
-/** A sync of a mode, by what it went by. */
+/** The inputs of a completed sync. */
 export interface SyncDone {
   readonly mode: 'iptables' | 'ipvs' | 'nftables' | 'userspace';
-  /** Ports whose rules stood before; none: the kernel had no rules of this mode. */
+  /** The ports before the sync; empty when the kernel had no rules of this mode. */
   readonly before: readonly ProxiedPort[];
   readonly ports: readonly ProxiedPort[];
   /** Services whose rules were due; undefined: all of them. */
   readonly changed?: readonly string[] | undefined;
 }
 
-/** How much a sync hands over. */
+/** The size of a sync's output. */
 export interface Written {
   /** Lines and bytes of the input of `iptables-restore` or `nft`. */
   readonly lines: number;
@@ -30,7 +30,7 @@ export interface Written {
   readonly calls: number;
 }
 
-/** A cluster is large above so many endpoints. */
+/** Number of endpoints above which a cluster counts as large. */
 const LARGE = 1000;
 
 function sizeOf(texts: readonly string[], calls = 0): Written {
@@ -112,7 +112,7 @@ const BY_MODE: Readonly<Record<SyncDone['mode'], (s: SyncDone, c: ProxyConfig) =
   userspace: byUserspace,
 };
 
-/** How much a sync writes: the proxier of its mode does it again on a kernel of its own. */
+/** Measures a sync's output by repeating it on a scratch kernel. */
 export function writtenBySync(s: SyncDone, config: ProxyConfig): Written {
   return BY_MODE[s.mode](s, config);
 }

@@ -14,7 +14,7 @@ function textOf(terms: readonly AffinityTerm[]): string {
     .join('&');
 }
 
-/** Equal for Pods whose terms say the same. */
+/** Returns a key that is equal for Pods with equal terms. */
 function signature(t: PodTerms): string {
   const lists = [t.requiredAffinity, t.requiredAntiAffinity];
   return [...lists, t.preferredAffinity, t.preferredAntiAffinity].map(textOf).join('#');
@@ -45,8 +45,8 @@ class Group implements AffinityGroup {
 }
 
 /**
- * Pods with affinity or anti-affinity, grouped by what their terms say: Pods of one template are
- * asked once, not one by one. Derived.
+ * Pods with affinity or anti-affinity, grouped by their terms, so that the Pods of one template are
+ * evaluated once. Derived.
  */
 export class AffinityIndex {
   readonly #groups = new Map<string, Group>();
@@ -61,7 +61,7 @@ export class AffinityIndex {
     this.#groups.clear();
   }
 
-  /** A Pod came to a node with these labels, or left it. */
+  /** Counts a Pod that was added to or removed from a node with these labels. */
   count(labels: Labels, p: PodInfo, sign: 1 | -1): void {
     if (!p.withAffinity) return;
     let key = this.#signatures.get(p.terms);

@@ -22,7 +22,8 @@ export interface ImageSizes {
 /**
  * Nodes with the Pods on them, changed one Pod and one node at a time. A cycle runs within one
  * step, so the cache is its own snapshot. Pods of nodes that are not known (yet) are kept aside.
- * Derived: rebuilt from what the Scheduler remembers. Models: pkg/scheduler/backend/cache
+ * Derived: rebuilt from the Scheduler's state.
+ * Models: pkg/scheduler/backend/cache
  */
 export class Cache implements Snapshot {
   readonly #nodes = new Map<string, NodeInfo>();
@@ -34,19 +35,19 @@ export class Cache implements Snapshot {
   readonly #claims = new Map<string, number>();
   readonly #images = new Map<string, { readonly size: number; nodes: number }>();
   readonly #sizes: ImageSizes;
-  /** Names of nodes that this copy has changed; undefined: it is no copy, all are its own. */
+  /** Names of the nodes that this fork has copied; undefined when the cache is not a fork. */
   #owned: Set<string> | undefined;
   #list: readonly NodeInfo[] | undefined;
 
-  /** `sizes` and `zones` outlive the cache: they hold what depends on who came first. */
+  /** `sizes` and `zones` outlive the cache, because they depend on insertion order. */
   constructor(sizes: ImageSizes, zones: ZoneStore) {
     this.#sizes = sizes;
     this.#tree = new NodeTree(zones);
   }
 
   /**
-   * A copy on which anything may be tried. Nodes are shared until the copy changes them, so it
-   * costs little; counts are made anew when they are asked for.
+   * Returns a copy for experiments. It is cheap: nodes are copied on write, and counts are
+   * recomputed on demand.
    */
   fork(): Cache {
     const sizes = new Map([...this.#images].map(([name, i]) => [name, i.size]));
@@ -63,7 +64,7 @@ export class Cache implements Snapshot {
     return c;
   }
 
-  /** The node to change: of a copy, its own version. */
+  /** Returns a node for modification; a fork copies it first. */
   #own(name: string): NodeInfo | undefined {
     const n = this.#nodes.get(name);
     if (!n || !this.#owned || this.#owned.has(name)) return n;
@@ -115,7 +116,7 @@ export class Cache implements Snapshot {
     this.#list = undefined;
   }
 
-  /** Adds a node or takes its new version. */
+  /** Adds or updates a node. */
   setNode(node: Node): void {
     const name = node.metadata?.name ?? '';
     const had = this.#own(name);
@@ -167,7 +168,7 @@ export class Cache implements Snapshot {
     }
   }
 
-  /** Takes a Pod away; answers the Pod that moved into its place, if any. */
+  /** Removes a Pod; returns the Pod that moved into its place, if any. */
   removePod(p: PodInfo, node: string): PodInfo | undefined {
     const n = this.#own(node);
     if (n) return this.#take(n, p);
@@ -186,7 +187,7 @@ export class Cache implements Snapshot {
     for (const t of this.#domains.values()) t.add(labels, sign);
   }
 
-  /** A node's labels changed: its Pods count in other domains. */
+  /** Moves a node's Pods to other topology domains after its labels changed. */
   #relabel(n: NodeInfo, before: Labels): void {
     for (const p of n.pods) {
       this.#count(n, before, p, -1);

@@ -18,7 +18,7 @@ export interface Zone {
   readonly names: readonly string[];
 }
 
-/** Where zones are kept. */
+/** Storage for zones. */
 export interface ZoneStore {
   get(zone: string): Zone | undefined;
   set(zone: string, z: Zone): void;
@@ -27,7 +27,7 @@ export interface ZoneStore {
 }
 
 /**
- * Nodes by zone. Listed, the zones take turns: the first of each, then the second.
+ * Nodes by zone, listed round-robin: the first node of each zone, then the second.
  * Models: pkg/scheduler/backend/cache/node_tree.go
  */
 export class NodeTree {

@@ -2,7 +2,7 @@ import type { PMap } from '../../sim/PMap.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import type { Cache } from './Cache.ts';
 
-/** Where a Pod counts, as plain data. */
+/** A Pod's placement on a node, as plain data. */
 export interface Placement {
   readonly uid: string;
   readonly node: string;
@@ -22,7 +22,7 @@ export class PodPlacements {
   readonly #nextSlot: () => number;
   readonly #infos = new Map<string, PodInfo>();
 
-  /** `nextSlot` answers numbers that rise. */
+  /** `nextSlot` returns increasing numbers. */
   constructor(store: PMap<string, Placement>, cache: Cache, nextSlot: () => number) {
     this.#store = store;
     this.#cache = cache;
@@ -37,7 +37,7 @@ export class PodPlacements {
     return this.#store.get(key)?.assumed === true;
   }
 
-  /** Puts a Pod on a node, or its new version in the old one's stead (then it comes last). */
+  /** Adds a Pod to a node, or replaces its old version; either way it comes last. */
   put(p: PodInfo, node: string, assumed: boolean): void {
     this.remove(p.key);
     this.#store.set(p.key, { uid: p.uid, node, slot: this.#nextSlot(), assumed });
@@ -56,7 +56,7 @@ export class PodPlacements {
     return at;
   }
 
-  /** The Pod as it counts. */
+  /** Returns the version of the Pod that is in the cache. */
   info(key: string): PodInfo | undefined {
     return this.#infos.get(key);
   }
@@ -66,7 +66,7 @@ export class PodPlacements {
     this.#infos.clear();
   }
 
-  /** Fills the cache anew; nodes must be there. */
+  /** Refills the cache with Pods; the nodes must already be in it. */
   rebuild(pod: (key: string) => PodInfo | undefined): void {
     this.#infos.clear();
     const all: { readonly key: string; readonly at: Placement }[] = [];

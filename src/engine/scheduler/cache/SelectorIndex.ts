@@ -4,7 +4,7 @@ import type { Labels, Selector } from '../framework/Selector.ts';
 import type { SelectorTally } from '../framework/TopologyTally.ts';
 import { TopologyTally } from '../framework/TopologyTally.ts';
 
-/** Selectors kept at a time; those that were not asked for longest go first. */
+/** Maximum number of cached selectors; the least recently used is evicted first. */
 const MAX_TALLIES = 64;
 
 class Tally implements SelectorTally {
@@ -64,8 +64,8 @@ class Tally implements SelectorTally {
 }
 
 /**
- * Counts of the Pods that selectors mean, kept up while Pods come and go, so that a cycle need not
- * look at every Pod. Derived; a selector is counted when it is first asked for.
+ * Counts of the Pods that match each selector, updated incrementally, so that a cycle need not scan
+ * all Pods. Derived; a selector is counted on first use.
  */
 export class SelectorIndex {
   readonly #tallies = new Map<string, Tally>();
@@ -103,7 +103,7 @@ export class SelectorIndex {
     if (oldest !== undefined) this.#tallies.delete(oldest);
   }
 
-  /** A Pod came to a node with these labels, or left it. */
+  /** Counts a Pod that was added to or removed from a node with these labels. */
   count(n: NodeInfo, labels: Labels, p: PodInfo, sign: 1 | -1): void {
     for (const t of this.#tallies.values()) t.count(n, labels, p, sign);
   }

@@ -6,7 +6,7 @@ export interface PluginRef {
   readonly weight?: number;
 }
 
-/** What a profile switches on and off at a point; `*` disables all defaults. */
+/** The plugins that a profile enables and disables at a point; `*` disables all defaults. */
 export interface PluginSet {
   readonly enabled?: readonly PluginRef[];
   readonly disabled?: readonly { readonly name: string }[];
@@ -34,7 +34,7 @@ export interface KubeSchedulerConfiguration {
 
 const DEFAULT_SCHEDULER_NAME = 'default-scheduler';
 
-/** What kube-scheduler runs with when nobody says otherwise. */
+/** kube-scheduler's default configuration. */
 export const DEFAULT_CONFIGURATION: KubeSchedulerConfiguration = {
   profiles: [{ schedulerName: DEFAULT_SCHEDULER_NAME }],
   percentageOfNodesToScore: 0,

@@ -7,7 +7,7 @@ import type { Point } from './registry.ts';
 import { REGISTRY } from './registry.ts';
 import { filtersAfter, preScoresFor } from './unprepared.ts';
 
-/** Defaults with a profile's own set over them. Models: default_plugins.go mergePluginSet */
+/** Merges a profile's plugin set into the defaults. Models: default_plugins.go mergePluginSet */
 function merged(defaults: readonly PluginRef[], custom: PluginSet | undefined): PluginRef[] {
   const disabled = new Set((custom?.disabled ?? []).map((d) => d.name));
   const enabled = custom?.enabled ?? [];

@@ -3,7 +3,7 @@ import { DEFAULT_CONFIGURATION } from './KubeSchedulerConfiguration.ts';
 import { DEFAULT_ARGS } from './pluginArgs.ts';
 import { validateConfiguration } from './validateConfiguration.ts';
 
-/** What a value must look like; an object's fields, or the elements of a list. */
+/** The expected type of a value: a scalar, an object's fields, or a list's elements. */
 type Shape = 'string' | 'int' | 'bool' | 'any' | Fields | readonly [Shape];
 interface Fields {
   readonly [field: string]: Shape;
@@ -110,7 +110,7 @@ function withArgs(p: Profile): Profile {
   return { ...p, ...(pluginConfig ? { pluginConfig } : {}) };
 }
 
-/** A configuration that was read, or its mistakes in upstream's words. */
+/** A parsed configuration, or its errors with upstream's messages. */
 export interface ReadConfiguration {
   readonly configuration: KubeSchedulerConfiguration | undefined;
   readonly mistakes: readonly string[];

@@ -1,7 +1,7 @@
 import type { Plugin } from '../framework/Plugin.ts';
 import { errorStatus } from '../framework/PluginStatus.ts';
 
-/** How plugins complain that their first step has left nothing; the others do without it. */
+/** Errors of plugins whose PreFilter or PreScore state is missing; other plugins need none. */
 const FILTERS: Readonly<Record<string, string>> = {
   InterPodAffinity: 'error reading "PreFilterInterPodAffinity" from cycleState: not found',
   NodeDeclaredFeatures: 'error reading "PreFilterNodeDeclaredFeatures" from cycle-state: not found',

@@ -115,7 +115,7 @@ function spread(path: string, a: PodTopologySpreadArgs): string[] {
   return out;
 }
 
-/** Mistakes of a plugin's arguments. Models: apis/config/validation/validation_pluginargs.go */
+/** Validates a plugin's arguments. Models: apis/config/validation/validation_pluginargs.go */
 export function validateArgs(path: string, plugin: string, args: unknown): readonly string[] {
   switch (plugin) {
     case 'DefaultPreemption':

@@ -57,7 +57,7 @@ function queueSort(p: Profile): string {
 }
 
 /**
- * Mistakes of a configuration in upstream's words; empty: it can be used.
+ * Returns a configuration's errors with upstream's messages; empty when it is valid.
  * Models: pkg/scheduler/apis/config/validation/validation.go
  */
 export function validateConfiguration(c: KubeSchedulerConfiguration): readonly string[] {

@@ -19,7 +19,7 @@ export interface AffinityTerm {
   readonly namespaceSelector: Selector;
 }
 
-/** A wish with its weight. */
+/** A preferred term with its weight. */
 export interface WeightedAffinityTerm extends AffinityTerm {
   readonly weight: number;
 }
@@ -35,7 +35,7 @@ function parseAffinityTerm(namespace: string, t: PodAffinityTerm): AffinityTerm 
   };
 }
 
-/** Whether a term means a Pod. `namespaceLabels` are those of the Pod's namespace. */
+/** Whether a term matches a Pod. `namespaceLabels` are those of the Pod's namespace. */
 export function termMeans(
   t: AffinityTerm,
   pod: { readonly namespace: string; readonly labels: Labels },
@@ -45,7 +45,7 @@ export function termMeans(
   return near && t.selector.matches(pod.labels);
 }
 
-/** Whether all terms mean a Pod; false without terms. Models: podMatchesAllAffinityTerms */
+/** Whether all terms match a Pod; false without terms. Models: podMatchesAllAffinityTerms */
 export function allTermsMean(
   terms: readonly AffinityTerm[],
   pod: { readonly namespace: string; readonly labels: Labels },

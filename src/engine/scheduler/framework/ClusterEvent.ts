@@ -1,4 +1,4 @@
-/** What happened to an object, as bits in upstream's order. Models: kube-scheduler types.go */
+/** Types of change to an object, as bits in upstream's order. Models: kube-scheduler types.go */
 export const ACTION = {
   Add: 1,
   Delete: 2,
@@ -38,7 +38,7 @@ export type EventResource =
   | 'resource.k8s.io/ResourceSlice'
   | '*';
 
-/** A change that queueing hints are asked about. Models: kube-scheduler types.go ClusterEvent */
+/** A change that is passed to queueing hints. Models: kube-scheduler types.go ClusterEvent */
 export interface ClusterEvent {
   readonly resource: EventResource;
   readonly action: number;
@@ -46,7 +46,7 @@ export interface ClusterEvent {
   readonly label?: string;
 }
 
-/** Everything, at the flush of unschedulable Pods. */
+/** The wildcard event for the flush of unschedulable Pods. */
 export const UNSCHEDULABLE_TIMEOUT: ClusterEvent = {
   resource: '*',
   action: ACTION.All,
@@ -76,7 +76,7 @@ export function eventLabel(e: ClusterEvent): string {
   return e.label ?? `${e.resource}${actionNames(e.action).join('|')}`;
 }
 
-/** Concerns everything. Models: ClusterEventIsWildCard */
+/** Whether an event matches all resources and actions. Models: ClusterEventIsWildCard */
 export function isWildCard(e: ClusterEvent): boolean {
   return e.resource === '*' && e.action === ACTION.All;
 }

@@ -2,7 +2,7 @@ interface Cloneable {
   clone?(): object;
 }
 
-/** Name of what a plugin keeps, with its type. */
+/** The typed key of a plugin's data. */
 export interface CycleKey<T extends object> {
   readonly name: string;
   /** Carries the type; never set. */
@@ -15,15 +15,15 @@ export function cycleKey<T extends object>(name: string): CycleKey<T> {
 }
 
 /**
- * Memory of one attempt to schedule one Pod: what plugins computed in PreFilter and PreScore.
- * Data with a `clone` is copied with the state; other data is never changed by tries.
+ * State of one attempt to schedule one Pod: what plugins computed in PreFilter and PreScore. Data
+ * with a `clone` is copied with the state; other data is never changed by dry runs.
  * Models: pkg/scheduler/framework/cycle_state.go
  */
 export class CycleState {
   readonly #data = new Map<string, object>();
-  /** Plugins whose PreFilter answered Skip. */
+  /** Plugins whose PreFilter returned Skip. */
   skipFilter: ReadonlySet<string> = new Set();
-  /** Plugins whose PreScore answered Skip. */
+  /** Plugins whose PreScore returned Skip. */
   skipScore: ReadonlySet<string> = new Set();
 
   write<T extends object>(key: CycleKey<T>, data: T): void {

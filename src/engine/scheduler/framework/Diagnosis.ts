@@ -6,7 +6,7 @@ const NOTE_LIMIT = 1024;
 /** Why nodes were refused. Models: pkg/scheduler/framework/types.go Diagnosis */
 export class Diagnosis {
   readonly statuses = new Map<string, PluginStatus>();
-  /** Status of the nodes that stand not in `statuses`. */
+  /** Status of the nodes that are not in `statuses`. */
   absent: PluginStatus = {
     plugin: '',
     code: 'UnschedulableAndUnresolvable',
@@ -16,13 +16,13 @@ export class Diagnosis {
   preFilterMessage = '';
   postFilterMessage = '';
 
-  /** Remembers the refusal of a node and who must be asked before the Pod is tried again. */
+  /** Records a node's rejection, and the plugin whose events may requeue the Pod. */
   refuse(node: string, s: PluginStatus): void {
     this.statuses.set(node, s);
     this.blame(s);
   }
 
-  /** Events of this plugin may wake the Pod. Models: Diagnosis.AddPluginStatus */
+  /** Records a plugin whose events may requeue the Pod. Models: Diagnosis.AddPluginStatus */
   blame(s: PluginStatus): void {
     if (s.plugin !== '' && s.code !== 'Error') this.unschedulablePlugins.add(s.plugin);
   }
@@ -41,7 +41,7 @@ function histogram(d: Diagnosis, nodes: number): string[] {
   return [...counts].map(([reason, n]) => `${n} ${reason}`).sort();
 }
 
-/** The sentence of FailedScheduling. Models: pkg/scheduler/framework/types.go FitError.Error */
+/** Returns the FailedScheduling message. Models: pkg/scheduler/framework/types.go FitError.Error */
 export function fitError(d: Diagnosis, nodes: number): string {
   let text = `0/${nodes} nodes are available:`;
   if (d.preFilterMessage !== '') text += ` ${d.preFilterMessage}.`;

@@ -32,11 +32,11 @@ export interface PluginScores {
   readonly plugin: string;
   readonly weight: number;
   readonly raw: readonly number[];
-  /** 0 … 100; what counts is this × weight. */
+  /** 0 … 100; multiplied by the weight for the total. */
   readonly normalized: readonly number[];
 }
 
-/** What all PreFilters came to. */
+/** The combined result of all PreFilters. */
 export interface PreFilterOutcome {
   readonly status: PluginStatus | undefined;
   /** Nodes the Pod is restricted to; undefined: all. */
@@ -78,7 +78,7 @@ export class Framework {
     this.percentageOfNodesToScore = percentageOfNodesToScore;
   }
 
-  /** First refusal of an entrance into activeQ. */
+  /** Runs the PreEnqueue plugins; returns the first rejection. */
   runPreEnqueue(pod: PodInfo): PluginStatus | undefined {
     for (const p of this.points.preEnqueue) {
       const s = p.preEnqueue?.(pod);
@@ -126,12 +126,12 @@ export class Framework {
     }
   }
 
-  /** Filters that this cycle asks. */
+  /** Returns the filters that this cycle does not skip. */
   activeFilters(cycle: CycleState): readonly Plugin[] {
     return this.points.filter.filter((p) => !cycle.skipFilter.has(p.name));
   }
 
-  /** First refusal of a node, nominated Pods left aside. */
+  /** Returns a node's first rejection, ignoring nominated Pods. */
   runFilters(
     cycle: CycleState,
     pod: PodInfo,
@@ -146,8 +146,9 @@ export class Framework {
   }
 
   /**
-   * First refusal of a node, with Pods of equal or higher priority that are nominated to it and
-   * without them: both must pass. Models: RunFilterPluginsWithNominatedPods
+   * Returns the first rejection of a node, with Pods of equal or higher priority that are nominated
+   * to it and without them: both must pass.
+   * Models: RunFilterPluginsWithNominatedPods
    */
   runFiltersWithNominated(
     cycle: CycleState,
@@ -186,7 +187,7 @@ export class Framework {
     return undefined;
   }
 
-  /** Scores of all plugins that have something to say. */
+  /** Runs all Score plugins that are not skipped. */
   runScore(cycle: CycleState, pod: PodInfo, nodes: readonly NodeInfo[]): readonly PluginScores[] {
     const out: PluginScores[] = [];
     for (const { plugin, weight } of this.points.score) {
@@ -203,7 +204,7 @@ export class Framework {
     return out;
   }
 
-  /** Reserves for a Pod; on a refusal everything is given back. */
+  /** Runs the Reserve plugins; releases all reservations after a rejection. */
   runReserve(cycle: CycleState, pod: PodInfo, node: string): PluginStatus | undefined {
     for (const p of this.points.reserve) {
       const s = p.reserve?.(cycle, pod, node);
@@ -223,7 +224,7 @@ export class Framework {
     return this.points.postFilter.includes(name);
   }
 
-  /** An empty memory for one attempt. */
+  /** Returns an empty state for one attempt. */
   newCycle(): CycleState {
     return new CycleState();
   }

@@ -3,7 +3,7 @@ import type { NodeSelectorTerm } from '../../api/core/pod/fields.ts';
 import type { ResourceList } from './Resource.ts';
 import type { Labels } from './Selector.ts';
 
-/** What the scheduler reads of a PersistentVolumeClaim. */
+/** The fields that the scheduler reads from a PersistentVolumeClaim. */
 export interface Claim extends KubeObject {
   readonly spec?: {
     readonly accessModes?: readonly string[];
@@ -17,7 +17,7 @@ export interface Claim extends KubeObject {
   readonly status?: { readonly phase?: string };
 }
 
-/** What the scheduler reads of a PersistentVolume. */
+/** The fields that the scheduler reads from a PersistentVolume. */
 export interface Volume extends KubeObject {
   readonly spec?: {
     readonly capacity?: ResourceList;
@@ -41,7 +41,7 @@ export interface Volume extends KubeObject {
   readonly status?: { readonly phase?: string };
 }
 
-/** What the scheduler reads of a StorageClass. */
+/** The fields that the scheduler reads from a StorageClass. */
 export interface StorageClass extends KubeObject {
   readonly provisioner?: string;
   readonly volumeBindingMode?: string;
@@ -53,7 +53,7 @@ export interface StorageClass extends KubeObject {
   }[];
 }
 
-/** What the scheduler reads of a CSINode. */
+/** The fields that the scheduler reads from a CSINode. */
 export interface CsiNode extends KubeObject {
   readonly spec?: {
     readonly drivers?: readonly {
@@ -63,12 +63,12 @@ export interface CsiNode extends KubeObject {
   };
 }
 
-/** What the scheduler reads of a CSIDriver. */
+/** The fields that the scheduler reads from a CSIDriver. */
 export interface CsiDriver extends KubeObject {
   readonly spec?: { readonly storageCapacity?: boolean };
 }
 
-/** What the scheduler reads of a CSIStorageCapacity. */
+/** The fields that the scheduler reads from a CSIStorageCapacity. */
 export interface StorageCapacity extends KubeObject {
   readonly storageClassName?: string;
   readonly nodeTopology?: LabelSelector;
@@ -76,7 +76,7 @@ export interface StorageCapacity extends KubeObject {
   readonly maximumVolumeSize?: string;
 }
 
-/** What the scheduler reads of a VolumeAttachment. */
+/** The fields that the scheduler reads from a VolumeAttachment. */
 export interface VolumeAttachment extends KubeObject {
   readonly spec?: {
     readonly attacher?: string;
@@ -85,17 +85,17 @@ export interface VolumeAttachment extends KubeObject {
   };
 }
 
-/** What the scheduler reads of a Service and a ReplicationController. */
+/** The fields that the scheduler reads from a Service and a ReplicationController. */
 export interface LabelSelecting extends KubeObject {
   readonly spec?: { readonly selector?: Labels };
 }
 
-/** What the scheduler reads of a ReplicaSet and a StatefulSet. */
+/** The fields that the scheduler reads from a ReplicaSet and a StatefulSet. */
 export interface WorkloadSelecting extends KubeObject {
   readonly spec?: { readonly selector?: LabelSelector };
 }
 
-/** What the scheduler reads of a PodDisruptionBudget. */
+/** The fields that the scheduler reads from a PodDisruptionBudget. */
 export interface Budget extends KubeObject {
   readonly spec?: { readonly selector?: LabelSelector };
   readonly status?: {
@@ -105,8 +105,8 @@ export interface Budget extends KubeObject {
 }
 
 /**
- * What plugins read beside nodes and Pods: local copies kept by informers. Lists are in the order
- * of names.
+ * The objects that plugins read besides nodes and Pods: local copies kept by informers. Lists are
+ * in the order of names.
  */
 export interface Listers {
   claim(key: string): Claim | undefined;
@@ -127,8 +127,9 @@ export interface Listers {
 }
 
 /**
- * Volumes and claims as they will be when bindings under way have been written: what VolumeBinding
- * assumed goes before what the API has. Models: volumebinding/assume_cache.go
+ * Volumes and claims as they will be when bindings under way have been written: objects that
+ * VolumeBinding assumed override those from the API.
+ * Models: volumebinding/assume_cache.go
  */
 export interface AssumedVolumes {
   volume(name: string): Volume | undefined;

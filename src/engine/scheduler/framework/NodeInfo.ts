@@ -15,8 +15,9 @@ const NO_LABELS: Labels = {};
 const NO_IMAGES: ReadonlyMap<string, ImageState> = new Map();
 
 /**
- * A node with what its Pods take of it. Derived and mutable: only the cache (or a clone's owner)
- * changes it. Models: pkg/scheduler/framework/types.go NodeInfo
+ * A node with the resources that its Pods use. Derived and mutable: only the cache (or a clone's
+ * owner) changes it.
+ * Models: pkg/scheduler/framework/types.go NodeInfo
  */
 export class NodeInfo {
   node: Node;
@@ -56,7 +57,7 @@ export class NodeInfo {
     this.#count(p, 1);
   }
 
-  /** Takes a Pod away. Answers it and the Pod that took its place, if any. */
+  /** Removes a Pod. Returns it and the Pod that took its place, if any. */
   removePod(p: PodInfo): Taken | undefined {
     const taken = take(this.pods, p.uid);
     if (!taken) return undefined;
@@ -74,7 +75,7 @@ export class NodeInfo {
     }
   }
 
-  /** A copy to try things on. Models: NodeInfo.Snapshot */
+  /** Returns a copy for dry runs. Models: NodeInfo.Snapshot */
   clone(): NodeInfo {
     const c = new NodeInfo(this.node);
     for (const p of this.pods) c.pods.push(p);

@@ -9,7 +9,7 @@ import type { Snapshot } from './Snapshot.ts';
 /** Highest score of a node. */
 export const MAX_NODE_SCORE = 100;
 
-/** What a hint function sees: both objects of a change; one is absent at Add and Delete. */
+/** A queueing hint. It gets the old and the new object; one is absent for Add and Delete. */
 export type HintFunction = (pod: PodInfo, old: unknown, now: unknown) => boolean;
 
 /**
@@ -22,12 +22,12 @@ export interface EventWithHint {
   readonly hint?: HintFunction;
 }
 
-/** What plugins are made with. Models: kube-scheduler framework interface.go Handle */
+/** The dependencies of plugins. Models: kube-scheduler framework interface.go Handle */
 export interface Handle {
   readonly snapshot: Snapshot;
   readonly listers: Listers;
   readonly assumed: AssumedVolumes;
-  /** Pods whose preemption is under way, by uid. */
+  /** Whether the Pod with this uid has a preemption in progress. */
   preempting(uid: string): boolean;
 }
 
@@ -39,14 +39,15 @@ interface PreFilterResult {
 /** Success, a restriction, Skip, or a refusal. */
 export type PreFilterAnswer = undefined | typeof SKIP | PreFilterResult | PluginStatus;
 
-/** Whether a PreFilter answer is a refusal. */
+/** Whether a PreFilter result is a refusal. */
 export function isStatus(a: PreFilterAnswer): a is PluginStatus {
   return typeof a === 'object' && 'code' in a;
 }
 
 /**
- * A scheduling plugin at its extension points. Stateless between cycles: what it computes stands
- * in the CycleState. Models: kube-scheduler framework interface.go
+ * A scheduling plugin at its extension points. Stateless between cycles: its data is in the
+ * CycleState.
+ * Models: kube-scheduler framework interface.go
  */
 export interface Plugin {
   readonly name: string;
@@ -55,9 +56,9 @@ export interface Plugin {
   /** Order of activeQ: negative when `a` goes first. */
   less?(a: QueueOrder, b: QueueOrder): number;
   preFilter?(cycle: CycleState, pod: PodInfo): PreFilterAnswer;
-  /** PreFilterExtensions: a Pod is put on a node for a try. */
+  /** PreFilterExtensions: a Pod is put on a node in a dry run. */
   addPod?(cycle: CycleState, pod: PodInfo, added: PodInfo, node: NodeInfo): void;
-  /** PreFilterExtensions: a Pod is taken off a node for a try. */
+  /** PreFilterExtensions: a Pod is taken off a node in a dry run. */
   removePod?(cycle: CycleState, pod: PodInfo, removed: PodInfo, node: NodeInfo): void;
   filter?(cycle: CycleState, pod: PodInfo, node: NodeInfo): PluginStatus | undefined;
   preScore?(
@@ -71,11 +72,11 @@ export interface Plugin {
   normalize?(cycle: CycleState, pod: PodInfo, scores: number[], nodes: readonly NodeInfo[]): void;
   reserve?(cycle: CycleState, pod: PodInfo, node: string): PluginStatus | undefined;
   unreserve?(cycle: CycleState, pod: PodInfo, node: string): void;
-  /** EnqueueExtensions: what may wake a Pod that this plugin refused. */
+  /** EnqueueExtensions: events that may requeue a Pod that this plugin refused. */
   readonly events?: readonly EventWithHint[];
 }
 
-/** What QueueSort compares. */
+/** The fields that QueueSort compares. */
 interface QueueOrder {
   readonly priority: number;
   /** µs of virtual time at which the Pod entered the queue. */

@@ -15,22 +15,22 @@ export interface PluginStatus {
 /** The plugin has nothing to do for this Pod: its later steps are left out of the cycle. */
 export const SKIP = 'Skip';
 
-/** Answers `Unschedulable`: evicting Pods may help. */
+/** Returns `Unschedulable`: evicting Pods may help. */
 export function unschedulable(plugin: string, ...reasons: string[]): PluginStatus {
   return { plugin, code: 'Unschedulable', reasons };
 }
 
-/** Answers `UnschedulableAndUnresolvable`: no eviction helps. */
+/** Returns `UnschedulableAndUnresolvable`: no eviction helps. */
 export function unresolvable(plugin: string, ...reasons: string[]): PluginStatus {
   return { plugin, code: 'UnschedulableAndUnresolvable', reasons };
 }
 
-/** Answers `Error`: the cycle fails. */
+/** Returns `Error`: the cycle fails. */
 export function errorStatus(plugin: string, reason: string): PluginStatus {
   return { plugin, code: 'Error', reasons: [reason] };
 }
 
-/** A verdict on the Pod, not a failure of the scheduler. Models: Status.IsRejected */
+/** Whether a status rejects the Pod, as opposed to an internal error. Models: Status.IsRejected */
 export function isRejected(s: PluginStatus): boolean {
   return s.code !== 'Error';
 }

@@ -62,7 +62,7 @@ export class PodInfo {
   readonly #requests: PodRequests;
   #node: RequiredNodeAffinity | undefined;
 
-  /** `like` is an older version of the same Pod, whose parsed parts are kept where they hold. */
+  /** `like` is an older version of the same Pod, whose parsed parts are reused when unchanged. */
   constructor(pod: Pod, like?: PodInfo) {
     const { namespace = '', name = '', uid, labels = NO_LABELS } = pod.metadata ?? {};
     this.pod = pod;
@@ -97,7 +97,7 @@ export class PodInfo {
     return this.#requests.nonZeroMemory;
   }
 
-  /** What NodeResourcesFit's score counts when this Pod is scheduled. */
+  /** The request that NodeResourcesFit's score uses when this Pod is scheduled. */
   get scoredMilliCPU(): number {
     return this.#requests.scoredMilliCPU;
   }
@@ -118,7 +118,7 @@ export class PodInfo {
     return this.pod.status?.nominatedNodeName ?? '';
   }
 
-  /** Has pod affinity or anti-affinity of any sort. */
+  /** Whether the Pod has pod affinity or anti-affinity of any sort. */
   get withAffinity(): boolean {
     const a = this.pod.spec?.affinity;
     return a?.podAffinity !== undefined || a?.podAntiAffinity !== undefined;
@@ -138,7 +138,7 @@ export class PodInfo {
 
 type Spec = Pod['spec'];
 
-/** The parts that are parsed are the same references. */
+/** Whether the parts that are parsed are the same references. */
 function sameShape(a: Spec, b: Spec): boolean {
   return (
     a?.containers === b?.containers &&
@@ -150,7 +150,7 @@ function sameShape(a: Spec, b: Spec): boolean {
   );
 }
 
-/** Nothing is being resized, so the requests stand in the spec alone. */
+/** Whether no resize is in progress, so that the requests come from the spec alone. */
 function sameSizes(pod: Pod, old: Pod): boolean {
   const fixed = (p: Pod) => !p.status?.containerStatuses?.some((s) => 'resources' in s);
   return fixed(pod) && fixed(old);

@@ -5,7 +5,10 @@ export type ResourceList = Readonly<Record<string, string>>;
 
 const NATIVE = 'kubernetes.io/';
 
-/** A resource of a device plugin. Models: core/v1 helper IsExtendedResourceName */
+/**
+ * Whether a name is a resource of a device plugin.
+ * Models: core/v1 helper IsExtendedResourceName
+ */
 export function isExtendedResource(name: string): boolean {
   return name.includes('/') && !name.includes(NATIVE) && !name.startsWith('requests.');
 }
@@ -62,7 +65,7 @@ export class Resource {
     return this.scalars?.get(name) ?? 0;
   }
 
-  /** No CPU, memory, storage nor other resource, not even a zero of one. */
+  /** Whether there is no CPU, memory, storage nor other resource, not even a zero of one. */
   get nothing(): boolean {
     return (
       this.milliCPU === 0 && this.memory === 0 && this.ephemeralStorage === 0 && !this.scalars?.size

@@ -52,7 +52,7 @@ export class Selector {
     this.requirements = requirements;
   }
 
-  /** Matches everything for want of requirements; `NOTHING` is not empty. */
+  /** Whether it has no requirements and so matches everything; `NOTHING` is not empty. */
   get empty(): boolean {
     return this.requirements?.length === 0;
   }
@@ -65,7 +65,7 @@ export class Selector {
     return true;
   }
 
-  /** This selector with more requirements; nothing stays nothing. */
+  /** Returns this selector with more requirements; `NOTHING` stays unchanged. */
   with(more: readonly Requirement[]): Selector {
     return this.requirements ? new Selector([...this.requirements, ...more]) : this;
   }
@@ -91,7 +91,7 @@ export function equalities(labels: Labels): Requirement[] {
     .map((key) => ({ key, operator: 'In' as const, values: [labels[key]!] }));
 }
 
-/** Selectors that were parsed before: objects that are changed keep theirs. Derived, not state. */
+/** Cache of parsed selectors; updated objects keep theirs. Derived, not state. */
 const parsed = new WeakMap<LabelSelector, Selector>();
 
 /** Parses a selector; absent matches nothing. Models: meta/v1 LabelSelectorAsSelector */

@@ -3,21 +3,21 @@ import type { NodeInfo } from './NodeInfo.ts';
 import type { Selector } from './Selector.ts';
 import type { SelectorTally, TopologyTally } from './TopologyTally.ts';
 
-/** Pods on nodes whose terms of affinity say the same. */
+/** Scheduled Pods with equal affinity terms. */
 export interface AffinityGroup {
   readonly terms: PodTerms;
-  /** How many of them by value of a key that a term names. */
+  /** Returns their counts by the value of a term's topology key. */
   by(key: string): TopologyTally;
 }
 
-/** The nodes that a cycle looks at. Models: kube-scheduler framework SharedLister */
+/** The nodes that a cycle evaluates. Models: kube-scheduler framework SharedLister */
 export interface Snapshot {
-  /** All nodes; zones take turns. */
+  /** All nodes, round-robin by zone. */
   readonly nodes: readonly NodeInfo[];
   node(name: string): NodeInfo | undefined;
   /** Pods with affinity or anti-affinity of any sort. */
   readonly affinityGroups: Iterable<AffinityGroup>;
-  /** Pods that a selector means, of some namespaces or of all. */
+  /** Counts the Pods that match a selector, in some namespaces or in all. */
   tally(namespaces: readonly string[] | undefined, selector: Selector): SelectorTally;
   /** How many nodes have each value of a key. */
   domains(key: string): TopologyTally;

@@ -10,7 +10,7 @@ export class TopologyTally {
     this.key = key;
   }
 
-  /** Counts at a node's value, if it has the key. What becomes 0 is gone. */
+  /** Adds to the count at a node's value, if it has the key. Removes counts that reach 0. */
   add(labels: Labels, n: number): void {
     const value = labels[this.key];
     if (value === undefined || n === 0) return;
@@ -26,7 +26,7 @@ export class TopologyTally {
   }
 }
 
-/** Pods that a selector means, counted. */
+/** Counts of the Pods that match a selector. */
 export interface SelectorTally {
   /** Matching Pods by value of a key; `live` leaves out those that are being deleted. */
   by(key: string, live: boolean): TopologyTally;

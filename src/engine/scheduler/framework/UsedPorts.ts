@@ -1,4 +1,4 @@
-/** A port of a node that a Pod asks for. */
+/** A port of a node that a Pod requests. */
 export interface HostPort {
   /** `0.0.0.0` means every address. */
   readonly ip: string;
@@ -41,7 +41,7 @@ export class UsedPorts {
     return true;
   }
 
-  /** A copy to try things on. */
+  /** Returns a copy for dry runs. */
   clone(): UsedPorts {
     const c = new UsedPorts();
     for (const [k, ips] of this.#taken) c.#taken.set(k, new Set(ips));

@@ -5,7 +5,7 @@ type PodVolume = NonNullable<NonNullable<Pod['spec']>['volumes']>[number];
 
 const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
 
-/** Name of the class a claim asks for; '' for none. Models: GetPersistentVolumeClaimClass */
+/** Name of the class that a claim requests; '' for none. Models: GetPersistentVolumeClaimClass */
 export function classOfClaim(c: Claim): string {
   return c.metadata?.annotations?.[BETA_CLASS] ?? c.spec?.storageClassName ?? '';
 }
@@ -39,7 +39,10 @@ export function claimNotFound(name: string): string {
   return `persistentvolumeclaim "${name}" not found`;
 }
 
-/** The claim was made for another Pod. Models: component-helpers storage/ephemeral VolumeIsForPod */
+/**
+ * Returns an error when the claim was created for another Pod.
+ * Models: component-helpers storage/ephemeral VolumeIsForPod
+ */
 export function ephemeralConflict(pod: Pod, claim: Claim): string | undefined {
   const owner = claim.metadata?.ownerReferences?.find((o) => o.controller);
   if (owner?.uid === pod.metadata?.uid) return undefined;

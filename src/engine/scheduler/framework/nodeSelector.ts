@@ -22,7 +22,7 @@ function parsed(expressions: readonly Expression[]): Requirement[] {
   }));
 }
 
-/** Undefined for a term that is empty or wrong. */
+/** Returns undefined for an empty or invalid term. */
 function parseTerm(t: NodeSelectorTerm): ParsedTerm | undefined {
   const labels = parsed(t.matchExpressions ?? []);
   const fields = parsed(t.matchFields ?? []);
@@ -45,7 +45,7 @@ function termMatches(t: ParsedTerm, labels: Labels, name: string): boolean {
 }
 
 /**
- * What a Pod demands of its node: its nodeSelector and the required node affinity.
+ * A Pod's node requirements: its nodeSelector and the required node affinity.
  * Models: component-helpers scheduling/corev1/nodeaffinity RequiredNodeAffinity
  */
 export class RequiredNodeAffinity {
@@ -58,7 +58,7 @@ export class RequiredNodeAffinity {
     this.#terms = required && parseTerms(required.nodeSelectorTerms ?? []);
   }
 
-  /** Demands nothing. */
+  /** Whether there are no requirements. */
   get empty(): boolean {
     return this.#equal.length === 0 && this.#terms === undefined;
   }
@@ -96,7 +96,7 @@ interface PreferredTerm {
   readonly preference?: NodeSelectorTerm;
 }
 
-/** Weighted wishes. Models: nodeaffinity PreferredSchedulingTerms */
+/** Weighted preferred terms. Models: nodeaffinity PreferredSchedulingTerms */
 export class PreferredNodeAffinity {
   readonly #terms: readonly { readonly term: ParsedTerm; readonly weight: number }[];
 

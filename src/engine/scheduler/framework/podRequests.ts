@@ -4,7 +4,7 @@ import { nanoValue } from '../../api/quantity.ts';
 import type { ResourceList } from './Resource.ts';
 import { isScalarResource, Resource } from './Resource.ts';
 
-/** What a container without a request counts for in scores: 0.1 core, 200 MiB. */
+/** Default requests for scoring a container that has none: 0.1 core, 200 MiB. */
 const DEFAULT_CPU = 100_000_000n;
 const DEFAULT_MEMORY = 209_715_200_000_000_000n;
 
@@ -51,7 +51,7 @@ function infeasible(status: PodResizeStatus | undefined): boolean {
   return pending?.reason === 'Infeasible';
 }
 
-/** While a resize is under way the larger of wanted, allocated and actual counts. */
+/** While a resize is under way the larger of desired, allocated and actual counts. */
 function effective(pod: Pod, wanted: ResourceList | undefined, s: ResizeStatus): Amounts {
   const out: Amounts = infeasible(pod.status) ? new Map() : amounts(wanted);
   most(out, amounts(s.resources?.requests));
@@ -119,15 +119,15 @@ function ceil(nano: bigint, unit: bigint): number {
   return Number(nano > 0n ? (nano + unit - 1n) / unit : nano / unit);
 }
 
-/** What a Pod requests, and what it counts for in scores. */
+/** A Pod's requests, and the values used for scoring. */
 export interface PodRequests {
   readonly requests: Resource;
-  /** CPU and memory with a usual size for containers that ask for none. */
+  /** CPU and memory, with defaults for containers that request none. */
   readonly nonZeroMilliCPU: number;
   readonly nonZeroMemory: number;
   /**
-   * The same as NodeResourcesFit's score counts them for the Pod that is being scheduled: there
-   * upstream leaves requests of the Pod as a whole aside.
+   * The values that NodeResourcesFit's score uses for the Pod being scheduled; there upstream
+   * ignores pod-level requests.
    */
   readonly scoredMilliCPU: number;
   readonly scoredMemory: number;
@@ -145,8 +145,8 @@ function resourceOf(sum: Amounts): Resource {
 }
 
 /**
- * Sums up a Pod: its containers, or its largest init container if that is more; sidecars count
- * all the time; requests of the Pod as a whole go before those of its containers.
+ * Sums a Pod's requests: its containers, or its largest init container if that is more; sidecars
+ * count all the time; pod-level requests override those of its containers.
  * Models: component-helpers resource/helpers.go PodRequests, pkg/scheduler/framework/types.go
  * CalculateResource
  */

@@ -2,10 +2,10 @@ import { ACTION } from '../framework/ClusterEvent.ts';
 import type { Plugin } from '../framework/Plugin.ts';
 import { SKIP } from '../framework/PluginStatus.ts';
 
-/** Sentence of its PostFilter, which stands in front of preemption's in every refusal. */
+/** Its PostFilter message, which precedes preemption's in every rejection. */
 export const NO_CLAIMS = 'no new claims to deallocate';
 
-/** What its PostFilter says when a PreFilter ended the cycle before its own ran. */
+/** Its PostFilter error when another PreFilter ended the cycle before its own ran. */
 export const STATE_MISSING = 'not found';
 
 /**

@@ -24,7 +24,7 @@ function sumOfImages(pod: PodInfo, node: NodeInfo, allNodes: number): number {
   return sum;
 }
 
-/** Nodes that have the images. Models: plugins/imagelocality/image_locality.go */
+/** Prefers nodes that have the images. Models: plugins/imagelocality/image_locality.go */
 export function imageLocality(handle: Handle): Plugin {
   return {
     name: 'ImageLocality',

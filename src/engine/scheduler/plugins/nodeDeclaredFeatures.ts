@@ -37,7 +37,10 @@ function requiredFeatures({ spec }: Pod): readonly string[] {
   return out;
 }
 
-/** Kubelets of different age know different features. Models: plugins/nodedeclaredfeatures */
+/**
+ * Filters by the features that a node's kubelet declares, which vary by version.
+ * Models: plugins/nodedeclaredfeatures
+ */
 export function nodeDeclaredFeatures(): Plugin {
   return {
     name: NAME,

@@ -5,7 +5,7 @@ import { unresolvable } from '../framework/PluginStatus.ts';
 const NAME = 'NodeName';
 const REFUSED = unresolvable(NAME, "node(s) didn't match the requested node name");
 
-/** Only the node that the Pod names. Models: plugins/nodename/node_name.go */
+/** Accepts only the node that the Pod names. Models: plugins/nodename/node_name.go */
 export function nodeName(): Plugin {
   return {
     name: NAME,

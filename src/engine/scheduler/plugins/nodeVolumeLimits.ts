@@ -66,7 +66,7 @@ function attachedBy(claim: Claim, csiNode: CsiNode | undefined, handle: Handle) 
   return { driver: csi.driver, handle: csi.volumeHandle };
 }
 
-/** Volumes of a Pod by unique name → driver; a text when a new Pod's claim is missing. */
+/** Volumes of a Pod by unique name → driver; returns an error when a new Pod's claim is missing. */
 function volumesOf(
   pod: Pod,
   csiNode: CsiNode | undefined,
@@ -148,7 +148,7 @@ function moreRoom(old: CsiNode, now: CsiNode): boolean {
   );
 }
 
-/** How many volumes a driver attaches to a node. Models: plugins/nodevolumelimits/csi.go */
+/** Limits how many volumes a driver attaches to a node. Models: plugins/nodevolumelimits/csi.go */
 export function nodeVolumeLimits(handle: Handle): Plugin {
   return {
     name: NAME,

@@ -1,6 +1,6 @@
 import type { Plugin } from '../framework/Plugin.ts';
 
-/** Higher priority first, then who came first. Models: plugins/queuesort/priority_sort.go */
+/** Sorts by higher priority, then by earlier arrival. Models: plugins/queuesort/priority_sort.go */
 export function prioritySort(): Plugin {
   return {
     name: 'PrioritySort',

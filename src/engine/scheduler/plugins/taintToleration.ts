@@ -22,7 +22,7 @@ function untolerated(node: Node | undefined, pod: PodInfo): boolean {
   return untoleratedTaint(node?.spec?.taints, pod.pod.spec?.tolerations) !== undefined;
 }
 
-/** Taints against scheduling, and soft ones. Models: plugins/tainttoleration */
+/** Filters by hard taints and scores by soft ones. Models: plugins/tainttoleration */
 export function taintToleration(): Plugin {
   return {
     name: NAME,

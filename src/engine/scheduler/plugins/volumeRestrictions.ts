@@ -84,7 +84,7 @@ function disksConflict(disks: readonly Disk[], other: PodInfo): boolean {
   return theirs.some((e) => disks.some((v) => diskConflict(v, e)));
 }
 
-/** The Pod's ReadWriteOncePod claims; a text when one is missing. */
+/** Returns the Pod's ReadWriteOncePod claims, or an error when a claim is missing. */
 function claimsAlone(pod: PodInfo, handle: Handle): ReadonlySet<string> | string {
   const alone = new Set<string>();
   for (const key of pod.claims) {
@@ -102,7 +102,7 @@ function podDeletedHint(pod: PodInfo, old: unknown): boolean {
   return gone.claims.some((c) => pod.claims.includes(c));
 }
 
-/** Disks and claims that only one may use. Models: plugins/volumerestrictions */
+/** Enforces the exclusive use of disks and claims. Models: plugins/volumerestrictions */
 export function volumeRestrictions(handle: Handle): Plugin {
   const count = (cycle: Parameters<NonNullable<Plugin['addPod']>>[0], p: PodInfo, sign: 1 | -1) => {
     const s = cycle.read(STATE);

@@ -46,7 +46,7 @@ function topologiesOf(v: Volume): readonly Topology[] {
   return out;
 }
 
-/** Why an unbound claim cannot be waited for; undefined when it can. */
+/** Returns why an unbound claim cannot be waited for; undefined when it can. */
 function unboundRefusal(claim: Claim, handle: Handle): PluginStatus | undefined {
   const name = classOfClaim(claim);
   if (name === '') {
@@ -89,7 +89,7 @@ function near(labels: Labels, topologies: readonly Topology[]): boolean {
   });
 }
 
-/** Bound volumes stay in their zone. Models: plugins/volumezone/volume_zone.go */
+/** Restricts a Pod to the zones of its bound volumes. Models: plugins/volumezone/volume_zone.go */
 export function volumeZone(handle: Handle): Plugin {
   return {
     name: NAME,

@@ -12,7 +12,7 @@ export interface Nomination {
 const NOBODY: readonly PodInfo[] = [];
 
 /**
- * Who waits for room on which node. Kept by uid in `store`, by node as derived data.
+ * The nominations of Pods to nodes. Kept by uid in `store`, by node as derived data.
  * Models: pkg/scheduler/backend/queue/nominator.go
  */
 export class PodNominator implements Nominator {
@@ -25,7 +25,7 @@ export class PodNominator implements Nominator {
     this.#pod = pod;
   }
 
-  /** The node a Pod is nominated to; undefined: none. */
+  /** Returns the node a Pod is nominated to; undefined: none. */
   nodeOf(uid: string): string | undefined {
     return this.#store.get(uid)?.node;
   }

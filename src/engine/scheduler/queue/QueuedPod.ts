@@ -11,7 +11,7 @@ export interface QueuedPod {
   readonly priority: number;
   /** When it entered the queue, or failed last, µs. */
   readonly timestamp: number;
-  /** Breaks ties between equal timestamps: who came first. */
+  /** Arrival order; breaks ties between equal timestamps. */
   readonly order: number;
   /** How often it was popped. */
   readonly attempts: number;
@@ -25,7 +25,7 @@ export interface QueuedPod {
   readonly refusedBy: readonly string[];
   /** Plugin that keeps it out of activeQ; '': none. */
   readonly gatedBy: string;
-  /** What brought it to its place: an event's label. */
+  /** Label of the event that moved it to its place. */
   readonly by: string;
   /** Entry and root that brought it there. */
   readonly cause: number;

@@ -20,35 +20,36 @@ const ATTEMPT_FAILED = 'ScheduleAttemptFailure';
 const BACKOFF_COMPLETE = 'BackoffComplete';
 const POD_ADD = 'UnschedulablePodAdd';
 
-/** What the queue needs of the scheduler around it. */
+/** The queue's dependencies in the scheduler. */
 export interface QueueOptions {
   /** The Pod of a key, parsed; undefined when it is gone. */
   readonly pod: (key: string) => PodInfo | undefined;
   readonly framework: (schedulerName: string) => Framework | undefined;
   readonly hints: () => QueueingHints;
   readonly limits: () => BackoffLimits;
-  /** A Pod can be popped. */
+  /** Called when a Pod can be popped. */
   readonly ready: () => void;
 }
 
-/** What became of an attempt that failed. */
+/** The result of a failed attempt. */
 export interface Failure {
-  /** Empty: the scheduler itself failed. */
+  /** Empty after an internal error. */
   readonly refusedBy: readonly string[];
 }
 
 /**
  * Pods that wait: activeQ by priority, backoffQ by the end of their back-off, unschedulablePods
- * until an event that their plugins care for. A cycle is one step, so no event happens while a Pod
- * is in flight. Models: pkg/scheduler/backend/queue/scheduling_queue.go
+ * until an event that their plugins registered. A cycle is one step, so no event happens while a
+ * Pod is in flight.
+ * Models: pkg/scheduler/backend/queue/scheduling_queue.go
  */
 export class SchedulingQueue implements Part {
   readonly state = {
     pods: new PMap<string, QueuedPod>(),
-    /** Unschedulable Pods, so that an event need not look at the others. */
+    /** Unschedulable Pods, so that an event need not scan the others. */
     unschedulable: new PMap<string, true>(),
     order: 0,
-    /** Time of the armed look at backoffQ; 0: none. */
+    /** Time of the scheduled flush of backoffQ; 0 for none. */
     flushAt: 0,
     running: false,
   };
@@ -77,14 +78,14 @@ export class SchedulingQueue implements Part {
     this.state.pods.forEach((p) => this.#heapOf(p.place)?.set(p));
   }
 
-  /** Begins to look after Pods. */
+  /** Starts the periodic flush. */
   run(): void {
     if (this.state.running) return;
     this.state.running = true;
     this.#actor.after(FLUSH_US, 'queue.leftover', undefined);
   }
 
-  /** Forgets all: another process leads. */
+  /** Clears the queue when leadership is lost. */
   stop(): void {
     this.state.pods.clear();
     this.state.unschedulable.clear();
@@ -93,7 +94,7 @@ export class SchedulingQueue implements Part {
     this.rebuild();
   }
 
-  /** A Pod could be popped now. */
+  /** Whether a Pod could be popped now. */
   get poppable(): boolean {
     return this.#activeQ.size + this.#backoffQ.size > 0;
   }
@@ -102,7 +103,7 @@ export class SchedulingQueue implements Part {
     return this.state.pods.get(key);
   }
 
-  /** A Pod without a node is new. */
+  /** Adds a new unscheduled Pod. */
   add(p: PodInfo): void {
     const { pod, key, uid, priority } = p;
     const { now, sim } = this.#actor;
@@ -127,7 +128,7 @@ export class SchedulingQueue implements Part {
     this.#moveToActive(queued, p, POD_ADD);
   }
 
-  /** A waiting Pod changed; `events` are what its change means. Models: PriorityQueue.Update */
+  /** Updates a waiting Pod; `events` describe its change. Models: PriorityQueue.Update */
   update(old: PodInfo, p: PodInfo, events: readonly ClusterEvent[]): void {
     const q = this.state.pods.get(p.key);
     if (!q) {
@@ -152,7 +153,7 @@ export class SchedulingQueue implements Part {
     this.state.unschedulable.delete(key);
   }
 
-  /** The next Pod: of activeQ, else of backoffQ, without waiting. Counts as an attempt. */
+  /** Pops the next Pod from activeQ, else from backoffQ without waiting. Counts as an attempt. */
   pop(): QueuedPod | undefined {
     const q = this.#activeQ.peek() ?? this.#backoffQ.peek();
     if (!q) return undefined;
@@ -160,7 +161,7 @@ export class SchedulingQueue implements Part {
     return { ...q, attempts: q.attempts + 1 };
   }
 
-  /** An attempt failed. Models: AddUnschedulableIfNotPresent */
+  /** Requeues a Pod after a failed attempt. Models: AddUnschedulableIfNotPresent */
   addFailed(q: QueuedPod, p: PodInfo, { refusedBy }: Failure): void {
     const { now, sim } = this.#actor;
     const failed = refusedBy.length === 0;
@@ -181,7 +182,7 @@ export class SchedulingQueue implements Part {
   }
 
   /**
-   * Something changed: wakes the unschedulable Pods for which it is worth it.
+   * Requeues the unschedulable Pods that an event may make schedulable.
    * Models: MoveAllToActiveOrBackoffQueue
    */
   moveAll(
@@ -203,7 +204,7 @@ export class SchedulingQueue implements Part {
     }
   }
 
-  /** Tries a Pod at once, whatever the hints say. Models: Activate */
+  /** Moves a Pod to activeQ, regardless of hints. Models: Activate */
   activate(key: string): void {
     const q = this.state.pods.get(key);
     const p = this.#options.pod(key);
@@ -221,7 +222,7 @@ export class SchedulingQueue implements Part {
     return this.#requeue(q, p, eventLabel(e));
   }
 
-  /** To backoffQ while it backs off, else to activeQ. Answers whether it waits no longer. */
+  /** Moves a Pod to backoffQ during its back-off, else to activeQ. Returns false when gated. */
   #requeue(q: QueuedPod, p: PodInfo, by: string): boolean {
     if (!isBackingOff(q.backoffUntil, this.#actor.now)) return this.#moveToActive(q, p, by);
     const gated = this.#gated(q, p);
@@ -252,7 +253,10 @@ export class SchedulingQueue implements Part {
     return { ...q, cause, root };
   }
 
-  /** The Pod as its gate keeps it; undefined when no gate does. Models: runPreEnqueuePlugins */
+  /**
+   * Returns the Pod marked as gated, or undefined when no plugin gates it.
+   * Models: runPreEnqueuePlugins
+   */
   #gated(q: QueuedPod, p: PodInfo): QueuedPod | undefined {
     const s = this.#options.framework(q.schedulerName)?.runPreEnqueue(p);
     if (!s) return undefined;
@@ -287,7 +291,7 @@ export class SchedulingQueue implements Part {
     return this.#before(a, b);
   }
 
-  /** The first look at backoffQ after the second in which its head's back-off ends. */
+  /** Schedules the first flush of backoffQ after the second in which its head's back-off ends. */
   #armFlush(): void {
     const heads = [this.#backoffQ.peek(), this.#errorQ.peek()].filter((h) => h !== undefined);
     if (heads.length === 0) return;

@@ -7,7 +7,7 @@ export interface BackoffLimits {
   readonly maxUs: number;
 }
 
-/** The whole second that a time is in: backoffQ looks once a second. */
+/** Truncates a time to the second; backoffQ is flushed once per second. */
 export function wholeSecond(t: number): number {
   return t - (t % SECOND);
 }

@@ -4,7 +4,7 @@ import type { Framework } from '../framework/Framework.ts';
 import type { EventWithHint, Plugin } from '../framework/Plugin.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 
-/** What one plugin registered. */
+/** An event that one plugin registered. */
 interface Registration extends EventWithHint {
   readonly plugin: string;
 }
@@ -24,7 +24,7 @@ function pluginsOf(f: Framework): ReadonlySet<Plugin> {
 export interface WakingEvent {
   readonly plugin: string;
   readonly event: ClusterEvent;
-  /** A function looks at the changed object first. */
+  /** True when a hint function checks the changed object first. */
   readonly hinted: boolean;
 }
 
@@ -53,7 +53,7 @@ export class QueueingHints {
     return false;
   }
 
-  /** Whether a plugin registered the event: a gated Pod is looked at only then. */
+  /** Whether a plugin registered the event: a gated Pod is re-evaluated only then. */
   registered(profile: string, plugin: string, e: ClusterEvent): boolean {
     if (isWildCard(e)) return true;
     const all = this.#byProfile.get(profile) ?? [];
@@ -61,8 +61,9 @@ export class QueueingHints {
   }
 
   /**
-   * Whether an event is worth trying a Pod again: only plugins that refused it are asked.
-   * Answers the plugin that said so. Models: isPodWorthRequeuing
+   * Returns the plugin whose hint requeues a Pod for an event, if any. Only plugins that rejected
+   * the Pod are called.
+   * Models: isPodWorthRequeuing
    */
   worth(
     profile: string,

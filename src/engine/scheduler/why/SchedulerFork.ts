@@ -7,7 +7,7 @@ import type { Nominator } from '../framework/Nominator.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import { Profiles } from '../Profiles.ts';
 
-/** What a fork is taken of. */
+/** The source of a fork. */
 export interface ForkSource {
   readonly cache: Cache;
   readonly listers: Listers;
@@ -56,7 +56,7 @@ export class SchedulerFork {
     }
   }
 
-  /** The framework of a Pod's profile; undefined: nobody schedules it. */
+  /** Returns the framework of a Pod's profile; undefined when there is no such profile. */
   framework(pod: PodInfo): Framework | undefined {
     return this.#profiles.framework(pod.pod.spec?.schedulerName ?? 'default-scheduler');
   }

@@ -28,7 +28,7 @@ function unbound(pod: Pod): Pod {
   return nodeName ? { ...pod, spec } : pod;
 }
 
-/** Answers why Pods are where they are; changes nothing. */
+/** Explains the placement of Pods; read-only. */
 export class SchedulerWhy {
   readonly #source: WhySource;
 
@@ -36,7 +36,9 @@ export class SchedulerWhy {
     this.#source = source;
   }
 
-  /** All nodes × all plugins for a Pod, there or not yet created, as things are now. */
+  /**
+   * Evaluates all nodes × all plugins for an existing or hypothetical Pod, in the current state.
+   */
   explain(pod: Pod): WhyTable | undefined {
     const p = new PodInfo(unbound(pod));
     return whyTable(new SchedulerFork(this.#source, { without: p.uid }), p);
@@ -50,17 +52,17 @@ export class SchedulerWhy {
     return explainCell(this.#source, new PodInfo(unbound(pod)), at);
   }
 
-  /** Small changes after which a Pod would fit, each tried on a fork. */
+  /** Returns small changes after which a Pod would fit, each tried on a fork. */
   counterfactuals(pod: Pod): readonly Counterfactual[] {
     return counterfactuals(this.#source, new PodInfo(unbound(pod)));
   }
 
-  /** Pods that another configuration would put elsewhere. */
+  /** Returns Pods that another configuration would put elsewhere. */
   whoWouldMove(configuration: KubeSchedulerConfiguration): Moves {
     return whoWouldMove(this.#source, configuration);
   }
 
-  /** What waits where, with back-off and waking events. */
+  /** Returns the waiting Pods with their queue, back-off and requeueing events. */
   waiting(): readonly QueuedPodView[] {
     return queueView(this.#source.queued(), this.#source.hints);
   }

@@ -7,7 +7,7 @@ import { isCondition, uncordoning, untainting } from './nodeRemedies.ts';
 import type { ForkSource } from './SchedulerFork.ts';
 import { SchedulerFork } from './SchedulerFork.ts';
 
-/** A change of the Pod or of the cluster after which the Pod fits: tried, not guessed. */
+/** A change of the Pod or of the cluster after which the Pod fits, verified on a fork. */
 export interface Counterfactual {
   readonly what:
     | 'cpu'
@@ -24,9 +24,9 @@ export interface Counterfactual {
   readonly pod?: Pod;
   /** The changed or added node; absent when the Pod changes. */
   readonly changedNode?: Node;
-  /** What changes a node that is there: `kubectl uncordon worker-1`. */
+  /** The command that changes an existing node: `kubectl uncordon worker-1`. */
   readonly command?: string;
-  /** How much less the Pod would ask for: millicores or bytes. */
+  /** The reduction of the Pod's request, in millicores or bytes. */
   readonly less?: number;
 }
 
@@ -47,7 +47,7 @@ function feasibleOn(source: ForkSource, pod: Pod, node?: Node): string | undefin
   return fork.cache.nodes.find((n) => !f.runFiltersWithNominated(cycle, info, n))?.name;
 }
 
-/** The Pod asking for less of a resource, taken from its largest container. */
+/** Returns the Pod with a smaller request, reduced in its largest container. */
 function withLess(pod: Pod, resource: 'cpu' | 'memory', amount: number): Pod | undefined {
   const containers = pod.spec?.containers ?? [];
   const asks = containers.map((c) => {
@@ -73,7 +73,7 @@ function missing(p: PodInfo, n: NodeInfo, resource: 'cpu' | 'memory'): number {
   return p.requests.memory - (has.memory - taken.memory);
 }
 
-/** The least cut of a request after which the Pod fits somewhere. */
+/** Finds the smallest reduction of a request after which the Pod fits a node. */
 function lessOf(
   source: ForkSource,
   p: PodInfo,
@@ -89,7 +89,7 @@ function lessOf(
   return undefined;
 }
 
-/** One toleration more. */
+/** Tries one more toleration. */
 function toleration(source: ForkSource, p: PodInfo): Counterfactual | undefined {
   const tried = new Set<string>();
   for (const n of source.cache.nodes) {
@@ -111,7 +111,7 @@ function toleration(source: ForkSource, p: PodInfo): Counterfactual | undefined 
   return undefined;
 }
 
-/** A nodeSelector key less, or the label on a node. */
+/** Tries removing a nodeSelector key, or adding the label to a node. */
 function selector(source: ForkSource, p: PodInfo): Counterfactual[] {
   const out: Counterfactual[] = [];
   const wanted = p.pod.spec?.nodeSelector ?? {};
@@ -137,7 +137,7 @@ function selector(source: ForkSource, p: PodInfo): Counterfactual[] {
   return out;
 }
 
-/** One more node, like one that is there, but empty. */
+/** Tries adding an empty copy of an existing node. */
 function anotherNode(source: ForkSource, p: PodInfo): Counterfactual | undefined {
   const tried = new Set<string>();
   for (const n of source.cache.nodes) {
@@ -161,7 +161,7 @@ function named(
   return change && { what, ...change };
 }
 
-/** Small changes after which a Pod that fits nowhere would fit, each proven on a fork. */
+/** Returns small changes after which a Pod that fits nowhere would fit, each proven on a fork. */
 export function counterfactuals(source: ForkSource, p: PodInfo): readonly Counterfactual[] {
   if (feasibleOn(source, p.pod) !== undefined) return [];
   const nodes = source.cache.nodes.map((n) => n.node);

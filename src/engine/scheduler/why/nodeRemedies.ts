@@ -17,12 +17,12 @@ interface NodeChange {
 /** Whether a Pod fits a changed node. */
 type Fits = (changed: Node) => boolean;
 
-/** Whether a taint tells a state of the node: to tolerate it mends nothing. */
+/** Whether a taint reflects a node condition, which a toleration would not fix. */
 export function isCondition(t: Taint): boolean {
   return t.key?.startsWith(CONDITIONS) === true;
 }
 
-/** A cordoned node that would take the Pod. */
+/** Finds a cordoned node that would fit the Pod. */
 export function uncordoning(nodes: readonly Node[], fits: Fits): NodeChange | undefined {
   for (const n of nodes) {
     if (!n.spec?.unschedulable) continue;
@@ -36,7 +36,7 @@ export function uncordoning(nodes: readonly Node[], fits: Fits): NodeChange | un
   return undefined;
 }
 
-/** A taint that somebody set on a node; those of the control plane stay. */
+/** Finds a user-set taint whose removal lets the Pod fit; control-plane taints stay. */
 export function untainting(nodes: readonly Node[], p: PodInfo, fits: Fits): NodeChange | undefined {
   for (const n of nodes) {
     const taint = untoleratedTaint(n.spec?.taints, p.pod.spec?.tolerations);

@@ -7,7 +7,7 @@ export interface WakingEventView {
   readonly plugin: string;
   /** `NodeAdd`, `PodDelete`. */
   readonly event: string;
-  /** A function looks at the changed object first. */
+  /** True when a hint function checks the changed object first. */
   readonly hinted: boolean;
 }
 
@@ -17,7 +17,7 @@ export interface QueuedPodView {
   readonly place: Place;
   readonly priority: number;
   readonly attempts: number;
-  /** What brought it there. */
+  /** Label of the event that moved it there. */
   readonly by: string;
   /** When its back-off ends, µs; backoffQ's head goes earlier when activeQ is empty. */
   readonly backoffUntil: number;
@@ -26,7 +26,7 @@ export interface QueuedPodView {
   readonly wakes: readonly WakingEventView[];
 }
 
-/** What waits where, activeQ first. */
+/** Lists the waiting Pods by queue, activeQ first. */
 export function queueView(
   pods: readonly QueuedPod[],
   hints: QueueingHints,

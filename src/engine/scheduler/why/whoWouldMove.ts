@@ -9,15 +9,15 @@ import { SchedulerFork } from './SchedulerFork.ts';
 export interface Move {
   readonly key: string;
   readonly from: string;
-  /** Nodes that it might be drawn to; empty: no node would fit. */
+  /** The best nodes, of which one would be drawn; empty when none fits. */
   readonly to: readonly string[];
 }
 
-/** Who would move, of how many that were tried. */
+/** The Pods that would move, and how many were evaluated. */
 export interface Moves {
   readonly moves: readonly Move[];
   readonly tried: number;
-  /** Pods beyond those that are tried at most. */
+  /** Number of Pods beyond the limit, which were not evaluated. */
   readonly left: number;
 }
 
@@ -38,7 +38,7 @@ function bestNodes(fork: SchedulerFork, pod: PodInfo): readonly string[] {
   return rateNodes(f, cycle, pod, feasible).best.map((i) => feasible[i]!.name);
 }
 
-/** Takes a Pod from its node, asks where it would go now, and puts it back. */
+/** Takes a Pod from its node, computes where it would go now, and puts it back. */
 function tryOne(fork: SchedulerFork, p: PodInfo, from: string): Move | undefined {
   const { nodeName: _, ...spec } = p.pod.spec ?? {};
   fork.cache.removePod(p, from);

@@ -8,7 +8,7 @@ import type { PodInfo } from '../framework/PodInfo.ts';
 import { rateNodes } from '../rateNodes.ts';
 import type { SchedulerFork } from './SchedulerFork.ts';
 
-/** A filter's own verdict on some nodes, whatever other filters say. */
+/** A filter's own verdict on some nodes, regardless of other filters. */
 export interface Verdicts {
   readonly plugin: string;
   /** Indices into the table's nodes. */
@@ -20,9 +20,9 @@ export interface WhyTable {
   readonly nodes: readonly string[];
   /** A PreEnqueue plugin keeps the Pod out of the queue. */
   readonly gate?: PluginStatus;
-  /** PreFilters that refused: then no node is looked at. */
+  /** PreFilters that refused: then no node is evaluated. */
   readonly preFilter: readonly PluginStatus[];
-  /** Plugins that have nothing to say of this Pod. */
+  /** Plugins that skip this Pod. */
   readonly skipped: readonly string[];
   readonly filters: readonly Verdicts[];
   /** First refusal by node, as a real cycle ends there; undefined: it fits. */
@@ -33,7 +33,7 @@ export interface WhyTable {
   readonly total: readonly number[];
   /** Indices of the nodes that may be drawn. */
   readonly best: readonly number[];
-  /** The filters' half of FailedScheduling's sentence; '' when a node fits. */
+  /** The filters' half of FailedScheduling's message; '' when a node fits. */
   readonly message: string;
 }
 
@@ -45,7 +45,7 @@ function put(groups: Groups, s: PluginStatus, node: number): void {
   else groups.set(s, [node]);
 }
 
-/** Every filter on every node by itself. */
+/** Runs every filter on every node independently. */
 function independent(fork: SchedulerFork, pod: PodInfo) {
   const f = fork.framework(pod)!;
   const cycle = f.newCycle();

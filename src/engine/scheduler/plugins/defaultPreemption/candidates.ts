@@ -13,7 +13,7 @@ export interface Candidate extends Victims {
   readonly node: string;
 }
 
-/** What trying preemption on nodes came to. */
+/** The result of a preemption dry run. */
 export interface DryRun {
   readonly candidates: readonly Candidate[];
   /** Nodes on which it would not help. */
@@ -29,7 +29,8 @@ interface DryRunInput {
 
 /**
  * Tries preemption on nodes from `offset` on, until enough candidates are found, one of them
- * without overstepping a budget. Models: pkg/scheduler/framework/preemption DryRunPreemption
+ * without violating a budget.
+ * Models: pkg/scheduler/framework/preemption DryRunPreemption
  */
 export function dryRun(
   f: Framework,
@@ -55,10 +56,10 @@ function noVictim(node: string): PluginStatus {
   return errorStatus('', `expected at least one victim pod on node "${node}"`);
 }
 
-/** Each priority counts this much more than none, so that fewer victims usually win. */
+/** Added to each victim's priority, so that fewer victims usually win. */
 const PRIORITY_OFFSET = 2 ** 31;
 
-/** What the choice between candidates compares. Lower is better, but for the last. */
+/** The values by which candidates are compared. Lower is better, except for the last. */
 export interface CandidateFigures {
   readonly budgetViolations: number;
   readonly highestPriority: number;
@@ -81,7 +82,7 @@ export function figuresOf(c: Candidate): CandidateFigures {
   };
 }
 
-/** Rules in the order in which they are asked. */
+/** Rules in the order in which they are applied. */
 const RULES: readonly (readonly [string, (f: CandidateFigures) => number])[] = [
   ['fewestPDBViolations', (f) => f.budgetViolations],
   ['lowestHighestPriority', (f) => f.highestPriority],
@@ -93,7 +94,7 @@ const RULES: readonly (readonly [string, (f: CandidateFigures) => number])[] = [
 /** The best candidates and the rule that left them. */
 export interface Choice {
   readonly decidedBy: string;
-  /** More than one: equal in every rule. */
+  /** The best candidates; several when they are equal in every rule. */
   readonly ties: readonly Candidate[];
 }
 

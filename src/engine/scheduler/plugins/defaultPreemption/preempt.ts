@@ -17,7 +17,7 @@ function evictedByScheduler({ pod }: PodInfo): boolean {
   return c?.status === 'True' && c.reason === 'PreemptionByScheduler';
 }
 
-/** Why a Pod may not preempt; undefined when it may. Models: PodEligibleToPreemptOthers */
+/** Returns why a Pod may not preempt; undefined when it may. Models: PodEligibleToPreemptOthers */
 export function ineligible(f: Framework, pod: PodInfo, d: Diagnosis): string | undefined {
   if (pod.pod.spec?.preemptionPolicy === 'Never') return NEVER;
   const nominated = pod.nominatedNodeName;
@@ -34,16 +34,16 @@ export function potentialNodes(f: Framework, d: Diagnosis): readonly NodeInfo[] 
   return f.handle.snapshot.nodes.filter((n) => d.statusOf(n.name).code === 'Unschedulable');
 }
 
-/** What preemption came to. */
+/** The result of preemption. */
 export interface PreemptionResult {
-  /** The node to wait for, with the Pods that must go; undefined: preemption does not help. */
+  /** The node to nominate, with its victims; undefined when preemption does not help. */
   readonly chosen?: Candidate;
   readonly decidedBy?: string;
   /** All candidates that were tried. */
   readonly candidates: readonly Candidate[];
-  /** Sentence for the event when it does not help. */
+  /** The event's message when preemption does not help. */
   readonly message: string;
-  /** A nomination that the Pod has is worth nothing. */
+  /** True when the Pod's nomination must be cleared. */
   readonly clearNomination: boolean;
 }
 
@@ -67,8 +67,8 @@ interface PreemptInput {
 }
 
 /**
- * Looks for a node on which evicting Pods of lower priority makes room; evicts nobody itself.
- * `draw(n)` answers an integer in [0, n): where to begin, and whom to take of equals.
+ * Finds a node where evicting lower-priority Pods makes room, without evicting them. `draw(n)`
+ * returns an integer in [0, n), for the start offset and for ties.
  * Models: pkg/scheduler/framework/preemption/preemption.go Preempt
  */
 export function preempt(

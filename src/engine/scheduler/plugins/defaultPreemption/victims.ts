@@ -9,14 +9,14 @@ import { parseLabelSelector } from '../../framework/Selector.ts';
 
 const NO_VICTIMS = unresolvable('', 'No preemption victims found for incoming pod');
 
-/** Pods of a node that must go. Models: extender/v1 Victims */
+/** The Pods to evict from a node. Models: extender/v1 Victims */
 export interface Victims {
   /** Most important first. */
   readonly pods: readonly PodInfo[];
   readonly budgetViolations: number;
 }
 
-/** Priority first, then who started earlier. Models: scheduler util MoreImportantPod */
+/** Orders by priority, then by earlier start. Models: scheduler util MoreImportantPod */
 function moreImportant(a: PodInfo, b: PodInfo): number {
   if (a.priority !== b.priority) return b.priority - a.priority;
   return a.startTime < b.startTime ? -1 : a.startTime > b.startTime ? 1 : 0;
@@ -30,7 +30,7 @@ function covers(b: Budget, p: PodInfo): boolean {
 }
 
 /**
- * Splits Pods by whether taking them, in this order, oversteps a budget.
+ * Splits Pods by whether evicting them, in this order, violates a budget.
  * Models: filterPodsWithPDBViolation
  */
 function byBudget(pods: readonly PodInfo[], budgets: readonly Budget[]) {
@@ -50,9 +50,10 @@ function byBudget(pods: readonly PodInfo[], budgets: readonly Budget[]) {
 }
 
 /**
- * Which Pods of a node must go so that a Pod fits: all of lower priority are taken away, then put
- * back one by one while it still fits, those whose budget would be overstepped first. Changes
- * `node` and `cycle`, which are copies. Models: SelectVictimsOnNode
+ * Selects a node's victims: removes all lower-priority Pods, then adds them back one by one while
+ * the Pod still fits, first those that would violate a budget. Mutates `node` and `cycle`, which
+ * are copies.
+ * Models: SelectVictimsOnNode
  */
 export function selectVictims(
   f: Framework,

@@ -6,7 +6,10 @@ function nowhere(p: PodInfo | undefined): boolean {
   return p !== undefined && p.nodeName === '' && p.nominatedNodeName === '';
 }
 
-/** Another Pod came, changed its labels or left. Models: interpodaffinity/plugin.go */
+/**
+ * Queueing hint for another Pod that was added, relabelled or deleted.
+ * Models: interpodaffinity/plugin.go
+ */
 export function podHint(pod: PodInfo, old: unknown, now: unknown): boolean {
   const was = old as PodInfo | undefined;
   const is = now as PodInfo | undefined;
@@ -29,7 +32,7 @@ function went(was: string | undefined, is: string | undefined): boolean {
   return was !== undefined && was !== is;
 }
 
-/** A node came or changed its labels. */
+/** Queueing hint for a node that was added or relabelled. */
 export function nodeHint(pod: PodInfo, old: unknown, now: unknown): boolean {
   const was = (old as Node | undefined)?.metadata?.labels ?? {};
   const is = (now as Node).metadata?.labels ?? {};

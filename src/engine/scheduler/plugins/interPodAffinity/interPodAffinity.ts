@@ -20,7 +20,7 @@ const NO_AFFINITY = unresolvable(NAME, "node(s) didn't match pod affinity rules"
 const ANTI_AFFINITY = unschedulable(NAME, "node(s) didn't match pod anti-affinity rules");
 const EXISTING = unschedulable(NAME, "node(s) didn't satisfy existing pods anti-affinity rules");
 
-/** Adds the names that a namespace selector means now; the selector stays, as upstream. */
+/** Adds the names that a namespace selector matches now; the selector stays, as upstream. */
 function resolved<T extends AffinityTerm>(terms: readonly T[], handle: Handle): readonly T[] {
   return terms.map((t) => {
     if (!t.namespaceSelector.requirements || t.namespaceSelector.empty) return t;
@@ -51,7 +51,7 @@ function normalize(scores: number[]): void {
   }
 }
 
-/** Wishes between the Pod and those that are there; undefined when there are none. */
+/** Returns the preferences between the Pod and existing Pods; undefined when there are none. */
 function preferredState(handle: Handle, args: InterPodAffinityArgs, pod: PodInfo) {
   const { preferredAffinity, preferredAntiAffinity } = pod.terms;
   const wishes = preferredAffinity.length + preferredAntiAffinity.length > 0;

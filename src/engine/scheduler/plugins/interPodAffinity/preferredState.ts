@@ -6,12 +6,12 @@ import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { TopologyTally } from '../../framework/TopologyTally.ts';
 import { tallyOf } from './requiredState.ts';
 
-/** Wishes of the Pod, with namespace selectors resolved to names. */
+/** Preferred terms of the Pod, with namespace selectors resolved to names. */
 export interface PreferredTerms {
   readonly affinity: readonly WeightedAffinityTerm[];
   readonly antiAffinity: readonly WeightedAffinityTerm[];
   readonly namespaceLabels: Labels | undefined;
-  /** What each required affinity term of a Pod that is there weighs towards this one. */
+  /** Weight of an existing Pod's required affinity term that matches this Pod. */
   readonly hardWeight: number;
 }
 
@@ -20,7 +20,7 @@ interface Weighted {
   readonly weight: number;
 }
 
-/** What Pods that are there wish of this one. */
+/** Returns the existing Pods' preferences that match this Pod. */
 function theirWishes(pod: PodInfo, terms: PreferredTerms, snapshot: Snapshot): Weighted[] {
   const out: Weighted[] = [];
   const near = terms.namespaceLabels;
@@ -53,7 +53,7 @@ export class PreferredState {
     this.#weighted = all.filter((w) => w.tally.total > 0);
   }
 
-  /** No term meant any Pod. */
+  /** Whether no term matched any Pod. */
   get empty(): boolean {
     return this.#weighted.length === 0;
   }

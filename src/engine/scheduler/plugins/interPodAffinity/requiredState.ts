@@ -16,15 +16,15 @@ export interface RequiredTerms {
 }
 
 /**
- * Pods that a term means, by value of its key. A namespace selector that asks for no label takes every
- * namespace in: upstream does not look at the labels of the other Pods' namespaces.
+ * Counts the Pods that match a term, by the value of its key. A namespace selector that needs no
+ * label includes every namespace: upstream does not read the labels of other Pods' namespaces.
  */
 export function tallyOf(snapshot: Snapshot, t: AffinityTerm): TopologyTally {
   const namespaces = t.namespaceSelector.matches(undefined) ? undefined : t.namespaces;
   return snapshot.tally(namespaces, t.selector).by(t.topologyKey, false);
 }
 
-/** Anti-affinity of Pods that are there, against this one. */
+/** Counts existing Pods whose anti-affinity matches this Pod. */
 function existingTallies(pod: PodInfo, terms: RequiredTerms, snapshot: Snapshot) {
   const out: TopologyTally[] = [];
   for (const g of snapshot.affinityGroups) {
@@ -73,14 +73,14 @@ export class RequiredState {
     return s;
   }
 
-  /** Several terms count only where one Pod meets them all: no tally says that. */
+  /** Counts the Pods that match all terms at once, which no tally provides. */
   #countTogether(snapshot: Snapshot): void {
     for (const n of snapshot.nodes) {
       for (const p of n.pods) this.#countAffinity(p, n.labels, 1);
     }
   }
 
-  /** Nothing required, by nobody. */
+  /** Whether neither this Pod nor an existing one has a relevant required term. */
   get nothing(): boolean {
     const { affinity, antiAffinity } = this.terms;
     return this.#existing.empty && affinity.length + antiAffinity.length === 0;
@@ -93,7 +93,7 @@ export class RequiredState {
     });
   }
 
-  /** A Pod comes to a node or leaves it, for a try. */
+  /** Updates the counts when a dry run adds a Pod to a node or removes it. */
   update(other: PodInfo, { labels }: NodeInfo, sign: 1 | -1): void {
     for (const t of other.terms.requiredAntiAffinity) {
       if (termMeans(t, this.#pod, this.terms.namespaceLabels)) {
@@ -112,7 +112,7 @@ export class RequiredState {
     for (const t of affinity) this.#affinity.add(labels, t.topologyKey, n);
   }
 
-  /** Every term has a Pod near, or this is the first of its group. */
+  /** Whether every term has a matching Pod in the domain, or this Pod is the first of its group. */
   satisfiesAffinity(labels: Labels): boolean {
     let all = true;
     for (const t of this.terms.affinity) {

@@ -26,7 +26,7 @@ class Delta {
 }
 
 /**
- * Counts by topology key and value: what the cluster's tallies say, and what tries changed.
+ * Counts by topology key and value: the cluster's tallies plus the changes of dry runs.
  * Models: interpodaffinity topologyToMatchedTermCount
  */
 export class TopologyCounts {

@@ -4,14 +4,14 @@ import { MAX_NODE_SCORE } from '../../framework/Plugin.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
 import { isScalarResource } from '../../framework/Resource.ts';
 
-/** One resource of a node: what it has, what is taken, and what will be with the Pod. */
+/** One resource of a node: allocatable, allocated, and requested including the Pod. */
 export interface Allocation {
   readonly allocatable: number;
   readonly allocated: number;
   readonly requested: number;
 }
 
-/** Thousandths of CPU, units of the rest. `real`: without the usual sizes of empty requests. */
+/** Returns millicores for CPU, units for the rest. `real` omits the defaults for empty requests. */
 function podAmount(pod: PodInfo, name: string, real: boolean): number {
   if (name === 'cpu') return real ? pod.requests.milliCPU : pod.scoredMilliCPU;
   if (name === 'memory') return real ? pod.requests.memory : pod.scoredMemory;
@@ -34,9 +34,9 @@ function takenOf(n: NodeInfo, name: string, real: boolean): number {
 }
 
 /**
- * What one resource comes to on a node, written into `out`: thousands of nodes are scored without
- * garbage. All 0: it does not count. Models: plugins/noderesources/resource_allocation.go
- * calculateNodeAllocatableRequest
+ * Writes a resource's amounts on a node to `out`, so that scoring thousands of nodes allocates
+ * nothing. All are 0 when the resource is ignored.
+ * Models: plugins/noderesources/resource_allocation.go calculateNodeAllocatableRequest
  */
 export function readAmount(
   out: { -readonly [K in keyof Allocation]: number },
@@ -52,7 +52,7 @@ export function readAmount(
   out.requested = out.allocatable === 0 ? 0 : out.allocated + asked;
 }
 
-/** What each resource comes to on a node. */
+/** Returns the amounts of each resource on a node. */
 export function requestedOf(
   pod: PodInfo,
   n: NodeInfo,
@@ -66,7 +66,7 @@ export function requestedOf(
   });
 }
 
-/** Whether a Pod asks for none of the resources. */
+/** Whether a Pod requests none of the resources. */
 export function asksNothing(pod: PodInfo, resources: readonly string[]): boolean {
   return resources.every((name) => podAmount(pod, name, true) === 0);
 }

@@ -7,7 +7,7 @@ import { asksNothing, readAmount } from './allocationScorer.ts';
 const NAME = 'NodeResourcesBalancedAllocation';
 const HALF = MAX_NODE_SCORE / 2;
 
-/** Of the first `n` shares. */
+/** Returns the standard deviation of the first `n` shares. */
 function deviation(shares: readonly number[], n: number): number {
   if (n < 2) return 0;
   if (n === 2) return Math.abs((shares[0]! - shares[1]!) / 2);

@@ -15,7 +15,7 @@ const TOO_MANY_PODS = 'Too many pods';
 /** A resource of which a node has too little. */
 interface Shortage {
   readonly reason: string;
-  /** More than the node could ever give. */
+  /** True when the request exceeds the node's whole allocatable amount. */
   readonly hopeless: boolean;
 }
 
@@ -39,7 +39,7 @@ function scalarShortages(asked: Resource, n: NodeInfo, ignored: Ignored): Shorta
   return out;
 }
 
-/** What a node lacks. Models: plugins/noderesources/fit.go fitsRequest */
+/** Returns the resources that a node lacks. Models: plugins/noderesources/fit.go fitsRequest */
 function shortages(asked: Resource, n: NodeInfo, ignored: Ignored): readonly Shortage[] {
   const out: (Shortage | undefined)[] = [];
   const { allocatable: has, requested: taken } = n;
@@ -59,7 +59,7 @@ function shortages(asked: Resource, n: NodeInfo, ignored: Ignored): readonly Sho
   return out.filter((s) => s !== undefined);
 }
 
-/** The common case, without a table of what is missing. */
+/** Fast path: whether the Pod fits, without building a list of shortages. */
 function plainlyFits(asked: Resource, n: NodeInfo): boolean {
   const { allocatable: has, requested: taken } = n;
   return (
@@ -72,7 +72,7 @@ function plainlyFits(asked: Resource, n: NodeInfo): boolean {
   );
 }
 
-/** A node gave more of something that the Pod asks for. */
+/** Whether a node now offers more of a resource that the Pod requests. */
 function grew(asked: Resource, before: Resource, after: Resource): boolean {
   if (after.pods > before.pods) return true;
   if (asked.nothing) return false;
@@ -85,7 +85,7 @@ function grew(asked: Resource, before: Resource, after: Resource): boolean {
   return false;
 }
 
-/** Another Pod asks for less of something that this Pod asks for. */
+/** Whether another Pod now requests less of a resource that this Pod requests. */
 function shrank(asked: Resource, before: Resource, after: Resource): boolean {
   if (asked.milliCPU > 0 && before.milliCPU > after.milliCPU) return true;
   if (asked.memory > 0 && before.memory > after.memory) return true;

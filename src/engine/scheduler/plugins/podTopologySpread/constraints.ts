@@ -38,7 +38,7 @@ export interface Constraint {
   readonly honorTaints: boolean;
 }
 
-/** What the API server assumes of every Pod without constraints of its own. */
+/** The scheduler's default constraints for Pods without their own. */
 export const SYSTEM_DEFAULTS: readonly WrittenConstraint[] = [
   { topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
   {
@@ -93,7 +93,7 @@ function ownerSelector(pod: PodInfo, owner: Owner, listers: Listers): Selector |
 }
 
 /**
- * Selector of the Pods that belong together with one: by its Services and its controller.
+ * Returns selector of the Pods that belong together with one: by its Services and its controller.
  * Models: plugins/helper/spread.go DefaultSelector
  */
 function defaultSelector(pod: PodInfo, listers: Listers): Selector {
@@ -114,7 +114,7 @@ function defaultSelector(pod: PodInfo, listers: Listers): Selector {
   return base.empty ? own : base.with(own.requirements);
 }
 
-/** The constraints of a Pod: its own, else the profile's. */
+/** Returns the constraints of a Pod: its own, else the profile's. */
 export function constraintsOf(
   pod: PodInfo,
   when: WhenUnsatisfiable,
@@ -143,7 +143,7 @@ function parsedDefaults(
   return (known[when] ??= parse(written, when, {}));
 }
 
-/** What was made of a selector last; Pods of one owner share it. Derived, not state. */
+/** The constraints last built for a selector; Pods of one owner share them. Derived, not state. */
 const selected = new WeakMap<
   Selector,
   { readonly of: readonly Constraint[]; readonly made: readonly Constraint[] }
@@ -176,8 +176,8 @@ export function counted(c: Constraint, pod: PodInfo, { node }: NodeInfo): boolea
 }
 
 /**
- * Pods that a constraint counts on a node or in a domain; undefined: an empty selector, which means
- * none here.
+ * Returns the tally of a constraint's Pods; undefined for an empty selector, which matches no Pod
+ * here.
  */
 export function tallyOf(
   snapshot: Snapshot,

@@ -121,7 +121,7 @@ export class HardState {
     return domains < this.constraints[i]!.minDomains ? 0 : this.#paths[i]!.least;
   }
 
-  /** A Pod comes to a node or leaves it, for a try. */
+  /** Updates the counts when a dry run adds a Pod to a node or removes it. */
   update(pod: PodInfo, other: PodInfo, node: NodeInfo, delta: 1 | -1): void {
     if (other.namespace !== pod.namespace || !hasAllKeys(node.labels, this.constraints)) return;
     this.constraints.forEach((c, i) => {

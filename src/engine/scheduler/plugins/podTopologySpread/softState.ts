@@ -6,14 +6,14 @@ import type { SelectorTally } from '../../framework/TopologyTally.ts';
 import type { Constraint } from './constraints.ts';
 import { allNodesCount, counted, hasAllKeys, HOSTNAME, tallyOf } from './constraints.ts';
 
-/** What scoring by soft constraints needs. Models: podtopologyspread/scoring.go preScoreState */
+/** The state for scoring by soft constraints. Models: podtopologyspread/scoring.go preScoreState */
 export interface SoftState {
   readonly constraints: readonly Constraint[];
   /** Feasible nodes that lack a key: they score 0. */
   readonly ignored: ReadonlySet<string>;
   /** Matching Pods by domain; empty for the hostname, which is counted node by node. */
   readonly counts: readonly Map<string, number>[];
-  /** Matching Pods, by constraint; undefined for a selector that means none. */
+  /** Matching Pods, by constraint; undefined for a selector that matches none. */
   readonly tallies: readonly (SelectorTally | undefined)[];
   /** ln(domains + 2): more domains make a Pod weigh more. */
   readonly weights: readonly number[];
@@ -54,7 +54,7 @@ function countOneByOne(
 
 /**
  * Counts matching Pods over all nodes, in the domains of the feasible ones. With `allKeys` nodes
- * without a key are left out; system defaults take them in.
+ * without a key are left out; system defaults include them.
  */
 export function softState(
   pod: PodInfo,

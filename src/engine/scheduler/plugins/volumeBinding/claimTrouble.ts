@@ -11,7 +11,7 @@ export function claimKey(c: Claim): string {
   return `${c.metadata?.namespace ?? ''}/${c.metadata?.name ?? ''}`;
 }
 
-/** A claim that has its volume for good. Models: isPVCFullyBound */
+/** Whether a claim's binding is complete. Models: isPVCFullyBound */
 export function fullyBound(c: Claim): boolean {
   const done = c.metadata?.annotations?.[BIND_COMPLETED] !== undefined;
   return (c.spec?.volumeName ?? '') !== '' && done;

@@ -11,7 +11,7 @@ export function volumeReaches(v: Volume, labels: Labels): boolean {
   return !required || new NodeSelector(required.nodeSelectorTerms ?? []).matches(labels, '');
 }
 
-/** Whether a volume is promised to a claim. Models: IsVolumeBoundToClaim */
+/** Whether a volume is bound or pre-bound to a claim. Models: IsVolumeBoundToClaim */
 function boundTo(v: Volume, c: Claim): boolean {
   const ref = v.spec?.claimRef;
   if (!ref || ref.name !== c.metadata?.name || ref.namespace !== c.metadata?.namespace) {
@@ -44,7 +44,7 @@ function offered(v: Volume, c: Claim, labels: Labels): boolean {
 }
 
 /**
- * The smallest volume that suits a claim on a node, or the one promised to it.
+ * The smallest volume that suits a claim on a node, or the one pre-bound to it.
  * Models: component-helpers storage/volume FindMatchingVolume
  */
 export function matchVolume(

@@ -21,14 +21,14 @@ export interface StaticBinding {
   readonly claim: Claim;
 }
 
-/** What a Pod's volumes come to on one node. Models: volumebinding PodVolumes */
+/** The bindings and provisions for a Pod's volumes on one node. Models: volumebinding PodVolumes */
 export interface PodVolumes {
   readonly bindings: readonly StaticBinding[];
   /** Claims that a provisioner must fill. */
   readonly provisions: readonly Claim[];
 }
 
-/** Claims of a Pod by what is to be done for them. Models: PodVolumeClaims */
+/** A Pod's claims, grouped by binding state. Models: PodVolumeClaims */
 export interface PodClaims {
   readonly bound: readonly Claim[];
   /** Bound once a node is chosen. */
@@ -37,7 +37,7 @@ export interface PodClaims {
   readonly immediate: readonly Claim[];
 }
 
-/** Sorts the Pod's claims; a text is an error of the scheduler. Models: GetPodVolumeClaims */
+/** Classifies the Pod's claims; a string result is an internal error. Models: GetPodVolumeClaims */
 export function podClaims(pod: Pod, handle: Handle): PodClaims | string {
   const bound: Claim[] = [];
   const delayed: Claim[] = [];
@@ -129,7 +129,10 @@ function delayedVolumes(
   return { bindings, provisions };
 }
 
-/** What the Pod's volumes come to on a node, or the reasons against it. Models: FindPodVolumes */
+/**
+ * Returns the plan for a Pod's volumes on a node, or the reasons for rejecting the node.
+ * Models: FindPodVolumes
+ */
 export function findPodVolumes(
   claims: PodClaims,
   node: { readonly name: string; readonly labels: Labels },

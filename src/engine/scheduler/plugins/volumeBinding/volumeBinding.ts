@@ -24,18 +24,18 @@ const UNBOUND_IMMEDIATE = unresolvable(NAME, 'pod has unbound immediate Persiste
 const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
 const MIGRATED_PLUGINS = 'storage.alpha.kubernetes.io/migrated-plugins';
 
-/** What a cycle finds out about the Pod's volumes, by node. */
+/** A cycle's results for the Pod's volumes, by node. */
 interface VolumeData {
   readonly claims: PodClaims;
   readonly volumes: readonly Volume[];
   readonly byNode: Map<string, PodVolumes>;
-  /** What Reserve assumed: written by PreBind. */
+  /** The volumes that Reserve assumed and PreBind writes. */
   assumed?: PodVolumes;
 }
 
 const STATE = cycleKey<VolumeData>(NAME);
 
-/** What Reserve assumed for the chosen node, when something is still to be bound. */
+/** Returns the volumes that Reserve assumed for the chosen node, if any are still unbound. */
 export function volumesToBind(cycle: CycleState): PodVolumes | undefined {
   return cycle.read(STATE)?.assumed;
 }

@@ -1,21 +1,21 @@
-/** A piece of a formula: text, or a number that stands for a fact (its index). */
+/** A piece of a formula: text, or a number with the index of its fact. */
 export type FormulaToken = string | { readonly value: string; readonly fact: number };
 
-/** One line: what it computes, how, and what it comes to. `label` is a resource, a key, or a code. */
+/** One line of a calculation: label, formula, result. `label` is a resource, a key or a code. */
 export interface FormulaLine {
   readonly label: string;
   readonly tokens: readonly FormulaToken[];
   readonly value: string;
 }
 
-/** Where a number or a word comes from. */
+/** The origin of a value in a formula. */
 export interface WhyFact {
   readonly value: string;
   /** `pod`: a field of the Pod; `node`: of this node; `cluster`: counted over others; `rule`. */
   readonly of: 'pod' | 'node' | 'cluster' | 'rule';
-  /** A code that the page words. */
+  /** A code that the page translates. */
   readonly what: FactCode;
-  /** What the words are about: a resource, a key, an image. */
+  /** The subject of the text: a resource, a key, an image. */
   readonly name: string;
   /** Path of the field, `spec.containers[0].resources.requests.cpu`; or ''. */
   readonly field: string;
@@ -68,7 +68,7 @@ export interface Working {
 
 export const NO_WORKING: Working = { lines: [], facts: [] };
 
-/** Collects lines and facts; equal facts stand once. */
+/** Collects lines and facts; equal facts are stored once. */
 export class WorkingBuilder {
   readonly lines: FormulaLine[] = [];
   readonly facts: WhyFact[] = [];

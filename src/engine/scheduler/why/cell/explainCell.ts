@@ -22,7 +22,7 @@ import { spreadFilter, spreadScore } from './spread.ts';
 import type { WhyCell, Working } from './WhyCell.ts';
 import { NO_WORKING } from './WhyCell.ts';
 
-/** What the working of a cell may look at. */
+/** The inputs for explaining a cell. */
 interface Sight {
   readonly source: ForkSource;
   readonly fork: SchedulerFork;

@@ -5,7 +5,7 @@ import { WorkingBuilder } from './WhyCell.ts';
 
 const MIB = 1024 * 1024;
 
-/** ImageLocality's score: the sizes of the images that are there, thinned by how many have them. */
+/** ImageLocality's score: the sizes of present images, scaled by the share of nodes with them. */
 export function imageScore(pod: PodInfo, node: NodeInfo, allNodes: number): Working {
   const w = new WorkingBuilder();
   const all = [...(pod.pod.spec?.initContainers ?? []), ...(pod.pod.spec?.containers ?? [])];

@@ -80,7 +80,7 @@ export function affinityFilter(pod: PodInfo, { node, labels }: NodeInfo): Workin
   return w;
 }
 
-/** NodeAffinity's score: the weights of the wishes that the node meets. */
+/** NodeAffinity's score: the weights of the preferred terms that the node meets. */
 export function affinityScore(pod: PodInfo, { node }: NodeInfo): Working {
   const w = new WorkingBuilder();
   const path = 'spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution';

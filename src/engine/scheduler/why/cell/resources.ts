@@ -16,7 +16,7 @@ function shown(name: string, amount: number): string {
   return Number.isInteger(mib) ? String(mib) : mib.toFixed(1);
 }
 
-/** The field that asks for a resource, when one container alone does. */
+/** The field that requests a resource, when one container alone does. */
 function requestField(pod: PodInfo, name: string): string {
   const own = (pod.pod.spec?.containers ?? []).flatMap((c, i) =>
     c.resources?.requests?.[name] === undefined ? [] : [i],
@@ -92,7 +92,7 @@ export function balanceScore(pod: PodInfo, node: NodeInfo, args: BalancedAllocat
   return w;
 }
 
-/** NodeResourcesFit's filter: what is asked, and what is free. */
+/** NodeResourcesFit's filter: requested and free amounts. */
 export function fitFilter(pod: PodInfo, node: NodeInfo): Working {
   const w = new WorkingBuilder();
   const { requests: asks } = pod;

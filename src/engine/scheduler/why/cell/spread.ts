@@ -14,7 +14,7 @@ import { softState } from '../../plugins/podTopologySpread/softState.ts';
 import type { Working } from './WhyCell.ts';
 import { WorkingBuilder } from './WhyCell.ts';
 
-/** What spreading is explained with. */
+/** The inputs for explaining topology spread. */
 export interface SpreadSource {
   readonly snapshot: Snapshot;
   readonly listers: Listers;
