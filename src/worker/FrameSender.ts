@@ -1,6 +1,7 @@
 import type { Cluster } from '../engine/Cluster.ts';
 import type { ToPage } from '../protocol/messages.ts';
 import type { Pace } from '../protocol/Pace.ts';
+import { isFast } from '../protocol/Pace.ts';
 import type { RowChanges } from './Observer.ts';
 import { Observer } from './Observer.ts';
 import { ReachedPace } from './ReachedPace.ts';
@@ -72,7 +73,7 @@ export class FrameSender {
   /** Sends a frame if anything changed. */
   frame(run: Run, running: boolean, pace: Pace): void {
     if (!this.#observer) return;
-    this.#observer.fast = pace === 'max' || (pace !== 'story' && pace > 10);
+    this.#observer.fast = isFast(pace);
     const rows = this.#base ? undefined : this.#observer.changes();
     const base = rows === undefined;
     if (base) {

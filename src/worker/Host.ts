@@ -4,6 +4,7 @@ import { stoppingFault } from '../engine/sim/StepFault.ts';
 import { isKeepOrder } from '../protocol/keeping.ts';
 import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import type { Order } from '../protocol/orders.ts';
+import { isFast } from '../protocol/Pace.ts';
 import type { ProfileOrder } from '../protocol/profiles.ts';
 import { FrameSender } from './FrameSender.ts';
 import type { Goal } from './Goals.ts';
@@ -25,6 +26,9 @@ const SLICE_MS = 4;
 /** Least time between two frames, ms, and while hurried requests follow each other. */
 const FRAME_MS = 33;
 const HASTY_FRAME_MS = 200;
+
+/** The same above pace x10, where no single message is animated. */
+const FAST_FRAME_MS = 100;
 
 /**
  * A page that draws a frame for so long needs the processor, ms: the worker rests between slices,
@@ -103,7 +107,8 @@ export class Host {
    */
   get frameApart(): number {
     const { hasty, hastyAt } = this.#requests;
-    return hasty || this.#clock() - hastyAt < FRAME_MS ? HASTY_FRAME_MS : FRAME_MS;
+    if (hasty || this.#clock() - hastyAt < FRAME_MS) return HASTY_FRAME_MS;
+    return this.#running && isFast(this.#pacer.pace) ? FAST_FRAME_MS : FRAME_MS;
   }
 
   /** How long the worker shall rest before the next slice, ms: a late page gets the processor. */

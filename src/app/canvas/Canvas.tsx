@@ -1,6 +1,7 @@
 import { Maximize, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isPlain, useMotion } from '../stores/motion.ts';
 import './canvas.css';
 import { DotMap } from './DotMap.tsx';
 import { InFlight } from './InFlight.tsx';
@@ -56,6 +57,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const { setBox } = camera;
   const keys = useSpatialKeys();
   const menu = useThingMenu(section);
+  const plain = useMotion(isPlain);
   useProbeTicks(section);
   return (
     <section
@@ -63,6 +65,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
       aria-label={t('cluster')}
       data-id="region/cluster"
       data-level={level}
+      data-motion={plain ? 'plain' : 'full'}
       ref={setSection}
       {...keys}
     >

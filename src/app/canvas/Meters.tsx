@@ -10,7 +10,7 @@ const MIB = 1024 * 1024;
 /** What the Pods of a node request: all that did not end, and of it what the selected one asks. */
 function useRequests(node: string) {
   const pods = usePods(node);
-  const selected = useView((s) => s.selected);
+  const own = useView((s) => pods.find((p) => p.uid === s.selected));
   const row = useCluster((s) => s.nodes[node]);
   return useMemo(() => {
     let cpu = 0;
@@ -20,10 +20,9 @@ function useRequests(node: string) {
       cpu += p.milliCPU;
       memory += p.memory;
     }
-    const own = pods.find((p) => p.uid === selected);
     const mine = { ownCpu: own?.milliCPU ?? 0, ownMemory: own?.memory ?? 0 };
     return { cpu, memory, milliCPU: row?.milliCPU ?? 0, bytes: row?.memory ?? 0, ...mine };
-  }, [pods, selected, row]);
+  }, [pods, own, row]);
 }
 
 interface MeterProps {

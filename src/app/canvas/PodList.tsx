@@ -24,8 +24,7 @@ export function PodList({ node, height }: { node: string; height: number }) {
   const { t } = useTranslation('canvas');
   const pods = usePods(node);
   const lost = useCluster((s) => s.nodes[node]?.status === 'Unknown');
-  const selected = useView((s) => s.selected);
-  const own = pods.some((p) => p.uid === selected) ? selected : '';
+  const own = useView((s) => (pods.some((p) => p.uid === s.selected) ? s.selected : ''));
   const system = useView((s) => s.system);
   const setSystem = useView((s) => s.setSystem);
   const namespace = useView((s) => s.namespace);

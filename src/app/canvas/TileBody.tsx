@@ -6,12 +6,15 @@ import { useView } from '../stores/viewStore.ts';
 import { usePodName } from './usePodName.ts';
 import { tilesOn, useOfPods } from './usePods.ts';
 
+interface TileProps {
+  readonly uid: string;
+  readonly say: ReturnType<typeof usePodName>;
+}
+
 /** A Pod's place in a small rack. Its name is written past React, its mark is on `TileMarks`. */
-const PodTile = memo(function PodTile({ uid }: { uid: string }) {
+const PodTile = memo(function PodTile({ uid, say }: TileProps) {
   const selected = useView((s) => s.selected === uid);
-  const select = useView((s) => s.select);
   const item = useRef<HTMLLIElement>(null);
-  const say = usePodName();
   useEffect(() => {
     const write = (): void => {
       const pod = readCluster().pods.get(uid);
@@ -34,7 +37,7 @@ const PodTile = memo(function PodTile({ uid }: { uid: string }) {
         tabIndex={-1}
         title={name}
         aria-label={name}
-        onClick={() => select(uid)}
+        onClick={() => useView.getState().select(uid)}
       />
     </li>
   );
@@ -47,12 +50,13 @@ function uidsShown(node: string): readonly string[] {
 /** The Pods of a small rack: a mark each, those that fit. */
 export function TileBody({ node }: { node: string }) {
   const { t } = useTranslation('canvas');
+  const say = usePodName();
   const uids = useOfPods(node, uidsShown);
   const more = useCluster((s) => s.podsOn[node]?.length ?? 0) - uids.length;
   return (
     <ul className="tiles" aria-label={t('podsOf', { node })}>
       {uids.map((uid) => (
-        <PodTile key={uid} uid={uid} />
+        <PodTile key={uid} uid={uid} say={say} />
       ))}
       {more > 0 && (
         <li className="more" title={t('morePods', { count: more })}>

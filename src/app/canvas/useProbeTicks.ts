@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { isPlain } from '../stores/motion.ts';
 import { traffic } from '../stores/traffic.ts';
 
 const SHOWN_MS = 900;
@@ -12,6 +13,7 @@ const SEEN = [
 ];
 
 function tick(root: HTMLElement, uid: string, success: boolean): void {
+  if (success && isPlain()) return;
   const item = root.querySelector(`.pod[data-uid="${CSS.escape(uid)}"]`);
   const pseudoElement = success ? '::after' : '::before';
   item?.animate(SEEN, { pseudoElement, duration: success ? SHOWN_MS : FAILED_MS });

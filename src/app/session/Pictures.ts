@@ -1,3 +1,4 @@
+import { recordPicture } from '../stores/motion.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
 import { afterPaint } from './afterPaint.ts';
 
@@ -34,7 +35,9 @@ export class Pictures {
   }
 
   #painted(from: number): void {
-    const rest = Math.min(performance.now() - from - SCREEN_MS, REST_MS);
+    const took = performance.now() - from;
+    if (!document.hidden) recordPicture(took);
+    const rest = Math.min(took - SCREEN_MS, REST_MS);
     if (rest > SCREEN_MS && !document.hidden) {
       this.#resting = window.setTimeout(() => this.hurry(), rest);
     } else this.#next();

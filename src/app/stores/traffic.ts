@@ -1,4 +1,5 @@
 import type { Pace } from '../../protocol/Pace.ts';
+import { isFast } from '../../protocol/Pace.ts';
 import type { TraceRowView } from '../../protocol/rows.ts';
 import type { Course } from '../graph/course.ts';
 import { messageLook } from '../graph/messageMark.ts';
@@ -96,8 +97,8 @@ export class Traffic {
   receive(rows: readonly TraceRowView[], pace: Pace, moved = true): void {
     if (rows.length === 0 || (this.frozen && !moved)) return;
     const story = pace === 'story';
-    const fast = pace === 'max' || (!story && pace > 10);
-    const slow = !story && !fast && pace <= 1;
+    const fast = isFast(pace);
+    const slow = typeof pace === 'number' && pace <= 1;
     const now = this.now();
     this.#land();
     const first = rows[0]?.at ?? 0;

@@ -21,6 +21,8 @@ export interface Sight {
   /** Device pixels to one of the panel. */
   readonly ratio: number;
   readonly still: boolean;
+  /** The page lacks processor time, so fewer frames are drawn. */
+  readonly slow: boolean;
   readonly hidden: Readonly<Partial<Record<MessageKind, boolean>>>;
 }
 

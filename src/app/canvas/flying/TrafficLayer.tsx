@@ -1,6 +1,7 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import type { Layout } from '../../graph/layout.ts';
+import { useMotion } from '../../stores/motion.ts';
 import { traffic } from '../../stores/traffic.ts';
 import { useView } from '../../stores/viewStore.ts';
 import { watchLook } from '../drawOn.ts';
@@ -48,7 +49,8 @@ export function TrafficLayer({ l }: { l: Layout }) {
       const { clientWidth: width, clientHeight: height } = el;
       const { devicePixelRatio: ratio } = window;
       const { hidden } = useView.getState();
-      return { x, y, zoom, width, height, ratio, still: motion.matches, hidden };
+      const slow = useMotion.getState().slowPage;
+      return { x, y, zoom, width, height, ratio, still: motion.matches, slow, hidden };
     };
     const seen = (): void => s.look(look());
     const change = (): void => s.change();
@@ -62,6 +64,7 @@ export function TrafficLayer({ l }: { l: Layout }) {
       useView.subscribe((now, was) => {
         if (now.hidden !== was.hidden) seen();
       }),
+      useMotion.subscribe(seen),
       choosing(el, s, look),
     ];
     s.recolour();

@@ -16,6 +16,13 @@ const DENSE = 200;
 const DENSE_PX = 10;
 const DENSE_MS = 30;
 
+/** Least time between two frames on a slow page, and while only the lines' brightness changes, ms. */
+const SLOW_MS = 80;
+const FLOW_MS = 150;
+
+/** A line's rate falls to 1/e in this time, ms. */
+const FADE_MS = 250;
+
 /** Draws what travels, in its own worker: it knows routes, marks and times, nothing of the page. */
 export class TrafficPainter {
   #g: OffscreenCanvasRenderingContext2D | undefined;
@@ -88,13 +95,15 @@ export class TrafficPainter {
     const moves =
       this.#flow.size > 0 || (this.#courses.size > 0 && this.#clock.stands === undefined);
     const dense = this.#courses.size > DENSE;
-    if (dense && !this.#fresh && now - this.#paintedAt < DENSE_MS) return moves;
-    this.#paintedAt = now;
+    const passed = performance.now() - this.#paintedAt;
+    const apart = this.#courses.size === 0 ? FLOW_MS : w.slow ? SLOW_MS : dense ? DENSE_MS : 0;
+    if (moves && !this.#fresh && passed < apart) return true;
+    this.#paintedAt += passed;
     if (this.#fresh) this.#sprites.clear();
     this.#fresh = false;
     g.setTransform(1, 0, 0, 1, 0, 0);
     g.clearRect(0, 0, g.canvas.width, g.canvas.height);
-    if (this.#flow.size > 0) this.#paintFlow(g, w);
+    if (this.#flow.size > 0) this.#paintFlow(g, w, passed);
     const seen = [...this.#courses.values()].filter(
       (c) => now >= c.start && (c.lit || !w.hidden[c.look.filter]),
     );
@@ -141,11 +150,12 @@ export class TrafficPainter {
   }
 
   /** Above ×10 a line's brightness is its rate. */
-  #paintFlow(g: Pen, w: Sight): void {
+  #paintFlow(g: Pen, w: Sight, passedMs: number): void {
+    const fade = Math.exp(-Math.min(passedMs, FADE_MS) / FADE_MS);
     inDiagram(g, w);
     for (const [n, rate] of this.#flow) {
       const way = this.#ways[n]!;
-      const next = rate * 0.9;
+      const next = rate * fade;
       if (next < 0.05) this.#flow.delete(n);
       else this.#flow.set(n, next);
       g.globalAlpha = Math.min(0.28, rate / 40);

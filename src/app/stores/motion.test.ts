@@ -1,0 +1,25 @@
+import { describe, expect, it } from 'vitest';
+import { isPlain, recordPicture } from './motion.ts';
+import { useView } from './viewStore.ts';
+
+function pictures(count: number, ms: number): boolean {
+  for (let i = 0; i < count; i++) recordPicture(ms);
+  return isPlain();
+}
+
+describe('decorative animations', () => {
+  it('are omitted from pace x10 on', () => {
+    const plain = ([1, 10, 'max', 'story'] as const).map((pace) => {
+      useView.getState().setPace(pace);
+      return isPlain();
+    });
+    expect(plain).toEqual([false, true, true, false]);
+  });
+
+  it('are omitted on a slow page until it is clearly fast again', () => {
+    expect(pictures(1, 5000)).toBe(false);
+    expect(pictures(5, 200)).toBe(true);
+    expect(pictures(50, 70)).toBe(true);
+    expect(pictures(10, 16)).toBe(false);
+  });
+});
