@@ -35,3 +35,28 @@ it('[WO1] the page holds after a base and its frames what a base made now has', 
   page.send({ type: 'base' });
   expect(after).toEqual(mirrored([page.frames().at(-1)!]));
 });
+
+it.each([
+  ['within the history', 20],
+  ['after a compaction', 700],
+])('[WO1] one frame replaces objects that were deleted and created again, %s', (_, seconds) => {
+  const page = new HostPage();
+  const maps = '/api/v1/namespaces/default/configmaps';
+  const create = (): void => {
+    page.call('POST', PODS, POD);
+    page.call('POST', maps, { metadata: { name: 'again' } });
+  };
+  create();
+  page.call('POST', maps, { metadata: { name: 'once' } });
+  page.frames();
+  page.call('DELETE', `${PODS}/ubuntu`, { gracePeriodSeconds: 0 });
+  page.call('DELETE', `${maps}/again`);
+  page.call('DELETE', `${maps}/once`);
+  create();
+  page.order({ ask: 'advance', us: seconds * 1e6 });
+  const frames = page.frames();
+  expect(frames.filter((f) => f.base)).toHaveLength(1);
+  const after = mirrored(frames);
+  page.send({ type: 'base' });
+  expect(after).toEqual(mirrored([page.frames().at(-1)!]));
+});

@@ -2,7 +2,6 @@ import type { Cluster } from '../engine/Cluster.ts';
 import type { ToPage } from '../protocol/messages.ts';
 import type { Pace } from '../protocol/Pace.ts';
 import { isFast } from '../protocol/Pace.ts';
-import type { RowChanges } from './Observer.ts';
 import { Observer } from './Observer.ts';
 import { ReachedPace } from './ReachedPace.ts';
 import type { Run } from './Run.ts';
@@ -74,18 +73,14 @@ export class FrameSender {
   frame(run: Run, running: boolean, pace: Pace): void {
     if (!this.#observer) return;
     this.#observer.fast = isFast(pace);
-    const rows = this.#base ? undefined : this.#observer.changes();
-    const base = rows === undefined;
+    const base = this.#base;
     if (base) {
       this.#epoch++;
       this.#version = 0;
       this.#base = false;
       this.#pastSeen = '';
     }
-    this.#rows(run, running, pace, rows ?? this.#observer.base(), base);
-  }
-
-  #rows(run: Run, running: boolean, pace: Pace, rows: RowChanges, base: boolean): void {
+    const rows = base ? this.#observer.base() : this.#observer.changes();
     run.advanceHead();
     const { now } = run.cluster.sim;
     this.#reached.look(this.#clock(), now, running ? pace : undefined);

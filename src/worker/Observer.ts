@@ -111,6 +111,8 @@ export class Observer {
   readonly #sent = new Map<number, number>();
   readonly #components = new Map<string, ComponentRow>();
   readonly #nodes = new Map<string, NodeRow>();
+  /** Id of the row that the page has for each key of the store: a uid, or the key of an Event. */
+  readonly #ids = new Map<string, string>();
   /** Index of each machine that is there. */
   #index = new Map<string, number>();
 
@@ -124,6 +126,7 @@ export class Observer {
     const out = none();
     this.#components.clear();
     this.#nodes.clear();
+    this.#ids.clear();
     this.#lifecycle = -1;
     const { state } = newestMember(this.#cluster);
     this.#revision = state.revision;
@@ -134,15 +137,28 @@ export class Observer {
     return out;
   }
 
-  /** What changed since the last call; undefined when the history does not reach back so far. */
-  changes(): RowChanges | undefined {
+  /** Returns the rows that changed since the last call. */
+  changes(): RowChanges {
     const out = none();
     const { state, store } = newestMember(this.#cluster);
-    if (state.compacted > this.#revision) return undefined;
-    if (state.revision > this.#revision) this.#follow(state, store, out);
+    if (state.compacted > this.#revision) this.#compare(state, out);
+    else if (state.revision > this.#revision) this.#follow(state, store, out);
     this.#machines(out);
     this.#trace(out);
     return out;
+  }
+
+  /** Finds the changes by reading every key: at a fast pace the history is compacted between frames. */
+  #compare(state: Etcd['state'], out: RowChanges): void {
+    for (const key of this.#ids.keys()) if (!state.kvs.get(key)) this.#absent(key, out);
+    state.kvs.range(REGISTRY, REGISTRY_END, ({ key, value, modRevision }) => {
+      // The row of a Pod that waits also depends on its kubelet.
+      const waits =
+        resourceOf(key) === 'pods' &&
+        (value as Pod).status?.containerStatuses?.some((c) => !c.ready);
+      if (waits || modRevision > this.#revision) this.#present(key, value, out);
+    });
+    this.#revision = state.revision;
   }
 
   /** The last change of each key counts. */
@@ -156,7 +172,7 @@ export class Observer {
       if (!key.startsWith(REGISTRY)) continue;
       const change = history.at(i)!;
       if (change.type === 'PUT') this.#present(key, change.kv.value, out);
-      else this.#absent(key, change.prev?.value as KubeObject | undefined, out);
+      else this.#absent(key, out);
       if (resourceOf(key) === 'events') noteTimed(change.kv.value as KubeEvent | undefined, timed);
     }
     for (const key of timed) {
@@ -169,6 +185,11 @@ export class Observer {
   #present(key: string, value: unknown, out: RowChanges): void {
     const resource = resourceOf(key);
     if (SILENT.has(resource)) return;
+    const uid = (value as KubeObject).metadata?.uid ?? '';
+    const id = resource === 'events' ? key : uid;
+    // An object that was deleted and created again since the last frame has another uid.
+    if (this.#ids.get(key) !== id) this.#absent(key, out);
+    this.#ids.set(key, id);
     if (resource === 'pods') this.#pod(value as Pod, out);
     else if (resource === 'events') out.events.push(eventRow(key, value as KubeEvent));
     else if (resource === 'nodes') this.#node((value as Node).metadata?.name ?? '', out);
@@ -184,14 +205,14 @@ export class Observer {
     out.pods.push(podRow(pod, podWait(pod, site)));
   }
 
-  #absent(key: string, was: KubeObject | undefined, out: RowChanges): void {
+  #absent(key: string, out: RowChanges): void {
+    const id = this.#ids.get(key);
+    if (id === undefined) return;
+    this.#ids.delete(key);
     const resource = resourceOf(key);
-    const uid = was?.metadata?.uid ?? '';
-    if (SILENT.has(resource)) return;
-    if (resource === 'pods') (out.gone.pods ??= []).push(uid);
-    else if (resource === 'events') (out.gone.events ??= []).push(key);
-    else if (resource === 'nodes') this.#node(was?.metadata?.name ?? '', out);
-    else (out.gone.objects ??= []).push(uid);
+    if (resource === 'nodes') this.#node(key.slice(key.lastIndexOf('/') + 1), out);
+    else if (resource === 'pods' || resource === 'events') (out.gone[resource] ??= []).push(id);
+    else (out.gone.objects ??= []).push(id);
   }
 
   #node(name: string, out: RowChanges): void {

@@ -1,11 +1,12 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { KubeEventRow } from '../../protocol/rows.ts';
-import { useCluster } from '../stores/clusterStore.ts';
+import { readEvents } from '../stores/clusterStore.ts';
+import { useCalm } from '../stores/useCalm.ts';
 
 /** Events about an object, newest first. */
 export function useEventsOf(key: string): readonly KubeEventRow[] {
-  const all = useCluster((s) => s.events);
+  const all = useCalm(readEvents);
   return useMemo(
     () =>
       Object.values(all)

@@ -1,3 +1,4 @@
+import { useDeferredValue } from 'react';
 import type { ComponentRow, NodeRow, ObjectRow, PodRow } from '../../protocol/rows.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { keyOfRow } from '../stores/keyOfRow.ts';
@@ -12,7 +13,8 @@ export type Selected =
 
 /** What is selected; undefined when nothing is, or when it is no more. */
 export function useSelected(): Selected | undefined {
-  const id = useView((s) => s.selected);
+  // The map paints the selection first; the inspector renders after it and can be interrupted.
+  const id = useDeferredValue(useView((s) => s.selected));
   const pod = useCluster((s) => s.pods.get(id));
   const object = useCluster((s) => s.objects[id]);
   const component = useCluster((s) => s.components[id]);

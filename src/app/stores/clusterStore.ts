@@ -55,6 +55,9 @@ export const useCluster = create<ClusterView>(empty);
 /** The mirror as it is now, for code outside of rendering. */
 export const readCluster = (): ClusterView => useCluster.getState();
 
+/** Returns the cluster's Events by key. */
+export const readEvents = (): ClusterView['events'] => readCluster().events;
+
 /** Pods by node after some of them changed: only the nodes concerned get new lists. */
 function moved(old: ClusterView['podsOn'], changes: readonly PodChange[]): ClusterView['podsOn'] {
   let on: Record<string, readonly string[]> | undefined;

@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Mark } from '../kit/Mark.tsx';
-import { readCluster } from '../stores/clusterStore.ts';
+import { readEvents } from '../stores/clusterStore.ts';
 import { recent } from '../stores/recent.ts';
 import { keyOfSelection, selectionOfKey } from '../stores/selectedKey.ts';
 import { readTime } from '../stores/timeStore.ts';
@@ -14,7 +14,6 @@ import type { MarksProps } from './Strokes.tsx';
 /** Events on the track at most: the newest. */
 const EVENTS_MAX = 60;
 
-const readEvents = () => readCluster().events;
 const readLeaders = () => recent.leaders;
 
 /** Events of the cluster, and who began to lead, at their lanes. */

@@ -34,9 +34,9 @@ export function frameBytes(): void {
     const changed = new Set<string>();
     while (changed.size < CHANGES) {
       c.sim.runUntil(c.sim.now + MS);
-      for (const p of scout.changes()!.pods) changed.add(p.uid);
+      for (const p of scout.changes().pods) changed.add(p.uid);
     }
-    return bytesOf(observer.changes()!, c.sim.now, false) / base;
+    return bytesOf(observer.changes(), c.sim.now, false) / base;
   });
   const what = `bytes of a frame with ${CHANGES} changes against the base of ${PODS} Pods`;
   print(figure('frame-bytes', `${what}, median`, median(shares) * 100, '%', '<= 2'));
