@@ -2,7 +2,10 @@ import react from '@vitejs/plugin-react';
 import type { BuildOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CSP } from './src/server/csp.ts';
-import { libraryTypesPlugin } from './src/tools/build/libraryTypesPlugin.ts';
+import { libraryPlugin } from './src/tools/build/libraryPlugin.ts';
+import { licensePlugins } from './src/tools/build/licensePlugins.ts';
+import { previewPlugin } from './src/tools/build/previewPlugin.ts';
+import { standalonePlugin } from './src/tools/build/standalonePlugin.ts';
 import { lateFilesPlugin } from './src/tools/lateFilesPlugin.ts';
 import { revisionPlugin } from './src/tools/revisionPlugin.ts';
 import { schemaPlugin } from './src/tools/reference/schemaPlugin.ts';
@@ -28,7 +31,9 @@ const page: BuildOptions = {
   outDir: 'dist/page',
   assetsInlineLimit: 0,
   manifest: true,
-  rolldownOptions: { input: { main: 'index.html' } },
+  // Monaco is one chunk of this size, in kB, and loads late.
+  chunkSizeWarningLimit: 3000,
+  rolldownOptions: { checks: { bundlerTimings: false }, input: { main: 'index.html' } },
 };
 
 const node: BuildOptions = {
@@ -42,9 +47,12 @@ const node: BuildOptions = {
       golden: 'src/tools/golden/golden.ts',
       bench: 'src/tools/bench/bench.ts',
     },
+    checks: { bundlerTimings: false },
     output: { chunkFileNames: '[name]-[hash].js' },
   },
 };
+
+const licenses = licensePlugins();
 
 export default defineConfig(({ isSsrBuild }) => ({
   // Relative addresses: the built page runs in any folder of any host.
@@ -55,11 +63,12 @@ export default defineConfig(({ isSsrBuild }) => ({
     lateFilesPlugin(),
     schemaPlugin(),
     revisionPlugin(),
-    isSsrBuild && [spreadPlugin(), libraryTypesPlugin()],
+    licenses.main,
+    isSsrBuild ? [spreadPlugin(), libraryPlugin()] : [previewPlugin(), standalonePlugin()],
   ],
   // The package has no dependencies at run time: its builds include them.
   ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [licenses.worker()] },
   resolve: {
     // monaco-yaml's worker manager imports a path that Monaco no longer has.
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*?)(\.js)?$/, replacement: 'monaco-editor/$1.js' }],

@@ -1,47 +1,61 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { extname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import { ClusterPanel } from './fixtures/ClusterPanel.ts';
+import { builtFile, StaticHost } from './fixtures/StaticHost.ts';
 
-const PAGE = fileURLToPath(new URL('../dist/page/', import.meta.url));
-const FOLDER = '/some/path/';
-const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-};
+let host: StaticHost;
+test.beforeEach(() => void (host = new StaticHost()));
+test.afterEach(() => host.stop());
 
-test('the built page runs in a folder of any host', async ({ page }) => {
-  const wrong: string[] = [];
-  const server = createServer((request, response) => {
-    const path = request.url!.split('?')[0]!;
-    const file = join(PAGE, path === FOLDER ? 'index.html' : path.slice(FOLDER.length));
-    if (!path.startsWith(FOLDER) || !existsSync(file)) {
-      wrong.push(path);
-      response.writeHead(404).end();
-      return;
-    }
-    response.setHeader('Content-Type', TYPES[extname(file)] ?? 'application/octet-stream');
-    response.end(readFileSync(file));
+async function expectWorkingPage(page: Page): Promise<void> {
+  await expect(new ClusterPanel(page).node('worker-1')).toBeVisible();
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  const terminal = page.getByRole('region', { name: 'Terminal' });
+  await terminal.getByRole('checkbox').check();
+  await terminal.getByRole('textbox').fill('kubectl get nodes');
+  await page.keyboard.press('Enter');
+  await expect(terminal.getByRole('log')).toContainText('worker-3');
+}
+
+test('the built page runs in a folder of any host, also without HTTPS', async ({ page }) => {
+  // What browsers withhold from http:// pages other than loopback.
+  await page.addInitScript(() => {
+    for (const name of ['randomUUID', 'subtle']) Reflect.deleteProperty(Crypto.prototype, name);
+    for (const name of ['locks', 'serviceWorker', 'storage'])
+      Reflect.deleteProperty(Navigator.prototype, name);
   });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  try {
-    const { port } = server.address() as AddressInfo;
-    await page.goto(`http://127.0.0.1:${port}${FOLDER}?lang=en&seed=1`);
-    await expect(new ClusterPanel(page).node('worker-1')).toBeVisible();
-    await page.getByRole('tab', { name: 'Terminal' }).click();
-    const terminal = page.getByRole('region', { name: 'Terminal' });
-    await terminal.getByRole('checkbox').check();
-    await terminal.getByRole('textbox').fill('kubectl get nodes');
-    await page.keyboard.press('Enter');
-    await expect(terminal.getByRole('log')).toContainText('worker-3');
-    expect(wrong).toEqual([]);
-  } finally {
-    server.closeAllConnections();
-    server.close();
-  }
+  await page.goto(`${await host.start()}?lang=en&seed=1`);
+  await expectWorkingPage(page);
+  expect(host.missing).toEqual([]);
+  const preview = await page.locator('meta[property="og:image"]').getAttribute('content');
+  expect(builtFile(preview!)?.toString('latin1', 1, 4)).toBe('PNG');
+});
+
+test('after one visit it opens offline; a new version is shown at once', async ({ page }) => {
+  const address = `${await host.start()}?lang=en&paused=1`;
+  await page.goto(address);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  expect(host.missing).toEqual([]);
+
+  const api = page.waitForResponse(/api\/v1/);
+  await page.evaluate(() => fetch('api/v1/pods'));
+  expect((await api).fromServiceWorker()).toBe(false);
+
+  const next: Record<string, string> = {
+    'index.html': String(builtFile('index.html')).replace('<title>', '<title>Next '),
+    'sw.js': String(builtFile('sw.js')).replace(/version:./, '$&next'),
+  };
+  host.read = (name) => next[name] ?? builtFile(name);
+  await page.addInitScript(() => {
+    navigator.serviceWorker.oncontrollerchange = () => Object.assign(window, { updated: true });
+  });
+  await page.reload();
+  await expect(page).toHaveTitle(/^Next/);
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await page.waitForFunction(() => 'updated' in window);
+
+  host.stop();
+  await page.goto(`${address}&seed=2`);
+  await expect(page).toHaveTitle(/^Next/);
+  await expectWorkingPage(page);
 });

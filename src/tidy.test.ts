@@ -65,6 +65,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   ],
   library: ['engine', 'worker', 'protocol', 'kubectl', 'scenarios'],
   server: ['engine', 'worker', 'library', 'protocol', 'kubectl', 'scenarios'],
+  standalone: [],
   tools: [''],
   'app/kit': [],
   'app/i18n': [],

@@ -1,6 +1,10 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
 import { Refusal } from '../worker/Refusal.ts';
+import type { Origin } from '../worker/Run.ts';
 import { Run } from '../worker/Run.ts';
+import { decodeSnapshot } from '../worker/snapshot.ts';
 import type { ClusterOptions } from './api.ts';
 import { Driver } from './Driver.ts';
 
@@ -22,16 +26,28 @@ function validate(name: string, value: unknown): void {
   throw new Refusal('BadArgument', `${name} must be a whole number from ${min} to ${max}`);
 }
 
+/** The state after the last boot. Tests create the same cluster many times, and loading is faster. */
+let lastBoot: { readonly key: string; readonly origin: Origin } | undefined;
+
+/** Returns the state after an equal boot: the last one, or the one that the build has stored. */
+function earlierBoot(key: string): Origin | undefined {
+  if (lastBoot?.key === key) return lastBoot.origin;
+  const stored = join(import.meta.dirname, `booted-${key}.snapshot`);
+  return existsSync(stored) ? decodeSnapshot(readFileSync(stored)) : undefined;
+}
+
 /** Boots a cluster. Without options it is the cluster that the page opens. */
 export function bootDriver(options: ClusterOptions): Driver {
   for (const [name, value] of Object.entries(options)) validate(name, value);
   const { seed = 1, nodes = 3, controlPlanes = 3 } = options;
-  return new Driver(
-    new Run({
-      seed,
-      controlPlanes: Array.from({ length: controlPlanes }, (_, i) => controlPlaneMachine(i)),
-      workers: Array.from({ length: nodes }, (_, i) => workerMachine(i)),
-      addons: true,
-    }),
-  );
+  const config = {
+    seed,
+    controlPlanes: Array.from({ length: controlPlanes }, (_, i) => controlPlaneMachine(i)),
+    workers: Array.from({ length: nodes }, (_, i) => workerMachine(i)),
+    addons: true,
+  };
+  const key = `${seed}-${controlPlanes}-${nodes}`;
+  const run = new Run(config, earlierBoot(key));
+  lastBoot = { key, origin: { cluster: run.cluster.save(), commands: [] } };
+  return new Driver(run);
 }

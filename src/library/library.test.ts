@@ -70,8 +70,9 @@ describe('the library', () => {
       expect((await cluster.kubectl('get cm -o name')).stdout.match(/web-/g)).toHaveLength(3);
       return cluster.hash();
     };
-    const [first, other] = await Promise.all([run(1), run(2)]);
-    expect(await run(1)).toBe(first);
+    const [other, first] = await Promise.all([run(6), run(7)]);
+    // This one loads the state after the last boot.
+    expect(await run(7)).toBe(first);
     expect(other).not.toBe(first);
   });
 

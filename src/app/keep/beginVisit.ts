@@ -14,7 +14,7 @@ import { useVisit } from '../stores/visitStore.ts';
 import type { VisitRow } from './PageStore.ts';
 import { PageStore } from './PageStore.ts';
 import { savePage } from './savePage.ts';
-import { isReload, linkOf, readTab, writeTab } from './tab.ts';
+import { isReload, linkOf, newId, readTab, writeTab } from './tab.ts';
 
 /** Visits of closed tabs that are kept; the oldest go first. */
 const VISITS_MAX = 5;
@@ -24,8 +24,6 @@ interface Choice {
   readonly id: string;
   readonly from: string | undefined;
 }
-
-const newId = (): string => crypto.randomUUID();
 
 /** Newest first; those in which the visitor did nothing come last. */
 function byWorth(x: VisitRow, y: VisitRow): number {

@@ -1,11 +1,11 @@
 import { automation } from '../session/automation.ts';
-import { linkOf, readTab, writeTab } from './tab.ts';
+import { linkOf, newId, readTab, writeTab } from './tab.ts';
 
 /** Leaves the clusters as they are and begins new ones; the page offers the way back. */
 export async function startAfresh(): Promise<void> {
   await automation.keep().catch(() => undefined);
   const other = readTab()?.visit;
-  const visit = crypto.randomUUID();
+  const visit = newId();
   writeTab({ visit, link: linkOf(window.location.search), ...(other ? { other } : {}) });
   window.location.reload();
 }

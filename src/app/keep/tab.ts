@@ -19,6 +19,11 @@ export function linkOf(search: string): string {
   return NAMES.flatMap((n) => (q.has(n) ? [`${n}=${q.get(n)}`] : [])).join('&');
 }
 
+/** Returns a random id. Pages without HTTPS have no `crypto.randomUUID`. */
+export function newId(): string {
+  return crypto.getRandomValues(new Uint32Array(4)).join('-');
+}
+
 export function readTab(): Tab | undefined {
   try {
     return JSON.parse(window.sessionStorage.getItem(KEY) ?? 'null') ?? undefined;

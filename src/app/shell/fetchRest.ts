@@ -39,6 +39,11 @@ function savesData(): boolean {
   return (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
 }
 
+/** Registers the service worker. Browsers refuse it without HTTPS; the page then needs its server. */
+function storeForOffline(): void {
+  navigator.serviceWorker?.register('sw.js').catch(() => undefined);
+}
+
 /**
  * Fetches what the first load left out, one file after the other whenever the page is idle. A page
  * that was opened once goes on whole without its server.
@@ -52,6 +57,7 @@ export function fetchRest(): void {
     const job = jobs.shift();
     // The first failure ends it: the rest is fetched with its first use.
     if (job) whenIdle(() => void job().then((came) => void (came && next())), PATIENCE_MS);
+    else storeForOffline();
   };
   next();
 }

@@ -1,0 +1,86 @@
+// Keeps the page usable offline. The build emits this file as sw.js; it cannot import anything.
+
+/** Written by the build: a hash of the page, its entry script, and the files to store. */
+declare const BUILD: { version: string; entry: string; files: readonly string[] };
+
+const worker = self as unknown as ServiceWorkerGlobalScope;
+const { scope } = worker.registration;
+
+/** Copies of the page in several folders of a host have separate caches. */
+const CACHE_PREFIX = `kubarium ${scope} `;
+const CACHE = CACHE_PREFIX + BUILD.version;
+const INDEX = 'index.html';
+
+/** How long the network may take before the stored page is shown, ms. */
+const NETWORK_WAIT_MS = 4000;
+
+/** Names below `assets` contain a hash of the content, so a stored copy is always current. */
+const isHashed = (path: string): boolean => path.startsWith('assets/');
+
+/** Some hosts answer a missing file with their start page and status 200. */
+function isFile(path: string, response: Response): boolean {
+  const html = response.headers.get('content-type')?.includes('text/html') === true;
+  return response.status === 200 && html === (path === INDEX);
+}
+
+async function download(path: string): Promise<Response> {
+  const stored = isHashed(path) ? await caches.match(path) : undefined;
+  const response =
+    stored ?? (await fetch(path, { cache: isHashed(path) ? 'force-cache' : 'no-cache' }));
+  if (!isFile(path, response)) throw new Error(`${path} is missing`);
+  return response;
+}
+
+/** Stores a whole version. After a failure the previous version stays in use. */
+async function install(): Promise<void> {
+  const html = await (await download(INDEX)).text();
+  if (!html.includes(BUILD.entry)) throw new Error(`${INDEX} belongs to another version`);
+  const cache = await caches.open(CACHE);
+  await Promise.all(BUILD.files.map(async (path) => cache.put(path, await download(path))));
+  // A new response: a redirected one must not answer a navigation. The policy is in the HTML.
+  await cache.put(INDEX, new Response(html, { headers: { 'content-type': 'text/html' } }));
+  await worker.skipWaiting();
+}
+
+/** Deletes old versions but the last one, from which open tabs may still load code. */
+async function activate(): Promise<void> {
+  const old = (await caches.keys()).filter(
+    (name) => name.startsWith(CACHE_PREFIX) && name !== CACHE,
+  );
+  await Promise.all(old.slice(0, -1).map((name) => caches.delete(name)));
+  await worker.clients.claim();
+}
+
+async function cacheFirst(event: FetchEvent, path: string): Promise<Response> {
+  const stored = await caches.match(path);
+  if (stored) return stored;
+  const response = await fetch(event.request);
+  if (isFile(path, response)) {
+    const copy = response.clone();
+    event.waitUntil(caches.open(CACHE).then((cache) => cache.put(path, copy)));
+  }
+  return response;
+}
+
+async function networkFirst(request: Request, path: string): Promise<Response> {
+  const network = fetch(request, { cache: 'no-cache' });
+  const late = new Promise<undefined>((resolve) => setTimeout(resolve, NETWORK_WAIT_MS));
+  const response = await Promise.race([network.catch(() => undefined), late]);
+  if (response && response.status < 500) return response;
+  return (await caches.match(path, { cacheName: CACHE })) ?? network;
+}
+
+worker.addEventListener('install', (event) => event.waitUntil(install()));
+worker.addEventListener('activate', (event) => event.waitUntil(activate()));
+
+// Only files of the build are answered. All other requests, such as /api, go to the network.
+worker.addEventListener('fetch', (event) => {
+  const { request } = event;
+  if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
+  const path = request.url.slice(scope.length).replace(/[?#].*/, '');
+  if (isHashed(path)) event.respondWith(cacheFirst(event, path));
+  else if (BUILD.files.includes(path)) event.respondWith(networkFirst(request, path));
+  else if (request.mode === 'navigate' && (path === '' || path === INDEX)) {
+    event.respondWith(networkFirst(request, INDEX));
+  }
+});
