@@ -1,15 +1,15 @@
 import type { Decoded } from '../fields/decodeWithPaths.ts';
 
-/** Where a custom resource keeps how many there are: `.spec.replicas`. */
+/** Paths of a custom resource's replica counts: `.spec.replicas`. */
 export interface ScalePaths {
   readonly specReplicasPath?: string;
   readonly statusReplicasPath?: string;
   readonly labelSelectorPath?: string;
 }
 
-/** What a kind of custom resources has beside what every kind has. */
+/** The additional properties of a custom resource's kind. */
 export interface CustomTraits {
-  /** Where its objects lie below `/registry/`: `stable.example.com/crontabs`. */
+  /** Key prefix of its objects below `/registry/`: `stable.example.com/crontabs`. */
   readonly place: string;
   readonly listKind: string;
   readonly scale?: ScalePaths;

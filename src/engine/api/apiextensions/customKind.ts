@@ -29,7 +29,7 @@ function withStatusOf(o: Custom, old: Custom): Custom {
   return old.status === undefined ? rest : { ...rest, status: old.status };
 }
 
-/** Whatever changes but metadata raises the generation. */
+/** Increments the generation when anything but metadata changed. */
 function raised(o: Custom, old: Custom): Custom {
   const generation = old.metadata?.generation ?? 0;
   const { metadata: _, ...now } = o;
@@ -110,7 +110,9 @@ function make(d: Definition, v: DefinitionVersion): Kind {
 
 const known = new WeakMap<Definition, Map<string, Kind | undefined>>();
 
-/** The kind that a definition makes, in one of its versions; undefined when there is none. */
+/**
+ * Returns the kind that a definition makes, in one of its versions; undefined when there is none.
+ */
 export function customKind(d: Definition, version: string): Kind | undefined {
   let own = known.get(d);
   if (!own) known.set(d, (own = new Map()));

@@ -41,7 +41,10 @@ function cellOf(c: PrinterColumn, o: KubeObject, now: SimTime): TableCell {
   }
 }
 
-/** The columns that a definition asks for. Models: apiextensions-apiserver tableconvertor */
+/**
+ * Returns the table with a definition's printer columns.
+ * Models: apiextensions-apiserver tableconvertor
+ */
 export function customTable(given: readonly PrinterColumn[] | undefined): TablePrinter {
   const own = given?.length ? given : [AGE];
   return {

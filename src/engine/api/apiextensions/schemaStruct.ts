@@ -6,7 +6,7 @@ import { otherSchema } from './schema/walkSchema.ts';
 
 type Flags = Partial<Field>;
 
-/** What a schema keeps without declaring it. */
+/** The type of fields that a schema preserves without declaring them. */
 const UNDECLARED = any({ open: true });
 
 /** Whether fields that are not declared are kept here, or were kept further up. */
@@ -66,7 +66,7 @@ function structOf(
   return { go: name, fields: Object.fromEntries(fields) as Struct['fields'], ...others };
 }
 
-/** A custom resource's schema as a struct: what server-side apply merges and owns by. */
+/** Converts a custom resource's schema to the struct that server-side apply uses. */
 export function schemaStruct(s: SchemaProps, kind: string): Struct {
   const { apiVersion: _, kind: __, metadata: ___, ...own } = s.properties ?? {};
   const { fields, ...others } = structOf(own, kind, keepsOthers(s, false));

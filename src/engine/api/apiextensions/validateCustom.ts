@@ -9,7 +9,7 @@ import type { SchemaProps } from './schema/SchemaProps.ts';
 import { eachSchema, withMeta } from './schema/walkSchema.ts';
 import { valueAt } from './valueAt.ts';
 
-/** Mistakes after which rules cannot be asked. Models: hasBlockingErr */
+/** Error types that prevent the evaluation of rules. Models: hasBlockingErr */
 const BLOCKING: ReadonlySet<string> = new Set([
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -43,7 +43,7 @@ function checkScale(o: KubeObject, s: ScalePaths | undefined, out: FieldError[])
 }
 
 /**
- * Mistakes of a custom resource by its schema, then by the schema's rules.
+ * Validates a custom resource by its schema, then by the schema's rules.
  * Models: apiextensions-apiserver pkg/registry/customresource/strategy.go Validate, ValidateUpdate
  */
 export function validateCustom(

@@ -5,7 +5,7 @@ function partsOf(path: string): readonly string[] {
   return path.split(/[.[\]'"]+/).filter((p) => p !== '');
 }
 
-/** What lies at a simple JSON path in an object; undefined: nothing. */
+/** Returns the value at a simple JSON path, or undefined. */
 export function valueAt(o: unknown, path: string): unknown {
   let at = o;
   for (const p of partsOf(path)) {

@@ -3,16 +3,16 @@ import { isMap, isScalar, visit } from 'yaml';
 import { bindAliases, composeYaml } from '../../api/meta/composeYaml.ts';
 import { TOO_DEEP } from '../../api/meta/depth.ts';
 
-/** What a YAML text holds. */
+/** The result of parsing YAML. */
 export interface ParsedYaml {
   readonly value: unknown;
   /** `line 6: key "a" already set in map` */
   readonly duplicates: readonly string[];
-  /** go-yaml's words for text that is no YAML. */
+  /** go-yaml's error message for invalid YAML. */
   readonly error: string | undefined;
 }
 
-/** Words of go-yaml for the mistakes that the parser names by code. */
+/** go-yaml's messages, by the parser's error code. */
 const WORDS: Readonly<Record<string, string>> = {
   BAD_INDENT: 'did not find expected key',
   MISSING_CHAR: 'did not find expected node content',

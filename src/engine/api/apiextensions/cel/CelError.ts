@@ -1,7 +1,7 @@
-/** What an expression comes to where CEL fails: a value like any other until it is the result. */
+/** A CEL evaluation error. It propagates as a value until it becomes the result. */
 export class CelError extends Error {}
 
-/** A mistake of an expression's text, at an offset of it. */
+/** An error in an expression's source, with its offset. */
 export interface CelMistake {
   readonly at: number;
   readonly message: string;
@@ -25,7 +25,7 @@ function marked(line: string, column: number): string {
   return `\n | ${line.replaceAll('\t', ' ')}\n | ${dots}${wide ? '＾' : '^'}`;
 }
 
-/** Mistakes as cel-go prints them. Models: cel-go common/errors.go ToDisplayString */
+/** Formats errors as cel-go does. Models: cel-go common/errors.go ToDisplayString */
 export function shownMistakes(source: string, mistakes: readonly CelMistake[]): string {
   const sorted = [...mistakes].sort((x, y) => x.at - y.at);
   return sorted

@@ -15,7 +15,7 @@ function simple(name: string, of = NONE): CelType {
 }
 
 export const DYN: CelType = { kind: 'dyn', name: 'dyn', of: NONE };
-/** Of an expression with a mistake: fits everywhere, so that one mistake is told once. */
+/** Type of an invalid expression. It matches every type, so that an error is reported once. */
 export const ERROR: CelType = { kind: 'error', name: '!error!', of: NONE };
 export const BOOL = simple('bool');
 export const INT = simple('int');

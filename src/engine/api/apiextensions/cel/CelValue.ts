@@ -10,7 +10,7 @@ export class CelUint {
   }
 }
 
-/** A moment, or a length of time, in nanoseconds; moments since 1970. */
+/** A timestamp (since 1970) or a duration, in nanoseconds. */
 export class CelTimestamp {
   readonly ns: bigint;
 
@@ -36,7 +36,7 @@ export class CelOptional {
   }
 }
 
-/** A type as a value: what `type(x)` answers. */
+/** A type as a value: the result of `type(x)`. */
 export class CelTypeValue {
   readonly name: string;
 
@@ -59,15 +59,15 @@ export class CelOpaque<T = unknown> {
 }
 
 /**
- * Lists of which the order does not count, by the fields that tell their elements apart; none for
- * sets. Models: apiserver pkg/cel/common unstructuredSetList, unstructuredMapList
+ * Unordered lists, each with the key fields of its elements; sets have no keys.
+ * Models: apiserver pkg/cel/common unstructuredSetList, unstructuredMapList
  */
 export const UNORDERED = new WeakMap<object, readonly string[]>();
 
 export type CelKey = string | bigint | boolean;
 export type CelMap = ReadonlyMap<CelKey, CelValue>;
 
-/** What an expression works with: `int` is a bigint, `double` a number. */
+/** A runtime value: `int` is a bigint, `double` a number. */
 export type CelValue =
   | null
   | boolean
@@ -91,7 +91,7 @@ const BY_TYPEOF: Readonly<Record<string, string>> = {
   string: 'string',
 };
 
-/** Name of a value's type, as `readType` knows it. */
+/** Returns the name of a value's type, in `readType`'s spelling. */
 export function typeNameOf(v: CelValue): string {
   if (typeof v !== 'object') return BY_TYPEOF[typeof v]!;
   if (v === null) return 'null';
@@ -105,30 +105,30 @@ export function typeNameOf(v: CelValue): string {
   return v instanceof CelOpaque ? v.type : 'type';
 }
 
-/** Names of types at run time, where `readType` has others. */
+/** Runtime type names that differ from `readType`'s. */
 const RUNTIME: Readonly<Record<string, string>> = {
   null: 'null_type',
   timestamp: 'google.protobuf.Timestamp',
   duration: 'google.protobuf.Duration',
 };
 
-/** A type's name as expressions and errors of the evaluation have it. */
+/** Returns a type's name as used in expressions and evaluation errors. */
 export function runtimeName(name: string): string {
   return RUNTIME[name] ?? name;
 }
 
-/** Whether a value may be an argument of a type: what is in lists and maps is not looked at. */
+/** Whether a value matches a parameter type. Elements of lists and maps are not checked. */
 export function fits(v: CelValue, t: CelType): boolean {
   return t.kind === 'dyn' || t.kind === 'param' || typeNameOf(v) === t.name;
 }
 
-/** A number of any of the three types; undefined for anything else. */
+/** Returns a number of any of the three types; undefined for anything else. */
 export function numberOf(v: CelValue): bigint | number | undefined {
   if (typeof v === 'bigint' || typeof v === 'number') return v;
   return v instanceof CelUint ? v.value : undefined;
 }
 
-/** A map's key for a value: whole numbers of all types are one. */
+/** Returns a value's map key; equal whole numbers of all types share one key. */
 export function keyOf(v: CelValue): CelKey | undefined {
   if (typeof v === 'string' || typeof v === 'boolean' || typeof v === 'bigint') return v;
   if (v instanceof CelUint) return v.value;
@@ -148,7 +148,9 @@ function sameMap(x: CelMap, y: CelMap): boolean {
   return true;
 }
 
-/** Equality: numbers are compared across their types, other types never agree. */
+/**
+ * Equality: numbers are compared across their types, other values of different types are unequal.
+ */
 export function equals(x: CelValue, y: CelValue): boolean {
   const a = numberOf(x);
   const b = numberOf(y);
@@ -182,7 +184,7 @@ function compareBytes(x: Uint8Array, y: Uint8Array): number {
   return i < y.length ? x[i]! - y[i]! : 1;
 }
 
-/** Text by its code points, as UTF-8 sorts; JavaScript itself sorts by UTF-16 units. */
+/** Compares by code points, as UTF-8 sorts; JavaScript itself sorts by UTF-16 units. */
 function compareText(x: string, y: string): number {
   let i = 0;
   while (i < x.length && x[i] === y[i]) i++;
@@ -190,7 +192,7 @@ function compareText(x: string, y: string): number {
   return Math.sign(a - b);
 }
 
-/** -1, 0 or 1. Throws where there is no order. */
+/** Returns -1, 0 or 1. Throws for values that have no order. */
 export function compare(x: CelValue, y: CelValue): number {
   const a = numberOf(x);
   const b = numberOf(y);

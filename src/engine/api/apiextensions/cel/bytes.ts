@@ -19,7 +19,7 @@ export function hexText(bytes: Uint8Array, before = ''): string {
   return Array.from(bytes, (b) => before + b.toString(16).padStart(2, '0')).join('');
 }
 
-/** The text that bytes write in UTF-8; undefined when they are none. */
+/** Decodes UTF-8; returns undefined for invalid bytes. */
 export function decodeUtf8(bytes: Uint8Array): string | undefined {
   try {
     return decodeURIComponent(hexText(bytes, '%'));

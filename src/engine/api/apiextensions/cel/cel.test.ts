@@ -21,7 +21,10 @@ import { compileCel } from './compileCel.ts';
 import { evaluateCel } from './evaluateCel.ts';
 import { durationText, timestampText } from './functions/times.ts';
 
-/** Answers of Kubernetes 1.36.3: of cel-go with the API server's libraries, and of the server. */
+/**
+ * Recorded results of Kubernetes 1.36.3: of cel-go with the API server's libraries, and of the
+ * server.
+ */
 const RECORDED = join(import.meta.dirname, '../../../../../e2e/golden/cel');
 
 function read(name: string): unknown {
@@ -32,14 +35,14 @@ interface Recorded {
   readonly expression: string;
   readonly types?: Readonly<Record<string, string>>;
   readonly values?: Readonly<Record<string, unknown>>;
-  /** Of these four one is there: why it does not compile, or is no program; its error; its result. */
+  /** One of these four is set: compile errors, program error, evaluation error, result. */
   readonly mistakes?: string;
   readonly program?: string;
   readonly error?: string;
   readonly result?: string;
 }
 
-/** A length of time as the recordings write it: `1h30m0s`. */
+/** Formats a duration as the recordings write it: `1h30m0s`. */
 function goDuration(d: CelDuration): string {
   const seconds = Number(durationText(d).slice(0, -1));
   const size = Math.abs(seconds);

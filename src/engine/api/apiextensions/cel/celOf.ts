@@ -8,7 +8,7 @@ import { escapedName } from './schemaType.ts';
 
 const plain = new WeakMap<object, CelValue>();
 
-/** JSON of which no schema is known: whole numbers are `int`. */
+/** Converts JSON without a schema; whole numbers become `int`. */
 export function celOf(v: unknown): CelValue {
   if (typeof v === 'number') return Number.isInteger(v) ? BigInt(v) : v;
   if (typeof v !== 'object' || v === null) return (v ?? null) as CelValue;
@@ -21,7 +21,7 @@ export function celOf(v: unknown): CelValue {
   return value;
 }
 
-/** A text by its format; what does not have it stays a text, and is refused by the schema. */
+/** Converts a string by its format. An invalid one stays a string, which the schema rejects. */
 function textOf(v: string, format: string): CelValue {
   if (format === 'date') return readTimestamp(`${v}T00:00:00Z`) ?? v;
   if (format === 'date-time') return readTimestamp(v) ?? v;
@@ -43,7 +43,7 @@ function listOf(v: readonly unknown[], s: SchemaProps): CelValue {
 }
 
 /**
- * JSON as its schema reads it: a whole number may be a `double` there, a text a timestamp.
+ * Converts JSON by its schema: a whole number may become a `double`, a string a timestamp.
  * Models: apiserver pkg/cel/common UnstructuredToVal
  */
 export function celBySchema(v: unknown, s: SchemaProps): CelValue {

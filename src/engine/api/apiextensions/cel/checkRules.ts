@@ -17,7 +17,7 @@ function goRule(r: ValidationRule): object {
   };
 }
 
-/** Why an expression cannot stand in a rule. Models: schema/cel compilation.go compileRule */
+/** Returns why an expression is invalid in a rule. Models: schema/cel compilation.go compileRule */
 function mistakeOf(source: string, r: ValidationRule, s: SchemaProps, message: boolean) {
   const prefix = message ? 'messageExpression ' : '';
   const c = compileCel(source, ruleVariables(s, r.optionalOldSelf ?? false));
@@ -28,7 +28,7 @@ function mistakeOf(source: string, r: ValidationRule, s: SchemaProps, message: b
   return c.missing.length > 0 ? `not modelled: ${c.missing.join(', ')}` : undefined;
 }
 
-/** Mistakes of the rules at one place of a schema. Models: cel.Compile with its callers */
+/** Validates the rules at one place of a schema. Models: cel.Compile with its callers */
 export function checkRules(s: SchemaProps, path: string, out: FieldError[]): void {
   s['x-kubernetes-validations']?.forEach((r, i) => {
     const at = `${path}.x-kubernetes-validations[${i}]`;

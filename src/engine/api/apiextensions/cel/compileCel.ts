@@ -16,23 +16,23 @@ import { parseCel } from './parseCel.ts';
 export interface Compiled {
   readonly tree: Cel;
   readonly type: CelType;
-  /** Names that it speaks of. */
+  /** Names that it references. */
   readonly names: ReadonlySet<string>;
-  /** What it calls and is not modelled. */
+  /** Its calls that are not modelled. */
   readonly missing: readonly string[];
 }
 
-/** Why a text is no expression. */
+/** A compile error. */
 export interface Refused {
   readonly mistake: string;
 }
 
-/** What the evaluation does without a function. */
+/** Operators that the evaluator implements itself. */
 const BUILT_IN = new Set(
   '_&&_ _||_ _?_:_ @not_strictly_false _?._ _[?_] _[_] cel.@mapInsert or orValue'.split(' '),
 );
 
-/** What a call needs that is not there: a function, or a time zone with a history. */
+/** Returns the unmodelled feature that a call needs: a function or a named time zone. */
 function missingIn(e: Call): string | undefined {
   if (!BUILT_IN.has(e.name) && !Object.hasOwn(FUNCTIONS, e.name)) return `${e.name}()`;
   const [zone] = e.args;
@@ -83,7 +83,7 @@ export function compileCel(source: string, variables: Variables): Compiled | Ref
   return result;
 }
 
-/** What is said of an expression in a policy that comes to another type than it must. */
+/** Returns the error for a policy expression with the wrong result type. */
 export function resultMistake(c: Compiled, type: string): string | undefined {
   const got = typeText(c.type);
   return got === type ? undefined : `must evaluate to ${type} but got ${runtimeName(got)}`;

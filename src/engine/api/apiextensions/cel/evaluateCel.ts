@@ -21,10 +21,10 @@ const STEPS_MAX = 1_000_000;
 
 class Exceeded extends Error {}
 
-/** What cel-go's functions for texts say of other arguments. */
+/** cel-go's string functions, which have their own error for arguments of other types. */
 const PLAIN = new Set(['contains', 'endsWith', 'find', 'findAll', 'matches', 'startsWith']);
 
-/** Types whose values have an operator; of others the operator's name is told. */
+/** Types that support each operator; for other types the error names the operator. */
 const HAS: Readonly<Record<string, string>> = {
   '_+_': 'int uint double string bytes list duration timestamp',
   '_-_': 'int uint double string duration timestamp',
@@ -51,7 +51,7 @@ function noKey(key: CelKey | number): CelError {
 
 /** One evaluation. Errors are values: `true || error` is true. Models: cel-go interpreter */
 class Evaluation {
-  /** Lists and maps that a loop is still making: nobody else sees them. */
+  /** Lists and maps that a loop is still building; they are not shared yet. */
   readonly #growing = new WeakSet<object>();
   #steps = 0;
 
@@ -146,7 +146,7 @@ class Evaluation {
     return this.#grown(e.name, args) ?? this.#apply(e, args);
   }
 
-  /** The first term that decides, else the first error. */
+  /** Returns the first short-circuiting term, otherwise the first error. */
   #logical(terms: readonly Cel[], decides: boolean, scope: Scope): Result {
     let error: CelError | undefined;
     for (const t of terms) {
@@ -163,7 +163,7 @@ class Evaluation {
     return typeof v === 'boolean' ? this.run(v ? yes! : no!, scope) : noOverload();
   }
 
-  /** The other value is worked out only where the first is missing. */
+  /** Evaluates the alternative only when the first value is absent. */
   #or(e: Call, scope: Scope): Result {
     const v = this.run(e.of!, scope);
     if (!(v instanceof CelOptional)) return v;
@@ -190,7 +190,7 @@ class Evaluation {
     return of[i] as CelValue;
   }
 
-  /** What is at a key, if anything is. */
+  /** Returns the value at a key as an optional. */
   #optional(of: CelValue, key: CelValue): Result {
     const target = of instanceof CelOptional ? of.value : of;
     if (target === undefined) return of;
@@ -250,7 +250,7 @@ class Evaluation {
   }
 }
 
-/** The value of what may throw a `CelError`. */
+/** Runs `work`; returns a thrown `CelError` as a value. */
 function caught(work: () => Result): Result {
   try {
     return work();
@@ -260,7 +260,7 @@ function caught(work: () => Result): Result {
   }
 }
 
-/** What a loop goes over: elements or keys, with their index or value when it takes two. */
+/** Returns a loop's items: elements or keys, with index or value for two variables. */
 function itemsOf(range: CelValue, two: boolean): readonly (readonly CelValue[])[] | CelError {
   if (range instanceof Map) return [...(range as CelMap)].map(([k, v]) => (two ? [k, v] : [k]));
   if (Array.isArray(range)) {
@@ -271,7 +271,7 @@ function itemsOf(range: CelValue, two: boolean): readonly (readonly CelValue[])[
   return new CelError(`got 'types.${go}', expected iterable type`);
 }
 
-/** The value of a checked expression. Throws a `CelError` where CEL fails. */
+/** Evaluates a checked expression. Throws a `CelError` where CEL fails. */
 export function evaluateCel(e: Cel, names: CelNames): CelValue {
   let result: Result;
   try {

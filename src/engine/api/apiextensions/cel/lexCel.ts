@@ -11,17 +11,17 @@ type TokenType =
   | 'sign'
   | 'end';
 
-/** A word of an expression. */
+/** A token of an expression. */
 export interface Token {
   readonly type: TokenType;
   readonly text: string;
-  /** Where it begins. */
+  /** Start offset. */
   readonly at: number;
 }
 
 const ESCAPE = String.raw`\\(?:[abfnrtv"'\\?${'`'}]|[0-3][0-7][0-7]|[xX][0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8})`;
 
-/** A quoted text; escapes unless it is raw. */
+/** A quoted string; it has escapes unless it is raw. */
 const STRING = [
   String.raw`[rR]"""[^]*?"""`,
   String.raw`[rR]'''[^]*?'''`,
@@ -35,7 +35,7 @@ const STRING = [
 
 const SPACE = /(?:[\t \r\n\f]+|\/\/[^\n]*)+/y;
 
-/** In the order in which they are tried: the first that fits is taken. */
+/** Token patterns in the order in which they are tried; the first match wins. */
 const PATTERNS: readonly (readonly [TokenType, RegExp])[] = [
   ['bytes', new RegExp(`[bB](?:${STRING})`, 'y')],
   ['string', new RegExp(STRING, 'y')],
@@ -47,10 +47,13 @@ const PATTERNS: readonly (readonly [TokenType, RegExp])[] = [
   ['sign', /&&|\|\||[<>=!]=|[-+*/%!<>?:.,()[\]{}]/y],
 ];
 
-/** What cannot be a word: a quote with what follows it on its line, or what a sign lacks. */
+/** Invalid tokens: an unclosed quote with the rest of its line, or an incomplete operator. */
 const NO_WORD = /[rRbB]*(["'])(?:[^\\\n\r]|\\.)*|[=&|][^]?|[^]/y;
 
-/** Splits an expression into words; what is none goes to `mistakes`. Models: cel-go parser/gen/CEL.g4 */
+/**
+ * Splits an expression into tokens; adds invalid ones to `mistakes`.
+ * Models: cel-go parser/gen/CEL.g4
+ */
 export function lexCel(source: string, mistakes: CelMistake[]): readonly Token[] {
   const out: Token[] = [];
   let at = 0;

@@ -4,7 +4,7 @@ import type { Cel, Entry, Fold, Item } from './celTree.ts';
 
 const ACCU = '@result';
 
-/** Makes the trees of one macro call: all of it stands where the call does. */
+/** Builds the trees of one macro call; all nodes get the call's offset. */
 class Builder {
   readonly #at: number;
   readonly accu: Cel;
@@ -45,14 +45,14 @@ class Builder {
     return { ...base, at: this.#at, ...steps } satisfies Fold as Cel;
   }
 
-  /** A loop over nothing, whose result sees a name for a value. */
+  /** Binds a name to a value for `result`, as a loop over an empty list. */
   bind(name: string, init: Cel, result: Cel): Cel {
     const condition = this.value(false);
     const steps = { accu: name, init, condition, step: this.name(name), result };
     return this.fold(this.list(), ['#unused'], steps);
   }
 
-  /** Adds to what the loop has come to, where a filter lets it. */
+  /** Applies a step to the accumulator when the filter is true. */
   when(filter: Cel | undefined, step: Cel): Cel {
     return filter ? this.call('_?_:_', filter, step, this.accu) : step;
   }
@@ -158,7 +158,10 @@ const sortBy: Macro = (b, of, args, at) => {
   return b.bind(SORTED, of, b.method(b.name(SORTED), '@sortByAssociatedKeys', keys));
 };
 
-/** By name and number of arguments. Models: cel-go parser/macro.go, ext/comprehensions.go, ext/lists.go */
+/**
+ * Macros by name and number of arguments.
+ * Models: cel-go parser/macro.go, ext/comprehensions.go, ext/lists.go
+ */
 const MACROS: Readonly<Record<string, Macro>> = {
   all2: all(1),
   all3: all(2),
@@ -182,7 +185,7 @@ const MACROS: Readonly<Record<string, Macro>> = {
   sortBy2: sortBy,
 };
 
-/** What a method call stands for when it is a macro; undefined when it is none. */
+/** Expands a method call that is a macro; otherwise returns undefined. */
 export function expandMacro(of: Cel, name: string, args: readonly Cel[], at: number) {
   const key = `${name}${args.length}`;
   if (!Object.hasOwn(MACROS, key)) return undefined;

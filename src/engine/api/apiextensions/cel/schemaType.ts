@@ -28,7 +28,7 @@ const ESCAPES = new Map([
 ]);
 
 /**
- * The name by which expressions speak of a property; undefined when there is none.
+ * Returns a property's name in expressions, or undefined when it cannot be referenced.
  * Models: apiserver pkg/cel Escape
  */
 export function escapedName(name: string): string | undefined {
@@ -46,7 +46,7 @@ const TEXTS: Readonly<Record<string, CelType>> = {
 
 const PLAIN: Readonly<Record<string, CelType>> = { boolean: BOOL, number: DOUBLE, integer: INT };
 
-/** An embedded resource has a name and a type, whatever its schema says. */
+/** An embedded resource has a name and a type, regardless of its schema. */
 function whole(s: SchemaProps): SchemaProps {
   return s['x-kubernetes-embedded-resource'] ? withMeta(s) : s;
 }
@@ -94,7 +94,7 @@ interface Names {
 
 const known = new WeakMap<SchemaProps, Names>();
 
-/** What rules at a place of a schema may speak of; `optional`: there may be no old value. */
+/** Returns the variables of a schema node's rules. With `optional` the old value may be absent. */
 export function ruleVariables(s: SchemaProps, optional: boolean): Variables {
   let names = known.get(s);
   if (!names) {

@@ -1,7 +1,7 @@
 import type { CelType } from './CelType.ts';
 import { DYN, sameType } from './CelType.ts';
 
-/** What type parameters stand for. */
+/** The types bound to type parameters. */
 export type Bindings = ReadonlyMap<string, CelType>;
 
 const NULLABLE = new Set(['timestamp', 'duration', 'null']);
@@ -35,7 +35,7 @@ export function wider(x: CelType, y: CelType): CelType {
   return isWider(x, y) ? x : y;
 }
 
-/** Decides whether types agree, and remembers what that makes of their parameters. */
+/** Unifies types and stores the resulting bindings of their parameters. */
 export class Unifier {
   #bound = new Map<string, CelType>();
 
@@ -43,7 +43,7 @@ export class Unifier {
     return this.#bound;
   }
 
-  /** Whether all agree in pairs; when they do not, nothing is remembered. */
+  /** Whether the types unify pairwise; if not, the bindings stay unchanged. */
   agree(xs: readonly CelType[], ys: readonly CelType[]): boolean {
     const before = new Map(this.#bound);
     if (xs.length === ys.length && xs.every((x, i) => this.#fits(x, ys[i]!))) return true;
@@ -61,7 +61,7 @@ export class Unifier {
     return t.of.some((x) => this.#occurs(name, x));
   }
 
-  /** Whether a parameter can stand for a type; `known`: it stood for something already. */
+  /** Whether a parameter can be bound to a type; `known` is true when it was already bound. */
   #binds(parameter: CelType, t: CelType): { valid: boolean; known: boolean } {
     if (sameType(parameter, t)) return { valid: true, known: true };
     const known = this.#bound.get(parameter.name);

@@ -18,7 +18,7 @@ const REASONS: Readonly<Record<string, string>> = {
   FieldValueDuplicate: 'Duplicate value',
 };
 
-/** Bytes of a message that an expression makes. Models: MaxEvaluatedMessageExpressionSizeBytes */
+/** Maximum size in bytes of an evaluated message. Models: MaxEvaluatedMessageExpressionSizeBytes */
 const MESSAGE_MAX = 5 * 1024;
 
 function failed(v: unknown, path: string, text: string, r: ValidationRule): FieldError {
@@ -30,19 +30,19 @@ function failed(v: unknown, path: string, text: string, r: ValidationRule): Fiel
   return { type: 'FieldValueInvalid', field, message: `Invalid value: ${text}` };
 }
 
-/** An expression that was checked with its definition; undefined in one that was stored wrong. */
+/** Compiles a rule's expression; undefined when an invalid definition was stored. */
 function compiled(source: string, r: ValidationRule, s: SchemaProps): Compiled | undefined {
   const c = compileCel(source, ruleVariables(s, r.optionalOldSelf ?? false));
   return 'mistake' in c || c.missing.length > 0 ? undefined : c;
 }
 
-/** The text that an expression makes, if it can stand as a message. */
+/** Returns an expression's result if it is valid as a message. */
 export function messageIn(v: CelValue): string | undefined {
   const text = typeof v === 'string' ? v.trim() : '';
   return text === '' || text.length > MESSAGE_MAX || text.includes('\n') ? undefined : text;
 }
 
-/** What a failed rule says: its own words, those it works out, or itself. */
+/** Returns a failed rule's message: from `messageExpression`, `message`, or the rule's text. */
 function messageOf(r: ValidationRule, s: SchemaProps, names: CelNames): string {
   const own = r.messageExpression ? compiled(r.messageExpression, r, s) : undefined;
   if (own) {
@@ -56,7 +56,7 @@ function messageOf(r: ValidationRule, s: SchemaProps, names: CelNames): string {
   return r.message?.trim() || `failed rule: ${r.rule?.trim()}`;
 }
 
-/** What is said of a rule that cannot be decided. Models: Validator validateExpressions */
+/** Returns the message for a rule whose evaluation failed. Models: Validator validateExpressions */
 function errorText(r: ValidationRule, { message }: CelError): string {
   const rule = r.message?.trim() || r.rule?.trim();
   if (message.startsWith('no such overload')) {
@@ -70,7 +70,7 @@ function errorText(r: ValidationRule, { message }: CelError): string {
   return `${message} evaluating rule: ${rule}`;
 }
 
-/** A value with what stood there before; `self` and `before` are what expressions see of them. */
+/** A value and its previous value; `self` and `before` are their CEL forms. */
 interface Place {
   readonly v: unknown;
   readonly schema: SchemaProps;

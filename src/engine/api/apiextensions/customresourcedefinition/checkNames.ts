@@ -3,7 +3,7 @@ import { invalid, required } from '../../meta/FieldError.ts';
 import { dns1035Label } from '../../meta/names.ts';
 import type { DefinitionNames } from './fields.ts';
 
-/** Several mistakes of one name are told in one. */
+/** Reports all errors of one name as a single error. */
 function check(value: string, path: string, out: FieldError[], before = ''): void {
   const wrong = dns1035Label(before === '' ? value : value.toLowerCase());
   if (wrong.length > 0) out.push(invalid(path, value, before + wrong.join(',')));

@@ -7,7 +7,7 @@ import type { Definition } from './fields.ts';
 import { DEFINITION_FIELDS } from './fields.ts';
 import { validateDefinition, validateDefinitionUpdate } from './validate.ts';
 
-/** The version in which objects are stored now was one in which they were stored. */
+/** Adds the current storage version to `storedVersions`. */
 function withStored(o: Definition, before: readonly string[]): Definition {
   const now = o.spec?.versions?.find((v) => v.storage)?.name;
   const storedVersions = now === undefined || before.includes(now) ? before : [...before, now];

@@ -17,7 +17,7 @@ const TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 const FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
 const APPROVED = 'api-approved.kubernetes.io';
 
-/** What all versions say alike upstream looks at once, as if it stood beside them. */
+/** Whether a part is equal in all versions; upstream then validates it once, at the top level. */
 function isShared(versions: readonly DefinitionVersion[], part: keyof DefinitionVersion): boolean {
   const [first] = versions;
   const value = first?.[part];
@@ -53,7 +53,7 @@ function checkSubresources(s: Subresources, path: string, out: FieldError[]): vo
 
 const HIDDEN = { Deprecated: false, DeprecationWarning: null };
 
-/** Versions as Go prints its structs; what they share is not in them. */
+/** Returns versions as Go prints their structs, without the shared parts. */
 function goVersions(versions: readonly DefinitionVersion[]): readonly object[] {
   const own = (v: DefinitionVersion, k: keyof DefinitionVersion): unknown =>
     isShared(versions, k) ? null : (v[k] ?? null);
@@ -80,7 +80,7 @@ function checkGroup(group: string, out: FieldError[]): void {
   }
 }
 
-/** The parts of one version, or of all when they are the same. */
+/** Validates the parts of one version, or of all when they are the same. */
 function checkParts(v: DefinitionVersion, path: string, of: Shared, out: FieldError[]): void {
   const schema = v.schema?.openAPIV3Schema;
   if (schema && of.schema) checkSchema(schema, `${path}.${of.schema}.openAPIV3Schema`, out);
@@ -93,7 +93,7 @@ function checkParts(v: DefinitionVersion, path: string, of: Shared, out: FieldEr
   );
 }
 
-/** Which parts are looked at, and how the schema's is called. */
+/** The parts to validate, and the field name of the schema. */
 interface Shared {
   readonly schema?: string;
   readonly subresources: boolean;
@@ -128,7 +128,7 @@ function checkVersions(versions: readonly DefinitionVersion[], out: FieldError[]
     const text = 'must have exactly one version marked as storage version';
     out.push(invalid('spec.versions', goVersions(versions), text));
   }
-  // The first one's name was once a field.
+  // The first version's name used to be a field of its own.
   const first = versions[0]?.name ?? '';
   const wrong = first === '' ? [] : dns1035Label(first);
   if (wrong.length > 0) out.push(invalid('spec.version', first, wrong.join(',')));
@@ -165,7 +165,10 @@ function checkConversion(s: DefinitionSpec, out: FieldError[]): void {
   }
 }
 
-/** Groups of the community need a word that they are approved. Models: validateAPIApproval */
+/**
+ * Requires an approval annotation for the Kubernetes community's groups.
+ * Models: validateAPIApproval
+ */
 function checkApproval(o: Definition, out: FieldError[]): void {
   const group = o.spec?.group ?? '';
   if (!/(^|\.)(k8s|kubernetes)\.io$/.test(group)) return;

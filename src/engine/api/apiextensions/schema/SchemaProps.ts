@@ -37,7 +37,7 @@ export interface SchemaProps {
   readonly anyOf?: readonly SchemaProps[];
   readonly not?: SchemaProps;
   readonly properties?: Readonly<Record<string, SchemaProps>>;
-  /** A schema, or whether there may be others. */
+  /** A schema, or whether undeclared properties are allowed. */
   readonly additionalProperties?: SchemaProps | boolean;
   readonly nullable?: boolean;
   readonly $ref?: string;

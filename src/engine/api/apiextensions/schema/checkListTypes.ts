@@ -3,7 +3,7 @@ import { duplicate } from '../../meta/FieldError.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 import { isMap, propertySchema } from './walkSchema.ts';
 
-/** What tells an element of a list from the others. */
+/** Returns the identity of a list element. */
 function identity(v: unknown, s: SchemaProps): unknown {
   if (s['x-kubernetes-list-type'] === 'set') return v;
   const from = isMap(v) ? v : {};
@@ -12,7 +12,7 @@ function identity(v: unknown, s: SchemaProps): unknown {
 }
 
 /**
- * Elements that a set or a map of elements has twice; each is told once.
+ * Reports duplicate elements in set and map lists, each once.
  * Models: apiextensions-apiserver pkg/apiserver/schema/listtype
  */
 export function checkListTypes(v: unknown, s: SchemaProps, path: string, out: FieldError[]): void {

@@ -10,7 +10,7 @@ import { eachSchema, withMeta } from './walkSchema.ts';
 
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 
-/** Words of JSON schema that are not taken. */
+/** JSON Schema keywords that are not supported. */
 const UNSUPPORTED = [
   'id',
   'additionalItems',
@@ -102,7 +102,7 @@ function checkWords(s: SchemaProps, path: string, out: FieldError[]): void {
 }
 
 /**
- * Mistakes of a schema of custom resources.
+ * Validates a schema of custom resources.
  * Models: apiextensions validation validateCustomResourceDefinitionValidation
  */
 export function checkSchema(s: SchemaProps, path: string, out: FieldError[]): void {

@@ -11,7 +11,7 @@ const NO_TYPE: Readonly<Record<Level, string>> = {
   field: 'must not be empty for specified object fields',
 };
 
-/** What a schema in `anyOf` and its likes may not say, with what it is told. */
+/** Keywords forbidden inside `anyOf` and similar, each with its error message. */
 const NESTED: readonly (readonly [keyof SchemaProps | 'title' | 'description', string])[] = [
   ['type', 'must be empty to be structural'],
   ['additionalProperties', 'must be undefined to be structural'],
@@ -30,7 +30,7 @@ const NESTED: readonly (readonly [keyof SchemaProps | 'title' | 'description', s
 
 const INT_OR_STRING = '[{"type":"integer"},{"type":"string"}]';
 
-/** `anyOf` says again that a value is an integer or a string. */
+/** Whether `anyOf` only restates that a value is an integer or a string. */
 function isIntOrString(list: readonly SchemaProps[] | undefined): boolean {
   return JSON.stringify(list) === INT_OR_STRING;
 }
@@ -70,7 +70,7 @@ function checkCombinations(s: SchemaProps, path: string, out: FieldError[]): voi
   if (wrong) out.push(invalid(`${path}.pattern`, s.pattern, wrong));
 }
 
-/** Only names may be restricted of an object's metadata. */
+/** In an object's metadata, a schema may restrict only the names. */
 function checkMetadata(s: SchemaProps, level: Level, path: string, out: FieldError[]): void {
   const meta = s.properties?.['metadata'];
   if (!meta) return;
@@ -127,7 +127,7 @@ function check(s: SchemaProps, level: Level, path: string, out: FieldError[]): v
 }
 
 /**
- * Why a schema is not structural: every field typed, outside of what only restricts values.
+ * Checks that a schema is structural: every field has a type, outside of value validations.
  * Models: apiextensions-apiserver pkg/apiserver/schema ValidateStructural
  */
 export function checkStructural(s: SchemaProps, path: string): readonly FieldError[] {

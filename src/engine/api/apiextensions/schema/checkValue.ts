@@ -5,7 +5,7 @@ import type { SchemaProps } from './SchemaProps.ts';
 import type { JsonMap } from './walkSchema.ts';
 import { isMap, otherSchema } from './walkSchema.ts';
 
-/** Where errors without a field of their own stand: Go prints a missing path so. */
+/** Path of errors without a field, as Go prints a nil path. */
 export const NOWHERE = '<nil>';
 
 /** A JSON value's type as schemas name it. */
@@ -93,7 +93,7 @@ function mistakes(v: unknown, s: SchemaProps, path: string): readonly FieldError
   return out;
 }
 
-/** Of several failed alternatives the one that is nearest is told. */
+/** Returns the failed alternative with the fewest errors. */
 function nearest(all: readonly (readonly FieldError[])[]): readonly FieldError[] {
   return all.reduce((best, one) => (one.length < best.length ? one : best));
 }
@@ -131,7 +131,7 @@ function checkEnum(v: unknown, s: SchemaProps, path: string, out: FieldError[]):
   out.push(notSupported(path, v, values));
 }
 
-/** Mistakes of a value by its schema. Models: kube-openapi pkg/validation/validate */
+/** Validates a value by its schema. Models: kube-openapi pkg/validation/validate */
 export function checkValue(v: unknown, s: SchemaProps, path: string, out: FieldError[]): void {
   checkType(v, s, path, out);
   if (v !== null) {

@@ -1,13 +1,13 @@
 import { isMap, otherSchema } from './walkSchema.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 
-/** A null where the schema allows none: as if nothing were given. */
+/** Whether a value is a null that the schema does not allow; it counts as absent. */
 function isNoValue(v: unknown, s: SchemaProps | undefined): boolean {
   return v === null && s !== undefined && s.nullable !== true;
 }
 
 /**
- * A value with the defaults of its schema, and without nulls that the schema does not allow.
+ * Applies a schema's defaults to a value and removes nulls that the schema does not allow.
  * Models: apiextensions-apiserver pkg/apiserver/schema/defaulting
  */
 export function defaultValue(v: unknown, s: SchemaProps | undefined): unknown {

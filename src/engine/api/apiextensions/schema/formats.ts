@@ -12,7 +12,7 @@ function isCidr(v: string): boolean {
   return family !== undefined && /^\d+$/.test(bits) && Number(bits) <= (v.includes(':') ? 128 : 32);
 }
 
-/** Whether a text has a format; formats that are not here are not looked at. */
+/** Validators by format; other formats are not checked. */
 const FORMATS: Readonly<Record<string, (v: string) => boolean>> = {
   'date-time': (v) => parseRfc3339(v) !== undefined,
   date: (v) => /^\d{4}-\d\d-\d\d$/.test(v) && parseRfc3339(`${v}T00:00:00Z`) !== undefined,

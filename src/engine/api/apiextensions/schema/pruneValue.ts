@@ -5,7 +5,7 @@ import type { SchemaProps } from './SchemaProps.ts';
 const META = new Set(['apiVersion', 'kind', 'metadata']);
 
 /**
- * A value without what its schema does not know; the paths of that are added to `unknown`.
+ * Removes fields that the schema does not declare, and adds their paths to `unknown`.
  * Models: apiextensions-apiserver pkg/apiserver/schema/pruning
  */
 export function pruneValue(

@@ -13,14 +13,14 @@ export function otherSchema(s: SchemaProps): SchemaProps | undefined {
   return typeof other === 'object' ? other : undefined;
 }
 
-/** The schema of a property, declared or not. */
+/** Returns the schema of a property, declared or not. */
 export function propertySchema(s: SchemaProps | undefined, name: string): SchemaProps | undefined {
   if (!s) return undefined;
   const own = s.properties;
   return own && Object.hasOwn(own, name) ? own[name] : otherSchema(s);
 }
 
-/** Calls `visit` for a schema and all in it, with the path as errors tell it. */
+/** Calls `visit` for a schema and all nested ones, with the path used in errors. */
 export function eachSchema(
   s: SchemaProps,
   path: string,
@@ -40,7 +40,7 @@ const META = { type: 'object', properties: { name: TEXT, generateName: TEXT } };
 
 const whole = new WeakMap<SchemaProps, SchemaProps>();
 
-/** A resource's schema with what every object has and rules may speak of. */
+/** Adds the standard object fields that rules may reference to a resource's schema. */
 export function withMeta(s: SchemaProps): SchemaProps {
   let all = whole.get(s);
   if (!all) {

@@ -16,7 +16,7 @@ function ipOf(bytes: Bytes): Ip {
   return new CelOpaque('net.IP', textOf(bytes), bytes);
 }
 
-/** IPv4 in the clothes of IPv6: `::ffff:1.2.3.4`. */
+/** Whether an address is IPv4-mapped IPv6: `::ffff:1.2.3.4`. */
 function isMapped(b: Bytes): boolean {
   return b.length === 16 && b.slice(0, 12).every((x, i) => x === (i < 10 ? 0 : 255));
 }
@@ -87,7 +87,7 @@ function contains(of: Cidr, bytes: Bytes): boolean {
   return x.every((b, i) => b === y[i]);
 }
 
-/** As upstream: a text that is no address is the wrong type of argument. */
+/** As upstream, an invalid address string counts as an argument of the wrong type. */
 function argument<T>(v: string | CelOpaque<T>, read: (text: string) => CelOpaque<T>): T {
   if (typeof v !== 'string') return v.value;
   try {
@@ -102,7 +102,7 @@ function containsCidr(of: Cidr, other: Cidr | string): boolean {
   return of.value.bits <= bits && contains(of, bytes);
 }
 
-/** Whether an address begins so; by its first bytes and a mask of them. */
+/** Whether an address's first bytes equal `first` under `mask`. */
 function begins(b: Bytes, first: Bytes, mask: Bytes): boolean {
   return first.every((x, i) => (b[i]! & mask[i]!) === x);
 }
@@ -130,7 +130,7 @@ function isGlobalUnicast(address: Ip): boolean {
   return !isLoopback(address) && !isLinkLocalUnicast(address);
 }
 
-/** Whether a function takes a text. */
+/** Returns a predicate: whether `read` accepts a string. */
 function takes(read: (text: string) => unknown) {
   return (text: string): boolean => {
     try {

@@ -1,13 +1,13 @@
 import { CelError } from '../CelError.ts';
 import { CelOpaque } from '../CelValue.ts';
 
-/** Whose rights are asked for. */
+/** The user whose permissions are checked. */
 export interface Subject {
   readonly username: string;
   readonly groups: readonly string[];
 }
 
-/** What somebody wants to do. */
+/** An action to authorize. */
 export interface Access {
   readonly verb: string;
   readonly resource: string;
@@ -15,7 +15,7 @@ export interface Access {
   readonly subresource: string;
   readonly namespace: string;
   readonly name: string;
-  /** A path that is no resource; '' otherwise. */
+  /** The non-resource path; '' otherwise. */
   readonly path: string;
 }
 
@@ -24,7 +24,7 @@ interface Decision {
   readonly reason: string;
 }
 
-/** The API server's answer to whether somebody may do something. */
+/** Returns the API server's authorization decision. */
 type Decides = (user: Subject, access: Access) => Decision;
 
 interface Question {
@@ -60,7 +60,7 @@ export function resourceCheck(user: Subject, decides: Decides, access: Access): 
   return question('ResourceCheck', { user, decides, access });
 }
 
-/** Narrows a question down. */
+/** Returns a function that sets one field of an authorization check. */
 const narrowed =
   (type: string, field: keyof Access, needed = false) =>
   ({ value }: Asked, text: string): Asked => {
@@ -81,7 +81,10 @@ function check({ value: { user, decides, access } }: Asked, verb: string): Decid
   return new CelOpaque('kubernetes.authorization.Decision', JSON.stringify(decision), decision);
 }
 
-/** Selectors are not here: roles do not know them. Models: apiserver pkg/cel/library authz.go */
+/**
+ * Selectors are omitted, because roles do not use them.
+ * Models: apiserver pkg/cel/library authz.go
+ */
 export const AUTHORIZATION = {
   allowed: ({ value }: Decided) => value.allowed,
   check,

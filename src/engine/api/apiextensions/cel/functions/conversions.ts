@@ -17,7 +17,7 @@ import { celTimestamp, durationText, readDuration, readTimestamp, timestampText 
 const NAMES =
   'bool bytes double google.protobuf.Duration google.protobuf.Timestamp int list map null_type string type uint';
 
-/** What the names of types stand for. */
+/** The values of type names. */
 export const TYPE_VALUES: ReadonlyMap<string, CelValue> = new Map(
   NAMES.split(' ').map((name) => [name, new CelTypeValue(name)]),
 );
@@ -38,7 +38,7 @@ function readDouble(text: string): number {
   return Number(text);
 }
 
-/** Cut towards zero; what is beyond 64 bits is an error. */
+/** Truncates towards zero; a value beyond 64 bits is an error. */
 function whole(v: number, of: string): bigint {
   if (!Number.isFinite(v)) throw new CelError(`${of} overflow`);
   return BigInt(Math.trunc(v));
@@ -66,7 +66,7 @@ function toUint(v: CelValue): CelUint {
   return celUint(typeof n === 'number' ? whole(n, 'unsigned integer') : n);
 }
 
-/** As Go prints it with `%g`: large and small ones with an exponent of two digits. */
+/** Formats as Go's `%g` does: large and small numbers get a two-digit exponent. */
 export function doubleText(v: number): string {
   if (!Number.isFinite(v)) return Number.isNaN(v) ? 'NaN' : v > 0 ? '+Inf' : '-Inf';
   if (Object.is(v, -0)) return '-0';

@@ -14,7 +14,7 @@ import {
 } from '../CelValue.ts';
 import { CONVERSIONS } from './conversions.ts';
 
-/** Types that a clause takes, and what is said of others. */
+/** The types that a clause accepts, and the error for others. */
 interface Takes {
   readonly types: readonly string[];
   readonly rule: string;
@@ -69,7 +69,7 @@ function special(v: number): string | undefined {
   return Number.isNaN(v) ? 'NaN' : v > 0 ? '∞' : '-∞';
 }
 
-/** Names of doubles that are no numbers may come as texts. */
+/** Also accepts the strings `NaN`, `Infinity` and `-Infinity`. */
 function doubleIn(v: CelValue, takes: Takes): number {
   if (typeof v === 'number') return v;
   if (v === 'NaN') return NaN;
@@ -84,7 +84,7 @@ function fixed(v: CelValue, digits = 6): string {
 
 const RAISED = '⁰¹²³⁴⁵⁶⁷⁸⁹';
 
-/** With six digits whatever the clause asks for, as upstream has it. */
+/** Always prints six digits, regardless of the clause's precision, as upstream does. */
 function scientific(v: CelValue): string {
   const n = doubleIn(v, SCIENTIFIC);
   const [mantissa = '', exponent = ''] = n.toExponential(6).split('e');
@@ -125,7 +125,7 @@ function hexadecimal(v: CelValue): string {
   throw wrong(HEX, v);
 }
 
-/** A value in a list or map: texts stand in quotes there. */
+/** Formats a value inside a list or map, where strings are quoted. */
 function inside(v: CelValue): string {
   if (typeof v === 'number') return fixed(v);
   if (typeof v === 'string') return JSON.stringify(v);
@@ -162,14 +162,14 @@ const CLAUSES: Readonly<Record<string, Clause>> = {
   o: { takes: OCTAL, write: octal },
 };
 
-/** A text cut at its clauses; each is followed by the text after it. */
+/** A clause of a format string, with the text after it. */
 interface Piece {
   readonly clause: Clause;
   readonly digits: number | undefined;
   readonly after: string;
 }
 
-/** Cuts a text at its clauses. Throws for one that there is not. */
+/** Splits a format string at its clauses. Throws for an unknown clause. */
 function piecesOf(text: string): { readonly before: string; readonly pieces: readonly Piece[] } {
   const [before = '', ...rest] = text.split(/(%%|%(?:\.\d+)?[^]?)/u);
   let start = before;
@@ -204,7 +204,7 @@ export function formatText(text: string, args: readonly CelValue[]): string {
   }, before);
 }
 
-/** What is wrong with a text and the types of its values; `arg` is the value that does not fit. */
+/** Checks a format string against its argument types; `arg` is the mismatching argument. */
 export function formatMistake(
   text: string,
   types: readonly string[],

@@ -10,12 +10,12 @@ import { failsFormat } from '../../schema/formats.ts';
 import { CelOpaque, CelOptional } from '../CelValue.ts';
 import { urlMistake } from './urls.ts';
 
-/** Answers the mistakes of a text. */
+/** Returns the errors of a string. */
 type Check = (text: string) => readonly string[];
 
 type Format = CelOpaque<Check>;
 
-/** A format that schemas know too. */
+/** Returns a check for a format that schemas also support. */
 function known(format: string, mistake: string): Check {
   return (text) => (failsFormat(text, format) ? [mistake] : []);
 }

@@ -18,7 +18,7 @@ function isIn(v: CelValue, all: CelValue): boolean {
   return key !== undefined && (all as CelMap).has(key);
 }
 
-/** The element that comes first, or last by `sign`. */
+/** Returns the minimum or maximum element, depending on `sign`. */
 function extreme(name: string, all: List, sign: number): CelValue {
   if (all.length === 0) throw new CelError(`${name} called on empty list`);
   return all.reduce((best, x) => (compare(x, best) * sign > 0 ? x : best));
@@ -55,7 +55,7 @@ function slice(all: List, from: bigint, to: bigint): List {
   return all.slice(Number(from), Number(to));
 }
 
-/** Sorted by keys of the same order; equal ones stay in theirs. */
+/** Sorts stably by a parallel list of keys. */
 function sortedBy(all: List, keys: List): List {
   if (!isAlike(keys)) throw new CelError('list elements must have the same type');
   const order = all.map((_, i) => i).sort((x, y) => compare(keys[x]!, keys[y]!));

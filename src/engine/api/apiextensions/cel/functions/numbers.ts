@@ -10,12 +10,12 @@ function int(n: bigint, what = 'integer'): bigint {
   return n;
 }
 
-/** An `int`; beyond 64 bits it is an error. */
+/** Returns an `int`; throws on 64-bit overflow. */
 export function celInt(n: bigint): bigint {
   return int(n);
 }
 
-/** A `uint`; outside of 64 bits it is an error. */
+/** Returns a `uint`; throws on 64-bit overflow. */
 export function celUint(n: bigint): CelUint {
   if (n < 0n || n >= 2n * MAX) throw new CelError('unsigned integer overflow');
   return new CelUint(n);
@@ -41,7 +41,7 @@ const TIMES: Arithmetic = { int: (x, y) => x * y, double: (x, y) => x * y };
 const BY: Arithmetic = { int: (x, y) => x / divisor(y, 'division'), double: (x, y) => x / y };
 const REST: Arithmetic = { int: (x, y) => x % divisor(y, 'modulus'), double: (x, y) => x % y };
 
-/** Both are of one type, as the overloads ask. */
+/** The overloads guarantee that both operands have the same type. */
 function calculated(a: Arithmetic, x: CelValue, y: CelValue): CelValue {
   if (typeof x === 'number') return a.double(x, y as number);
   if (x instanceof CelUint) return celUint(a.int(x.value, (y as CelUint).value));
@@ -57,14 +57,14 @@ function joinedBytes(x: Uint8Array, y: Uint8Array): Uint8Array {
 
 type List = readonly CelValue[];
 
-/** The same element of a set or a list with keys. */
+/** Whether two values are the same element of a set or keyed list. */
 function isSame(x: CelValue, y: CelValue, keys: readonly string[]): boolean {
   if (keys.length === 0) return equals(x, y);
   const [a, b] = [x as CelMap, y as CelMap];
   return keys.every((k) => equals(a.get(k) ?? null, b.get(k) ?? null));
 }
 
-/** Elements that are there already take the place of theirs, where order does not count. */
+/** Concatenates lists. In an unordered list, an element replaces the one with the same key. */
 function joined(x: List, y: List): List {
   const keys = UNORDERED.get(x);
   if (!keys) return [...x, ...y];

@@ -3,7 +3,7 @@ import { CelError } from '../CelError.ts';
 /** An IPv4 address has 4 bytes, an IPv6 address 16. */
 export type Bytes = readonly number[];
 
-/** Go's words for an address that cannot be read. */
+/** Returns Go's error for an invalid address. */
 function wrong(whole: string, why: string, at = ''): CelError {
   const place = at === '' ? '' : ` (at ${JSON.stringify(at)})`;
   return new CelError(`ParseAddr(${JSON.stringify(whole)}): ${why}${place}`);
@@ -35,7 +35,7 @@ function parseIPv4(whole: string, text: string): Bytes {
 
 const GROUP = /^[0-9A-Fa-f]*/;
 
-/** What is read so far: bytes, where `::` stands among them, and the text that is left. */
+/** Parser state: the bytes so far, the position of `::`, and the remaining text. */
 interface Reading {
   readonly whole: string;
   readonly out: number[];

@@ -54,7 +54,7 @@ function asInteger(q: Quantity): bigint {
   return q.value.nano / UNIT;
 }
 
-/** The sum, or with -1 the difference; the other may be a whole number of units. */
+/** Adds, or subtracts when `sign` is -1; `other` may be a whole number of units. */
 function sum({ value: x }: Quantity, other: Quantity | bigint, sign: bigint): Quantity {
   const y = typeof other === 'bigint' ? { nano: other * UNIT, whole: 0 } : other.value;
   const nano = x.nano + sign * y.nano;

@@ -3,7 +3,7 @@ import { CelError } from '../CelError.ts';
 
 const known = new Map<string, RE2JS>();
 
-/** A pattern in Go's syntax. Throws its words for one that is wrong. */
+/** Compiles a pattern in Go's syntax. Throws Go's error for an invalid one. */
 export function goPattern(text: string): RE2JS {
   let pattern = known.get(text);
   if (!pattern) {
@@ -23,7 +23,7 @@ const OP = { ALT: 1, ALT_MATCH: 2, CAPTURE: 3, EMPTY: 4, FAIL: 5, MATCH: 6, NOP:
 
 const WORD = /\w/;
 
-/** What holds between two characters: begins and ends of text and line, borders of words. */
+/** Returns the assertions that hold between two characters: text, line and word boundaries. */
 function between(before: string | undefined, after: string | undefined): number {
   const border = WORD.test(before ?? '') !== WORD.test(after ?? '');
   return (
@@ -35,15 +35,16 @@ function between(before: string | undefined, after: string | undefined): number 
   );
 }
 
-/** A way through the pattern that is still open, and where its match began. */
+/** A live path through the pattern, with the start of its match. */
 interface Thread {
   readonly pc: number;
   readonly from: number;
 }
 
 /**
- * Finds where patterns match: the package only answers whether they do. All ways through a pattern
- * are followed at once, so that time grows with the text only. Models: Go's regexp/exec.go
+ * Finds match positions; the package only reports whether a pattern matches. Follows all paths
+ * through the pattern at once, so that time is linear in the text.
+ * Models: Go's regexp/exec.go
  */
 class Finder {
   readonly #prog: ReturnType<RE2JS['re2']>['prog'];
@@ -114,7 +115,9 @@ function legal(pattern: string): RE2JS {
   }
 }
 
-/** At most `n` matches; all when it is negative. An empty one right after another does not count. */
+/**
+ * Returns at most `n` matches; all for a negative `n`. Skips an empty match right after another.
+ */
 function findAll(text: string, pattern: string, n = -1n): readonly string[] {
   const finder = new Finder(legal(pattern), text);
   const out: string[] = [];

@@ -48,7 +48,10 @@ function substring(s: string, from: bigint, to?: bigint): string {
   return all.slice(Number(from), Number(end)).join('');
 }
 
-/** At most `n` replacements; all when it is negative. An empty text is before and after each character. */
+/**
+ * Replaces at most `n` times; always for a negative `n`. An empty `old` matches before and after
+ * each character.
+ */
 function replace(s: string, old: string, now: string, n = -1n): string {
   const parts = old === '' ? ['', ...Array.from(s), ''] : s.split(old);
   return parts.reduce((all, part, i) => all + (n < 0n || BigInt(i) <= n ? now : old) + part);

@@ -5,7 +5,7 @@ import { CelDuration, CelTimestamp } from '../CelValue.ts';
 const SECOND = 1_000_000_000n;
 const DAY_S = 86_400;
 
-/** Seconds since 1970 of the first and the last moment that there is. */
+/** The earliest and latest valid timestamps, in seconds since 1970. */
 const FIRST_S = -62_135_596_800n;
 const LAST_S = 253_402_300_799n;
 
@@ -15,7 +15,7 @@ function floorDiv(n: bigint, by: bigint): bigint {
   return n % by < 0n ? q - 1n : q;
 }
 
-/** A moment; before the year 1 and after 9999 it is an error. */
+/** Returns a timestamp; throws before the year 1 and after 9999. */
 export function celTimestamp(ns: bigint): CelTimestamp {
   const s = floorDiv(ns, SECOND);
   if (s < FIRST_S || s > LAST_S) throw new CelError('timestamp overflow');
@@ -27,7 +27,7 @@ function fractionText(ns: bigint): string {
   return ns === 0n ? '' : `.${String(ns).padStart(9, '0').replace(/0+$/, '')}`;
 }
 
-/** Reads an RFC 3339 text with up to nine digits of a second; undefined when it is none. */
+/** Parses RFC 3339 with up to nine fraction digits; returns undefined when invalid. */
 export function readTimestamp(text: string): CelTimestamp | undefined {
   const us = parseRfc3339(text);
   if (us === undefined) return undefined;
@@ -54,7 +54,7 @@ const UNITS = new Map([
 
 const PART = /(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h)/y;
 
-/** Reads a length of time; undefined when it is none. Models: Go's time.ParseDuration */
+/** Parses a duration; returns undefined when invalid. Models: Go's time.ParseDuration */
 export function readDuration(text: string): CelDuration | undefined {
   const signed = /^[+-]/.test(text);
   if (text.slice(signed ? 1 : 0) === '0') return new CelDuration(0n);
@@ -83,7 +83,7 @@ export function durationText({ ns }: CelDuration): string {
 
 const OFFSET = /^([+-]?)(\d\d):(\d\d)$/;
 
-/** Whether a time zone is UTC or an offset such as `+02:00`. The others have a history. */
+/** Whether a time zone is UTC or an offset such as `+02:00`. Others need historical data. */
 export function isFixedZone(zone: string): boolean {
   return zone === '' || zone === 'UTC' || OFFSET.test(zone);
 }
@@ -115,7 +115,7 @@ function clockOf(t: CelTimestamp, zone = ''): Clock {
 
 type Part = (c: Clock) => number;
 
-/** Answers a part of a moment, or a length of time in whole units. */
+/** Makes a getter for a field of a timestamp, or for a duration in whole units. */
 function part(of: Part, unit?: bigint) {
   return (t: CelTimestamp | CelDuration, zone?: string): bigint =>
     t instanceof CelDuration ? t.ns / (unit ?? 1n) : BigInt(of(clockOf(t, zone)));

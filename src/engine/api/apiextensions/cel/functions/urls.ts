@@ -20,7 +20,7 @@ function checkEscapes(text: string): void {
   if (bad !== undefined) throw new CelError(`invalid URL escape ${JSON.stringify(bad)}`);
 }
 
-/** What no host holds. */
+/** Characters that are invalid in a host. */
 const NO_HOST = /[ "<>\\^`{|}/?#@%]/;
 
 function checkPort(text: string): void {
@@ -53,7 +53,7 @@ function checkHost(host: string): void {
   }
 }
 
-/** Cuts a scheme off; a text that begins otherwise has none. */
+/** Returns a URL's scheme, if the text begins with one. */
 function schemeOf(text: string): string {
   if (text.startsWith(':')) throw new CelError('missing protocol scheme');
   return /^([A-Za-z][A-Za-z0-9+.-]*):/.exec(text)?.[1] ?? '';
@@ -92,7 +92,7 @@ function parse(text: string): Parts {
   return { scheme: lower, host, path, query };
 }
 
-/** Why a text is no URL, in Go's words; undefined when it is one. */
+/** Returns Go's error for an invalid URL, otherwise undefined. */
 export function urlMistake(text: string): string | undefined {
   try {
     parse(text);
@@ -109,7 +109,7 @@ function url(text: string): Url {
   throw new CelError(`URL parse error during conversion from string: ${mistake}`);
 }
 
-/** Percent signs for what a path may not hold as it is. */
+/** Percent-encodes the characters that a path may not contain. */
 function escapedPath(path: string): string {
   return path.replace(/[^A-Za-z0-9\-._~!$&'()*+,;=:@/%[\]]+/g, encodeURIComponent);
 }
@@ -122,7 +122,7 @@ function decoded(text: string): string | undefined {
   }
 }
 
-/** What cannot be read is left out, as Go does. */
+/** Parses a query; skips invalid pairs, as Go does. */
 function queryOf(text: string): CelMap {
   const out = new Map<string, string[]>();
   for (const pair of text.split('&')) {

@@ -29,7 +29,7 @@ function checkWord(text: string, empty: string, what: string): void {
   }
 }
 
-/** Cuts at the first sign. */
+/** Splits at the first separator. */
 function cut(text: string, sign: string): readonly [string, string | undefined] {
   const i = text.indexOf(sign);
   return i < 0 ? [text, undefined] : [text.slice(0, i), text.slice(i + 1)];
@@ -59,7 +59,10 @@ function parse(text: string): Semver {
   return new CelOpaque('kubernetes.Semver', shown, { numbers, pre });
 }
 
-/** Takes `v1.2` and `1.02.0` too. Models: apiserver pkg/cel/library semverlib.go normalizeAndParse */
+/**
+ * Also accepts `v1.2` and `1.02.0`.
+ * Models: apiserver pkg/cel/library semverlib.go normalizeAndParse
+ */
 function tolerant(text: string): Semver {
   const [major = '', minor, ...others] = text.replace(/^v/, '').split('.');
   const parts = [major, ...(minor === undefined ? [] : [minor])];
