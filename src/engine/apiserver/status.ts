@@ -178,6 +178,7 @@ export function serverError(message: string): ApiResponse {
   return failure(500, 'InternalError', `Internal error occurred: ${message}`, { causes });
 }
 
+/** Returns 500 with only a message and no reason. */
 export function plainError(message: string): ApiResponse {
   return failure(500, '', message);
 }

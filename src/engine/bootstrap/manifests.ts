@@ -13,6 +13,7 @@ export interface Manifest {
 /** The release of all components. */
 export const VERSION = 'v1.36.3';
 
+/** Address of the DNS server that Pods use. */
 const DNS_IP = '10.96.0.10';
 
 /** Pods of all nodes get their addresses out of this range. */
