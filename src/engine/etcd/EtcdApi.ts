@@ -27,10 +27,11 @@ export type EtcdOp =
   | { readonly op: 'range'; readonly key: string; readonly end?: string; readonly limit?: number };
 
 /**
- * A request to an etcd member, sent as `etcd.request` {id, client, request}; the answer comes to
- * the part `etcdClient` of the caller as `etcdClient.response` {id, response}; while the member is
- * down `etcdClient.refused`. `serializable` reads this member's own state, else it is linearizable
- * by ReadIndex. A proposal lost to a leader change fails with `timeout` (7 s) or `noLeader`.
+ * A request to an etcd member, sent as `etcd.request` {id, client, request}; the response is sent
+ * to the part `etcdClient` of the caller as `etcdClient.response` {id, response}; while the member
+ * is down `etcdClient.refused`. `serializable` reads this member's own state, else it is
+ * linearizable by ReadIndex. A proposal lost to a leader change fails with `timeout` (7 s) or
+ * `noLeader`.
  */
 export type EtcdRequest =
   | {

@@ -22,7 +22,7 @@ export interface PodWorker {
   readonly terminating: boolean;
   /** All containers are stopped. */
   readonly terminated: boolean;
-  /** Nothing is left to do. */
+  /** True when all work for the Pod is done. */
   readonly finished: boolean;
   /** Termination grace period in seconds; 0 until it is determined. */
   readonly graceS: number;

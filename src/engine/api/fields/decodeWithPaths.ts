@@ -20,7 +20,7 @@ interface Context {
   error: string | undefined;
   /** The current path: fields, list indexes, and map keys (as one-element arrays). */
   readonly at: (string | number | readonly [string])[];
-  /** Nothing after the error was read. */
+  /** True when decoding stopped at the error. */
   stopped: boolean;
   /** The structs along the current path. */
   readonly owners: Struct[];

@@ -63,7 +63,7 @@ function admitNew(a: Attributes, pod: Pod, env: Environment): Pod | Refusal {
   return { ...pod, spec: { ...spec, ...named, priority: value, ...preempts } };
 }
 
-/** What the plugin set at creation is kept by updates that leave it out. */
+/** Keeps the values that the plugin set at creation when an update omits them. */
 function admitChanged(pod: Pod, old: Pod | undefined): Pod {
   const was = old?.spec;
   const spec = pod.spec ?? {};

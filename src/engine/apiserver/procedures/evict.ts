@@ -41,7 +41,7 @@ interface Evicting {
   readonly options: DeleteOptions;
   /** Budget that the Pod is evicted under; '' for none. */
   readonly budget: string;
-  /** True when the server added the resourceVersion precondition; a conflict then retries. */
+  /** True when the server added the resourceVersion precondition; a mismatch then returns 429. */
   readonly fixed: boolean;
 }
 

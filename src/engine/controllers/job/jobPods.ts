@@ -98,7 +98,7 @@ export function newPod(job: Job, index: number | undefined, replaced: Pod | unde
   return { ...pod, metadata: { ...pod.metadata, generateName } };
 }
 
-/** Of Pods with the same index all but the best are surplus. */
+/** Finds surplus Pods: all but the best one of each index. */
 function duplicates(job: Job, pods: readonly Pod[]): { rm: Pod[]; left: Pod[] } {
   const rm: Pod[] = [];
   const left: Pod[] = [];

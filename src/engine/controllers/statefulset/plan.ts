@@ -66,7 +66,7 @@ function madeFor(v: View, ordinal: number): Pod {
 interface Steps {
   readonly create: readonly Pod[];
   readonly remove: readonly Pod[];
-  /** Nothing further may be done in this sync. */
+  /** True when this sync must not continue. */
   readonly stop: boolean;
 }
 

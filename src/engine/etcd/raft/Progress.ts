@@ -6,7 +6,7 @@ export interface Progress {
   readonly match: number;
   readonly next: number;
   readonly state: 'probe' | 'replicate' | 'snapshot';
-  /** Heard from within the present election timeout. */
+  /** True when the follower responded within the current election timeout. */
   readonly recentActive: boolean;
   /** Probing: one message is out, wait for its answer. */
   readonly paused: boolean;

@@ -14,7 +14,7 @@ interface Said {
   readonly pod: Pod;
   readonly status: PodStatus;
   readonly version: number;
-  /** Nothing of the Pod is left on the node. */
+  /** True when the Pod is fully cleaned up on the node. */
   readonly finished: boolean;
   /** Version that the API server has. */
   readonly written: number;

@@ -432,7 +432,7 @@ function questionsOf({ names, request }: NetTask): readonly DnsQuestion[] {
   return typesOf(request).flatMap((type) => together.map((name) => ({ name, type })));
 }
 
-/** Answers in the order of their questions. */
+/** Returns the DNS answers in the order of their questions. */
 function inOrder(t: NetTask): readonly Asked[] {
   return questionsOf(t).map((q) => t.asked.find((a) => a.name === q.name && a.type === q.type)!);
 }

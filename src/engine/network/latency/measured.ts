@@ -64,7 +64,7 @@ const PROXY: ProxyCosts = {
   ),
 };
 
-/** As measured on a small machine, iptables-legacy, 4,000 connections a cell. */
+/** Constants measured on a small machine: iptables-legacy, 4,000 connections per cell. */
 export const MEASURED: LatencyModel = {
   id: 'measured',
   base: own<Points>(

@@ -14,7 +14,10 @@ export interface Outgoing {
   readonly packet: Tuple;
   readonly flag: Flag;
   readonly costs: HopCosts;
-  /** Label in the trace and on the page: `SYN`, `GET`, `A? web.default.svc.cluster.local`. */
+  /**
+   * Label in the trace and on the page: `SYN`, `SYN-ACK`, `GET`,
+   * `A? web.default.svc.cluster.local`.
+   */
   readonly verb: string;
 }
 
