@@ -94,7 +94,7 @@ export class KubectlActor extends Actor implements Part {
   }
 }
 
-/** A recorded request as a client sends it. */
+/** Returns a recorded request as a client sends it. */
 export function requestOf({ do: _, headers, ...r }: RequestCommand): ClientRequest {
   return { ...r, headers: headers ?? { 'content-type': 'application/json' } };
 }

@@ -120,7 +120,7 @@ export class ModeLab {
     });
   }
 
-  /** How long first packets take in each mode. */
+  /** Returns how long first packets take in each mode. */
   latencies(s: LabSetting, config: ProxyConfig, client: LabClient): readonly ModeLatency[] {
     const m = MODELS[s.model];
     const key = `${s.services} ${s.place} ${m.positions.source}`;
@@ -194,7 +194,7 @@ function syncConstants(id: LatencyModel['id']): Readonly<Record<string, Constant
   };
 }
 
-/** All constants of a model. */
+/** Returns all constants of a model. */
 export function labSources(id: LatencyModel['id']): readonly LabSource[] {
   const m = MODELS[id];
   const all: Readonly<Record<string, Constant<unknown>>> = {

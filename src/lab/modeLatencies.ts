@@ -27,7 +27,7 @@ function partsOf(n: number): readonly number[] {
   return Array.from({ length: n }, (_, i) => (i + 0.5) / n);
 }
 
-/** The Services that connections go to. */
+/** Returns the Services that connections go to. */
 function targets(
   ports: readonly ProxiedPort[],
   place: Place,
@@ -99,7 +99,7 @@ export function spread(
     .sort((x, y) => x - y);
 }
 
-/** The value below which a share of values in rising order lies. */
+/** Returns the value below which a share of values in rising order lies. */
 export function shareOf(values: readonly number[], share: number): number {
   return values[Math.min(values.length - 1, Math.floor(share * values.length))]!;
 }

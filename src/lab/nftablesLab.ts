@@ -13,7 +13,7 @@ function rulesOf(data: NftData, hit: RuleHit): readonly NftRule[] {
   return data.chains[hit.chain]?.rules ?? [];
 }
 
-/** The map that a rule looks its verdict up in, or ''. */
+/** Returns the map that a rule looks its verdict up in, or ''. */
 function mapOf(r: NftRule | undefined): string {
   const part = r?.parts.find((p) => p.is === 'vmap');
   return part?.is === 'vmap' ? part.map : '';
@@ -22,7 +22,7 @@ function mapOf(r: NftRule | undefined): string {
 /** Maps that lead from an address or a node port to a Service. */
 const TO_SERVICES = new Set(['service-ips', 'service-nodeports']);
 
-/** Elements of a map near the one that was found. */
+/** Returns the elements of a map near the one that was found. */
 function aroundElement({ config, ports, served }: LabInput, map: string, asked: string): LabLine[] {
   const at = ports.findIndex((p) => p === served[0]);
   const nodePort = ` . ${served[0]?.port.nodePort}`;

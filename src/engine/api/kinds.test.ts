@@ -28,7 +28,7 @@ function errorsOf(apiVersion: string, kind: string, rest: Json): string[] {
   return made(apiVersion, kind, rest).errors;
 }
 
-/** Files that call `kind({ … })`. */
+/** Returns the files that call `kind({ … })`. */
 function kindFiles(): readonly string[] {
   const files = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' });
   return files.filter((f) => {

@@ -16,7 +16,7 @@ export function controlPlaneMachine(i: number): MachineConfig {
   };
 }
 
-/** The i-th worker, counted from 0; three zones in turn. */
+/** Returns the i-th worker, counted from 0; three zones in turn. */
 export function workerMachine(i: number): MachineConfig {
   const n = i + 1;
   const host = n + 20;

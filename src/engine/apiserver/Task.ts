@@ -46,7 +46,7 @@ export type Step = { readonly response: ApiResponse } | { readonly task: Task };
 export interface Environment {
   readonly now: SimTime;
   readonly prng: Prng;
-  /** An object of the watch cache; namespace '' for cluster scope. */
+  /** Returns an object of the watch cache; namespace '' for cluster scope. */
   get(resource: string, namespace: string, name: string): KubeObject | undefined;
   /** Objects of the watch cache in a namespace, in key order; '' for all. */
   list(resource: string, namespace: string): readonly KubeObject[];

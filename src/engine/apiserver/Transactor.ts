@@ -59,7 +59,7 @@ interface Surroundings {
   readonly env: Environment;
   /** Part of the server's state. */
   readonly state: { eventLease: EventLease };
-  /** The watch cache's record of a key. */
+  /** Returns the watch cache's record of a key. */
   cached(key: string): KeyValue | undefined;
   reply(call: ApiCall, r: ApiResponse): void;
 }

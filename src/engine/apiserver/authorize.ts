@@ -7,7 +7,7 @@ import type { RequestInfo } from './requestInfo.ts';
 import { forbiddenText } from './status.ts';
 import type { Environment } from './Task.ts';
 
-/** Verb of a request as authorization names it. */
+/** Returns the verb of a request as authorization names it. */
 export function verbOf(r: ApiRequest, info: RequestInfo): string {
   if (!info.isResource) return r.method.toLowerCase();
   const one = info.name !== '';

@@ -1,12 +1,12 @@
 import type { ApiRequest } from './Request.ts';
 
-/** The first value of a query parameter; '' when it is absent. */
+/** Returns the first value of a query parameter; '' when it is absent. */
 export function param(r: ApiRequest, name: string): string {
   const v = r.query?.[name];
   return v === undefined ? '' : typeof v === 'string' ? v : (v[0] ?? '');
 }
 
-/** All values of a query parameter. */
+/** Returns all values of a query parameter. */
 export function params(r: ApiRequest, name: string): readonly string[] {
   const v = r.query?.[name];
   return v === undefined ? [] : typeof v === 'string' ? [v] : v;

@@ -12,7 +12,7 @@ function booted(seed: number): { c: Cluster; ask(r: ApiRequest): ApiResponse } {
   return { c, ask: (r) => c.kubectl.ask(r).response };
 }
 
-/** A body that throws when the server reads it. */
+/** Returns a body that throws when the server reads it. */
 function broken(error: unknown): object {
   return {
     get metadata(): never {

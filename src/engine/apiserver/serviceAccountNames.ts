@@ -7,12 +7,12 @@ export function accountOf(username: string): { namespace: string; name: string }
   return namespace && name && rest.length === 0 ? { namespace, name } : undefined;
 }
 
-/** The user name of a ServiceAccount. */
+/** Returns the user name of a ServiceAccount. */
 export function accountUser(namespace: string, name: string): string {
   return `${PREFIX}${namespace}:${name}`;
 }
 
-/** Groups that every ServiceAccount of a namespace is in. */
+/** Returns the groups that every ServiceAccount of a namespace is in. */
 export function accountGroups(namespace: string): readonly string[] {
   return ['system:serviceaccounts', `system:serviceaccounts:${namespace}`];
 }

@@ -247,7 +247,7 @@ export function deleted(k: Kind, name: string, uid: string): ApiResponse {
   return { code: 200, body };
 }
 
-/** A response with warnings added to those it has. */
+/** Returns a response with warnings added to those it has. */
 export function warned(r: ApiResponse, warnings: readonly string[]): ApiResponse {
   if (warnings.length === 0) return r;
   const old = r.headers?.['Warning'] ?? [];
@@ -267,7 +267,7 @@ function warningText(w: string): string {
   return `299 - ${JSON.stringify(w)}`;
 }
 
-/** A Status with another message. */
+/** Returns a Status with another message. */
 export function withMessage(r: ApiResponse, f: (message: string) => string): ApiResponse {
   const body = r.body as Status;
   return { ...r, body: { ...body, message: f(body.message ?? '') } };

@@ -5,7 +5,7 @@ import type { KeyValue } from '../etcd/EtcdApi.ts';
 /** Prefix of all object keys in etcd. */
 export const REGISTRY = '/registry/';
 
-/** The end of a range over a prefix. */
+/** Returns the end of a range over a prefix. */
 export function prefixEnd(prefix: string): string {
   const last = prefix.charCodeAt(prefix.length - 1);
   return prefix.slice(0, -1) + String.fromCharCode(last + 1);
@@ -22,7 +22,10 @@ export function placeOf(k: Pick<Kind, 'resource' | 'custom'>): string {
   return k.custom?.place ?? k.resource;
 }
 
-/** Key of one object. Models: apiserver pkg/registry/generic/registry NamespaceKeyFunc */
+/**
+ * Returns the key of one object.
+ * Models: apiserver pkg/registry/generic/registry NamespaceKeyFunc
+ */
 export function keyOf(k: Kind, namespace: string, name: string): string {
   return prefixOf(placeOf(k), k.namespaced ? namespace : '') + name;
 }

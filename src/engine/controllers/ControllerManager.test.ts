@@ -31,7 +31,7 @@ function replicaSet(replicas: number): object {
   };
 }
 
-/** Requests that made Pods, as the trace has them. */
+/** Returns the requests that made Pods, as the trace has them. */
 function creations(c: Cluster, namespace: string) {
   const path = `/api/v1/namespaces/${namespace}/pods`;
   const rows = c.sim.trace.caused(0).filter((r) => r.kind === 'request');

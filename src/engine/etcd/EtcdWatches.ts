@@ -68,7 +68,7 @@ export class EtcdWatches {
     for (const id of s.watches.keys()) s.watches.set(id, { ...s.watches.get(id)!, next });
   }
 
-  /** Clients that watch here, each once. */
+  /** Returns the clients that watch here, each once. */
   clients(): readonly number[] {
     return [...new Set(this.#state.watches.values().map((w) => w.client))];
   }

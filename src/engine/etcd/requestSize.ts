@@ -25,7 +25,7 @@ export function valueSize(value: unknown): number {
   return sum;
 }
 
-/** Bytes that a transaction stores; 0 for other requests. */
+/** Returns the bytes that a transaction stores; 0 for other requests. */
 export function requestSize(r: EtcdRequest): number {
   if (r.type !== 'txn') return 0;
   let sum = 0;

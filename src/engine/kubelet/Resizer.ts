@@ -53,7 +53,7 @@ export class Resizer implements Part {
     this.state.pods.delete(uid);
   }
 
-  /** Conditions that a resize adds to a Pod. */
+  /** Returns the conditions that a resize adds to a Pod. */
   conditionsOf(uid: string): readonly PodCondition[] {
     const r = this.state.pods.get(uid);
     if (!r) return [];

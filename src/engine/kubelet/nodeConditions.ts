@@ -28,7 +28,10 @@ function pressure(
   };
 }
 
-/** Conditions without times, in the kubelet's order. Models: pkg/kubelet/nodestatus/setters.go */
+/**
+ * Returns the conditions without times, in the kubelet's order.
+ * Models: pkg/kubelet/nodestatus/setters.go
+ */
 function verdicts(h: NodeHealth): readonly Told[] {
   const ready = h.notReady === undefined;
   return [

@@ -47,17 +47,17 @@ export function isSidecar(c: Container): boolean {
   return c.restartPolicy === 'Always';
 }
 
-/** Init containers of a Pod. */
+/** Returns the init containers of a Pod. */
 export function initContainersOf(pod: Pod): readonly Container[] {
   return pod.spec?.initContainers ?? [];
 }
 
-/** Ordinary containers of a Pod. */
+/** Returns the ordinary containers of a Pod. */
 export function containersOf(pod: Pod): readonly Container[] {
   return pod.spec?.containers ?? [];
 }
 
-/** Ephemeral containers of a Pod. */
+/** Returns the ephemeral containers of a Pod. */
 export function ephemeralOf(pod: Pod): readonly AnyContainer[] {
   return (pod.spec?.ephemeralContainers ?? []) as readonly AnyContainer[];
 }

@@ -64,7 +64,7 @@ function tcp(src: string, sport: number, dst: string, dport: number): Tuple {
   return { protocol: 'tcp', src, sport, dst, dport };
 }
 
-/** How often each endpoint was reached, from one Pod. */
+/** Returns how often each endpoint was reached, from one Pod. */
 function reached(c: Cluster, n: number, dst: string, dport: number): readonly number[] {
   const { ip, machine } = podsOf(c)[0]!;
   const counts = new Map<string, number>();

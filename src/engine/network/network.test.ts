@@ -64,7 +64,7 @@ function tcp(src: string, sport: number, dst: string, dport: number): Tuple {
   return { protocol: 'tcp', src, sport, dst, dport };
 }
 
-/** The table nat of a node in iptables mode. */
+/** Returns the table nat of a node in iptables mode. */
 function natOf(r: NodeRules): IptablesKernel['nat'] {
   if (r.mode !== 'iptables') throw new Error(r.mode);
   return r.tables.nat;

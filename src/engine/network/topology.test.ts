@@ -59,7 +59,7 @@ function world(
   return c;
 }
 
-/** Reasons of Events about hints, in order of their names. */
+/** Returns the reasons of Events about hints, in order of their names. */
 function reasons(c: Cluster): readonly string[] {
   const { cache } = c.apiServers[0]!.apiServer.state;
   const keys = cache.keys().filter((k) => k.startsWith('/registry/events/default/web.'));

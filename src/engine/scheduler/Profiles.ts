@@ -26,7 +26,7 @@ export class Profiles {
     return this.#frameworks.get(schedulerName);
   }
 
-  /** Arguments of a plugin in a profile, with defaults. */
+  /** Returns the arguments of a plugin in a profile, with defaults. */
   args<K extends PluginWithArgs>(schedulerName: string, plugin: K): (typeof DEFAULT_ARGS)[K] {
     const own = this.#profiles.get(schedulerName);
     const given = own && argsOf(own)[plugin];

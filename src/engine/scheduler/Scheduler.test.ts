@@ -10,7 +10,7 @@ function pod(name: string, spec: object, requests: object = {}): object {
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers, ...spec } };
 }
 
-/** A booted cluster with the leading scheduler at hand. */
+/** Returns a booted cluster with the leading scheduler at hand. */
 function start(workers = 3) {
   const cluster = new Cluster({ seed: 3, controlPlanes: 1, workers });
   cluster.boot();

@@ -164,7 +164,7 @@ export class Scheduler implements Part {
     else this.#end();
   }
 
-  /** The table of a Pod's last attempt. */
+  /** Returns the table of a Pod's last attempt. */
   decision(key: string): Decision | undefined {
     return this.log.get(key);
   }
@@ -205,7 +205,7 @@ export class Scheduler implements Part {
     return [];
   }
 
-  /** A Pod of the informer, parsed. */
+  /** Returns a Pod of the informer, parsed. */
   info(key: string): PodInfo | undefined {
     const pod = this.#pods.get(key);
     if (!pod) return undefined;

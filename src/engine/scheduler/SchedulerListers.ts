@@ -153,12 +153,12 @@ export class SchedulerListers implements Listers, AssumedVolumes {
     return this.#assumedVolumes.get(name) ?? this.#volumes.get(name);
   }
 
-  /** The claim as the API has it. */
+  /** Returns the claim as the API has it. */
   apiClaim(key: string): Claim | undefined {
     return this.#claims.get(key);
   }
 
-  /** The volume as the API has it. */
+  /** Returns the volume as the API has it. */
   apiVolume(name: string): Volume | undefined {
     return this.#volumes.get(name);
   }

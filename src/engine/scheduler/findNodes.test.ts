@@ -11,7 +11,7 @@ import { runCycle } from './schedulingCycle.ts';
 
 const POD = new PodInfo({ metadata: { name: 'p' }, spec: { containers: [{ name: 'c' }] } });
 
-/** A framework over so many equal nodes. */
+/** Creates a framework with `nodes` identical nodes. */
 function over(nodes: number, profile: Partial<Profile> = {}) {
   const cache = new Cache(new Map<string, number>(), new Map<string, Zone>());
   for (let i = 0; i < nodes; i++) {

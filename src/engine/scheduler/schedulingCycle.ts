@@ -80,7 +80,7 @@ function grouped(statuses: ReadonlyMap<string, PluginStatus>): readonly RefusedN
   return [...groups].map(([status, nodes]) => ({ status, nodes }));
 }
 
-/** The half of a table that filtering fills. */
+/** Returns the half of a table that filtering fills. */
 function filtered(i: CycleInput, found: FoundNodes) {
   const { diagnosis: d, feasible, nominated } = found;
   const all = i.framework.handle.snapshot.nodes.length;

@@ -30,7 +30,7 @@ export class ActorSaves {
   readonly #open: (ActorSlot | undefined)[] = [];
   readonly #last: (SavedActor | undefined)[] = [];
 
-  /** Slots of all processes as they are now. */
+  /** Returns the slots of all processes as they are now. */
   take(actors: readonly Actor[]): ActorSlot[] {
     return actors.map((a) => (this.#open[a.id] ??= { name: a.name, saved: undefined }));
   }

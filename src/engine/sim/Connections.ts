@@ -113,13 +113,13 @@ export class Connections {
     this.#stalls.set(key, { ...this.#stalls.get(key)!, timer });
   }
 
-  /** Pause before the next try of a connection, µs. */
+  /** Returns the pause before the next try of a connection, µs. */
   pause(key: string, now: SimTime): number {
     const { rtoUs, since, stream } = this.#stalls.get(key)!;
     return Math.max(0, Math.min(rtoUs, since + stream.breaksUs - now));
   }
 
-  /** The timer that a connection waits for. */
+  /** Returns the timer that a connection waits for. */
   timer(key: string): number {
     return this.#stalls.get(key)?.timer ?? 0;
   }
@@ -169,7 +169,7 @@ export class Connections {
     return this.take(key);
   }
 
-  /** Connections of one process as the sender. */
+  /** Returns the connections of one process as the sender. */
   from(id: number): readonly string[] {
     return this.#stalls.keys().filter((k) => k.startsWith(`${id}>`));
   }

@@ -15,7 +15,7 @@ export class EventQueue {
     return this.#entries.length;
   }
 
-  /** Time of the next entry; Infinity when there is none. */
+  /** Returns the time of the next entry; Infinity when there is none. */
   peekAt(): number {
     return this.#entries.length === 0 ? Infinity : this.#at[0]!;
   }
@@ -64,7 +64,7 @@ export class EventQueue {
     });
   }
 
-  /** All entries in the order in which they will be taken. */
+  /** Returns all entries in the order in which they will be taken. */
   sorted(): SimEvent[] {
     return this.#entries.slice().sort((x, y) => x.at - y.at || x.seq - y.seq);
   }

@@ -25,12 +25,12 @@ export class Network {
     return this.links.size === 0 && this.connections.calm;
   }
 
-  /** One-way latency of an undisturbed Link, µs. */
+  /** Returns the one-way latency of an undisturbed Link, µs. */
   latency(from: string, to: string): number {
     return from === to ? LOOPBACK.latencyUs : WIRE.latencyUs;
   }
 
-  /** The Link from a machine to a machine. */
+  /** Returns the Link from a machine to a machine. */
   link(from: string, to: string): Link {
     if (this.links.size > 0) {
       const own = this.links.get(`${from}>${to}`);

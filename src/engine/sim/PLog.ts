@@ -31,7 +31,7 @@ export class PLog<T> {
   /** The root that was given out last, if nothing has changed since. */
   #snapped: PLogRoot<T> | undefined;
 
-  /** An empty log whose next element gets index `first`. */
+  /** Creates an empty log whose next element gets index `first`. */
   constructor(first = 0) {
     this.reset(first);
   }
@@ -83,7 +83,7 @@ export class PLog<T> {
     if (c < this.#chunks.length) this.#own(c).r.length = at - c * CHUNK;
   }
 
-  /** The elements in [from, to), all of which are kept. */
+  /** Returns the elements in [from, to), all of which are kept. */
   slice(from: number, to: number): T[] {
     const out: T[] = [];
     for (let i = from; i < to; i++) out.push(this.at(i)!);

@@ -26,7 +26,7 @@ function leaf<K, V>(e: number): TreeNode<K, V> {
   return { e, k: [], v: [], ve: null, c: null, h: null };
 }
 
-/** Number of keys ≤ key. */
+/** Returns the number of keys ≤ key. */
 function upper<K extends string | number>(keys: readonly K[], key: K): number {
   let lo = 0;
   let hi = keys.length;
@@ -158,21 +158,21 @@ export class PMap<K extends string | number, V> {
     walk(this.#root, undefined, undefined, f);
   }
 
-  /** All keys, in order. */
+  /** Returns all keys, in order. */
   keys(): K[] {
     const out: K[] = [];
     this.forEach((_, k) => void out.push(k));
     return out;
   }
 
-  /** All values, in key order. */
+  /** Returns all values, in key order. */
   values(): V[] {
     const out: V[] = [];
     this.forEach((v) => void out.push(v));
     return out;
   }
 
-  /** The least key, or undefined. */
+  /** Returns the least key, or undefined. */
   firstKey(): K | undefined {
     let n = this.#root;
     while (n.c) n = n.c[0]!;
@@ -198,7 +198,7 @@ export class PMap<K extends string | number, V> {
     this.size = saved.size;
   }
 
-  /** Hash of the content; independent of the tree's shape. */
+  /** Returns the hash of the content; independent of the tree's shape. */
   sum(): Hash {
     return sumOf(this.#root);
   }

@@ -18,7 +18,7 @@ export class Prng {
     for (let i = 0; i < 12; i++) this.u32();
   }
 
-  /** The next 32 bits, as an unsigned integer. */
+  /** Returns the next 32 bits, as an unsigned integer. */
   u32(): number {
     const t = (((this.#a + this.#b) | 0) + this.#d) | 0;
     this.#d = (this.#d + 1) | 0;
@@ -29,7 +29,7 @@ export class Prng {
     return t >>> 0;
   }
 
-  /** An integer in [0, n), unbiased; n is an integer in 1 … 2^32. */
+  /** Returns an integer in [0, n), unbiased; n is an integer in 1 … 2^32. */
   int(n: number): number {
     const limit = 4_294_967_296 - (4_294_967_296 % n);
     let x = this.u32();
@@ -37,7 +37,7 @@ export class Prng {
     return x % n;
   }
 
-  /** An integer in [low, high], both included. */
+  /** Returns an integer in [low, high], both included. */
   between(low: number, high: number): number {
     return low + this.int(high - low + 1);
   }

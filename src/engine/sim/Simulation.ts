@@ -36,7 +36,7 @@ export interface Keyframe {
 /** Receiver of a retransmission timeout: the network itself. */
 const RETRY = -1;
 
-/** A connection's name. */
+/** Returns a connection's name. */
 function keyOf(from: Actor, to: Actor, stream: Stream): string {
   return `${from.id}>${to.id}${stream.name}`;
 }
@@ -132,7 +132,7 @@ export class Simulation {
     return this.#actors[id]!;
   }
 
-  /** The process of a name such as `cp-1/etcd`. */
+  /** Returns the process of a name such as `cp-1/etcd`. */
   find(name: string): Actor | undefined {
     return this.#byName.get(name);
   }

@@ -99,7 +99,7 @@ export function hashValue(v: unknown): Hash {
   }
 }
 
-/** Hash of an immutable value, computed once for each object. */
+/** Returns the hash of an immutable value, computed once for each object. */
 export function hashOnce(v: unknown): Hash {
   if (typeof v !== 'object' || v === null) return hashValue(v);
   let h = cache.get(v);
@@ -114,7 +114,7 @@ function hex(n: number): string {
   return (n >>> 0).toString(16).padStart(8, '0');
 }
 
-/** The hash as 16 hexadecimal digits. */
+/** Formats the hash as 16 hexadecimal digits. */
 export function hashHex(h: Hash): string {
   return hex(h.a) + hex(h.b);
 }

@@ -18,7 +18,7 @@ export function civil(days: number): { year: number; month: number; day: number 
   return { year, month, day: doy - Math.floor((153 * mp + 2) / 5) + 1 };
 }
 
-/** Day number since 1970-01-01 of a civil date. */
+/** Returns the day number since 1970-01-01 of a civil date. */
 export function daysOf(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
@@ -114,7 +114,7 @@ export function parseRfc3339(text: string): SimTime | undefined {
   return t - offset * SECOND + Number((f ?? '').padEnd(6, '0').slice(0, 6));
 }
 
-/** Day number of a date; NaN when the calendar has no such day. */
+/** Returns the day number of a date; NaN when the calendar has no such day. */
 function validDay(year: number, month: number, day: number): number {
   if (!(month >= 1 && month <= 12 && day >= 1 && day <= 31)) return NaN;
   const days = daysOf(year, month, day);

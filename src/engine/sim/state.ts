@@ -46,7 +46,7 @@ export function loadState(state: StateRecord, saved: SavedState): void {
   }
 }
 
-/** Hash of a record. */
+/** Returns the hash of a record. */
 export function hashState(state: StateRecord): Hash {
   let a = 0;
   let b = 0;

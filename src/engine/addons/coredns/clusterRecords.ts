@@ -13,7 +13,7 @@ export interface DnsSources {
   service(namespace: string, name: string): Service | undefined;
   namespace(name: string): boolean;
   slicesOf(namespace: string, service: string): readonly EndpointSlice[];
-  /** Services and slices that have an address. */
+  /** Returns the Services and slices that have an address. */
   servicesAt(ip: string): readonly Service[];
   slicesAt(ip: string): readonly EndpointSlice[];
 }

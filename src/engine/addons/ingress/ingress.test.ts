@@ -35,7 +35,7 @@ function curl(c: Cluster, from: TrafficFrom, ...words: readonly string[]): Traff
   return c.traffic.result(root)!;
 }
 
-/** Connections that were refused. */
+/** Returns the connections that were refused. */
 function resets(c: Cluster): number {
   return c.sim.trace.caused(0).filter((r) => r.verb === 'RST').length;
 }

@@ -43,7 +43,7 @@ function transport(p: { readonly protocol?: string }): Transport {
   return (p.protocol ?? 'TCP').toLowerCase() as Transport;
 }
 
-/** The number of a named port on each Pod that has it. */
+/** Returns the number of a named port on each Pod that has it. */
 function namedPorts(name: string, protocol: Transport, pods: readonly Pod[]) {
   const named: Record<string, number> = {};
   for (const pod of pods) {

@@ -56,7 +56,7 @@ const FRIENDS = {
   ],
 };
 
-/** The last packet that was lost. */
+/** Returns the last packet that was lost. */
 function lost(c: Cluster): Flight {
   const rows = c.sim.trace.caused(0).filter((r) => r.kind === 'lost');
   return rows.at(-1)!.body as Flight;

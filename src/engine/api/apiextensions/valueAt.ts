@@ -16,7 +16,7 @@ export function valueAt(o: unknown, path: string): unknown {
   return at;
 }
 
-/** The object with another value at a path of fields. */
+/** Returns the object with another value at a path of fields. */
 export function withValueAt<T>(o: T, path: string, value: unknown): T {
   const put = (at: unknown, [first = '', ...rest]: readonly string[]): unknown => {
     const from = isMap(at) ? at : {};

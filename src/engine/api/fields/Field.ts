@@ -129,7 +129,7 @@ export function bytes(flags: Flags = {}): Field<string> {
   return { type: 'bytes', ...flags };
 }
 
-/** Anything: kept as it is. */
+/** Any value; it is stored unchanged. */
 export function any(flags: Flags = {}): Field {
   return { type: 'any', ...flags };
 }

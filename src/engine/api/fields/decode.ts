@@ -133,7 +133,7 @@ function addMissing(
   return next;
 }
 
-/** A field's value; undefined when it is left out. */
+/** Returns a field's value; undefined when it is left out. */
 function readSlot(slot: Slot, v: unknown, keepsEmpty: boolean): unknown {
   if (v === undefined || v === null) return undefined;
   if (slot.text && typeof v === 'string') return v === '' && !slot.kept ? undefined : v;

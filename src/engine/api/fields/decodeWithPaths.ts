@@ -63,7 +63,7 @@ function kindOf(v: unknown): string {
   return typeof v;
 }
 
-/** A Go type as errors print it. */
+/** Formats a Go type as errors print it. */
 function goType(f: Field): string {
   if (f.go !== undefined) return f.go;
   switch (f.type) {

@@ -32,7 +32,7 @@ class Definitions {
     this.#describe = describe;
   }
 
-  /** A reference to a struct's schema, made on first use. */
+  /** Returns a reference to a struct's schema, made on first use. */
   ref(s: Struct): JsonSchema {
     return { $ref: `#/definitions/${this.#name(s)}` };
   }

@@ -38,7 +38,7 @@ function withoutEmpty(key: string, v: unknown): unknown {
   return v === null || Object.keys(v).length === 0 ? undefined : v;
 }
 
-/** JSON as Go's encoder writes it. */
+/** Formats JSON as Go's encoder writes it. */
 function goJson(value: unknown): string {
   return JSON.stringify(value, withoutEmpty).replace(/[<>&]/g, (c) => HTML[c]!);
 }
@@ -105,7 +105,7 @@ export function invalidEach(
   for (const d of details) out.push(invalid(field, value, d));
 }
 
-/** Errors as one text. Models: field.ErrorList ToAggregate */
+/** Formats errors as one text. Models: field.ErrorList ToAggregate */
 export function aggregate(errors: readonly FieldError[]): string {
   const texts = [...new Set(errors.map((e) => `${e.field}: ${e.message}`))];
   return texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`;

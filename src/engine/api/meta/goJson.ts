@@ -25,7 +25,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   t: '\t',
 };
 
-/** A character as Go's errors quote it. */
+/** Formats a character as Go's errors quote it. */
 function shown(c: string): string {
   if (c === "'") return String.raw`'\''`;
   if (c === '"') return `'"'`;

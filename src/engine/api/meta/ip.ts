@@ -23,7 +23,7 @@ export function sloppyIP(text: string): string | undefined {
   return [g[6]! >> 8, g[6]! & 255, g[7]! >> 8, g[7]! & 255].join('.');
 }
 
-/** The eight groups of an IPv6 address, or undefined. */
+/** Returns the eight groups of an IPv6 address, or undefined. */
 function groupsOf(text: string): readonly number[] | undefined {
   let t = text;
   const last = t.slice(t.lastIndexOf(':') + 1);
@@ -136,7 +136,7 @@ export function canonicalIPv6(text: string): string | undefined {
   return from < 0 ? hex(g) : `${hex(g.slice(0, from))}::${hex(g.slice(from + length))}`;
 }
 
-/** An address as bits, most significant first. */
+/** Returns an address as bits, most significant first. */
 function bitsOf(address: string): string {
   if (isIPv4(address)) {
     return address

@@ -1,6 +1,9 @@
 import { sloppyIP } from './ip.ts';
 
-/** An address should be in the form that Go prints. Models: util/validation GetWarningsForIP */
+/**
+ * Warns about an address that is not in the form that Go prints.
+ * Models: util/validation GetWarningsForIP
+ */
 export function ipWarning(out: string[], field: string, ip: string): void {
   const best = sloppyIP(ip);
   if (best === undefined || best === ip) return;

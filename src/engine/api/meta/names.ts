@@ -61,7 +61,7 @@ const ENV_TEXT =
 
 const NONE: readonly string[] = [];
 
-/** Length in UTF-8 bytes, as Go counts. */
+/** Returns the length in UTF-8 bytes, as Go counts. */
 export function byteLength(s: string): number {
   let n = 0;
   for (const c of s) {
@@ -128,7 +128,7 @@ export function wildcardSubdomain(value: string): readonly string[] {
   return out;
 }
 
-/** A prefix of generated names may end with a dash. Models: maskTrailingDash */
+/** Masks the trailing dash that a prefix of generated names may have. Models: maskTrailingDash */
 export function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name;
 }

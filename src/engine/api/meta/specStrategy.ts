@@ -14,7 +14,7 @@ type Strategy<T extends KubeObject> = Required<
   Pick<Kind<T>, 'prepareForCreate' | 'prepareForUpdate' | 'prepareForStatusUpdate'>
 >;
 
-/** The object with a generation. */
+/** Returns the object with a generation. */
 export function withGeneration<T extends KubeObject>(o: T, generation: number): T {
   if (o.metadata?.generation === generation) return o;
   return { ...o, metadata: metaWithGeneration(o.metadata ?? {}, generation) };

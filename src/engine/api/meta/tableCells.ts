@@ -9,13 +9,16 @@ interface Named {
   readonly image?: string;
 }
 
-/** Names and images of a template's containers, as two cells. Models: layoutContainerCells */
+/**
+ * Returns the names and images of a template's containers, as two cells.
+ * Models: layoutContainerCells
+ */
 export function containerCells(list: readonly Named[] | undefined): [string, string] {
   const all = list ?? [];
   return [all.map((c) => c.name ?? '').join(','), all.map((c) => c.image ?? '').join(',')];
 }
 
-/** Labels as `a=b,c=d`. Models: apimachinery pkg/labels FormatLabels */
+/** Formats labels as `a=b,c=d`. Models: apimachinery pkg/labels FormatLabels */
 export function labelsCell(labels: Readonly<Record<string, string>> | undefined): string {
   const all = Object.entries(labels ?? {}).map(([k, v]) => `${k}=${v}`);
   return all.sort().join(',') || NONE;
@@ -23,7 +26,7 @@ export function labelsCell(labels: Readonly<Record<string, string>> | undefined)
 
 const OPERATORS: Readonly<Record<string, string>> = { In: 'in', NotIn: 'notin' };
 
-/** A selector as text. Models: meta/v1 FormatLabelSelector */
+/** Formats a selector as text. Models: meta/v1 FormatLabelSelector */
 export function selectorCell(s: LabelSelector | undefined): string {
   if (!s) return NONE;
   const equal = Object.entries(s.matchLabels ?? {}).map(([key, v]) => ({
@@ -39,7 +42,7 @@ export function selectorCell(s: LabelSelector | undefined): string {
   return all.map((r) => r.text).join(',') || NONE;
 }
 
-/** The first three of a list, and how many more there are. */
+/** Returns the first three of a list, and how many more there are. */
 export function firstCells(all: readonly string[]): string {
   const shown = all.slice(0, SHOWN_MAX).join(',');
   return all.length > SHOWN_MAX ? `${shown} + ${all.length - SHOWN_MAX} more...` : shown;

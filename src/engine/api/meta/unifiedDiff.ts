@@ -75,7 +75,7 @@ class Matcher {
     return { a, b, size };
   }
 
-  /** The runs, in order. */
+  /** Returns the runs, in order. */
   blocks(a1 = 0, a2 = this.#a.length, b1 = 0, b2 = this.#b.length): readonly Match[] {
     const m = this.#longest(a1, a2, b1, b2);
     if (m.size === 0) return [];

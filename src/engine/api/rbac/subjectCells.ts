@@ -4,7 +4,10 @@ interface Subject {
   readonly namespace?: string;
 }
 
-/** Users, groups and service accounts of a binding. Models: pkg/apis/rbac SubjectsStrings */
+/**
+ * Returns the users, groups and service accounts of a binding.
+ * Models: pkg/apis/rbac SubjectsStrings
+ */
 export function subjectCells(subjects: readonly Subject[] | undefined): [string, string, string] {
   const of = (kind: string): readonly Subject[] => subjects?.filter((s) => s.kind === kind) ?? [];
   const names = (kind: string): string =>

@@ -72,7 +72,7 @@ function textIn(data: unknown, field: string): string {
   return typeof v === 'string' ? v : '';
 }
 
-/** The body as a configuration of the kind. */
+/** Parses the body as a configuration of the kind. */
 function readConfig(c: RequestContext): Config | ApiResponse {
   let data: unknown = c.request.body;
   let duplicates: readonly string[] = [];

@@ -13,7 +13,7 @@ function below(prefix: string, list: readonly Mistake[]): Mistake[] {
   return list.map((m) => ({ path: prefix + m.path, text: m.text }));
 }
 
-/** A value as Go's %v prints an unstructured one. */
+/** Formats a value as Go's %v prints an unstructured one. */
 function plain(v: unknown): string {
   if (Array.isArray(v)) return `[${v.map(plain).join(' ')}]`;
   if (!isMap(v)) return String(v);
@@ -27,7 +27,7 @@ function goType(v: unknown): string {
   return isMap(v) ? 'map[string]interface {}' : 'string';
 }
 
-/** A value as Go's %#v prints it. */
+/** Formats a value as Go's %#v prints it. */
 function syntax(v: unknown): string {
   if (typeof v === 'string') return JSON.stringify(v);
   if (Array.isArray(v)) return `[]interface {}{${v.map(syntax).join(', ')}}`;

@@ -42,7 +42,7 @@ export function zeroObject(kind: Kind): KubeObject {
   return zero;
 }
 
-/** A component's short name: `kube-scheduler`, `kubelet`. */
+/** Returns a component's short name: `kube-scheduler`, `kubelet`. */
 function componentName(username: string): string {
   const parts = username.split(':');
   return parts[1] === 'node' ? 'kubelet' : parts[parts.length - 1]!;
@@ -64,7 +64,7 @@ export function ownershipOf(c: RequestContext, now: SimTime): Ownership {
   };
 }
 
-/** The manager that a request writes as. */
+/** Returns the manager that a request writes as. */
 export function managerOf(c: RequestContext, operation: Manager['operation']): Manager {
   return {
     name: managerName(c.request) || agentOf(c.request) || componentName(c.user.username),

@@ -22,7 +22,7 @@ const NONE: readonly string[] = [];
 /** The media types of bodies, as errors list them. */
 export const TYPES = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
 
-/** A media type without its parameters. */
+/** Returns a media type without its parameters. */
 export function mediaType(header: string | undefined): string {
   const text = header ?? '';
   const end = text.indexOf(';');

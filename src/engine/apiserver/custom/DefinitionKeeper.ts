@@ -53,7 +53,7 @@ export class DefinitionKeeper implements Part {
     else if (!semanticEqual(d.spec?.names, d.status?.acceptedNames)) this.#accept(name, d);
   }
 
-  /** A name that another definition of the group has. */
+  /** Returns a name that another definition of the group has. */
   #taken(d: Definition): string | undefined {
     const own = d.spec?.names ?? {};
     const others = this.#in.cache.list(DEFINITIONS, '') as readonly Definition[];

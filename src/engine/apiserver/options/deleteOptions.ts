@@ -49,7 +49,7 @@ export function validateDeleteOptions(o: DeleteOptions): readonly FieldError[] {
   return [...errors, ...validateDryRun(o.dryRun ?? [])];
 }
 
-/** The options of a DELETE, out of its body or else its query. */
+/** Returns the options of a DELETE, out of its body or else its query. */
 export function readDeleteOptions(r: ApiRequest): DeleteOptions | ApiResponse {
   const hasBody = r.body !== undefined && r.body !== '' && r.body !== null;
   if (!hasBody && r.query === undefined) return NONE;

@@ -24,7 +24,7 @@ const APPLY = ['application/apply-patch+yaml', 'application/apply-patch+cbor'];
 const OPERATIONS_MAX = 10_000;
 const OP_FIELDS = new Set(['op', 'path', 'from', 'value']);
 
-/** A patch's media type, when it is one that is served. */
+/** Returns a patch's media type, when it is one that is served. */
 export function patchType(r: ApiRequest): string | undefined {
   const type = mediaType(r.headers?.['content-type']);
   const served = type === JSON_PATCH || type === MERGE_PATCH || type === STRATEGIC;

@@ -30,7 +30,7 @@ function equalMaps(x: Json, y: Json): boolean {
   return n === 0;
 }
 
-/** A JSON value as Go's %v prints it: `map[a:1 b:[x y]]`. */
+/** Formats a JSON value as Go's %v prints it: `map[a:1 b:[x y]]`. */
 export function goValue(v: unknown): string {
   if (v === null || v === undefined) return '<nil>';
   if (Array.isArray(v)) return `[${v.map(goValue).join(' ')}]`;

@@ -25,7 +25,7 @@ function tokens(path: unknown): string[] {
     .map((t) => t.replaceAll('~1', '/').replaceAll('~0', '~'));
 }
 
-/** Index of an array element; negative ones count from the end. */
+/** Returns the index of an array element; negative ones count from the end. */
 function indexOf(list: readonly unknown[], token: string, max: number): number {
   if (!/^-?\d+$/.test(token)) return fail(`bad index ${token}`);
   const i = Number(token);

@@ -35,7 +35,7 @@ export function distinct(values: readonly string[]): readonly string[] {
   return [...new Set(values)].toSorted((a, b) => (a < b ? -1 : 1));
 }
 
-/** All containers of a Pod, in the order of checks. */
+/** Returns all containers of a Pod, in the order of checks. */
 export function containersOf(spec: PodSpec): readonly Container[] {
   return [
     ...(spec.initContainers ?? []),

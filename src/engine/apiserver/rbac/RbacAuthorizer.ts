@@ -78,7 +78,7 @@ function described(s: Subject, namespace: string): string {
   return `${s.kind} ${JSON.stringify(name)}`;
 }
 
-/** The rules of a role that a binding names. */
+/** Returns the rules of a role that a binding names. */
 export function rulesOfRef(
   ref: RoleRef,
   namespace: string,

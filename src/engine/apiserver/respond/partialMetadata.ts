@@ -12,7 +12,7 @@ function withoutGeneration(o: KubeObject): KubeObject {
   return { ...o, metadata };
 }
 
-/** An object's metadata alone. Models: meta/v1 PartialObjectMetadata */
+/** Returns an object's metadata alone. Models: meta/v1 PartialObjectMetadata */
 export function partialOf(o: KubeObject, version: string): KubeObject {
   return {
     kind: 'PartialObjectMetadata',

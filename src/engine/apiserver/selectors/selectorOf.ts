@@ -39,7 +39,10 @@ function text(r: Requirement): string {
   }
 }
 
-/** A selector as text, as a Scale shows it: `a=b,c in (d,e)`. Models: FormatLabelSelector */
+/**
+ * Formats a selector as text, as a Scale shows it: `a=b,c in (d,e)`.
+ * Models: FormatLabelSelector
+ */
 export function selectorText(s: LabelSelector | undefined): string {
   if (!s) return '';
   const equal = Object.entries(s.matchLabels ?? {}).map(([k, v]) => ({

@@ -4,7 +4,7 @@ import type { ApiResponse } from '../Request.ts';
 import type { RequestInfo } from '../requestInfo.ts';
 import { badRequest } from '../status.ts';
 
-/** Metadata of an object; empty when it has none. */
+/** Returns the metadata of an object; empty when it has none. */
 export function metaOf(o: KubeObject): ObjectMeta {
   return o.metadata ?? NONE;
 }

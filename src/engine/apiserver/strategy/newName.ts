@@ -15,12 +15,12 @@ export function nameSuffix(prng: Prng): string {
   return s;
 }
 
-/** A name out of `generateName`. Models: apiserver pkg/storage/names/generate.go */
+/** Returns a name out of `generateName`. Models: apiserver pkg/storage/names/generate.go */
 export function generatedName(prefix: string, prng: Prng): string {
   return prefix.slice(0, PREFIX_MAX) + nameSuffix(prng);
 }
 
-/** A random uid of RFC 4122's version 4. */
+/** Returns a random uid of RFC 4122's version 4. */
 export function newUid(prng: Prng): string {
   const a = prng.u32();
   const b = prng.u32();
@@ -32,7 +32,7 @@ export function newUid(prng: Prng): string {
   return `${time}-${four(variant)}-${four(c)}${four(d >>> 16)}${four(d)}`;
 }
 
-/** The lower 16 bits as four hexadecimal digits. */
+/** Returns the lower 16 bits as four hexadecimal digits. */
 function four(n: number): string {
   return BYTES[(n >>> 8) & 0xff]! + BYTES[n & 0xff]!;
 }

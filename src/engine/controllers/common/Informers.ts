@@ -28,7 +28,7 @@ const PODS = { ...OWNED, node: byNode };
 /** Resources whose objects are looked up by owner. */
 const INDEXED = new Set(['replicasets', 'controllerrevisions', 'jobs']);
 
-/** Path of a kind's collection over all namespaces. */
+/** Returns the path of a kind's collection over all namespaces. */
 function collectionPath(k: Kind): string {
   const version = apiVersionOf(k);
   return `/${k.group === '' ? 'api' : 'apis'}/${version}/${k.resource}`;
@@ -49,7 +49,7 @@ export class Informers {
     this.#api = api;
   }
 
-  /** The informer of a resource such as `apps/v1`, `deployments`. */
+  /** Returns the informer of a resource such as `apps/v1`, `deployments`. */
   of<T extends KubeObject>(version: string, resource: string): Informer<T> {
     const kind = kindOfResource(version, resource);
     if (!kind) throw new Error(`${version}/${resource} is not served`);

@@ -63,7 +63,7 @@ interface Own {
   readonly errors: PMap<string, string>;
 }
 
-/** The selector: a ReplicationController has a plain map. */
+/** Returns the selector: a ReplicationController has a plain map. */
 function selectorOf(rs: Replicated): LabelSelector | undefined {
   const s = rs.spec?.selector;
   if (rs.kind !== 'ReplicationController' || !s) return s as LabelSelector | undefined;
@@ -243,7 +243,7 @@ export abstract class ReplicaController extends Controller<Own> {
     } else this.#createBatch(key, { ...b, left, size: Math.min(2 * b.size, left) });
   }
 
-  /** Pods of all ReplicaSets of the same owner. */
+  /** Returns the Pods of all ReplicaSets of the same owner. */
   #related(rs: Replicated): readonly Pod[] {
     const owner = controllerOf(rs);
     if (!owner) return [];

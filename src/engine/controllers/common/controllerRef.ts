@@ -1,12 +1,12 @@
 import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
 
-/** The owner that manages an object. Models: apimachinery meta/v1 GetControllerOf */
+/** Returns the owner that manages an object. Models: apimachinery meta/v1 GetControllerOf */
 export function controllerOf(o: KubeObject): OwnerReference | undefined {
   const refs = o.metadata?.ownerReferences;
   return refs?.find((r) => r.controller === true);
 }
 
-/** The reference that makes `owner` the manager. Models: meta/v1 NewControllerRef */
+/** Returns the reference that makes `owner` the manager. Models: meta/v1 NewControllerRef */
 export function newControllerRef(owner: KubeObject): OwnerReference {
   return {
     apiVersion: owner.apiVersion ?? '',
@@ -18,7 +18,7 @@ export function newControllerRef(owner: KubeObject): OwnerReference {
   };
 }
 
-/** Strategic merge patch by which a controller adopts an orphan. */
+/** Returns the strategic merge patch by which a controller adopts an orphan. */
 export function adoptPatch(owner: KubeObject, orphan: KubeObject, finalizer?: string): unknown {
   return {
     metadata: {

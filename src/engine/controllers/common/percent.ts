@@ -1,5 +1,5 @@
 /**
- * A number, or a percentage of a total rounded up or down.
+ * Returns a number, or a percentage of a total rounded up or down.
  * Models: apimachinery/pkg/util/intstr GetScaledValueFromIntOrPercent
  */
 export function scaledValue(v: number | string | undefined, total: number, up: boolean): number {

@@ -2,7 +2,7 @@ import type { Pod, PodCondition } from '../../api/core/pod/fields.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 
-/** The condition of a type. */
+/** Returns the condition of a type. */
 export function podConditionOf(pod: Pod, type: string): PodCondition | undefined {
   return pod.status?.conditions?.find((c) => c.type === type);
 }

@@ -85,12 +85,12 @@ export function replicaFromTemplate(owner: KubeObject, template: PodTemplateSpec
   return pod;
 }
 
-/** Path of a Pod. */
+/** Returns the path of a Pod. */
 export function pathOfPod(pod: Pod): string {
   return `${podsPath(pod.metadata?.namespace)}/${pod.metadata?.name}`;
 }
 
-/** Path of a namespace's Pods. */
+/** Returns the path of a namespace's Pods. */
 export function podsPath(namespace: string | undefined): string {
   return `/api/v1/namespaces/${namespace}/pods`;
 }

@@ -82,7 +82,7 @@ export function tellsHostname(pod: Pod, s: Service): boolean {
   return Boolean(pod.spec?.hostname) && pod.spec?.subdomain === s.metadata?.name;
 }
 
-/** A container's port that a Service's port leads to. Models: endpointslice FindPort */
+/** Returns a container's port that a Service's port leads to. Models: endpointslice FindPort */
 export function findPort(pod: Pod, port: ServicePort): number | undefined {
   const { targetPort, protocol } = port;
   if (typeof targetPort !== 'string') return targetPort ?? port.port;

@@ -19,7 +19,7 @@ export function isActive(cj: CronJob, uid: string | undefined): boolean {
   return cj.status?.active?.some((a) => a.uid === uid) ?? false;
 }
 
-/** The list of active Jobs without one. */
+/** Returns the active Jobs without the one with this uid. */
 export function withoutActive(
   cj: CronJob,
   uid: string | undefined,
@@ -67,7 +67,7 @@ export function jobOf(cj: CronJob, at: SimTime, { offset }: Calendar): Job {
   };
 }
 
-/** Path of a Job. */
+/** Returns the path of a Job. */
 export function pathOfJob(job: Job): string {
   return `/apis/batch/v1/namespaces/${job.metadata?.namespace}/jobs/${job.metadata?.name}`;
 }

@@ -19,7 +19,7 @@ function fitsDay(s: Fields, days: number): boolean {
   return s.anyDayOfMonth || s.anyDayOfWeek ? dom && dow : dom || dow;
 }
 
-/** First minute of a day that fits, from `from` on. */
+/** Returns the first minute of a day that fits, from `from` on. */
 function fitsMinute(s: Fields, from: number): number | undefined {
   for (const h of s.hour) {
     if (h * 60 + 59 < from) continue;

@@ -53,7 +53,10 @@ function termMatches(t: NodeSelectorTerm, node: Node): boolean {
   return expressions.every((r) => holds(r, labels)) && fields.every((r) => holds(r, named));
 }
 
-/** nodeSelector and required node affinity. Models: component-helpers nodeaffinity */
+/**
+ * Whether a node matches the nodeSelector and the required node affinity.
+ * Models: component-helpers nodeaffinity
+ */
 function matchesAffinity(spec: PodSpec, node: Node): boolean {
   if (!hasLabels(spec.nodeSelector ?? {}, node.metadata?.labels)) return false;
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
@@ -83,7 +86,10 @@ function same(a: Toleration, b: Toleration): boolean {
   );
 }
 
-/** Tolerations of a DaemonSet's Pods. Models: daemonset_util.go AddOrUpdateDaemonPodTolerations */
+/**
+ * Returns the tolerations of a DaemonSet's Pods.
+ * Models: daemonset_util.go AddOrUpdateDaemonPodTolerations
+ */
 export function daemonTolerations(spec: PodSpec): readonly Toleration[] {
   let out = spec.tolerations ?? [];
   for (const t of spec.hostNetwork ? [...ADDED, HOST_NETWORK] : ADDED) {
@@ -111,7 +117,7 @@ export function fitOf(ds: DaemonSet, tolerations: readonly Toleration[], node: N
   return { run: false, stay: !untolerated(relevant(taints, false), tolerations) };
 }
 
-/** The affinity by which a Pod can only go to one node. */
+/** Returns the affinity by which a Pod can only go to one node. */
 function affinityTo(old: Affinity | undefined, node: string): Affinity {
   const matchFields = [{ key: 'metadata.name', operator: 'In' as const, values: [node] }];
   return {
@@ -123,7 +129,7 @@ function affinityTo(old: Affinity | undefined, node: string): Affinity {
   };
 }
 
-/** A DaemonSet's template for one node and revision. Models: CreatePodTemplate */
+/** Returns a DaemonSet's template for one node and revision. Models: CreatePodTemplate */
 export function daemonTemplate(ds: DaemonSet, node: string, hash: string): PodTemplateSpec {
   const template = ds.spec?.template ?? {};
   const spec = template.spec ?? {};

@@ -4,7 +4,7 @@ import type { SimTime } from '../../sim/time.ts';
 
 type Conditions = readonly DeploymentCondition[];
 
-/** The condition of a type. */
+/** Returns the condition of a type. */
 export function conditionOf(
   status: DeploymentStatus | undefined,
   type: string,
@@ -12,7 +12,7 @@ export function conditionOf(
   return status?.conditions?.find((c) => c.type === type);
 }
 
-/** A condition as of now. */
+/** Returns a condition as of now. */
 export function newCondition(
   type: string,
   status: 'True' | 'False' | 'Unknown',
@@ -23,7 +23,7 @@ export function newCondition(
   return { type, status, lastUpdateTime: time, lastTransitionTime: time, reason, message };
 }
 
-/** Conditions without one type. */
+/** Returns the conditions without one type. */
 export function withoutCondition(old: Conditions, type: string): Conditions {
   return old.some((c) => c.type === type) ? old.filter((c) => c.type !== type) : old;
 }

@@ -16,7 +16,10 @@ export function hasDeadline(d: Deployment): boolean {
   return seconds !== undefined && seconds !== FOREVER;
 }
 
-/** All replicas updated and available, no old ones left. Models: DeploymentComplete */
+/**
+ * Whether all replicas are updated and available, and no old ones remain.
+ * Models: DeploymentComplete
+ */
 export function isComplete(d: Deployment, s: DeploymentStatus): boolean {
   const n = sizeOf(d);
   return (

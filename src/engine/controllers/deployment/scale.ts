@@ -22,7 +22,7 @@ export interface Resize {
   readonly to: number;
 }
 
-/** A change of size; undefined when there is none. Models: scaleReplicaSet */
+/** Returns a change of size; undefined when there is none. Models: scaleReplicaSet */
 export function resize(rs: ReplicaSet, to: number): Resize | undefined {
   return sizeOf(rs) === to ? undefined : { rs, from: sizeOf(rs), to };
 }
@@ -68,7 +68,7 @@ function isSaturated(d: Deployment, rs: ReplicaSet | undefined): boolean {
   );
 }
 
-/** Half away from zero, as Go rounds. */
+/** Rounds half away from zero, as Go does. */
 function round(x: number): number {
   return x < 0 ? -Math.round(-x) : Math.round(x);
 }

@@ -212,7 +212,7 @@ export class DisruptionController extends Controller {
     this.event(b, 'Warning', 'UnmanagedPods', text);
   }
 
-  /** The owner's replicas; a ReplicaSet's are its Deployment's. Models: finders */
+  /** Returns the owner's replicas; a ReplicaSet's are its Deployment's. Models: finders */
   #scaleOf(ref: OwnerReference, namespace: string): Scale | string | undefined {
     const get = (informer: Informer<Scaled>, r: OwnerReference): Scaled | undefined => {
       const o = informer.get(`${namespace}/${r.name}`);

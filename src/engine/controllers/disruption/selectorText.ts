@@ -1,6 +1,6 @@
 import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
 
-/** A selector as Go prints a pointer to one. Models: meta/v1 LabelSelector.String */
+/** Formats a selector as Go prints a pointer to one. Models: meta/v1 LabelSelector.String */
 export function selectorText(s: LabelSelector | undefined): string {
   if (!s) return 'nil';
   const labels = Object.entries(s.matchLabels ?? {})

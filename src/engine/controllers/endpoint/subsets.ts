@@ -85,7 +85,10 @@ function packed(groups: readonly PortGroup[]): readonly EndpointSubset[] {
   });
 }
 
-/** Addresses of a Service's Pods by port. Models: pkg/controller/endpoint syncService */
+/**
+ * Returns the addresses of a Service's Pods by port.
+ * Models: pkg/controller/endpoint syncService
+ */
 export function subsetsOf(s: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
   const groups = new Map<string, PortGroup>();
   const tolerant = s.spec?.publishNotReadyAddresses ?? false;

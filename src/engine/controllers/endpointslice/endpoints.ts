@@ -26,7 +26,7 @@ export function addressTypes(s: Service): readonly AddressType[] {
   return families.length > 0 ? families : ['IPv4'];
 }
 
-/** Ports of a Pod's endpoint. Models: endpointslice/utils.go getEndpointPorts */
+/** Returns the ports of a Pod's endpoint. Models: endpointslice/utils.go getEndpointPorts */
 export function portsOf(s: Service, pod: Pod): readonly EndpointPort[] {
   const out: EndpointPort[] = [];
   for (const p of s.spec?.ports ?? []) {
@@ -95,7 +95,7 @@ function isHeadless(s: Service): boolean {
   return !s.spec?.clusterIP || s.spec.clusterIP === 'None';
 }
 
-/** Labels of a Service's slices. Models: setEndpointSliceLabels */
+/** Returns the labels of a Service's slices. Models: setEndpointSliceLabels */
 export function labelsOf(s: Service): Labels {
   const out: Record<string, string> = {};
   const own = s.metadata?.labels ?? {};
@@ -113,7 +113,7 @@ export function labelsChanged(old: Labels | undefined, now: Labels): boolean {
   return a.length !== ours(now).length || a.some((k) => old![k] !== now[k]);
 }
 
-/** A new slice without a name. */
+/** Returns a new slice without a name. */
 export function newSlice(
   s: Service,
   type: AddressType,

@@ -379,7 +379,7 @@ export class JobController extends JobWatcher {
     this.#release(key, { ...data, job });
   }
 
-  /** Pods that are in the status now lose their finalizer. */
+  /** Removes the finalizer from Pods that the status now includes. */
   #release(key: string, t: Tracked): void {
     if (t.release.length === 0) {
       this.#finish(key, t);

@@ -35,7 +35,7 @@ export function finishedAt(pod: Pod): SimTime {
   return parseRfc3339(m.creationTimestamp ?? '') ?? 0;
 }
 
-/** The record after newly finished Pods. Models: newBackoffRecord */
+/** Returns the record after newly finished Pods. Models: newBackoffRecord */
 export function nextRecord(
   old: BackoffRecord,
   succeeded: readonly Pod[],

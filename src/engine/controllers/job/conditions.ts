@@ -4,7 +4,7 @@ import type { SimTime } from '../../sim/time.ts';
 
 type Conditions = readonly JobCondition[];
 
-/** A condition as of now. */
+/** Returns a condition as of now. */
 export function newCondition(
   type: string,
   status: 'True' | 'False',
@@ -15,7 +15,7 @@ export function newCondition(
   return { type, status, lastProbeTime: time, lastTransitionTime: time, reason, message };
 }
 
-/** The condition of a type if it is True. */
+/** Returns the condition of a type if it is True. */
 export function trueCondition(job: Job, type: string): JobCondition | undefined {
   return job.status?.conditions?.find((c) => c.type === type && c.status === 'True');
 }

@@ -21,7 +21,7 @@ export function parseIndexes(text: string | undefined, completions: number): Int
   return out;
 }
 
-/** Two sets of intervals as one. */
+/** Merges two sets of intervals. */
 export function merged(a: Intervals, b: Intervals): Intervals {
   const out: [number, number][] = [];
   for (const [first, last] of [...a, ...b].sort((x, y) => x[0] - y[0])) {
@@ -32,7 +32,7 @@ export function merged(a: Intervals, b: Intervals): Intervals {
   return out;
 }
 
-/** Intervals with more indexes. */
+/** Adds indexes to intervals. */
 export function withIndexes(a: Intervals, indexes: readonly number[]): Intervals {
   return indexes.length === 0
     ? a
@@ -60,7 +60,7 @@ export function printIndexes(a: Intervals): string {
     .join();
 }
 
-/** The completion index of a Pod; -1 for none. */
+/** Returns the completion index of a Pod; -1 for none. */
 export function indexOf(pod: Pod): number {
   const text = pod.metadata?.annotations?.[INDEX];
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : -1;

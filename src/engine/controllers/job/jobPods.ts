@@ -38,12 +38,12 @@ function count(pod: Pod, key: string): number {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : 0;
 }
 
-/** Failures of an index before this Pod, without ignored ones. */
+/** Returns the failures of an index before this Pod, without ignored ones. */
 export function indexFailures(pod: Pod): number {
   return count(pod, FAILURES);
 }
 
-/** All failures of an index before this Pod. */
+/** Returns all failures of an index before this Pod. */
 export function allIndexFailures(pod: Pod): number {
   return count(pod, FAILURES) + count(pod, IGNORED);
 }
@@ -82,7 +82,7 @@ function indexedTemplate(job: Job, t: PodTemplateSpec, i: number, replaced?: Pod
   };
 }
 
-/** A new Pod of a Job, for an index if it has them. */
+/** Returns a new Pod of a Job, for an index if it has them. */
 export function newPod(job: Job, index: number | undefined, replaced: Pod | undefined): Pod {
   const template = job.spec?.template ?? {};
   const indexed = index === undefined ? template : indexedTemplate(job, template, index, replaced);

@@ -22,7 +22,7 @@ export interface Health {
   readonly ready: string | undefined;
 }
 
-/** The Ready condition. */
+/** Returns the Ready condition. */
 export function readyOf(node: Node): NodeCondition | undefined {
   return node.status?.conditions?.find((c) => c.type === 'Ready');
 }

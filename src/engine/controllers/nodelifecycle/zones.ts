@@ -30,7 +30,10 @@ export const NEW_ZONE: Zone = {
   known: [],
 };
 
-/** Region and zone of a node as one key. Models: component-helpers node/topology GetZoneKey */
+/**
+ * Returns the region and zone of a node as one key.
+ * Models: component-helpers node/topology GetZoneKey
+ */
 export function zoneOf(node: Node): string {
   const labels = node.metadata?.labels ?? {};
   const region = labels['topology.kubernetes.io/region'] ?? '';
@@ -38,7 +41,7 @@ export function zoneOf(node: Node): string {
   return region === '' && zone === '' ? '' : `${region}:\u0000:${zone}`;
 }
 
-/** State of a zone by its ready and unready nodes. Models: ComputeZoneState */
+/** Returns the state of a zone by its ready and unready nodes. Models: ComputeZoneState */
 export function zoneState(ready: number, unready: number): ZoneState {
   if (ready === 0 && unready > 0) return 'FullDisruption';
   const share = unready / (unready + ready);

@@ -249,7 +249,7 @@ export class HorizontalController extends Controller<Own> {
     return { hpa, replicas: best?.replicas ?? 0, name, metrics };
   }
 
-  /** Why a selector cannot be used. Models: validateAndParseSelector */
+  /** Returns why a selector cannot be used. Models: validateAndParseSelector */
   #selectorError(
     key: string,
     hpa: HorizontalPodAutoscaler,

@@ -38,7 +38,7 @@ export function tolerancesOf(hpa: HorizontalPodAutoscaler): Tolerances {
   return { up: of(scaleUp?.tolerance), down: of(scaleDown?.tolerance) };
 }
 
-/** Thousandths as a quantity; memory in powers of 1024. Models: buildQuantity */
+/** Formats thousandths as a quantity; memory in powers of 1024. Models: buildQuantity */
 function quantityOf(resource: string, milli: number): string {
   const bytes = milli / 1000;
   const binary = resource === 'memory' && bytes % 1024 === 0;

@@ -96,7 +96,10 @@ function changed(events: readonly Stamped[], seconds: number, now: SimTime): num
   return events.reduce((n, e) => n + (e.at > since ? e.replicas : 0), 0);
 }
 
-/** The limit that policies set to a change. Models: calculateScaleUpLimitWithScalingRules, …Down… */
+/**
+ * Returns the limit that policies set to a change.
+ * Models: calculateScaleUpLimitWithScalingRules, …Down…
+ */
 function limitOf(rules: HPAScalingRules | undefined, past: Past, w: Wish, up: boolean): number {
   const select = rules?.selectPolicy ?? 'Max';
   if (select === 'Disabled') return w.current;

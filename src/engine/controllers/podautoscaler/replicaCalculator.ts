@@ -125,7 +125,7 @@ function metricsOf(q: Question): Metrics | string {
   return `unable to get metrics for resource ${q.resource}: no metrics returned from resource metrics API`;
 }
 
-/** Replicas for a target in percent of what is requested. */
+/** Returns the replicas for a target in percent of what is requested. */
 export function replicasByUtilization(q: Question, target: number): Proposal | string {
   const metrics = metricsOf(q);
   if (typeof metrics === 'string') return metrics;

@@ -87,7 +87,7 @@ export class PVCProtectionController extends Controller {
     this.ask(key, { method: 'GET', path }, { then: 'listed', data: claim });
   }
 
-  /** The cache may be old: the API server's list decides. */
+  /** Decides by the API server's list, because the cache may be stale. */
   #listed({ key, response, data: claim }: Step<PersistentVolumeClaim>): void {
     const { items } = response.body as { items: readonly Pod[] };
     if (items.some((pod) => uses(pod, claim))) return;

@@ -13,7 +13,7 @@ export function ordinalOf(set: StatefulSet, pod: Pod): number {
   return m && m[1] === set.metadata?.name ? Number(m[2]) : -1;
 }
 
-/** The first ordinal. */
+/** Returns the first ordinal. */
 export function startOf(set: StatefulSet): number {
   return set.spec?.ordinals?.start ?? 0;
 }
@@ -22,7 +22,7 @@ function claimName(template: string, set: StatefulSet, ordinal: number): string 
   return `${template}-${set.metadata?.name}-${ordinal}`;
 }
 
-/** Claims of one Pod. Models: getPersistentVolumeClaims */
+/** Returns the claims of one Pod. Models: getPersistentVolumeClaims */
 export function claimsOf(set: StatefulSet, ordinal: number): readonly PersistentVolumeClaim[] {
   const own = set.spec?.selector?.matchLabels ?? {};
   return (set.spec?.volumeClaimTemplates ?? []).map((t) => ({
@@ -36,7 +36,7 @@ export function claimsOf(set: StatefulSet, ordinal: number): readonly Persistent
   }));
 }
 
-/** A Pod with its name, host name, labels and claims. Models: newStatefulSetPod */
+/** Returns a Pod with its name, host name, labels and claims. Models: newStatefulSetPod */
 export function newPod(
   set: StatefulSet,
   template: PodTemplateSpec,

@@ -42,7 +42,7 @@ export interface StoreRoots {
   readonly compacted: number;
 }
 
-/** An empty store at revision 1, as etcd begins. */
+/** Returns an empty store at revision 1, as etcd begins. */
 export function newStoreState(): StoreState {
   return {
     kvs: new PMap<string, KeyValue>(),
@@ -158,7 +158,7 @@ export class Store {
     return lo;
   }
 
-  /** The whole store as immutable roots. */
+  /** Returns the whole store as immutable roots. */
   roots(): StoreRoots {
     const s = this.#s;
     return {

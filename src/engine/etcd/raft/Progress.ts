@@ -36,7 +36,7 @@ export function answered(s: { progress: ProgressList }, id: number): Draft<Progr
   return own;
 }
 
-/** The index that a majority has. */
+/** Returns the index that a majority has. */
 export function majorityIndex(list: ProgressList, quorum: number): number {
   let best = 0;
   for (const candidate of list) {

@@ -49,7 +49,7 @@ export interface RaftState extends Record<string, unknown> {
   outbox: readonly Message[];
 }
 
-/** A member before its first start: an empty log, no term. */
+/** Returns a member before its first start: an empty log, no term. */
 export function newRaftState(id: number, peers: readonly number[]): RaftState {
   return {
     id,

@@ -15,7 +15,7 @@ function lines(text: string): readonly (readonly string[])[] {
     .map((l) => l.split(/\s+/));
 }
 
-/** Reads both files. Models: resolv.conf(5), hosts(5) */
+/** Parses `/etc/resolv.conf` and `/etc/hosts`. Models: resolv.conf(5), hosts(5) */
 export function resolverConfig(resolvConf: string, hostsFile: string): ResolverConfig {
   const all = lines(resolvConf);
   const of = (key: string): readonly string[] =>

@@ -25,7 +25,7 @@ function fly(c: Cluster, t: Tuple, flag: Flag, back = false) {
   );
 }
 
-/** State and seconds left of the one connection with this port. */
+/** Returns the state and seconds left of the one connection with this port. */
 function entry(c: Cluster, t: Tuple): readonly [string, number] | undefined {
   const found = c.kernels[1]!.kernel.conntrack.find(t, c.sim.now)?.connection;
   return found && [found.state, (found.expires - c.sim.now) / SECOND];

@@ -52,7 +52,7 @@ const ENTRIES_MAX = 262_144;
 /** Expired entries are not purged below this table size. */
 const PURGE_MIN = 256;
 
-/** A tuple as a key. */
+/** Returns a tuple as a key. */
 export function tupleKey(t: Tuple): string {
   return `${t.protocol} ${t.src}:${t.sport}>${t.dst}:${t.dport}`;
 }

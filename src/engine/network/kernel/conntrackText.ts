@@ -13,7 +13,7 @@ export function secondsLeft(c: Connection, now: SimTime): number {
   return Math.ceil((c.expires - now) / SECOND);
 }
 
-/** A tracked connection as `conntrack -L` prints it. */
+/** Formats a tracked connection as `conntrack -L` prints it. */
 export function conntrackLine(c: Connection, now: SimTime): string {
   const { original, reply, state } = c;
   const { protocol } = original;

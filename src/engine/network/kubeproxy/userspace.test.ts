@@ -60,7 +60,7 @@ function answerer(r: ClientOutput): string {
   return /^Hostname: (.*)$/m.exec(r.stdout)?.[1] ?? '';
 }
 
-/** How each of `n` requests ended: the code of curl. */
+/** Returns how each of `n` requests ended: the code of curl. */
 function codes(c: Cluster, n: number, ...more: readonly string[]): readonly number[] {
   return Array.from({ length: n }, () => curl(c, ...more).exit);
 }

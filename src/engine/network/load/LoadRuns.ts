@@ -85,7 +85,7 @@ export class LoadRuns implements Part {
     this.state.calls.clear();
   }
 
-  /** The newest calls of a client, oldest first. */
+  /** Returns the newest calls of a client, oldest first. */
   callsOf(ip: string): readonly LoadCall[] {
     const found: LoadCall[] = [];
     this.state.calls.range(`${ip} `, `${ip}!`, (c) => void found.push(c));

@@ -99,7 +99,7 @@ export class IpvsBalancer {
     else this.state.loads.set(at, { ...load, active: Math.max(0, load.active - 1) });
   }
 
-  /** Connections that a real server still has, ended ones too. */
+  /** Returns the connections that a real server still has, ended ones too. */
   connections(key: string, real: RealServer): number {
     const { active, inactive } = this.#load(key, real);
     return active + inactive;
@@ -109,7 +109,7 @@ export class IpvsBalancer {
     return this.state.loads.get(loadKey(key, r)) ?? IDLE;
   }
 
-  /** The first of those with the least cost. */
+  /** Returns the first of those with the least cost. */
   #least(
     key: string,
     ready: readonly RealServer[],

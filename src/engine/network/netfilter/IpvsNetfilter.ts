@@ -40,7 +40,7 @@ function inSet(k: IpvsLookup, set: IpsetName, of: string, p: HookPacket): boolea
   return k.netsOf(set, key).some((net) => inRange(net, who));
 }
 
-/** The sets by their names in the kernel. */
+/** Returns the sets by their names in the kernel. */
 function namesOf(f: IPFamily): ReadonlyMap<string, IpsetName> {
   return new Map(IPSET_NAMES.map((n) => [ipsetName(n, f), n]));
 }

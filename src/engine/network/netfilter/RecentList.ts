@@ -3,7 +3,7 @@
  * Models: linux/net/netfilter/xt_recent.c
  */
 export interface RecentList {
-  /** The address was seen within so many seconds. */
+  /** Whether the address was recorded within the last `seconds`. */
   seen(list: string, ip: string, seconds: number): boolean;
   note(list: string, ip: string): void;
 }

@@ -15,12 +15,15 @@ function folded(ip: string): number {
   return out >>> 0;
 }
 
-/** The bucket of an address and port. Models: ip_vs_sh_hashkey, ip_vs_dh_hashkey, hash_32 */
+/**
+ * Returns the bucket of an address and port.
+ * Models: ip_vs_sh_hashkey, ip_vs_dh_hashkey, hash_32
+ */
 export function addressHash(ip: string, port: number, bits: number): number {
   return Math.imul(folded(ip) + port, GOLDEN_RATIO_32) >>> (32 - bits);
 }
 
-/** A hash of a text. Models: FNV-1a with a seed */
+/** Returns a hash of a text. Models: FNV-1a with a seed */
 export function hash32(text: string, seed: number): number {
   let h = 0x811c_9dc5 ^ seed;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x0100_0193);

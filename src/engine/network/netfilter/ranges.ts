@@ -7,7 +7,7 @@ interface Range {
 
 const known = new Map<string, Range | null>();
 
-/** An IPv4 address as a number; -1 for anything else. */
+/** Returns an IPv4 address as a number; -1 for anything else. */
 export function ipv4Number(ip: string): number {
   let n = 0;
   let part = 0;
@@ -24,7 +24,7 @@ export function ipv4Number(ip: string): number {
   return dots === 3 ? n * 256 + part : -1;
 }
 
-/** A number as an IPv4 address. */
+/** Returns a number as an IPv4 address. */
 export function ipv4Text(n: number): string {
   return `${Math.floor(n / 16_777_216)}.${(n >>> 16) & 255}.${(n >>> 8) & 255}.${n & 255}`;
 }

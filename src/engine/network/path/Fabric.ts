@@ -27,7 +27,7 @@ export interface Fabric {
   readonly podNetwork: string;
   byName(machine: string): NetMachine | undefined;
   byNodeIP(ip: string): NetMachine | undefined;
-  /** The machine whose Pod range holds an address. */
+  /** Returns the machine whose Pod range holds an address. */
   byPodIP(ip: string): NetMachine | undefined;
   /** Returns the machine that gets an outside packet addressed to no machine's own IP. */
   gateway(p: Tuple): NetMachine | undefined;

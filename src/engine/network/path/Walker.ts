@@ -43,7 +43,7 @@ interface Passed {
   readonly end: 'HOST' | 'FORWARD' | 'REJECT' | 'DROP';
 }
 
-/** State of a connection after a packet. */
+/** Returns the state of a connection after a packet. */
 function stateAfter(flag: Flag, t: Tracked, now: number): ConnState {
   const { original, state, since } = t.connection;
   if (original.protocol === 'udp') {

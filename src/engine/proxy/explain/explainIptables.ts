@@ -14,7 +14,7 @@ function group(chain: string): string {
   return /^(KUBE-(?:SVC|SVL|EXT|FW|SEP))-/.exec(chain)?.[1] ?? chain;
 }
 
-/** Jumps from the kernel's own chains, and those of other modes. */
+/** Explains jumps from the kernel's own chains, and those of other modes. */
 function builtIn(r: IptablesRule): Explanation {
   const fresh = has(r, 'ctstate');
   return explained(fresh ? 'jump.new' : 'jump.all', { from: r.chain, to: chainOf(r) });
@@ -26,7 +26,7 @@ const DISPATCH: readonly (readonly [string, string])[] = [
   ['loadbalancer IP', 'service.balancer'],
 ];
 
-/** KUBE-SERVICES of the tables nat and filter. */
+/** Explains KUBE-SERVICES of the tables nat and filter. */
 function services(r: IptablesRule): Explanation | undefined {
   const text = find(r, 'comment')?.text ?? '';
   if (chainOf(r) === 'KUBE-NODEPORTS') return explained('service.nodePorts');

@@ -3,7 +3,7 @@ import type { IptablesMatch, IptablesRule } from '../iptables/IptablesRule.ts';
 type Of<M, K> = M extends { readonly is: infer I } ? (K extends I ? M : never) : never;
 type MatchOf<K extends IptablesMatch['is']> = Of<IptablesMatch, K>;
 
-/** The first condition of a kind. */
+/** Returns the first condition of a kind. */
 export function find<K extends IptablesMatch['is']>(
   r: IptablesRule,
   is: K,

@@ -80,7 +80,7 @@ export function restoreTable(old: Chains, input: TableInput): Chains {
   return table;
 }
 
-/** The text of a table's input. */
+/** Returns the text of a table's input. */
 export function restoreText(table: IptablesTable, input: TableInput): string {
   const lines = [
     `*${table}`,

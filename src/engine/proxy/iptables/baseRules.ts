@@ -13,7 +13,7 @@ export interface BuiltInJump {
 
 const NEW: IptablesMatch = { is: 'ctstate', states: 'NEW' };
 
-/** A jump from a built-in chain. */
+/** Returns a jump from a built-in chain. */
 export function jump(
   table: IptablesTable,
   from: string,
@@ -57,7 +57,7 @@ export function localnetRules(c: ProxyConfig, family: IPFamily): readonly Iptabl
   return [rule('KUBE-FIREWALL', matches, DROP)];
 }
 
-/** KUBE-FORWARD. */
+/** Returns the rules of KUBE-FORWARD. */
 export function forwardRules(c: ProxyConfig): readonly IptablesRule[] {
   const counted: IptablesMatch | undefined = c.nfacct
     ? { is: 'nfacct', name: 'ct_state_invalid_dropped_pkts' }
@@ -72,7 +72,7 @@ export function forwardRules(c: ProxyConfig): readonly IptablesRule[] {
   ];
 }
 
-/** KUBE-POSTROUTING and KUBE-MARK-MASQ. */
+/** Returns the rules of KUBE-POSTROUTING and KUBE-MARK-MASQ. */
 export function masqueradeBaseRules(c: ProxyConfig): readonly IptablesRule[] {
   const bits = masqueradeMark(c);
   const text = comment('kubernetes service traffic requiring SNAT');

@@ -10,13 +10,13 @@ export interface ServiceChains {
   readonly fw: string;
 }
 
-/** Names of the chains of a Service port. */
+/** Returns the names of the chains of a Service port. */
 export function chainsOf(p: ServicePortInfo): ServiceChains {
   const h = nameHash(p.name + p.protocol, 16);
   return { svc: `KUBE-SVC-${h}`, svl: `KUBE-SVL-${h}`, ext: `KUBE-EXT-${h}`, fw: `KUBE-FW-${h}` };
 }
 
-/** Name of the chain of one endpoint of a Service port. */
+/** Returns the name of the chain of one endpoint of a Service port. */
 export function endpointChain(p: ServicePortInfo, e: EndpointInfo): string {
   return `KUBE-SEP-${nameHash(p.name + p.protocol + e.address, 16)}`;
 }

@@ -92,7 +92,7 @@ export function writtenBody(r: IptablesRule): string {
   return `${r.matches.map(writtenMatch).join(' ')}${writtenTarget(r.target)}`.trimStart();
 }
 
-/** A line of the input of `iptables-restore`. */
+/** Formats a line of the input of `iptables-restore`. */
 export function writtenRule(r: IptablesRule): string {
   return `-A ${r.chain} ${writtenBody(r)}`;
 }
@@ -171,7 +171,7 @@ function savedTarget(t: IptablesTarget, six: boolean): string {
   }
 }
 
-/** A line of `iptables-save`; `six`: of `ip6tables-save`. */
+/** Formats a line of `iptables-save`; `six`: of `ip6tables-save`. */
 export function savedRule(r: IptablesRule, six: boolean): string {
   const head = HEAD.flatMap((is) => r.matches.filter((m) => m.is === is)).map(savedHead);
   const modules = r.matches

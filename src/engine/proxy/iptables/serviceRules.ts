@@ -69,7 +69,7 @@ function planOf(p: ServicePortInfo, choice: EndpointChoice, context: RuleContext
   };
 }
 
-/** Rules of KUBE-SERVICES and KUBE-NODEPORTS in `nat`. */
+/** Returns the rules of KUBE-SERVICES and KUBE-NODEPORTS in `nat`. */
 function dispatchRules(x: Plan): IptablesRule[] {
   const { p, chains } = x;
   const rules: IptablesRule[] = [];
@@ -218,7 +218,7 @@ interface Made {
 /** Rules last made for a choice of endpoints: they are made anew only when something changed. */
 const made = new WeakMap<EndpointChoice, Made>();
 
-/** All rules of a Service port. Models: pkg/proxy/iptables/proxier.go syncProxyRules */
+/** Returns all rules of a Service port. Models: pkg/proxy/iptables/proxier.go syncProxyRules */
 export function serviceRules(
   p: ServicePortInfo,
   choice: EndpointChoice,

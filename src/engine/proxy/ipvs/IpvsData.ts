@@ -30,7 +30,7 @@ export interface IpvsLookup {
   owns(ip: string): boolean;
   server(key: string): VirtualServer | undefined;
   has(set: IpsetName, entry: string): boolean;
-  /** Ranges of the entries `key,range` of a set. */
+  /** Returns the ranges of the entries `key,range` of a set. */
   netsOf(set: IpsetName, key: string): readonly string[];
 }
 

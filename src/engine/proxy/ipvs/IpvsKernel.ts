@@ -37,7 +37,7 @@ export function virtualServerKey(
   return `${s.protocol} ${hostPort(s.address, s.port)}`;
 }
 
-/** Key of an entry among those of all sets. */
+/** Returns the key of an entry among those of all sets. */
 export function entryKey(set: IpsetName, entry: string): string {
   return `${set}\t${entry}`;
 }

@@ -147,7 +147,7 @@ class RuleWriter {
     return [comment(IPSETS[set].comment), this.#set(set, of)];
   }
 
-  /** Rules of sets that have entries, for one table. */
+  /** Returns the rules of sets that have entries, for one table. */
   ofSets(table: IptablesTable): readonly IptablesRule[] {
     return SET_RULES.filter((r) => r.table === table && !this.#i.isEmpty(r.set)).map((r) => {
       const protocol: IptablesMatch | undefined =
@@ -216,7 +216,7 @@ class RuleWriter {
     ];
   }
 
-  /** The node's own ports are closed on the Services' addresses. */
+  /** Returns the rules that close the node's own ports on the Services' addresses. */
   access(): readonly IptablesRule[] {
     const back = (set: IpsetName, of: string): IptablesRule =>
       rule('KUBE-IPVS-FILTER', [this.#set(set, of)], RETURN);

@@ -57,7 +57,7 @@ function isLinkLocal(ip: string): boolean {
   return /^fe[89ab]/i.test(ip);
 }
 
-/** The context of a node: one for each configuration and family. */
+/** Returns the context of a node: one for each configuration and family. */
 export function ipvsContext(c: ProxyConfig, f: IPFamily): IpvsContext {
   let known = contexts.get(c);
   if (!known) contexts.set(c, (known = new Map()));
@@ -108,7 +108,7 @@ function behind(choice: EndpointChoice, local: boolean): readonly RealServer[] {
   return used.map((e) => ({ address: e.ip, port: e.port, weight: 1 }));
 }
 
-/** Sets and denials of a load balancer's address. */
+/** Returns the sets and denials of a load balancer's address. */
 function balancerEntries(
   p: ServicePortInfo,
   ip: string,

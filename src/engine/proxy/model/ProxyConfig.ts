@@ -46,7 +46,7 @@ export type LocalDetector =
   | { readonly by: 'source'; readonly cidr: string }
   | { readonly by: 'interface'; readonly name: string };
 
-/** The detector of a family. Models: pkg/proxy/util/localdetector.go */
+/** Returns the detector of a family. Models: pkg/proxy/util/localdetector.go */
 export function localDetector(c: ProxyConfig, family: IPFamily): LocalDetector | undefined {
   const first = (list: readonly string[]): LocalDetector | undefined => {
     const cidr = list.find((x) => familyOf(x) === family);
@@ -74,7 +74,7 @@ export interface NodePortAddresses {
   readonly ips: readonly string[];
 }
 
-/** Node port addresses of a family. Models: pkg/proxy/util/nodeport_addresses.go */
+/** Returns the node port addresses of a family. Models: pkg/proxy/util/nodeport_addresses.go */
 export function nodePortAddresses(c: ProxyConfig, family: IPFamily): NodePortAddresses {
   const primary = c.nodeIPs[family];
   if (c.nodePortAddresses.includes('primary')) {

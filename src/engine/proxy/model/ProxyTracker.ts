@@ -184,7 +184,7 @@ export class ProxyTracker implements DueServices {
     return ports;
   }
 
-  /** All ports in order of their names. */
+  /** Returns all ports in order of their names. */
   ports(): readonly ProxiedPort[] {
     if (this.#unsorted.size === 0) return this.#sorted;
     const due = this.#unsorted;

@@ -9,7 +9,7 @@ export interface HealthAnswer {
   readonly header: Readonly<Record<string, string>>;
 }
 
-/** The answer of one Service. Models: pkg/proxy/healthcheck/service_health.go hcHandler */
+/** Returns the answer of one Service. Models: pkg/proxy/healthcheck/service_health.go hcHandler */
 function answer(service: string, port: number, count: number, healthy: boolean): HealthAnswer {
   const [namespace, name] = service.split('/');
   const body = {

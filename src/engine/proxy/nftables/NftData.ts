@@ -27,7 +27,7 @@ export function nftData(
   return proxier.table.data();
 }
 
-/** The elements of one node. */
+/** Returns the elements of one node. */
 export function nftOwn(
   ports: readonly ProxiedPort[],
   config: ProxyConfig,
@@ -59,7 +59,7 @@ export function nftLookup({ chains, sets, elements }: NftData, own: NftOwn = {})
   };
 }
 
-/** A table and a node's own elements as one. */
+/** Returns a table and a node's own elements as one. */
 export function wholeTable(shared: NftData, own: NftOwn): NftData {
   return { ...shared, elements: { ...shared.elements, ...own } };
 }

@@ -13,7 +13,7 @@ export interface NftData {
   readonly elements: Readonly<Record<string, NftElement>>;
 }
 
-/** Key of an element among those of all sets. */
+/** Returns the key of an element among those of all sets. */
 export function elementKey(set: string, key: string): string {
   return `${set}\t${key}`;
 }

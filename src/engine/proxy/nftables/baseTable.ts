@@ -147,7 +147,7 @@ function acceptingIPs(at: NodePortAddresses): readonly NftElement[] {
   return ips.map((key) => ({ set: NODE_PORT_IPS.name, key }));
 }
 
-/** The node's own elements of `nodeport-ips`. */
+/** Returns the node's own elements of `nodeport-ips`. */
 export function nodePortIPElements(c: ProxyConfig, f: IPFamily): readonly NftElement[] {
   return acceptingIPs(nodePortsOf(c, f));
 }

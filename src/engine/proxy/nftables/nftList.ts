@@ -65,7 +65,7 @@ function listedPart(p: NftPart, ip: string): string | undefined {
   }
 }
 
-/** A rule as `nft list` shows it. */
+/** Formats a rule as `nft list` shows it. */
 export function listedRule(r: NftRule, f: IPFamily): string {
   const ip = nftFamily(f);
   const parts = r.parts.map((p) => {
@@ -105,7 +105,7 @@ function listedChain(c: NftChain, f: IPFamily): readonly string[] {
   return [`\tchain ${c.spec.name} {`, ...lines.map((l) => `\t\t${l}`), '\t}'];
 }
 
-/** The texts of all elements by set, in order. */
+/** Returns the texts of all elements by set, in order. */
 function listedElements(table: NftData): ReadonlyMap<string, readonly string[]> {
   const bySet = new Map<string, string[]>(Object.keys(table.sets).map((s) => [s, []]));
   for (const e of Object.values(table.elements)) bySet.get(e.set)?.push(elementText(e));

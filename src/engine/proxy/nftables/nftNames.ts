@@ -22,7 +22,7 @@ export interface NftServiceNames {
   readonly firewall: string;
 }
 
-/** Names of the chains of a Service port. */
+/** Returns the names of the chains of a Service port. */
 export function nftServiceNames(p: ServicePortInfo): NftServiceNames {
   const n = hashed(base(p));
   return {
@@ -33,7 +33,7 @@ export function nftServiceNames(p: ServicePortInfo): NftServiceNames {
   };
 }
 
-/** Names of the chain and the affinity set of an endpoint. Models: newEndpointInfo */
+/** Returns the names of the chain and the affinity set of an endpoint. Models: newEndpointInfo */
 export function nftEndpointNames(
   p: ServicePortInfo,
   e: EndpointInfo,

@@ -30,7 +30,7 @@ function numbered(items: readonly string[]): string {
   return items.map((t, i) => `${i} : ${t}`).join(' , ');
 }
 
-/** One part of a rule as kube-proxy writes it. */
+/** Formats one part of a rule as kube-proxy writes it. */
 function partText(p: NftPart, ip: string): string {
   switch (p.is) {
     case 'ctNew':
@@ -79,7 +79,7 @@ function partText(p: NftPart, ip: string): string {
   }
 }
 
-/** A rule without its chain, as kube-proxy writes it. */
+/** Formats a rule without its chain, as kube-proxy writes it. */
 export function nftRuleBody(r: NftRule, f: IPFamily): string {
   const ip = nftFamily(f);
   const comment = r.comment === undefined ? [] : [`comment "${r.comment}"`];
@@ -105,7 +105,7 @@ function chainText(c: NftChainSpec): string {
   return `${c.name}${braces([...hook, ...commentOf(c.comment)])}`;
 }
 
-/** Type of a set's keys, as `nft` names it. */
+/** Returns the type of a set's keys, as `nft` names it. */
 export function keyTypeText(s: NftSetSpec, f: IPFamily): string {
   const address = f === 'IPv6' ? 'ipv6_addr' : 'ipv4_addr';
   const key = s.key.map((k) => (k === 'address' ? address : k)).join(' . ');
@@ -118,13 +118,13 @@ function setText(s: NftSetSpec, f: IPFamily): string {
   return `${s.name}${braces([`type ${keyTypeText(s, f)}`, ...dynamic, ...commentOf(s.comment)])}`;
 }
 
-/** An element with comment and verdict, without the braces. */
+/** Formats an element with comment and verdict, without the braces. */
 export function elementText(e: NftElement): string {
   const verdict = e.verdict ? [`: ${verdictText(e.verdict)}`] : [];
   return [e.key, ...commentOf(e.comment), ...verdict].join(' ');
 }
 
-/** One line of a transaction. Models: sigs.k8s.io/knftables, which writes `nft -f -` */
+/** Formats one line of a transaction. Models: sigs.k8s.io/knftables, which writes `nft -f -` */
 export function nftOpText(o: NftOp, f: IPFamily): string {
   const at = `${nftFamily(f)} kube-proxy`;
   switch (o.do) {

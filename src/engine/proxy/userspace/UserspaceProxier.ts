@@ -104,7 +104,7 @@ export class UserspaceProxier {
     }
   }
 
-  /** The Service port that listens on a port of the node. */
+  /** Returns the Service port that listens on a port of the node. */
   serviceAt(protocol: string, port: number): string | undefined {
     return this.state.listeners.get(`${protocol} ${port}`);
   }

@@ -3,7 +3,10 @@ import type { Node } from '../../api/core/node/fields.ts';
 const BETA = 'failure-domain.beta.kubernetes.io/';
 const GA = 'topology.kubernetes.io/';
 
-/** Region and zone of a node as one text. Models: component-helpers node/topology GetZoneKey */
+/**
+ * Returns the region and zone of a node as one text.
+ * Models: component-helpers node/topology GetZoneKey
+ */
 export function zoneKey(node: Node): string {
   const labels = node.metadata?.labels ?? {};
   const zone = labels[`${BETA}zone`] ?? labels[`${GA}zone`] ?? '';
@@ -37,7 +40,7 @@ export class NodeTree {
     this.#zones = zones;
   }
 
-  /** The zones as they are now, in a store of their own. */
+  /** Returns the zones as they are now, in a store of their own. */
   copyZones(): ZoneStore {
     const copy = new Map<string, Zone>();
     this.#zones.forEach((z, zone) => void copy.set(zone, z));

@@ -66,7 +66,7 @@ export const DEFAULT_PLUGINS: readonly PluginRef[] = [
   { name: 'NodeDeclaredFeatures' },
 ];
 
-/** Arguments of a profile by plugin. */
+/** Returns the arguments of a profile by plugin. */
 export function argsOf(p: Profile): ArgsByPlugin {
   return Object.fromEntries((p.pluginConfig ?? []).map((c) => [c.name, c.args]));
 }

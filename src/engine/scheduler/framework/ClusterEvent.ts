@@ -53,7 +53,7 @@ export const UNSCHEDULABLE_TIMEOUT: ClusterEvent = {
   label: 'UnschedulableTimeout',
 };
 
-/** Names of the bits of an action. */
+/** Returns the names of the bits of an action. */
 export function actionNames(action: number): readonly string[] {
   const names = Object.keys(ACTION) as ActionName[];
   const whole = names.find((n) => ACTION[n] === action);
@@ -71,7 +71,7 @@ export function actionNames(action: number): readonly string[] {
   return out.toSorted();
 }
 
-/** Text of an event: `NodeAdd`, `AssignedPodDelete`. Models: ClusterEvent.Label */
+/** Returns the text of an event: `NodeAdd`, `AssignedPodDelete`. Models: ClusterEvent.Label */
 export function eventLabel(e: ClusterEvent): string {
   return e.label ?? `${e.resource}${actionNames(e.action).join('|')}`;
 }

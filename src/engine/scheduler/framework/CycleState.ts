@@ -9,7 +9,7 @@ export interface CycleKey<T extends object> {
   readonly type?: T;
 }
 
-/** A key for one plugin's data. */
+/** Returns a key for one plugin's data. */
 export function cycleKey<T extends object>(name: string): CycleKey<T> {
   return { name };
 }

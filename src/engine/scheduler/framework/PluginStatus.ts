@@ -35,7 +35,7 @@ export function isRejected(s: PluginStatus): boolean {
   return s.code !== 'Error';
 }
 
-/** The reasons as one sentence. Models: Status.Message */
+/** Returns the reasons as one sentence. Models: Status.Message */
 export function statusMessage(s: PluginStatus): string {
   return s.reasons.join(', ');
 }

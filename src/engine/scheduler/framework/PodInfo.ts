@@ -24,7 +24,10 @@ function portsOf(c: Container, into: HostPort[]): void {
   }
 }
 
-/** Ports of the node that a Pod takes. Models: pkg/scheduler/util/utils.go GetHostPorts */
+/**
+ * Returns the ports of the node that a Pod takes.
+ * Models: pkg/scheduler/util/utils.go GetHostPorts
+ */
 function hostPorts(pod: Pod): readonly HostPort[] {
   const out: HostPort[] = [];
   for (const c of pod.spec?.initContainers ?? []) {
@@ -34,7 +37,7 @@ function hostPorts(pod: Pod): readonly HostPort[] {
   return out;
 }
 
-/** Keys of the claims that a Pod's volumes name. */
+/** Returns the keys of the claims that a Pod's volumes name. */
 function claimKeys(pod: Pod): readonly string[] {
   const out: string[] = [];
   for (const v of pod.spec?.volumes ?? []) {

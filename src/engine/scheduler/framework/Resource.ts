@@ -13,7 +13,10 @@ export function isExtendedResource(name: string): boolean {
   return name.includes('/') && !name.includes(NATIVE) && !name.startsWith('requests.');
 }
 
-/** Resources that are counted whole, by name. Models: scheduler util IsScalarResourceName */
+/**
+ * Whether a resource is counted in whole units, by name.
+ * Models: scheduler util IsScalarResourceName
+ */
 export function isScalarResource(name: string): boolean {
   return (
     isExtendedResource(name) ||

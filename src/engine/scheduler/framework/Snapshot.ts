@@ -19,7 +19,7 @@ export interface Snapshot {
   readonly affinityGroups: Iterable<AffinityGroup>;
   /** Counts the Pods that match a selector, in some namespaces or in all. */
   tally(namespaces: readonly string[] | undefined, selector: Selector): SelectorTally;
-  /** How many nodes have each value of a key. */
+  /** Returns how many nodes have each value of a key. */
   domains(key: string): TopologyTally;
   /** Whether any Pod on a node uses a claim. */
   claimInUse(key: string): boolean;

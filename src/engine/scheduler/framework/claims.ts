@@ -10,7 +10,7 @@ export function classOfClaim(c: Claim): string {
   return c.metadata?.annotations?.[BETA_CLASS] ?? c.spec?.storageClassName ?? '';
 }
 
-/** Name of a volume's class. Models: GetPersistentVolumeClass */
+/** Returns the name of a volume's class. Models: GetPersistentVolumeClass */
 export function classOfVolume(v: Volume): string {
   return v.metadata?.annotations?.[BETA_CLASS] ?? v.spec?.storageClassName ?? '';
 }
@@ -34,7 +34,7 @@ export function usesClaim(pod: Pod, claim: Claim): boolean {
   return volumes.some((v) => claimOf(pod, v)?.name === claim.metadata?.name);
 }
 
-/** Error of a lister that has no such claim. */
+/** Returns the error of a lister that has no such claim. */
 export function claimNotFound(name: string): string {
   return `persistentvolumeclaim "${name}" not found`;
 }

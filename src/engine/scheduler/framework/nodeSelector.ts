@@ -109,7 +109,7 @@ export class PreferredNodeAffinity {
     this.#terms = kept;
   }
 
-  /** Sum of the weights of the terms that match. */
+  /** Returns the sum of the weights of the terms that match. */
   score(node: Node): number {
     const labels = node.metadata?.labels ?? NO_LABELS;
     const name = node.metadata?.name ?? '';

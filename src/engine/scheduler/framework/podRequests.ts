@@ -96,7 +96,7 @@ function podLevel(name: string): boolean {
   return name === 'cpu' || name === 'memory' || name.startsWith('hugepages-');
 }
 
-/** Containers and overhead alone. */
+/** Sums the containers and the overhead, without pod-level resources. */
 function withoutPodLevel(pod: Pod): Amounts {
   const sum = ofContainers(pod, DEFAULTS);
   add(sum, amounts(pod.spec?.overhead));

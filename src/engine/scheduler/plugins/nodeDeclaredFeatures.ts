@@ -25,7 +25,10 @@ function restartsAll(list: readonly Container[] | undefined): boolean {
   return list?.some((c) => rules(c).some((r) => r.action === 'RestartAllContainers')) === true;
 }
 
-/** Features that a Pod needs. Models: component-helpers nodedeclaredfeatures/features */
+/**
+ * Returns the features that a Pod needs.
+ * Models: component-helpers nodedeclaredfeatures/features
+ */
 function requiredFeatures({ spec }: Pod): readonly string[] {
   const out: string[] = [];
   if (restartsAll(spec?.containers) || restartsAll(spec?.initContainers)) {

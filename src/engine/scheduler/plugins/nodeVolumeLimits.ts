@@ -57,7 +57,7 @@ function fromClass(claim: Claim, csiNode: CsiNode | undefined, handle: Handle) {
   return csiNode ? { driver: successor, handle: own } : undefined;
 }
 
-/** Driver and handle behind a claim, as far as they are known. */
+/** Returns the driver and handle behind a claim, as far as they are known. */
 function attachedBy(claim: Claim, csiNode: CsiNode | undefined, handle: Handle) {
   const volume = handle.listers.volume(claim.spec?.volumeName ?? '');
   if (!claim.spec?.volumeName || !volume) return fromClass(claim, csiNode, handle);

@@ -34,7 +34,7 @@ function successor(key: string): string {
   return key === BETA_ZONE ? ZONE : key === BETA_REGION ? REGION : key;
 }
 
-/** Zones of a volume's labels, joined by `__`. */
+/** Returns the zones of a volume's labels, joined by `__`. */
 function topologiesOf(v: Volume): readonly Topology[] {
   const out: Topology[] = [];
   for (const key of KEYS) {

@@ -79,7 +79,7 @@ export class QueueingHints {
     return undefined;
   }
 
-  /** The events that may wake a Pod that these plugins refused. */
+  /** Returns the events that may wake a Pod that these plugins refused. */
   wakingEvents(profile: string, refusedBy: readonly string[]): readonly WakingEvent[] {
     return (this.#byProfile.get(profile) ?? [])
       .filter((r) => refusedBy.includes(r.plugin))

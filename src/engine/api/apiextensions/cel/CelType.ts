@@ -47,12 +47,12 @@ export function param(name: string): CelType {
   return { kind: 'param', name, of: NONE };
 }
 
-/** An object whose fields are known. */
+/** Returns an object whose fields are known. */
 export function objectType(name: string, fields: ReadonlyMap<string, CelType>): CelType {
   return { kind: 'object', name, of: NONE, fields };
 }
 
-/** A type as errors write it: `map(string, list(int))`. Models: cel-go checker/format.go */
+/** Formats a type as errors write it: `map(string, list(int))`. Models: cel-go checker/format.go */
 export function typeText(t: CelType): string {
   return t.of.length === 0 ? t.name : `${t.name}(${t.of.map(typeText).join(', ')})`;
 }

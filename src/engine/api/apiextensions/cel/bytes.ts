@@ -1,4 +1,4 @@
-/** A text in UTF-8. */
+/** Returns a text in UTF-8. */
 export function encodeUtf8(text: string): Uint8Array {
   const out: number[] = [];
   for (const c of text) {
@@ -14,7 +14,7 @@ export function encodeUtf8(text: string): Uint8Array {
   return Uint8Array.from(out);
 }
 
-/** Bytes in hexadecimal. */
+/** Formats bytes in hexadecimal. */
 export function hexText(bytes: Uint8Array, before = ''): string {
   return Array.from(bytes, (b) => before + b.toString(16).padStart(2, '0')).join('');
 }

@@ -52,7 +52,7 @@ function goDuration(d: CelDuration): string {
   return `${seconds < 0 ? '-' : ''}${h > 0 ? `${h}h` : ''}${minutes}${rest}s`;
 }
 
-/** A value as the recordings write it. */
+/** Formats a value as the recordings write it. */
 function shown(v: CelValue): string {
   if (typeof v === 'string') return JSON.stringify(v);
   if (typeof v === 'number') {

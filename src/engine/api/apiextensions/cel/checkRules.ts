@@ -5,7 +5,7 @@ import { typeText } from './CelType.ts';
 import { compileCel } from './compileCel.ts';
 import { ruleVariables } from './schemaType.ts';
 
-/** A rule as Go prints its struct. */
+/** Returns a rule as Go prints its struct. */
 function goRule(r: ValidationRule): object {
   return {
     Rule: r.rule ?? '',

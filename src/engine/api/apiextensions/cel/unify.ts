@@ -30,7 +30,7 @@ function isWider(x: CelType, y: CelType): boolean {
   return x.of.length === y.of.length && x.of.every((t, i) => isWider(t, y.of[i]!));
 }
 
-/** The more general of two types that agree. */
+/** Returns the more general of two types that agree. */
 export function wider(x: CelType, y: CelType): CelType {
   return isWider(x, y) ? x : y;
 }

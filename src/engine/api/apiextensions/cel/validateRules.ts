@@ -100,7 +100,7 @@ function checkRule(r: ValidationRule, p: Place, out: FieldError[]): void {
   }
 }
 
-/** The element of the old list with the same keys. */
+/** Returns the element of the old list with the same keys. */
 function oldItem(v: unknown, old: unknown, s: SchemaProps): unknown {
   const keys = s['x-kubernetes-list-type'] === 'map' ? s['x-kubernetes-list-map-keys'] : undefined;
   if (!keys || !isMap(v) || !Array.isArray(old)) return undefined;

@@ -8,7 +8,7 @@ import { isMap, otherSchema } from './walkSchema.ts';
 /** Path of errors without a field, as Go prints a nil path. */
 export const NOWHERE = '<nil>';
 
-/** A JSON value's type as schemas name it. */
+/** Returns a JSON value's type as schemas name it. */
 export function jsonType(v: unknown): string {
   if (v === null) return 'null';
   if (Array.isArray(v)) return 'array';

@@ -7,7 +7,10 @@ function some(o: Json): Json {
   return Object.fromEntries(Object.entries(o).filter(([, v]) => v !== undefined && v !== null));
 }
 
-/** A metric as autoscaling/v1 writes it into an annotation. Models: autoscaling/v1 MetricSpec */
+/**
+ * Returns a metric as autoscaling/v1 writes it into an annotation.
+ * Models: autoscaling/v1 MetricSpec
+ */
 export function oldMetric(m: MetricSpec): Json {
   const { object: o, pods: p, resource: r, containerResource: c, external: e } = m;
   const target = (t: { averageUtilization?: number; averageValue?: string } | undefined): Json => ({

@@ -42,7 +42,10 @@ export function parseIndexes(text: string, completions: number): number | string
   return total;
 }
 
-/** The first index that is in both, if any. Models: validateFailedIndexesNotOverlapCompleted */
+/**
+ * Returns the first index that is in both, if any.
+ * Models: validateFailedIndexesNotOverlapCompleted
+ */
 export function overlap(x: string, y: string, completions: number): number | undefined {
   const intervals = (text: string): readonly Interval[] =>
     text

@@ -3,7 +3,7 @@ import { age, AGE_COLUMN, column, NAME_COLUMN } from '../../meta/TablePrinter.ts
 import { firstCells } from '../../meta/tableCells.ts';
 import type { Endpoints } from './fields.ts';
 
-/** An address with its port; IPv6 in brackets. */
+/** Formats an address with its port; IPv6 in brackets. */
 function joined(ip: string, port: number): string {
   return ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`;
 }

@@ -8,7 +8,7 @@ import { NODE_FIELDS } from './fields.ts';
 import { NODE_TABLE } from './table.ts';
 import { nodeWarnings, validateNode, validateNodeChange, validateNodeUpdate } from './validate.ts';
 
-/** The first of the node's Pod ranges has a field of its own. Models: core/v1/conversion.go */
+/** Keeps `podCIDR` and the first of `podCIDRs` equal. Models: core/v1/conversion.go */
 function withCIDRs(o: Node): Node {
   const { podCIDR, podCIDRs } = o.spec ?? {};
   if (podCIDR && podCIDRs?.[0] !== podCIDR)

@@ -19,7 +19,7 @@ function isOldSource(d: NonNullable<PersistentVolumeClaimSpec['dataSource']>): b
   return d.kind === 'VolumeSnapshot' && group === 'snapshot.storage.k8s.io';
 }
 
-/** A source in another namespace is behind a gate that is off. Models: DropDisabledFields */
+/** Drops a source in another namespace, whose feature gate is off. Models: DropDisabledFields */
 function withoutForeignSource(
   o: PersistentVolumeClaim,
   old: PersistentVolumeClaim | undefined,

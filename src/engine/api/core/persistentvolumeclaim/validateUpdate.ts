@@ -25,7 +25,10 @@ function annotated(o: PersistentVolumeClaim): string | undefined {
   return o.metadata?.annotations?.[STORAGE_CLASS];
 }
 
-/** The class moves from the annotation to its field. Models: validateStorageClassUpgradeFromAnnotation */
+/**
+ * Whether the class moves from the annotation to its field.
+ * Models: validateStorageClassUpgradeFromAnnotation
+ */
 function movesClass(o: PersistentVolumeClaim, old: PersistentVolumeClaim): boolean {
   const was = annotated(old);
   const now = annotated(o);
@@ -33,7 +36,10 @@ function movesClass(o: PersistentVolumeClaim, old: PersistentVolumeClaim): boole
   return o.spec?.storageClassName === was && (now === undefined || now === was);
 }
 
-/** A claim without a class may get one. Models: validateStorageClassUpgradeFromNil */
+/**
+ * Whether a claim without a class gets one, which is allowed.
+ * Models: validateStorageClassUpgradeFromNil
+ */
 function getsClass(o: PersistentVolumeClaim, old: PersistentVolumeClaim): boolean {
   const was = annotated(old);
   const name = o.spec?.storageClassName;

@@ -82,7 +82,7 @@ function defaultHandler(h: LifecycleHandler): LifecycleHandler {
   return mapField(h, 'httpGet', defaultHttpGet);
 }
 
-/** The signal is behind a gate that is off. Models: dropContainerStopSignals */
+/** Drops `stopSignal`, whose feature gate is off. Models: dropContainerStopSignals */
 function defaultLifecycle(given: Lifecycle): Lifecycle | undefined {
   const l = withoutField(given, 'stopSignal');
   if (l !== given && Object.keys(l).length === 0) return undefined;

@@ -19,7 +19,10 @@ const SPEC_DEFAULTS = {
   schedulerName: 'default-scheduler',
 } as const;
 
-/** The old name of the ServiceAccount's field is kept equal. Models: Convert_v1_PodSpec_To_core */
+/**
+ * Keeps the deprecated `serviceAccount` equal to `serviceAccountName`.
+ * Models: Convert_v1_PodSpec_To_core
+ */
 function withServiceAccount(s: PodSpec): PodSpec {
   const name = s.serviceAccountName || s.serviceAccount;
   if (!name || (s.serviceAccountName === name && s.serviceAccount === name)) return s;
@@ -49,12 +52,12 @@ function withAccount(spec: PodSpec): PodSpec {
   return withField(withField(spec, 'serviceAccountName', name), 'serviceAccount', name);
 }
 
-/** Defaults of a template. */
+/** Applies the defaults of a template. */
 export function defaultPodTemplate(t: PodTemplateSpec): PodTemplateSpec {
   return withField(t, 'spec', defaultPodSpec(t.spec ?? {}));
 }
 
-/** Defaults that only a Pod has, not a template. Models: SetDefaults_Pod */
+/** Applies the defaults that only a Pod has, not a template. Models: SetDefaults_Pod */
 export function defaultPodOnly(spec: PodSpec): PodSpec {
   let s = mapField(spec, 'containers', requestsFromLimits);
   s = mapField(s, 'initContainers', requestsFromLimits);

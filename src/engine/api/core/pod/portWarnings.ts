@@ -5,7 +5,7 @@ interface Placed {
   readonly port: ContainerPort;
 }
 
-/** A port as Go prints its struct. */
+/** Formats a port as Go prints its struct. */
 function goPort(p: ContainerPort): string {
   const { name = '', hostPort = 0, containerPort = 0, protocol = '', hostIP = '' } = p;
   return `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`;

@@ -58,7 +58,7 @@ function checkRemoved(now: PodSpec, old: PodSpec, k: Lists, out: FieldError[]): 
   });
 }
 
-/** The new quantities with cpu and memory as they were. */
+/** Returns the new quantities with cpu and memory as they were. */
 function withOld(now: Quantities, old: Quantities): Quantities {
   if (!now) return undefined;
   const out: Record<string, string> = { ...now };

@@ -89,7 +89,7 @@ function endingWord(pod: Pod, word: string): string {
 }
 
 /**
- * The cells READY, STATUS and RESTARTS of a Pod.
+ * Returns the cells READY, STATUS and RESTARTS of a Pod.
  * Models: pkg/printers/internalversion printPod
  */
 export function statusCells(pod: Pod, now: SimTime): readonly [string, string, string] {

@@ -275,7 +275,7 @@ function podWarnings(
   return out;
 }
 
-/** Warnings of a template that is new or changed. */
+/** Returns the warnings of a template that is new or changed. */
 export function templateWarnings(
   t: PodTemplateSpec | undefined,
   old: PodTemplateSpec | undefined,

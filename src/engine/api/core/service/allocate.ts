@@ -52,7 +52,7 @@ function policyOf(s: ServiceSpec, was: ServiceSpec | undefined): ServiceSpec['ip
   return s.clusterIP === 'None' && !selects ? 'RequireDualStack' : 'SingleStack';
 }
 
-/** A single-stack Service has one address of one family. */
+/** Checks that a single-stack Service has one address of one family. */
 function checkPolicy(s: ServiceSpec, was: ServiceSpec | undefined, out: FieldError[]): ServiceSpec {
   const at = 'spec.ipFamilyPolicy';
   const single = s.ipFamilyPolicy === 'SingleStack';

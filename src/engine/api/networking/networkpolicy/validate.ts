@@ -60,7 +60,7 @@ function checkPeer(
   }
 }
 
-/** All ranges of a policy. */
+/** Returns all ranges of a policy. */
 function rangesOf(o: NetworkPolicy | undefined): ReadonlySet<string> {
   const { ingress = [], egress = [] } = o?.spec ?? {};
   const peers = [...ingress.flatMap((r) => r.from ?? []), ...egress.flatMap((r) => r.to ?? [])];

@@ -69,7 +69,7 @@ export interface CandidateFigures {
   readonly earliestStart: number;
 }
 
-/** The figures of a candidate. Models: pickOneNodeForPreemption, GetEarliestPodStartTime */
+/** Returns the figures of a candidate. Models: pickOneNodeForPreemption, GetEarliestPodStartTime */
 export function figuresOf(c: Candidate): CandidateFigures {
   const highest = c.pods[0]!.priority;
   const top = Math.max(...c.pods.map((p) => p.priority));

@@ -29,7 +29,10 @@ export function ineligible(f: Framework, pod: PodInfo, d: Diagnosis): string | u
   return leaving ? TERMINATING : undefined;
 }
 
-/** Nodes on which taking Pods away may help. Models: NodesForStatusCode(Unschedulable) */
+/**
+ * Returns the nodes on which taking Pods away may help.
+ * Models: NodesForStatusCode(Unschedulable)
+ */
 export function potentialNodes(f: Framework, d: Diagnosis): readonly NodeInfo[] {
   return f.handle.snapshot.nodes.filter((n) => d.statusOf(n.name).code === 'Unschedulable');
 }
@@ -47,7 +50,7 @@ export interface PreemptionResult {
   readonly clearNomination: boolean;
 }
 
-/** How many candidates are enough. Models: calculateNumCandidates */
+/** Returns how many candidates are enough. Models: calculateNumCandidates */
 function enoughCandidates(nodes: number, args: DefaultPreemptionArgs): number {
   const share = Math.trunc((nodes * args.minCandidateNodesPercentage) / 100);
   return Math.min(Math.max(share, args.minCandidateNodesAbsolute), nodes);

@@ -99,7 +99,10 @@ function weightedMean(strategy: ScoringStrategy, of: (a: Allocation) => number):
   };
 }
 
-/** A line through points; flat outside. Models: plugins/helper/shape_score.go */
+/**
+ * Returns a piecewise linear function through the points; constant outside of them.
+ * Models: plugins/helper/shape_score.go
+ */
 function brokenLine(shape: readonly ShapePoint[]): (utilization: number) => number {
   const points = shape.map((p) => ({ at: p.utilization, score: p.score * 10 }));
   return (x) => {
@@ -136,7 +139,7 @@ function ratio(strategy: ScoringStrategy): Scorer {
   };
 }
 
-/** The score of a strategy. Models: plugins/noderesources/{least,most}_allocated.go */
+/** Returns the score of a strategy. Models: plugins/noderesources/{least,most}_allocated.go */
 export function allocationScorer(strategy: ScoringStrategy): Scorer {
   switch (strategy.type) {
     case 'LeastAllocated':

@@ -19,7 +19,7 @@ function deviation(shares: readonly number[], n: number): number {
   return Math.sqrt(sum / n);
 }
 
-/** How even the first `n` shares are, 0 … 100. */
+/** Returns how even the first `n` shares are, 0 … 100. */
 function evenness(shares: readonly number[], n: number): number {
   return Math.trunc((1 - deviation(shares, n)) * MAX_NODE_SCORE);
 }

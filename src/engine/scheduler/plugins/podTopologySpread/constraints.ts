@@ -157,7 +157,7 @@ function withSelector(of: readonly Constraint[], selector: Selector): readonly C
   return made;
 }
 
-/** Constraints that the Pod itself writes. */
+/** Returns the constraints that the Pod itself writes. */
 export function ownConstraints(pod: Pod): readonly WrittenConstraint[] {
   return pod.spec?.topologySpreadConstraints ?? [];
 }

@@ -6,7 +6,7 @@ import type { Handle } from '../../framework/Plugin.ts';
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 
-/** Key of a claim. */
+/** Returns the key of a claim. */
 export function claimKey(c: Claim): string {
   return `${c.metadata?.namespace ?? ''}/${c.metadata?.name ?? ''}`;
 }
@@ -17,7 +17,7 @@ export function fullyBound(c: Claim): boolean {
   return (c.spec?.volumeName ?? '') !== '' && done;
 }
 
-/** Why a Pod must wait for its claims; `none` when it has none. Models: podHasPVCs */
+/** Returns why a Pod must wait for its claims; `none` when it has none. Models: podHasPVCs */
 export function claimTrouble(pod: Pod, handle: Handle): string | undefined {
   let any = false;
   for (const v of pod.spec?.volumes ?? []) {

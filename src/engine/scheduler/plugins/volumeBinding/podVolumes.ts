@@ -95,7 +95,7 @@ function provisionReason(c: Claim, labels: Labels, handle: Handle): string | und
   return capacities.some((s) => enough(s, c, name, labels)) ? undefined : NOT_ENOUGH_SPACE;
 }
 
-/** Volumes to take and claims to provision on a node. Models: findMatchingVolumes */
+/** Returns the volumes to take and claims to provision on a node. Models: findMatchingVolumes */
 function delayedVolumes(
   claims: PodClaims,
   node: string,

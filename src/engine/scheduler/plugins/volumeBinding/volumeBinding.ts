@@ -40,7 +40,7 @@ export function volumesToBind(cycle: CycleState): PodVolumes | undefined {
   return cycle.read(STATE)?.assumed;
 }
 
-/** A volume with the claim's reference. Models: GetBindVolumeToClaim */
+/** Returns a volume with the claim's reference. Models: GetBindVolumeToClaim */
 function claimed({ volume, claim }: StaticBinding): Volume {
   const { name, namespace, uid, resourceVersion } = claim.metadata ?? {};
   const ref = {

@@ -73,7 +73,7 @@ export class WorkingBuilder {
   readonly lines: FormulaLine[] = [];
   readonly facts: WhyFact[] = [];
 
-  /** A number in a formula. */
+  /** Returns a number in a formula. */
   fact(f: Omit<WhyFact, 'field' | 'name'> & Partial<WhyFact>): FormulaToken {
     const whole: WhyFact = { name: '', field: '', ...f };
     const same = (x: WhyFact): boolean =>

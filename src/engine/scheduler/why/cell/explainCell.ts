@@ -33,7 +33,7 @@ interface Sight {
 
 type Args = typeof DEFAULT_ARGS;
 
-/** Arguments of the Pod's profile. */
+/** Returns the arguments of the Pod's profile. */
 function argsFor(c: KubeSchedulerConfiguration, pod: PodInfo): Args {
   const name = pod.pod.spec?.schedulerName ?? 'default-scheduler';
   const profile = c.profiles.find((p) => p.schedulerName === name);

@@ -38,7 +38,7 @@ export function taintScore(pod: PodInfo, { node }: NodeInfo): Working {
   return w;
 }
 
-/** NodeUnschedulable's filter. */
+/** Explains NodeUnschedulable's filter. */
 export function cordonFilter({ node }: NodeInfo): Working {
   const w = new WorkingBuilder();
   const value = String(node.spec?.unschedulable === true);
@@ -48,7 +48,7 @@ export function cordonFilter({ node }: NodeInfo): Working {
   return w;
 }
 
-/** NodeName's filter. */
+/** Explains NodeName's filter. */
 export function nameFilter(pod: PodInfo, node: NodeInfo): Working {
   if (pod.nodeName === '') return NO_WORKING;
   const w = new WorkingBuilder();
@@ -99,7 +99,7 @@ export function affinityScore(pod: PodInfo, { node }: NodeInfo): Working {
   return w;
 }
 
-/** NodePorts' filter. */
+/** Explains NodePorts' filter. */
 export function portFilter(pod: PodInfo, node: NodeInfo): Working {
   const w = new WorkingBuilder();
   for (const p of pod.ports) {

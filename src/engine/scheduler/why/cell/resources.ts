@@ -24,7 +24,7 @@ function requestField(pod: PodInfo, name: string): string {
   return own.length === 1 ? `spec.containers[${own[0]}].resources.requests.${name}` : '';
 }
 
-/** The three numbers of a resource as facts. */
+/** Returns the three numbers of a resource as facts. */
 function amountFacts(
   w: WorkingBuilder,
   pod: PodInfo,
@@ -45,7 +45,7 @@ function floorPercent(part: number, whole: number): number {
   return Math.trunc((part * 100) / whole);
 }
 
-/** NodeResourcesFit's score, resource by resource. */
+/** Explains NodeResourcesFit's score, resource by resource. */
 export function fitScore(pod: PodInfo, node: NodeInfo, args: NodeResourcesFitArgs): Working {
   const { type, resources } = args.scoringStrategy;
   const w = new WorkingBuilder();

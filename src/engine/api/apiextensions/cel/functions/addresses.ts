@@ -72,7 +72,7 @@ function cidr(text: string): Cidr {
   }
 }
 
-/** The first bits of an address; the others are 0. */
+/** Returns the first bits of an address; the others are 0. */
 function masked(bytes: Bytes, bits: number): Bytes {
   return bytes.map((b, i) => {
     const own = Math.min(8, Math.max(0, bits - i * 8));

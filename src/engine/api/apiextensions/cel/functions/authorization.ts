@@ -50,12 +50,12 @@ function question(type: string, value: Question): Asked {
   return new CelOpaque(`kubernetes.authorization.${type}`, text, value);
 }
 
-/** The variable `authorizer` of a request. */
+/** Returns the variable `authorizer` of a request. */
 export function authorizer(user: Subject, decides: Decides): Asked {
   return question('Authorizer', { user, decides, access: NOTHING });
 }
 
-/** The variable `authorizer.requestResource`. */
+/** Returns the variable `authorizer.requestResource`. */
 export function resourceCheck(user: Subject, decides: Decides, access: Access): Asked {
   return question('ResourceCheck', { user, decides, access });
 }

@@ -78,7 +78,7 @@ function joined(x: List, y: List): List {
   return out;
 }
 
-/** The sum, also of texts, lists and times. */
+/** Returns the sum, also of texts, lists and times. */
 export function add(x: CelValue, y: CelValue): CelValue {
   if (typeof x === 'string') return x + (y as string);
   if (Array.isArray(x)) return joined(x as List, y as List);

@@ -97,7 +97,7 @@ function parseIPv6(whole: string, text: string): Bytes {
   return missing > 0 ? r.out.toSpliced(r.gap, 0, ...zeros) : r.out;
 }
 
-/** An address as Go reads it; a zone is after `%`. */
+/** Returns an address as Go reads it; a zone is after `%`. */
 export function parseAddress(text: string): { readonly bytes: Bytes; readonly zone: string } {
   const first = /[.:%]/.exec(text)?.[0];
   if (first === '.') return { bytes: parseIPv4(text, text), zone: '' };

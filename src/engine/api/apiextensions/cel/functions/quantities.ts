@@ -24,7 +24,7 @@ function quantityOf(nano: bigint, whole: number | undefined): Quantity {
   return new CelOpaque('kubernetes.Quantity', String(nano), { nano, whole });
 }
 
-/** The power of ten that Go keeps. Models: apimachinery pkg/api/resource ParseQuantity */
+/** Returns the power of ten that Go keeps. Models: apimachinery pkg/api/resource ParseQuantity */
 function wholeOf(text: string): number | undefined {
   const [, integer = '', fraction = '', suffix = ''] = TEXT.exec(text)!;
   const digits = integer.length + fraction.length;

@@ -86,7 +86,7 @@ class Finder {
     return i.op === 11 ? c !== '\n' : i.matchRune(c.codePointAt(0)!);
   }
 
-  /** The first match from an offset on, as Perl would find it. */
+  /** Returns the first match from an offset on, as Perl would find it. */
   find(start: number): readonly [number, number] | undefined {
     let best: readonly [number, number] | undefined;
     let threads: Thread[] = [];

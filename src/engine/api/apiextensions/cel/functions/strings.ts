@@ -78,7 +78,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '"': '\\"',
 };
 
-/** A text in quotes. */
+/** Returns a text in quotes. */
 export function quoted(s: string): string {
   return `"${Array.from(s, (c) => ESCAPES[c] ?? c).join('')}"`;
 }

@@ -75,7 +75,7 @@ export function readDuration(text: string): CelDuration | undefined {
   return new CelDuration(text.startsWith('-') ? -ns : ns);
 }
 
-/** Seconds as a decimal number: `5400s`, `1.5s`. */
+/** Formats seconds as a decimal number: `5400s`, `1.5s`. */
 export function durationText({ ns }: CelDuration): string {
   const size = ns < 0n ? -ns : ns;
   return `${ns < 0n ? '-' : ''}${size / SECOND}${fractionText(size % SECOND)}s`;
