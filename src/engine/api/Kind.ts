@@ -63,8 +63,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly deleteAnswersObject: boolean;
   /** Fields that selectors may name beside metadata.name and metadata.namespace, and their values. */
   readonly selectable?: Readonly<Record<string, (o: T) => string>>;
-  /** True when objects of this kind cannot be created. */
-  readonly notModelled?: boolean;
+  /** No controller has an informer of it. The garbage collector watches it like a custom resource. */
+  readonly noInformer?: boolean;
   /** Set for custom resources only. */
   readonly custom?: CustomTraits;
   /** Columns and cells of the Table format; Name and Created At unless the kind has its own. */

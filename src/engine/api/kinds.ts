@@ -46,6 +46,21 @@ import { VOLUME_ATTACHMENT } from './storage/volumeattachment/volumeattachment.t
 import type { Alternative } from './Alternative.ts';
 import type { Kind } from './Kind.ts';
 import { apiVersionOf } from './Kind.ts';
+import { VALIDATING_WEBHOOK_CONFIGURATION } from './admissionregistration/validatingwebhookconfiguration/validatingwebhookconfiguration.ts';
+import { MUTATING_WEBHOOK_CONFIGURATION } from './admissionregistration/mutatingwebhookconfiguration/mutatingwebhookconfiguration.ts';
+import { MUTATING_ADMISSION_POLICY } from './admissionregistration/mutatingadmissionpolicy/mutatingadmissionpolicy.ts';
+import { MUTATING_ADMISSION_POLICY_BINDING } from './admissionregistration/mutatingadmissionpolicybinding/mutatingadmissionpolicybinding.ts';
+import { API_SERVICE } from './apiregistration/apiservice/apiservice.ts';
+import { CERTIFICATE_SIGNING_REQUEST } from './certificates/certificatesigningrequest/certificatesigningrequest.ts';
+import { FLOW_SCHEMA } from './flowcontrol/flowschema/flowschema.ts';
+import { PRIORITY_LEVEL_CONFIGURATION } from './flowcontrol/prioritylevelconfiguration/prioritylevelconfiguration.ts';
+import { IP_ADDRESS } from './networking/ipaddress/ipaddress.ts';
+import { SERVICE_CIDR } from './networking/servicecidr/servicecidr.ts';
+import { VOLUME_ATTRIBUTES_CLASS } from './storage/volumeattributesclass/volumeattributesclass.ts';
+import { DEVICE_CLASS } from './resource/deviceclass/deviceclass.ts';
+import { RESOURCE_CLAIM } from './resource/resourceclaim/resourceclaim.ts';
+import { RESOURCE_CLAIM_TEMPLATE } from './resource/resourceclaimtemplate/resourceclaimtemplate.ts';
+import { RESOURCE_SLICE } from './resource/resourceslice/resourceslice.ts';
 
 /** Every kind that is served. A new kind is a folder and one line here. */
 export const KINDS: readonly Kind[] = [
@@ -92,6 +107,21 @@ export const KINDS: readonly Kind[] = [
   CUSTOM_RESOURCE_DEFINITION,
   VALIDATING_ADMISSION_POLICY,
   VALIDATING_ADMISSION_POLICY_BINDING,
+  VALIDATING_WEBHOOK_CONFIGURATION,
+  MUTATING_WEBHOOK_CONFIGURATION,
+  MUTATING_ADMISSION_POLICY,
+  MUTATING_ADMISSION_POLICY_BINDING,
+  API_SERVICE,
+  CERTIFICATE_SIGNING_REQUEST,
+  FLOW_SCHEMA,
+  PRIORITY_LEVEL_CONFIGURATION,
+  IP_ADDRESS,
+  SERVICE_CIDR,
+  VOLUME_ATTRIBUTES_CLASS,
+  DEVICE_CLASS,
+  RESOURCE_CLAIM,
+  RESOURCE_CLAIM_TEMPLATE,
+  RESOURCE_SLICE,
 ];
 
 /** Second API versions in which objects of a kind are served. */

@@ -21,7 +21,7 @@ import { param } from './query.ts';
 import { Reader } from './Reader.ts';
 import type { Handling } from './callOf.ts';
 import { callOf } from './callOf.ts';
-import type { ApiCall, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiRequest, ApiResponse } from './Request.ts';
 import { infoOf } from './RequestContext.ts';
 import { requestInfo } from './requestInfo.ts';
 import { inVersion } from './respond/inVersion.ts';
@@ -38,9 +38,13 @@ import { WatchHub } from './WatchHub.ts';
 import type { HostServices } from './HostServices.ts';
 import { SUSPENDED } from './HostServices.ts';
 import { compactByCount } from './Compactor.ts';
+import { systemObjectWrites } from './systemObjects.ts';
 
 /** Processing time of a request before the call to etcd. */
 const HANDLING_US = 300;
+
+/** Time that a request waits for the writes of `systemObjects.ts`. */
+const SYSTEM_OBJECTS_US = 50_000;
 
 const DEFINED = prefixOf(DEFINITIONS, '');
 
@@ -99,6 +103,8 @@ export class ApiServer implements Part {
   onDefinition: ((name: string) => void) | undefined;
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   serviceCIDR: string | undefined;
+  /** Sends a request of the server to itself. */
+  loopback: ((request: ApiRequest) => void) | undefined;
   /** Is set by `kubarium serve`. */
   host: HostServices | undefined;
   /** Users by bearer token. */
@@ -159,6 +165,7 @@ export class ApiServer implements Part {
       health,
       reply,
       later,
+      isUp: (binary: string) => actor.sim.find(`${actor.machine}/${binary}`)?.up === true,
     };
     this.#dispatcher = new Dispatcher(parts);
   }
@@ -280,7 +287,21 @@ export class ApiServer implements Part {
     const call = definition ? { ...asked, definition } : asked;
     const refusal = authorize(request, info, this.#env);
     if (refusal) this.#reply(call, refusal);
-    else this.#dispatch(call);
+    else if (info.kind?.noInformer && this.#writesSystemObjects(call)) {
+      this.#actor.after(SYSTEM_OBJECTS_US, 'apiserver.resume', call);
+    } else this.#dispatch(call);
+  }
+
+  /** Starts the writes that a call's resource needs first, outside of the call's chain. */
+  #writesSystemObjects(call: ApiCall): boolean {
+    const { sim, machine } = this.#actor;
+    if (!this.state.ready || sim.actor(call.client).machine === machine) return false;
+    const writes = systemObjectWrites(infoOf(call), this.#env);
+    const { cause, root } = sim;
+    sim.because(0, 0);
+    for (const request of writes) this.loopback?.(request);
+    sim.because(cause, root);
+    return writes.length > 0;
   }
 
   #dispatch(call: ApiCall): void {

@@ -30,6 +30,7 @@ export class ApiServerActor extends Actor {
     const etcd = this.parts.get('etcdClient') as EtcdClient;
     this.compactor = new Compactor(this, etcd);
     this.loopback = new Loopback(this, () => this.apiServer.ready);
+    this.apiServer.loopback = (request) => this.loopback.ask(request);
     const { cache } = this.apiServer;
     const parts = { etcd, cache, loopback: this.loopback };
     const keeper = this.addPart('definitions', new DefinitionKeeper(this, parts));

@@ -33,8 +33,6 @@ import {
   methodNotAllowed,
   noSuchResource,
   notFound,
-  notModelled,
-  qualified,
   initializing,
   storeError,
   unsupportedMediaType,
@@ -48,6 +46,7 @@ import type { Environment, Task } from './Task.ts';
 import type { Transactor } from './Transactor.ts';
 import type { WatchCache } from './WatchCache.ts';
 import type { WatchHub } from './WatchHub.ts';
+import { componentStatuses } from './componentStatuses.ts';
 
 /** Dependencies of a dispatcher. */
 interface Surroundings {
@@ -60,6 +59,8 @@ interface Surroundings {
   readonly transactor: Transactor;
   readonly kubelets: KubeletClient;
   readonly health: HealthChecks;
+  /** Whether a process of this machine runs: `etcd`. */
+  readonly isUp: (binary: string) => boolean;
   reply(call: ApiCall, r: ApiResponse): void;
   /** Schedules a call of `again` after `us`. */
   later(us: number, d: Postponed): void;
@@ -109,9 +110,6 @@ export class Dispatcher {
     const methods = this.#methods(c);
     if (!methods) return c.kind.custom ? notFound(c.kind, info.name) : noSuchResource();
     if (!methods.includes(request.method)) return methodNotAllowed();
-    if (c.kind.notModelled && ['POST', 'PUT', 'PATCH'].includes(request.method)) {
-      return notModelled(qualified(c.kind));
-    }
     const media = negotiate(request.headers?.['accept']);
     if ('code' in media) return media;
     const refusal = checkInclude(param(request, 'includeObject'), media);
@@ -125,7 +123,9 @@ export class Dispatcher {
     const { request } = call;
     if (o.review && (request.method !== 'POST' || info.name !== '')) return methodNotAllowed();
     if (isReview(o.resource)) return review(request, info, this.#in.tokens, this.#in.env);
-    return notModelled(`${o.resource}.${info.group === '' ? 'v1' : info.group}`);
+    return request.method === 'GET'
+      ? componentStatuses(request, info.name, this.#in.isUp)
+      : methodNotAllowed();
   }
 
   #nonResource(call: ApiCall): ApiResponse | undefined {

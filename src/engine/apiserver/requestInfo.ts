@@ -1,7 +1,7 @@
 import type { Alternative } from '../api/Alternative.ts';
 import type { Kind } from '../api/Kind.ts';
 import { alternativeOf, isServed, kindOfResource } from '../api/kinds.ts';
-import { emptyKind, isOtherVersion } from './discovery/otherResources.ts';
+import { isOtherVersion } from './discovery/otherResources.ts';
 
 /** The parsed path of a request. Models: apiserver pkg/endpoints/request/requestinfo.go */
 export interface RequestInfo {
@@ -71,10 +71,7 @@ function parse(path: string): RequestInfo {
     isResource: true,
     group,
     apiVersion,
-    kind:
-      kindOfResource(apiVersion, resource) ??
-      alternative?.stored ??
-      emptyKind(apiVersion, resource),
+    kind: kindOfResource(apiVersion, resource) ?? alternative?.stored,
     alternative,
     resource,
     namespace,

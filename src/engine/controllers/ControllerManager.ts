@@ -13,6 +13,7 @@ import { DeploymentController } from './deployment/DeploymentController.ts';
 import { DisruptionController } from './disruption/DisruptionController.ts';
 import { EndpointsController } from './endpoint/EndpointsController.ts';
 import { EndpointSliceController } from './endpointslice/EndpointSliceController.ts';
+import { MirroringController } from './endpointslicemirroring/MirroringController.ts';
 import { GarbageCollector } from './garbagecollector/GarbageCollector.ts';
 import { HorizontalController } from './podautoscaler/HorizontalController.ts';
 import { JobController } from './job/JobController.ts';
@@ -108,6 +109,7 @@ function controllersOf(
     new ReplicationManager(actor, api, informers),
     new EndpointsController(actor, api, informers),
     new EndpointSliceController(actor, api, informers),
+    new MirroringController(actor, api, informers),
     new PodGCController(actor, api, informers),
     new ResourceQuotaController(actor, api, informers),
     new NamespaceController(actor, api, informers),

@@ -35,7 +35,8 @@ export type ResourceRule = TypeOf<typeof RULE>;
 
 const DEFAULTS = { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} } as const;
 
-function withScope(r: ResourceRule): ResourceRule {
+/** Models: SetDefaults_Rule */
+export function withScope(r: ResourceRule): ResourceRule {
   return setPointers(r, { scope: '*' });
 }
 
@@ -47,7 +48,8 @@ export function defaultMatch(m: MatchResources): MatchResources {
 
 const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
 
-function checkRule(r: ResourceRule, path: string, out: FieldError[]): void {
+/** Models: validateRuleWithOperations */
+export function checkRule(r: ResourceRule, path: string, out: FieldError[]): void {
   if (!r.operations?.length) out.push(required(`${path}.operations`));
   r.operations?.forEach((o, i) => {
     if (!OPERATIONS.includes(o)) {

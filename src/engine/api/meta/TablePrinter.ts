@@ -75,3 +75,17 @@ export const DEFAULT_TABLE: TablePrinter = {
   columns: [NAME_COLUMN, column('Created At', 'date', CREATED_TEXT)],
   cells: (o) => [o.metadata?.name ?? '', o.metadata?.creationTimestamp ?? null],
 };
+
+/** Returns a table of Name, the given columns and Age. Age is last unless `cells` places it. */
+export function namedTable<T extends KubeObject>(
+  cells: Readonly<Record<string, (o: T, now: SimTime) => TableCell>>,
+): TablePrinter<T> {
+  const all = Object.entries({ ...cells, Age: age });
+  const columns = all.map(([name, cell]) =>
+    column(name, typeof cell({} as T, 0) === 'number' ? 'integer' : 'string', ''),
+  );
+  return {
+    columns: [NAME_COLUMN, ...columns],
+    cells: (o, now) => [o.metadata?.name ?? '', ...all.map(([, cell]) => cell(o, now))],
+  };
+}

@@ -21,6 +21,9 @@ import { runtimeClass } from './runtimeClass.ts';
 import { serviceAccount } from './serviceAccount.ts';
 import { storageObjectInUseProtection } from './storageObjectInUseProtection.ts';
 import { validatingAdmissionPolicy } from './validatingAdmissionPolicy.ts';
+import { certificates } from './certificates.ts';
+import { mutatingAdmissionPolicy } from './mutatingAdmissionPolicy.ts';
+import { webhooks } from './webhooks.ts';
 
 /** The admission chain, in upstream's order. Models: pkg/kubeapiserver/options/plugins.go */
 const CHAIN: readonly AdmissionPlugin[] = [
@@ -39,7 +42,10 @@ const CHAIN: readonly AdmissionPlugin[] = [
   podTopologyLabels,
   podResizeValidator,
   rbacEscalation,
+  certificates,
+  mutatingAdmissionPolicy,
   validatingAdmissionPolicy,
+  webhooks,
 ];
 
 /** The plugins that handle a kind. */

@@ -38,6 +38,7 @@ const VERBS: Readonly<Record<string, string>> = {
 
 /** Subresources that a kind may serve. */
 const SUBRESOURCES = [
+  'approval',
   'attach',
   'binding',
   'ephemeralcontainers',
@@ -95,9 +96,11 @@ function subresource(kind: Kind, name: string): ApiResource[] {
   ];
 }
 
-/** Definitions are stored in a version that is not served. */
+/** Some kinds are stored in a version that is not served. */
 function storedVersion(kind: Kind): string {
-  return kind.kind === 'CustomResourceDefinition' ? 'v1beta1' : kind.version;
+  return /^(CustomResourceDefinition|MutatingAdmissionPolicy)/.test(kind.kind)
+    ? 'v1beta1'
+    : kind.version;
 }
 
 function ofKind(kind: Kind): readonly ApiResource[] {
@@ -116,30 +119,17 @@ function ofKind(kind: Kind): readonly ApiResource[] {
 }
 
 function ofOther(o: OtherResource): readonly ApiResource[] {
-  const [group, version] = o.apiVersion.includes('/')
-    ? o.apiVersion.split('/')
-    : ['', o.apiVersion];
-  const hashed = !o.verbs;
-  const own: ApiResource = {
-    name: o.resource,
-    singularName: o.kind.toLowerCase(),
-    namespaced: o.namespaced ?? false,
-    kind: o.kind,
-    verbs: o.verbs ?? ALL,
-    ...(o.shortNames ? { shortNames: o.shortNames } : {}),
-    ...(o.categories ? { categories: o.categories } : {}),
-    ...(hashed
-      ? { storageVersionHash: storageVersionHash(group!, o.storedVersion ?? version!, o.kind) }
-      : {}),
-  };
-  const below = (o.subresources ?? []).map((s) => ({
-    name: `${o.resource}/${s}`,
-    singularName: '',
-    namespaced: o.namespaced ?? false,
-    kind: o.kind,
-    verbs: ['get', 'patch', 'update'],
-  }));
-  return [own, ...below];
+  const { resource: name, namespaced = false, kind, verbs, shortNames } = o;
+  return [
+    {
+      name,
+      singularName: kind.toLowerCase(),
+      namespaced,
+      kind,
+      verbs,
+      ...(shortNames && { shortNames }),
+    },
+  ];
 }
 
 let served: ReadonlyMap<string, readonly ApiResource[]> | undefined;

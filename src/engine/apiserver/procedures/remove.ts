@@ -104,6 +104,21 @@ function removedAnswer(kind: Kind, o: KubeObject): ApiResponse {
   return deleted(kind, metaOf(o).name ?? '', metaOf(o).uid ?? '');
 }
 
+/** Runs the admission chain for the deletion of an object and returns its refusal. */
+export function admitRemoval(
+  c: RequestContext,
+  old: KubeObject,
+  dryRun: boolean,
+  env: Environment,
+): ApiResponse | undefined {
+  const a = {
+    ...attributes(c, 'DELETE', undefined, { old, dryRun }),
+    name: metaOf(old).name ?? '',
+  };
+  const admitted = admit(a, env);
+  return 'code' in admitted ? admitted : validateAdmission(a, env);
+}
+
 function warningsOf(kind: Kind, o: DeleteOptions): readonly string[] {
   const silent = o.propagationPolicy !== undefined || o.orphanDependents !== undefined;
   return kind.deleteWarning === undefined || silent ? [] : [kind.deleteWarning];
@@ -121,10 +136,7 @@ export const REMOVE: Procedure<Removing> = {
     if (!current) {
       return answer(notFound(c.kind, c.info.name), warningsOf(c.kind, task.data.options));
     }
-    const a = attributes(c, 'DELETE', undefined, { old: current, dryRun: task.dryRun });
-    const admitted = admit(a, env);
-    if ('code' in admitted) return answer(admitted);
-    const refusal = validateAdmission(a, env);
+    const refusal = admitRemoval(c, current, task.dryRun, env);
     return refusal ? answer(refusal) : removal(c.kind, current, task.data, env);
   },
   done(task, result) {

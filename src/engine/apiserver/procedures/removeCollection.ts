@@ -9,7 +9,7 @@ import { keyOf } from '../storage.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import type { Procedure, Step, Task } from '../Task.ts';
 import type { Removing } from './remove.ts';
-import { goesNow, removal } from './remove.ts';
+import { admitRemoval, goesNow, removal } from './remove.ts';
 import { answer } from './writing.ts';
 
 /** The list that a DELETE of a collection found, and how far it is through it. */
@@ -49,10 +49,12 @@ export function checkRemoveCollection(c: RequestContext): ApiResponse | undefine
 /** Models: generic/registry/store.go DeleteCollection (one worker, upstream's default) */
 export const REMOVE_COLLECTION: Procedure<RemovingAll> = {
   compute(task, current, env) {
-    const { kind } = contextOf(task.call);
+    const c = contextOf(task.call);
     const step = (): Step => taskAt(task, { ...task.data, marked: false, at: task.data.at + 1 });
     if (!current) return outcomeOf(step());
-    const outcome = removal(kind, current, task.data, env);
+    const refusal = task.data.marked ? undefined : admitRemoval(c, current, task.dryRun, env);
+    if (refusal) return answer(refusal);
+    const outcome = removal(c.kind, current, task.data, env);
     if (outcome.do !== 'answer' || outcome.response.code !== 200) return outcome;
     return outcomeOf(step());
   },

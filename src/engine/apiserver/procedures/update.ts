@@ -269,7 +269,12 @@ function createApplied(c: RequestContext, env: Environment): Outcome {
   const { resourceVersion: _, ...metadata } = metaOf(asked.object);
   const object = prepareNew(c, { ...asked.object, metadata }, env, true);
   if ('code' in object) return answer(object, asked.warnings);
-  const warnings = joined(asked.warnings, c.kind.warnings?.(object, undefined));
+  const created = attributes(c, 'CREATE', object, { old: undefined, dryRun: isDryRun(c.request) });
+  const warnings = joined(
+    asked.warnings,
+    c.kind.warnings?.(object, undefined),
+    admissionWarnings(created, env),
+  );
   return { do: 'put', object, warnings };
 }
 

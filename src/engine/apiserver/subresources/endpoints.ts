@@ -6,6 +6,10 @@ import type { FieldError } from '../../api/meta/FieldError.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Endpoint } from './Endpoint.ts';
 import { SCALE_ENDPOINT, SCALED } from './scale.ts';
+import {
+  approvalUpdate,
+  validateConditions,
+} from '../../api/certificates/certificatesigningrequest/conditions.ts';
 
 const CONNECT: Endpoint['methods'] = ['GET', 'POST'];
 const PROXY: Endpoint['methods'] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
@@ -74,6 +78,15 @@ function make(kind: Kind, subresource: string): Endpoint | undefined {
   const scaled = SCALED.has(`${kind.group}/${kind.resource}`) || kind.custom?.scale !== undefined;
   if (subresource === 'scale' && scaled) {
     return SCALE_ENDPOINT;
+  }
+  if (kind.group === 'certificates.k8s.io' && subresource === 'approval') {
+    return {
+      methods: ['GET', 'PUT', 'PATCH'],
+      body: kind,
+      merge: (asked, old, _, now) => approvalUpdate(asked, old, now),
+      prepare: (o) => o,
+      validate: validateConditions,
+    };
   }
   if (kind.group !== '') return undefined;
   if (kind.kind === 'Namespace' && subresource === 'finalize') {

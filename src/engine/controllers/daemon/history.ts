@@ -4,6 +4,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import { newControllerRef } from '../common/controllerRef.ts';
 import { computeHash } from '../common/hash.ts';
+import { withSortedKeys } from '../common/withSortedKeys.ts';
 
 export const HASH = 'controller-revision-hash';
 
@@ -34,7 +35,7 @@ export function snapshot(ds: DaemonSet, revision: number): ControllerRevision {
       ...(annotations ? { annotations } : {}),
       ownerReferences: [newControllerRef(ds)],
     },
-    data: patchOf(ds),
+    data: withSortedKeys(patchOf(ds)),
     revision,
   };
 }

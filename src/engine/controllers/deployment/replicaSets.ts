@@ -63,14 +63,14 @@ export function findNew(d: Deployment, sets: Sets): ReplicaSet | undefined {
 }
 
 /** The revision that a ReplicaSet carries. */
-export function revisionOf(rs: ReplicaSet): number {
+export function revisionOf(rs: ReplicaSet): bigint {
   const text = rs.metadata?.annotations?.[REVISION];
-  return text !== undefined && /^-?\d+$/.test(text) ? Number(text) : 0;
+  return text !== undefined && /^-?\d+$/.test(text) ? BigInt(text) : 0n;
 }
 
 /** Oldest revision first. */
 export function byRevision(a: ReplicaSet, b: ReplicaSet): number {
-  return revisionOf(a) - revisionOf(b) || byCreation(a, b);
+  return Number(revisionOf(a) - revisionOf(b)) || byCreation(a, b);
 }
 
 export function isRolling(d: Deployment): boolean {

@@ -29,8 +29,8 @@ const KEPT = new Set([
 type Annotations = Readonly<Record<string, string>>;
 
 /** Returns the revision that the newest ReplicaSet should carry. */
-export function nextRevision(old: readonly ReplicaSet[]): number {
-  return old.reduce((max, rs) => Math.max(max, revisionOf(rs)), 0) + 1;
+export function nextRevision(old: readonly ReplicaSet[]): bigint {
+  return old.map(revisionOf).reduce((max, n) => (n > max ? n : max), 0n) + 1n;
 }
 
 /** Earlier revisions of a ReplicaSet that becomes the newest again. */
@@ -50,11 +50,11 @@ function history(old: Annotations): string | undefined {
  * Annotations of the newest ReplicaSet: the Deployment's, the revision, and past revisions. The
  * same reference when nothing changes. Models: deployment_util.go SetNewReplicaSetAnnotations
  */
-export function annotationsOf(d: Deployment, old: Annotations, revision: number): Annotations {
+export function annotationsOf(d: Deployment, old: Annotations, revision: bigint): Annotations {
   const out: Record<string, string> = { ...old };
   const own = d.metadata?.annotations ?? {};
   for (const k in own) if (!KEPT.has(k)) out[k] = own[k]!;
-  const had = /^\d+$/.test(old[REVISION] ?? '') ? Number(old[REVISION]) : 0;
+  const had = /^\d+$/.test(old[REVISION] ?? '') ? BigInt(old[REVISION]!) : 0n;
   if (had < revision) {
     out[REVISION] = String(revision);
     const past = history(old);
@@ -66,7 +66,7 @@ export function annotationsOf(d: Deployment, old: Annotations, revision: number)
 }
 
 /** Updates the newest ReplicaSet; returns the same object when it is up to date. */
-export function updatedNew(d: Deployment, rs: ReplicaSet, revision: number): ReplicaSet {
+export function updatedNew(d: Deployment, rs: ReplicaSet, revision: bigint): ReplicaSet {
   const old = rs.metadata?.annotations ?? {};
   const annotations = annotationsOf(d, old, revision);
   const minReadySeconds = d.spec?.minReadySeconds ?? 0;

@@ -1,14 +1,11 @@
-import { KINDS } from '../../api/kinds.ts';
 import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
-import type { Kind } from '../../api/Kind.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';
-import type { Informer } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
-import type { Step } from '../common/Controller.ts';
+import type { Step, Then } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { Graph, isMonitored, ownersOf, sameOwners } from './Graph.ts';
+import { Graph, ownersOf, sameOwners } from './Graph.ts';
 import type { Item } from './Item.ts';
 import {
   deletesDependents,
@@ -18,9 +15,9 @@ import {
   keyOfItem,
   ORPHAN,
   orphansDependents,
-  ownerOf,
   pathOfItem,
 } from './Item.ts';
+import { Monitors } from './Monitors.ts';
 
 /** Size of the cache of absent owners. */
 const ABSENT_MAX = 500;
@@ -43,7 +40,7 @@ interface Classified {
  */
 export class GarbageCollector extends Controller<{ readonly absent: PMap<string, true> }> {
   readonly #graph: Graph;
-  readonly #informers = new Map<Kind, Informer<KubeObject>>();
+  readonly #monitors: Monitors;
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
     super(actor, api, {
@@ -60,8 +57,12 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
         unfinalize: (s: Step<string>) => this.#unfinalize(s),
       },
     });
-    for (const kind of KINDS) if (isMonitored(kind)) this.#monitor(kind, informers);
-    this.#graph = new Graph(this.#informers);
+    this.#monitors = new Monitors(actor, api, informers, (resource, old, o) => {
+      if (old && o) this.#updated(resource, old, o);
+      else if (o) this.#added(resource, o);
+      else if (old) this.#deleted(resource, old);
+    });
+    this.#graph = new Graph(this.#monitors);
   }
 
   /** Rebuilds the derived dependency graph. */
@@ -74,38 +75,32 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     this.#graph.clear();
   }
 
-  #monitor(kind: Kind, informers: Informers): void {
-    const informer = informers.ofKind<KubeObject>(kind);
-    this.#informers.set(kind, informer);
-    informer.onEvent({
-      add: (o) => this.#added(kind, o),
-      update: (old, o) => this.#updated(kind, old, o),
-      delete: (o) => this.#deleted(kind, o),
-    });
+  override deactivate(): void {
+    super.deactivate();
+    this.#monitors.stop();
   }
 
   protected begin(): void {
     this.#graph.rebuild();
-    for (const [kind, informer] of this.#informers) {
-      for (const o of informer.list()) this.#consider(kind, undefined, o);
-    }
+    this.#monitors.each((resource, o) => this.#consider(resource, undefined, o));
+    this.#monitors.start();
   }
 
-  #added(kind: Kind, o: KubeObject): void {
+  #added(resource: string, o: KubeObject): void {
     if (!this.active) return;
-    this.#graph.link(kind, o);
-    this.#consider(kind, undefined, o);
+    this.#graph.link(resource, o);
+    this.#consider(resource, undefined, o);
   }
 
-  #updated(kind: Kind, old: KubeObject, o: KubeObject): void {
+  #updated(resource: string, old: KubeObject, o: KubeObject): void {
     if (!this.active) return;
     if (!sameOwners(old, o)) {
-      this.#graph.unlink(kind, old);
-      this.#graph.link(kind, o);
+      this.#graph.unlink(resource, old);
+      this.#graph.link(resource, o);
       this.#unblock(old, o);
       this.#seekOwners(o);
     }
-    if (o.metadata?.deletionTimestamp !== undefined) this.#transition(kind, old, o);
+    if (o.metadata?.deletionTimestamp !== undefined) this.#transition(resource, old, o);
   }
 
   /** Enqueues owners that this object no longer blocks. */
@@ -118,20 +113,20 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
   }
 
   #enqueueOwner(r: OwnerReference, namespace: string): void {
-    const item = ownerOf(r, namespace);
+    const item = this.#monitors.ownerOf(r, namespace);
     if (item && this.#graph.object(item)) this.enqueue(keyOfItem(item));
   }
 
-  #deleted(kind: Kind, o: KubeObject): void {
+  #deleted(resource: string, o: KubeObject): void {
     if (!this.active) return;
-    this.#graph.unlink(kind, o);
+    this.#graph.unlink(resource, o);
     const uid = o.metadata?.uid ?? '';
     if (this.#graph.hasDependents(uid)) {
       this.#remember(uid);
       for (const key of this.#graph.dependents(uid)) this.enqueue(key);
     }
     for (const r of ownersOf(o)) {
-      const item = ownerOf(r, o.metadata?.namespace ?? '');
+      const item = this.#monitors.ownerOf(r, o.metadata?.namespace ?? '');
       const owner = item && this.#graph.object(item);
       if (owner && deletesDependents(owner)) this.enqueue(keyOfItem(item));
     }
@@ -143,21 +138,21 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     if (absent.size > ABSENT_MAX) absent.delete(absent.firstKey()!);
   }
 
-  #consider(kind: Kind, old: KubeObject | undefined, o: KubeObject): void {
+  #consider(resource: string, old: KubeObject | undefined, o: KubeObject): void {
     this.#seekOwners(o);
-    this.#transition(kind, old, o);
+    this.#transition(resource, old, o);
   }
 
   /** An owner that no informer shows is looked up. */
   #seekOwners(o: KubeObject): void {
     for (const r of ownersOf(o)) {
-      const item = ownerOf(r, o.metadata?.namespace ?? '');
+      const item = this.#monitors.ownerOf(r, o.metadata?.namespace ?? '');
       if (item && !this.#graph.object(item)) this.enqueue(`owner ${keyOfItem(item)}`);
     }
   }
 
-  #transition(kind: Kind, old: KubeObject | undefined, o: KubeObject): void {
-    const key = keyOfItem(itemOfObject(kind, o));
+  #transition(resource: string, old: KubeObject | undefined, o: KubeObject): void {
+    const key = keyOfItem(itemOfObject(resource, o));
     if (orphansDependents(o) && !(old && orphansDependents(old))) this.enqueue(`orphan ${key}`);
     else if (deletesDependents(o) && !(old && deletesDependents(old))) {
       for (const d of this.#graph.dependents(o.metadata?.uid ?? '')) this.enqueue(d);
@@ -224,7 +219,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
       this.#act(key, c);
       return;
     }
-    const owner = ownerOf(r, c.item.namespace);
+    const owner = this.#monitors.ownerOf(r, c.item.namespace);
     if (this.state.absent.has(r.uid ?? '')) {
       this.#classify(key, { ...c, left, dangling: [...c.dangling, r] });
     } else if (owner) this.#get(key, owner, 'owner', c);
@@ -244,11 +239,10 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
   #act(key: string, c: Classified): void {
     const gone = [...c.dangling, ...c.waiting].map((r) => r.uid ?? '');
     if (c.solid.length > 0) {
-      if (gone.length > 0) {
-        this.strategicPatch(key, pathOfItem(c.item), withoutOwners(c.item, gone));
-      }
+      if (gone.length > 0) this.#removeOwners(key, c.item, gone);
       return;
     }
+    if (c.waiting.length > 0 && this.#breaksCycle(key, c)) return;
     const dependents = this.#graph.hasDependents(c.item.uid);
     const policy = c.waiting.length > 0 && dependents ? 'Foreground' : policyOf(c.latest);
     const preconditions = {
@@ -256,6 +250,34 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
       resourceVersion: c.latest.metadata?.resourceVersion,
     };
     this.remove(key, pathOfItem(c.item), { preconditions, propagationPolicy: policy });
+  }
+
+  /** An item whose owner and dependent both wait may be in a cycle: it stops blocking its owners. */
+  #breaksCycle(key: string, { item, latest }: Classified): boolean {
+    const waits = this.#graph
+      .dependents(item.uid)
+      .some((d) => deletesDependents(this.#graph.object(itemOf(d)) ?? {}));
+    if (!waits || !ownersOf(latest).some((r) => r.blockOwnerDeletion)) return false;
+    const ownerReferences = ownersOf(latest).map((r) => ({ ...r, blockOwnerDeletion: false }));
+    const metadata = { resourceVersion: latest.metadata?.resourceVersion, ownerReferences };
+    this.patch(
+      key,
+      pathOfItem(item),
+      { metadata },
+      { then: 'latest', data: item, tolerate: [404] },
+    );
+    return true;
+  }
+
+  /** Custom resources take no strategic merge patch. */
+  #removeOwners(key: string, item: Item, uids: readonly string[], then?: Then): void {
+    const path = pathOfItem(item);
+    if (this.#monitors.hasInformer(item.resource)) {
+      return this.strategicPatch(key, path, withoutOwners(item, uids), then);
+    }
+    const { resourceVersion, ownerReferences: owners } = this.#graph.object(item)?.metadata ?? {};
+    const ownerReferences = owners?.filter((r) => !uids.includes(r.uid ?? ''));
+    this.patch(key, path, { metadata: owners ? { resourceVersion, ownerReferences } : {} }, then);
   }
 
   #orphan(key: string, item: Item): void {
@@ -266,12 +288,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
       return;
     }
     for (const d of dependents) {
-      const dependent = itemOf(d);
-      const body = withoutOwners(dependent, [item.uid]);
-      this.strategicPatch(key, pathOfItem(dependent), body, {
-        then: 'orphaned',
-        tolerate: [404],
-      });
+      this.#removeOwners(key, itemOf(d), [item.uid], { then: 'orphaned', tolerate: [404] });
     }
   }
 

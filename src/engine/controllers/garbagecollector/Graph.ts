@@ -1,9 +1,7 @@
-import type { Kind } from '../../api/Kind.ts';
-import { apiVersionOf } from '../../api/Kind.ts';
 import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
-import type { Informer } from '../../client/Informer.ts';
 import type { Item } from './Item.ts';
 import { itemOf, itemOfObject, keyOfItem } from './Item.ts';
+import type { Monitors } from './Monitors.ts';
 
 const NONE: readonly OwnerReference[] = [];
 
@@ -28,19 +26,17 @@ export function sameOwners(a: KubeObject, b: KubeObject): boolean {
  * Models: pkg/controller/garbagecollector/graph.go uidToNode
  */
 export class Graph {
-  readonly #informers: ReadonlyMap<Kind, Informer<KubeObject>>;
+  readonly #monitors: Monitors;
   /** Uid of an owner → queue keys of its dependents. */
   readonly #dependents = new Map<string, Set<string>>();
 
-  constructor(informers: ReadonlyMap<Kind, Informer<KubeObject>>) {
-    this.#informers = informers;
+  constructor(monitors: Monitors) {
+    this.#monitors = monitors;
   }
 
   rebuild(): void {
     this.#dependents.clear();
-    for (const [kind, informer] of this.#informers) {
-      for (const o of informer.list()) this.link(kind, o);
-    }
+    this.#monitors.each((resource, o) => this.link(resource, o));
   }
 
   clear(): void {
@@ -48,20 +44,20 @@ export class Graph {
   }
 
   /** Notes an object as a dependent of its owners. */
-  link(kind: Kind, o: KubeObject): void {
+  link(resource: string, o: KubeObject): void {
     for (const r of ownersOf(o)) {
       const uid = r.uid ?? '';
       let keys = this.#dependents.get(uid);
       if (!keys) this.#dependents.set(uid, (keys = new Set()));
-      keys.add(keyOfItem(itemOfObject(kind, o)));
+      keys.add(keyOfItem(itemOfObject(resource, o)));
     }
   }
 
-  unlink(kind: Kind, o: KubeObject): void {
+  unlink(resource: string, o: KubeObject): void {
     for (const r of ownersOf(o)) {
       const uid = r.uid ?? '';
       const keys = this.#dependents.get(uid);
-      keys?.delete(keyOfItem(itemOfObject(kind, o)));
+      keys?.delete(keyOfItem(itemOfObject(resource, o)));
       if (keys?.size === 0) this.#dependents.delete(uid);
     }
   }
@@ -78,7 +74,7 @@ export class Graph {
   /** Returns an item's cached object; undefined when it is gone or has another uid. */
   object(i: Item): KubeObject | undefined {
     const key = i.namespace === '' ? i.name : `${i.namespace}/${i.name}`;
-    const o = this.#informers.get(i.kind)?.get(key);
+    const o = this.#monitors.get(i.resource, key);
     return o?.metadata?.uid === i.uid ? o : undefined;
   }
 
@@ -89,9 +85,4 @@ export class Graph {
       return o && ownersOf(o).some((r) => r.uid === uid && r.blockOwnerDeletion === true);
     });
   }
-}
-
-/** Kinds that the collector watches: all that can be deleted, but no Events. */
-export function isMonitored(k: Kind): boolean {
-  return !(k.kind === 'Event' || apiVersionOf(k).startsWith('events.k8s.io/'));
 }

@@ -1,7 +1,4 @@
-import type { Kind } from '../../api/Kind.ts';
-import { apiVersionOf } from '../../api/Kind.ts';
-import { kindOfObject, KINDS } from '../../api/kinds.ts';
-import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
+import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 
 /** Finalizers that select how dependents are handled. */
 export const FOREGROUND = 'foregroundDeletion';
@@ -9,44 +6,37 @@ export const ORPHAN = 'orphan';
 
 /** One object of the graph. */
 export interface Item {
-  readonly kind: Kind;
+  /** With its group and version: `apps/v1/deployments`, `v1/pods`. */
+  readonly resource: string;
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
 }
 
-const kinds = new Map(KINDS.map((k) => [`${apiVersionOf(k)}/${k.resource}`, k]));
-
-/** A queue key: version/resource, namespace, name and uid. */
+/** Returns the queue key of an item. */
 export function keyOfItem(i: Item): string {
-  return `${apiVersionOf(i.kind)}/${i.kind.resource} ${i.namespace} ${i.name} ${i.uid}`;
+  return `${i.resource} ${i.namespace} ${i.name} ${i.uid}`;
 }
 
-/** Parses a queue key. */
+/** Returns the item of a queue key. */
 export function itemOf(key: string): Item {
-  const [resource, namespace, name, uid] = key.split(' ');
-  return { kind: kinds.get(resource!)!, namespace: namespace!, name: name!, uid: uid! };
+  const [resource = '', namespace = '', ...name] = key.split(' ');
+  const uid = name.pop()!;
+  return { resource, namespace, name: name.join(' '), uid };
 }
 
 /** Returns the item of an object. */
-export function itemOfObject(kind: Kind, o: KubeObject): Item {
+export function itemOfObject(resource: string, o: KubeObject): Item {
   const { namespace = '', name = '', uid = '' } = o.metadata ?? {};
-  return { kind, namespace, name, uid };
+  return { resource, namespace, name, uid };
 }
 
-/** The item that a reference names; undefined when its kind is not served. */
-export function ownerOf(r: OwnerReference, namespace: string): Item | undefined {
-  const kind = kindOfObject(r.apiVersion ?? '', r.kind ?? '');
-  if (!kind) return undefined;
-  const within = kind.namespaced ? namespace : '';
-  return { kind, namespace: within, name: r.name ?? '', uid: r.uid ?? '' };
-}
-
-/** Path of an item. */
-export function pathOfItem(i: Item): string {
-  const base = `/${i.kind.group === '' ? 'api' : 'apis'}/${apiVersionOf(i.kind)}`;
-  const scope = i.namespace === '' ? '' : `/namespaces/${i.namespace}`;
-  return `${base}${scope}/${i.kind.resource}/${i.name}`;
+/** Returns the path of an item in the API. */
+export function pathOfItem({ resource, namespace, name }: Item): string {
+  const root = resource.startsWith('v1/') ? 'api' : 'apis';
+  const slash = resource.lastIndexOf('/');
+  const scope = namespace === '' ? '' : `/namespaces/${namespace}`;
+  return `/${root}/${resource.slice(0, slash)}${scope}${resource.slice(slash)}/${name}`;
 }
 
 /** Whether a deletion waits for the object's dependents. */

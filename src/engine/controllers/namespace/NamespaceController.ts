@@ -14,6 +14,8 @@ import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
 import type { Remaining } from './conditions.ts';
 import { namespaceConditions } from './conditions.ts';
+import type { ResourceNames } from '../common/customResources.ts';
+import { customResources } from '../common/customResources.ts';
 
 /** Delay between a change of a terminating namespace and its sync. */
 const GRACE_US = 5 * SECOND;
@@ -35,7 +37,8 @@ const CONTENT: readonly Kind[] = [
 /** One pass over all content, carried from request to request. */
 interface Look {
   readonly ns: Namespace;
-  /** Index in `CONTENT`. */
+  readonly custom: readonly ResourceNames[];
+  /** Index in `CONTENT` followed by `custom`. */
   readonly at: number;
   /** The Pods' grace period in seconds. */
   readonly grace: number;
@@ -53,6 +56,7 @@ const NOTHING: Remaining = { resources: {}, finalizers: {}, errors: [] };
  */
 export class NamespaceController extends Controller {
   readonly #namespaces: Informer<Namespace>;
+  readonly #informers: Informers;
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
     super(actor, api, {
@@ -71,6 +75,7 @@ export class NamespaceController extends Controller {
         told: (s: Step<Look>) => this.#told(s.key, s.data),
       },
     });
+    this.#informers = informers;
     this.#namespaces = informers.of('v1', 'namespaces');
     this.#namespaces.onEvent({
       add: (ns) => this.#consider(ns),
@@ -98,7 +103,9 @@ export class NamespaceController extends Controller {
     const ns = response.body as Namespace;
     if (ns.metadata?.deletionTimestamp === undefined) return;
     if ((ns.spec?.finalizers?.length ?? 0) === 0) return;
-    const look: Look = { ns, at: 0, grace: 0, estimate: 0, remaining: NOTHING };
+    const definitions = this.#informers.of('apiextensions.k8s.io/v1', 'customresourcedefinitions');
+    const custom = customResources(definitions.list()).filter((r) => r.namespaced);
+    const look: Look = { ns, custom, at: 0, grace: 0, estimate: 0, remaining: NOTHING };
     const request = { method: 'GET', path: collection(key, CONTENT[0]!) };
     this.ask(key, request, { then: 'pods', data: look });
   }
@@ -116,7 +123,7 @@ export class NamespaceController extends Controller {
   }
 
   #deleteKind(key: string, look: Look): void {
-    const path = collection(key, CONTENT[look.at]!);
+    const path = collection(key, resourceAt(look));
     const t = { then: 'deleted', failed: 'refused', data: look, tolerate: [404, 405] };
     this.remove(key, path, { propagationPolicy: 'Background' }, t);
   }
@@ -128,13 +135,13 @@ export class NamespaceController extends Controller {
   }
 
   #listRest(key: string, look: Look): void {
-    const request = { method: 'GET', path: collection(key, CONTENT[look.at]!) };
+    const request = { method: 'GET', path: collection(key, resourceAt(look)) };
     this.ask(key, request, { then: 'left', data: look });
   }
 
   #left({ key, response, data }: Step<Look>): void {
     const { items } = response.body as { items: readonly KubeObject[] };
-    const kind = CONTENT[data.at]!;
+    const kind = resourceAt(data);
     if (items.length === 0) {
       this.#next(key, data);
       return;
@@ -162,7 +169,8 @@ export class NamespaceController extends Controller {
   }
 
   #next(key: string, look: Look): void {
-    if (look.at + 1 < CONTENT.length) this.#deleteKind(key, { ...look, at: look.at + 1 });
+    if (look.at + 1 < CONTENT.length + look.custom.length)
+      this.#deleteKind(key, { ...look, at: look.at + 1 });
     else this.#tell(key, look, look.remaining);
   }
 
@@ -194,12 +202,16 @@ export class NamespaceController extends Controller {
   }
 }
 
-function collection(namespace: string, k: Kind): string {
+function resourceAt({ at, custom }: Look): ResourceNames {
+  return CONTENT[at] ?? custom[at - CONTENT.length]!;
+}
+
+function collection(namespace: string, k: ResourceNames): string {
   const version = apiVersionOf(k);
   return `/${k.group === '' ? 'api' : 'apis'}/${version}/namespaces/${namespace}/${k.resource}`;
 }
 
-function unexpected(namespace: string, k: Kind): string {
+function unexpected(namespace: string, k: ResourceNames): string {
   const gvr = `${k.group}/${k.version}, Resource=${k.resource}`;
   return `unexpected items still remain in namespace: ${namespace} for gvr: ${gvr}`;
 }

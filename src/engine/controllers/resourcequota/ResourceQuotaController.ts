@@ -29,7 +29,7 @@ import type { Informers } from '../common/Informers.ts';
 const RESYNC_US = 5 * MINUTE;
 
 /** Kinds whose objects a quota may count; Events are excluded. */
-const COUNTED = KINDS.filter((k) => k.namespaced && k.kind !== 'Event');
+const COUNTED = KINDS.filter((k) => k.namespaced && !k.noInformer && k.kind !== 'Event');
 
 interface Own {
   /** A resync is queued. */

@@ -4,6 +4,7 @@ import type { Pod, PodTemplateSpec } from '../../api/core/pod/fields.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import { newControllerRef } from '../common/controllerRef.ts';
 import { computeHash } from '../common/hash.ts';
+import { withSortedKeys } from '../common/withSortedKeys.ts';
 
 const HASH = 'controller.kubernetes.io/hash';
 
@@ -45,7 +46,7 @@ export function newRevision(set: StatefulSet, revision: number): ControllerRevis
       ...(annotations ? { annotations } : {}),
       ownerReferences: [newControllerRef(set)],
     },
-    data,
+    data: withSortedKeys(data),
     revision,
   };
 }

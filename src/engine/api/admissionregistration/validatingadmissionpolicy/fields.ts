@@ -3,7 +3,8 @@ import { int64, list, obj, oneOf, str, struct, time } from '../../fields/Field.t
 import { kindStruct } from '../../meta/ObjectMeta.ts';
 import { MATCH_RESOURCES } from '../matchResources.ts';
 
-const PARAM_KIND = struct('v1.ParamKind', { apiVersion: str(), kind: str() });
+/** Models: admissionregistration/v1 ParamKind */
+export const PARAM_KIND = struct('v1.ParamKind', { apiVersion: str(), kind: str() });
 
 const VALIDATION = struct('v1.Validation', {
   expression: str({ required: true }),
@@ -17,12 +18,14 @@ const AUDIT = struct('v1.AuditAnnotation', {
   valueExpression: str({ required: true }),
 });
 
-const CONDITION = struct('v1.MatchCondition', {
+/** Models: admissionregistration/v1 MatchCondition */
+export const MATCH_CONDITION = struct('v1.MatchCondition', {
   name: str({ required: true }),
   expression: str({ required: true }),
 });
 
-const VARIABLE = struct('v1.Variable', {
+/** Models: admissionregistration/v1 Variable */
+export const VARIABLE = struct('v1.Variable', {
   name: str({ required: true }),
   expression: str({ required: true }),
 });
@@ -40,7 +43,7 @@ const SPEC = struct('v1.ValidatingAdmissionPolicySpec', {
     { atomic: true },
   ),
   matchConditions: list(
-    obj(() => CONDITION),
+    obj(() => MATCH_CONDITION),
     { mergeKey: 'name' },
   ),
   variables: list(

@@ -64,6 +64,12 @@ const AUTHORIZER: readonly (readonly [string, CelType])[] = [
   ['authorizer', readType('kubernetes.authorization.Authorizer')],
   ['authorizer.requestResource', readType('kubernetes.authorization.ResourceCheck')],
 ];
+
+/** The types that a mutating policy can construct: `Object.spec{replicas: 1}`. */
+const MESSAGES: readonly (readonly [string, CelType])[] = [
+  ['Object{}', DYN],
+  ['JSONPatch{}', DYN],
+];
 const MATCHING: Variables = new Map([...BASE, ...AUTHORIZER]);
 
 /** What the expressions of a policy may name, by their place. */
@@ -83,7 +89,7 @@ function scopeOf(s: PolicySpec): PolicyScope {
   const before: Variables[] = [];
   const params = s.paramKind ? [['params', DYN] as const] : [];
   const composed = (more: readonly (readonly [string, CelType])[]): Variables => {
-    const all = new Map([...BASE, ...params, ...more]);
+    const all = new Map([...BASE, ...params, ...more, ...('mutations' in s ? MESSAGES : [])]);
     const own = objectType('kubernetes.variables', new Map(fields));
     return s.variables?.length ? all.set('variables', own) : all;
   };

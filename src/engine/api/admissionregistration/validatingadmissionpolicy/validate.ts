@@ -32,9 +32,15 @@ function checkValidation(v: Validation, scope: PolicyScope, path: string, out: F
   }
 }
 
-function checkConditions(s: PolicySpec, scope: PolicyScope, out: FieldError[]): void {
+/** Checks the `matchConditions` of a policy or webhook at a path. */
+export function checkConditions(
+  s: Pick<PolicySpec, 'matchConditions'>,
+  path: string,
+  out: FieldError[],
+): void {
+  const scope = policyScope(s);
   s.matchConditions?.forEach(({ name = '', expression = '' }, i) => {
-    const at = `spec.matchConditions[${i}]`;
+    const at = `${path}.matchConditions[${i}]`;
     if (name === '') out.push(required(`${at}.name`));
     if (expression.trim() === '') out.push(required(`${at}.expression`));
     else put(out, expressionError(`${at}.expression`, expression, scope.conditions, 'bool'));
@@ -59,10 +65,8 @@ function checkModelled(s: PolicySpec, out: FieldError[]): void {
   if (s.paramKind) out.push(invalid('spec.paramKind', s.paramKind, 'not modelled: parameters'));
 }
 
-/** Models: pkg/apis/admissionregistration/validation ValidateValidatingAdmissionPolicy */
-export function validatePolicy(o: Policy): readonly FieldError[] {
-  const out: FieldError[] = [];
-  const s = o.spec ?? {};
+/** Checks the fields that validating and mutating policies share. */
+export function checkPolicyBase(s: PolicySpec, out: FieldError[]): void {
   const { failurePolicy: failure = '', matchConstraints: match } = s;
   const known = ['Fail', 'Ignore'];
   if (!known.includes(failure)) out.push(notSupported('spec.failurePolicy', failure, known));
@@ -72,8 +76,16 @@ export function validatePolicy(o: Policy): readonly FieldError[] {
   } else out.push(required('spec.matchConstraints'));
   const scope = policyScope(s);
   checkModelled(s, out);
-  checkConditions(s, scope, out);
+  checkConditions(s, 'spec', out);
   checkVariables(s, scope, out);
+}
+
+/** Models: pkg/apis/admissionregistration/validation ValidateValidatingAdmissionPolicy */
+export function validatePolicy(o: Policy): readonly FieldError[] {
+  const out: FieldError[] = [];
+  const s = o.spec ?? {};
+  const scope = policyScope(s);
+  checkPolicyBase(s, out);
   if (!s.validations?.length && !s.auditAnnotations?.length) {
     const text = 'validations or auditAnnotations must contain at least one item';
     out.push(required('spec.validations', text), required('spec.auditAnnotations', text));

@@ -10,7 +10,8 @@ import { mapField } from '../../meta/setDefaults.ts';
 import { raisedGeneration, withGeneration } from '../../meta/specStrategy.ts';
 import { checkMatch, defaultMatch, MATCH_RESOURCES } from '../matchResources.ts';
 
-const PARAM_REF = struct('v1.ParamRef', {
+/** Models: admissionregistration/v1 ParamRef */
+export const PARAM_REF = struct('v1.ParamRef', {
   name: str(),
   namespace: str(),
   selector: obj(() => LABEL_SELECTOR, { pointer: true }),

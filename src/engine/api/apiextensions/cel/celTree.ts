@@ -39,7 +39,12 @@ export type Cel =
       readonly test: boolean;
     } & At)
   | ({ readonly op: 'list'; readonly items: readonly Item[] } & At)
-  | ({ readonly op: 'map'; readonly entries: readonly Entry[] } & At)
+  | ({
+      readonly op: 'map';
+      readonly entries: readonly Entry[];
+      /** The type of `Object.spec{…}`: `Object`. It evaluates to a map of its fields. */
+      readonly message?: string;
+    } & At)
   | Call
   | Fold;
 

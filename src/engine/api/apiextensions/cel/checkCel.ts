@@ -109,7 +109,9 @@ class Checker {
       case 'list':
         return listOf(this.#joined(e.items, (i) => i.value));
       case 'map':
-        return this.#map(e.entries);
+        if (e.message === undefined) return this.#map(e.entries);
+        for (const { value } of e.entries) this.check(value);
+        return this.#nameType(`${e.message}{}`) ?? this.#undeclared(e.at, e.message);
       case 'fold':
         return this.#fold(e);
     }

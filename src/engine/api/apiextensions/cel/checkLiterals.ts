@@ -61,7 +61,7 @@ function mixed(items: readonly Item[], pick: (i: never) => Cel, typeOf: TypeOf) 
 
 function mixedIn(e: Cel, typeOf: TypeOf): readonly CelMistake[] {
   if (e.op === 'list') return mixed(e.items, (i: Item) => i.value, typeOf);
-  if (e.op !== 'map') return [];
+  if (e.op !== 'map' || e.message !== undefined) return [];
   const keys = mixed(e.entries, (x: Entry) => x.key, typeOf);
   return [...keys, ...mixed(e.entries, (x: Entry) => x.value, typeOf)];
 }

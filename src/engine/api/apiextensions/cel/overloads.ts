@@ -19,6 +19,7 @@ export interface Overload {
 const DECLARED = String.raw`
 !_ bool -> bool
 -_ double -> double | int -> int
+jsonpatch.escapeKey string -> string
 @in A, list(A) -> bool | A, map(A, B) -> bool
 @not_strictly_false bool -> bool
 .@sortByAssociatedKeys list(T), list(int) -> list(T) | list(T), list(uint) -> list(T) | list(T), list(double) -> list(T) | list(T), list(bool) -> list(T) | list(T), list(duration) -> list(T) | list(T), list(timestamp) -> list(T) | list(T), list(string) -> list(T) | list(T), list(bytes) -> list(T)

@@ -172,8 +172,21 @@ class Parser {
         const args = [e, this.#expression(optional ? EXPRESSION : INDEX)];
         this.#expect(']');
         e = { op: 'call', name: optional ? '_[?_]' : '_[_]', of: undefined, args, at };
-      } else return e;
+      } else if (this.#is('{') && qualified(e) !== undefined) e = this.#message(qualified(e)!);
+      else return e;
     }
+  }
+
+  #message(type: string): Cel {
+    const { at } = this.#next;
+    this.#i++;
+    const entries = this.#entries(() => {
+      const { type: token, text } = this.#next;
+      if (token !== 'name' && token !== 'escaped') throw this.#wrong('IDENTIFIER', () => false);
+      this.#i++;
+      return { op: 'value', value: token === 'name' ? text : text.slice(1, -1), at };
+    });
+    return { op: 'map', entries, message: type.split('.')[0]!, at };
   }
 
   #field(of: Cel, dot: number): Cel {
@@ -271,11 +284,11 @@ class Parser {
     return out;
   }
 
-  #entries(): readonly Entry[] {
+  #entries(readKey = (): Cel => this.#expression()): readonly Entry[] {
     const out: Entry[] = [];
     while (!this.#take('}')) {
       const optional = this.#take('?');
-      const key = this.#expression();
+      const key = readKey();
       this.#expect(':');
       out.push({ optional, key, value: this.#expression() });
       this.#separated('}');

@@ -47,6 +47,7 @@ export const FUNCTIONS: Readonly<Record<string, CelFunction>> = {
   '_>_': (x: CelValue, y: CelValue) => compare(x, y) > 0,
   '_>=_': (x: CelValue, y: CelValue) => compare(x, y) >= 0,
   '!_': (x: boolean) => !x,
+  'jsonpatch.escapeKey': (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'),
   compareTo: order,
   format: formatText,
   isGreaterThan: (x: CelOpaque, y: CelOpaque) => order(x, y) > 0n,

@@ -1,0 +1,42 @@
+import { hasCondition } from '../../api/certificates/certificatesigningrequest/conditions.ts';
+import type { CertificateSigningRequest } from '../../api/certificates/certificatesigningrequest/fields.ts';
+import { isTrusted } from '../authorize.ts';
+import { decide } from '../rbac/RbacAuthorizer.ts';
+import { forbiddenBy } from '../status.ts';
+import type { AdmissionPlugin } from './Admission.ts';
+import { Refusal } from './Admission.ts';
+
+/**
+ * Writes the requester into a new CertificateSigningRequest, and checks the right to approve or
+ * sign for its signer. Models: plugin/pkg/admission/certificates
+ */
+export const certificates: AdmissionPlugin = {
+  name: 'CertificateApproval',
+  kinds: ['CertificateSigningRequest'],
+  admit(a) {
+    if (a.operation !== 'CREATE' || a.kind.custom) return a.object;
+    const { uid: _, extra: __, ...spec } = (a.object as CertificateSigningRequest).spec ?? {};
+    return { ...a.object, spec: { ...spec, ...a.user } };
+  },
+  validate(a, env) {
+    if (a.subresource === '' || a.kind.custom || isTrusted(a.user)) return undefined;
+    const verb = a.subresource === 'approval' ? 'approve' : 'sign';
+    const signer = (a.old as CertificateSigningRequest).spec?.signerName ?? '';
+    const access = {
+      verb,
+      group: a.kind.group,
+      resource: 'signers',
+      subresource: '',
+      namespace: '',
+      path: '',
+    };
+    const names = [signer, signer.replace(/\/.*/, '/*')];
+    if (names.some((name) => decide(a.user, { ...access, name }, env).allowed)) return undefined;
+    const why = `user not permitted to ${verb} requests with signerName "${signer}"`;
+    return new Refusal(forbiddenBy(a.kind, a.name, why));
+  },
+  warnings: (a, env) =>
+    a.subresource === 'approval' && !env.host && hasCondition(a.object!, 'Approved')
+      ? ['not modelled: signing certificates in the browser; "kubarium serve" signs them']
+      : [],
+};

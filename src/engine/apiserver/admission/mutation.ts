@@ -1,0 +1,22 @@
+import type { Kind } from '../../api/Kind.ts';
+import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
+import { isMap } from '../apply/atom.ts';
+import { readAs } from '../body/readAs.ts';
+import { jsonPatch, JsonPatchError } from '../patch/jsonPatch.ts';
+
+/** Decodes and defaults the result of a policy or webhook. Returns the error as text. */
+export function decodeMutated(kind: Kind, data: unknown): KubeObject | string {
+  const { value, error } = readAs(kind, data);
+  return error ?? kind.defaults(value as KubeObject);
+}
+
+/** Applies the JSON patch of a policy or webhook. Returns the error as text. */
+export function patchObject(kind: Kind, object: KubeObject, patch: unknown): KubeObject | string {
+  if (!Array.isArray(patch) || !patch.every(isMap)) return 'the patch is not a list of operations';
+  try {
+    return decodeMutated(kind, jsonPatch(object, patch));
+  } catch (error) {
+    if (error instanceof JsonPatchError) return error.message;
+    throw error;
+  }
+}
