@@ -82,6 +82,7 @@ function withTypeMeta(m: ApiModel): ApiModel {
  */
 export function modelOf(go: string, fields: readonly string[]): ApiModel | undefined {
   const found = models().get(go.replace('.', '/')) ?? [];
-  const model = found.find((m) => fields.every((f) => m.fields.has(f))) ?? found[0];
+  const fitting = found.filter((m) => fields.every((f) => m.fields.has(f)));
+  const model = fitting.find((m) => m.fields.size === fields.length) ?? fitting[0] ?? found[0];
   return model && withTypeMeta(model);
 }

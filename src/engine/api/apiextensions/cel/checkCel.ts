@@ -174,6 +174,11 @@ class Checker {
   }
 
   #call(e: Call): CelType {
+    // Only mutating policies have this library.
+    if (e.name === 'jsonpatch.escapeKey' && !this.#nameType('JSONPatch{}')) {
+      this.#undeclared(e.at - e.name.length, 'jsonpatch');
+      return this.#undeclared(e.at, 'escapeKey');
+    }
     if (e.name === '_?._') {
       const [of, field] = e.args as readonly [Cel, Extract<Cel, { op: 'value' }>];
       return this.#now(this.#field(this.check(of), field.value as string, e.at, true));
