@@ -248,7 +248,7 @@ export class Dispatcher {
     } else this.#in.reply(call, { code: 200, body: list });
   }
 
-  /** The older way to bind: a Binding posted to its namespace. */
+  /** Handles the older way to bind: a Binding posted to its namespace. */
   #binding(call: ApiCall, info: RequestInfo): ApiResponse | undefined {
     const { request } = call;
     if (request.method !== 'POST' || info.namespace === '') return methodNotAllowed();

@@ -98,7 +98,7 @@ export class ControllerManager extends Actor implements Part {
   }
 }
 
-/** The controllers, in the order of their names upstream. */
+/** Returns the controllers, in the order of their names upstream. */
 function controllersOf(
   actor: Actor,
   api: ApiClient,

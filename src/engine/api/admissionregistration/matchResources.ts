@@ -15,7 +15,10 @@ const RULE = struct('v1.NamedRuleWithOperations', {
   scope: str({ pointer: true, go: 'v1.ScopeType' }),
 });
 
-/** Which requests a policy is about. Models: admissionregistration/v1 MatchResources */
+/**
+ * Selects the requests that a policy applies to.
+ * Models: admissionregistration/v1 MatchResources
+ */
 export const MATCH_RESOURCES = struct('v1.MatchResources', {
   namespaceSelector: obj(() => LABEL_SELECTOR, { pointer: true }),
   objectSelector: obj(() => LABEL_SELECTOR, { pointer: true }),

@@ -38,7 +38,7 @@ export interface TablePrinter<T extends KubeObject = KubeObject> {
   readonly conditions?: (o: T) => readonly TableRowCondition[];
 }
 
-/** A column; `priority` 1 is shown with `-o wide` only. */
+/** Returns a column; `priority` 1 is shown with `-o wide` only. */
 export function column(
   name: string,
   type: TableColumn['type'],
@@ -65,7 +65,7 @@ export const NAME_COLUMN: TableColumn = {
 /** The column Age of most tables; its cell is `age`. */
 export const AGE_COLUMN: TableColumn = column('Age', 'string', CREATED_TEXT);
 
-/** The cell of the column Age. */
+/** Returns the cell of the column Age. */
 export function age(o: KubeObject, now: SimTime): string {
   return ageOf(o.metadata?.creationTimestamp, now);
 }

@@ -22,7 +22,10 @@ export function newestRevision(all: readonly ControllerRevision[]): number {
   return all.reduce((max, r) => Math.max(max, r.revision ?? 0), 0);
 }
 
-/** The revision of the present template. Models: pkg/controller/daemon/update.go snapshot */
+/**
+ * Returns the revision of the present template.
+ * Models: pkg/controller/daemon/update.go snapshot
+ */
 export function snapshot(ds: DaemonSet, revision: number): ControllerRevision {
   const template = ds.spec?.template ?? {};
   const hash = computeHash(template, ds.status?.collisionCount);

@@ -17,7 +17,7 @@ export function sizeOf(o: ReplicaSet | Deployment): number {
   return o.spec?.replicas ?? 0;
 }
 
-/** Sum of `spec.replicas`. */
+/** Returns the sum of `spec.replicas`. */
 export function totalSize(sets: Sets): number {
   return sets.reduce((n, rs) => n + sizeOf(rs), 0);
 }
@@ -36,12 +36,12 @@ export function byCreation(a: ReplicaSet, b: ReplicaSet): number {
   return created(a) < created(b) ? -1 : 1;
 }
 
-/** Largest first; of equals the older. */
+/** Orders by size, largest first, then by age, oldest first. */
 export function bySizeOlder(a: ReplicaSet, b: ReplicaSet): number {
   return sizeOf(b) - sizeOf(a) || byCreation(a, b);
 }
 
-/** Largest first; of equals the newer. */
+/** Orders by size, largest first, then by age, newest first. */
 export function bySizeNewer(a: ReplicaSet, b: ReplicaSet): number {
   return sizeOf(b) - sizeOf(a) || byCreation(b, a);
 }
@@ -62,7 +62,7 @@ export function findNew(d: Deployment, sets: Sets): ReplicaSet | undefined {
   return [...sets].sort(byCreation).find((rs) => equalTemplates(rs.spec?.template ?? {}, template));
 }
 
-/** The revision that a ReplicaSet carries. */
+/** Returns the revision that a ReplicaSet carries. */
 export function revisionOf(rs: ReplicaSet): bigint {
   const text = rs.metadata?.annotations?.[REVISION];
   return text !== undefined && /^-?\d+$/.test(text) ? BigInt(text) : 0n;
@@ -77,7 +77,7 @@ export function isRolling(d: Deployment): boolean {
   return d.spec?.strategy?.type === 'RollingUpdate';
 }
 
-/** How many Pods may be missing or too many during a rollout. */
+/** Returns how many Pods may be missing or too many during a rollout. */
 function fenceposts(d: Deployment): { readonly surge: number; readonly unavailable: number } {
   const { maxSurge, maxUnavailable } = d.spec?.strategy?.rollingUpdate ?? {};
   const surge = scaledValue(maxSurge, sizeOf(d), true);
@@ -95,7 +95,10 @@ export function maxUnavailable(d: Deployment): number {
   return Math.min(fenceposts(d).unavailable, sizeOf(d));
 }
 
-/** Replicas that the new ReplicaSet may have now. Models: deployment_util.go NewRSNewReplicas */
+/**
+ * Returns the replicas that the new ReplicaSet may have now.
+ * Models: deployment_util.go NewRSNewReplicas
+ */
 export function newSize(d: Deployment, all: Sets, own: number): number {
   if (!isRolling(d)) return sizeOf(d);
   const max = sizeOf(d) + maxSurge(d);
@@ -109,7 +112,7 @@ export function sizeAnnotations(d: Deployment): Readonly<Record<string, string>>
   return { [DESIRED]: String(sizeOf(d)), [MAX]: String(sizeOf(d) + maxSurge(d)) };
 }
 
-/** A non-negative number in an annotation. */
+/** Returns a non-negative number in an annotation. */
 export function numberAnnotation(rs: ReplicaSet, key: string): number | undefined {
   const text = rs.metadata?.annotations?.[key];
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : undefined;

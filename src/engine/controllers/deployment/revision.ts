@@ -79,14 +79,14 @@ export function updatedNew(d: Deployment, rs: ReplicaSet, revision: bigint): Rep
   } as ReplicaSet;
 }
 
-/** The Deployment with the revision of its newest ReplicaSet. */
+/** Returns the Deployment with the revision of its newest ReplicaSet. */
 export function withRevision(d: Deployment, revision: string): Deployment {
   if (d.metadata?.annotations?.[REVISION] === revision) return d;
   const annotations = { ...d.metadata?.annotations, [REVISION]: revision };
   return { ...d, metadata: { ...d.metadata, annotations } };
 }
 
-/** Name of a Deployment's ReplicaSet. */
+/** Returns the name of a Deployment's ReplicaSet. */
 function replicaSetName(d: Deployment, hash: string): string {
   return `${(d.metadata?.name ?? '').slice(0, NAME_CHARS - 1 - hash.length)}-${hash}`;
 }

@@ -143,7 +143,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     this.#transition(resource, old, o);
   }
 
-  /** An owner that no informer shows is looked up. */
+  /** Enqueues a lookup of each owner that is in no informer's cache. */
   #seekOwners(o: KubeObject): void {
     for (const r of ownersOf(o)) {
       const item = this.#monitors.ownerOf(r, o.metadata?.namespace ?? '');

@@ -5,7 +5,7 @@ import type { Monitors } from './Monitors.ts';
 
 const NONE: readonly OwnerReference[] = [];
 
-/** Owners of an object. */
+/** Returns the owners of an object. */
 export function ownersOf(o: KubeObject): readonly OwnerReference[] {
   return o.metadata?.ownerReferences ?? NONE;
 }
@@ -62,7 +62,7 @@ export class Graph {
     }
   }
 
-  /** Dependents of an owner, in the order of their keys. */
+  /** Returns the dependents of an owner, in the order of their keys. */
   dependents(uid: string): readonly string[] {
     return [...(this.#dependents.get(uid) ?? [])].sort();
   }

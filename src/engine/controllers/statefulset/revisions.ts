@@ -33,7 +33,7 @@ export function isOf(set: StatefulSet, r: ControllerRevision): boolean {
   return semanticEqual(r.data, dataOf(set));
 }
 
-/** The revision of the present template. Models: stateful_set_utils.go newRevision */
+/** Returns the revision of the present template. Models: stateful_set_utils.go newRevision */
 export function newRevision(set: StatefulSet, revision: number): ControllerRevision {
   const data = dataOf(set);
   const hash = computeHash(data, set.status?.collisionCount ?? 0);
@@ -51,13 +51,13 @@ export function newRevision(set: StatefulSet, revision: number): ControllerRevis
   };
 }
 
-/** The template that a revision keeps. */
+/** Returns the template that a revision keeps. */
 export function templateOf(r: ControllerRevision): PodTemplateSpec {
   const { $patch: _, ...template } = (r.data as Data).spec?.template ?? {};
   return template;
 }
 
-/** Revision of a Pod. */
+/** Returns the revision of a Pod. */
 export function revisionOf(pod: Pod): string | undefined {
   return pod.metadata?.labels?.[REVISION];
 }

@@ -14,7 +14,7 @@ import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid } from '../../meta/FieldError.ts';
 import type { PolicySpec } from './fields.ts';
 
-/** A type with fields: `group string, version string`. */
+/** Returns a type with fields: `group string, version string`. */
 function object(name: string, fields: string, more: Readonly<Record<string, CelType>> = {}) {
   const own = fields.split(', ').map((f): readonly [string, CelType] => {
     const [field = '', type = ''] = f.split(' ');
@@ -72,18 +72,18 @@ const MESSAGES: readonly (readonly [string, CelType])[] = [
 ];
 const MATCHING: Variables = new Map([...BASE, ...AUTHORIZER]);
 
-/** What the expressions of a policy may name, by their place. */
+/** The variables available to a policy's expressions, by field. */
 export interface PolicyScope {
   readonly conditions: Variables;
   readonly validations: Variables;
   readonly messages: Variables;
-  /** Of `spec.variables`, in their order: what each may name. */
+  /** The variables available to each entry of `spec.variables`, in order. */
   readonly before: readonly Variables[];
 }
 
 const known = new WeakMap<PolicySpec, PolicyScope>();
 
-/** Each variable sees those before it. */
+/** Builds the scopes; each variable can reference those before it. */
 function scopeOf(s: PolicySpec): PolicyScope {
   const fields = new Map<string, CelType>();
   const before: Variables[] = [];
@@ -107,7 +107,7 @@ function scopeOf(s: PolicySpec): PolicyScope {
   };
 }
 
-/** The scope of a policy's expressions. */
+/** Returns the scope of a policy's expressions. */
 export function policyScope(s: PolicySpec): PolicyScope {
   let scope = known.get(s);
   if (!scope) known.set(s, (scope = scopeOf(s)));
@@ -115,7 +115,7 @@ export function policyScope(s: PolicySpec): PolicyScope {
 }
 
 /**
- * The mistake of an expression at a path; `type` is what it must come to, if anything.
+ * Returns the error of an expression at a path. `type` is its required result type, if any.
  * Models: pkg/apis/admissionregistration/validation convertCELErrorToValidationError
  */
 export function expressionError(
@@ -135,7 +135,7 @@ export function expressionError(
   return { type: 'InternalError', field: path, message: `Internal error: ${c.mistake}` };
 }
 
-/** An expression of a stored policy, which was checked when it was written. */
+/** Returns an expression of a stored policy, which was checked when it was written. */
 export function compiledExpression(source: string, names: Variables): Compiled {
   const c = compileCel(source, names);
   if ('mistake' in c) throw new Error(`a stored expression is wrong: ${c.mistake}`);

@@ -11,7 +11,7 @@ function put(out: FieldError[], e: FieldError | undefined): void {
   if (e) out.push(e);
 }
 
-/** Names that expressions can speak of. Models: isCELIdentifier */
+/** Valid identifiers in expressions. Models: isCELIdentifier */
 const IDENTIFIER =
   /^(?!(?:true|false|null|in|as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$)[_a-zA-Z][_a-zA-Z0-9]*$/;
 
@@ -60,7 +60,7 @@ function checkVariables(s: PolicySpec, scope: PolicyScope, out: FieldError[]): v
   });
 }
 
-/** What a policy may ask for and is not there is refused by its name. */
+/** Rejects policy features that are not modelled, by name. */
 function checkModelled(s: PolicySpec, out: FieldError[]): void {
   if (s.paramKind) out.push(invalid('spec.paramKind', s.paramKind, 'not modelled: parameters'));
 }

@@ -1,17 +1,17 @@
 import type { CelValue } from './CelValue.ts';
 
 interface At {
-  /** Offset that mistakes are told at: of an operator, of a call's parenthesis. */
+  /** Offset for error messages: of an operator, or of a call's parenthesis. */
   readonly at: number;
 }
 
-/** A loop over the elements of a list or the keys of a map: what macros become. */
+/** A loop over a list's elements or a map's keys; macros expand to it. */
 export interface Fold extends At {
   readonly op: 'fold';
   readonly range: Cel;
   /** One name: the element or key. Two: index and element, or key and value. */
   readonly names: readonly string[];
-  /** The name under which the steps find what the loop has come to. */
+  /** Name of the accumulator variable. */
   readonly accu: string;
   readonly init: Cel;
   readonly condition: Cel;
@@ -23,7 +23,7 @@ export interface Call extends At {
   readonly op: 'call';
   /** Operators are functions too: `_+_`, `_[_]`, `_?_:_`. */
   readonly name: string;
-  /** What a method is called on. */
+  /** The receiver of a method call. */
   readonly of: Cel | undefined;
   readonly args: readonly Cel[];
 }

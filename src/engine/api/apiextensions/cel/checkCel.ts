@@ -56,7 +56,7 @@ class Checker {
     this.#scope = { names: variables, up: undefined };
   }
 
-  /** The type of a checked part, free of parameters. */
+  /** Returns the type of a checked part, free of parameters. */
   typeOf(e: Cel): CelType {
     return substitute(this.#unifier.bound, this.check(e), true);
   }
@@ -226,7 +226,7 @@ class Checker {
     );
   }
 
-  /** Types of the names that a loop gives to what it goes over. */
+  /** Returns the types of a loop's iteration variables. */
   #loopTypes(e: Fold): readonly CelType[] {
     const range = this.#now(this.check(e.range));
     const two = e.names.length === 2;
@@ -262,7 +262,7 @@ class Checker {
   }
 }
 
-/** The types of an expression and its parts, and its mistakes. */
+/** The types of an expression and its parts, and its errors. */
 export interface Checked {
   readonly mistakes: readonly CelMistake[];
   typeOf(part: Cel): CelType;

@@ -13,7 +13,7 @@ function valueOf(e: Cel | undefined): CelValue | undefined {
   return e?.op === 'value' ? e.value : undefined;
 }
 
-/** What a function says of its arguments; undefined when it takes them. */
+/** Returns the message of the CelError that `work` throws, or undefined. */
 function failure(work: () => unknown): string | undefined {
   try {
     work();
@@ -44,7 +44,7 @@ function formatProblem(e: Call, typeOf: TypeOf): CelMistake | undefined {
   return { at, message: wrong.message };
 }
 
-/** Elements of different types, which only arguments of `format` may have. */
+/** Finds elements of different types, which only arguments of `format` may have. */
 function mixed(items: readonly Item[], pick: (i: never) => Cel, typeOf: TypeOf) {
   let first: CelType | undefined;
   for (const i of items) {
@@ -66,7 +66,7 @@ function mixedIn(e: Cel, typeOf: TypeOf): readonly CelMistake[] {
   return [...keys, ...mixed(e.entries, (x: Entry) => x.value, typeOf)];
 }
 
-/** The mistake of one call whose arguments are written out. */
+/** Returns the error of a call with literal arguments. */
 function literalMistake(e: Call, typeOf: TypeOf): CelMistake | undefined {
   if (e.name === 'format') return formatProblem(e, typeOf);
   if (e.name === 'matches') {
@@ -82,7 +82,7 @@ function literalMistake(e: Call, typeOf: TypeOf): CelMistake | undefined {
   return wrong ? { at: arg!.at, message: `invalid ${e.name} argument` } : undefined;
 }
 
-/** Mistakes of what is written out. Models: cel-go cel/validator.go */
+/** Validates literals. Models: cel-go cel/validator.go */
 export function checkLiterals(tree: Cel, typeOf: TypeOf): readonly CelMistake[] {
   const out: CelMistake[] = [];
   const formatted = new Set<Cel>();
@@ -98,7 +98,7 @@ export function checkLiterals(tree: Cel, typeOf: TypeOf): readonly CelMistake[] 
 const CONVERSIONS = new Set(['bool', 'bytes', 'double', 'int', 'string', 'uint']);
 
 /**
- * Why an expression cannot be made a program: what is worked out beforehand fails.
+ * Returns the error from constant folding, which prevents building the program.
  * Models: cel-go interpreter/decorators.go decOptimize
  */
 export function programMistake(tree: Cel): string | undefined {

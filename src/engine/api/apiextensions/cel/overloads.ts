@@ -207,7 +207,7 @@ function readDeclarations(): ReadonlyMap<string, readonly Overload[]> {
 
 let declared: ReadonlyMap<string, readonly Overload[]> | undefined;
 
-/** The ways to call a function; undefined when there is none of that name. */
+/** Returns the ways to call a function; undefined when there is none of that name. */
 export function overloadsOf(name: string): readonly Overload[] | undefined {
   declared ??= readDeclarations();
   return declared.get(name);

@@ -16,7 +16,7 @@ const LEVELS: readonly (readonly string[])[] = [
   ['*', '/', '%'],
 ];
 
-/** What an expression may begin with, as the grammar's errors list it. */
+/** Tokens that can begin an expression, as the grammar's errors list them. */
 const BEGINNINGS =
   "'.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 const EXPRESSION = `{'[', '{', '(', ${BEGINNINGS}`;
@@ -28,7 +28,7 @@ const RESERVED = new Set(
   ),
 );
 
-/** Words that are signs or values and not names. */
+/** Keywords, which are not identifiers. */
 const WORDS = new Map<string, boolean | null>([
   ['true', true],
   ['false', false],
@@ -90,7 +90,7 @@ class Parser {
     throw this.#wrong(expected, (t) => t.text === text);
   }
 
-  /** The error of the grammar: a word too many when the one after it would do. */
+  /** Returns the grammar's error: "extraneous" when the following token would fit. */
   #wrong(expected: string, fits: (t: Token) => boolean): CelSyntaxError {
     const { text, at } = this.#next;
     const after = this.#tokens[this.#i + 1];
@@ -121,7 +121,7 @@ class Parser {
     return test;
   }
 
-  /** A row of `||`, each of them a row of `&&`. */
+  /** Parses a chain of `||` whose terms are chains of `&&`. */
   #logical(sign: '||' | '&&', expected: string): Cel {
     const part = (wanted: string): Cel =>
       sign === '||' ? this.#logical('&&', wanted) : this.#binary(0, wanted);
@@ -150,7 +150,7 @@ class Parser {
     return t?.type === 'int' || t?.type === 'float';
   }
 
-  /** Of a row of signs every second one takes the one before back. */
+  /** Parses unary operators; pairs of them cancel out. */
   #unary(expected: string): Cel {
     const { text, at } = this.#next;
     const negative = text === '-' && this.#isNumber(this.#tokens[this.#i + 1]);
@@ -211,7 +211,7 @@ class Parser {
     return whole !== undefined && DOTTED.has(whole) ? { op: 'name', name: whole, at: dot } : e;
   }
 
-  /** A method, a macro, or a function with dots in its name. */
+  /** Parses a method, a macro, or a function with dots in its name. */
   #method(of: Cel, name: string, at: number): Cel {
     const args = this.#arguments();
     const macro = expandMacro(of, name, args, at);
@@ -267,7 +267,7 @@ class Parser {
     return { op: 'call', name, of: undefined, args, at: open };
   }
 
-  /** After an element: a comma, which may be the last, or the end. */
+  /** Expects a comma, possibly trailing, or the closing token after an element. */
   #separated(end: string): void {
     if (this.#is(end)) return;
     if (!this.#take(',')) this.#expect(end, `{'${end}', ','}`);
@@ -296,7 +296,7 @@ class Parser {
     return out;
   }
 
-  /** The value of a literal; undefined when there is none. */
+  /** Returns the value of a literal; undefined when there is none. */
   #literal(): CelValue | undefined {
     const { at } = this.#next;
     const negative = this.#is('-') && this.#isNumber(this.#tokens[this.#i + 1]);
@@ -344,7 +344,7 @@ function bytesOf(literal: string): Uint8Array {
   return Uint8Array.from(out);
 }
 
-/** A tree, or why there is none. */
+/** A syntax tree or parse errors. */
 export type Parsed = { readonly tree: Cel } | { readonly mistakes: readonly CelMistake[] };
 
 /** Reads an expression. Models: cel-go parser */

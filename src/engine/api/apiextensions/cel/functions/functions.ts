@@ -25,7 +25,7 @@ function order(x: CelOpaque, y: CelOpaque): bigint {
     : compareQuantities(x as never, y as never);
 }
 
-/** Functions by name. What `overloads.ts` declares and is not here is not modelled. */
+/** Functions by name. Those that `overloads.ts` declares but are missing here are not modelled. */
 export const FUNCTIONS: Readonly<Record<string, CelFunction>> = {
   ...NUMBERS,
   ...CONVERSIONS,
