@@ -158,9 +158,6 @@ const LONG_PARAMETER_LISTS = new Set([
   'kubectl/client/Client.ts update',
   'kubectl/client/Client.ts patch',
   'kubectl/print/yamlScalar.ts folded',
-  'tools/bench/Figure.ts figure',
-  'tools/bench/Figure.ts within',
-  'worker/FrameSender.ts rows',
 ]);
 
 const LINES_MAX = 500;

@@ -1,9 +1,10 @@
 // Answer times of a slow page: `npm run bench -- answers`. Each figure is one line of JSON in $KUBARIUM_FIGURES.
-import { appendFileSync } from 'node:fs';
 import type { CDPSession, Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure, median } from '../../src/tools/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
+import { BUILDS } from './page.config.ts';
+import { fourDeployments, report, wait } from './shared.ts';
 
 /** How much slower the page's main thread runs. */
 const THROTTLING = 6;
@@ -19,28 +20,13 @@ const PATIENCE_MS = 60_000;
 interface Case {
   readonly id: string;
   readonly scenario: string;
-  readonly deployments: number;
   readonly replicas: number;
 }
 
 const CASES: readonly Case[] = [
-  { id: '12 Pods on 3 workers', scenario: 'default', deployments: 4, replicas: 3 },
-  { id: '500 Pods on 24 workers', scenario: 'rack', deployments: 4, replicas: 125 },
+  { id: '12 Pods on 3 workers', scenario: 'default', replicas: 3 },
+  { id: '500 Pods on 24 workers', scenario: 'rack', replicas: 125 },
 ];
-
-function manifest(c: Case): string {
-  const one = (_: unknown, i: number): string => `apiVersion: apps/v1
-kind: Deployment
-metadata: { name: web-${i} }
-spec:
-  replicas: ${c.replicas}
-  selector: { matchLabels: { app: web-${i} } }
-  template:
-    metadata: { labels: { app: web-${i} } }
-    spec: { containers: [{ name: web, image: 'nginx:1.27' }] }
-`;
-  return Array.from({ length: c.deployments }, one).join('---\n');
-}
 
 /** What the page noted about its answers. */
 interface Noted {
@@ -49,7 +35,6 @@ interface Noted {
   /** When Pause was pressed, and when the worker took it, ms since the Unix epoch. */
   readonly pressed: number[];
   readonly stood: number[];
-  frames: number;
 }
 
 declare global {
@@ -60,7 +45,7 @@ declare global {
 
 /** Runs in the page before its scripts. */
 function note(): void {
-  const noted: Noted = { answers: {}, pressed: [], stood: [], frames: 0 };
+  const noted: Noted = { answers: {}, pressed: [], stood: [] };
   window.noted = noted;
   new PerformanceObserver((list) => {
     for (const e of list.getEntries() as (PerformanceEntry & { interactionId: number })[]) {
@@ -79,13 +64,12 @@ function note(): void {
       super(...args);
       this.addEventListener('message', ({ data }) => {
         if (data.type === 'bench-pause') noted.stood.push(data.at);
-        if (data.type === 'frame') noted.frames++;
       });
     }
   };
 }
 
-/** Put before the worker's own code: notes when it takes a pause. */
+/** Runs in the worker: records when it receives a pause. */
 const WORKER_NOTE = `self.addEventListener('message', ({ data }) => {
   if (data.type === 'pause')
     self.postMessage({ type: 'bench-pause', at: performance.timeOrigin + performance.now() });
@@ -106,34 +90,20 @@ async function type(cdp: CDPSession, text: string): Promise<void> {
   await Promise.race([Promise.all([down, up]), wait(PATIENCE_MS)]);
 }
 
-function wait(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
 async function centre(page: Page, selector: string): Promise<readonly [number, number]> {
   const box = (await page.locator(selector).first().boundingBox())!;
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-function tell(...f: Parameters<typeof figure>): void {
-  const out = process.env['KUBARIUM_FIGURES'] ?? '/dev/stdout';
-  appendFileSync(out, `${JSON.stringify(figure(...f))}\n`);
-}
-
-/** Answers after `from`, ms; a press without one was not answered. */
-function answered(noted: Noted, from: number): readonly number[] {
-  return Object.values(noted.answers).slice(from);
-}
-
-async function begin(page: Page, c: Case): Promise<void> {
+async function begin(page: Page, c: Case, url: string): Promise<void> {
   await page.addInitScript(note);
-  await page.route(/worker-[^/]*\.js$/, async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, body: WORKER_NOTE + (await response.text()) });
-  });
-  await page.goto(`/?lang=en&seed=1&scenario=${c.scenario}&paused=1&pace=1`);
+  await page.goto(`${url}?lang=en&seed=1&scenario=${c.scenario}&paused=1&pace=1`);
   await page.evaluate(() => window.kubarium.ready);
-  await page.evaluate((yaml) => window.kubarium.apply(yaml), manifest(c));
+  await page
+    .workers()
+    .find((w) => w.url().includes('/worker-'))!
+    .evaluate(WORKER_NOTE);
+  await page.evaluate((yaml) => window.kubarium.apply(yaml), fourDeployments(c.replicas));
 }
 
 /** Selects nodes, types into the editor, and presses Pause and Play. */
@@ -163,36 +133,43 @@ async function measure(page: Page, cdp: CDPSession, id: string): Promise<void> {
   const noted = await Promise.race([read, wait(PATIENCE_MS)]);
   const many = CLICKS + KEYS + 2 * PAUSES + 1;
   if (!noted) {
-    tell('answers', `${id}: the page answers at all`, 0, '', '>= 1');
+    report(figure('answers', `${id}: the page answers at all`, 0, { unit: '', target: '>= 1' }));
     return;
   }
-  const times = answered(noted, 0);
-  tell(
-    'answers',
-    `${id}: from a press to its picture, median of ${many}`,
-    median(times),
-    'ms',
-    '<= 200',
+  const times = Object.values(noted.answers);
+  report(
+    figure('answers', `${id}: from a press to its picture, median of ${many}`, median(times), {
+      unit: 'ms',
+      target: '<= 200',
+    }),
   );
-  tell('answers-worst', `${id}: the slowest`, Math.max(...times), 'ms', '<= 1000');
+  report(
+    figure('answers-worst', `${id}: the slowest`, Math.max(...times), {
+      unit: 'ms',
+      target: '<= 1000',
+    }),
+  );
   const pauses = noted.stood.map((at, i) => at - noted.pressed[2 * i]!);
-  tell(
-    'answers-pause',
-    `${id}: from Pause to a clock that stands, worst of ${pauses.length}`,
-    Math.max(...pauses),
-    'ms',
-    '<= 100',
+  report(
+    figure(
+      'answers-pause',
+      `${id}: from Pause to a stopped clock, worst of ${pauses.length}`,
+      Math.max(...pauses),
+      { unit: 'ms', target: '<= 100' },
+    ),
   );
 }
 
 for (const c of CASES) {
   for (const pace of PACES) {
-    test(`answers ${c.id} ${pace}`, async ({ page }) => {
-      await begin(page, c);
-      const cdp = await page.context().newCDPSession(page);
-      await page.getByRole('radio', { name: pace, exact: true }).check();
-      await page.getByRole('button', { name: 'Play', exact: true }).click();
-      await measure(page, cdp, `${c.id}, ${pace}`);
-    });
+    for (const { name, url } of BUILDS) {
+      test(`answers ${c.id} ${pace} ${name}`, async ({ page }) => {
+        await begin(page, c, url);
+        const cdp = await page.context().newCDPSession(page);
+        await page.getByRole('radio', { name: pace, exact: true }).check();
+        await page.getByRole('button', { name: 'Play', exact: true }).click();
+        await measure(page, cdp, `${name}, ${c.id}, ${pace}`);
+      });
+    }
   }
 }

@@ -1,16 +1,25 @@
 import { defineConfig } from '@playwright/test';
 import tests from '../playwright.config.ts';
 
-/** Figures of the page, by the tests' own browser and server; $KUBARIUM_BUILD: another build's folder. */
+const own = { ...[tests.webServer!].flat()[0]!, cwd: '../..', name: 'this build' };
+const folder = process.env['KUBARIUM_BUILD'];
+const port = Number(new URL(own.url!).port) + 1;
+const other = {
+  command: `node dist/node/kubarium.js --port ${port}`,
+  url: `http://127.0.0.1:${port}/`,
+  name: 'other build',
+};
+
+/** Servers of this build and of the one in $KUBARIUM_BUILD, which some figures measure by turns. */
+export const BUILDS = [{ ...own, url: own.url! }, ...(folder ? [{ ...other, cwd: folder }] : [])];
+
+/** Measures the page with the browser of the tests. */
 export default defineConfig({
   ...tests,
   testDir: '.',
-  testMatch: /(page|answers)\.ts$/,
+  testMatch: /(page|answers|lasting|load)\.ts$/,
   outputDir: '../../test-results/bench',
   reporter: 'line',
   timeout: 300_000,
-  webServer: {
-    ...[tests.webServer!].flat()[0]!,
-    cwd: process.env['KUBARIUM_BUILD'] ?? '../..',
-  },
+  webServer: BUILDS,
 });

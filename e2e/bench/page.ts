@@ -1,5 +1,4 @@
 // Figures of the page: `npm run bench -- frame paint`. Each is one line of JSON in $KUBARIUM_FIGURES.
-import { appendFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import type { Browser, Page } from '@playwright/test';
 import { test } from '@playwright/test';
@@ -8,6 +7,7 @@ import type { Frame } from '../../src/protocol/messages.ts';
 import { bigWhyTable, WHY_NODES } from '../../src/tools/bench/whyTable.ts';
 import { figure, median } from '../../src/tools/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
+import { report } from './shared.ts';
 
 const LOADS = 5;
 const MEASURE_MS = 5_000;
@@ -39,13 +39,6 @@ declare global {
   interface Window {
     spied: Spied;
   }
-}
-
-function tell(...f: Parameters<typeof figure>): void {
-  appendFileSync(
-    process.env['KUBARIUM_FIGURES'] ?? '/dev/stdout',
-    `${JSON.stringify(figure(...f))}\n`,
-  );
 }
 
 /** Runs in the page before its scripts: listens between the worker and the session. */
@@ -207,20 +200,24 @@ test('frame', async ({ browser, page }) => {
   const moving = await rounds(browser, page);
   const more = typical(moving, 0.95) - typical(idle, 0.95);
   const what = `main thread busy a frame above idle, p95, ${PODS} Pods as tiles, ${CHANGES} changes`;
-  tell('frame', what, more, 'ms', '<= 4');
+  report(figure('frame', what, more, { unit: 'ms', target: '<= 4' }));
   const frames = moving.flat();
   const long = frames.filter((ms) => ms > 33).length / frames.length;
-  tell('frame-long', 'frames of it with more than 33 ms of work', long * 100, '%', '<= 1');
+  report(
+    figure('frame-long', 'frames of it with more than 33 ms of work', long * 100, {
+      unit: '%',
+      target: '<= 1',
+    }),
+  );
   const base = await page.evaluate(() => window.spied.base!);
   const small = { ...base, components: [], nodes: [], objects: [], events: [], trace: [] };
   const bytes = serialize({ ...small, pods: base.pods.slice(0, CHANGES) }).length;
   const share = (bytes / serialize(base).length) * 100;
-  tell(
-    'frame-bytes',
-    `bytes of a frame with ${CHANGES} changed Pods, of its base`,
-    share,
-    '%',
-    '<= 2',
+  report(
+    figure('frame-bytes', `bytes of a frame with ${CHANGES} changed Pods, of its base`, share, {
+      unit: '%',
+      target: '<= 2',
+    }),
   );
 });
 
@@ -271,9 +268,14 @@ test('packets', async ({ browser, page }) => {
   const moving = await rounds(browser, page);
   const more = typical(moving, 0.95) - typical(idle, 0.95);
   const what = `main thread busy a frame above idle, p95, ${IN_FLIGHT} packets in flight`;
-  tell('packets', what, more, 'ms', '<= 4');
+  report(figure('packets', what, more, { unit: 'ms', target: '<= 4' }));
   const own = typical(moving, 0.5) - typical(running, 0.5);
-  tell('packets-own', 'of it for the packets: median above a clock that runs', own, 'ms', '<= 2');
+  report(
+    figure('packets-own', 'of it for the packets: median above a clock that runs', own, {
+      unit: 'ms',
+      target: '<= 2',
+    }),
+  );
 });
 
 /** Runs in the page: scrolls a box with each frame, and counts them. */
@@ -306,7 +308,7 @@ test('why-page', async ({ page }) => {
   await page.waitForTimeout(1_000);
   const rate = await list.evaluate(framesWhileScrolling, MEASURE_MS);
   const what = `frames a second while ${WHY_NODES} nodes of a Why table are scrolled, of 60`;
-  tell('why-page', what, rate, 'frames/s', '>= 50');
+  report(figure('why-page', what, rate, { unit: 'frames/s', target: '>= 50' }));
 });
 
 interface Painted {
@@ -341,12 +343,18 @@ test('paint', async ({ browser, baseURL }) => {
     await context.close();
   }
   const paint = median(paints.map((p) => p.paint)) / 1000;
-  tell('paint', `largest contentful paint, empty cache, median of ${LOADS}`, paint, 's', '<= 1.25');
-  tell(
-    'shift',
-    'layout shift of the first seconds, worst',
-    Math.max(...paints.map((p) => p.shift)),
-    '',
-    '<= 0.05',
+  report(
+    figure('paint', `largest contentful paint, empty cache, median of ${LOADS}`, paint, {
+      unit: 's',
+      target: '<= 1.25',
+    }),
+  );
+  report(
+    figure(
+      'shift',
+      'layout shift of the first seconds, worst',
+      Math.max(...paints.map((p) => p.shift)),
+      { unit: '', target: '<= 0.05' },
+    ),
   );
 });

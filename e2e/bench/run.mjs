@@ -8,23 +8,19 @@ const HERE = import.meta.dirname;
 const ROOT = join(HERE, '../..');
 const asked = process.argv.slice(2);
 /** Figures of the page, measured in a browser. */
-const PAGE = ['frame', 'packets', 'why-page', 'paint', 'answers'];
+const SHORT = ['frame', 'packets', 'why-page', 'paint', 'answers', 'load', 'reload'];
+/** The others take ten minutes and an hour, and run only when they are named. */
+const PAGE = [...SHORT, 'memory-max', 'memory-hour'];
 /** Figures of the built page's files. */
 const BUILT = 'size';
 const run = (command, cwd) => execSync(command, { cwd, stdio: ['ignore', 'ignore', 'inherit'] });
 
-/** Another build is measured, by the figures of the page alone. */
-const other = process.env.KUBARIUM_BUILD;
-if (other && (asked.length === 0 || asked.some((id) => !PAGE.includes(id)))) {
-  throw new Error(`KUBARIUM_BUILD goes with: ${PAGE.join(', ')}`);
-}
-
-if (!other) run('npx vite build --ssr --logLevel warn', ROOT);
+run('npx vite build --ssr --logLevel warn', ROOT);
 if (asked.length === 0 || asked.some((id) => id.startsWith('bringup'))) {
   if (!existsSync(join(HERE, 'node_modules'))) run('npm ci --no-audit --no-fund', HERE);
   run('npx vite build --config e2e/bench/vite.config.js --logLevel warn', ROOT);
 }
-if (!other && (asked.length === 0 || asked.some((id) => id === BUILT || PAGE.includes(id)))) {
+if (asked.length === 0 || asked.some((id) => id === BUILT || PAGE.includes(id))) {
   run('npx vite build --logLevel warn', ROOT);
 }
 const engine = asked.filter((id) => !PAGE.includes(id));
@@ -34,7 +30,7 @@ const flags = ['--expose-gc', '--max-old-space-size=12000'];
 if (asked.length === 0 || engine.length > 0) {
   execFileSync(process.execPath, [...flags, bench, ...engine], { cwd: ROOT, stdio: 'inherit' });
 }
-const page = asked.length === 0 ? PAGE : asked.filter((id) => PAGE.includes(id));
+const page = asked.length === 0 ? SHORT : asked.filter((id) => PAGE.includes(id));
 if (page.length > 0) {
   const figures = join(tmpdir(), `kubarium-figures-${process.pid}`);
   const env = { ...process.env, KUBARIUM_FIGURES: figures };

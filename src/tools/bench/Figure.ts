@@ -14,8 +14,7 @@ export function figure(
   id: string,
   what: string,
   value: number,
-  unit: string,
-  target: string,
+  { unit, target = '' }: { readonly unit: string; readonly target?: string },
 ): Figure {
   const rounded = Number(value.toPrecision(4));
   const [, side, limit] = /^([<>])= (.+)$/.exec(target) ?? [];
@@ -30,8 +29,13 @@ export function print(f: Figure): void {
 }
 
 /** Prints how a modelled value compares with its source, and whether it lies within a band. */
-export function within(id: string, what: string, ratio: number, low: number, high: number): void {
-  const f = figure(id, what, ratio, '', `${low} to ${high}`);
+export function within(
+  id: string,
+  what: string,
+  ratio: number,
+  { low, high }: { readonly low: number; readonly high: number },
+): void {
+  const f = figure(id, what, ratio, { unit: '', target: `${low} to ${high}` });
   print({ ...f, holds: ratio >= low && ratio <= high });
 }
 

@@ -12,6 +12,6 @@ export function boot(): void {
     cpuSeconds(() => new Cluster({ seed: i + 1, controlPlanes: 3, workers: 7 }).boot()),
   );
   const what = 'boot of 3 + 7 machines';
-  print(figure('boot', `${what}, first`, runs[0]! * 1e3, 'ms', '<= 400'));
-  print(figure('boot-median', `${what}, median of ${ROUNDS}`, median(runs) * 1e3, 'ms', ''));
+  print(figure('boot', `${what}, first`, runs[0]! * 1e3, { unit: 'ms', target: '<= 400' }));
+  print(figure('boot-median', `${what}, median of ${ROUNDS}`, median(runs) * 1e3, { unit: 'ms' }));
 }

@@ -57,8 +57,8 @@ export async function bringUp(id: string): Promise<void> {
   const [three, one, rival] = runners.map((r) => r.rounds);
   const what = `${size.nodes} nodes, ${size.pods} Pods, apply to available`;
   const tell = (name: string, all: readonly number[]): void => {
-    print(figure(`${id}-${name}-first`, `CPU, ${what}, first`, all[0]!, 's', ''));
-    print(figure(`${id}-${name}`, `CPU, ${what}, median of ${ROUNDS}`, median(all), 's', ''));
+    print(figure(`${id}-${name}-first`, `CPU, ${what}, first`, all[0]!, { unit: 's' }));
+    print(figure(`${id}-${name}`, `CPU, ${what}, median of ${ROUNDS}`, median(all), { unit: 's' }));
   };
   tell('cpu', three!);
   tell('single-cpu', one!);
@@ -66,8 +66,18 @@ export async function bringUp(id: string): Promise<void> {
   tell('webernetes', rival);
   const told = `times faster than webernetes 0.3.5, ${what}`;
   const ratios = (name: string, all: readonly number[], first: string, mid: string): void => {
-    print(figure(`${id}-${name}first`, `${told}, first`, rival[0]! / all[0]!, '×', first));
-    print(figure(`${id}-${name}median`, `${told}, median`, median(rival) / median(all), '×', mid));
+    print(
+      figure(`${id}-${name}first`, `${told}, first`, rival[0]! / all[0]!, {
+        unit: '×',
+        target: first,
+      }),
+    );
+    print(
+      figure(`${id}-${name}median`, `${told}, median`, median(rival) / median(all), {
+        unit: '×',
+        target: mid,
+      }),
+    );
   };
   ratios('', three!, `>= ${size.first}`, `>= ${size.median}`);
   ratios('single-', one!, '', '');

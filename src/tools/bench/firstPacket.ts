@@ -33,7 +33,10 @@ function againstChart(): void {
       for (const { share, us } of publishedFigures(mode, n)) {
         const p = String(share * 100).padStart(2, '0');
         const what = `first packet, ${mode}, ${n} Services, times the published ${us} µs`;
-        within(`first-packet-${mode}-${n}-p${p}`, what, shareOf(values, share) / us, 0.67, 1.5);
+        within(`first-packet-${mode}-${n}-p${p}`, what, shareOf(values, share) / us, {
+          low: 0.67,
+          high: 1.5,
+        });
       }
     }
   }
@@ -44,10 +47,16 @@ function againstChart(): void {
   ] as const) {
     const value = p99('iptables', n) / p99('nftables', n);
     const what = `p99 of iptables over nftables, ${n} Services; published ${ratio}`;
-    within(`first-packet-ratio-${n}`, what, value, round(0.75 * ratio), round(1.25 * ratio));
+    within(`first-packet-ratio-${n}`, what, value, {
+      low: round(0.75 * ratio),
+      high: round(1.25 * ratio),
+    });
   }
   const flat = p99('nftables', 30_000) / p99('nftables', 5000);
-  within('first-packet-flat', 'p99 of nftables, 30,000 over 5,000 Services', flat, 0.9, 1.1);
+  within('first-packet-flat', 'p99 of nftables, 30,000 over 5,000 Services', flat, {
+    low: 0.9,
+    high: 1.1,
+  });
 }
 
 /** The same when every Service is asked as often: the chart's quantiles tell that it was otherwise. */
@@ -63,7 +72,10 @@ function evenly(): void {
       const p = String(share * 100).padStart(2, '0');
       const what = `first packet, iptables, ${n} Services asked evenly, times the published ${us} µs`;
       const [low, high] = share > 0.5 ? [0.67, 1.5] : [0.45, 2.25];
-      within(`first-packet-evenly-${n}-p${p}`, what, shareOf(values, share) / us, low!, high!);
+      within(`first-packet-evenly-${n}-p${p}`, what, shareOf(values, share) / us, {
+        low: low!,
+        high: high!,
+      });
     }
   }
 }
@@ -72,7 +84,10 @@ function againstOwn(): void {
   for (const r of MEASURED_ROWS) {
     const { mode, services, place, until, p50 } = r;
     const what = `${until}, ${mode}, ${place} of ${services} Services, times our own ${p50} µs`;
-    within(`own-${mode}-${services}-${place}-${until}`, what, modelled(r) / p50, 0.75, 1.25);
+    within(`own-${mode}-${services}-${place}-${until}`, what, modelled(r) / p50, {
+      low: 0.75,
+      high: 1.25,
+    });
   }
 }
 
@@ -81,14 +96,14 @@ function keptAlive(): void {
   for (const mode of MODES) {
     const [few, many] = [1, 30_000].map((n) => establishedRules(LAB_CONFIG, LAB_CLIENT, mode, n));
     const what = `rules a request on an established connection meets, ${mode}, 30,000 Services over 1`;
-    within(`established-${mode}`, what, (many! + 1) / (few! + 1), 1, 1);
+    within(`established-${mode}`, what, (many! + 1) / (few! + 1), { low: 1, high: 1 });
   }
   for (const mode of MODES) {
     const walks = metOf(10_000, 'any', PUBLISHED)[mode];
     const us = walks.reduce((sum, x) => sum + rulesUs(PUBLISHED, mode, x), 0) / walks.length;
     const what = `1,000 requests/s, 100 a connection, 10,000 Services: CPU for rules, ${mode}`;
     const percent = ((us * 1000) / 100 / 1e6) * 100;
-    print(figure(`keep-alive-${mode}`, what, percent, '% of a core', '<= 2'));
+    print(figure(`keep-alive-${mode}`, what, percent, { unit: '% of a core', target: '<= 2' }));
   }
 }
 
@@ -114,9 +129,16 @@ function cost(client: LabClient): void {
     const heap = heapMB() - before;
     const what = (text: string): string => `${text}, four modes, ${n} Services`;
     const limit = n === 5000 ? '<= 1' : '';
-    print(figure(`lab-request-${n}`, what('CPU of one request'), each, 'ms', limit));
-    print(figure(`lab-rules-${n}`, what('CPU of making the rules'), made * 1000, 'ms', ''));
-    print(figure(`lab-heap-${n}`, what('Services and rules as data'), heap, 'MB', '<= 300'));
+    print(
+      figure(`lab-request-${n}`, what('CPU of one request'), each, { unit: 'ms', target: limit }),
+    );
+    print(figure(`lab-rules-${n}`, what('CPU of making the rules'), made * 1000, { unit: 'ms' }));
+    print(
+      figure(`lab-heap-${n}`, what('Services and rules as data'), heap, {
+        unit: 'MB',
+        target: '<= 300',
+      }),
+    );
   }
 }
 

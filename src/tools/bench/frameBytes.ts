@@ -39,6 +39,8 @@ export function frameBytes(): void {
     return bytesOf(observer.changes(), c.sim.now, false) / base;
   });
   const what = `bytes of a frame with ${CHANGES} changes against the base of ${PODS} Pods`;
-  print(figure('frame-bytes', `${what}, median`, median(shares) * 100, '%', '<= 2'));
-  print(figure('frame-bytes-base', 'bytes of that base', base / 1e3, 'kB', ''));
+  print(
+    figure('frame-bytes', `${what}, median`, median(shares) * 100, { unit: '%', target: '<= 2' }),
+  );
+  print(figure('frame-bytes-base', 'bytes of that base', base / 1e3, { unit: 'kB' }));
 }

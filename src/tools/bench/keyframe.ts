@@ -40,9 +40,14 @@ export function keyframe(): void {
     go(c, 20_000);
     return cpuSeconds(() => void c.keyframe()) * 1e3;
   });
-  print(figure('keyframe', `a keyframe, ${size}, median`, median(pauses), 'ms', '<= 1'));
+  print(
+    figure('keyframe', `a keyframe, ${size}, median`, median(pauses), {
+      unit: 'ms',
+      target: '<= 1',
+    }),
+  );
   for (const steps of [200, 2000, 20_000]) {
     const what = `memory of a keyframe, ${size}, one each ${steps} steps`;
-    print(figure(`keyframe-bytes-${steps}`, what, bytesKept(c, steps) / 1e3, 'kB', ''));
+    print(figure(`keyframe-bytes-${steps}`, what, bytesKept(c, steps) / 1e3, { unit: 'kB' }));
   }
 }

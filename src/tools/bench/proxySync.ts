@@ -112,15 +112,17 @@ function measure(mode: string, make: () => Subject, services: number): void {
     return cpuSeconds(() => subject.sync(tracker));
   });
   const heap = heapMB() - before;
-  print(figure(`${id}-full`, what('CPU of the first, full sync'), full * 1000, 'ms', ''));
+  print(figure(`${id}-full`, what('CPU of the first, full sync'), full * 1000, { unit: 'ms' }));
   print(
-    figure(`${id}-change`, what('CPU of a sync after one change'), median(each) * 1000, 'ms', ''),
+    figure(`${id}-change`, what('CPU of a sync after one change'), median(each) * 1000, {
+      unit: 'ms',
+    }),
   );
   const limit = services === 30_000 ? '<= 300' : '';
-  print(figure(`${id}-heap`, what('rules kept as data'), heap, 'MB', limit));
+  print(figure(`${id}-heap`, what('rules kept as data'), heap, { unit: 'MB', target: limit }));
   if (!subject.text) return;
   const text = cpuSeconds(() => void subject.text?.());
-  print(figure(`${id}-text`, what('CPU of making the last text'), text * 1000, 'ms', ''));
+  print(figure(`${id}-text`, what('CPU of making the last text'), text * 1000, { unit: 'ms' }));
 }
 
 /** The modelled time of syncs that others and we ourselves have timed. */
@@ -131,7 +133,7 @@ function besideSources(): void {
     const what = `${kind} sync, ${f.mode}, ${f.services} Services, times the ${f.ms} ms of ${f.by}`;
     const [low, high] = f.model === 'published' ? [0.67, 1.5] : [0.75, 1.25];
     const id = `sync-${f.model}-${f.mode}-${kind}-${f.services}`;
-    within(id, what, ms / f.ms, low!, high!);
+    within(id, what, ms / f.ms, { low: low!, high: high! });
   }
 }
 

@@ -31,6 +31,11 @@ export function schedulePaths(): void {
   }
   const where = `${CLUSTERS} random clusters to ${CLUSTERS * 100} nodes, ${all} Pods`;
   const same = `decisions equal to a plain path over all plugins and nodes: ${where}`;
-  print(figure('schedule-plain', same, (100 * equal) / all, '%', '>= 100'));
-  print(figure('schedule-plain', `its time against the plain path's`, fast / plain, '', '<= 0.1'));
+  print(figure('schedule-plain', same, (100 * equal) / all, { unit: '%', target: '>= 100' }));
+  print(
+    figure('schedule-plain', `its time against the plain path's`, fast / plain, {
+      unit: '',
+      target: '<= 0.1',
+    }),
+  );
 }

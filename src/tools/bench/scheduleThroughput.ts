@@ -95,7 +95,7 @@ export function scheduleGrowth(id: string): void {
   };
   const small = cost(500);
   const what = 'cost of a Pod on 5,000 nodes against 500, sampled';
-  print(figure(id, what, cost(5000) / small, '×', '<= 1.5'));
+  print(figure(id, what, cost(5000) / small, { unit: '×', target: '<= 1.5' }));
 }
 
 /** Measures one run at upstream's size and prints it. */
@@ -103,7 +103,7 @@ export function scheduleThroughput(id: string): void {
   const [workload, target] = RUNS[id]!;
   const run = measure({ workload, nodes: 5000, init: 1000, pods: 10_000 });
   const what = `schedule throughput, ${workload}: 5,000 nodes, 1,000 + ${run.bound} Pods`;
-  print(figure(id, what, run.podsPerSecond, 'Pods/CPU-s', target));
+  print(figure(id, what, run.podsPerSecond, { unit: 'Pods/CPU-s', target }));
 }
 
 /** Measures how many Pods a second go through API server, store and scheduler. */

@@ -50,10 +50,10 @@ export function steady(id: string): void {
   const perSecond = (c.sim.steps - steps) / (ROUNDS * seconds);
   const size = `${nodes} nodes, ${pods} Pods`;
   const what = `virtual seconds a CPU second, ${size}, steady, median of ${ROUNDS}`;
-  print(figure(id, what, seconds / cpu, 's/s', `>= ${target}`));
+  print(figure(id, what, seconds / cpu, { unit: 's/s', target: `>= ${target}` }));
   const cold = `the same, first ${seconds} s, while code is compiled still`;
-  print(figure(`${id}-first`, cold, seconds / first, 's/s', ''));
+  print(figure(`${id}-first`, cold, seconds / first, { unit: 's/s' }));
   const each = (cpu / seconds / perSecond) * 1e6;
   const events = `CPU an event, ${perSecond.toFixed(0)} events a second`;
-  print(figure(`${id}-event`, events, each, 'µs', ''));
+  print(figure(`${id}-event`, events, each, { unit: 'µs' }));
 }

@@ -37,6 +37,6 @@ export function whyTable(): void {
       cpuSeconds(() => void structuredClone(cluster.scheduler.why.explain(pod))),
     );
     const what = `the table of one Pod over 5,000 nodes, copied for the page: ${workload}`;
-    print(figure('why-table', what, median(took) * 1000, 'ms', '<= 100'));
+    print(figure('why-table', what, median(took) * 1000, { unit: 'ms', target: '<= 100' }));
   }
 }

@@ -1,0 +1,68 @@
+// Long visits: `npm run bench -- reload memory-max memory-hour`.
+import type { CDPSession, Page } from '@playwright/test';
+import { test } from '@playwright/test';
+import { figure } from '../../src/tools/bench/Figure.ts';
+import '../fixtures/kubarium.ts';
+import { fourDeployments, report, wait } from './shared.ts';
+
+const MINUTE_MS = 60_000;
+const SAMPLES = 10;
+
+async function play(page: Page, pace: string): Promise<void> {
+  await page.goto('/?lang=en');
+  await page.evaluate(() => window.kubarium.ready);
+  await page.getByRole('radio', { name: pace, exact: true }).check();
+  await page.evaluate((yaml) => window.kubarium.apply(yaml), fourDeployments(3));
+}
+
+/** Calls a DevTools method in a worker, for which Playwright has no session. */
+async function inWorker(cdp: CDPSession, sessionId: string, method: string): Promise<unknown> {
+  const answer = new Promise<string>((resolve) => {
+    cdp.once('Target.receivedMessageFromTarget', (e) => resolve(e.message));
+  });
+  const message = JSON.stringify({ id: 1, method });
+  await cdp.send('Target.sendMessageToTarget', { sessionId, message });
+  return (JSON.parse(await answer) as { result: unknown }).result;
+}
+
+/** Returns the heaps of page and worker after a collection, bytes. */
+async function heaps(cdp: CDPSession): Promise<Readonly<Record<string, number>>> {
+  const { targetInfos } = await cdp.send('Target.getTargets');
+  const { targetId } = targetInfos.find((t) => t.url.includes('/worker-'))!;
+  const { sessionId } = await cdp.send('Target.attachToTarget', { targetId, flatten: false });
+  await inWorker(cdp, sessionId, 'HeapProfiler.collectGarbage');
+  const worker = (await inWorker(cdp, sessionId, 'Runtime.getHeapUsage')) as { usedSize: number };
+  await cdp.send('Target.detachFromTarget', { sessionId });
+  await cdp.send('HeapProfiler.collectGarbage');
+  return { page: (await cdp.send('Runtime.getHeapUsage')).usedSize, worker: worker.usedSize };
+}
+
+for (const [id, pace, minutes] of [
+  ['memory-max', 'max', 10],
+  ['memory-hour', '×1', 60],
+] as const) {
+  test(id, async ({ page }) => {
+    test.setTimeout(2 * minutes * MINUTE_MS);
+    await play(page, pace);
+    const cdp = await page.context().newCDPSession(page);
+    for (let i = 1; i <= SAMPLES; i++) {
+      await wait((minutes * MINUTE_MS) / SAMPLES);
+      const clock = await page.locator('time.clock .sr').textContent();
+      const when = `after ${(i * minutes) / SAMPLES} min at ${pace}, clock ${clock?.split('.')[0]}`;
+      for (const [of, bytes] of Object.entries(await heaps(cdp))) {
+        report(figure(id, `heap of the ${of} ${when}`, bytes / 1e6, { unit: 'MB' }));
+      }
+    }
+  });
+}
+
+for (const pace of ['×1', '×100', 'max']) {
+  test(`reload ${pace}`, async ({ page }) => {
+    await play(page, pace);
+    await wait(MINUTE_MS / 3);
+    await page.reload({ waitUntil: 'domcontentloaded' });
+    const ms = await page.evaluate(() => window.kubarium.ready.then(() => performance.now()));
+    const what = `from a reload after 20 s at ${pace} to the kept moment`;
+    report(figure('reload', what, ms, { unit: 'ms', target: '<= 2000' }));
+  });
+}

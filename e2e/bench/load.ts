@@ -1,0 +1,47 @@
+// Time from navigation to a cluster that serves requests: `npm run bench -- load`.
+import type { Browser } from '@playwright/test';
+import { test } from '@playwright/test';
+import { figure, median } from '../../src/tools/bench/Figure.ts';
+import '../fixtures/kubarium.ts';
+import { BUILDS } from './page.config.ts';
+import { report } from './shared.ts';
+
+const LOADS = 10;
+
+/** Runs in the page before its scripts: marks the time at which `kubarium.ready` resolves. */
+function markReady(): void {
+  Object.defineProperty(window, 'kubarium', {
+    configurable: true,
+    set(value: Window['kubarium']) {
+      Object.defineProperty(window, 'kubarium', { value, configurable: true });
+      void value.ready.then(() => performance.mark('ready'));
+    },
+  });
+}
+
+/** Loads the page in a context without any cache. Returns the time, ms. */
+async function load(browser: Browser, url: string, rate: number): Promise<number> {
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  const cdp = await context.newCDPSession(page);
+  await cdp.send('Emulation.setCPUThrottlingRate', { rate });
+  await page.addInitScript(markReady);
+  await page.goto(`${url}?lang=en&seed=1`);
+  const at = await page.waitForFunction(() => performance.getEntriesByName('ready')[0]?.startTime);
+  const ms = await at.jsonValue();
+  await context.close();
+  return ms!;
+}
+
+for (const rate of [1, 4]) {
+  test(`load ${rate}x`, async ({ browser }) => {
+    const builds = BUILDS.map((b) => ({ ...b, times: [] as number[] }));
+    for (let n = 0; n <= LOADS; n++) {
+      for (const { url, times } of builds) times.push(await load(browser, url, rate));
+    }
+    for (const { name, times } of builds) {
+      const what = `${name}, CPU throttled ${rate}x: median of ${LOADS} cold loads`;
+      report(figure('load', what, median(times.slice(1)), { unit: 'ms' }));
+    }
+  });
+}

@@ -1,0 +1,30 @@
+import { appendFileSync } from 'node:fs';
+import type { Figure } from '../../src/tools/bench/Figure.ts';
+
+/** Returns a manifest with four Deployments of nginx. */
+export function fourDeployments(replicas: number): string {
+  const one = (i: number): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web-${i} }
+spec:
+  replicas: ${replicas}
+  selector: { matchLabels: { app: web-${i} } }
+  template:
+    metadata: { labels: { app: web-${i} } }
+    spec: { containers: [{ name: web, image: 'nginx:1.27' }] }
+`;
+  return [0, 1, 2, 3].map(one).join('---\n');
+}
+
+/** Resolves after a real time. */
+export function wait(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+/** Appends a figure as one line of JSON to $KUBARIUM_FIGURES, or prints it. */
+export function report(f: Figure): void {
+  const file = process.env['KUBARIUM_FIGURES'];
+  const line = `${JSON.stringify(f)}\n`;
+  if (file === undefined) process.stdout.write(line);
+  else appendFileSync(file, line);
+}
