@@ -6,6 +6,7 @@ import { libraryPlugin } from './src/tools/build/libraryPlugin.ts';
 import { licensePlugins } from './src/tools/build/licensePlugins.ts';
 import { previewPlugin } from './src/tools/build/previewPlugin.ts';
 import { standalonePlugin } from './src/tools/build/standalonePlugin.ts';
+import { deferPlugin, noDeferPlugin } from './src/tools/build/deferPlugin.ts';
 import { lateFilesPlugin } from './src/tools/lateFilesPlugin.ts';
 import { revisionPlugin } from './src/tools/revisionPlugin.ts';
 import { schemaPlugin } from './src/tools/reference/schemaPlugin.ts';
@@ -63,12 +64,16 @@ export default defineConfig(({ isSsrBuild }) => ({
     lateFilesPlugin(),
     schemaPlugin(),
     revisionPlugin(),
+    noDeferPlugin(),
     licenses.main,
     isSsrBuild ? [spreadPlugin(), libraryPlugin()] : [previewPlugin(), standalonePlugin()],
   ],
   // The package has no dependencies at run time: its builds include them.
   ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),
-  worker: { format: 'es', plugins: () => [licenses.worker()] },
+  worker: {
+    format: 'es',
+    plugins: () => [deferPlugin(), licenses.worker()],
+  },
   resolve: {
     // monaco-yaml's worker manager imports a path that Monaco no longer has.
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*?)(\.js)?$/, replacement: 'monaco-editor/$1.js' }],

@@ -16,6 +16,15 @@ async function openTab(page: Page, name: string): Promise<void> {
   await page.getByRole('tab', { name }).click();
 }
 
+/** Returns whether the browser repeats a failed import. Chromium 147 fails it again until a reload. */
+async function repeatsImports(page: Page): Promise<boolean> {
+  const probe = "import('./probe.js').then(() => true, () => false)";
+  await page.route(/probe\.js/, (r) => r.abort());
+  await page.evaluate(probe);
+  await page.route(/probe\.js/, (r) => r.fulfill({ contentType: 'text/javascript', body: '' }));
+  return page.evaluate<boolean>(probe);
+}
+
 const notice = (page: Page) => page.locator('[data-id="notice/storage"]');
 
 test('a browser that forbids storage: said once, and everything works', async ({
@@ -94,7 +103,8 @@ test('code that is not fetched is explained where it was clicked, and tried agai
   await expect(lessons.getByRole('alert')).toContainText('could not be fetched');
 
   await page.unroute(missing);
-  await lessons.getByRole('button', { name: 'Try again' }).click();
+  const remedy = (await repeatsImports(page)) ? 'Try again' : 'Reload';
+  await lessons.getByRole('button', { name: remedy }).click();
   await expect(lessons.getByRole('alert')).toHaveCount(0);
   await editor.apply.click();
   await expect(editor.answers).toContainText('pod/ubuntu created');

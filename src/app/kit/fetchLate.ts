@@ -90,7 +90,12 @@ export async function fetchClicked<T>(load: () => Promise<T>): Promise<T | undef
   }
 }
 
+/** Shows that code could not be fetched, and offers a reload. */
+export function reportUnloaded(error: unknown): void {
+  void ask(error, false);
+}
+
 /** Explains a failed import that did not go through `fetchLate`: Vite reports them all. */
 export function onPreloadError(event: Event): void {
-  if (fetching === 0) void ask((event as Event & { payload?: unknown }).payload, false);
+  if (fetching === 0) reportUnloaded((event as Event & { payload?: unknown }).payload);
 }
