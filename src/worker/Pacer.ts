@@ -1,5 +1,6 @@
 import type { Simulation } from '../engine/sim/Simulation.ts';
 import { SECOND } from '../engine/sim/time.ts';
+import type { TraceRow } from '../engine/sim/Trace.ts';
 import type { Pace } from '../protocol/Pace.ts';
 
 /**
@@ -14,11 +15,26 @@ const CALM_SPEED = 1;
 /** A chain that was silent for so long (a long back-off) no longer hurries the clock. */
 const SILENCE_US = 30 * SECOND;
 
+/**
+ * After a machine was stopped or cut off, the clock accelerates more slowly, and for as long as it takes
+ * to detect the silence, or to evict Pods if that is pending.
+ */
+const FAULT_US_PER_SPEED = 2 * SECOND;
+const DETECTION_US = 60 * SECOND;
+const EVICTION_US = 310 * SECOND;
 /** Without a page that says what it has shown: so long a step of the chain stands, ms. */
 const HOP_MS = 350;
 
 /** Virtual time owed at most, so that a slow machine falls behind instead of hanging. */
 const DEBT_US_MAX = 1e6;
+
+/** Whether a row can complete a hop. The clock does not wait for the page after the others. */
+function mayBeHop(r: TraceRow, sim: Simulation): boolean {
+  if (r.kind === 'response') return r.to === sim.find('client/kubectl')?.id;
+  if (r.kind === 'request')
+    return !sim.actor(r.to).name.endsWith('/kube-apiserver') && r.verb !== 'range';
+  return r.kind === 'work' || r.kind === 'packet' || r.kind === 'lost';
+}
 
 /**
  * Says up to which virtual time the clock may run. At story pace it stands after each step that
@@ -35,6 +51,10 @@ export class Pacer {
   #madeAtUs = -Infinity;
   /** The page says what it has shown. */
   #acknowledged = false;
+  /** Rows of chains that were examined. */
+  #examined = 0;
+  /** The newest fault that silenced a process, and the time of its chain's last row. */
+  #fault = { root: 0, actor: 0, at: -Infinity };
 
   /** The clock was standing, or the moment changed: nothing is owed. */
   restart(nowMs: number, sim: Simulation): void {
@@ -42,6 +62,7 @@ export class Pacer {
     this.#debtUs = 0;
     this.#made = sim.trace.marks().caused;
     this.#shown = this.#made;
+    this.#examined = this.#made;
     this.#madeAtUs = -Infinity;
   }
 
@@ -79,15 +100,36 @@ export class Pacer {
   /** After a step: whether it made rows that are to be shown before the next. */
   look(nowMs: number, sim: Simulation): boolean {
     const made = sim.trace.marks().caused;
-    if (made === this.#made) return false;
+    const from = this.#examined;
+    this.#examined = made;
+    if (made === from || this.pace !== 'story') return false;
+    const rows = sim.trace.caused(from);
+    for (const { root, from: actor } of rows) {
+      if (root === this.#fault.root) this.#fault.at = sim.now;
+      else if (sim.actor(actor).blame === root) this.#fault = { root, actor, at: sim.now };
+    }
+    this.#madeAtUs = sim.now;
+    if (!rows.some((r) => mayBeHop(r, sim))) return false;
     this.#made = made;
     this.#madeAtMs = nowMs;
-    this.#madeAtUs = sim.now;
-    return this.pace === 'story';
+    return true;
+  }
+
+  /** Whether a fault lasts whose next effect is still to come. */
+  awaitsFault(sim: Simulation): boolean {
+    const { root, actor, at } = this.#fault;
+    return (
+      sim.actors[actor]?.blame === root &&
+      sim.now - at < (sim.caused > 0 ? EVICTION_US : DETECTION_US)
+    );
   }
 
   #storySpeed(sim: Simulation): number {
     const gap = sim.now - this.#madeAtUs;
+    if (this.awaitsFault(sim)) {
+      const silent = sim.now - this.#fault.at;
+      return Math.min(Math.max(silent / FAULT_US_PER_SPEED, GAP_SPEED_MIN), GAP_SPEED_MAX);
+    }
     if (sim.caused === 0 || gap >= SILENCE_US) return CALM_SPEED;
     return Math.min(Math.max(gap / GAP_US_PER_SPEED, GAP_SPEED_MIN), GAP_SPEED_MAX);
   }

@@ -6,6 +6,7 @@ import { useCluster } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { useTime } from '../stores/timeStore.ts';
+import { useView } from '../stores/viewStore.ts';
 import { Pictures } from './Pictures.ts';
 
 type Message<T extends ToWorker['type']> = Extract<ToWorker, { type: T }>;
@@ -51,6 +52,8 @@ class Session {
   /** Requests that wait for their answer, and when the last was answered, ms. */
   #calls = 0;
   #answeredAt = 0;
+  /** The present action has sent a write. */
+  #wrote = false;
   /** Virtual time of the newest word of the worker, µs: a frame may still be on its way. */
   #now = 0;
   /** The first cluster was ordered: questions before it would find none. */
@@ -61,6 +64,11 @@ class Session {
 
   get now(): number {
     return this.#now;
+  }
+
+  /** An action is under way: a request is open, or the next one may follow at once. */
+  get calling(): boolean {
+    return this.#calls > 0 || performance.now() - this.#answeredAt <= PAUSE_MS;
   }
 
   constructor() {
@@ -111,10 +119,16 @@ class Session {
 
   /** A request to the API; the answer is the API server's. */
   async call(request: Call): Promise<Reply> {
-    if (this.#calls === 0 && performance.now() - this.#answeredAt > PAUSE_MS) director.action();
+    if (!this.calling) {
+      this.#wrote = false;
+      director.action();
+    }
+    this.#wrote ||= request.method !== 'GET';
+    // Reads before an action's first write have no hops, and do not wait for those of another story.
+    const hurry = request.hurry === true || (!this.#wrote && useView.getState().pace === 'story');
     this.#calls++;
     try {
-      return await this.#ask<Reply>((id) => ({ type: 'call', id, ...request }));
+      return await this.#ask<Reply>((id) => ({ type: 'call', id, ...request, hurry }));
     } finally {
       this.#calls--;
       this.#answeredAt = performance.now();

@@ -1,26 +1,77 @@
+import { Gauge } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { RichText } from '../kit/RichText.tsx';
-import { director } from '../stores/Director.ts';
+import type { MenuEntry } from '../kit/LazyMenu.tsx';
+import { LazyMenu } from '../kit/LazyMenu.tsx';
+import { plainText } from '../kit/RichText.tsx';
 import { useCluster } from '../stores/clusterStore.ts';
-import { litHop, usePlayback } from '../stores/playback.ts';
+import { director } from '../stores/Director.ts';
+import { usePlayback } from '../stores/playback.ts';
+import type { Reading } from '../stores/reading.ts';
+import { READING_SPEEDS, useReading } from '../stores/reading.ts';
 import { useSay } from '../stores/useSay.ts';
+import { CaptionText, useCaptionHop } from './CaptionText.tsx';
 import { Way } from './Way.tsx';
 
-/** What just happened, in one sentence, with its cause. Read out politely. */
+/** Opens the hops that share the caption, and pauses so that they stay. */
+function Steps({ head }: { head: number }) {
+  const { t } = useTranslation('story');
+  const say = useSay();
+  const all = usePlayback((p) => (p.grouped ? p.story?.hops : undefined));
+  const hops = all?.filter((h) => h.head === head) ?? [];
+  if (hops.length < 2) return null;
+  const name = t('steps', { n: hops.length });
+  const entries = (): readonly MenuEntry[] =>
+    hops.map((h) => ({
+      id: `hop/${h.n}`,
+      label: `${h.n}. ${plainText(say(h))}`,
+      act: () => director.look(h.n),
+    }));
+  return (
+    <span onClickCapture={() => director.pause()}>
+      <LazyMenu name={name} dataId="button/steps" className="btn" entries={entries}>
+        {name}
+      </LazyMenu>
+    </span>
+  );
+}
+
+function ReadingMenu() {
+  const { t } = useTranslation('story');
+  const { speed: chosen, grouped } = useReading();
+  const entries = (): readonly MenuEntry[] => [
+    ...(Object.keys(READING_SPEEDS) as Reading['speed'][]).map((speed) => ({
+      id: `reading/${speed}`,
+      label: t(`reading.${speed}`),
+      checked: speed === chosen,
+      act: () => useReading.setState({ speed }),
+    })),
+    {
+      id: 'reading/grouped',
+      label: t('reading.grouped'),
+      checked: grouped,
+      apart: true,
+      act: () => useReading.setState({ grouped: !grouped }),
+    },
+  ];
+  return (
+    <LazyMenu name={t('reading')} dataId="button/reading" className="btn bare" entries={entries}>
+      <Gauge size={16} strokeWidth={1.75} aria-hidden="true" />
+    </LazyMenu>
+  );
+}
+
+/** What just happened, in one sentence, with its steps, its cause and the reading speed. */
 export function Caption() {
   const { t } = useTranslation('story');
-  const hop = usePlayback(litHop);
+  const about = useCaptionHop();
+  const hop = about === 'now' ? undefined : about;
   const back = useCluster((s) => s.past?.inPast === true);
-  const say = useSay();
-  const text = hop ? say(hop) : t('idle');
   return (
     <footer className="caption">
-      {hop && <span className={`hop ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>}
-      <output className="grow" aria-live="polite" data-id="caption">
-        <RichText text={text} />
-      </output>
+      <CaptionText hop={about} idle={t('idle')} />
       <Way />
       {back && <span className="back">{t('lookingBack')}</span>}
+      {hop && <Steps head={hop.n} />}
       {hop && hop.because > 0 && (
         <span className="why hide-s">
           {t('becauseOf')}{' '}
@@ -29,6 +80,7 @@ export function Caption() {
           </button>
         </span>
       )}
+      <ReadingMenu />
     </footer>
   );
 }

@@ -4,38 +4,10 @@ import type { PastRow, PodRow, TraceRowView } from '../../protocol/rows.ts';
 import { readCluster, useCluster } from './clusterStore.ts';
 import type { Worker } from './Director.ts';
 import { Director, HOP_MS } from './Director.ts';
+import { HandClock } from './HandClock.ts';
 import { usePlayback } from './playback.ts';
 import { readTime } from './timeStore.ts';
 import { useView } from './viewStore.ts';
-
-/** A clock that moves by hand. */
-class HandClock {
-  readonly #timers = new Map<number, { at: number; f: () => void }>();
-  #now = 0;
-  #id = 0;
-
-  set(f: () => void, ms: number): number {
-    this.#timers.set(++this.#id, { at: this.#now + ms, f });
-    return this.#id;
-  }
-
-  clear(timer: number): void {
-    this.#timers.delete(timer);
-  }
-
-  pass(ms: number): void {
-    const end = this.#now + ms;
-    for (;;) {
-      const due = [...this.#timers].filter(([, t]) => t.at <= end);
-      const [next] = due.sort(([, a], [, b]) => a.at - b.at);
-      if (!next) break;
-      this.#timers.delete(next[0]);
-      this.#now = next[1].at;
-      next[1].f();
-    }
-    this.#now = end;
-  }
-}
 
 /** A worker that remembers what it was asked. */
 class FakeWorker implements Worker {
@@ -81,7 +53,7 @@ function past(until: number, inPast: boolean, branch = 0): PastRow {
 class Page {
   readonly clock = new HandClock();
   readonly worker = new FakeWorker();
-  readonly director = new Director(this.clock);
+  readonly director = new Director(this.clock, () => 0);
   #version = 0;
 
   constructor() {

@@ -1,26 +1,26 @@
 import type { Frame } from '../../protocol/messages.ts';
 import type { Pace } from '../../protocol/Pace.ts';
 import type { TraceRowView } from '../../protocol/rows.ts';
-import type { Hop, Story } from '../story/Hop.ts';
-import { RecentMap } from '../story/RecentMap.ts';
-import { StoryReader } from '../story/StoryReader.ts';
+import type { Hop } from '../story/Hop.ts';
+import { longer, Stories } from '../story/Stories.ts';
 import { mirror, readCluster } from './clusterStore.ts';
+import { useReading } from './reading.ts';
 import { recent } from './recent.ts';
-import { litHop, usePlayback } from './playback.ts';
+import { captionHop, usePlayback } from './playback.ts';
 import { readTime, useTime } from './timeStore.ts';
 import { traffic } from './traffic.ts';
+import { captionMs } from './useSay.ts';
 import { useView } from './viewStore.ts';
 
-/** How long a hop stays lit at Story pace, ms of the viewer's time. */
+/** How long a hop travels at Story pace, ms of the viewer's time. */
 export const HOP_MS = 450;
 /** So many frames with hops wait: they are no longer shown hop by hop. */
 const BEHIND_MIN = 3;
 /** At plain paces the story is told anew so often, ms: its hops come with every frame. */
 const CALM_MS = 400;
-/** Chains that are kept readable. */
-const STORIES_MAX = 20;
-/** Commands of which it is known in which story they are told. */
-const GROUPS_MAX = 2_000;
+/** How far a rehearsal runs beyond the last known hop, and in the story of a fault, µs. */
+const AHEAD_US = 30e6;
+const FAULT_AHEAD_US = 380e6;
 /** Steps taken at most to come to the next hop: most rows of a chain are none. */
 const TRIES_MAX = 400;
 /** How far a step back goes where no story tells a moment, µs. */
@@ -55,6 +55,8 @@ interface Seek {
   readonly branch: number | undefined;
   /** Number of the hop to be lit there; 0: the last that has happened. */
   readonly lit: number;
+  /** Only the story up to that moment is read; nothing is drawn. */
+  readonly unseen?: boolean;
 }
 
 /** How many hops of a story lie at or before a moment. */
@@ -63,33 +65,30 @@ function happened(hops: readonly Hop[], now: number): number {
 }
 
 /**
- * Tells what the frames bring. At Story pace one hop is lit at a time and stays so for a while:
- * what a frame changed is drawn when its hops were shown. At plain paces frames are drawn as they
+ * Tells what the frames bring. At Story pace one hop is lit at a time, and the next caption waits
+ * for the reading time of the last; a frame is drawn when its hops were shown.
+ * At plain paces frames are drawn as they
  * come and the newest hop is lit. A look back goes to the moment itself: the worker seeks, and what
  * is known of the story's future stays readable.
  */
 export class Director {
   #worker: Worker | undefined;
   readonly #clock: Clock;
-  readonly #readers = new Map<number, StoryReader>();
+  readonly #captionMs: (hop: Hop) => number;
+  readonly #stories = new Stories();
   #queue: Frame[] = [];
   #current: Frame | undefined;
   #waiting = 0;
+  /** Timers of the hop that travels and of the caption that is being read. */
   #timer: number | undefined;
+  #reading: number | undefined;
   /** The next hop ends the stepping; tries left. */
   #stepping = 0;
   /** Since when time stands; Infinity: it runs. */
   #stood = Infinity;
-  /** Running number of the newest row of a chain that was read. */
-  #read = -1;
   #branch = 0;
-  /** Stories as far as they were told on this branch, by root: in the past their rest is known. */
-  #known = new Map<number, Story>();
   /** The rows before a new epoch are on their way. */
   #recalling = false;
-  /** The story that each root is told in: those of one action are told as one. */
-  readonly #groups = new RecentMap<number, number>(GROUPS_MAX);
-  #fresh = true;
   #sought: Seek | undefined;
   #next: readonly Seek[] = [];
   /** Called once the next frame can be taken. */
@@ -97,11 +96,10 @@ export class Director {
   /** When the story was told last, ms, and whether rows were read since. */
   #toldAt = -Infinity;
   #untold = false;
-  /** Root of the newest story that was read. */
-  #newest = 0;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, readingTime: (hop: Hop) => number) {
     this.#clock = clock;
+    this.#captionMs = readingTime;
   }
 
   /** Says who obeys; called once by the shell. */
@@ -136,7 +134,9 @@ export class Director {
   /** To the next hop: one looked back from, one already known, or the next that happens. */
   step(): void {
     const p = usePlayback.getState();
-    usePlayback.setState({ playing: false });
+    if (this.#target > 0) return this.look(this.#target + 1);
+    if (p.playing) this.#worker?.pause();
+    usePlayback.setState({ playing: false, grouped: false });
     if (p.lit < p.shown) {
       usePlayback.setState({ lit: p.lit + 1, travels: false });
       return;
@@ -153,24 +153,46 @@ export class Director {
 
   /** The visitor does something: what comes of it is a story of its own. */
   action(): void {
-    this.#fresh = true;
+    this.#stories.separate();
+    if (this.#reading === undefined) return;
+    this.#endReading();
+    this.#pump();
   }
 
   /** Back by one hop, to its moment; where none is told, by a second. */
   stepBack(): void {
-    const { lit } = usePlayback.getState();
+    const lit = this.#target || usePlayback.getState().lit;
     if (lit > 1) this.look(lit - 1);
-    else this.seek(Math.max(readTime().now - BACK_US, readCluster().past?.from ?? 0));
+    else if (!useView.getState().presenting)
+      this.seek(Math.max(readTime().now - BACK_US, readCluster().past?.from ?? 0));
   }
 
   /** Goes to the moment of a hop, in the past or known to come. */
   look(n: number): void {
     const hop = usePlayback.getState().story?.hops[n - 1];
     if (!hop) return;
-    if (hop.at === readTime().now) {
-      if (usePlayback.getState().playing) this.pause();
-      usePlayback.setState((p) => ({ lit: n, shown: Math.max(p.shown, n), travels: false }));
-    } else this.seek(hop.at, { lit: n });
+    this.seek(hop.at, { lit: n });
+  }
+
+  /** Runs ahead unseen, so that the coming hops are known, then goes to hop `n` at the moment `at`. */
+  rehearse(n: number, at: number): void {
+    const hops = usePlayback.getState().story?.hops ?? [];
+    const reach = hops[0]?.kind === 'work' ? FAULT_AHEAD_US : AHEAD_US;
+    const ahead = { at: (hops.at(-1)?.at ?? at) + reach, branch: undefined, lit: n, unseen: true };
+    const back = { at, branch: undefined, lit: n };
+    this.#request(at, ahead.at > (readCluster().past?.until ?? 0) ? [ahead, back] : [back]);
+  }
+
+  /** Selects hop `n` of the story that begins with the command `root`; the moment stays. */
+  async select(root: number, n: number): Promise<void> {
+    const rows = (await this.#worker?.recall()) ?? [];
+    this.#stories.clear();
+    this.#stories.push(rows.filter((r) => r.root >= root));
+    const story = this.#stories.newest;
+    const shown = story?.hops.length ?? 0;
+    usePlayback.setState({ story, shown, lit: Math.min(n, shown), grouped: false });
+    // A request becomes a hop only with its result, which is later than its own moment.
+    if (n > shown) this.rehearse(n, readTime().now);
   }
 
   /**
@@ -179,26 +201,32 @@ export class Director {
    */
   seek(at: number, options: { lit?: number; branch?: number } = {}): void {
     const { lit = 0, branch } = options;
-    usePlayback.setState({ playing: false, travels: false, seeking: at });
-    this.#stepping = 0;
-    this.#next = [{ at, branch, lit }];
-    if (!this.#sought) void this.#goOn();
+    this.#request(at, [{ at, branch, lit }]);
   }
 
   /** Goes to before the last change; several one after the other, each from where the last led. */
   undo(): void {
-    const { seeking } = usePlayback.getState();
-    usePlayback.setState({ playing: false, travels: false, seeking: seeking || readTime().now });
-    this.#stepping = 0;
-    this.#next = [...this.#next, { at: 'undo', branch: undefined, lit: 0 }];
-    if (!this.#sought) void this.#goOn();
+    const seeking = usePlayback.getState().seeking || readTime().now;
+    this.#request(seeking, [...this.#next, { at: 'undo', branch: undefined, lit: 0 }]);
   }
 
   /** The pace has changed. */
   paceChanged(pace: Pace): void {
     if (pace !== 'story') this.#clearTimer();
-    else if (this.#tell() > 0) this.#showAll();
+    if (pace === 'story' ? this.#tell() > 0 : this.#waiting > 0) this.#showAll();
     this.#pump();
+  }
+
+  /** Number of the hop that the last requested seek leads to; 0 for none. */
+  get #target(): number {
+    return (this.#next.at(-1) ?? this.#sought)?.lit ?? 0;
+  }
+
+  #request(seeking: number, seeks: readonly Seek[]): void {
+    usePlayback.setState({ playing: false, travels: false, seeking });
+    this.#stepping = 0;
+    this.#next = seeks;
+    if (!this.#sought) void this.#goOn();
   }
 
   #epoch(): number {
@@ -229,28 +257,24 @@ export class Director {
   /** A new epoch is another moment: what led to it is asked for before it is told. */
   #restart(f: Frame): void {
     this.#clearTimer();
-    this.#readers.clear();
-    this.#newest = 0;
+    this.#stories.rewind();
     this.#queue = [];
     this.#waiting = 0;
-    this.#read = -1;
     const branch = f.past?.branch ?? 0;
     const same = this.#sought !== undefined && branch === this.#branch;
     this.#branch = branch;
     traffic.clear();
     const told = usePlayback.getState().story;
     if (!same) {
-      this.#known.clear();
-      this.#groups.clear();
-      this.#fresh = true;
+      this.#stories.clear();
       usePlayback.setState({ story: undefined, lit: 0, shown: 0 });
-    } else if (told) this.#know(told);
+    } else if (told) this.#stories.remember(told);
     this.#recalling = true;
     const { epoch, now } = f;
     const done = (rows: readonly TraceRowView[]): void => {
       if (epoch === this.#epoch()) this.#recalled(rows, now);
     };
-    const roots = same && told ? this.#rootsOf(told.root) : [];
+    const roots = same && told ? this.#stories.rootsOf(told.root) : [];
     void this.#recall(roots.length === 1 ? roots[0] : undefined).then(done, () => done([]));
   }
 
@@ -273,14 +297,23 @@ export class Director {
 
   /** The story of a moment: the newest that has begun, else the first that is to come. */
   #recalled(rows: readonly TraceRowView[], now: number): void {
-    const begun = this.#push(rows);
-    const root = begun || Math.min(...this.#known.keys());
-    const told = this.#readers.get(root)?.story();
-    const known = this.#known.get(root);
-    const story = known ? longer(known, told) : told;
-    const lit = this.#sought?.lit ?? 0;
-    const shown = Math.max(lit, happened(story?.hops ?? [], now));
-    usePlayback.setState({ story, lit: lit || shown, shown, travels: false });
+    const old = usePlayback.getState().story;
+    this.#stories.push(rows);
+    if (this.#sought?.unseen) {
+      const story = this.#stories.whole;
+      if (story && story.root >= (old?.root ?? 0)) usePlayback.setState({ story });
+      this.#current = this.#queue.splice(0).at(-1);
+    } else {
+      const wanted = this.#sought?.lit ?? 0;
+      const story = wanted > 0 ? old : this.#stories.whole;
+      const hops = story?.hops ?? [];
+      const lit = Math.min(wanted, hops.length) || happened(hops, now);
+      usePlayback.setState({ story, lit, shown: lit, travels: false, grouped: false });
+      // Later hops of the same moment were read already, and no frame will bring them.
+      const read = this.#stories.newest;
+      if (read && read.root === story?.root)
+        usePlayback.setState({ shown: Math.max(lit, read.hops.length) });
+    }
     this.#recalling = false;
     this.#pump();
     void this.#goOn();
@@ -298,8 +331,9 @@ export class Director {
   #show(): void {
     while (this.#timer === undefined && !this.#recalling) {
       if (this.#waiting > 0) {
-        if (this.#mayShow() && !this.#behind()) this.#showNext();
-        else if (this.#queue.some((f) => f.trace.length > 0)) this.#showAll();
+        const moved = this.#queue.some((f) => f.trace.length > 0);
+        if (this.#behind() || (moved && !this.#mayShow())) this.#showAll();
+        else if (this.#mayShow() && !this.#unread()) this.#showNext();
         else return;
         continue;
       }
@@ -311,7 +345,15 @@ export class Director {
 
   /** The clock did not wait for what was told: a hurried request. */
   #behind(): boolean {
-    return this.#queue.filter((f) => f.trace.length > 0).length >= BEHIND_MIN;
+    return (
+      this.#stories.superseded || this.#queue.filter((f) => f.trace.length > 0).length >= BEHIND_MIN
+    );
+  }
+
+  /** Whether the next hop would replace a caption that is still being read. */
+  #unread(): boolean {
+    const { story, shown } = usePlayback.getState();
+    return this.#reading !== undefined && shown > 0 && hasCaption(story?.hops[shown]);
   }
 
   #mayShow(): boolean {
@@ -379,16 +421,17 @@ export class Director {
 
   /** Tells the newest story as far as it was read; answers how many hops wait to be shown. */
   #tell(): number {
-    const told = this.#readers.get(this.#newest)?.story();
+    const told = this.#stories.newest;
     if (!told || !this.#untold) return 0;
     this.#untold = false;
     this.#toldAt = performance.now();
     const { root } = told;
     const { story, shown } = usePlayback.getState();
     if (story?.root !== root) {
-      if (story) this.#know(story);
-      const known = this.#known.get(root);
-      usePlayback.setState({ story: known ? longer(known, told) : told, lit: 0, shown: 0 });
+      // At the moment of a story's first hop, the newest one that was read is the story before.
+      if (story && story.root > root && shown > 0) return 0;
+      if (story) this.#stories.remember(story);
+      usePlayback.setState({ story: this.#stories.whole, lit: 0, shown: 0 });
       return told.hops.length;
     }
     const newer = longer(story, told);
@@ -396,30 +439,36 @@ export class Director {
     return Math.max(0, told.hops.length - shown);
   }
 
-  #readerOf(root: number): StoryReader {
-    let reader = this.#readers.get(root);
-    if (!reader) {
-      reader = new StoryReader(root);
-      this.#readers.set(root, reader);
-      if (this.#readers.size > STORIES_MAX) {
-        const [oldest] = this.#readers.keys();
-        this.#readers.delete(oldest!);
-      }
-    }
-    return reader;
-  }
-
   #showNext(): void {
     this.#waiting--;
     this.#stepping = 0;
     traffic.thaw();
-    usePlayback.setState((p) => ({ lit: p.shown + 1, shown: p.shown + 1, travels: true }));
-    this.#comeTo(litHop(usePlayback.getState()));
+    const was = usePlayback.getState();
+    const n = was.shown + 1;
+    const grouped = was.playing && useReading.getState().grouped;
+    usePlayback.setState({ lit: n, shown: n, travels: true, grouped });
+    const hop = was.story?.hops[n - 1];
+    this.#comeTo(hop);
+    const head = captionHop(usePlayback.getState());
+    if (head && was.playing && head.n !== captionHop(was)?.n) this.#beginReading(head);
     this.#timer = this.#clock.set(() => {
       this.#timer = undefined;
       this.#landed();
       this.#pump();
     }, HOP_MS);
+  }
+
+  #beginReading(hop: Hop): void {
+    this.#endReading();
+    this.#reading = this.#clock.set(() => {
+      this.#reading = undefined;
+      this.#pump();
+    }, this.#captionMs(hop));
+  }
+
+  #endReading(): void {
+    if (this.#reading !== undefined) this.#clock.clear(this.#reading);
+    this.#reading = undefined;
   }
 
   /** What runs with the clock is where the hop begins: a pull is over when its image is used. */
@@ -442,6 +491,7 @@ export class Director {
   }
 
   #clearTimer(): void {
+    this.#endReading();
     if (this.#timer === undefined) return;
     this.#clock.clear(this.#timer);
     this.#timer = undefined;
@@ -461,7 +511,10 @@ function longer(known: Story, told: Story | undefined): Story {
 }
 
 /** The one director of the page. */
-export const director = new Director({
-  set: (f, ms) => window.setTimeout(f, ms),
-  clear: (timer) => window.clearTimeout(timer),
-});
+export const director = new Director(
+  {
+    set: (f, ms) => window.setTimeout(f, ms),
+    clear: (timer) => window.clearTimeout(timer),
+  },
+  captionMs,
+);

@@ -14,6 +14,8 @@ export interface Playback {
   readonly shown: number;
   /** The hop that just lit up travels; a hop looked at again stands. */
   readonly travels: boolean;
+  /** The caption is that of the lit hop's group. False after a step or a jump. */
+  readonly grouped: boolean;
   /** The clock goes to this moment of the past, µs; 0: it does not. */
   readonly seeking: number;
   /** How far it has come, when that takes longer than an instant. */
@@ -26,6 +28,7 @@ export const usePlayback = create<Playback>(() => ({
   lit: 0,
   shown: 0,
   travels: false,
+  grouped: false,
   seeking: 0,
   progress: undefined,
 }));
@@ -33,4 +36,10 @@ export const usePlayback = create<Playback>(() => ({
 /** The hop that is lit, if any. */
 export function litHop(p: Playback): Hop | undefined {
   return p.lit === 0 ? undefined : p.story?.hops[p.lit - 1];
+}
+
+/** Returns the hop that the caption is about: the lit one, or the first of its group. */
+export function captionHop(p: Playback): Hop | undefined {
+  const hop = litHop(p);
+  return hop && p.grouped ? p.story?.hops[hop.head - 1] : hop;
 }

@@ -1,17 +1,23 @@
+import i18next from 'i18next';
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import { caption } from '../story/caption.ts';
 import type { Hop } from '../story/Hop.ts';
+import { readingMs } from '../story/readingMs.ts';
+import { READING_SPEEDS, useReading } from './reading.ts';
 
-/** How the present language says a hop, with its signs for bold and code. */
-export function useSay(): (h: Hop) => string {
-  const { t, i18n } = useTranslation('story');
-  return useCallback(
-    (h) =>
-      caption(h, {
-        t,
-        exists: (key) => i18n.exists(key, { ns: 'story' }),
-      }),
-    [t, i18n],
-  );
+const exists = (key: string): boolean => i18next.exists(key, { ns: 'story' });
+
+/** Returns the caption of a hop in the present language, with its signs for bold and code. */
+export function useSay(): (h: Hop, grouped?: boolean) => string {
+  const { t } = useTranslation('story');
+  return useCallback((h, grouped) => caption(h, { t, exists }, grouped), [t]);
+}
+
+/** Returns how long the caption of a hop stays, in the present language and reading speed, ms. */
+export function captionMs(h: Hop): number {
+  const { speed, grouped } = useReading.getState();
+  if (speed === 'none') return 0;
+  const text = caption(h, { t: i18next.getFixedT(null, 'story'), exists }, grouped);
+  return readingMs(text, READING_SPEEDS[speed], 'message' in h.params);
 }

@@ -40,6 +40,8 @@ export interface Hop {
   readonly because: number;
   /** It went wrong: refused, lost, failed. */
   readonly failed: boolean;
+  /** Number of the hop whose caption stays while this one plays; its own number if it begins a group. */
+  readonly head: number;
 }
 
 /** The chain of one command, as far as it went. */

@@ -184,7 +184,7 @@ describe('chains of workloads and faults', () => {
 describe('other chains', () => {
   it('a refused request is told with its answer', () => {
     const { hops } = told(start(), 1, pod('Not A Name', 'nginx'));
-    expect(hops.map((h) => h.code)).toEqual(['request.POST', 'refused']);
+    expect(hops.map((h) => h.code)).toEqual(['request.POST', 'refused.validation']);
     expect(hops[1]!.failed).toBe(true);
     expect(hops[1]!.num).toBe(422);
   });

@@ -1,9 +1,11 @@
 import type { TraceRowView } from '../../protocol/rows.ts';
 import { binaryOf, isClient } from './actors.ts';
+import { Groups } from './groups.ts';
 import type { Hop, HopParams, HopPair, Story } from './Hop.ts';
 import type { ObjectRef } from './objectKey.ts';
 import { fullName, kindOf, objectRef } from './objectKey.ts';
 import { RecentMap } from './RecentMap.ts';
+import { refusalStage } from './refusalStage.ts';
 
 /** Code of an answer that was a stream: `exec`. */
 const SWITCHED = 101;
@@ -19,6 +21,9 @@ const REACH = 14;
 const NOISE = new Set(['leases', 'tokenreviews', 'subjectaccessreviews']);
 const READS = new Set(['GET', 'LIST', 'WATCH', 'HEAD', 'OPTIONS']);
 const WRITES = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
+const STORES = new Set(['put', 'delete']);
+/** Resources that the API server writes on the way to another object. */
+const CHARGED = new Set(['resourcequotas', 'poddisruptionbudgets']);
 /** The end of a rollout is told, however many states were told before. */
 const ALL_READY = /^([1-9]\d*)\/\1 ready$/;
 /** A chain may go on for days (a container that crashes again and again): so many rows are remembered. */
@@ -29,6 +34,13 @@ const CLIMB_MAX = 60;
 interface Pending {
   readonly row: TraceRowView;
   readonly ref: ObjectRef;
+}
+
+/** A write request that has no answer yet. */
+interface OpenWrite {
+  readonly row: TraceRowView;
+  /** The API server has sent it to etcd. */
+  sent: boolean;
 }
 
 interface Growing {
@@ -46,7 +58,9 @@ export class StoryReader {
   readonly root: number;
   readonly #told: Growing[] = [];
   readonly #codes = new Set<string>();
-  readonly #requests = new RecentMap<number, TraceRowView>(ROWS_MAX);
+  readonly #groups = new Groups();
+  /** By the id of the request and of each row exchanged with etcd for it; a client's also by its root. */
+  readonly #requests = new RecentMap<number, OpenWrite>(ROWS_MAX);
   readonly #puts = new RecentMap<number, TraceRowView>(ROWS_MAX);
   readonly #watchById = new RecentMap<number, Pending>(ROWS_MAX);
   readonly #watchByTarget = new RecentMap<string, Pending>(ROWS_MAX);
@@ -59,7 +73,7 @@ export class StoryReader {
   /** What kubelets ask of their runtime is in the trace: their events would say it again. */
   #cri = false;
   /** The one write whose way through Raft is told in full. */
-  #write: { key: string; index: number; members: number; done: boolean } | undefined;
+  #write: { put: TraceRowView; index: number; ack?: TraceRowView; done: boolean } | undefined;
 
   constructor(root: number) {
     this.root = root;
@@ -100,7 +114,12 @@ export class StoryReader {
         break;
       case 'work':
         this.#effect(r);
-        this.#tell(r, `work.${r.verb}`, {});
+        this.#tell(
+          r,
+          workCode(r),
+          {},
+          r.verb === 'NoQuorum' || (r.verb === 'Exited' && r.num !== 0),
+        );
         break;
       case 'packet':
         this.#tell(r, 'packet', {});
@@ -123,16 +142,23 @@ export class StoryReader {
       return;
     }
     if (READS.has(r.verb) || NOISE.has(objectRef(r.object).resource)) return;
-    this.#requests.set(r.id, r);
+    const open = { row: r, sent: false };
+    this.#requests.set(r.id, open);
+    if (isClient(r.from)) this.#requests.set(r.root, open);
   }
 
-  /** A write reached etcd: the request passed every check. */
+  /** A request to etcd. Only the write of the object itself shows that every check has passed. */
   #stored(put: TraceRowView): void {
-    const request = this.#requests.get(put.cause);
-    if (!request) return;
-    this.#requests.delete(put.cause);
-    this.#puts.set(put.id, request);
+    const open = this.#requests.get(put.cause) ?? this.#postponed(put);
+    if (!open) return;
+    this.#requests.set(put.id, open);
+    const request = open.row;
     const ref = objectRef(request.object);
+    const { resource } = objectRef(put.object);
+    if (!STORES.has(put.verb) || (CHARGED.has(resource) && resource !== ref.resource)) return;
+    this.#puts.set(put.id, request);
+    if (open.sent) return;
+    open.sent = true;
     if (ref.resource === 'events') {
       this.#event(request, put);
       return;
@@ -140,56 +166,87 @@ export class StoryReader {
     const params = { name: fullName(objectRef(put.object)) };
     this.#effect(request, put);
     this.#tell(request, requestCode(request, ref), params);
-    if (!this.#write) {
-      this.#write = { key: put.object, index: 0, members: 1, done: false };
-      this.#tell({ ...put, from: put.from, to: put.from }, 'checked', params);
+    if (!this.#write && isClient(request.from)) {
+      this.#write = { put, index: 0, done: false };
+      this.#tell(
+        { ...put, to: put.from },
+        request.verb === 'DELETE' ? 'checked.DELETE' : 'checked',
+        params,
+      );
       this.#tell(put, 'store', params);
     } else if (ref.subresource !== 'status') {
       this.#tell(put, 'storeAgain', params);
     }
   }
 
+  /** Returns the client's request that a write belongs to when admission has waited on a timer. */
+  #postponed(put: TraceRowView): OpenWrite | undefined {
+    const open = this.#requests.get(put.root);
+    return open?.sent === false && open.row.to === put.from ? open : undefined;
+  }
+
   /** What a kubelet reports as an event is what it did; others' only when they warn. */
   #event(request: TraceRowView, put: TraceRowView): void {
     const [type = '', reason = '', ...words] = request.note.split(' ');
-    const told = type === 'Warning' || (binaryOf(request.from) === 'kubelet' && !this.#cri);
+    const own = binaryOf(request.from) === 'kubelet' && !this.#cri;
+    const evicts = reason === 'Preempted' || request.note.includes('Marking for deletion');
+    const told = type === 'Warning' || evicts || own;
     if (!told || request.verb !== 'POST') return;
     const params = { event: put.object, reason, message: words.join(' ') };
     this.#tell(request, 'event', params, type === 'Warning');
   }
 
   #response(r: TraceRowView): void {
-    if (binaryOf(r.from) === 'etcd') return;
-    const request = this.#requests.get(r.cause);
-    const failed = r.num >= 400;
-    if (request && failed && objectRef(r.object).resource !== 'events') {
-      this.#requests.delete(r.cause);
-      const ref = objectRef(request.object);
-      this.#effect(request);
-      this.#tell(request, requestCode(request, ref), { name: fullName(ref) });
-      this.#tell(r, 'refused', { code: r.num }, true);
-      return;
+    const open = this.#requests.get(isClient(r.to) ? r.root : r.cause);
+    if (binaryOf(r.from) === 'etcd') {
+      if (open) this.#requests.set(r.id, open);
+      this.#committed(r);
+    } else if (r.num >= 400) this.#refused(r, open);
+    else if (isClient(r.to) && !READS.has(r.verb)) {
+      if (open?.sent === false && r.num !== SWITCHED) this.#asked(open.row);
+      this.#tell(r, answerCode(r, open), { code: r.num });
     }
-    if (!isClient(r.to) || READS.has(r.verb)) return;
-    const stored = r.num === 201 || r.verb === 'PUT' || r.verb === 'PATCH';
-    const how = r.num === SWITCHED ? '.stream' : '.done';
-    this.#tell(r, stored ? 'answered' : `answered${how}`, { code: r.num });
+  }
+
+  #asked(request: TraceRowView): void {
+    this.#effect(request);
+    this.#tell(request, requestCode(request, objectRef(request.object)), {});
+  }
+
+  #refused(r: TraceRowView, open: OpenWrite | undefined): void {
+    if (!isClient(r.to)) {
+      // Components that act on an old cache get 404 and 409 all the time, and retry.
+      const routine = open?.sent === false && (r.num === 404 || r.num === 409);
+      if (!open || routine || objectRef(r.object).resource === 'events') return;
+    }
+    if (open?.sent === false) this.#asked(open.row);
+    const stage = refusalStage(r.verb, r.num, r.note);
+    const unknown = open?.sent === true && r.num >= 500 && !r.note.includes('too large');
+    this.#tell(
+      r,
+      `refused.${unknown ? 'unconfirmed' : stage}`,
+      { code: r.num, message: r.note },
+      true,
+    );
   }
 
   #raft(r: TraceRowView): void {
     const w = this.#write;
     if (!w || w.done) return;
-    if (r.verb === 'MsgProp' && r.object === w.key) this.#tell(r, 'raft.forward', {});
-    if (r.verb === 'MsgApp' && r.object === w.key) {
+    if (r.verb === 'MsgProp' && r.object === w.put.object) this.#tell(r, 'raft.forward', {});
+    if (r.verb === 'MsgApp' && r.object === w.put.object) {
       w.index = r.num;
-      w.members++;
       this.#tell(r, 'raft.append', { index: r.num });
     }
-    if (r.verb === 'MsgAppResp' && r.num === w.index && w.index > 0) {
-      w.done = true;
-      const quorum = Math.floor(w.members / 2) + 1;
-      this.#tell(r, 'raft.commit', { index: r.num, have: 2, members: w.members, quorum });
-    }
+    if (r.verb === 'MsgAppResp' && r.num === w.index && w.index > 0) w.ack ??= r;
+  }
+
+  /** Adds the commit once etcd has confirmed it: one acknowledgement is not always a majority. */
+  #committed(r: TraceRowView): void {
+    const w = this.#write;
+    if (w?.put.id !== r.cause) return;
+    w.done = true;
+    if (w.ack && r.verb === 'txn') this.#tell(w.ack, 'raft.commit', { index: w.index });
   }
 
   #watch(r: TraceRowView): void {
@@ -227,6 +284,7 @@ export class StoryReader {
       if (cause) return cause.hop.n;
       id = this.#causes.get(id);
     }
+    if (r.kind === 'work' && r.cause === r.root) return Math.min(this.#told.length, 1);
     const steps = binaryOf(r.from) === 'kubelet';
     for (let i = this.#told.length - 1; i >= 0; i--) {
       const { hop } = this.#told[i]!;
@@ -240,7 +298,7 @@ export class StoryReader {
     const ref = objectRef(r.object);
     const kinds = `${binaryOf(r.from)} ${binaryOf(r.to)} ${r.verb}`;
     const what = `${ref.resource} ${ref.subresource} ${params['reason'] ?? ''}`;
-    const key = `${code} ${kinds} ${what}${ALL_READY.test(r.note) ? ' all' : ''}`;
+    const key = `${code} ${kinds} ${what} ${ALL_READY.test(r.note)} ${failed}`;
     const sibling = this.#told
       .slice(-REACH)
       .findLast((g) => g.key === key && r.at - g.hop.at < TOGETHER_US);
@@ -258,10 +316,8 @@ export class StoryReader {
     const n = this.#told.length + 1;
     const name = fullName(ref) || (r.kind === 'work' ? r.object : '');
     const named = { kind: kindOf(ref.resource), name, note: r.note, ...params };
-    const growing: Growing = {
-      key,
-      hop: hopOf(r, n, this.#because(r), { code, params: named, failed }),
-    };
+    const hop = hopOf(r, n, this.#because(r), { code, params: named, failed });
+    const growing: Growing = { key, hop: { ...hop, head: this.#groups.add(hop, key) } };
     this.#told.push(growing);
     this.#hops = undefined;
     this.#hopOfRow.set(r.id, growing);
@@ -279,7 +335,7 @@ function hopOf(
   n: number,
   because: number,
   { code, params, failed }: HopOfInput,
-): Hop {
+): Omit<Hop, 'head'> {
   const { id, n: row, root, kind, verb, object, num, from, to, at, until } = r;
   const pairs = [{ from, to }];
   const message = { id, row, root, kind, verb, object, num, from, to, at, until };
@@ -293,12 +349,28 @@ function joined(h: Hop, r: TraceRowView): Hop {
   return { ...h, pairs, count: h.count + 1, until: Math.max(h.until, r.until) };
 }
 
+function answerCode(r: TraceRowView, open: OpenWrite | undefined): string {
+  if (r.num === SWITCHED) return 'answered.stream';
+  if (open?.sent === false) return 'answered.unchanged';
+  return r.num === 201 && objectRef(r.object).subresource === '' ? 'answered' : 'answered.done';
+}
+
+function workCode(r: TraceRowView): string {
+  const power = (r.verb === 'Stopped' || r.verb === 'Started') && r.object.includes('/');
+  return `work.${r.verb}${power ? '.process' : ''}`;
+}
+
 function requestCode(r: TraceRowView, ref: ObjectRef): string {
+  if (ref.resource === 'nodes' && !isClient(r.from)) {
+    if (r.note === 'Ready=Unknown') return 'request.nodeLost';
+    if (r.note.includes('unreachable:NoExecute')) return 'request.nodeTainted';
+  }
   if (ref.subresource !== '') return `request.${ref.subresource}`;
   return `request.${r.verb}`;
 }
 
 function watchCode(r: TraceRowView): string {
   const to = binaryOf(r.to);
-  return to === 'kube-scheduler' || to === 'kubelet' ? `watch.${to}` : 'watch';
+  const newPod = r.verb === 'ADDED' && objectRef(r.object).resource === 'pods';
+  return newPod && (to === 'kube-scheduler' || to === 'kubelet') ? `watch.${to}` : 'watch';
 }

@@ -1,4 +1,5 @@
 import { binaryOf, isClient, machineOf } from './actors.ts';
+import { summaryOf } from './groups.ts';
 import type { Hop } from './Hop.ts';
 
 /** How a caption gets its words: the translations, handed in. */
@@ -27,6 +28,7 @@ function keyOf(h: Hop, w: Words): string {
   const own = h.kind === 'request' && h.code.startsWith('call.') ? `${h.code}.${h.verb}` : h.code;
   for (const code of [own, h.code]) {
     if (!w.exists(code)) continue;
+    if (h.params['note'] === '' && code === 'request.status') return `${code}.bare`;
     if (h.count > 1 && w.exists(`${code}.many`)) return `${code}.many`;
     return h.params['note'] === '' && w.exists(`${code}.bare`) ? `${code}.bare` : code;
   }
@@ -43,14 +45,15 @@ function noteOf(h: Hop, w: Words): string | number {
   return of === undefined ? note : w.t('ready', { of });
 }
 
-/** What a hop did, in one sentence. */
-export function caption(h: Hop, w: Words): string {
+/** Returns what a hop did in one sentence; with `grouped`, what the group that it begins does. */
+export function caption(h: Hop, w: Words, grouped = false): string {
   const ends = { from: h.pairs.map((p) => p.from), to: h.pairs.map((p) => p.to) };
   const many = h.pairs.length > 1 && h.count > 1 && binaryOf(h.to) !== 'kernel';
   const from = end(ends.from, h.from, w);
   const to = many ? binaryOf(h.to) : end(binaryOf(h.to) === 'kernel' ? ends.to : [], h.to, w);
   const stays = h.kind === 'packet' && h.count === 1 && from === to;
-  const text = w.t(stays ? 'packet.within' : keyOf(h, w), {
+  const summary = grouped ? summaryOf(h) : undefined;
+  const text = w.t(summary ?? (stays ? 'packet.within' : keyOf(h, w)), {
     ...h.params,
     note: noteOf(h, w),
     verb: h.verb,
@@ -61,5 +64,6 @@ export function caption(h: Hop, w: Words): string {
     machine: machineOf(h.from),
     target: machineOf(h.to),
   });
-  return text.replace(/^(\**)the /, '$1The ');
+  // A refused POST has no name in its path.
+  return text.replace(' ``', '').replace(/^(\**)the /, '$1The ');
 }

@@ -1,6 +1,7 @@
 import type { Lease } from '../api/coordination/lease/fields.ts';
 import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
 import { hashHex, hashString } from '../sim/hash.ts';
+import { noteAfterFault } from '../sim/noteAfterFault.ts';
 import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient } from './ApiClient.ts';
@@ -179,15 +180,15 @@ export class LeaderElector implements Part {
     this.state.renewedAt = this.#actor.now;
     if (this.state.leading) return;
     this.state.leading = true;
-    this.#actor.sim.note(this.#actor, {
-      kind: 'work',
-      verb: 'BecameLeader',
-      object: `leases/kube-system/${this.#options.lease}`,
-    });
+    this.#trace('BecameLeader');
     this.#report('became leader');
     this.#arm(RETRY_US);
     this.#write(lease);
     this.#options.onStartedLeading();
+  }
+
+  #trace(verb: string): void {
+    noteAfterFault(this.#actor, { verb, object: `leases/kube-system/${this.#options.lease}` });
   }
 
   #report(what: string): void {
@@ -204,6 +205,7 @@ export class LeaderElector implements Part {
   #lose(): void {
     this.state.leading = false;
     this.state.observed = undefined;
+    this.#trace('LostLease');
     this.#report('stopped leading');
     this.#arm(100 * MS);
     this.#options.onStoppedLeading();

@@ -18,6 +18,7 @@ import type { RaftState } from './raft/RaftState.ts';
 import { newRaftState } from './raft/RaftState.ts';
 import type { RoleSpan } from './RoleSpan.ts';
 import { withSpan } from './RoleSpan.ts';
+import { traceRole } from './traceRole.ts';
 
 /** Tick of Raft's clock: the heartbeat interval. */
 const TICK_US = 100 * MS;
@@ -226,6 +227,7 @@ export class Etcd implements Part, RaftHost {
   #turn(role: RoleSpan['role']): void {
     const s = this.state;
     s.roles = withSpan(s.roles, { at: this.#actor.now, role, term: s.term });
+    traceRole(this.#actor, this.#peers(), s.roles);
   }
 
   /** Sends what may leave now, begins to save what is new, applies what is committed and saved. */
@@ -245,12 +247,8 @@ export class Etcd implements Part, RaftHost {
     if (s.role === 'leader') this.#deliver(out);
     else s.held = out;
     s.saving = true;
-    const save: Save = {
-      index,
-      logTerm: this.raft.termAt(index) ?? 0,
-      term: s.term,
-      vote: s.vote,
-    };
+    const logTerm = this.raft.termAt(index) ?? 0;
+    const save: Save = { index, logTerm, term: s.term, vote: s.vote };
     this.#actor.after(this.fsyncUs, 'etcd.saved', save);
   }
 

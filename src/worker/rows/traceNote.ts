@@ -42,9 +42,15 @@ interface ContainerBody {
 }
 
 /** Longer texts are left to whoever opens the message. */
-const LONGEST = 160;
+const LONGEST = 280;
 const CONDITIONS_MAX = 2;
 const CHANGES = new Set(['PUT', 'PATCH']);
+
+/** Leaves out the middle of a long message: its cause is often at the end. */
+function shortened(text: string): string {
+  const [line = ''] = text.split('\n', 1);
+  return line.length <= LONGEST ? line : `${line.slice(0, LONGEST - 100)} … ${line.slice(-97)}`;
+}
 
 function containerWord(c: ContainerBody): string {
   const { waiting, terminated, running } = c.state ?? {};
@@ -94,14 +100,16 @@ function droppedBy(hops: readonly HopBody[]): string {
  * event, the state in a status. Names and words are Kubernetes' own, the same in each language.
  */
 export function traceNote(r: TraceRow): string {
-  if (typeof r.body === 'string') return r.body.slice(0, LONGEST);
+  if (typeof r.body === 'string') return shortened(r.body);
+  if (r.kind === 'response' && r.num >= 400)
+    return shortened((r.body as Body | undefined)?.message ?? '');
   if (r.kind === 'lost') return droppedBy((r.body as Body | undefined)?.hops ?? []);
   if (r.kind !== 'request' || typeof r.body !== 'object' || r.body === null) return '';
   const body = r.body as Body;
   if (body.call !== undefined) return body.image ?? body.container?.name ?? body.key ?? '';
   const { object } = r;
   if (/\/events(\/|$)/.test(object)) {
-    return `${body.type ?? 'Normal'} ${body.reason ?? ''} ${body.message ?? ''}`.slice(0, LONGEST);
+    return shortened(`${body.type ?? 'Normal'} ${body.reason ?? ''} ${body.message ?? ''}`);
   }
   if (object.endsWith('/binding')) return body.target?.name ?? '';
   if (object.endsWith('/status') && body.status)

@@ -1,0 +1,18 @@
+import { Explained } from '../kit/Explained.tsx';
+import { RichText } from '../kit/RichText.tsx';
+import { useSay } from '../stores/useSay.ts';
+import type { Hop } from '../story/Hop.ts';
+
+/** The sentence of a hop or its group; for a refusal or an event also the message and its explanation. */
+export function HopText({ hop, grouped = false }: { hop: Hop; grouped?: boolean }) {
+  const say = useSay();
+  const { message } = hop.params;
+  return (
+    <span className={hop.failed ? 'hop-text failed' : 'hop-text'}>
+      <RichText text={say(hop, grouped)} />{' '}
+      {message !== undefined && (
+        <Explained message={String(message)} refusal={hop.kind === 'response'} />
+      )}
+    </span>
+  );
+}

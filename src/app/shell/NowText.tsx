@@ -1,0 +1,38 @@
+import { useCallback } from 'react';
+import { useTranslation } from 'react-i18next';
+import { formatNumber } from '../kit/formatNumber.ts';
+import { RichText } from '../kit/RichText.tsx';
+import { readCluster } from '../stores/clusterStore.ts';
+import { isSystem } from '../stores/isSystem.ts';
+import { useCalm } from '../stores/useCalm.ts';
+import type { Words } from '../story/caption.ts';
+
+const NAMES_MAX = 4;
+
+function summary(t: Words['t']): string {
+  const { nodes, pods, components } = readCluster();
+  const machines = Object.values(nodes);
+  if (!machines.some((m) => components[`${m.name}/etcd`]?.state === 'leader'))
+    return t('now.stale', {});
+  const counts = new Map<string, number>();
+  for (const { namespace, status } of pods.values()) {
+    if (!isSystem(namespace)) counts.set(status, (counts.get(status) ?? 0) + 1);
+  }
+  const states = [...counts].map(([status, n]) => t('now.count', { status, n: formatNumber(n) }));
+  const off = machines.filter((m) => !m.powered).map((m) => m.name);
+  const names = off.slice(0, NAMES_MAX).join(', ') + (off.length > NAMES_MAX ? ' …' : '');
+  return [
+    t('now', {
+      nodes: machines.length,
+      ready: machines.filter((m) => m.status === 'Ready').length,
+    }),
+    off.length > 0 ? t('now.off', { names }) : '',
+    states.length > 0 ? t('now.pods', { pods: states.join(', ') }) : '',
+  ].join(' ');
+}
+
+/** The present state of nodes and Pods in one line, updated about once a second. */
+export function NowText() {
+  const { t } = useTranslation('story');
+  return <RichText text={useCalm(useCallback(() => summary(t), [t]))} />;
+}
