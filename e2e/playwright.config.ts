@@ -19,6 +19,16 @@ export default defineConfig({
   use: {
     baseURL: address,
     locale: 'en-US',
+    // Captions do not wait for a reader; tests of the reading pace clear this.
+    storageState: {
+      cookies: [],
+      origins: [
+        {
+          origin: address,
+          localStorage: [{ name: 'kubarium.reading', value: '{"speed":"none"}' }],
+        },
+      ],
+    },
     viewport: { width: 1440, height: 900 },
     launchOptions: {
       executablePath: browser.executablePath,

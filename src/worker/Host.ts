@@ -326,7 +326,9 @@ export class Host {
   #command(run: Run, command: ClusterCommand): number {
     const refusal = run.cluster.refusal(command);
     if (refusal !== undefined) throw new Refusal('BadArgument', refusal);
-    return run.command(command);
+    const root = run.command(command);
+    this.#pacer.look(this.#clock(), run.cluster.sim);
+    return root;
   }
 
   /** At the pace of the visitor. */
@@ -353,7 +355,9 @@ export class Host {
       const goal = this.#goals.first;
       const rows = sim.trace.marks().caused;
       const stepped = run.step(goal?.until ?? Infinity);
-      const hop = sim.trace.marks().caused > rows || this.#ended(run);
+      const byStory = goal?.of === 'hop' && this.#pacer.pace === 'story';
+      const made = byStory ? this.#pacer.look(started, sim) : sim.trace.marks().caused > rows;
+      const hop = made || (this.#ended(run) && !(byStory && this.#pacer.awaitsFault(sim)));
       if (goal && this.#goals.progress(run, stepped, hop)) this.#frames.repeat();
       else if (!goal && !stepped) break;
       if (stoppingFault(sim.faults)) break;

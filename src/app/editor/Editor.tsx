@@ -98,7 +98,7 @@ export function Editor() {
       )}
       {pending && <StandingClock />}
       {applying && <ApplyingNote applying={applying} onStop={stop} />}
-      <Verdicts verdicts={verdicts} />
+      <Verdicts verdicts={verdicts} onApply={onApply} />
       <AdviceList file={file} />
       {dialog === 'gallery' && <Gallery onClose={() => setDialog(undefined)} />}
       {dialog === 'preview' && (

@@ -2,6 +2,10 @@ import { Plus, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { closeFile, openFile, reopenFile, useEditor } from '../stores/editorStore.ts';
 
+function reveal(tab: HTMLElement | null): void {
+  tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+}
+
 /** The open manifests. */
 export function FileTabs() {
   const { t } = useTranslation('editor');
@@ -12,7 +16,11 @@ export function FileTabs() {
     <div className="file-tabs">
       <fieldset aria-label={t('files')} className="file-list">
         {files.map((f) => (
-          <span key={f.id} className={f.id === active ? 'file-tab chosen' : 'file-tab'}>
+          <span
+            key={f.id}
+            ref={f.id === active ? reveal : undefined}
+            className={f.id === active ? 'file-tab chosen' : 'file-tab'}
+          >
             <button
               type="button"
               aria-pressed={f.id === active}

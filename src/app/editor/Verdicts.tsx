@@ -1,10 +1,20 @@
 import { Check, OctagonAlert } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { Explained } from '../kit/Explained.tsx';
+import { late } from '../kit/late.tsx';
 import type { Verdict } from '../stores/editorStore.ts';
 import { revealLine } from '../stores/editorStore.ts';
 
+const Recreate = late(async () => (await import('./Recreate.tsx')).Recreate);
+
 /** What Apply said, each answer at its line. */
-export function Verdicts({ verdicts }: { verdicts: readonly Verdict[] }) {
+export function Verdicts({
+  verdicts,
+  onApply,
+}: {
+  verdicts: readonly Verdict[];
+  onApply: () => void;
+}) {
   const { t } = useTranslation('editor');
   return (
     <ul className="verdicts" aria-live="polite" aria-label={t('answers')}>
@@ -18,7 +28,8 @@ export function Verdicts({ verdicts }: { verdicts: readonly Verdict[] }) {
               <button type="button" className="link" onClick={() => revealLine(v.line)}>
                 {t('line', { line: v.line })}
               </button>{' '}
-              <span className="mono">{v.message}</span>
+              <Explained message={v.message} />
+              {v.recreate && <Recreate {...v.recreate} onApply={onApply} />}
             </span>
           )}
         </li>

@@ -1,3 +1,4 @@
+import { isImmutable } from '../kit/reasons.ts';
 import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
 import type { AppliedObject } from '../../kubectl/apply/applyText.ts';
 import { applyText } from '../../kubectl/apply/applyText.ts';
@@ -5,7 +6,7 @@ import { sessionTransport, transport } from '../session/transport.ts';
 import type { Verdict } from '../stores/editorStore.ts';
 import { subjectOf } from './subjectOf.ts';
 
-function verdictsOf(r: AppliedObject): readonly Verdict[] {
+function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
   const warnings = r.warnings.map((w) => ({
     ok: true,
     line: r.line,
@@ -19,7 +20,9 @@ function verdictsOf(r: AppliedObject): readonly Verdict[] {
   const message = causes.length > 1 && more.length > 0 ? `${sentence}${place.message}` : r.message;
   const whole = { ok: false, line: place.line, column: place.column, message };
   const others = more.map(({ line, column, message }) => ({ ok: false, line, column, message }));
-  return [...warnings, whole, ...others];
+  // With any other mistake the new object would be refused too, and the old one lost.
+  const fixed = r.code === 422 && [place, ...more].every((p) => isImmutable(p.message));
+  return [...warnings, fixed ? { ...whole, recreate: { object: r.key, text } } : whole, ...others];
 }
 
 /** kubectl's words for a text without a document. */
@@ -65,7 +68,7 @@ export async function applyManifest(
   let done = 0;
   let shownAt = -SHOWN_APART_MS;
   const onResult = (r: AppliedObject): void => {
-    verdicts.push(...verdictsOf(r));
+    verdicts.push(...verdictsOf(r, text));
     done++;
     if (performance.now() - shownAt < SHOWN_APART_MS) return;
     shownAt = performance.now();
@@ -78,7 +81,7 @@ export async function applyManifest(
   });
   const taken = results.filter((r) => r.verb !== 'failed').map((r) => r.key);
   return {
-    verdicts: results.length === 0 ? [NOTHING] : results.flatMap(verdictsOf),
+    verdicts: results.length === 0 ? [NOTHING] : results.flatMap((r) => verdictsOf(r, text)),
     subject: subjectOf(taken),
   };
 }

@@ -26,6 +26,7 @@ export function useApply(): {
     setPending(true);
     setApplying(undefined);
     const { id, text } = activeFile(useEditor.getState());
+    setVerdicts(id, []);
     let shown = 0;
     const onProgress = ({ verdicts, done, documents }: ApplyProgress): void => {
       if (mine.signal.aborted || performance.now() - shown < SHOW_MS) return;

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Explanation } from '../kit/Explanation.tsx';
 import type { Condition } from './looseObject.ts';
 
 /** Conditions for which False is the good answer. */
@@ -19,7 +20,10 @@ function Row({ condition: c }: { condition: Condition }) {
       </tr>
       {!good && c.message && (
         <tr className="why">
-          <td colSpan={3}>{c.message}</td>
+          <td colSpan={3}>
+            {c.message}
+            <Explanation message={c.message} />
+          </td>
         </tr>
       )}
     </>

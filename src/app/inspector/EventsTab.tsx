@@ -1,8 +1,12 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { KubeEventRow } from '../../protocol/rows.ts';
+import { Explanation } from '../kit/Explanation.tsx';
 import { readEvents } from '../stores/clusterStore.ts';
 import { useCalm } from '../stores/useCalm.ts';
+
+/** Reasons of Normal events that end a Pod. */
+const EVICTIONS = new Set(['TaintManagerEviction', 'Preempted']);
 
 /** Events about an object, newest first. */
 export function useEventsOf(key: string): readonly KubeEventRow[] {
@@ -31,6 +35,7 @@ export function EventsTab({ events }: { events: readonly KubeEventRow[] }) {
             <time className="dim mono">{e.last.slice(11, 19)}</time>
           </p>
           <p className="mono">{e.message}</p>
+          {(e.type === 'Warning' || EVICTIONS.has(e.reason)) && <Explanation message={e.message} />}
           <p className="dim">{e.source}</p>
         </li>
       ))}

@@ -1,5 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../protocol/rows.ts';
+import { Explained } from '../kit/Explained.tsx';
+import { Explanation } from '../kit/Explanation.tsx';
 import { Facts } from './Facts.tsx';
 import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
 import { PodTrack } from './PodTrack.tsx';
@@ -28,6 +30,13 @@ function Container({ c, status }: { c: ContainerSpec; status: ContainerStatus | 
         {last && ` · ${t('lastEnd', { state: stateText({ terminated: last }) })}`}
       </p>
       {message !== undefined && <p className="mono dim">{message}</p>}
+      <Explanation
+        message={
+          last?.reason === 'OOMKilled'
+            ? last.reason
+            : `${stateText(status?.state)} ${message ?? ''}`
+        }
+      />
     </li>
   );
 }
@@ -61,6 +70,11 @@ export function PodSummary({ row, object }: { row: PodRow; object: Loose | undef
   return (
     <>
       <PodTrack row={row} object={object} />
+      {status?.message !== undefined && (
+        <p>
+          <Explained message={status.message} />
+        </p>
+      )}
       <WhyHere pod={row} />
       <Containers
         title={t('initContainers')}

@@ -1,4 +1,5 @@
 import type { Answers } from '../../protocol/questions.ts';
+import { Explained } from '../kit/Explained.tsx';
 
 type Refused = NonNullable<Answers['decision']>['refused'];
 
@@ -22,7 +23,7 @@ export function Refusals({ d }: { d: NonNullable<Answers['decision']> }) {
           <p>
             <b>{status.plugin}</b>
           </p>
-          <p className="mono">{status.reasons.join(', ')}</p>
+          <Explained message={status.reasons.join(', ')} />
           <p className="dim">{nodes.join(', ')}</p>
         </li>
       ))}
@@ -31,7 +32,7 @@ export function Refusals({ d }: { d: NonNullable<Answers['decision']> }) {
           <p>
             <b>{d.otherwise.plugin}</b>
           </p>
-          <p className="mono">{d.otherwise.reasons.join(', ')}</p>
+          <Explained message={d.otherwise.reasons.join(', ')} />
         </li>
       )}
     </ul>

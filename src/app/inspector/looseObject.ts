@@ -49,6 +49,7 @@ export interface Loose {
     readonly podCIDR?: string;
   };
   readonly status?: {
+    readonly message?: string;
     readonly qosClass?: string;
     readonly podIP?: string;
     readonly conditions?: readonly Condition[];

@@ -25,6 +25,8 @@ export const KEYS = {
   present: {
     step: ['Space', 'ArrowRight', 'ArrowDown', 'PageDown', 'Enter'],
     stepBack: ['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'],
+    first: ['Home'],
+    last: ['End'],
     play: ['p'],
     blank: ['b', '.'],
     spot: ['l'],
@@ -35,12 +37,16 @@ export const KEYS = {
 
 export type KeyPlace = keyof typeof KEYS;
 
-type Press = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>;
+type Press = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'> & {
+  readonly code?: string;
+};
 
 /** A press as the table writes it. Shift counts only beside another such key: `?` needs it on most keyboards. */
 function written(e: Press): string {
   const mod = e.ctrlKey || e.metaKey;
-  const key = e.key === ' ' ? 'Space' : e.key.length === 1 ? e.key.toLowerCase() : e.key;
+  // With a Korean layout a letter key reports a jamo.
+  const typed = /^[ㄱ-ㅣ]$/.test(e.key) ? (e.code?.slice(-1) ?? '') : e.key;
+  const key = typed === ' ' ? 'Space' : typed.length === 1 ? typed.toLowerCase() : typed;
   return `${mod ? 'Mod+' : ''}${e.altKey ? 'Alt+' : ''}${mod && e.shiftKey ? 'Shift+' : ''}${key}`;
 }
 

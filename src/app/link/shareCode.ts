@@ -16,6 +16,8 @@ export interface SharedRun {
   readonly hash: string;
   /** Address of what was selected, or ''. */
   readonly selected: string;
+  /** The selected hop: the root of its story and its number there. */
+  readonly hop?: { readonly root: number; readonly n: number };
   /** The manifest that the editor showed. */
   readonly file: { readonly name: string; readonly text: string };
 }
@@ -144,6 +146,7 @@ function problemOf(run: Partial<SharedRun>): string {
   if (!isStamp(run.until)) return 'until';
   if (!Array.isArray(run.commands) || !run.commands.every(isCommand)) return 'commands';
   if (!isCount(run.seed)) return 'seed';
+  if (run.hop && !(isCount(run.hop.root) && isCount(run.hop.n))) return 'hop';
   if (typeof run.file?.name !== 'string' || typeof run.file.text !== 'string') return 'file';
   const texts = ['engine', 'scenario', 'hash', 'selected'] as const;
   return texts.find((k) => typeof run[k] !== 'string') ?? '';

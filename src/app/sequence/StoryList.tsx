@@ -1,38 +1,36 @@
 import { useTranslation } from 'react-i18next';
-import { clockParts } from '../kit/clock.ts';
-import { RichText } from '../kit/RichText.tsx';
+import { duration } from '../kit/clock.ts';
 import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
-import { useSay } from '../stores/useSay.ts';
 import type { Hop } from '../story/Hop.ts';
+import { HopText } from './HopText.tsx';
 import './sequence.css';
 
-function Row({ hop, lit, text }: { hop: Hop; lit: boolean; text: string }) {
+function Row({ hop, lit, since }: { hop: Hop; lit: boolean; since: number }) {
   return (
     <li className={lit ? 'lit' : ''} aria-current={lit ? 'step' : undefined}>
       <button type="button" onClick={() => director.look(hop.n)}>
         <span className={`hop ${lit ? '' : 'was'} ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>
         <span className="grow">
-          <RichText text={text} />
+          <HopText hop={hop} />
         </span>
-        <span className="mono dim">{clockParts(hop.at)[1].slice(0, 4)}</span>
+        <span className="dim nowrap">+{duration(Math.max(0, hop.at - since))}</span>
       </button>
     </li>
   );
 }
 
-/** The story in words, one line a hop: on the phone, and beside the sequence diagram. */
+/** The story in words, one line a hop with the time since the hop before: on the phone, and beside the sequence diagram. */
 export function StoryList() {
   const { t } = useTranslation('sequence');
   const story = usePlayback((p) => p.story);
   const shown = usePlayback((p) => p.shown);
   const lit = usePlayback((p) => p.lit);
-  const say = useSay();
   if (!story || shown === 0) return <p className="notyet">{t('empty')}</p>;
   return (
     <ol className="steps">
-      {story.hops.slice(0, shown).map((h) => (
-        <Row key={h.n} hop={h} lit={h.n === lit} text={say(h)} />
+      {story.hops.slice(0, shown).map((h, i) => (
+        <Row key={h.n} hop={h} lit={h.n === lit} since={(story.hops[i - 1] ?? h).at} />
       ))}
     </ol>
   );

@@ -4,6 +4,7 @@ import { addressOf, encodeShare } from '../link/shareCode.ts';
 import { readSelection } from '../link/selection.ts';
 import { session } from '../session/session.ts';
 import { activeFile, useEditor } from '../stores/editorStore.ts';
+import { usePlayback } from '../stores/playback.ts';
 
 /** Longer ones are cut by some mail and chat programs: they go into a file. */
 export const LINK_MAX = 8192;
@@ -38,6 +39,7 @@ export async function makeShare(): Promise<Share> {
     session.order({ ask: 'input' }),
     session.order({ ask: 'hash' }),
   ]);
+  const { story, lit } = usePlayback.getState();
   const { config, commands, until } = input;
   const { name, text } = activeFile(useEditor.getState());
   const code = await encodeShare({
@@ -49,6 +51,7 @@ export async function makeShare(): Promise<Share> {
     until,
     hash,
     selected: readSelection(window.location.hash),
+    ...(story && lit > 0 ? { hop: { root: story.root, n: lit } } : {}),
     file: { name, text },
   });
   const address = addressOf(pageAddress(), code);

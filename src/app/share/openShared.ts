@@ -4,8 +4,10 @@ import { writeSelection } from '../link/selection.ts';
 import type { SharedRun, ShareProblem } from '../link/shareCode.ts';
 import { decodeShare, ShareError } from '../link/shareCode.ts';
 import { session } from '../session/session.ts';
+import { director } from '../stores/Director.ts';
 import { openFile } from '../stores/editorStore.ts';
 import { usePlayback } from '../stores/playback.ts';
+import { useTime } from '../stores/timeStore.ts';
 import { tellShare } from './shareStore.ts';
 
 function inputOf(run: SharedRun) {
@@ -20,8 +22,23 @@ async function compare(run: SharedRun, divergedAt: number): Promise<void> {
   ]);
   const until = run.until.at;
   if (at * 1000 < until) return tellShare({ is: 'stopped', at: at * 1000, until });
-  if (ours === run.hash) return tellShare({ is: 'same', at: until });
+  if (ours === run.hash) {
+    selectHop(run);
+    return tellShare({ is: 'same', at: until });
+  }
   tellShare({ is: 'differs', from: divergedAt, theirs: run.engine, ours: revision });
+}
+
+/** Selects the shared hop once the page has drawn the shared moment. */
+function selectHop({ hop, until }: SharedRun): void {
+  if (!hop) return;
+  const select = (): void => {
+    if (useTime.getState().now !== until.at) return;
+    stop();
+    void director.select(hop.root, hop.n);
+  };
+  const stop = useTime.subscribe(select);
+  select();
 }
 
 /** Starts the run's cluster and repeats it up to its moment, where the clock stands. */

@@ -1,7 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Pace } from '../../protocol/Pace.ts';
-import { session } from '../session/session.ts';
-import { director } from '../stores/Director.ts';
+import { choosePace } from '../session/choosePace.ts';
 import { useView } from '../stores/viewStore.ts';
 
 const PACES: readonly Pace[] = ['story', 0.1, 1, 10, 100, 1000, 'max'];
@@ -12,12 +11,7 @@ const SPARE = new Set<Pace>([0.1, 10, 1000]);
 export function PaceChoice() {
   const { t } = useTranslation('shell');
   const pace = useView((s) => s.pace);
-  const setPace = useView((s) => s.setPace);
-  const choose = (p: Pace): void => {
-    setPace(p);
-    session.send({ type: 'pace', pace: p });
-    director.paceChanged(p);
-  };
+
   return (
     <div className="seg" role="radiogroup" aria-label={t('pace')}>
       {PACES.map((p) => (
@@ -26,7 +20,7 @@ export function PaceChoice() {
           data-id={`pace/${p}`}
           className={`${p === pace ? 'on' : ''} ${SPARE.has(p) && p !== pace ? 'hide-s' : ''}`}
         >
-          <input type="radio" name="pace" checked={p === pace} onChange={() => choose(p)} />
+          <input type="radio" name="pace" checked={p === pace} onChange={() => choosePace(p)} />
           {p === 'story' || p === 'max' ? t(p) : `×${p}`}
         </label>
       ))}

@@ -1,24 +1,27 @@
 import { NotebookText, X } from 'lucide-react';
-import { useCallback, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PresentMap } from '../canvas/PresentMap.tsx';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
 import { KEYS } from '../kit/keys.ts';
-import { RichText } from '../kit/RichText.tsx';
-import { litHop, usePlayback } from '../stores/playback.ts';
-import { useSay } from '../stores/useSay.ts';
+import { choosePace } from '../session/choosePace.ts';
+import { ShareButton } from '../share/ShareButton.tsx';
 import { useView } from '../stores/viewStore.ts';
+import { CaptionText, useCaptionHop } from './CaptionText.tsx';
 import { Clock } from './clock/Clock.tsx';
+import { HopBar } from './HopBar.tsx';
 import { keyName } from './keys/keyName.ts';
 import './keys/keys.css';
 import './present.css';
 import type { Toggles } from './presenterKeys.ts';
 import { usePresenterKeys } from './presenterKeys.ts';
+import { rehearse } from './rehearse.ts';
 import { openWindow, SecondWindow } from './SecondWindow.tsx';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
+import { Transport } from './Transport.tsx';
 
-/** Segments of the progress at most: a long story shows its end. */
-const SEGMENTS_MAX = 40;
+/** The keys that the footer names; `?` lists all. */
+const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
 
 function leave(): void {
   useView.getState().setPresenting(false);
@@ -46,29 +49,14 @@ function usePresenting() {
   return { blank, spot, notes, closed, toggles };
 }
 
-function Progress() {
-  const shown = usePlayback((p) => p.shown);
-  const lit = usePlayback((p) => p.lit);
-  const all = usePlayback((p) => p.story?.hops.length ?? 0);
-  const first = Math.max(1, Math.min(lit - SEGMENTS_MAX / 2, all - SEGMENTS_MAX + 1));
-  const count = Math.min(all, SEGMENTS_MAX);
-  return (
-    <span className="progress" aria-hidden="true">
-      {Array.from({ length: count }, (_, i) => first + i).map((n) => (
-        <i key={n} className={n === lit ? 'lit' : n > shown ? 'later' : ''} />
-      ))}
-    </span>
-  );
-}
-
 /** The keys of a clicker, each with its first name. */
 function PresentKeys() {
   const { t } = useTranslation('keys');
   return (
     <span className="keys">
-      {Object.entries<readonly string[]>(KEYS.present).map(([id, [key]]) => (
+      {NAMED.map((id) => (
         <span key={id}>
-          <kbd>{keyName(key!)}</kbd> {t(`present.${id}`)}
+          <kbd>{keyName(KEYS.present[id][0])}</kbd> {t(`present.${id}`)}
         </span>
       ))}
     </span>
@@ -78,26 +66,30 @@ function PresentKeys() {
 /** The picture for a class: one sentence in large type, the lit hop close, keys of a clicker. */
 export function Present({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('shell');
-  const hop = usePlayback(litHop);
-  const say = useSay();
+  const hop = useCaptionHop();
+  const view = useRef<HTMLDivElement>(null);
   const { blank, spot, notes, closed, toggles } = usePresenting();
-  const text = hop ? say(hop) : t('presentIdle');
+  useEffect(() => {
+    choosePace('story');
+    void rehearse(1);
+  }, []);
   return (
     <main className={`present ${blank ? 'blank' : ''}`}>
       <h1>
-        {hop && <span className={`hop ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>}
-        <output aria-live="polite" data-id="caption">
-          <RichText text={text} />
-        </output>
+        <CaptionText hop={hop} idle={t('presentIdle')} />
       </h1>
-      <div className="view">
+      <div className="view" ref={view}>
         <PresentMap machines={machines} spot={spot} />
       </div>
-      <footer>
-        <Progress />
-        {hop && <span>{t('hopN', { n: hop.n })}</span>}
+      {/* A clicked button must not keep the focus: Space and Enter of a clicker would press it again. */}
+      <footer
+        onMouseDownCapture={(e) => e.currentTarget.contains(e.target as Node) && e.preventDefault()}
+      >
+        <Transport />
+        <HopBar />
         <Clock />
         <PresentKeys />
+        <ShareButton />
         <button
           type="button"
           className="btn bare"
@@ -107,13 +99,19 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
         >
           <NotebookText size={18} strokeWidth={1.75} aria-hidden="true" /> {t('presentNotes')}
         </button>
-        <button type="button" className="btn bare" aria-label={t('presentLeave')} onClick={leave}>
+        <button
+          type="button"
+          className="btn bare"
+          aria-label={t('presentLeave')}
+          data-id="button/leave"
+          onClick={leave}
+        >
           <X size={18} aria-hidden="true" />
         </button>
       </footer>
       {notes && (
         <SecondWindow where={notes} onClosed={closed}>
-          <SpeakerNotes toggles={toggles} />
+          <SpeakerNotes toggles={toggles} view={view} blank={blank} />
         </SecondWindow>
       )}
     </main>

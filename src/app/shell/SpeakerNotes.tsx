@@ -1,29 +1,37 @@
 import { StepBack, StepForward } from 'lucide-react';
+import type { RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { RichText } from '../kit/RichText.tsx';
 import { storage } from '../kit/storage.ts';
 import { director } from '../stores/Director.ts';
-import { litHop, usePlayback } from '../stores/playback.ts';
+import { captionHop, usePlayback } from '../stores/playback.ts';
 import { useSay } from '../stores/useSay.ts';
 import type { Hop } from '../story/Hop.ts';
+import { CaptionText } from './CaptionText.tsx';
+import { HopBar } from './HopBar.tsx';
+import { Mirror } from './Mirror.tsx';
 import type { Toggles } from './presenterKeys.ts';
+import { rehearse } from './rehearse.ts';
 
 const OWN_NOTES = 'kubarium.notes.1';
-const NEXT_SHOWN = 4;
+const NEXT_SHOWN = 3;
 const NONE: readonly Hop[] = [];
 
 function twoDigits(n: number): string {
   return String(n).padStart(2, '0');
 }
 
-/** Time since the notes were opened, by the clock on the wall. */
+/** The time since the notes were opened, and the time of day. */
 function Elapsed() {
   const { t } = useTranslation('notes');
   const text = useRef<HTMLElement>(null);
+  const day = useRef<HTMLElement>(null);
   useEffect(() => {
     const began = performance.now();
     const write = (): void => {
+      const now = new Date();
+      if (day.current) day.current.textContent = `${now.getHours()}:${twoDigits(now.getMinutes())}`;
       const s = Math.floor((performance.now() - began) / 1000);
       if (text.current) text.current.textContent = `${Math.floor(s / 60)}:${twoDigits(s % 60)}`;
     };
@@ -33,7 +41,7 @@ function Elapsed() {
   }, []);
   return (
     <span className="elapsed">
-      {t('elapsed')} <b ref={text} />
+      {t('elapsed')} <b ref={text} /> {t('time')} <b ref={day} />
     </span>
   );
 }
@@ -41,7 +49,7 @@ function Elapsed() {
 /** What to ask and to point at while a hop is lit; the most particular text that there is. */
 function useHint(hop: Hop | undefined): string {
   const { t, i18n } = useTranslation('notes');
-  const codes = hop ? [`${hop.code}.${hop.verb}`, hop.code, hop.code.split('.')[0]!] : ['idle'];
+  const codes = hop ? [hop.code, hop.code.split('.')[0]!] : ['idle'];
   const known = codes.find((c) => i18n.exists(`hint.${c}`, { ns: 'notes' }));
   return known === undefined ? '' : t(`hint.${known}`);
 }
@@ -70,6 +78,10 @@ function Next() {
   const hops = usePlayback((p) => p.story?.hops ?? NONE);
   const say = useSay();
   const next = hops.slice(lit, lit + NEXT_SHOWN);
+  const atEnd = usePlayback((p) => lit > 0 && next.length === 0 && !p.playing && !p.travels);
+  useEffect(() => {
+    if (atEnd) void rehearse(lit);
+  }, [atEnd, lit]);
   return (
     <>
       <h2>{t('next')}</h2>
@@ -88,30 +100,35 @@ function Next() {
   );
 }
 
+interface Props {
+  readonly toggles: Toggles;
+  /** The map in the audience's window, and whether that window is black. */
+  readonly view: RefObject<HTMLElement | null>;
+  readonly blank: boolean;
+}
+
 /** What the lecturer sees: the class's sentence, what comes next, what to say, and the time. */
-export function SpeakerNotes({ toggles }: { toggles: Toggles }) {
+export function SpeakerNotes({ toggles, view, blank }: Props) {
   const { t } = useTranslation('notes');
-  const hop = usePlayback(litHop);
-  const say = useSay();
+  const hop = usePlayback(captionHop);
   const hint = useHint(hop);
   const icon = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
   return (
     <main className="notes">
       <header>
         <b>Kubarium</b>
+        <HopBar />
         <Elapsed />
       </header>
-      <section>
-        <h2>{t('classSees')}</h2>
+      <section className="audience">
+        <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
         <p className="sees">
-          {hop && <span className={`hop ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>}
-          <span>
-            <RichText text={hop ? say(hop) : t('nothingYet')} />
-          </span>
+          <CaptionText hop={hop} idle={t('nothingYet')} />
         </p>
-        <Next />
+        <Mirror of={view} />
       </section>
       <section>
+        <Next />
         <h2>{t('title')}</h2>
         {hint !== '' && (
           <p className="hint">

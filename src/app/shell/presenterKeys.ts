@@ -14,12 +14,15 @@ export interface Toggles {
 const TIME = {
   step: () => director.step(),
   stepBack: () => director.stepBack(),
+  first: () => director.look(1),
+  last: () => director.look(usePlayback.getState().story?.hops.length ?? 0),
   play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
 } as const;
 
 /** A button does its own thing when Space or Enter is pressed on it, a field takes every key. */
 function meantFor(target: EventTarget | null, key: string): boolean {
   const el = target as HTMLElement | null;
+  if (el?.closest?.('[role=dialog], [role=menu]')) return true;
   if (el?.closest?.('textarea')) return key !== 'Escape';
   return (key === ' ' || key === 'Enter') && el?.closest?.('button') != null;
 }

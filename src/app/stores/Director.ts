@@ -1,7 +1,7 @@
 import type { Frame } from '../../protocol/messages.ts';
 import type { Pace } from '../../protocol/Pace.ts';
 import type { TraceRowView } from '../../protocol/rows.ts';
-import type { Hop } from '../story/Hop.ts';
+import type { Hop, Story } from '../story/Hop.ts';
 import { longer, Stories } from '../story/Stories.ts';
 import { mirror, readCluster } from './clusterStore.ts';
 import { useReading } from './reading.ts';
@@ -278,17 +278,6 @@ export class Director {
     void this.#recall(roots.length === 1 ? roots[0] : undefined).then(done, () => done([]));
   }
 
-  #rootsOf(story: number): readonly number[] {
-    return [...this.#groups].filter(([, s]) => s === story).map(([root]) => root);
-  }
-
-  #know(story: Story): void {
-    this.#known.set(story.root, longer(story, this.#known.get(story.root)));
-    for (const root of this.#known.keys()) {
-      if (this.#known.size > STORIES_MAX) this.#known.delete(root);
-    }
-  }
-
   /** Rows of the chain that was told, or of all when it has not begun. */
   async #recall(root: number | undefined): Promise<readonly TraceRowView[]> {
     const rows = root === undefined ? [] : await this.#worker?.recall(root);
@@ -308,11 +297,8 @@ export class Director {
       const story = wanted > 0 ? old : this.#stories.whole;
       const hops = story?.hops ?? [];
       const lit = Math.min(wanted, hops.length) || happened(hops, now);
-      usePlayback.setState({ story, lit, shown: lit, travels: false, grouped: false });
-      // Later hops of the same moment were read already, and no frame will bring them.
-      const read = this.#stories.newest;
-      if (read && read.root === story?.root)
-        usePlayback.setState({ shown: Math.max(lit, read.hops.length) });
+      const shown = Math.max(lit, this.#hopsRead(story));
+      usePlayback.setState({ story, lit, shown, travels: false, grouped: false });
     }
     this.#recalling = false;
     this.#pump();
@@ -382,40 +368,19 @@ export class Director {
     this.#waiting = 0;
     if (this.#current) this.#draw(this.#current);
     const { story, shown } = usePlayback.getState();
-    const told = this.#readers.get(story?.root ?? 0)?.story().hops.length ?? 0;
-    const all = Math.max(told, shown);
-    usePlayback.setState({ lit: all, shown: all, travels: false });
+    const all = Math.max(this.#hopsRead(story), shown);
+    usePlayback.setState({ lit: all, shown: all, travels: false, grouped: false });
   }
 
-  /** Reads rows into stories, each row once; answers the newest root that tells something. */
-  #push(rows: readonly TraceRowView[]): number {
-    let root = this.#readers.has(this.#newest) ? this.#newest : 0;
-    for (const row of rows) {
-      if (row.root === 0 || row.n <= this.#read) continue;
-      this.#read = row.n;
-      const story = this.#storyOf(row, root);
-      if (story === 0) continue;
-      const hops = this.#readerOf(story).push(row);
-      if (hops.length > 0) root = Math.max(root, story);
-    }
-    this.#newest = root;
-    return root;
-  }
-
-  /** The story in which a row is told; 0 for what only asks. `now` is the one that is told. */
-  #storyOf(row: TraceRowView, now: number): number {
-    const known = this.#groups.get(row.root);
-    if (known !== undefined || !begins(row)) return known ?? 0;
-    const story = this.#fresh || now === 0 ? row.root : now;
-    this.#fresh = false;
-    this.#groups.set(row.root, story);
-    return story;
+  /** Returns how many hops of a story the rows up to the present moment contain. */
+  #hopsRead(story: Story | undefined): number {
+    const read = this.#stories.newest;
+    return read && read.root === story?.root ? read.hops.length : 0;
   }
 
   /** Reads a frame's rows into their stories. */
   #follow(f: Frame): void {
-    const root = this.#push(f.trace);
-    if (f.omitted !== undefined) this.#readers.get(root)?.omit(f.omitted);
+    this.#stories.push(f.trace, f.omitted);
     this.#untold ||= f.trace.length > 0;
   }
 
@@ -499,15 +464,8 @@ export class Director {
   }
 }
 
-const READS = new Set(['GET', 'HEAD', 'OPTIONS']);
-
-/** With the first row that asks for a change a story begins. */
-function begins(r: TraceRowView): boolean {
-  return r.kind === 'work' || (r.kind === 'request' && !READS.has(r.verb) && r.verb !== 'range');
-}
-
-function longer(known: Story, told: Story | undefined): Story {
-  return told && told.hops.length >= known.hops.length ? told : known;
+function hasCaption(hop: Hop | undefined): boolean {
+  return hop?.head === hop?.n || !useReading.getState().grouped;
 }
 
 /** The one director of the page. */

@@ -16,6 +16,8 @@ export interface Verdict {
   readonly line: number;
   readonly column?: number;
   readonly message: string;
+  /** Set when only a new object can take the change: its key, and the manifest. */
+  readonly recreate?: { readonly object: string; readonly text: string };
 }
 
 interface EditorState {

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Explained } from '../../kit/Explained.tsx';
 import { revealLine } from '../../stores/editorStore.ts';
 import { openWhy } from '../../stores/whyStore.ts';
 import type { DocumentDiff } from './diffOf.ts';
@@ -75,7 +76,7 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
                 <button type="button" className="link" onClick={toLine}>
                   {t('line', { line })}
                 </button>{' '}
-                {message}
+                <Explained message={message} />
               </p>
             )}
             {diff.warnings.map((w) => (

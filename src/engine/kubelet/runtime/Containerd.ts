@@ -145,6 +145,10 @@ export class Containerd implements Part {
   change(id: string, change: Partial<RuntimeContainer>): void {
     const uid = this.state.owners.get(id);
     if (uid === undefined) return;
+    if (c.state === 'running' && change.exitCode !== undefined) {
+      const exit = { verb: 'Exited', object: '', num: change.exitCode, body: c.name };
+      this.#actor.sim.note(this.#actor, { kind: 'work', ...exit });
+    }
     const pod = this.pod(uid);
     const containers = pod.containers.map((c) => (c.id === id ? { ...c, ...change } : c));
     this.#setPod({ ...pod, containers });

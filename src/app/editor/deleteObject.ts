@@ -1,0 +1,43 @@
+import { infoKey } from '../../kubectl/apply/applyObject.ts';
+import { Client } from '../../kubectl/client/Client.ts';
+import { manifestObjects } from '../../kubectl/manifest/manifestObjects.ts';
+import { transport } from '../session/transport.ts';
+import { useCluster } from '../stores/clusterStore.ts';
+import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
+import { selectionOfKey } from '../stores/selectedKey.ts';
+
+/** Resolves to true when the object has left the map; to false after Undo or another seek. */
+function gone(uid: string, epoch: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const now = useCluster.getState();
+      const left = now.epoch !== epoch;
+      if (!left && (now.pods.get(uid) ?? now.objects[uid])) return;
+      stop();
+      resolve(!left);
+    };
+    const stop = useCluster.subscribe(check);
+    check();
+  });
+}
+
+/**
+ * The first half of `kubectl replace --force`: deletes one object of a manifest and waits until it is
+ * gone. Resolves to whether the manifest is to be applied now; rejects when the deletion is refused.
+ */
+export async function deleteObject(text: string, key: string): Promise<boolean> {
+  const rule = { namespace: namespaceOf(useContextOf.getState()), enforce: false };
+  const info = manifestObjects(text, 'STDIN', rule).infos.find((i) => infoKey(i) === key);
+  const uid = selectionOfKey(key);
+  if (!info || uid === '') return true;
+  const { epoch } = useCluster.getState();
+  const client = new Client(transport, () => undefined, new AbortController().signal);
+  await client.delete(
+    info.kind,
+    info.namespace,
+    info.name,
+    { propagationPolicy: 'Background' },
+    {},
+  );
+  return gone(uid, epoch);
+}
