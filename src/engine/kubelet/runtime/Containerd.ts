@@ -145,8 +145,9 @@ export class Containerd implements Part {
   change(id: string, change: Partial<RuntimeContainer>): void {
     const uid = this.state.owners.get(id);
     if (uid === undefined) return;
-    if (c.state === 'running' && change.exitCode !== undefined) {
-      const exit = { verb: 'Exited', object: '', num: change.exitCode, body: c.name };
+    const was = this.container(id);
+    if (was?.state === 'running' && change.exitCode !== undefined) {
+      const exit = { verb: 'Exited', object: '', num: change.exitCode, body: was.name };
       this.#actor.sim.note(this.#actor, { kind: 'work', ...exit });
     }
     const pod = this.pod(uid);
