@@ -8,15 +8,19 @@ import type { Hop } from '../story/Hop.ts';
 
 const NowText = late(async () => (await import('./NowText.tsx')).NowText);
 
-/** At a plain pace a hop of this age no longer describes the cluster, µs. */
+/** A hop of this age no longer describes the cluster, µs. Story pace skips gaps while a caption is read. */
 const OUTDATED_US = 20e6;
+const STORY_OUTDATED_US = 60e6;
 
 /** Returns the hop that the caption is about; `now` when the clock has left the last one far behind. */
 export function useCaptionHop(): Hop | 'now' | undefined {
   const hop = usePlayback(captionHop);
   const at = usePlayback((p) => (p.lit === p.shown ? litHop(p)?.at : undefined));
-  const plain = useView((s) => s.pace !== 'story');
-  const outdated = useTime((s) => plain && at !== undefined && s.now - at > OUTDATED_US);
+  const story = useView((s) => s.pace === 'story');
+  // After a fault, minutes pass between the hops, and the last one explains the wait.
+  const waits = usePlayback((p) => !p.playing || p.story?.hops[0]?.kind === 'work');
+  const age = story ? STORY_OUTDATED_US : OUTDATED_US;
+  const outdated = useTime((s) => !(story && waits) && at !== undefined && s.now - at > age);
   return outdated ? 'now' : hop;
 }
 

@@ -269,6 +269,8 @@ export class Director {
       this.#stories.clear();
       usePlayback.setState({ story: undefined, lit: 0, shown: 0 });
     } else if (told) this.#stories.remember(told);
+    // From its first acknowledgement on, the worker waits for the page.
+    this.#worker?.shown(-1);
     this.#recalling = true;
     const { epoch, now } = f;
     const done = (rows: readonly TraceRowView[]): void => {

@@ -85,13 +85,6 @@ class Viewer {
       const words = { t: i18next.getFixedT(null, 'story'), exists: i18next.exists };
       this.captions.push({ hop, text: caption(hop, words, true), ms: this.#ms });
     }
-    if (process.env['SHOW'] && seconds > 20)
-      console.log(
-        this.captions
-          .map((c) => `${c.ms / 1000} #${c.hop.n} ${c.text} ${c.hop.params['message'] ?? ''}`)
-          .join('\n'),
-        hops().length,
-      ); //DEBUG
   }
 
   /** Returns after how many seconds the first caption with a text appeared. */
@@ -119,7 +112,7 @@ describe('Story pace', () => {
       await i18next.changeLanguage(lang);
       const v = new Viewer();
       await v.request('POST', PODS, POD);
-      await v.watch(60);
+      await v.watch(45);
       expect(v.secondsTo('BackOff')).toBeLessThan(45);
       v.captions.slice(0, -1).forEach(({ hop, ms }, i) => {
         expect(v.captions[i + 1]!.ms - ms + TICK_MS).toBeGreaterThanOrEqual(
@@ -143,30 +136,30 @@ describe('Story pace', () => {
       )!.machine;
     const first = leader('etcd');
     await v.fault({ kind: 'stop', target: first, how: 'power' });
-    await v.watch(40);
+    await v.watch(16);
     expect(codes().slice(0, 2)).toEqual(['work.Stopped', 'work.Campaigns']);
     expect(v.secondsTo('is the leader of term')).toBeLessThan(15);
     await v.fault({ kind: 'stop', target: leader('kube-scheduler'), how: 'power' });
-    await v.watch(21);
+    await v.watch(5);
     expect(codes()).toContain('work.NoQuorum');
     await v.request('POST', PODS, POD);
-    await v.watch(25);
+    await v.watch(12);
     expect(hops().at(-1)).toMatchObject({ failed: true });
     expect(codes()).not.toContain('raft.commit');
     await v.fault({ kind: 'start', target: first });
-    await v.watch(70);
+    await v.watch(22);
     expect(codes()).toEqual(expect.arrayContaining(['work.Elected', 'work.BecameLeader']));
   });
 
   it('goes on from a lost node to the eviction of its Pods', async () => {
     const v = new Viewer();
     await v.request('POST', '/apis/apps/v1/namespaces/default/deployments', template('deployment'));
-    await v.watch(100);
-    expect(v.secondsTo('3/3 ready')).toBeLessThan(75);
+    await v.watch(50);
+    expect(v.secondsTo('3/3 ready')).toBeLessThan(50);
     await v.fault({ kind: 'stop', target: 'worker-1', how: 'power' });
-    await v.watch(100);
+    await v.watch(45);
     expect(v.secondsTo('as NotReady')).toBeLessThan(15);
-    expect(v.secondsTo('TaintManagerEviction')).toBeLessThan(60);
+    expect(v.secondsTo('TaintManagerEviction')).toBeLessThan(45);
   });
 });
 

@@ -13,6 +13,7 @@ export function who(actor: string, w: Words): string {
   const binary = binaryOf(actor);
   const machine = machineOf(actor);
   if (isClient(actor)) return w.t('who.client', { binary, machine });
+  if (binary === 'kube-controller-manager') return w.t('who.manager', {});
   return w.t(binary === 'kubelet' ? 'who.kubelet' : 'who.component', { binary, machine });
 }
 
@@ -61,6 +62,7 @@ export function caption(h: Hop, w: Words, grouped = false): string {
     count: h.count,
     from,
     to,
+    binary: binaryOf(h.from),
     machine: machineOf(h.from),
     target: machineOf(h.to),
   });

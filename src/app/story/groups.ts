@@ -6,7 +6,7 @@ type NewHop = Omit<Hop, 'head'>;
 /** A hop that comes this long after the head of a group gets a caption of its own, µs. */
 const APART_US = 3e6;
 /** States that are worth a sentence; other status writes are bookkeeping. */
-const NEWS = /Running, ready|Ready=(Unknown|False)|^([1-9]\d*)\/\2 ready$/;
+const NEWS = /Running, ready|Ready=True|^([1-9]\d*)\/\1 ready$/;
 /** Kinds whose writes are bookkeeping. */
 const DERIVED = new Set(['ControllerRevision', 'Endpoints']);
 
@@ -17,12 +17,14 @@ export function summaryOf({ code, verb }: NewHop): string | undefined {
   return verb === 'CreateContainer' || verb === 'StartContainer' ? 'group.container' : undefined;
 }
 
-function saysLittle({ code, params }: NewHop): boolean {
-  if (code === 'request.status') return !NEWS.test(String(params['note']));
-  if (code === 'request.PUT' || code === 'request.PATCH') return params['note'] === '';
+function saysLittle({ code, verb, params }: NewHop): boolean {
+  const { kind, note, reason } = params;
+  if (code === 'request.status') return kind === 'ReplicaSet' || !NEWS.test(String(note));
+  if (code === 'request.PUT' || code === 'request.PATCH') return note === '' || kind === 'Node';
+  if (code === 'watch') return verb === 'MODIFIED';
+  if (code === 'event') return reason === 'NodeNotReady';
   return (
-    ['storeAgain', 'request.binding', 'raft.commit'].includes(code) ||
-    DERIVED.has(String(params['kind']))
+    ['storeAgain', 'request.binding', 'raft.commit'].includes(code) || DERIVED.has(String(kind))
   );
 }
 
@@ -35,7 +37,8 @@ export class Groups {
   add(hop: NewHop, kind: string): number {
     const topic = summaryOf(hop) ?? (hop.code === 'watch' ? hop.code : kind);
     const head = this.#head;
-    const own = isClient(hop.from) || (isClient(hop.to) && hop.failed);
+    const contradicts = hop.code === 'work.Exited' && head?.verb === 'CreateContainer';
+    const own = contradicts || isClient(hop.from) || (isClient(hop.to) && hop.failed);
     const minor = saysLittle(hop) || this.#captioned.has(topic);
     if (head && !own && minor && hop.at - head.at < APART_US) return head.n;
     this.#head = hop;

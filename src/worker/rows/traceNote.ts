@@ -76,7 +76,8 @@ function statusNote(s: StatusBody, wanted = 0): string {
   }
   if (told.length > 0) return told.join(', ');
   if (s.phase !== undefined) return s.phase;
-  if (s.replicas !== undefined) return `${s.readyReplicas ?? 0}/${s.replicas || wanted} ready`;
+  if (s.replicas !== undefined)
+    return `${s.readyReplicas ?? 0}/${Math.max(s.replicas, wanted)} ready`;
   const ready = set.find((c) => c.startsWith('Ready='));
   return ready ?? set.slice(0, CONDITIONS_MAX).join(', ');
 }
