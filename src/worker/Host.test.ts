@@ -128,11 +128,12 @@ describe('Host', () => {
     expect(() => third.order({ ask: 'restore', bytes: new Uint8Array(9) })).toThrow('BadSnapshot');
   });
 
-  it('[WO8] at story pace each step of a chain waits until it was shown', () => {
+  it('[WO8] at story pace each hop of a chain waits until it was shown', () => {
     const page = new HostPage('default', false);
     page.send({ type: 'pace', pace: 'story' });
     page.send({ type: 'shown', n: -1 });
     page.send({ type: 'call', id: 900, method: 'POST', path: PODS, body: POD });
+    let waits = 0;
     const seen: number[] = [];
     for (let i = 0; i < 30; i++) {
       page.slices(20);
@@ -141,11 +142,17 @@ describe('Host', () => {
       const fresh = rows.slice(seen.length);
       expect(new Set(fresh.map((r) => r.root)).size).toBe(1);
       seen.push(...fresh.map((r) => r.n));
+      const hop = fresh.some(
+        (r) => r.verb === 'put' || r.kind === 'work' || /kubectl|containerd/.test(r.to),
+      );
+      if (!hop) continue;
+      waits++;
       page.slices(50);
       expect(page.frames().flatMap((f) => f.trace)).toHaveLength(seen.length);
       page.send({ type: 'shown', n: seen.at(-1)! });
     }
     expect(seen.length).toBeGreaterThan(20);
+    expect(waits).toBeGreaterThan(15);
   });
 
   it('steps by hops: the clock stands at each', () => {
