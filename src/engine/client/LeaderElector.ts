@@ -15,7 +15,7 @@ const RETRY_US = 2 * SECOND;
 export interface LeaderElectorOptions {
   /** Name of the Lease in kube-system. */
   readonly lease: string;
-  /** Tells of changes of the leader. */
+  /** Records leader changes. */
   readonly events: EventRecorder;
   /** `ReleaseOnCancel`: gives the lease back at SIGTERM. */
   readonly release: boolean;
@@ -34,7 +34,7 @@ export class LeaderElector implements Part {
     observed: undefined as Lease | undefined,
     observedAt: 0,
     renewedAt: 0,
-    /** When it looks next. */
+    /** Time of the next attempt. */
     nextAt: 0,
   };
   readonly handlers: Handlers = {
@@ -55,7 +55,7 @@ export class LeaderElector implements Part {
     actor.addPart('elector', this);
   }
 
-  /** Holds the lease now. */
+  /** Whether it holds the lease now. */
   get leading(): boolean {
     return this.#actor.up && this.state.leading;
   }

@@ -23,7 +23,7 @@ import { traceRole } from './traceRole.ts';
 /** Tick of Raft's clock: the heartbeat interval. */
 const TICK_US = 100 * MS;
 
-/** A proposal without an answer after this long is given up. Models: etcdserver ReqTimeout */
+/** Timeout of a proposal. Models: etcdserver ReqTimeout */
 export const REQUEST_TIMEOUT_US = 7_000 * MS;
 
 /** Entries kept for slow followers, and how many more may pile up before the log is cut. */
@@ -37,7 +37,7 @@ export interface EtcdCall {
   readonly request: EtcdRequest;
 }
 
-/** What is replicated: a request with its origin. */
+/** The replicated data: a request with its origin. */
 export interface Proposal {
   readonly member: number;
   readonly serial: number;
@@ -68,7 +68,7 @@ interface Save {
   readonly vote: number;
 }
 
-/** Everything a member remembers beside Raft and store; the first four are volatile. */
+/** A member's state besides Raft and store; the first four are volatile. */
 interface ServerState extends Record<string, unknown> {
   saving: boolean;
   held: readonly Message[];
@@ -76,14 +76,14 @@ interface ServerState extends Record<string, unknown> {
   readonly waitingReads: PMap<number, WaitingRead>;
   readonly watches: PMap<number, WatchRecord>;
   serial: number;
-  /** ReadIndex round under way, and when it is given up; 0 for none. */
+  /** The running ReadIndex round and its deadline; 0 for none. */
   readRound: number;
   readDeadline: number;
-  /** Its roles lately, the present one last; only pictures ask. */
+  /** Its recent roles, the current one last; for display only. */
   roles: readonly RoleSpan[];
 }
 
-/** What the picture shows of a member. */
+/** A member's status for display. */
 export interface MemberStatus {
   readonly role: 'leader' | 'follower' | 'candidate';
   readonly term: number;
@@ -117,7 +117,7 @@ export class Etcd implements Part, RaftHost {
   readonly #peers: () => readonly Actor[];
   readonly #watches: EtcdWatches;
 
-  /** `peers` answers all members in the order of their ids, which count from 1. */
+  /** `peers` returns all members in the order of their ids, which count from 1. */
   constructor(actor: Actor, id: number, members: number, peers: () => readonly Actor[]) {
     this.#actor = actor;
     this.#peers = peers;
@@ -144,7 +144,7 @@ export class Etcd implements Part, RaftHost {
     return this.#actor.prng;
   }
 
-  /** What the picture shows. */
+  /** Returns the member's status for display. */
   status(): MemberStatus {
     const s = this.state;
     return {
@@ -230,7 +230,7 @@ export class Etcd implements Part, RaftHost {
     traceRole(this.#actor, this.#peers(), s.roles);
   }
 
-  /** Sends what may leave now, begins to save what is new, applies what is committed and saved. */
+  /** Sends ready messages, starts to save new entries, and applies committed, saved ones. */
   #ready(): void {
     const s = this.state;
     if (s.role !== s.roles.at(-1)?.role) this.#turn(s.role);
@@ -445,7 +445,7 @@ export class Etcd implements Part, RaftHost {
     }
   }
 
-  /** A new leader gives every lease its whole time again. */
+  /** Resets every lease to its full TTL, as a new leader does. */
   #extendLeases(): void {
     for (const l of this.state.leases.values()) {
       this.store.setLease({ ...l, ends: this.#actor.now + l.ttlSeconds * SECOND });
@@ -484,7 +484,7 @@ export class Etcd implements Part, RaftHost {
   }
 }
 
-/** A list of the entries of a map, so that the map may change while they are looked at. */
+/** Copies a map's entries, so that the map may change during iteration. */
 function entries<V>(map: PMap<number, V>): [number, V][] {
   const out: [number, V][] = [];
   map.forEach((v, k) => void out.push([k, v]));
