@@ -13,6 +13,16 @@ import { VERBS } from './verbs/verbs.ts';
 /** Exit code of a command that was cancelled: 128 + SIGINT. */
 const CANCELLED = 130;
 
+const CREATE_ALIASES = new Map(
+  Object.entries({
+    cj: 'cronjob',
+    cm: 'configmap',
+    deploy: 'deployment',
+    ing: 'ingress',
+    svc: 'service',
+  }),
+);
+
 const BARE_DRY_RUN = '--dry-run is deprecated and can be replaced with --dry-run=client.';
 
 /**
@@ -37,6 +47,8 @@ async function run(words: readonly string[], env: Env): Promise<number> {
   const { path, rest, command } = findCommand(words);
   if (command === undefined) {
     const [wrong] = path.slice(-1);
+    if (wrong === 'help' && rest.some((w) => !w.startsWith('-')))
+      return run([...rest, '--help'], env);
     if (wrong === undefined || wrong === 'help') {
       env.out(overview());
       return 0;
@@ -50,16 +62,15 @@ async function run(words: readonly string[], env: Env): Promise<number> {
   }
   if ('verbs' in command) {
     if (!command.own) return runGroup(command, verb, rest, env);
-    await begin(command.own, invocation(command.own, verb, rest, env));
+    await begin(command.own, await invocation(command.own, verb, rest, env));
     return 0;
   }
-  await begin(command, invocation(command, verb, rest, env));
+  await begin(command, await invocation(command, verb, rest, env));
   return 0;
 }
 
 /** Runs a verb; where it meets an unknown type, once more with what the API server tells now. */
 async function begin(command: Command, c: Invocation): Promise<void> {
-  await checkConfig(c, command.flags);
   try {
     await command.run(c);
   } catch (e) {
@@ -121,7 +132,7 @@ function findCommand(words: readonly string[]): FoundCommand {
       rest.push(...words.slice(i));
       break;
     }
-    path.push(w);
+    path.push((next && CREATE_ALIASES.get(w)) ?? w);
     at = next;
   }
   return { path, rest, command: path.length === 0 ? undefined : at };
@@ -136,12 +147,12 @@ function takesValue(w: string): boolean {
   return spec !== undefined && spec.type !== 'bool';
 }
 
-function invocation(
+async function invocation(
   command: Command,
   verb: string,
   words: readonly string[],
   env: Env,
-): Invocation {
+): Promise<Invocation> {
   const { flags, args, beforeDash } = parseFlags(command.deaf ? [] : words, command.flags, verb);
   const missing = (command.required ?? []).filter((f) => !flags.has(f));
   if (missing.length > 0) {
@@ -150,9 +161,13 @@ function invocation(
   if (flags.text('dry-run') === 'unchanged') {
     env.err(klogWarning(env.transport.now(), 'helpers.go:719', BARE_DRY_RUN));
   }
+  if (flags.has('record'))
+    env.err('Flag --record has been deprecated, --record will be removed in the future\n');
+  const { namespace, token } = await checkConfig({ verb, flags, env }, command.flags);
   const as = flags.text('as');
   const groups = flags.list('as-group');
-  const impersonated = {
+  const headers = {
+    ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     ...(as === '' ? {} : { 'impersonate-user': as }),
     ...(groups.length === 0 ? {} : { 'impersonate-group': groups.join(',') }),
   };
@@ -164,8 +179,8 @@ function invocation(
     beforeDash,
     flags,
     env,
-    client: new Client(env.transport, warn, env.signal, impersonated),
-    namespace: given === '' ? env.config.namespace : given,
+    client: new Client(env.transport, warn, env.signal, headers),
+    namespace: given === '' ? namespace : given,
     again: false,
     enforceNamespace: given !== '',
   };

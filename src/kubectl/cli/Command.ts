@@ -1,6 +1,7 @@
 import type { Client } from '../client/Client.ts';
 import type { Transport } from '../client/Transport.ts';
 import type { Flags, FlagTable } from './flags.ts';
+import type { ConfigFile } from './ConfigFile.ts';
 
 /** Where kubectl runs: who it is, what it talks to, where its words go. */
 export interface Env {
@@ -14,6 +15,14 @@ export interface Env {
   readonly config: KubeConfig;
   /** What `-f name` reads; undefined when there is no such file. */
   readonly readFile?: (path: string) => string | undefined;
+  /** Returns the sorted names in a directory; undefined for any other path. */
+  readonly listFiles?: (path: string) => readonly string[] | undefined;
+  /** Writes a file and creates its directories. */
+  readonly writeFile?: (path: string, text: string) => void;
+  /** Environment variables. */
+  readonly variables?: Readonly<Record<string, string>>;
+  /** Is called with every manifest that is read. */
+  readonly onManifest?: (source: string, text: string) => void;
   /** Opens a text for somebody to change. */
   readonly edit?: (name: string, text: string) => void;
   /** Asks whoever types for a line; undefined: there is no more. */
@@ -36,6 +45,8 @@ export interface KubeConfig {
   namespace: string;
   /** Absent: there are none. */
   readonly others?: OtherContexts;
+  /** Entries that `kubectl config` has added; `current` is '' while a profile's context is used. */
+  added?: ConfigFile;
 }
 
 /** A verb at work. */
@@ -103,3 +114,6 @@ export const WRITE_FLAGS: FlagTable = {
   'save-config': { type: 'bool' },
   record: { type: 'bool' },
 };
+
+/** The flag of verbs that can change the objects of a manifest without the API server. */
+export const LOCAL_FLAG: FlagTable = { local: { type: 'bool' } };

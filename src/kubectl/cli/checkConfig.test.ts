@@ -37,7 +37,10 @@ const SAYS: readonly (readonly [string, string])[] = [
   ],
   ['get pods --user=nope', 'error: auth info "nope" does not exist\n1'],
   ['get pods --kubeconfig=/nope', 'error: stat /nope: no such file or directory\n1'],
-  ['get pods --kubeconfig=web.yaml', expect.stringContaining('not modelled')],
+  [
+    'get pods --kubeconfig=web.yaml',
+    expect.stringContaining('error loading config file "web.yaml"'),
+  ],
   ['get pods --context=second', expect.stringContaining('kubectl config use-context second')],
   ['get pods --server=https://10.9.9.9:6443', expect.stringContaining('not modelled')],
   ['config current-context --context=nope', 'kubarium\n0'],

@@ -1,9 +1,8 @@
 import { KubectlError, quoted } from '../client/errors.ts';
+import { textAt } from '../print/read.ts';
 import type { Invocation } from './Command.ts';
 import type { FlagTable } from './flags.ts';
-
-/** Where a kubeadm cluster's administrator has his kubeconfig. */
-const OWN_FILES = ['~/.kube/config', '$HOME/.kube/config', '/etc/kubernetes/admin.conf'];
+import { configPath, loadConfig } from './kubeconfig.ts';
 
 /** Verbs that need no API server and no context. */
 const LOCAL = /^(?:config|completion|options|kustomize|help|plugin)\b/;
@@ -12,45 +11,55 @@ const LOCAL = /^(?:config|completion|options|kustomize|help|plugin)\b/;
 const NAMESPACE_FIRST =
   /^(?:get|describe|delete|edit|label|annotate|patch|scale|rollout|attach|exec|logs|port-forward|cp|top pods?|taint|events|debug|create token|set (?:image|resources)|apply (?:view|set)-last-applied)\b/;
 
-/**
- * Refuses flags that name what the kubeconfig has not, as kubectl does before it dials; and, by
- * name, what only another kubeconfig could mean.
- */
-export async function checkConfig({ verb, flags, env }: Invocation, own: FlagTable): Promise<void> {
-  if (LOCAL.test(verb) || (verb === 'version' && flags.bool('client'))) return;
-  const { config, readFile } = env;
+/** What the chosen context means for a command. */
+interface Connection {
+  readonly namespace: string;
+  /** Is absent for the administrator, who has a client certificate. */
+  readonly token?: string;
+}
+
+/** Resolves context, cluster and user as kubectl does before it dials, with its refusals. */
+export async function checkConfig(
+  c: Pick<Invocation, 'verb' | 'flags' | 'env'>,
+  own: FlagTable,
+): Promise<Connection> {
+  const { verb, flags, env } = c;
+  const { config } = env;
   // A verb's own flag of the same name means something else: create rolebinding --user.
   const given = (name: string): string => (Object.hasOwn(own, name) ? '' : flags.text(name));
-  const file = given('kubeconfig');
-  if (file !== '' && !OWN_FILES.includes(file)) {
-    if (readFile?.(file) === undefined) {
-      throw new KubectlError(`stat ${file}: no such file or directory`);
-    }
-    throw new KubectlError(`not modelled: another kubeconfig than ${OWN_FILES[0]}`);
-  }
-  const context = given('context');
-  if (context !== '' && context !== config.context) {
-    const known = (await config.others?.names())?.includes(context) ?? false;
-    if (known) {
-      const use = `kubectl config use-context ${context}`;
-      throw new KubectlError(`not modelled: a command for another context; first "${use}"`);
-    }
+  const path = configPath(c);
+  const chooses =
+    path || config.added?.current || ['context', 'cluster', 'user', 'server'].some(given);
+  if (!chooses || LOCAL.test(verb) || flags.bool('client')) return { namespace: config.namespace };
+  if (path !== '' && env.readFile?.(path) === undefined)
+    throw new KubectlError(`stat ${path}: no such file or directory`);
+  const file = await loadConfig(c);
+  const name = given('context') || file.current;
+  const context = file.context.get(name);
+  if (!context) {
     throw new KubectlError(
       NAMESPACE_FIRST.test(verb)
-        ? `Error in configuration: context was not found for specified context: ${context}`
-        : `context ${quoted(context)} does not exist`,
+        ? `Error in configuration: context was not found for specified context: ${name}`
+        : `context ${quoted(name)} does not exist`,
     );
   }
-  const cluster = given('cluster');
-  if (cluster !== '' && cluster !== config.cluster) {
+  const [cluster = '', user = ''] = ['cluster', 'user'].map((f) => given(f) || textAt(context, f));
+  if (!file.cluster.has(cluster))
     throw new KubectlError(`cluster ${quoted(cluster)} does not exist`);
+  if (!file.user.has(user)) throw new KubectlError(`auth info ${quoted(user)} does not exist`);
+  if (cluster !== config.cluster && (await config.others?.names())?.includes(cluster)) {
+    throw new KubectlError(
+      `not modelled: a command for a paused profile; first "kubectl config use-context ${cluster}"`,
+    );
   }
-  const user = given('user');
-  if (user !== '' && user !== config.user) {
-    throw new KubectlError(`auth info ${quoted(user)} does not exist`);
-  }
-  const server = given('server');
-  if (server !== '' && server !== config.server) {
+  if ((given('server') || textAt(file.cluster.get(cluster), 'server')) !== config.server) {
     throw new KubectlError(`not modelled: another server than ${config.server}`);
   }
+  const namespace = textAt(context, 'namespace') || 'default';
+  if (user === config.user) return { namespace };
+  const token = given('token') || textAt(file.user.get(user), 'token');
+  if (token !== '') return { namespace, token };
+  throw new KubectlError(
+    `not modelled: credentials other than a token; use --as=${user} as the administrator`,
+  );
 }

@@ -6,7 +6,7 @@ export type DryRun = 'none' | 'client' | 'server';
 
 /** What `--dry-run` asks for; without a value it is what it was of old. Models: kubectl pkg/cmd/util GetDryRunStrategy */
 export function dryRunOf(flags: Flags): DryRun {
-  const given = flags.text('dry-run');
+  const given = flags.bool('local') ? 'client' : flags.text('dry-run');
   switch (given) {
     case '':
     case 'none':

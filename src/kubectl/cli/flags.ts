@@ -38,6 +38,11 @@ export class Flags {
     return this.#given.has(name);
   }
 
+  /** Returns the given flags in their long form. */
+  words(): readonly string[] {
+    return [...this.#given].map(([name, values]) => `--${name}=${values.join(',')}`);
+  }
+
   text(name: string): string {
     return this.#given.get(name)?.at(-1) ?? this.#table[name]?.initial ?? '';
   }
@@ -84,6 +89,7 @@ export const GLOBAL_FLAGS: FlagTable = {
   'request-timeout': { type: 'string', initial: '0' },
   v: { type: 'string', short: 'v', hidden: true },
   'warnings-as-errors': { type: 'bool' },
+  'insecure-skip-tls-verify': { type: 'bool', hidden: true },
   'cache-dir': { type: 'string', hidden: true },
 };
 

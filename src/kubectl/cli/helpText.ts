@@ -1,14 +1,25 @@
 import type { Command, CommandGroup } from './Command.ts';
-import { GLOBAL_FLAGS } from './flags.ts';
+import { EXAMPLES } from './examples.ts';
+import type { FlagTable } from './flags.ts';
 
-/** A short help of ours: which verbs or flags there are here. */
+/** Returns a short help of our own: examples, and the verbs and flags that are supported. */
 export function helpText(of: Command | CommandGroup, verb: string): string {
-  if ('verbs' in of) {
-    const names = Object.keys(of.verbs).sort();
-    return `Usage:\n  kubectl ${verb} COMMAND\n\nCommands here:\n${inColumns(names)}`;
-  }
-  const { flags } = of;
-  const lines = Object.entries({ ...flags, ...GLOBAL_FLAGS })
+  const own = 'verbs' in of ? of.own : of;
+  const sections = {
+    Examples: EXAMPLES[verb]?.map((e) => `  kubectl ${verb} ${e}\n`).join(''),
+    Commands: 'verbs' in of && inColumns(Object.keys(of.verbs).sort()),
+    Options: own && flagLines(own.flags),
+    Usage: `  kubectl ${verb} ${own ? '[arguments] [options]' : 'COMMAND'}\n`,
+  };
+  const texts = Object.entries(sections).map(([title, text]) =>
+    text ? `${title}:\n${text}\n` : '',
+  );
+  return `${texts.join('')}"kubectl options" lists the options of all commands.\n`;
+}
+
+/** Returns one line for each flag. */
+export function flagLines(flags: FlagTable): string {
+  const lines = Object.entries(flags)
     .filter(([, f]) => f.hidden !== true)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, f]) => {
@@ -17,13 +28,13 @@ export function helpText(of: Command | CommandGroup, verb: string): string {
       const initial = f.initial === undefined ? '' : ` (default ${f.initial})`;
       return `  ${short}--${name}${value}${initial}\n`;
     });
-  return `Usage:\n  kubectl ${verb} [arguments] [flags]\n\nFlags:\n${lines.join('')}`;
+  return lines.join('');
 }
 
 function inColumns(names: readonly string[]): string {
   const rows: string[] = [];
-  for (let i = 0; i < names.length; i += 5) {
-    const row = names.slice(i, i + 5).map((n) => n.padEnd(16));
+  for (let i = 0; i < names.length; i += 4) {
+    const row = names.slice(i, i + 4).map((n) => n.padEnd(21));
     rows.push(`  ${row.join('').trimEnd()}\n`);
   }
   return rows.join('');

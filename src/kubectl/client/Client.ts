@@ -106,7 +106,10 @@ export class Client {
     return this.ask({ method: 'GET', path, ...(query ? { query } : {}) }) as Promise<KubeObject>;
   }
 
-  create(k: Kind, namespace: string, body: unknown, query: Query): Promise<KubeObject> {
+  /** Creates an object. Its resourceVersion is left out, so that the output of `get` can be used. */
+  create(k: Kind, namespace: string, object: KubeObject, query: Query): Promise<KubeObject> {
+    const { resourceVersion, ...metadata } = object.metadata ?? {};
+    const body = resourceVersion ? { ...object, metadata } : object;
     const r = { method: 'POST', path: pathOf(k, namespace), query, headers: JSON_TYPE, body };
     return this.ask(r as KubeRequest) as Promise<KubeObject>;
   }

@@ -46,6 +46,11 @@ export class ExitError extends Error {
   }
 }
 
+/** Returns the refusal of a wrong command line, with the pointer to the verb's help. */
+export function usageError(verb: string, message: string): KubectlError {
+  return new KubectlError(`${message}\nSee 'kubectl ${verb} -h' for help and examples`);
+}
+
 /** Several failures of one command. */
 export class AggregateFailure extends Error {
   readonly errors: readonly Error[];

@@ -146,7 +146,7 @@ function infoOf(
     return { doc, error, field: `${prefix}metadata.namespace`, fatal: false };
   }
   const namespace = own === '' ? rule.namespace : own;
-  const object = own === '' ? { ...o, metadata: { ...o.metadata, namespace } } : o;
+  const object = own !== namespace ? { ...o, metadata: { ...o.metadata, namespace } } : o;
   return { kind, namespace, name, object, source, doc, prefix };
 }
 

@@ -1,25 +1,73 @@
+import { parseLabelSelector } from '../../engine/apiserver/selectors/labelSelector.ts';
+import { matches } from '../../engine/apiserver/selectors/Requirement.ts';
+import { baseName, childPath } from '../../engine/shell/paths.ts';
 import type { Invocation } from '../cli/Command.ts';
+import { withChangeCause } from '../cli/changeCause.ts';
 import { KubectlError, quoted, UnknownTypeError } from '../client/errors.ts';
+import { kustomize } from '../kustomize/kustomize.ts';
 import type { ManifestObjects } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 
+/** Returns whether the command line has `-f` or `-k`. */
+export function namesFiles(c: Invocation): boolean {
+  return c.flags.list('filename').length > 0 || c.flags.has('kustomize');
+}
+
+function noNetwork(c: Invocation, url: string): KubectlError {
+  const name = baseName(url.replace(/[?#].*/, ''));
+  return new KubectlError(
+    `unable to read URL ${quoted(url)}: not modelled: this page reaches no network.
+Open the address in another tab and save the file. Drop it on this page, or paste its text after
+"vi ${name}". Then run: kubectl ${c.verb} -f ${name}`,
+  );
+}
+
+function manifestsIn(c: Invocation, directory: string): readonly string[] {
+  return (c.env.listFiles?.(directory) ?? []).flatMap((name) => {
+    const path = childPath(directory, name).replace(/^\.\//, '');
+    if (c.env.listFiles?.(path)) return c.flags.bool('recursive') ? manifestsIn(c, path) : [];
+    return /\.(?:json|ya?ml)$/.test(name) ? [path] : [];
+  });
+}
+
+function textsOf(
+  c: Invocation,
+  path: string,
+): readonly (readonly [source: string, text: string])[] {
+  if (path === '-' || path === '/dev/stdin') return [['STDIN', c.env.stdin]];
+  if (/^https?:/.test(path)) throw noNetwork(c, path);
+  const text = c.env.readFile?.(path);
+  if (text !== undefined) return [[path, text]];
+  if (!c.env.listFiles?.(path)) throw new KubectlError(`the path ${quoted(path)} does not exist`);
+  const inside = manifestsIn(c, path);
+  if (inside.length > 0) return inside.flatMap((p) => textsOf(c, p));
+  throw new KubectlError(
+    `error reading [${path}]: recognized file extensions are [.json .yaml .yml]`,
+  );
+}
+
 /**
- * The objects of the manifests that `-f` names; `-` is the standard input. Throws kubectl's refusal
- * of a file that is not there. Models: k8s.io/cli-runtime pkg/resource FilenameParam
+ * Returns the objects of the files and directories of `-f` (`-` is the standard input), or of the
+ * kustomization of `-k`. Models: k8s.io/cli-runtime pkg/resource FilenameParam
  */
-export function readFiles(c: Invocation): ManifestObjects {
-  const files = c.flags.list('filename');
-  if (c.flags.has('kustomize')) throw new KubectlError('not modelled: kustomize');
-  const rule = { namespace: c.namespace, enforce: c.enforceNamespace };
-  const read = files.map((f) => {
-    if (f === '-') return manifestObjects(c.env.stdin, 'STDIN', rule);
-    if (/^https?:/.test(f)) throw new KubectlError(`not modelled: manifests from a URL (${f})`);
-    const text = c.env.readFile?.(f);
-    if (text === undefined) throw new KubectlError(`the path ${quoted(f)} does not exist`);
-    return manifestObjects(text, f, rule);
+export function readFiles(c: Invocation, selector = c.flags.text('selector')): ManifestObjects {
+  const [files, root] = [c.flags.list('filename'), c.flags.text('kustomize')];
+  if (root !== '' && files.length > 0)
+    throw new KubectlError('only one of -f or -k can be specified');
+  const texts =
+    root === '' ? files.flatMap((f) => textsOf(c, f)) : [[root, kustomize(root, c.env)] as const];
+  const namespace = c.flags.bool('local') && !c.enforceNamespace ? '' : c.namespace;
+  const read = texts.map(([source, text]) => {
+    c.env.onManifest?.(source, text);
+    return manifestObjects(text, source, { namespace, enforce: c.enforceNamespace });
   });
   const unusable = read.flatMap((r) => r.unusable);
   const strange = unusable.find((u) => u.error instanceof UnknownTypeError);
   if (strange && !c.again) throw strange.error;
-  return { infos: read.flatMap((r) => r.infos), unusable };
+  const wanted = parseLabelSelector(selector);
+  const infos = read
+    .flatMap((r) => r.infos)
+    .filter((i) => matches(wanted, i.object.metadata?.labels ?? {}))
+    .map((i) => ({ ...i, object: withChangeCause(c, i.object) }));
+  return { infos, unusable };
 }

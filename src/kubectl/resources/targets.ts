@@ -5,7 +5,7 @@ import { hasReason, KubectlError, quoted, StatusError } from '../client/errors.t
 import { pathOf } from '../client/paths.ts';
 import type { Info, Unusable } from '../manifest/manifestObjects.ts';
 import { allKinds, findKind, kindNamed, noSuchType } from './resourceTypes.ts';
-import { readFiles } from './readFiles.ts';
+import { namesFiles, readFiles } from './readFiles.ts';
 
 /** What a command line asks for: one object, or all of a kind that a selector matches. */
 export interface Target {
@@ -43,9 +43,11 @@ const NO_NAME = 'resource(s) were provided, but no name was specified';
  * Models: k8s.io/cli-runtime pkg/resource Builder
  */
 export function targetsOf(c: Invocation, args: readonly string[], rules: TargetRules): Targets {
-  if (c.flags.list('filename').length > 0) return fromFiles(c, args);
   const everywhere = c.flags.bool('all-namespaces');
   const selector = rules.noSelectors === true ? '' : c.flags.text('selector');
+  if (namesFiles(c)) return fromFiles(c, args, selector);
+  if (c.flags.bool('local'))
+    throw new KubectlError('you must specify resources by --filename when --local is set.');
   const fieldSelector = c.flags.text('field-selector');
   const all = c.flags.bool('all');
   if (all && selector !== '') {
@@ -139,13 +141,13 @@ function fromPairs(c: Invocation, pairs: Named['pairs']): Targets {
   return { targets, errors: [], single: targets.length === 1 };
 }
 
-function fromFiles(c: Invocation, args: readonly string[]): Targets {
+function fromFiles(c: Invocation, args: readonly string[], selector: string): Targets {
   if (args.length > 0) {
     throw new KubectlError(
       'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
     );
   }
-  const { infos, unusable } = readFiles(c);
+  const { infos, unusable } = readFiles(c, selector);
   const targets = infos.map((info) => ({
     kind: info.kind,
     namespace: info.namespace,
@@ -193,9 +195,26 @@ export async function readTargets(c: Invocation, t: Targets): Promise<FoundAll> 
   return { found, errors };
 }
 
-async function readTarget(c: Invocation, { kind, namespace, name }: Target): Promise<Found[]> {
-  if (name !== '') return [{ kind, object: await c.client.get(kind, namespace, name) }];
+async function readTarget(c: Invocation, t: Target): Promise<Found[]> {
+  const { kind, namespace, name, info } = t;
+  if (info && c.flags.bool('local')) return [{ kind, object: info.object }];
+  if (name !== '')
+    return [
+      {
+        kind,
+        object: await c.client.get(kind, namespace, name).catch((e) => blameNamespace(c, t, e)),
+      },
+    ];
   return (await listObjects(c, kind, namespace)).map((object) => ({ kind, object }));
+}
+
+/** Rethrows a failed read, or the absence of its namespace. Models: cli-runtime pkg/resource Info.Get */
+export async function blameNamespace(c: Invocation, t: Target, error: unknown): Promise<never> {
+  if (!hasReason(error, 'NotFound') || t.namespace === '' || t.namespace === 'default') throw error;
+  const other = await c.client
+    .get(kindNamed('namespaces'), '', t.namespace)
+    .catch((e: unknown) => e);
+  throw hasReason(other, 'NotFound') ? other : error;
 }
 
 /** What a failed list says of its selectors. Models: cli-runtime pkg/resource/selector.go Visit */

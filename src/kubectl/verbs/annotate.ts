@@ -1,5 +1,5 @@
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
+import { FILE_FLAGS, LOCAL_FLAG, PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
 import { labelsAt } from '../print/read.ts';
 import type { Found } from '../resources/targets.ts';
@@ -7,12 +7,14 @@ import { targetsOf } from '../resources/targets.ts';
 import { forEachObject, lockedBy, patchObject, printResult } from './changing.ts';
 import type { MetadataChanges } from './metadataChanges.ts';
 import { metadataChanges, overwritten } from './metadataChanges.ts';
+import { namesFiles } from '../resources/readFiles.ts';
 
 /** `kubectl annotate`. Models: kubectl pkg/cmd/annotate */
 export const ANNOTATE: Command = {
   flags: {
     ...SELECT_FLAGS,
     ...FILE_FLAGS,
+    ...LOCAL_FLAG,
     ...PRINT_FLAGS,
     ...WRITE_FLAGS,
     list: { type: 'bool' },
@@ -24,7 +26,7 @@ export const ANNOTATE: Command = {
 
 async function run(c: Invocation): Promise<void> {
   const changes = metadataChanges(c.args, 'annotation');
-  if (changes.resources.length === 0 && c.flags.list('filename').length === 0) {
+  if (changes.resources.length === 0 && !namesFiles(c)) {
     throw new KubectlError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );

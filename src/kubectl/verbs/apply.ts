@@ -1,13 +1,18 @@
-import { APPLY_DEFAULTS, applyObject, resultLine } from '../apply/applyObject.ts';
-import type { ApplyOptions } from '../apply/applyObject.ts';
+import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from '../apply/applyObject.ts';
+import type { Applied, ApplyOptions } from '../apply/applyObject.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { FILE_FLAGS, PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
 import { dryRunOf, validateOf } from '../cli/dryRun.ts';
-import { KubectlError, oneOrMany } from '../client/errors.ts';
+import { hasReason, KubectlError, oneOrMany } from '../client/errors.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
 import type { ObjectPrinter } from '../print/objectPrinter.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
-import { readFiles } from '../resources/readFiles.ts';
+import { namesFiles, readFiles } from '../resources/readFiles.ts';
+import { LAST_APPLIED } from '../apply/lastApplied.ts';
+import { pathOf } from '../client/paths.ts';
+import { kindNamed } from '../resources/resourceTypes.ts';
+import { listObjects } from '../resources/targets.ts';
+import { deleteFirst } from './replace.ts';
 
 /** `kubectl apply`. Models: kubectl pkg/cmd/apply */
 export const APPLY: Command = {
@@ -21,6 +26,8 @@ export const APPLY: Command = {
     overwrite: { type: 'bool', initial: 'true' },
     prune: { type: 'bool' },
     force: { type: 'bool' },
+    all: { type: 'bool' },
+    'grace-period': { type: 'int', initial: '-1' },
     wait: { type: 'bool' },
     timeout: { type: 'duration', initial: '0s' },
   },
@@ -33,11 +40,13 @@ async function run(c: Invocation): Promise<void> {
       `Unexpected args: [${c.args.join(' ')}]\nSee 'kubectl apply -h' for help and examples`,
     );
   }
-  if (c.flags.list('filename').length === 0 && !c.flags.has('kustomize')) {
+  if (!namesFiles(c)) {
     throw new KubectlError('must specify one of -f and -k');
   }
-  for (const flag of ['prune', 'force']) {
-    if (c.flags.bool(flag)) throw new KubectlError(`not modelled: apply --${flag}`);
+  if (c.flags.bool('prune') && !c.flags.bool('all') && !c.flags.has('selector')) {
+    throw new KubectlError(
+      'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
+    );
   }
   const options = optionsOf(c);
   const printer = objectPrinter(c.flags);
@@ -56,6 +65,28 @@ async function run(c: Invocation): Promise<void> {
   }
   const error = oneOrMany(errors);
   if (error) throw error;
+  if (c.flags.bool('prune')) await prune(c, infos, options);
+}
+
+const PRUNED = 'cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv'.split(' ');
+
+/** Deletes the selected objects that were applied before and are not among `infos`. */
+async function prune(c: Invocation, infos: readonly Info[], o: ApplyOptions): Promise<void> {
+  const kept = new Set(infos.map(infoKey));
+  const namespaces = new Set(infos.map((i) => i.namespace).filter((n) => n !== ''));
+  for (const kind of PRUNED.map(kindNamed)) {
+    for (const namespace of kind.namespaced ? namespaces : ['']) {
+      for (const object of await listObjects(c, kind, namespace)) {
+        const { name = '', annotations = {} } = object.metadata ?? {};
+        const info = { kind, namespace, name, object, source: '', prefix: '' };
+        if (kept.has(infoKey(info)) || !(LAST_APPLIED in annotations)) continue;
+        const query = { propagationPolicy: 'Background' };
+        if (o.dryRun === 'none')
+          await c.client.ask({ method: 'DELETE', path: pathOf(kind, namespace, name), query });
+        c.env.out(`${resultLine(info, 'pruned', o.dryRun)}\n`);
+      }
+    }
+  }
 }
 
 function optionsOf(c: Invocation): ApplyOptions {
@@ -89,6 +120,17 @@ async function applyOne(
 ): Promise<void> {
   const warn = (m: string): void => c.env.err(`Warning: ${m}\n`);
   const sleep = (us: number): Promise<void> => c.env.transport.sleep(us, c.env.signal);
-  const { verb, object } = await applyObject(c.client, info, o, { warn, sleep });
+  const apply = (): Promise<Applied> => applyObject(c.client, info, o, { warn, sleep });
+  const { verb, object } = await apply().catch(async (e: unknown) => {
+    if (!c.flags.bool('force') || o.dryRun !== 'none' || !hasReason(e, 'Invalid')) throw e;
+    // A manifest that is invalid by itself must not cost the existing object.
+    await c.client
+      .create(info.kind, info.namespace, info.object, { dryRun: 'All' })
+      .catch((refusal: unknown) => {
+        if (hasReason(refusal, 'Invalid')) throw refusal;
+      });
+    await deleteFirst(c, info);
+    return { ...(await apply()), verb: 'configured' };
+  });
   c.env.out(printer ? printer.print(object) : `${resultLine(info, verb, o.dryRun)}\n`);
 }

@@ -9,6 +9,8 @@ import { nameOf, objectPrinter } from '../print/objectPrinter.ts';
 import type { Json } from '../print/read.ts';
 import type { Found, Targets } from '../resources/targets.ts';
 import { readTargets } from '../resources/targets.ts';
+import { withChangeCause } from '../cli/changeCause.ts';
+import { patchLocally } from '../resources/patchLocally.ts';
 
 /** Does something to every object asked for, going on after failures, which are thrown at the end. */
 export async function forEachObject(
@@ -37,23 +39,15 @@ export async function forEachObject(
  */
 export function printResult(c: Invocation, o: KubeObject, operation: string, kind?: Kind): void {
   const printer = objectPrinter(c.flags);
-  const suffix = dryRunSuffix(dryRunOf(c.flags));
+  const suffix =
+    c.flags.bool('local') || c.verb === 'taint' || c.verb === 'patch'
+      ? ''
+      : dryRunSuffix(dryRunOf(c.flags));
   if (kind && printer?.format === 'json') {
     c.env.out(`${jsonText(inStructOrder(o, kind.fields))}\n`);
     return;
   }
   c.env.out(printer ? printer.print(o) : `${nameOf(o)} ${operation}${suffix}\n`);
-}
-
-/** What a merge patch makes of an object. */
-export function merged<T>(o: T, patch: unknown): T {
-  if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch as T;
-  const out: Record<string, unknown> = { ...(o as Record<string, unknown> | undefined) };
-  for (const [k, v] of Object.entries(patch)) {
-    if (v === null) delete out[k];
-    else out[k] = merged(out[k], v);
-  }
-  return out as T;
 }
 
 /** The version that `--resource-version` asks an object to have. */
@@ -76,10 +70,13 @@ export async function patchObject(
   { patch, manager, subresource = '' }: PatchObjectInput,
 ): Promise<KubeObject> {
   if (dryRunOf(c.flags) === 'client') {
-    return subresource === '' && type === 'merge-patch' ? merged(f.object, patch) : f.object;
+    return subresource === '' ? patchLocally(f.object, type, patch) : f.object;
   }
   const { name = '', namespace = '' } = f.object.metadata ?? {};
   const query = writeQueryOf(c.flags, manager);
+  if (c.flags.bool('record') && (c.verb === 'patch' || c.verb === 'scale')) {
+    await c.client.patch(f.kind, { name, namespace }, 'merge-patch', withChangeCause(c, {}), query);
+  }
   return c.client.patch(f.kind, { name, namespace, subresource }, type, patch, query);
 }
 
@@ -94,7 +91,7 @@ export async function sendChange(
   manager: string,
 ): Promise<KubeObject | undefined> {
   const before = f.object as Json;
-  const patch = threeWayPatch(before, changed as Json, before, {
+  const patch = threeWayPatch(before, withChangeCause(c, changed) as Json, before, {
     fieldOf: fieldsOfStruct(f.kind.fields),
   });
   if (Object.keys(patch).length === 0) return undefined;

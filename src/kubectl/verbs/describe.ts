@@ -7,6 +7,7 @@ import { describerOf } from '../describe/describers.ts';
 import { Writer } from '../describe/Writer.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects, readTargets, targetsOf } from '../resources/targets.ts';
+import { namesFiles } from '../resources/readFiles.ts';
 
 /** `kubectl describe`. Models: kubectl pkg/cmd/describe */
 export const DESCRIBE: Command = {
@@ -23,7 +24,7 @@ const NO_RESOURCE = `error: You must specify the type of resource to describe. U
 `;
 
 async function run(c: Invocation): Promise<void> {
-  if (c.args.length === 0 && c.flags.list('filename').length === 0) {
+  if (c.args.length === 0 && !namesFiles(c)) {
     throw new ExitError(1, NO_RESOURCE);
   }
   const targets = targetsOf(c, c.args, { typeMeansAll: true });

@@ -9,7 +9,7 @@ import { gnuDiff } from '../print/gnuDiff.ts';
 import { goYaml } from '../print/goYaml.ts';
 import type { Json } from '../print/read.ts';
 import { labelsAt } from '../print/read.ts';
-import { readFiles } from '../resources/readFiles.ts';
+import { namesFiles, readFiles } from '../resources/readFiles.ts';
 
 /**
  * `kubectl diff`: what `apply` would change, as the API server answers a dry run. Exit code 1 says
@@ -57,7 +57,7 @@ async function diff(c: Invocation): Promise<string> {
       `Unexpected args: [${c.args.join(' ')}]\nSee 'kubectl diff -h' for help and examples`,
     );
   }
-  if (c.flags.list('filename').length === 0 && !c.flags.has('kustomize')) {
+  if (!namesFiles(c)) {
     throw new KubectlError('must specify one of -f and -k');
   }
   if (c.flags.bool('force-conflicts') && !c.flags.bool('server-side')) {

@@ -12,10 +12,17 @@ import type { Table } from '../print/Table.ts';
 import { TablePrinter } from '../print/Table.ts';
 import { TABLE_TABS, TabWriter } from '../print/tabWriter.ts';
 import type { Found, Target, Targets } from '../resources/targets.ts';
-import { readTargets, selected, selectorQuery, targetsOf } from '../resources/targets.ts';
+import {
+  blameNamespace,
+  readTargets,
+  selected,
+  selectorQuery,
+  targetsOf,
+} from '../resources/targets.ts';
 import { getRaw } from './getRaw.ts';
 import { getWatch } from './getWatch.ts';
 import { TABLE_ACCEPT, tableOptions } from './tableOptions.ts';
+import { namesFiles } from '../resources/readFiles.ts';
 
 /** Objects chunk by chunk, as the real one asks for them. */
 const CHUNK = '500';
@@ -52,7 +59,7 @@ See 'kubectl get -h' for help and examples
 
 async function run(c: Invocation): Promise<void> {
   if (c.flags.has('raw')) return getRaw(c);
-  if (c.args.length === 0 && c.flags.list('filename').length === 0) {
+  if (c.args.length === 0 && !namesFiles(c)) {
     throw new ExitError(1, NO_RESOURCE);
   }
   const printer = objectPrinter(c.flags);
@@ -159,7 +166,9 @@ async function readTable(c: Invocation, t: Target): Promise<readonly Table[]> {
   const now = c.client.transport.now();
   const path = pathOf(t.kind, t.namespace, t.name, subresource);
   if (t.name !== '') {
-    const answer = await c.client.ask({ method: 'GET', path, headers, query: include });
+    const answer = await c.client
+      .ask({ method: 'GET', path, headers, query: include })
+      .catch((e) => blameNamespace(c, t, e));
     return [asTable(answer as KubeObject, now)];
   }
   const query = { ...selectorQuery(c), ...include };

@@ -1,6 +1,6 @@
 import { labelValue } from '../../engine/api/meta/names.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
+import { FILE_FLAGS, LOCAL_FLAG, PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
 import { KubectlError, oneOrMany, quoted } from '../client/errors.ts';
 import { labelsAt } from '../print/read.ts';
 import type { Found } from '../resources/targets.ts';
@@ -8,12 +8,14 @@ import { targetsOf } from '../resources/targets.ts';
 import { forEachObject, lockedBy, patchObject, printResult } from './changing.ts';
 import type { MetadataChanges } from './metadataChanges.ts';
 import { metadataChanges, overwritten } from './metadataChanges.ts';
+import { namesFiles } from '../resources/readFiles.ts';
 
 /** `kubectl label`. Models: kubectl pkg/cmd/label */
 export const LABEL: Command = {
   flags: {
     ...SELECT_FLAGS,
     ...FILE_FLAGS,
+    ...LOCAL_FLAG,
     ...PRINT_FLAGS,
     ...WRITE_FLAGS,
     list: { type: 'bool' },
@@ -26,7 +28,7 @@ export const LABEL: Command = {
 async function run(c: Invocation): Promise<void> {
   const changes = metadataChanges(c.args, 'label');
   checkValues(changes);
-  if (changes.resources.length === 0 && c.flags.list('filename').length === 0) {
+  if (changes.resources.length === 0 && !namesFiles(c)) {
     throw new KubectlError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );

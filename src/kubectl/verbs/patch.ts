@@ -1,8 +1,7 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { sameJson } from '../apply/threeWayPatch.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
-import { dryRunOf } from '../cli/dryRun.ts';
+import { FILE_FLAGS, LOCAL_FLAG, PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
 import { hasReason, KubectlError, quoted } from '../client/errors.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { targetsOf } from '../resources/targets.ts';
@@ -12,6 +11,7 @@ import { forEachObject, patchObject, printResult } from './changing.ts';
 export const PATCH: Command = {
   flags: {
     ...FILE_FLAGS,
+    ...LOCAL_FLAG,
     ...PRINT_FLAGS,
     ...WRITE_FLAGS,
     patch: { type: 'string', short: 'p' },
@@ -35,9 +35,6 @@ async function run(c: Invocation): Promise<void> {
     throw new KubectlError(
       `--type must be one of [json merge strategic], not ${quoted(c.flags.text('type'))}`,
     );
-  }
-  if (dryRunOf(c.flags) === 'client') {
-    throw new KubectlError('not modelled: patch --dry-run=client (did you mean --dry-run=server?)');
   }
   const subresource = c.flags.text('subresource');
   const n = await forEachObject(c, targetsOf(c, c.args, {}), async (f) => {

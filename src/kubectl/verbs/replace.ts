@@ -5,7 +5,7 @@ import { hasReason, KubectlError, oneOrMany, quoted, withSource } from '../clien
 import { follow } from '../client/follow.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
 import { kindName } from '../resources/resourceTypes.ts';
-import { readFiles } from '../resources/readFiles.ts';
+import { namesFiles, readFiles } from '../resources/readFiles.ts';
 import { printResult } from './changing.ts';
 
 /** `kubectl replace`. Models: kubectl pkg/cmd/replace */
@@ -17,10 +17,11 @@ export const REPLACE: Command = {
     cascade: { type: 'string', bare: 'background', initial: 'background' },
     force: { type: 'bool' },
     'grace-period': { type: 'int', initial: '-1' },
+    wait: { type: 'bool' },
     timeout: { type: 'duration', initial: '0s' },
   },
   run: async (c) => {
-    if (c.flags.list('filename').length === 0) {
+    if (!namesFiles(c)) {
       throw new KubectlError('must specify --filename to replace');
     }
     const { infos, unusable } = readFiles(c);
@@ -29,6 +30,9 @@ export const REPLACE: Command = {
       throw new KubectlError('no objects passed to replace');
     }
     const force = c.flags.bool('force');
+    if (force && dryRunOf(c.flags) !== 'none')
+      throw new KubectlError('--dry-run can not be used when --force is set');
+    if (force && errors.length > 0) throw oneOrMany(errors)!;
     if (force) for (const info of infos) await deleteFirst(c, info);
     for (const info of infos) {
       try {
@@ -68,7 +72,8 @@ async function replaceOne(c: Invocation, info: Info): Promise<void> {
 
 const FIVE_MINUTES_US = 300_000_000;
 
-async function deleteFirst(c: Invocation, info: Info): Promise<void> {
+/** Deletes the object of a manifest and waits until it is gone. */
+export async function deleteFirst(c: Invocation, info: Info): Promise<void> {
   const grace = c.flags.int('grace-period');
   const body = {
     ...(grace < 0 ? {} : { gracePeriodSeconds: grace }),
@@ -81,7 +86,8 @@ async function deleteFirst(c: Invocation, info: Info): Promise<void> {
     throw withSource('deleting', info.source, e);
   }
   const from = info.kind.namespaced ? ` from ${info.namespace} namespace` : '';
-  c.env.out(`${kindName(info.kind)} ${quoted(info.name)} deleted${from}\n`);
+  if (c.verb === 'replace')
+    c.env.out(`${kindName(info.kind)} ${quoted(info.name)} deleted${from}\n`);
   const asked = c.flags.duration('timeout');
   const gone = await follow(c, info, asked === 0 ? FIVE_MINUTES_US : asked, (o) => o === undefined);
   if (!gone) throw new KubectlError('timed out waiting for the condition');

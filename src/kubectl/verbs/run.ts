@@ -3,9 +3,8 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
 import { ExitError, KubectlError, quoted } from '../client/errors.ts';
-import { readManifest } from '../manifest/readManifest.ts';
 import { attaches, attachRun } from './attachRun.ts';
-import { merged } from './changing.ts';
+import { overridden, OVERRIDE_FLAGS } from './overridden.ts';
 import { createAndPrint, objectOf, pairOf } from './create/generator.ts';
 
 /** `kubectl run`. Models: kubectl pkg/cmd/run, pkg/generate/versioned/run.go */
@@ -22,8 +21,10 @@ export const RUN: Command = {
     image: { type: 'string' },
     'image-pull-policy': { type: 'string' },
     labels: { type: 'string', short: 'l' },
-    overrides: { type: 'string' },
-    'override-type': { type: 'string', initial: 'merge' },
+    ...OVERRIDE_FLAGS,
+    'leave-stdin-open': { type: 'bool' },
+    'pod-running-timeout': { type: 'duration', initial: '1m0s' },
+    wait: { type: 'bool' },
     port: { type: 'string' },
     privileged: { type: 'bool' },
     quiet: { type: 'bool', short: 'q' },
@@ -67,17 +68,6 @@ async function run(c: Invocation): Promise<void> {
     fieldManager: 'kubectl-run',
   });
   await attachRun(c, name);
-}
-
-/** The Pod with what `--overrides` says. Models: kubectl pkg/cmd/util/override_options.go */
-function overridden(c: Invocation, pod: KubeObject): KubeObject {
-  const text = c.flags.text('overrides');
-  if (text === '') return pod;
-  const type = c.flags.text('override-type');
-  if (type !== 'merge') throw new KubectlError(`not modelled: --override-type=${type}`);
-  const [doc] = readManifest(text);
-  if (!doc || doc.mistake) throw new KubectlError('Invalid JSON Patch');
-  return merged(pod, doc.value);
 }
 
 function labelsOf(c: Invocation, name: string): Readonly<Record<string, string>> {

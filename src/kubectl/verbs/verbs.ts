@@ -4,7 +4,7 @@ import { APPLY } from './apply.ts';
 import { CAN_I, WHO_AM_I } from './auth.ts';
 import { AUTOSCALE } from './autoscale.ts';
 import { CREATE } from './create/create.ts';
-import { CLUSTER_INFO, CONFIG_VERBS, VERSION } from './cluster.ts';
+import { CLUSTER_INFO, VERSION } from './cluster.ts';
 import { DELETE } from './delete.ts';
 import { DESCRIBE } from './describe.ts';
 import { DIFF } from './diff.ts';
@@ -36,18 +36,13 @@ import { SET_RESOURCES, SET_SELECTOR, SET_SERVICE_ACCOUNT } from './set/others.t
 import { TAINT } from './taint.ts';
 import { TOP } from './top.ts';
 import { WAIT } from './wait.ts';
+import { CERTIFICATE_VERBS } from './certificate.ts';
+import { CONFIG_VERBS } from './config.ts';
+import { COMPLETION, KUSTOMIZE, OPTIONS, PLUGIN_LIST } from './local.ts';
+import { SET_SUBJECT } from './set/subject.ts';
 
 /** Verbs of kubectl that are not there yet; each says so. */
-const NOT_YET = [
-  'certificate',
-  'completion',
-  'cp',
-  'debug',
-  'kuberc',
-  'kustomize',
-  'plugin',
-  'proxy',
-];
+const NOT_YET = ['cp', 'debug', 'kuberc', 'proxy'];
 
 const ROLLOUT: CommandGroup = {
   verbs: {
@@ -68,7 +63,7 @@ const SET: CommandGroup = {
     selector: SET_SELECTOR,
     serviceaccount: SET_SERVICE_ACCOUNT,
     sa: SET_SERVICE_ACCOUNT,
-    subject: notYet('set subject'),
+    subject: SET_SUBJECT,
   },
 };
 
@@ -78,11 +73,20 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   annotate: ANNOTATE,
   'api-resources': API_RESOURCES,
   'api-versions': API_VERSIONS,
-  apply: { own: APPLY, verbs: { 'view-last-applied': VIEW_LAST_APPLIED } },
+  apply: {
+    own: APPLY,
+    verbs: {
+      'view-last-applied': VIEW_LAST_APPLIED,
+      'edit-last-applied': notYet('apply edit-last-applied'),
+      'set-last-applied': notYet('apply set-last-applied'),
+    },
+  },
   attach: intoPod('attach'),
   auth: { verbs: { 'can-i': CAN_I, reconcile: notYet('auth reconcile'), whoami: WHO_AM_I } },
   autoscale: AUTOSCALE,
+  certificate: { verbs: CERTIFICATE_VERBS },
   'cluster-info': CLUSTER_INFO,
+  completion: COMPLETION,
   config: { verbs: CONFIG_VERBS },
   cordon: CORDON,
   create: CREATE,
@@ -96,9 +100,12 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   explain: EXPLAIN,
   expose: EXPOSE,
   get: GET,
+  kustomize: KUSTOMIZE,
   label: LABEL,
   logs: LOGS,
+  options: OPTIONS,
   patch: PATCH,
+  plugin: { verbs: { list: PLUGIN_LIST } },
   'port-forward': intoPod('port-forward'),
   replace: REPLACE,
   rollout: ROLLOUT,

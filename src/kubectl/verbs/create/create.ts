@@ -4,7 +4,7 @@ import { dryRunOf, validateOf, writeQueryOf } from '../../cli/dryRun.ts';
 import { annotated } from '../../apply/lastApplied.ts';
 import { ExitError, KubectlError, oneOrMany, withSource } from '../../client/errors.ts';
 import type { Info } from '../../manifest/manifestObjects.ts';
-import { readFiles } from '../../resources/readFiles.ts';
+import { namesFiles, readFiles } from '../../resources/readFiles.ts';
 import { printResult } from '../changing.ts';
 import {
   CREATE_CONFIG_MAP,
@@ -36,7 +36,7 @@ const CREATE_FILES: Command = {
     selector: { type: 'string', short: 'l' },
   },
   run: async (c) => {
-    if (c.flags.list('filename').length === 0 && !c.flags.has('kustomize')) {
+    if (!namesFiles(c)) {
       if (c.args.length === 0) throw new KubectlError('must specify one of -f and -k');
     }
     if (c.args.length > 0) {

@@ -2,10 +2,15 @@ import { configMapKey } from '../../../engine/api/meta/names.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError, quoted } from '../../client/errors.ts';
 import { generator, objectOf } from './generator.ts';
+import { base64Bytes } from '../../../engine/api/meta/base64.ts';
+import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
+import { childPath } from '../../../engine/shell/paths.ts';
+import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { contentHash } from '../../resources/contentHash.ts';
 
 const SOURCES = {
   'from-literal': { type: 'array' },
-  'from-file': { type: 'array' },
+  'from-file': { type: 'list' },
   'from-env-file': { type: 'array' },
   'append-hash': { type: 'bool' },
 } as const;
@@ -27,9 +32,11 @@ function dataOf(c: Invocation, what: string, name: string): Readonly<Record<stri
     }
     data[key] = value;
   };
-  if (c.flags.bool('append-hash')) throw new KubectlError('not modelled: --append-hash');
+  if (c.flags.has('from-env-file') && (c.flags.has('from-file') || c.flags.has('from-literal'))) {
+    throw new KubectlError('from-env-file cannot be combined with from-file or from-literal');
+  }
   for (const literal of c.flags.list('from-literal')) add(...literalPair(literal));
-  for (const source of c.flags.list('from-file')) {
+  for (const source of c.flags.list('from-file').flatMap((path) => filesOf(c, path))) {
     const eq = source.indexOf('=');
     const path = eq < 0 ? source : source.slice(eq + 1);
     add(eq < 0 ? path.split('/').at(-1)! : source.slice(0, eq), fileText(c, path));
@@ -43,12 +50,26 @@ function dataOf(c: Invocation, what: string, name: string): Readonly<Record<stri
   return data;
 }
 
+/** Returns the files of a directory, and any other source as it is. */
+function filesOf({ env }: Invocation, source: string): readonly string[] {
+  const inside = env.listFiles?.(source)?.map((name) => childPath(source, name));
+  return inside?.filter((path) => !env.listFiles?.(path)) ?? [source];
+}
+
+function named(c: Invocation, kind: string, name: string, content: object): KubeObject {
+  const empty = kind === 'Secret' ? { data: {}, type: '' } : { data: {} };
+  const suffix = c.flags.bool('append-hash')
+    ? `-${contentHash({ ...empty, ...content, kind, name })}`
+    : '';
+  return objectOf('v1', kind, { name: name + suffix }, content);
+}
+
 function literalPair(literal: string): [string, string] {
   const eq = literal.indexOf('=');
   if (eq <= 0) {
     throw new KubectlError(`invalid literal source ${literal}, expected key=value`);
   }
-  return [literal.slice(0, eq), literal.slice(eq + 1).replace(/^(["'])(.*)\1$/, '$2')];
+  return [literal.slice(0, eq), literal.slice(eq + 1)];
 }
 
 function fileText(c: Invocation, path: string): string {
@@ -66,12 +87,12 @@ export const CREATE_CONFIG_MAP: Command = generator({
   make: (c, name) => {
     const data = dataOf(c, 'ConfigMap', name);
     const some = Object.keys(data).length > 0 ? { data } : {};
-    return objectOf('v1', 'ConfigMap', { name }, some);
+    return named(c, 'ConfigMap', name, some);
   },
 });
 
 function base64(text: string): string {
-  return btoa(String.fromCodePoint(...new TextEncoder().encode(text)));
+  return base64Bytes(toBytes(text));
 }
 
 function encoded(data: Readonly<Record<string, string>>): object {
@@ -86,7 +107,7 @@ export const CREATE_SECRET_GENERIC: Command = generator({
   make: (c, name) => {
     const type = c.flags.text('type');
     const data = encoded(dataOf(c, 'Secret', name));
-    return objectOf('v1', 'Secret', { name }, { ...data, ...(type === '' ? {} : { type }) });
+    return named(c, 'Secret', name, { ...data, ...(type === '' ? {} : { type }) });
   },
 });
 

@@ -119,7 +119,8 @@ const SUBJECTS = {
   serviceaccount: { type: 'array' },
 } as const;
 
-function subjectsOf(c: Invocation): readonly object[] {
+/** Returns the subjects of `--user`, `--group` and `--serviceaccount`. */
+export function subjectsOf(c: Invocation): readonly object[] {
   const of = (kind: string, flag: string): object[] =>
     c.flags.list(flag).map((name) => ({ apiGroup: RBAC, kind, name }));
   const accounts = c.flags.list('serviceaccount').map((text) => {

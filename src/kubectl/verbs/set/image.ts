@@ -1,14 +1,27 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../../cli/Command.ts';
+import {
+  FILE_FLAGS,
+  LOCAL_FLAG,
+  PRINT_FLAGS,
+  SELECT_FLAGS,
+  WRITE_FLAGS,
+} from '../../cli/Command.ts';
 import { KubectlError, oneOrMany, quoted } from '../../client/errors.ts';
 import type { Found } from '../../resources/targets.ts';
 import { targetsOf } from '../../resources/targets.ts';
 import { forEachObject, printResult, sendChange } from '../changing.ts';
 import { changeContainers, withPodSpec } from './podSpec.ts';
+import { namesFiles } from '../../resources/readFiles.ts';
 
 /** Flags of the verbs below `set`. */
-export const SET_FLAGS = { ...SELECT_FLAGS, ...FILE_FLAGS, ...PRINT_FLAGS, ...WRITE_FLAGS };
+export const SET_FLAGS = {
+  ...SELECT_FLAGS,
+  ...FILE_FLAGS,
+  ...LOCAL_FLAG,
+  ...PRINT_FLAGS,
+  ...WRITE_FLAGS,
+};
 
 /** Words before the first with `=` name objects, the others changes. */
 export function splitPairs(args: readonly string[]): {
@@ -32,7 +45,7 @@ export async function changeAll(
   said: string,
   { change, always = false }: ChangeAllInput,
 ): Promise<void> {
-  if (resources.length === 0 && c.flags.list('filename').length === 0) {
+  if (resources.length === 0 && !namesFiles(c)) {
     throw new KubectlError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );

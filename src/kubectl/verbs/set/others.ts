@@ -7,6 +7,7 @@ import { targetsOf } from '../../resources/targets.ts';
 import { forEachObject, patchObject, printResult } from '../changing.ts';
 import { changeAll, SET_FLAGS } from './image.ts';
 import { changeContainers, withPodSpec } from './podSpec.ts';
+import { namesFiles } from '../../resources/readFiles.ts';
 
 /** `kubectl set resources`. Models: kubectl pkg/cmd/set/set_resources.go */
 export const SET_RESOURCES: Command = {
@@ -68,7 +69,7 @@ export const SET_SERVICE_ACCOUNT: Command = {
     const account = c.args.at(-1);
     if (account === undefined) throw new KubectlError('serviceaccount is required');
     const resources = c.args.slice(0, -1);
-    if (resources.length === 0 && c.flags.list('filename').length === 0) {
+    if (resources.length === 0 && !namesFiles(c)) {
       throw new KubectlError(
         'one or more resources must be specified as <resource> <name> or <resource>/<name>',
       );

@@ -1,0 +1,98 @@
+import { sameJson } from '../apply/threeWayPatch.ts';
+import { KubectlError, quoted } from '../client/errors.ts';
+import { readManifest } from '../manifest/readManifest.ts';
+import { goYaml } from '../print/goYaml.ts';
+import type { Json } from '../print/read.ts';
+import { listAt, mapAt, textAt } from '../print/read.ts';
+import type { Env, Invocation, KubeConfig } from './Command.ts';
+import type { ConfigFile, Section } from './ConfigFile.ts';
+import { configObject, SECTIONS } from './ConfigFile.ts';
+
+type Caller = Pick<Invocation, 'flags' | 'env'>;
+
+const OWN_FILE = /^(?:(?:~|\$HOME|\/root)\/\.kube\/config|\/etc\/kubernetes\/admin\.conf)$/;
+
+/** Returns the path in `--kubeconfig` or `$KUBECONFIG`; '' for the administrator's own. */
+export function configPath({ flags, env }: Caller): string {
+  const path = flags.text('kubeconfig') || (env.variables?.['KUBECONFIG'] ?? '');
+  if (path.includes(':')) throw new KubectlError('not modelled: several files in KUBECONFIG');
+  return OWN_FILE.test(path) ? '' : path;
+}
+
+function profileEntries(config: KubeConfig, profiles: readonly string[]): ConfigFile {
+  const { context, cluster, user, server, namespace } = config;
+  return {
+    current: context,
+    cluster: new Map(profiles.map((n) => [n === context ? cluster : n, { server }])),
+    context: new Map(
+      profiles.map((n) => [n, n === context ? { cluster, namespace, user } : { cluster: n, user }]),
+    ),
+    user: new Map([[user, {}]]),
+  };
+}
+
+/** Returns the administrator's kubeconfig: a context for each profile, and the added entries. */
+export function ownConfig(
+  config: KubeConfig,
+  profiles: readonly string[] = [config.context],
+): ConfigFile {
+  const own = profileEntries(config, profiles);
+  const both = (s: Section): Map<string, Json> =>
+    new Map([...(config.added?.[s] ?? []), ...own[s]]);
+  return {
+    current: config.added?.current || own.current,
+    cluster: both('cluster'),
+    context: both('context'),
+    user: both('user'),
+  };
+}
+
+/** Reads the kubeconfig of a command; a file that does not exist is empty. */
+export async function loadConfig(c: Caller): Promise<ConfigFile> {
+  const path = configPath(c);
+  if (path === '') return ownConfig(c.env.config, await c.env.config.others?.names());
+  const [doc] = readManifest(c.env.readFile?.(path) ?? '');
+  if (doc && typeof doc.value !== 'object') {
+    throw new KubectlError(
+      `error loading config file ${quoted(path)}: ${doc.mistake?.message ?? "couldn't get version/kind"}`,
+    );
+  }
+  const list = (s: Section): Map<string, Json> =>
+    new Map(listAt(doc?.value, `${s}s`).map((e) => [textAt(e, 'name'), mapAt(e, s)]));
+  return {
+    current: textAt(doc?.value, 'current-context'),
+    cluster: list('cluster'),
+    context: list('context'),
+    user: list('user'),
+  };
+}
+
+/** Of a profile's entries only the namespace of the open one can change. */
+async function saveOwn({ config }: Env, file: ConfigFile): Promise<void> {
+  const profiles = (await config.others?.names()) ?? [config.context];
+  const namespace = textAt(file.context.get(config.context), 'namespace');
+  const fixed = profileEntries({ ...config, namespace }, profiles);
+  for (const section of SECTIONS) {
+    for (const [name, entry] of fixed[section]) {
+      if (!sameJson(entry, file[section].get(name))) {
+        throw new KubectlError(
+          `not modelled: changing the ${section} ${quoted(name)} of a minikube profile`,
+        );
+      }
+      file[section].delete(name);
+    }
+  }
+  if (file.current === '') throw new KubectlError('not modelled: no current context');
+  config.namespace = namespace || 'default';
+  const isProfile = profiles.includes(file.current);
+  config.added = { ...file, current: isProfile ? '' : file.current };
+  if (isProfile && file.current !== config.context) await config.others?.use(file.current);
+}
+
+/** Writes the kubeconfig of a command. */
+export async function saveConfig(c: Caller, file: ConfigFile): Promise<void> {
+  const path = configPath(c);
+  if (path === '') await saveOwn(c.env, file);
+  else if (c.env.writeFile) c.env.writeFile(path, goYaml(configObject(file)));
+  else throw new KubectlError(`open ${path}: read-only file system`);
+}

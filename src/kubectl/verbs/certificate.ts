@@ -1,0 +1,40 @@
+import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import type { Command } from '../cli/Command.ts';
+import { FILE_FLAGS, PRINT_FLAGS } from '../cli/Command.ts';
+import { KubectlError } from '../client/errors.ts';
+import { pathOf } from '../client/paths.ts';
+import { listAt, mapAt } from '../print/read.ts';
+import { namesFiles } from '../resources/readFiles.ts';
+import { targetsOf } from '../resources/targets.ts';
+import { forEachObject, printResult } from './changing.ts';
+
+function decision(type: string, reason: string): Command {
+  return {
+    flags: { ...FILE_FLAGS, ...PRINT_FLAGS },
+    async run(c) {
+      if (c.args.length === 0 && !namesFiles(c))
+        throw new KubectlError('one or more CSRs must be specified as <name> or -f <filename>');
+      const message = `This CSR was ${type.toLowerCase()} by kubectl ${c.verb}.`;
+      const names = c.args.map((name) => (name.includes('/') ? name : `csr/${name}`));
+      await forEachObject(c, targetsOf(c, names, {}), async ({ kind, object }) => {
+        const old = listAt(object, 'status.conditions');
+        const conditions = old.some((x) => x['type'] === type)
+          ? old
+          : [...old, { type, status: 'True', reason, message }];
+        const answer = await c.client.ask({
+          method: 'PUT',
+          path: pathOf(kind, '', object.metadata?.name, 'approval'),
+          headers: { 'content-type': 'application/json' },
+          body: { ...object, status: { ...mapAt(object, 'status'), conditions } },
+        });
+        printResult(c, answer as KubeObject, type.toLowerCase());
+      });
+    },
+  };
+}
+
+/** `kubectl certificate`. Models: kubectl pkg/cmd/certificates */
+export const CERTIFICATE_VERBS = {
+  approve: decision('Approved', 'KubectlApprove'),
+  deny: decision('Denied', 'KubectlDeny'),
+};

@@ -1,0 +1,31 @@
+import type { Command } from '../cli/Command.ts';
+import { GLOBAL_FLAGS } from '../cli/flags.ts';
+import { flagLines } from '../cli/helpText.ts';
+import { KubectlError } from '../client/errors.ts';
+import { kustomize } from '../kustomize/kustomize.ts';
+
+/** `kubectl options` */
+export const OPTIONS: Command = {
+  flags: {},
+  run: async (c) =>
+    c.env.out(`The following options can be passed to any command:\n\n${flagLines(GLOBAL_FLAGS)}`),
+};
+
+/** `kubectl completion`: the script is empty, because the terminal completes by itself. */
+export const COMPLETION: Command = {
+  flags: {},
+  run: async (c) =>
+    c.env.out('# This terminal completes kubectl and its aliases without a script.\n'),
+};
+
+/** `kubectl plugin list` */
+export const PLUGIN_LIST: Command = {
+  flags: {},
+  run: () => Promise.reject(new KubectlError('unable to find any kubectl plugins in your PATH')),
+};
+
+/** `kubectl kustomize` */
+export const KUSTOMIZE: Command = {
+  flags: {},
+  run: async (c) => c.env.out(kustomize(c.args[0] ?? '.', c.env)),
+};
