@@ -11,7 +11,7 @@ const ENGINE_PARTS = ['sim', 'api', 'etcd', 'apiserver', 'client', 'network', 's
 const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'engine/sim': [],
   'engine/api': ['engine/sim'],
-  'engine/shell': ['engine/sim'],
+  'engine/shell': ['engine/api/meta/base64.ts', 'engine/sim'],
   'engine/etcd': ['engine/sim'],
   'engine/apiserver': ['engine/sim', 'engine/api', 'engine/etcd'],
   'engine/client': ['engine/sim', 'engine/api', 'engine/apiserver/Request.ts'],
@@ -56,6 +56,9 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   scenarios: ['engine/api', 'engine/sim', 'protocol'],
   worker: ['engine', 'lab', 'protocol', 'scenarios'],
   kubectl: [
+    'engine/apiserver/patch',
+    'engine/apiserver/selectors',
+    'engine/network/client',
     'scenarios',
     'engine/shell',
     'engine/api',

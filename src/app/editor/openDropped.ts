@@ -26,8 +26,9 @@ async function openOne(file: File, name: string): Promise<readonly Refused[]> {
 async function openFolder(folder: FileSystemEntry): Promise<readonly Refused[]> {
   const entries = [folder];
   for (const entry of entries) {
-    const reader = entry.isDirectory && (entry as FileSystemDirectoryEntry).createReader();
-    for (let more = true; reader && more;) {
+    if (!entry.isDirectory) continue;
+    const reader = (entry as FileSystemDirectoryEntry).createReader();
+    for (let more = true; more;) {
       const batch = await new Promise<FileSystemEntry[]>((ok, fail) =>
         reader.readEntries(ok, fail),
       );

@@ -130,7 +130,8 @@ export class ApiClient implements Part {
       this.#actor.after(MS, 'api.refused', { id });
       return id;
     }
-    const request: ApiRequest = r.user ? r : { ...r, user: this.#options.user };
+    const request: ApiRequest =
+      r.user || r.headers?.['authorization'] ? r : { ...r, user: this.#options.user };
     const lease = r.path.startsWith('/apis/coordination.k8s.io/');
     this.#actor.send(
       server,

@@ -9,6 +9,7 @@ import type { Found } from '../resources/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';
 import { createAndPrint, objectOf, pairOf } from './create/generator.ts';
+import { overridden, OVERRIDE_FLAGS } from './overridden.ts';
 
 /** `kubectl expose`. Models: kubectl pkg/cmd/expose */
 export const EXPOSE: Command = {
@@ -16,9 +17,11 @@ export const EXPOSE: Command = {
     ...FILE_FLAGS,
     ...PRINT_FLAGS,
     ...WRITE_FLAGS,
+    ...OVERRIDE_FLAGS,
     'cluster-ip': { type: 'string' },
     'external-ip': { type: 'string' },
     labels: { type: 'string', short: 'l' },
+    'load-balancer-ip': { type: 'string' },
     name: { type: 'string' },
     port: { type: 'string' },
     protocol: { type: 'string' },
@@ -40,7 +43,9 @@ async function exposeOne(c: Invocation, f: Found): Promise<void> {
   if (!KINDS.includes(f.kind.kind)) {
     throw new KubectlError(`cannot expose a ${groupKind(f.kind)}`);
   }
-  await createAndPrint(c, serviceOf(c, f.object), 'exposed', { manager: 'kubectl-expose' });
+  await createAndPrint(c, overridden(c, serviceOf(c, f.object)), 'exposed', {
+    manager: 'kubectl-expose',
+  });
 }
 
 function pairs(text: string): Readonly<Record<string, string>> {
@@ -105,6 +110,7 @@ function serviceOf(c: Invocation, o: KubeObject): KubeObject {
     flags.text('labels') === '' ? (o.metadata?.labels ?? {}) : pairs(flags.text('labels'));
   const optional = {
     clusterIP,
+    loadBalancerIP: flags.text('load-balancer-ip'),
     sessionAffinity: flags.text('session-affinity'),
     type: flags.text('type'),
   };

@@ -65,8 +65,8 @@ function advance(c: ToolContext, before: Suspended | undefined): AwkState {
   const run = new AwkRun(c, program, memory, streams);
   const ranges = new Set(before?.ranges);
   let jump = before ? undefined : run.actions(program.begin);
-  while (hasRules && jump !== 'exit') {
-    const record = streams.nextRecord();
+  while (jump !== 'exit') {
+    const record = hasRules ? streams.nextRecord() : undefined;
     if (record === undefined) break;
     memory.setField(0, record);
     jump = run.rules(program.rules, ranges);
