@@ -180,7 +180,7 @@ export class ApiServer implements Part {
     return this.#cache;
   }
 
-  /** What admission and authentication read. */
+  /** The environment for admission and authentication. */
   get env(): Environment {
     return this.#env;
   }

@@ -18,8 +18,8 @@ export type WebhookResult = { readonly object: KubeObject | undefined } | ApiRes
 export const SUSPENDED: ApiResponse = { code: 102, body: undefined };
 
 /**
- * What `kubarium serve` adds to an API server: everything that needs secrets or real sockets.
- * It is not state, and equal arguments give equal results.
+ * The services that `kubarium serve` adds to an API server: everything that needs secrets or real
+ * sockets. It is not state, and equal arguments give equal results.
  */
 export interface HostServices extends TokenSigner {
   /** Returns the user of a static bearer token. */

@@ -68,7 +68,7 @@ export interface ApiCall {
   readonly admission?: AdmissionProgress;
 }
 
-/** What admission webhooks have answered to a call so far. */
+/** The admission webhooks' responses to a call so far. */
 interface AdmissionProgress {
   readonly answers: Readonly<Record<string, unknown>>;
   readonly warnings: readonly string[];

@@ -64,7 +64,10 @@ function checkWebhook(hook: MutatingWebhook, path: string, out: FieldError[]): v
   }
 }
 
-/** What both kinds of webhook configurations share. Models: pkg/apis/admissionregistration */
+/**
+ * The strategy that both kinds of webhook configurations share.
+ * Models: pkg/apis/admissionregistration
+ */
 export const WEBHOOK_STRATEGY = {
   categories: ['api-extensions'],
   unconditionalUpdate: false,

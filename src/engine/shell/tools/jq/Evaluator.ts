@@ -48,7 +48,7 @@ interface Frame {
   readonly depth: number;
 }
 
-/** What a program gets from its process. */
+/** The services that a program gets from its process. */
 export interface JqHost {
   readonly variables: ReadonlyMap<string, Value>;
   readonly functions: Readonly<Record<string, SimpleFunction>>;

@@ -18,7 +18,7 @@ const MISSING =
 const FAILED = 5;
 const NO_OUTPUT = 4;
 
-/** What is kept between two pieces of a stream. */
+/** The state between two pieces of a stream. */
 interface Progress {
   readonly pending: string;
   readonly code: number;
