@@ -28,8 +28,15 @@ export interface SystemHost {
   now(): number;
   /** Returns a number in [0, 1). */
   random(): number;
-  /** Returns the program of a name without directory: the host's own, or `standardTool(name)`. */
+  /**
+   * Returns a program: the host's own, or `standardTool(name)`. The name has a directory only if
+   * that is none of the usual ones (`/agnhost`).
+   */
   tool(name: string): Tool | undefined;
+  /** Returns the names that `ls /bin` lists. */
+  toolNames?(): readonly string[];
+  /** Returns more files below `/proc` and `/sys`, by path. */
+  kernelFiles?(): Readonly<Record<string, string>>;
   /** Receives what a session writes. */
   output(session: number, stream: Stream, text: string): void;
   /** Is called for every process that ends, also by a signal. */

@@ -64,6 +64,10 @@ export interface ToolContext<S = unknown> {
   out(text: string): void;
   /** Writes to standard error. */
   err(text: string): void;
+  /** Writes zero bytes to standard output without storing them. */
+  outZeros(count: number): void;
+  /** Makes a file or device the standard input from now on; `-` selects the original one. */
+  openInput(path: string): void;
   /** Takes the text that standard input has now, which may be ''. Is undefined at its end. */
   read(): string | undefined;
   /** Puts text back at the front of standard input. */

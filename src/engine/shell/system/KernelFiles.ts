@@ -1,0 +1,137 @@
+import type { FileNode, FileSystem, Mount } from '../FileSystem.ts';
+import { baseName, dirName } from '../paths.ts';
+import type { ProcessTable } from './ProcessTable.ts';
+import type { Process } from './SystemState.ts';
+
+/** The beginning of the file of a built-in program; its name follows. */
+export const PROGRAM_MAGIC = '\u007FELF ';
+
+/** The release that `uname -r` prints. */
+export const KERNEL_RELEASE = '6.12.0';
+
+const DEVICE = /^\/dev\/(null|zero|u?random|std(in|out|err)|tty|fd\/\d+)$|^\/proc\/\w+\/fd\/\d+$/;
+const DIRECTORIES: Readonly<Record<string, readonly string[]>> = {
+  '/': ['bin', 'dev', 'proc', 'sys', 'usr'],
+  '/bin': [],
+  '/usr': ['bin'],
+  '/usr/bin': [],
+  '/dev': ['fd', 'null', 'random', 'stderr', 'stdin', 'stdout', 'tty', 'urandom', 'zero'],
+  '/dev/fd': ['0', '1', '2'],
+  '/proc': [],
+  '/sys': [],
+};
+const MOUNTS: readonly Mount[] = [
+  { path: '/proc', device: 'proc', type: 'proc', readOnly: false },
+  { path: '/dev', device: 'tmpfs', type: 'tmpfs', readOnly: false, sizeBytes: 64 * 1024 * 1024 },
+  { path: '/sys', device: 'sysfs', type: 'sysfs', readOnly: true },
+  { path: '/proc/sys', device: 'proc', type: 'proc', readOnly: true },
+];
+
+/** Returns whether a path names a device or an open file descriptor. */
+export function isDevice(path: string): boolean {
+  return DEVICE.test(path);
+}
+
+const isGenerated = (path: string): boolean => /^\/(proc|sys)(\/|$)/.test(path);
+const holdsPrograms = (path: string): boolean => path === '/bin' || path === '/usr/bin';
+
+function filesOfProcess(p: Process): Readonly<Record<string, string>> {
+  const name = baseName(p.argv[0] ?? '');
+  const ids = `Uid:${`\t${p.user.uid}`.repeat(4)}\nGid:${`\t${p.user.gid}`.repeat(4)}`;
+  const env = Object.entries(p.env).map(([key, value]) => `${key}=${value}\0`);
+  return {
+    cmdline: `${p.argv.join('\0')}\0`,
+    comm: `${name}\n`,
+    environ: env.join(''),
+    status: `Name:\t${name}\nPid:\t${p.pid}\nPPid:\t${p.parent}\n${ids}\nGroups:\t${p.user.groups.join(' ')}\n`,
+    'fd/0': '',
+    'fd/1': '',
+    'fd/2': '',
+  };
+}
+
+/** The host's files with `/dev`, `/proc`, `/sys` and the programs in `/bin`, for one step. */
+export class KernelFiles implements FileSystem {
+  readonly #table: ProcessTable;
+  readonly #process: Process;
+  readonly #spend: (units: number) => void;
+  #generated: ReadonlyMap<string, string> | undefined;
+
+  constructor(table: ProcessTable, process: Process, spend: (units: number) => void) {
+    this.#table = table;
+    this.#process = process;
+    this.#spend = spend;
+  }
+
+  get(path: string): FileNode | undefined {
+    const { host } = this.#table;
+    const own = host.fs.get(path);
+    if (own) return own;
+    if (DIRECTORIES[path]) return this.#node('directory', 0o755);
+    if (isDevice(path)) return this.#node('file', 0o666);
+    if (isGenerated(path)) {
+      const text = this.#generate().get(path);
+      if (text !== undefined) return this.#node('file', 0o444, text);
+      return this.list(path).length > 0 ? this.#node('directory', 0o555) : undefined;
+    }
+    const name = baseName(path);
+    const isProgram = holdsPrograms(dirName(path)) && host.tool(name);
+    return isProgram ? this.#node('file', 0o755, PROGRAM_MAGIC + name) : undefined;
+  }
+
+  list(path: string): readonly string[] {
+    const { host } = this.#table;
+    const names = new Set([...host.fs.list(path), ...(DIRECTORIES[path] ?? [])]);
+    if (holdsPrograms(path)) for (const name of host.toolNames?.() ?? []) names.add(name);
+    for (const file of isGenerated(path) ? this.#generate().keys() : []) {
+      if (file.startsWith(`${path}/`)) names.add(file.slice(path.length + 1).split('/')[0]!);
+    }
+    this.#spend(names.size);
+    return [...names];
+  }
+
+  put(path: string, node: FileNode): void {
+    if (isDevice(path)) return;
+    this.#spend(10);
+    this.#table.host.fs.put(path, node);
+    this.#table.filesChanged();
+  }
+
+  remove(path: string): void {
+    this.#spend(10);
+    this.#table.host.fs.remove(path);
+    this.#table.filesChanged();
+  }
+
+  mounts(): readonly Mount[] {
+    const own = this.#table.host.fs.mounts();
+    return own.toSpliced(1, 0, ...MOUNTS.filter((m) => !own.some((o) => o.path === m.path)));
+  }
+
+  #node(kind: FileNode['kind'], mode: number, text = ''): FileNode {
+    const modifiedAt = this.#table.processes.get(1)?.startedAt ?? 0;
+    return { kind, text, mode, uid: 0, gid: 0, modifiedAt };
+  }
+
+  #generate(): ReadonlyMap<string, string> {
+    if (this.#generated) return this.#generated;
+    const { host, processes } = this.#table;
+    const files = new Map(Object.entries(host.kernelFiles?.() ?? {}));
+    const mounts = this.mounts().map(
+      (m) => `${m.device} ${m.path} ${m.type} ${m.readOnly ? 'ro' : 'rw'},relatime 0 0\n`,
+    );
+    files.set('/proc/mounts', mounts.join(''));
+    files.set('/proc/version', `Linux version ${KERNEL_RELEASE}\n`);
+    files.set('/proc/sys/kernel/hostname', `${host.hostname}\n`);
+    // The host gives the lines that all processes share as those of `self`.
+    const shared = files.get('/proc/self/status') ?? '';
+    for (const [id, p] of [...processes, ['self', this.#process] as const]) {
+      for (const [name, text] of Object.entries(filesOfProcess(p))) {
+        files.set(`/proc/${id}/${name}`, name === 'status' ? text + shared : text);
+      }
+    }
+    this.#spend(files.size);
+    this.#generated = files;
+    return files;
+  }
+}

@@ -1,0 +1,64 @@
+import type { Files } from '../Files.ts';
+import { ACCESS } from '../Files.ts';
+import { absolutePath, baseName, childPath, dirName } from '../paths.ts';
+import type { SystemHost } from '../SystemHost.ts';
+import { PROGRAM_MAGIC } from './KernelFiles.ts';
+
+/** The search path of a process without `PATH`. */
+export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+const USUAL_DIRECTORIES = new Set(DEFAULT_PATH.split(':'));
+
+/** A program that can be started. */
+export interface FoundProgram {
+  readonly path: string;
+  /** The name for `SystemHost.tool`. */
+  readonly program: string;
+  /** The replacement of `argv[0]`: a script follows its interpreter. */
+  readonly argv: readonly string[];
+  /** It is a script without `#!`, which only a shell can start. */
+  readonly bare?: true;
+}
+
+/** Why a program cannot be started. */
+export type NoProgram = 'not found' | 'denied';
+
+/** Where a program is searched for. */
+export interface ProgramSearch {
+  readonly host: SystemHost;
+  readonly files: Files;
+  readonly cwd: string;
+  readonly path: string | undefined;
+}
+
+function atPath(path: string, { host, files }: ProgramSearch): FoundProgram | NoProgram {
+  const node = files.find(path);
+  if (node && (node.kind !== 'file' || !files.allows(node, ACCESS.execute))) return 'denied';
+  if (!node || node.text.startsWith(PROGRAM_MAGIC)) {
+    const name = USUAL_DIRECTORIES.has(dirName(path)) ? baseName(path) : path;
+    const program = node?.text.slice(PROGRAM_MAGIC.length) ?? name;
+    return host.tool(program) ? { path, program, argv: [path] } : 'not found';
+  }
+  const [, interpreter, option] = /^#! *([^ \n]+) *([^\n]*)/.exec(node.text) ?? [];
+  if (interpreter === undefined) return { path, program: 'sh', argv: ['sh', path], bare: true };
+  const program = baseName(interpreter);
+  const argv = [interpreter, ...(option ? [option.trim()] : []), path];
+  return host.tool(program) ? { path, program, argv } : 'not found';
+}
+
+/** Looks up a command word as execvp does: scripts in the file system, then the host's tools. */
+export function findProgram(word: string, search: ProgramSearch): FoundProgram | NoProgram {
+  if (word.includes('/')) return atPath(word, search);
+  const { host, cwd, path = DEFAULT_PATH } = search;
+  const directories = word === '' ? [] : path.split(':');
+  let failure: NoProgram = 'not found';
+  for (const directory of directories) {
+    const file = childPath(directory || '.', word);
+    if (!host.fs.get(USUAL_DIRECTORIES.has(directory) ? file : absolutePath(cwd, file))) continue;
+    const found = atPath(file, search);
+    if (typeof found !== 'string') return found;
+    failure = found;
+  }
+  if (!directories.some((d) => USUAL_DIRECTORIES.has(d)) || !host.tool(word)) return failure;
+  return { path: `${host.busybox ? '' : '/usr'}/bin/${word}`, program: word, argv: [word] };
+}
