@@ -57,7 +57,7 @@ channel.port1.onmessage = () => {
   } catch (error) {
     fail(error);
   }
-  if (host.busy && host.rest === 0) channel.port2.postMessage(0);
+  if (visits.busy || (host.busy && host.rest === 0)) channel.port2.postMessage(0);
   else idle = setTimeout(wake, host.busy ? host.rest : IDLE_MS);
 };
 channel.port2.postMessage(0);

@@ -18,10 +18,17 @@ export interface Present {
 const LOOK_MS = 1000;
 
 /** After so many steps the rows are written anew: a reload repeats what came after them. */
-const STEPS = 60_000;
+const STEPS = 40_000;
 
 /** Writing rows takes about this share of the time at most; storing them as much again. */
 const SHARE = 0.005;
+
+/**
+ * At a fast pace rows are written this often all the same, because a reload cannot replay more, ms;
+ * for a large cluster only as far as they take `SHARE_MAX` of the time.
+ */
+const APART_MS = 4000;
+const SHARE_MAX = 0.05;
 
 /** After a failure nothing is tried for so long, ms. */
 const PAUSE_MS = 60_000;
@@ -150,12 +157,12 @@ export class Keeper {
     } catch (error) {
       return this.#fail(error);
     }
+    const change = whole ? this.#rows.finish(w.row) : undefined;
     w.spent += this.#clock() - now;
-    if (!whole) return;
-    const { remove = [], put } = this.#rows.finish(w.row);
-    w.spent += this.#clock() - now;
+    if (!change) return;
+    const { remove = [], put } = change;
     this.#writing = undefined;
-    this.#restUntil = now + w.spent / SHARE;
+    this.#restUntil = w.began + Math.max(Math.min(w.spent / SHARE, APART_MS), w.spent / SHARE_MAX);
     this.#written = w.written;
     const { run } = p;
     const same = run === w.written.run && run.version === w.written.version;

@@ -11,6 +11,8 @@ const LOOK_ROWS = 64;
 export class RowWriter {
   readonly #ids = new WeakMap<object, number>();
   readonly #strings = new Map<string, number>();
+  /** Field names as they are written. */
+  readonly #names = new Map<string, string>();
   /** Objects and strings whose rows are still to be written, in the order of their ids. */
   #queue: (object | string)[] = [];
   #done = 0;
@@ -92,8 +94,10 @@ export class RowWriter {
       for (const x of v) line += line === '' ? this.#token(x) : `,${this.#token(x)}`;
       return `[${line}]`;
     }
-    for (const [k, x] of Object.entries(v)) {
-      line += `${line === '' ? '' : ','}${JSON.stringify(k)}:${this.#token(x)}`;
+    for (const k in v) {
+      let name = this.#names.get(k);
+      if (name === undefined) this.#names.set(k, (name = `${JSON.stringify(k)}:`));
+      line += `${line === '' ? '' : ','}${name}${this.#token(v[k as keyof typeof v])}`;
     }
     return `{${line}}`;
   }

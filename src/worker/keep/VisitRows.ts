@@ -13,7 +13,7 @@ import type { Change, Store } from './Store.ts';
  * So many characters are written before the table is begun anew without what is no longer needed:
  * at least this, and twice what the new table began with.
  */
-const TEXT_MIN = 24_000_000;
+const TEXT_MIN = 12_000_000;
 
 /** Clusters whose rows take more characters at once are not kept: the worker's memory is limited. */
 const TEXT_MAX = 120_000_000;

@@ -1,5 +1,6 @@
 import type { KeepOrder, KeepResults, Resumed } from '../../protocol/keeping.ts';
 import type { ToPage } from '../../protocol/messages.ts';
+import { isFast } from '../../protocol/Pace.ts';
 import type { Moment } from '../past/RunRecord.ts';
 import { Run } from '../Run.ts';
 import type { Present } from './Keeper.ts';
@@ -12,7 +13,7 @@ import { VisitRows } from './VisitRows.ts';
 type Resume = Extract<KeepOrder, { ask: 'resume' }>;
 
 /** Steps are repeated for so long before the page gets its first picture, ms; then in slices. */
-const FIRST_MS = 1200;
+const FIRST_MS = 400;
 const SLICE_MS = 4;
 
 const NOT_KEPT = 'the browser does not store the clusters';
@@ -73,6 +74,11 @@ export class Visits {
     }
   }
 
+  /** Is true while the steps up to the kept moment are replayed. */
+  get busy(): boolean {
+    return this.#way !== undefined;
+  }
+
   /** Does a little of the work, between two slices of the host. */
   turn(): void {
     if (this.#way) return this.#goOn(this.#way);
@@ -121,7 +127,10 @@ export class Visits {
     const pace = o.pace ?? last.pace;
     const then = { run, profiles: { open, aside: runs }, running, pace };
     const began = this.#clock();
-    const there = run.goTo(last.moment, () => this.#clock() - began > FIRST_MS);
+    // A fast clock that runs on reaches the last moment by itself within seconds.
+    const there =
+      run.goTo(last.moment, () => this.#clock() - began > FIRST_MS) ||
+      (running && isFast(pace) && run.moment().commands === last.moment.commands);
     this.#clusters.resume(there ? then : { ...then, running: false });
     if (!there) this.#way = { run, version: run.version, to: last.moment, then };
     return { written: last.written, running, pace, open };
