@@ -141,8 +141,6 @@ const LONG_PARAMETER_LISTS = new Set([
   'engine/apiserver/respond/render.ts render',
   'engine/apiserver/strategy/allocated.ts allocated',
   'engine/controllers/endpoint/EndpointsController.ts write',
-  'engine/etcd/EtcdActor.ts constructor',
-  'engine/etcd/mvcc/Store.ts txn',
   'engine/kubelet/KubeletActor.ts constructor',
   'engine/kubelet/NodeStatus.ts constructor',
   'engine/kubelet/Reporter.ts tell',

@@ -137,7 +137,13 @@ export class Cluster {
     const managers: ControllerManager[] = [];
     const schedulers: SchedulerActor[] = [];
     controlPlanes.forEach(({ name, ip }, i) => {
-      etcds.push(new EtcdActor(this.sim, name, i + 1, controlPlanes.length, () => etcds));
+      etcds.push(
+        new EtcdActor(this.sim, name, {
+          id: i + 1,
+          members: controlPlanes.length,
+          peers: () => etcds,
+        }),
+      );
       apiServers.push(new ApiServerActor(this.sim, name, () => etcds[i]!, undefined, ip));
       managers.push(new ControllerManager(this.sim, name, () => [apiServers[i]!], this.#podCIDR));
       schedulers.push(new SchedulerActor(this.sim, name, () => [apiServers[i]!]));

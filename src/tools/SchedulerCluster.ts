@@ -25,7 +25,7 @@ export class SchedulerCluster {
   constructor() {
     const sim = this.#sim;
     const members: EtcdActor[] = [];
-    members.push(new EtcdActor(sim, 'cp-1', 1, 1, () => members));
+    members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
     const server = new ApiServerActor(sim, 'cp-1', () => members[0]!);
     this.#actor = new SchedulerActor(sim, 'cp-1', () => [server]);
     this.#kubectl = new KubectlActor(sim, () => [server], false);

@@ -55,6 +55,8 @@ interface ApiServerState extends Record<string, unknown>, HealthState {
   oldest: number;
   readonly cache: PMap<string, KeyValue>;
   readonly history: PLog<Change>;
+  leasesOldest: number;
+  readonly leaseHistory: PLog<Change>;
   readonly watchers: PMap<number, Watcher>;
   watcherSeq: number;
   eventLease: EventLease;
@@ -73,6 +75,8 @@ export class ApiServer implements Part {
     oldest: 0,
     cache: new PMap<string, KeyValue>(),
     history: new PLog<Change>(),
+    leasesOldest: 0,
+    leaseHistory: new PLog<Change>(),
     watchers: new PMap<number, Watcher>(),
     watcherSeq: 0,
     eventLease: NO_LEASE,

@@ -15,10 +15,33 @@ export interface WatchCacheState {
   oldest: number;
   readonly cache: PMap<string, KeyValue>;
   readonly history: PLog<Change>;
+  /** The same for Leases, whose renewals are nearly all writes of an idle cluster. */
+  leasesOldest: number;
+  readonly leaseHistory: PLog<Change>;
 }
 
 /** Number of changes kept for watches that start at a past revision. */
 const HISTORY_MAX = 20_000;
+
+/** The least number kept for Leases; a large cluster keeps as many as it has objects. */
+const LEASE_HISTORY_MIN = 100;
+
+const LEASES = `${REGISTRY}leases/`;
+const MASTER_LEASES = `${REGISTRY}masterleases/`;
+
+function isLease(key: string): boolean {
+  return key.startsWith(LEASES) || key.startsWith(MASTER_LEASES);
+}
+
+/** Appends a change and drops the oldest ones. Returns the newest dropped revision, if any. */
+function append(history: PLog<Change>, change: Change, max: number): number | undefined {
+  history.push(change);
+  const excess = history.end - max;
+  if (excess <= history.first) return undefined;
+  const dropped = history.at(excess - 1)!.kv.modRevision;
+  history.dropBefore(excess);
+  return dropped;
+}
 
 /**
  * All objects as received from etcd's watch, and the latest changes in order.
@@ -41,6 +64,7 @@ export class WatchCache {
     s.oldest = 0;
     s.cache.clear();
     s.history.reset(0);
+    s.leaseHistory.reset(0);
   }
 
   /** Fills the cache from a list of all keys. */
@@ -54,12 +78,12 @@ export class WatchCache {
     const s = this.#state;
     if (change.type === 'PUT') s.cache.set(change.kv.key, change.kv);
     else s.cache.delete(change.kv.key);
+    if (isLease(change.kv.key)) {
+      const oldest = this.oldest(LEASES);
+      const max = Math.max(LEASE_HISTORY_MIN, s.cache.size);
+      s.leasesOldest = append(s.leaseHistory, change, max) ?? oldest;
+    } else s.oldest = append(s.history, change, HISTORY_MAX) ?? s.oldest;
     s.revision = change.kv.modRevision;
-    s.history.push(change);
-    const excess = s.history.end - HISTORY_MAX;
-    if (excess <= s.history.first) return;
-    s.oldest = s.history.at(excess - 1)!.kv.modRevision;
-    s.history.dropBefore(excess);
   }
 
   /** Records that all changes up to this revision have been received. */
@@ -88,12 +112,12 @@ export class WatchCache {
   }
 
   /**
-   * Calls `f` for the changes after a revision, in order; returns false when they are no longer in
-   * the history.
+   * Calls `f` for the changes below a prefix after a revision, in order; returns false when they
+   * are no longer in the history.
    */
-  since(revision: number, f: (c: Change) => void): boolean {
-    const { history, oldest } = this.#state;
-    if (revision < oldest) return false;
+  since(prefix: string, revision: number, f: (c: Change) => void): boolean {
+    if (revision < this.oldest(prefix)) return false;
+    const history = isLease(prefix) ? this.#state.leaseHistory : this.#state.history;
     let lo = history.first;
     let hi = history.end;
     while (lo < hi) {
@@ -101,13 +125,17 @@ export class WatchCache {
       if (history.at(mid)!.kv.modRevision <= revision) lo = mid + 1;
       else hi = mid;
     }
-    history.range(lo, history.end, f);
+    history.range(lo, history.end, (c) => {
+      if (c.kv.key.startsWith(prefix)) f(c);
+    });
     return true;
   }
 
-  /** Changes after this revision are still in the history. */
-  get oldest(): number {
-    return this.#state.oldest;
+  /** Returns the revision after which all changes below a prefix are still in the history. */
+  oldest(prefix: string): number {
+    const s = this.#state;
+    if (!isLease(prefix)) return s.oldest;
+    return s.leaseHistory.end === 0 ? s.revision : s.leasesOldest;
   }
 }
 

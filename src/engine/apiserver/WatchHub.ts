@@ -141,13 +141,12 @@ export class WatchHub {
   #missed(id: number, kind: Kind, from: number): boolean {
     const { cache, state } = this.#in;
     const w: Watcher = { ...state.watchers.get(id)!, after: from };
-    const known = cache.since(from, (change) => {
-      if (!change.kv.key.startsWith(w.prefix)) return;
+    const known = cache.since(w.prefix, from, (change) => {
       const event = new Transition(change).eventFor(w, kind);
       if (event) this.#tell(id, kind, event, change.kv);
     });
     if (known || from >= cache.revision) return true;
-    const gone = expired(`too old resource version: ${from} (${cache.oldest})`);
+    const gone = expired(`too old resource version: ${from} (${cache.oldest(w.prefix)})`);
     this.#tell(id, kind, { type: 'ERROR', object: gone.body }, undefined);
     this.expire(id);
     return false;

@@ -21,7 +21,7 @@ function checked(): ClusterChecker {
 function write(key: string, change: (o: never) => unknown): void {
   const { store, state } = cluster.etcds[0]!.etcd;
   const value = change(state.kvs.get(key)!.value as never);
-  store.txn([], [{ op: 'put', key, value }], [], 0, 0);
+  store.txn({ success: [{ op: 'put', key, value }] }, 0, 0);
 }
 
 interface Written {
@@ -64,7 +64,7 @@ describe('ClusterChecker', () => {
         status: { phase: 'Running' },
       };
       const key = `/registry/pods/default/${name}`;
-      cluster.etcds[0]!.etcd.store.txn([], [{ op: 'put', key, value }], [], 0, 0);
+      cluster.etcds[0]!.etcd.store.txn({ success: [{ op: 'put', key, value }] }, 0, 0);
     };
     pod('a', 'worker-1', '3');
     c.look();
@@ -75,7 +75,7 @@ describe('ClusterChecker', () => {
     d.look();
     const key = '/registry/pods/default/c';
     const value = { metadata: { name: 'c', uid: 'c' }, spec: { containers: [] } };
-    cluster.etcds[0]!.etcd.store.txn([], [{ op: 'put', key, value }], [], 0, 0);
+    cluster.etcds[0]!.etcd.store.txn({ success: [{ op: 'put', key, value }] }, 0, 0);
     d.look();
     write(key, (o: Written) => ({ ...o, spec: { ...o.spec, nodeName: 'worker-9' } }));
     expect(() => d.look()).toThrow('bound to worker-9, which never was');

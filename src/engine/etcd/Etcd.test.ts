@@ -58,7 +58,9 @@ class Scene {
   constructor(seed: number, size = 3) {
     this.sim = new Simulation(seed);
     for (let i = 1; i <= size; i++) {
-      this.members.push(new EtcdActor(this.sim, `cp-${i}`, i, size, () => this.members));
+      this.members.push(
+        new EtcdActor(this.sim, `cp-${i}`, { id: i, members: size, peers: () => this.members }),
+      );
     }
     this.clients = this.members.map((m) => new ClientActor(this.sim, m.machine, 'client'));
     for (const a of this.sim.actors) this.sim.start(a);

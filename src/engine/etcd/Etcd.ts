@@ -8,6 +8,8 @@ import type { WatchRecord } from './EtcdWatches.ts';
 import { EtcdWatches } from './EtcdWatches.ts';
 import type { StoreRoots, StoreState } from './mvcc/Store.ts';
 import { newStoreState, Store } from './mvcc/Store.ts';
+import { firstKept } from './firstKept.ts';
+import type { MemberStatus } from './MemberStatus.ts';
 import { missingLease } from './missingLease.ts';
 import { REQUEST_BYTES_MAX, requestSize } from './requestSize.ts';
 import { streamOf } from './raft/streamOf.ts';
@@ -26,9 +28,14 @@ const TICK_US = 100 * MS;
 /** Timeout of a proposal. Models: etcdserver ReqTimeout */
 export const REQUEST_TIMEOUT_US = 7_000 * MS;
 
-/** Entries kept for slow followers, and how many more may pile up before the log is cut. */
-const CATCH_UP_ENTRIES = 5_000;
-const SNAPSHOT_COUNT = 10_000;
+/** A member's place in its cluster. */
+export interface Membership {
+  /** Counts from 1. */
+  readonly id: number;
+  readonly members: number;
+  /** Returns all members in the order of their ids. */
+  readonly peers: () => readonly (Actor & { readonly etcd: Etcd })[];
+}
 
 /** A call of a client: `etcd.request`. */
 export interface EtcdCall {
@@ -83,19 +90,6 @@ interface ServerState extends Record<string, unknown> {
   roles: readonly RoleSpan[];
 }
 
-/** A member's status for display. */
-export interface MemberStatus {
-  readonly role: 'leader' | 'follower' | 'candidate';
-  readonly term: number;
-  /** Id of the leader; 0 for none. */
-  readonly lead: number;
-  readonly commit: number;
-  readonly applied: number;
-  readonly revision: number;
-  readonly quorum: number;
-  readonly members: number;
-}
-
 /**
  * One etcd member: Raft driven by ticks, messages and a disk that takes a while, under the store.
  * While an fsync is in flight further proposals gather, as in etcd, and leave with the next batch.
@@ -114,11 +108,10 @@ export class Etcd implements Part, RaftHost {
   readonly raft: Raft;
   readonly store: Store;
   readonly #actor: Actor;
-  readonly #peers: () => readonly Actor[];
+  readonly #peers: Membership['peers'];
   readonly #watches: EtcdWatches;
 
-  /** `peers` returns all members in the order of their ids, which count from 1. */
-  constructor(actor: Actor, id: number, members: number, peers: () => readonly Actor[]) {
+  constructor(actor: Actor, { id, members, peers }: Membership) {
     this.#actor = actor;
     this.#peers = peers;
     const ids = Array.from({ length: members }, (_, i) => i + 1);
@@ -135,7 +128,7 @@ export class Etcd implements Part, RaftHost {
       readDeadline: 0,
       roles: [],
     };
-    this.store = new Store(this.state);
+    this.store = new Store(this.state, peers);
     this.raft = new Raft(this.state, this);
     this.#watches = new EtcdWatches(actor, this.state, this.store);
   }
@@ -301,7 +294,7 @@ export class Etcd implements Part, RaftHost {
       case 'txn': {
         const lost = missingLease(r, s.leases);
         if (lost) return { type: 'error', reason: 'leaseNotFound', revision: s.revision };
-        const done = this.store.txn(r.compare, r.success, r.failure, p.cause, p.root);
+        const done = this.store.txn(r, p.cause, p.root);
         return { type: 'txn', revision: s.revision, ...done };
       }
       case 'leaseGrant': {
@@ -335,8 +328,8 @@ export class Etcd implements Part, RaftHost {
 
   #cutLog(): void {
     const s = this.state;
-    if (s.applied - s.log.first < SNAPSHOT_COUNT + CATCH_UP_ENTRIES) return;
-    const first = s.applied - CATCH_UP_ENTRIES;
+    const first = firstKept(s, this.#peers());
+    if (first <= s.log.first) return;
     s.snapTerm = this.raft.termAt(first - 1) ?? 0;
     s.log.dropBefore(first);
   }

@@ -88,7 +88,7 @@ export class SimulatedServer implements Transport {
     const begins = Math.min(bornAt(objects) ?? Infinity, at - BOOT_US / 2);
     const sim = new Simulation(1, begins - BOOT_US / 2);
     const members: EtcdActor[] = [];
-    members.push(new EtcdActor(sim, 'cp-1', 1, 1, () => members));
+    members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
     const etcd = members[0]!;
     this.sim = sim;
     this.#server = new ApiServerActor(sim, 'cp-1', () => etcd);

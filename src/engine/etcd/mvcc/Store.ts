@@ -54,6 +54,16 @@ export function newStoreState(): StoreState {
   };
 }
 
+/** A transaction: `success` is applied when all comparisons hold, else `failure`. */
+interface Txn {
+  readonly compare?: readonly EtcdCompare[];
+  readonly success: readonly EtcdOp[];
+  readonly failure?: readonly EtcdOp[];
+}
+
+/** Returns all members of the store's cluster. */
+type Peers = () => readonly { readonly etcd: { readonly state: StoreState } }[];
+
 /** Result of a transaction. */
 export interface TxnResult {
   readonly succeeded: boolean;
@@ -74,8 +84,10 @@ export interface RangeResult {
  */
 export class Store {
   readonly #s: StoreState;
+  readonly #peers: Peers;
 
-  constructor(state: StoreState) {
+  constructor(state: StoreState, peers: Peers) {
+    this.#peers = peers;
     this.#s = state;
   }
 
@@ -97,13 +109,7 @@ export class Store {
   }
 
   /** Applies a transaction; a revision is used only when something changed. */
-  txn(
-    compare: readonly EtcdCompare[],
-    success: readonly EtcdOp[],
-    failure: readonly EtcdOp[],
-    cause: number,
-    root: number,
-  ): TxnResult {
+  txn({ compare = [], success, failure = [] }: Txn, cause: number, root: number): TxnResult {
     let succeeded = true;
     for (const c of compare) succeeded &&= holds(c, this.#s.kvs.get(c.key));
     const revision = this.#s.revision + 1;
@@ -130,13 +136,7 @@ export class Store {
     const prefix = `${id}/`;
     this.#s.leaseKeys.range(prefix, `${id}0`, (_, k) => void keys.push(k.slice(prefix.length)));
     if (keys.length === 0) return;
-    this.txn(
-      [],
-      keys.map((key) => ({ op: 'delete', key })),
-      [],
-      cause,
-      root,
-    );
+    this.txn({ success: keys.map((key) => ({ op: 'delete', key })) }, cause, root);
   }
 
   /** Discards the history before a revision. */
@@ -206,7 +206,8 @@ export class Store {
   ): KeyValue | undefined {
     const s = this.#s;
     const prev = s.kvs.get(op.key);
-    const kv: KeyValue = {
+    const shared = this.#appliedElsewhere(op, revision, prev);
+    const kv: KeyValue = shared?.kv ?? {
       key: op.key,
       value: op.value,
       createRevision: prev ? prev.createRevision : revision,
@@ -219,8 +220,22 @@ export class Store {
     if (prev && prev.lease !== kv.lease) s.leaseKeys.delete(`${prev.lease}/${op.key}`);
     if (kv.lease !== 0) s.leaseKeys.set(`${kv.lease}/${op.key}`, true);
     s.kvs.set(op.key, kv);
-    s.history.push({ revision, type: 'PUT', kv, prev });
+    s.history.push(shared ?? { revision, type: 'PUT', kv, prev });
     return prev;
+  }
+
+  /** Returns the record of an equal change that another member has made already. */
+  #appliedElsewhere(
+    op: Extract<EtcdOp, { op: 'put' }>,
+    revision: number,
+    prev: KeyValue | undefined,
+  ): Change | undefined {
+    for (const { etcd } of this.#peers()) {
+      const c = etcd.state.history.at(this.#s.history.end);
+      if (c?.revision !== revision || c.prev?.modRevision !== prev?.modRevision) continue;
+      if (c.kv.value === op.value && c.kv.key === op.key) return c;
+    }
+    return undefined;
   }
 
   #delete(prev: KeyValue, revision: number, cause: number, root: number): void {
