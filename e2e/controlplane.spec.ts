@@ -5,7 +5,7 @@ import { test } from './fixtures/test.ts';
 
 const LANGUAGES = [
   ['en', 'leader', /no leader for \d+(\.\d+)? m?s/, 'no new Pod, no new status'],
-  ['ko', '리더', /리더 없음 \d+(\.\d+)? m?s/, '새 Pod도, 새 상태도'],
+  ['ko', '리더', /리더 없음 \d+(\.\d+)?( ms|초)/, '새 Pod도, 새 상태도'],
 ] as const;
 
 function advance(page: Page, time: string): Promise<number> {

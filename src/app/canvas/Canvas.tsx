@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isPlain, useMotion } from '../stores/motion.ts';
 import './canvas.css';
+import './brief.css';
 import { DotMap } from './DotMap.tsx';
 import { InFlight } from './InFlight.tsx';
 import { Legend } from './Legend.tsx';
@@ -17,6 +18,17 @@ import { useProbeTicks } from './useProbeTicks.ts';
 import { useSize } from './useSize.ts';
 import { useThingMenu } from './useThingMenu.tsx';
 import { useSpatialKeys } from './useSpatialKeys.ts';
+
+/** A map lower than this has no legend. */
+const LOW_PX = 400;
+const LEGEND_PX = 32;
+/** Width of three cards with the clients. A narrower panel scales the map down. */
+const WIDTH_PX = 730;
+
+/** Returns a panel's height in the diagram's pixels; Infinity before it is measured. */
+function roomIn(width: number, height: number): number {
+  return width === 0 ? Infinity : Math.floor(height * Math.max(1, WIDTH_PX / width));
+}
 
 function Tools({ camera }: { camera: Camera }) {
   const { t } = useTranslation('canvas');
@@ -50,9 +62,11 @@ function Tools({ camera }: { camera: Camera }) {
 export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('canvas');
   const { level, chosen, choose, look, forget, large } = useLevel();
-  const l = useLayout(machines, level);
+
   const [section, setSection] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(section);
+  const low = height > 0 && height < LOW_PX;
+  const l = useLayout(machines, level, roomIn(width, height - (low ? 0 : LEGEND_PX)));
   const camera = useCamera(l, look, forget);
   const { setBox } = camera;
   const keys = useSpatialKeys();
@@ -61,7 +75,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   useProbeTicks(section);
   return (
     <section
-      className="canvas"
+      className={low ? 'canvas low' : 'canvas'}
       aria-label={t('cluster')}
       data-id="region/cluster"
       data-level={level}

@@ -16,10 +16,17 @@ interface Drawn {
 }
 
 const NONE: readonly Drawn[] = [];
+const FOLLOW_MS = 500;
 
 function elementOf(root: Element, uid: string): Element | null {
   const id = CSS.escape(uid);
   return root.querySelector(`[data-kin="${id}"], [data-uid="${id}"]`);
+}
+
+function scrolledAway(row: Element): boolean {
+  const list = row.closest('.shelf > ul')?.getBoundingClientRect();
+  const { top, bottom } = row.getBoundingClientRect();
+  return list !== undefined && (top + 4 > list.bottom || bottom - 4 < list.top);
 }
 
 /** How far below the API line the way to other cards runs, and left of a card the way down. */
@@ -58,7 +65,7 @@ function measure(l: Layout, root: Element, lines: readonly KinLine[]): readonly 
   for (const line of lines) {
     const from = elementOf(root, line.from);
     const to = elementOf(root, line.to);
-    if (!from || !to) continue;
+    if (!from || !to || scrolledAway(from) || scrolledAway(to)) continue;
     const a = rect(from);
     const card = to.closest<HTMLElement>('.host')?.dataset['id']?.slice('Node/'.length) ?? '';
     drawn.push({ line, ...wayOf(l, a, rect(to), card) });
@@ -85,17 +92,29 @@ function useLines(l: Layout): readonly Drawn[] {
   useEffect(() => {
     if (!root || lines.length === 0) return;
     let kin: readonly Element[] = [];
+    const update = (): void => {
+      const next = measure(l, root, lines);
+      setDrawn((old) =>
+        old.length === next.length &&
+        old.every((x, i) => x.d === next[i]!.d && x.line === next[i]!.line)
+          ? old
+          : next,
+      );
+    };
+    // Rows move when other Pods come, go or change their height.
+    const timer = window.setInterval(update, FOLLOW_MS);
     const asked = requestAnimationFrame(() => {
-      setDrawn(measure(l, root, lines));
+      update();
       kin = lines.flatMap((x) => elementOf(root, x.to) ?? []);
       for (const el of kin) el.classList.add('kin');
     });
     return () => {
       cancelAnimationFrame(asked);
+      window.clearInterval(timer);
       for (const el of kin) el.classList.remove('kin');
     };
   }, [root, lines, l]);
-  return drawn;
+  return drawn.filter((x) => lines.includes(x.line));
 }
 
 /** Who owns and who selects whom, as dotted lines, only while something is chosen or pointed at. */
@@ -122,7 +141,7 @@ export function KinLines({ l }: { l: Layout }) {
             <span
               key={key}
               className="kinlabel"
-              style={{ left: at[0] + 6, top: at[1] - 8 }}
+              style={{ left: at[0] + 6, top: at[1] - BELOW - 8 }}
               aria-hidden="true"
             >
               {t(why)} {n}

@@ -1,28 +1,21 @@
 import { useEffect, useMemo } from 'react';
+import type { FlagPlace } from '../graph/flagPlace.ts';
+import { flagPlace } from '../graph/flagPlace.ts';
 import type { Layout } from '../graph/layout.ts';
 import type { LineKind } from '../graph/lines.ts';
 import { messageLook } from '../graph/messageMark.ts';
-import type { Point, Route } from '../graph/route.ts';
-import { along, pathOf, route } from '../graph/route.ts';
+import { pathOf, route } from '../graph/route.ts';
 import { litHop, usePlayback } from '../stores/playback.ts';
 import { traffic } from '../stores/traffic.ts';
 import { useView } from '../stores/viewStore.ts';
+import { machineOf } from '../story/actors.ts';
 import { hopFlag } from './hopFlag.ts';
 import { useLitEnds } from './useLitEnds.ts';
-
-const SHORT_PX = 40;
 
 interface LitWay {
   readonly kind: LineKind;
   readonly d: string;
-  readonly middle: Point;
-  /** Where the flag stands: over the way, beside one too short for that, or over one station. */
-  readonly flag: '' | 'beside' | 'over';
-}
-
-function flagPlace(r: Route): LitWay['flag'] {
-  if (r.length === 0) return 'over';
-  return r.kind === 'api' && r.length < SHORT_PX ? 'beside' : '';
+  readonly flag: FlagPlace;
 }
 
 /** The lit hop: its line under a halo, its ends, its flag. */
@@ -37,13 +30,7 @@ export function LitHop({ l }: { l: Layout }) {
     for (const { from, to } of hop?.pairs ?? []) {
       const r = route(l, from, to, line === 'data' ? 'data' : undefined);
       if (!r) continue;
-      const [x, y] = along(r, 0.5);
-      out.push({
-        kind: r.kind,
-        d: pathOf(r),
-        middle: [x, y],
-        flag: flagPlace(r),
-      });
+      out.push({ kind: r.kind, d: pathOf(r), flag: flagPlace(l, r, machineOf(from)) });
     }
     return out;
   }, [l, hop]);
@@ -69,8 +56,8 @@ export function LitHop({ l }: { l: Layout }) {
         <button
           type="button"
           tabIndex={-1}
-          className={`flag nopan ${failed ? 'fail' : first.kind} ${first.flag}`}
-          style={{ left: first.middle[0], top: first.middle[1] }}
+          className={`flag nopan ${failed ? 'fail' : first.kind} on-${first.flag.on}`}
+          style={{ left: first.flag.x, top: first.flag.y }}
           aria-hidden="true"
           onClick={() => openMessage(undefined)}
         >

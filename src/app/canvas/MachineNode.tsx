@@ -12,6 +12,7 @@ import { ApiPorts, WorkerFacts } from './WorkerFacts.tsx';
 
 /** What of a worker's card is not for Pods: its head above, its CNI port below. */
 const NOT_PODS_PX = 66 + 18;
+const BRIEF_NOT_PODS_PX = 33 + 11;
 
 function Master({ name }: { name: string }) {
   const { t } = useTranslation('canvas');
@@ -44,6 +45,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
     data.level,
     controlPlane ? 'master' : 'worker',
     place.compact ? 'compact' : '',
+    place.brief ? 'brief' : '',
     present ? node.status : 'absent',
     present && !node.schedulable ? 'cordon' : '',
     node?.powered === false ? 'off' : '',
@@ -65,7 +67,11 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
         <>
           <WorkerFacts name={name} level={data.level} />
           {data.level === 'card' ? (
-            <PodList node={name} height={place.h - NOT_PODS_PX} />
+            <PodList
+              node={name}
+              brief={place.brief}
+              height={place.h - (place.brief ? BRIEF_NOT_PODS_PX : NOT_PODS_PX)}
+            />
           ) : (
             <TileBody node={name} />
           )}

@@ -9,7 +9,8 @@ import { useView } from '../stores/viewStore.ts';
 import './canvas.css';
 import { componentMark } from '../graph/componentMark.ts';
 import { hopFlag } from './hopFlag.ts';
-import { nodeMark, nodeStatus } from './nodeStatus.ts';
+import { MachineHead } from './MachineHead.tsx';
+import { nodeStatus } from './nodeStatus.ts';
 import { PodList } from './PodList.tsx';
 import './phoneMap.css';
 import { ObjectList } from './Shelf.tsx';
@@ -21,12 +22,7 @@ import { WaitingPods } from './WaitingPods.tsx';
 
 const ALL_PX = 100_000;
 
-const NAMES: Readonly<Record<string, string>> = {
-  etcd: 'etcd',
-  'kube-apiserver': 'API',
-  'kube-scheduler': 'scheduler',
-  'kube-controller-manager': 'controllers',
-};
+const BINARIES = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 
 function Component({ id }: { id: string }) {
   const { t } = useTranslation('canvas');
@@ -45,7 +41,7 @@ function Component({ id }: { id: string }) {
     >
       <button type="button" onClick={() => select(id)}>
         <Mark name={mark} />
-        <span className="cut">{NAMES[binary] ?? binary}</span>
+        <span className="cut">{t(`short.${binary}`)}</span>
       </button>
     </li>
   );
@@ -61,12 +57,9 @@ function Master({ name, lit }: { name: string; lit: boolean }) {
       data-id={`Node/${name}`}
       aria-label={t('nodeItem', { name, status })}
     >
-      <h3>
-        <Mark name={node ? nodeMark(node) : 'c-stand'} />
-        <span className="cut">{name}</span>
-      </h3>
+      <MachineHead name={name} />
       <ul>
-        {Object.keys(NAMES).map((b) => (
+        {BINARIES.map((b) => (
           <Component key={b} id={`${name}/${b}`} />
         ))}
       </ul>
@@ -77,7 +70,6 @@ function Master({ name, lit }: { name: string; lit: boolean }) {
 function Worker({ name }: { name: string }) {
   const { t } = useTranslation('canvas');
   const node = useCluster((s) => s.nodes[name]);
-  const select = useView((s) => s.select);
   const status = node ? nodeStatus(node) : t('booting');
   const classes = `host ${node?.status ?? 'absent'} ${node?.schedulable === false ? 'cordon' : ''}`;
   return (
@@ -87,11 +79,7 @@ function Worker({ name }: { name: string }) {
       data-actor={`${name}/kubelet`}
       aria-label={t('nodeItem', { name, status })}
     >
-      <button type="button" className="hh" onClick={() => select(`Node/${name}`)}>
-        <Mark name={node ? nodeMark(node) : 'c-stand'} />
-        <b>{name}</b>
-        <span className="ip">{node?.ip}</span>
-      </button>
+      <MachineHead name={name} />
       <PodList node={name} height={ALL_PX} />
     </li>
   );

@@ -2,6 +2,7 @@ import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import type { Layout } from '../graph/layout.ts';
+import { raftY } from '../graph/lines.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { quorumOf } from '../graph/componentMark.ts';
 
@@ -26,11 +27,11 @@ export const Plates = memo(function Plates({ l }: { l: Layout }) {
   return (
     <div className="plates" aria-hidden="true">
       {first && (
-        <span className="plate raft" style={{ left: first.x - 16, top: first.y + 46 }}>
+        <span className="plate raft" style={{ left: first.x - 16, top: raftY(first) - 9.5 }}>
           Raft
         </span>
       )}
-      {first && <Quorum left={first.x - 16} top={first.y + 67} />}
+      {first && <Quorum left={first.x - 16} top={raftY(first) + 11.5} />}
       <span className="plate api" style={{ left: l.trunkX1 - 26, top: l.apiY - 9 }}>
         API
       </span>

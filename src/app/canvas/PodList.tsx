@@ -16,11 +16,19 @@ const FOLDED_PX = 22;
 
 /** The cluster's own Pods are folded while nothing is wrong with them and there is no room. */
 function folds(p: PodRow, own: string): boolean {
-  return isSystem(p.namespace) && p.class === 'good' && p.uid !== own;
+  return isSystem(p.namespace) && (p.class === 'good' || p.class === 'unknown') && p.uid !== own;
 }
 
 /** The Pods of a node, trouble first, as many as fit. */
-export function PodList({ node, height }: { node: string; height: number }) {
+export function PodList({
+  node,
+  height,
+  brief,
+}: {
+  node: string;
+  height: number;
+  brief?: boolean;
+}) {
   const { t } = useTranslation('canvas');
   const pods = usePods(node);
   const lost = useCluster((s) => s.nodes[node]?.status === 'Unknown');
@@ -28,16 +36,22 @@ export function PodList({ node, height }: { node: string; height: number }) {
   const system = useView((s) => s.system);
   const setSystem = useView((s) => s.setSystem);
   const namespace = useView((s) => s.namespace);
+  const rows = brief ? 'brief' : lost ? 'lost' : 'detailed';
   const calm = useMemo(() => {
-    const room = namespace === '' && choosePods(pods, own, height).more === 0;
+    const room = namespace === '' && choosePods(pods, own, height, rows).more === 0;
     return system || room ? NONE : pods.filter((p) => folds(p, own));
-  }, [pods, system, own, namespace, height]);
-  const { shown, more } = useMemo(() => {
+  }, [pods, system, own, namespace, height, rows]);
+  const { shown, more, folded } = useMemo(() => {
     const wanted = pods.filter(
       (p) => !calm.includes(p) && (namespace === '' || p.namespace === namespace),
     );
-    return choosePods(wanted, own, height - (calm.length > 0 ? FOLDED_PX : 0));
-  }, [pods, calm, own, height, namespace]);
+    const chosen = choosePods(wanted, own, height - (calm.length > 0 ? FOLDED_PX : 0), rows);
+    const full = rows === 'brief' && chosen.more > 0;
+    return {
+      ...(full ? choosePods(wanted, own, height, rows) : chosen),
+      folded: !full && calm.length > 0,
+    };
+  }, [pods, calm, own, height, namespace, rows]);
   const gone = useGone(pods);
   return (
     <ul className="pods" aria-label={t('podsOf', { node })}>
@@ -51,10 +65,10 @@ export function PodList({ node, height }: { node: string; height: number }) {
         </li>
       ))}
       {more > 0 && <li className="more">{t('morePods', { count: more })}</li>}
-      {calm.length > 0 && (
+      {folded && (
         <li className="folded">
           <button type="button" className="nopan" tabIndex={-1} onClick={() => setSystem(true)}>
-            <Mark name="ready" size={13} />
+            <Mark name={lost ? 'unknown' : 'ready'} size={13} />
             {t('systemPods', { count: calm.length })}
           </button>
         </li>

@@ -1,6 +1,8 @@
 import { ListFilter } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ObjectRow } from '../../protocol/rows.ts';
 import type { Layout } from '../graph/layout.ts';
 import { shelf } from '../graph/shelf.ts';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
@@ -11,8 +13,9 @@ import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { isSystem } from '../stores/isSystem.ts';
 import { useView } from '../stores/viewStore.ts';
 
-/** Objects shown at most; the inspector and kubectl have the rest. */
+/** Objects on the shelf and in its menu at most; kubectl has the rest. */
 const SHOWN_MAX = 40;
+const LISTED_MAX = 300;
 
 /** Height of a row with its gap, and of what is above the rows. */
 const ROW_PX = 24;
@@ -58,6 +61,11 @@ const Item = memo(function Item({ uid, depth }: { uid: string; depth: number }) 
   );
 });
 
+function entryOf({ uid, kind, namespace, name }: ObjectRow): MenuEntry {
+  const act = (): void => useView.getState().select(uid);
+  return { id: `object/${uid}`, label: name, hint: `${kind} ${namespace}`, act };
+}
+
 function useEntries(): () => readonly MenuEntry[] {
   const { t } = useTranslation('canvas');
   return () => {
@@ -92,7 +100,7 @@ function useEntries(): () => readonly MenuEntry[] {
 }
 
 /** Objects that are on no machine: workloads, Services, configuration. Their lines show on choice. */
-export const ObjectList = memo(function ObjectList() {
+export const ObjectList = memo(function ObjectList({ fit = SHOWN_MAX }: { fit?: number }) {
   const { t } = useTranslation('canvas');
   const objects = useCluster((s) => s.objects);
   const namespace = useView((s) => s.namespace);
@@ -106,7 +114,7 @@ export const ObjectList = memo(function ObjectList() {
     // oxlint-disable-next-line react-hooks/exhaustive-deps
     [objects, namespace, system, selected, owner],
   );
-  const more = rows.length - SHOWN_MAX;
+  const all = t('allObjects', { n: rows.length });
   return (
     <>
       <p className="title">
@@ -125,21 +133,31 @@ export const ObjectList = memo(function ObjectList() {
         {rows.slice(0, SHOWN_MAX).map((r) => (
           <Item key={r.uid} uid={r.uid} depth={r.depth} />
         ))}
-        {more > 0 && <li className="more">{t('morePods', { count: more })}</li>}
       </ul>
+      {rows.length > Math.min(fit, SHOWN_MAX) && (
+        <LazyMenu
+          name={all}
+          dataId="button/objects"
+          className="link nopan"
+          entries={() => rows.slice(0, LISTED_MAX).map((r) => entryOf(objects[r.uid]!))}
+        >
+          {all}
+        </LazyMenu>
+      )}
       {rows.length === 0 && <p>{t('noObjects')}</p>}
     </>
   );
 });
 
 /** The objects beside the machines, between kubectl and the browser: as many whole rows as fit. */
-export function Shelf({ l }: { l: Layout }) {
-  const top = l.kubectl.y + l.kubectl.h + 12;
-  const rows = Math.floor((l.browser.y - 8 - top - TITLE_PX) / ROW_PX);
-  const maxHeight = TITLE_PX + rows * ROW_PX;
+export function Shelf({ l, children }: { l: Layout; children: ReactNode }) {
+  const top = l.kubectl.y + l.kubectl.h + 6;
+  const rows = Math.floor((l.browser.y - 4 - top - TITLE_PX) / ROW_PX);
+  const maxHeight = TITLE_PX + rows * ROW_PX + 2;
   return (
     <div className="shelf" style={{ left: l.kubectl.x, top, maxHeight }}>
-      <ObjectList />
+      {children}
+      <ObjectList fit={rows} />
     </div>
   );
 }

@@ -56,6 +56,8 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
   const nodes = useNodes(l);
   const { start, onMoveStart, onMoveEnd, setFlow } = camera;
   if (!start) return null;
+  // Beside brief control-plane cards there is no room for the Pods without a node.
+  const brief = [...l.places.values()][0]?.brief;
   return (
     <ReactFlow
       nodes={nodes}
@@ -83,9 +85,9 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
         <WireLayer l={l} />
         <LitHop l={l} />
         <Plates l={l} />
-        {!bare && <Shelf l={l} />}
+        {!bare && <Shelf l={l}>{brief && <WaitingPods />}</Shelf>}
         <KinLines l={l} />
-        <WaitingPods />
+        {!brief && <WaitingPods />}
         <FateLayer l={l} />
       </ViewportPortal>
       {l.level === 'tile' && <TileMarks l={l} />}

@@ -6,12 +6,6 @@ import { useView } from '../stores/viewStore.ts';
 import { componentMark, withoutQuorum } from '../graph/componentMark.ts';
 import { Detail } from './Detail.tsx';
 
-/** Names short enough for half a card; the full name is the item's. */
-const SHORT: Readonly<Record<string, string>> = {
-  'kube-scheduler': 'scheduler',
-  'kube-controller-manager': 'controllers',
-};
-
 /** A component on a control-plane card. */
 export const StationBox = memo(function StationBox(props: { id: string; wide: boolean }) {
   const { id, wide } = props;
@@ -40,7 +34,7 @@ export const StationBox = memo(function StationBox(props: { id: string; wide: bo
       <button type="button" className="nopan" tabIndex={-1} onClick={() => select(id)}>
         <span className="t">
           {wide && <Mark name={mark} />}
-          <span className="cut">{wide ? binary : SHORT[binary]}</span>
+          <span className="cut">{wide ? binary : t(`short.${binary}`)}</span>
           {binary === 'etcd' && <span className="role">{word}</span>}
         </span>
         {wide ? (
@@ -48,7 +42,7 @@ export const StationBox = memo(function StationBox(props: { id: string; wide: bo
         ) : (
           <span className="st">
             <Mark name={mark} size={13} />
-            {word}
+            <span className="word">{word}</span>
           </span>
         )}
       </button>

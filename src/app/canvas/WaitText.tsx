@@ -1,15 +1,15 @@
 import { useCallback, useRef } from 'react';
 import type { PodWait } from '../../protocol/rows.ts';
+import { wholeSeconds } from '../kit/clock.ts';
 import { writeText } from '../kit/writeText.ts';
 import { useMoment } from './useMoment.ts';
 import { shareOf } from './WaitMark.tsx';
 
-/** ` · 34 s`, ` · 4m12s`, ` · 38 %`; '' when the wait is over. */
+/** ` · 34 s`, ` · 4 m 12 s`, ` · 38 %`; '' when the wait is over. */
 function textOf(wait: PodWait, now: number): string {
   if (wait.until <= now) return '';
   if (wait.what === 'pull') return ` · ${Math.floor(shareOf(wait, now) * 100)} %`;
-  const s = Math.ceil((wait.until - now) / 1e6);
-  return s < 100 ? ` · ${s} s` : ` · ${Math.floor(s / 60)}m${s % 60}s`;
+  return ` · ${wholeSeconds(Math.ceil((wait.until - now) / 1e6))}`;
 }
 
 /** What is left of a wait, running with the clock. */

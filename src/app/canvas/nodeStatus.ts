@@ -4,6 +4,8 @@ import type { MarkName } from '../kit/marks.ts';
 /** The mark of a node's state. */
 export function nodeMark(n: NodeRow): MarkName {
   if (n.status === 'NotReady' || n.status === 'Unknown') return 'n-notready';
+  // The API still reports Ready, but that is no longer known.
+  if (!n.powered) return 'unknown';
   return n.schedulable ? 'n-ready' : 'n-cordon';
 }
 

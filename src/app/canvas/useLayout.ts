@@ -29,9 +29,9 @@ function inputOf(word: string): MachineInput {
   return { name: controlPlane ? word.slice(1) : word, controlPlane };
 }
 
-/** The geometry; a new one only when machines come or go, or the level changes. */
-export function useLayout(e: ExpectedMachines, level: Level): Layout {
+/** The geometry; a new one only when machines come or go, or the level or the available height changes. */
+export function useLayout(e: ExpectedMachines, level: Level, room = Infinity): Layout {
   const names = useCluster((s) => s.machines);
   const key = useMemo(() => (names.length === 0 ? expected(e) : present(names)), [names, e]);
-  return useMemo(() => layout(key.split(' ').map(inputOf), level), [key, level]);
+  return useMemo(() => layout(key.split(' ').map(inputOf), level, room), [key, level, room]);
 }

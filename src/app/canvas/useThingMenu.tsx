@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
-import { menuEntries } from './menuEntries.ts';
+import { menuEntries } from '../session/menuEntries.ts';
 import { late } from '../kit/late.tsx';
 
 const MenuBody = late(async () => (await import('../kit/MenuBody.tsx')).MenuBody);
@@ -24,7 +24,7 @@ export function useThingMenu(root: HTMLElement | null) {
   useEffect(() => {
     const show = (e: MouseEvent): void => {
       const el = (e.target as HTMLElement).closest<HTMLElement>('[data-id]');
-      const entries = el ? menuEntries(el, t) : [];
+      const entries = el ? menuEntries(el.dataset['uid'] ?? el.dataset['id']!, t) : [];
       if (!el || entries.length === 0) return;
       e.preventDefault();
       const box = el.getBoundingClientRect();

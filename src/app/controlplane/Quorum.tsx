@@ -27,7 +27,13 @@ export function Quorum({ view }: { readonly view: ControlPlaneView }) {
           />
         ))}
         <span>
-          <RichText text={t('quorum.count', { up, count: members.length, quorum })} />
+          <RichText
+            text={t(up > 1 && up === members.length ? 'quorum.all' : 'quorum.count', {
+              up,
+              count: members.length,
+              quorum,
+            })}
+          />
         </span>
       </p>
       <output>{t(`quorum.${state}`, { spare })}</output>

@@ -1,6 +1,7 @@
-import { useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { fetchClicked } from '../kit/fetchLate.ts';
 import { activeFile, setApplied, setVerdicts, useEditor } from '../stores/editorStore.ts';
+import { usePlayback } from '../stores/playback.ts';
 import type { ApplyProgress } from './applyManifest.ts';
 
 /** Answers are shown so often at most, ms. */
@@ -47,10 +48,18 @@ export function useApply(): {
     setApplying(undefined);
     setPending(false);
   };
-  const stop = (): void => {
+  const stop = useCallback((): void => {
     running.current?.abort();
     setApplying((a) => a && { ...a, stopped: true });
     setPending(false);
-  };
+  }, []);
+  // A seek cancels the open request, and further documents would begin a branch in the past.
+  useEffect(
+    () =>
+      usePlayback.subscribe((now, was) => {
+        if (now.seeking !== 0 && was.seeking === 0) stop();
+      }),
+    [stop],
+  );
   return { pending, applying, apply: () => void apply(), stop };
 }

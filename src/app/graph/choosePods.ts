@@ -18,6 +18,8 @@ const TWO_ROWS = 40;
 const PULLS = 90;
 const SPACE = 5;
 const MORE = 18;
+/** Every row of a brief card, less what its gap is smaller. */
+const BRIEF_ROW = 20;
 
 function rank(p: PodRow, selected: string): number {
   if (p.uid === selected) return -1;
@@ -25,7 +27,11 @@ function rank(p: PodRow, selected: string): number {
   return system ? SYSTEM_LAST : RANK[p.class];
 }
 
-function heightOf(p: PodRow): number {
+/** How a card draws its Pods: in detail, all with two lines because the node is lost, or in one line. */
+export type PodRows = 'detailed' | 'lost' | 'brief';
+
+function heightOf(p: PodRow, rows: PodRows): number {
+  if (rows !== 'detailed') return rows === 'lost' ? TWO_ROWS : BRIEF_ROW;
   if (p.class === 'progress' && p.wait?.what === 'pull') return PULLS;
   return p.class === 'good' || p.class === 'finished' ? ROW : TWO_ROWS;
 }
@@ -35,15 +41,16 @@ export function choosePods(
   pods: readonly PodRow[],
   selected: string,
   height: number,
+  rows: PodRows,
 ): { readonly shown: readonly string[]; readonly more: number } {
   const sorted = pods.toSorted((a, b) => rank(a, selected) - rank(b, selected));
-  const total = sorted.reduce((sum, p) => sum + heightOf(p) + SPACE, -SPACE);
+  const total = sorted.reduce((sum, p) => sum + heightOf(p, rows) + SPACE, -SPACE);
   if (total <= height) return { shown: sorted.map((p) => p.uid), more: 0 };
   const shown: string[] = [];
   let left = height - MORE;
   for (const p of sorted) {
-    if (left < heightOf(p)) break;
-    left -= heightOf(p) + SPACE;
+    if (left < heightOf(p, rows)) break;
+    left -= heightOf(p, rows) + SPACE;
     shown.push(p.uid);
   }
   return { shown, more: pods.length - shown.length };

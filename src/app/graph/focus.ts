@@ -1,3 +1,4 @@
+import { GAP } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { route } from './route.ts';
 import { stationOf } from './stations.ts';
@@ -16,21 +17,23 @@ const MARGIN = 60;
 /** Below a worker's kubelet so much belongs to it: the first of its Pods. */
 const PODS = 130;
 
-/** The whole diagram in the middle of a panel. */
-export function fitted(
-  l: Layout,
-  width: number,
-  height: number,
-  {
-    most = 1.5,
-    margin = 8,
-  }: { readonly most?: number | undefined; readonly margin?: number | undefined } = {},
-): Focus {
-  const across = (width - 2 * margin) / l.width;
-  const down = (height - margin) / l.height;
-  const zoom = Math.max(0.05, Math.min(across, down, most));
-  const x = (width - l.width * zoom) / 2;
-  return { x, y: Math.max(margin / 2, (height - l.height * zoom) / 2), zoom };
+/** Centres the diagram in a panel; shows its top left where it does not fit at the zoom `least`. */
+export function fitted(l: Layout, width: number, height: number, least = 0.05): Focus {
+  const fit = Math.min((width + GAP) / l.width, height / l.height);
+  // Margins are given up before the print gets smaller.
+  const roomy = Math.min((width - 16) / l.width, (height - 8) / l.height, 1.5);
+  const zoom = Math.max(least, roomy, Math.min(fit, 1));
+  return {
+    x: Math.max(0, (width - l.width * zoom) / 2),
+    y: Math.max(0, (height - l.height * zoom) / 2),
+    zoom,
+  };
+}
+
+/** Returns the offset that centres a point, without more than a margin of empty space at an edge. */
+function offset(point: number, diagram: number, panel: number): number {
+  if (diagram <= panel) return (panel - diagram) / 2;
+  return Math.min(MARGIN / 2, Math.max(panel - diagram - MARGIN / 2, panel / 2 - point));
 }
 
 /** The viewport that brings the ways between some processes close; without any, the whole. */
@@ -59,5 +62,9 @@ export function focusOn(
   const [y0, y1] = [Math.min(...ys) - MARGIN, Math.max(...ys) + MARGIN];
   const least = fitted(l, width, height).zoom;
   const zoom = Math.max(least, Math.min(width / (x1 - x0), height / (y1 - y0), ZOOM_MAX));
-  return { x: width / 2 - ((x0 + x1) / 2) * zoom, y: height / 2 - ((y0 + y1) / 2) * zoom, zoom };
+  return {
+    x: offset(((x0 + x1) / 2) * zoom, l.width * zoom, width),
+    y: offset(((y0 + y1) / 2) * zoom, l.height * zoom, height),
+    zoom,
+  };
 }

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { flagPlace } from './flagPlace.ts';
+import { fitted } from './focus.ts';
 import type { Layout, MachineInput } from './layout.ts';
 import { layout } from './layout.ts';
 import { wires } from './lines.ts';
@@ -114,5 +116,26 @@ describe('routes', () => {
     const wide = layout(machines(3, 7), 'card');
     const r = route(wide, 'cp-1/kube-apiserver', 'worker-7/kubelet')!;
     expect(r.points.some(([x]) => x === wide.risers!.api)).toBe(true);
+  });
+});
+
+describe.each([290, 360, 470, 480, 540, 600])('a map with %i px of height', (room) => {
+  const l = layout(machines(3, 3), 'card', room);
+  const stations = [...l.places.values()].flatMap((p) => stationsOf(p, 'card'));
+
+  it('fits the panel of a 1280 px window without scaling down', () => {
+    expect(fitted(l, 738, room).zoom).toBe(1);
+    expect(overlaps(l)).toEqual([]);
+  });
+  it('has no flag over a component', () => {
+    for (const from of stations) {
+      for (const to of ['client/kubectl', 'cp-1/etcd', 'cp-2/kube-apiserver', from.id]) {
+        const { x, y } = flagPlace(l, route(l, from.id, to)!, from.machine);
+        const covered = stations.filter(
+          (s) => s.y < y + 10 && y - 10 < s.y + s.h && s.x < x + 60 && x - 120 < s.x + s.w,
+        );
+        expect(covered, `${from.id} to ${to}`).toEqual([]);
+      }
+    }
   });
 });

@@ -21,6 +21,8 @@ export interface Place extends Box {
   readonly controlPlane: boolean;
   /** A narrow control-plane card, where there are more than three and no room for wider ones. */
   readonly compact: boolean;
+  /** A low card: one line for each component or Pod, and no small print. */
+  readonly brief: boolean;
   readonly row: number;
 }
 
@@ -62,6 +64,13 @@ const ROOMY_W = 178;
 const MASTER_H = 200;
 /** From a card's edge to the trunk, and from the trunk to the next card. */
 const TO_TRUNK = 28;
+/** The same for a brief control-plane card. */
+const BRIEF_H = 110;
+const BRIEF_TO_TRUNK = 22;
+/** Worker cards are brief below the first height; below the second, control-plane cards make room. */
+const DETAILED_H = 225;
+const ROOMY_H = 160;
+const LEAST_H = 82;
 /** Height to width that a cluster of many rows is given. */
 const ASPECT = 1.3;
 const WORKER: Readonly<Record<Level, { readonly w: number; readonly h: number }>> = {
@@ -92,11 +101,19 @@ function masterWidthIn(width: number, masters: number): number {
   return Math.max(COMPACT_W, Math.min(CARD_W, Math.floor((width + GAP) / masters) - GAP));
 }
 
+/** Returns the heights with which one row of workers fits into `room` without smaller print. */
+function heightsIn(room: number): { master: number; toTrunk: number; worker: number } {
+  const worker = room - TOP - MASTER_H - 4 * TO_TRUNK;
+  if (worker >= ROOMY_H) return { master: MASTER_H, toTrunk: TO_TRUNK, worker };
+  const rest = room - TOP - BRIEF_H - 4 * BRIEF_TO_TRUNK;
+  return { master: BRIEF_H, toTrunk: BRIEF_TO_TRUNK, worker: Math.max(rest, LEAST_H) };
+}
+
 /**
- * Places machines: the control plane above, workers in rows below, clients at the left. A pure
- * function of the machines alone, so that positions change only when machines do.
+ * Places machines: the control plane above, workers in rows below, clients at the left. Positions
+ * depend only on the machines and on `room`, the available height.
  */
-export function layout(machines: readonly MachineInput[], level: Level): Layout {
+export function layout(machines: readonly MachineInput[], level: Level, room = Infinity): Layout {
   const masters = machines.filter((m) => m.controlPlane);
   const workers = machines.filter((m) => !m.controlPlane);
   const many = masters.length > 3;
@@ -104,7 +121,9 @@ export function layout(machines: readonly MachineInput[], level: Level): Layout 
   const columns = columnsFor(workers.length, least, level);
   const rowCount = Math.ceil(workers.length / columns);
   const { w } = WORKER[level];
-  const h = rowCount > 1 ? Math.min(WORKER[level].h, LOW_H) : WORKER[level].h;
+  const fits = rowCount === 1 && level === 'card';
+  const { master, toTrunk, worker } = heightsIn(fits ? room : Infinity);
+  const h = Math.min(WORKER[level].h, rowCount > 1 ? LOW_H : worker);
   const risers = rowCount > 1 ? { api: 101, data: 111 } : undefined;
   const left = risers ? 124 : 104;
   const workerWidth = Math.min(workers.length, columns) * (w + GAP) - GAP;
@@ -113,32 +132,42 @@ export function layout(machines: readonly MachineInput[], level: Level): Layout 
   const compact = masterW < ROOMY_W;
   const inner = Math.max(masterWidth, workerWidth, CARD_W);
   const places = new Map<string, Place>();
-  const apiY = TOP + MASTER_H + TO_TRUNK;
+  const apiY = TOP + master + toTrunk;
   const masterX = left + Math.max(0, Math.min((inner - masterWidth) / 2, inner));
   masters.forEach((m, i) => {
     const x = masterX + i * (masterW + GAP);
-    places.set(m.name, { ...m, x, y: TOP, w: masterW, h: MASTER_H, compact, row: -1 });
+    const brief = master < MASTER_H;
+    places.set(m.name, { ...m, x, y: TOP, w: masterW, h: master, compact, brief, row: -1 });
   });
-  const pitch = h + 2 * TO_TRUNK + (risers ? 14 : 0);
+  const pitch = h + 2 * toTrunk + (risers ? 14 : 0);
   workers.forEach((m, i) => {
     const row = Math.floor(i / columns);
     const own = Math.min(columns, workers.length - row * columns);
     const start = risers ? left : left + (inner - (own * (w + GAP) - GAP)) / 2;
     const x = start + (i % columns) * (w + GAP);
-    const y = apiY + TO_TRUNK + row * pitch;
-    places.set(m.name, { ...m, x, y, w, h, compact: false, row });
+    const y = apiY + toTrunk + row * pitch;
+    places.set(m.name, {
+      ...m,
+      x,
+      y,
+      w,
+      h,
+      compact: false,
+      brief: fits && (h < DETAILED_H || master < MASTER_H),
+      row,
+    });
   });
   const trunkX1 = left + inner - 6;
   const rows = Array.from({ length: rowCount }, (_, r) => ({
     apiY: apiY + r * pitch,
-    dataY: apiY + r * pitch + TO_TRUNK + h + TO_TRUNK,
+    dataY: apiY + r * pitch + toTrunk + h + toTrunk,
     x1: trunkX1,
   }));
-  const dataY = rows.at(-1)?.dataY ?? apiY + 2 * TO_TRUNK;
+  const dataY = rows.at(-1)?.dataY ?? apiY + 2 * toTrunk;
   return {
     level,
     width: left + inner + GAP,
-    height: dataY + TO_TRUNK,
+    height: dataY + toTrunk,
     places,
     trunkX0: 4 + CLIENT_W,
     trunkX1,

@@ -31,7 +31,7 @@ function mid(b: { x: number; w: number }): number {
 
 /** Vertical position of the Raft line: the middle of the etcd stations' upper half. */
 export function raftY(p: Place): number {
-  return p.y + 55.5;
+  return p.y + (p.brief ? 36.5 : 55.5);
 }
 
 /** Whether a component exists: nothing is drawn for one that does not. */

@@ -9,16 +9,28 @@ export interface Station extends Box {
 }
 
 const MARGIN = 8;
+/** Rows of a control-plane card; the style sheets have the same numbers. */
+const ROWS = [
+  { y: 32, h: 44 },
+  { y: 90, h: 42 },
+  { y: 146, h: 44 },
+] as const;
+const BRIEF_ROWS = [
+  { y: 26, h: 21 },
+  { y: 51, h: 21 },
+  { y: 78, h: 21 },
+] as const;
 
 /** Stations of a control-plane card, relative to its corner. */
 function masterStations(p: Place): readonly (readonly [string, Box])[] {
   const w = p.w - 2 * MARGIN;
   const half = (w - 10) / 2;
+  const [top, middle, bottom] = p.brief ? BRIEF_ROWS : ROWS;
   return [
-    ['etcd', { x: MARGIN, y: 32, w, h: 44 }],
-    ['kube-scheduler', { x: MARGIN, y: 90, w: half, h: 42 }],
-    ['kube-controller-manager', { x: p.w - MARGIN - half, y: 90, w: half, h: 42 }],
-    ['kube-apiserver', { x: MARGIN, y: 146, w, h: 44 }],
+    ['etcd', { x: MARGIN, w, ...top }],
+    ['kube-scheduler', { x: MARGIN, w: half, ...middle }],
+    ['kube-controller-manager', { x: p.w - MARGIN - half, w: half, ...middle }],
+    ['kube-apiserver', { x: MARGIN, w, ...bottom }],
     ['kubelet', { x: p.w / 2 - 71, y: p.h - 9, w: 58, h: 20 }],
     ['kube-proxy', { x: p.w / 2 + 11, y: p.h - 9, w: 80, h: 20 }],
     ['cni', { x: p.w - 34, y: p.h, w: 0, h: 0 }],

@@ -3,6 +3,7 @@ import { podMark } from '../graph/podMark.ts';
 import { Mark } from '../kit/Mark.tsx';
 import { useView } from '../stores/viewStore.ts';
 import { KindIcon } from '../kit/KindIcon.tsx';
+import { Actions } from './Actions.tsx';
 import type { Selected } from './useSelected.ts';
 
 function kindOf(s: Selected): string {
@@ -43,6 +44,7 @@ export function Heading({ selected }: { selected: Selected }) {
         {t('close')}
       </button>
       <StateWord selected={selected} />
+      <Actions />
     </header>
   );
 }

@@ -11,6 +11,7 @@ export function NodeSummary({ row, object }: { row: NodeRow; object: Loose | und
   const { allocatable = {}, nodeInfo = {} } = object?.status ?? {};
   return (
     <>
+      {!row.powered && row.status === 'Ready' && <p className="prose">{t('stillReady')}</p>}
       <Facts
         facts={[
           [t('address'), row.ip, 'mono'],

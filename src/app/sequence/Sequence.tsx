@@ -10,7 +10,8 @@ import { StoryList } from './StoryList.tsx';
 
 const COLUMN = 136;
 const HEAD = 40;
-const STEP = 40;
+const STEP = 44;
+const NAMED = new Set(['etcd leader', 'etcd followers', 'kube-controller-manager']);
 const NONE: readonly Hop[] = [];
 
 function lineOf(h: Hop): 'api' | 'raft' | 'data' {
@@ -26,6 +27,22 @@ interface ArrowProps {
   readonly lit: boolean;
 }
 
+/** The label of an arrow, in at most two lines between two lifelines; left of `x` when `room` is negative. */
+function Label({ hop, x, y, room }: { hop: Hop; x: number; y: number; room: number }) {
+  const text = arrowLabel(hop, useTranslation('story').t);
+  return (
+    <foreignObject x={Math.min(x, x + room)} y={y - 23} width={Math.abs(room)} height={26}>
+      <p className={room < 0 ? 'end' : ''}>
+        {text.map((line) => (
+          <span key={line} className="cut">
+            {line}
+          </span>
+        ))}
+      </p>
+    </foreignObject>
+  );
+}
+
 function Arrow({ hop, x0, x1, y, lit }: ArrowProps) {
   const back = hop.kind === 'response' || hop.kind === 'watch';
   const classes = `arrow w-${hop.failed ? 'fail' : lineOf(hop)} ${back ? 'back' : ''} ${lit ? 'lit' : ''}`;
@@ -33,9 +50,7 @@ function Arrow({ hop, x0, x1, y, lit }: ArrowProps) {
     return (
       <g className={classes}>
         <path d={`M${x0} ${y}h18q6 0 6 6t-6 6h-12`} />
-        <text x={x0 + 34} y={y + 10} textAnchor="start">
-          {arrowLabel(hop)}
-        </text>
+        <Label hop={hop} x={x0 + 30} y={y + 10} room={COLUMN - 34} />
       </g>
     );
   }
@@ -44,9 +59,7 @@ function Arrow({ hop, x0, x1, y, lit }: ArrowProps) {
     <g className={classes}>
       <path d={`M${x0} ${y}H${x1 - way * 9}`} />
       <path className="head" d={`M${x1} ${y}l${-way * 11} -5.5v11z`} />
-      <text x={x0 + way * 16} y={y - 6} textAnchor={way > 0 ? 'start' : 'end'}>
-        {arrowLabel(hop)}
-      </text>
+      <Label hop={hop} x={x0 + way * 14} y={y - 6} room={way * (COLUMN - 20)} />
     </g>
   );
 }
@@ -55,7 +68,7 @@ function Diagram({ hops, lit }: { hops: readonly Hop[]; lit: number }) {
   const { t } = useTranslation('sequence');
   const parties = useMemo(() => partiesOf(hops), [hops]);
   const leader = useMemo(() => leaderOf(hops), [hops]);
-  const width = parties.length * COLUMN;
+  const width = (parties.length + 0.5) * COLUMN;
   const height = HEAD + 20 + hops.length * STEP;
   const x = (actor: string): number =>
     COLUMN / 2 + parties.indexOf(partyOf(actor, leader)) * COLUMN;
@@ -66,18 +79,18 @@ function Diagram({ hops, lit }: { hops: readonly Hop[]; lit: number }) {
           <path className="life" d={`M${COLUMN / 2 + i * COLUMN} ${HEAD}V${height - 8}`} />
           <rect x={i * COLUMN + 8} y={6} width={COLUMN - 16} height={28} rx={6} />
           <text x={COLUMN / 2 + i * COLUMN} y={24} textAnchor="middle">
-            {p === 'kube-controller-manager' ? 'controller-manager' : p}
+            {NAMED.has(p) ? t(`party.${p}`) : p}
           </text>
         </g>
       ))}
       {hops.map((h, i) => {
-        const y = HEAD + 28 + i * STEP;
+        const y = HEAD + 32 + i * STEP;
         return (
           <g key={h.n} onClick={() => director.look(h.n)}>
             <rect
               className={`row ${h.n === lit ? 'lit' : ''}`}
               x={0}
-              y={y - 22}
+              y={y - 30}
               width={width}
               height={STEP}
               rx={5}

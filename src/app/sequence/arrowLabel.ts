@@ -1,26 +1,16 @@
+import type { Words } from '../story/caption.ts';
 import type { Hop } from '../story/Hop.ts';
+import { hopTitle } from '../story/hopTitle.ts';
+import { objectRef } from '../story/objectKey.ts';
 
-/** `/api/v1/namespaces/default/pods` → `…/default/pods`. */
-function shortPath(path: string): string {
-  const parts = path.split('/').filter((p) => p !== '');
-  return parts.length <= 2 ? path : `…/${parts.slice(-2).join('/')}`;
-}
-
-/** What stands at an arrow: verb and path, code, watch type and revision, Raft message and index. */
-export function arrowLabel(h: Hop): string {
+/** Returns the lines at an arrow: verb and object, code, watch type and revision, Raft message and index. */
+export function arrowLabel(h: Hop, t: Words['t']): readonly string[] {
   const times = h.count > 1 ? ` ×${h.count}` : '';
-  if (h.code === 'checked') return 'authn · authz · admission · validation';
-  if (h.code === 'event') return `event ${String(h.params['reason'])}${times}`;
-  switch (h.kind) {
-    case 'response':
-      return `${h.num}${times}`;
-    case 'watch':
-      return `${h.verb} rv ${h.num}${times}`;
-    case 'raft':
-      return `${h.verb}${h.verb === 'MsgProp' ? '' : ` ${h.num}`}${times}`;
-    case 'work':
-      return `${h.verb} ${String(h.params['note'] ?? '')}${times}`.trim();
-    default:
-      return `${h.verb} ${shortPath(h.object)}${times}`;
-  }
+  if (h.code === 'event') return [`Event${times}`, String(h.params['reason'])];
+  if (h.kind === 'response') return [`${h.num}${times}`];
+  if (h.kind === 'watch') return [`${h.verb}${times}`, `rv ${h.num}`];
+  if (h.kind === 'raft') return [`${h.verb}${h.verb === 'MsgProp' ? '' : ` ${h.num}`}${times}`];
+  if (h.from === h.to) return [`${hopTitle(h, t)}${times}`, String(h.params['note'] ?? '')];
+  const { resource, name, subresource } = objectRef(h.object);
+  return [`${h.verb} ${subresource}${times}`, name || resource];
 }

@@ -8,6 +8,14 @@ type View = ReturnType<typeof useView.getState>;
 
 /** What every panel but the timeline needs at least, and an opened message. */
 const TALL = 320;
+/** The map keeps the first height, as long as the dock gets the second. */
+const MAP_LEAST = 312;
+const DOCK_LEAST = 190;
+
+function tall(): number {
+  const both = document.getElementById('frame')?.clientHeight ?? Infinity;
+  return Math.max(DOCK_LEAST, Math.min(TALL, both - MAP_LEAST));
+}
 
 function needsTall({ dockOpen, tab, messageOpen }: View): boolean {
   return dockOpen && (tab !== 'timeline' || messageOpen);
@@ -26,9 +34,9 @@ export function useDockHeight(
       useView.subscribe((now, was) => {
         const height = dock.current?.getSize().inPixels ?? TALL;
         if (needsTall(now)) {
-          if (height >= TALL || (needsTall(was) && now.tab === was.tab)) return;
+          if ((needsTall(was) && now.tab === was.tab) || height >= tall()) return;
           own.current ??= height;
-          dock.current?.resize(TALL);
+          dock.current?.resize(tall());
         } else if (now.dockOpen && own.current !== undefined) {
           dock.current?.resize(own.current);
           own.current = undefined;
@@ -38,7 +46,7 @@ export function useDockHeight(
   );
   return useCallback((pixels: number): void => {
     if (own.current !== undefined) {
-      if (Math.abs(pixels - TALL) < 2) return;
+      if (Math.abs(pixels - tall()) < 2) return;
       if (useView.getState().dockOpen) own.current = undefined;
     }
     rememberedSizes.write({ dock: pixels });

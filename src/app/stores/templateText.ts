@@ -1,9 +1,21 @@
+import i18next from 'i18next';
+
 const TEXTS = import.meta.glob<string>('../../scenarios/templates/*.yaml', {
   query: '?raw',
   import: 'default',
 });
 
-/** The manifest of a template. */
-export function templateText(id: string): Promise<string> {
-  return TEXTS[`../../scenarios/templates/${id}.yaml`]!();
+/** Translations of the templates' comment lines, by their English text. */
+const COMMENTS = import.meta.glob<Readonly<Record<string, string>>>(
+  '../../scenarios/templates/comments.*.json',
+  { import: 'default' },
+);
+
+/** Returns the manifest of a template, with its comments in the page's language. */
+export async function templateText(id: string): Promise<string> {
+  const [text, comments] = await Promise.all([
+    TEXTS[`../../scenarios/templates/${id}.yaml`]!(),
+    COMMENTS[`../../scenarios/templates/comments.${i18next.language}.json`]?.(),
+  ]);
+  return text.replace(/(?<=# ).*/g, (comment) => comments?.[comment] ?? comment);
 }

@@ -1,13 +1,16 @@
+import { useTranslation } from 'react-i18next';
 import type { Hop } from '../story/Hop.ts';
+import { hopTitle } from '../story/hopTitle.ts';
 import { HopKin } from './HopKin.tsx';
 import { Message } from './Message.tsx';
 
 /** The message that a hop of the story stands for. */
 export function HopMessage({ hop, onClose }: { hop: Hop; onClose: () => void }) {
+  const { t } = useTranslation('story');
   const sign = <span className={`hop ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>;
   return (
     <Message
-      message={hop}
+      message={{ ...hop, verb: hopTitle(hop, t) }}
       row={hop.row}
       sign={sign}
       times={hop.count}

@@ -24,6 +24,7 @@ import 'monaco-editor/features/wordOperations/register';
 import 'monaco-editor/languages/definitions/yaml/register';
 import { configureMonacoYaml } from 'monaco-yaml';
 import schema from 'virtual:kubernetes-schema';
+import { addHoverHints } from './hoverHints.ts';
 import { applyMonacoTheme } from './monacoTheme.ts';
 import YamlWorker from './yaml.worker?worker';
 import { withYamlWorker } from './yamlWorker.ts';
@@ -46,6 +47,7 @@ export function startMonaco(): void {
     hover: true,
     schemas: [{ uri: 'kubarium://schema/all.json', fileMatch: ['**/*.yaml'], schema }],
   });
+  addHoverHints();
   applyMonacoTheme();
   const theme = new MutationObserver(applyMonacoTheme);
   theme.observe(document.documentElement, { attributeFilter: ['data-theme'] });

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Answers } from '../../../protocol/questions.ts';
+import { wholeSeconds } from '../../kit/clock.ts';
 import { useAsked } from '../../session/useAsked.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
 import { useTime } from '../../stores/timeStore.ts';
@@ -21,7 +22,9 @@ function Line({ w }: { w: Waiting }) {
         {w.key}
       </button>{' '}
       <span className="dim">
-        {w.place === 'unschedulablePods' ? w.refusedBy.join(', ') : seconds > 0 && `${seconds} s`}
+        {w.place === 'unschedulablePods'
+          ? w.refusedBy.join(', ')
+          : seconds > 0 && wholeSeconds(seconds)}
         {w.gatedBy !== '' && ` · ${t('scheduler.gated')}`}
       </span>
     </li>

@@ -43,7 +43,7 @@ function useKept<T>(value: T | undefined): T | undefined {
 }
 
 /** What the comparison comes to, in a sentence. */
-function Sentence({ ways }: { ways: readonly Way[] }) {
+function Sentence({ ways, services }: { ways: readonly Way[]; services: number }) {
   const { t } = useTranslation('lab');
   const list = ways.find((w) => w.mode === 'iptables')?.hops.find((h) => h.said.id === 'list');
   if (!list) return null;
@@ -51,7 +51,7 @@ function Sentence({ ways }: { ways: readonly Way[] }) {
   return (
     <output className="sentence">
       <span>
-        <RichText text={text} />
+        {t('assumed', { n: formatNumber(services) })} <RichText text={text} />
       </span>
       <span className="dim">{t('skips')}</span>
     </output>
@@ -157,7 +157,7 @@ export function Compare({ head, tail }: LabFrame) {
           onSyncs={() => open('syncs')}
         />
       </div>
-      {shown && <Sentence ways={shown.ways.modes} />}
+      {shown && <Sentence ways={shown.ways.modes} services={choice.services} />}
     </div>
   );
 }

@@ -16,7 +16,7 @@ import {
   setSchedulable,
   start,
   stop,
-} from '../session/actions.ts';
+} from './actions.ts';
 
 type T = TFunction<'canvas'>;
 
@@ -130,10 +130,8 @@ function componentEntries(id: string, t: T): readonly MenuEntry[] {
   ];
 }
 
-/** What can be done to the thing with a `data-id`: a Pod, a node, a component. */
-export function menuEntries(el: HTMLElement, t: T): readonly MenuEntry[] {
-  const id = el.dataset['id'] ?? '';
-  if (el.dataset['uid'] !== undefined) return podEntries(el.dataset['uid'], t);
+/** Returns the actions on a Pod, a node or a component, by its key in the selection. */
+export function menuEntries(id: string, t: T): readonly MenuEntry[] {
   if (id.startsWith('Node/')) return nodeEntries(id.slice('Node/'.length), t);
-  return el.dataset['actor'] === undefined ? [] : componentEntries(id, t);
+  return id.includes('/') ? componentEntries(id, t) : podEntries(id, t);
 }

@@ -1,0 +1,43 @@
+import { ChevronDown } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { LazyMenu } from '../kit/LazyMenu.tsx';
+import { menuEntries } from '../session/menuEntries.ts';
+import { useView } from '../stores/viewStore.ts';
+
+/** Entries of the map's menu that are buttons here. */
+const MAIN = new Set(['fault/stop', 'fault/start', 'pod/delete']);
+
+/** The actions of the map's context menu for the selected thing: the main one, and a menu of the others. */
+export function Actions() {
+  const { t } = useTranslation('canvas');
+  const selected = useView((s) => s.selected);
+  const entries = menuEntries(selected, t).filter((e) => !e.id.endsWith('/show'));
+  const main = entries.find((e) => MAIN.has(e.id));
+  if (!main) return null;
+  const others = entries
+    .filter((e) => e !== main)
+    .map((e, i) => (i === 0 ? { ...e, apart: false } : e));
+  return (
+    <div className="subject-actions">
+      <button
+        type="button"
+        className={main.danger ? 'btn danger' : 'btn'}
+        data-id={`action/${main.id}`}
+        onClick={main.act}
+      >
+        {main.label}
+      </button>
+      {others.length > 0 && (
+        <LazyMenu
+          name={t('menu.more')}
+          dataId="button/actions"
+          className="btn bare"
+          entries={() => others}
+        >
+          {t('menu.more')}
+          <ChevronDown size={14} aria-hidden />
+        </LazyMenu>
+      )}
+    </div>
+  );
+}
