@@ -83,7 +83,7 @@ function lineOf(key: string): KinLine {
   return { why: why === 'owns' ? why : 'selects', from, to };
 }
 
-function useLines(l: Layout): readonly Drawn[] {
+function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
   const uid = useView((s) => s.hovered || s.selected);
   const keys = useCluster(useShallow((s) => kinOf(uid, s.objects, s.pods).map(keyOf)));
   const lines = useMemo(() => keys.map(lineOf), [keys]);
@@ -114,19 +114,20 @@ function useLines(l: Layout): readonly Drawn[] {
       for (const el of kin) el.classList.remove('kin');
     };
   }, [root, lines, l]);
-  return drawn.filter((x) => lines.includes(x.line));
+  return { lines, drawn: drawn.filter((x) => lines.includes(x.line)) };
 }
 
 /** Who owns and who selects whom, as dotted lines, only while something is chosen or pointed at. */
 export function KinLines({ l }: { l: Layout }) {
   const { t } = useTranslation('canvas');
-  const drawn = useLines(l);
+  const { lines, drawn } = useLines(l);
   if (drawn.length === 0) return null;
   const counts = new Map<string, { n: number; at: Drawn['label']; why: KinLine['why'] }>();
-  for (const { line, label } of drawn) {
+  const labels = new Map(drawn.map((x) => [x.line, x.label]));
+  for (const line of lines) {
     const key = `${line.from} ${line.why}`;
     const known = counts.get(key);
-    counts.set(key, { n: (known?.n ?? 0) + 1, at: known?.at ?? label, why: line.why });
+    counts.set(key, { n: (known?.n ?? 0) + 1, at: known?.at ?? labels.get(line), why: line.why });
   }
   return (
     <>

@@ -46,7 +46,8 @@ export function PodList({
       (p) => !calm.includes(p) && (namespace === '' || p.namespace === namespace),
     );
     const chosen = choosePods(wanted, own, height - (calm.length > 0 ? FOLDED_PX : 0), rows);
-    const full = rows === 'brief' && chosen.more > 0;
+    // In a full card the visitor's Pods also take the row of the folded ones.
+    const full = chosen.more > 0;
     return {
       ...(full ? choosePods(wanted, own, height, rows) : chosen),
       folded: !full && calm.length > 0,

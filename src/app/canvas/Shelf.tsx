@@ -1,5 +1,4 @@
 import { ListFilter } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ObjectRow } from '../../protocol/rows.ts';
@@ -8,10 +7,10 @@ import { shelf } from '../graph/shelf.ts';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
 import { KindIcon } from '../kit/KindIcon.tsx';
 import { LazyMenu } from '../kit/LazyMenu.tsx';
-import { shortName } from '../kit/shortName.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { isSystem } from '../stores/isSystem.ts';
 import { useView } from '../stores/viewStore.ts';
+import { WaitingPods } from './WaitingPods.tsx';
 
 /** Objects on the shelf and in its menu at most; kubectl has the rest. */
 const SHOWN_MAX = 40;
@@ -54,7 +53,9 @@ const Item = memo(function Item({ uid, depth }: { uid: string; depth: number }) 
     >
       <button type="button" className="nopan" tabIndex={-1} onClick={() => select(uid)}>
         <KindIcon kind={o.kind} size={16} />
-        <span className="cut">{shortName(o.name, counted ? 9 : 13)}</span>
+        <span className="cut">
+          {depth > 0 ? o.name.slice(o.name.lastIndexOf('-') + 1) : o.name}
+        </span>
         <span className="n">{count}</span>
       </button>
     </li>
@@ -114,7 +115,7 @@ export const ObjectList = memo(function ObjectList({ fit = SHOWN_MAX }: { fit?: 
     // oxlint-disable-next-line react-hooks/exhaustive-deps
     [objects, namespace, system, selected, owner],
   );
-  const all = t('allObjects', { n: rows.length });
+  const all = t('allObjects', { count: rows.length });
   return (
     <>
       <p className="title">
@@ -149,15 +150,19 @@ export const ObjectList = memo(function ObjectList({ fit = SHOWN_MAX }: { fit?: 
   );
 });
 
-/** The objects beside the machines, between kubectl and the browser: as many whole rows as fit. */
-export function Shelf({ l, children }: { l: Layout; children: ReactNode }) {
+/**
+ * The objects beside the machines, between kubectl and the browser: as many whole rows as fit.
+ * With `withPods`, Pods without a node take their place, and the objects are in a menu.
+ */
+export function Shelf({ l, withPods }: { l: Layout; withPods: boolean }) {
+  const waiting = useCluster((s) => withPods && (s.podsOn['']?.length ?? 0) > 0);
   const top = l.kubectl.y + l.kubectl.h + 6;
   const rows = Math.floor((l.browser.y - 4 - top - TITLE_PX) / ROW_PX);
   const maxHeight = TITLE_PX + rows * ROW_PX + 2;
   return (
     <div className="shelf" style={{ left: l.kubectl.x, top, maxHeight }}>
-      {children}
-      <ObjectList fit={rows} />
+      {waiting && <WaitingPods />}
+      <ObjectList fit={waiting ? 0 : rows} />
     </div>
   );
 }

@@ -57,7 +57,7 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
   const { start, onMoveStart, onMoveEnd, setFlow } = camera;
   if (!start) return null;
   // Beside brief control-plane cards there is no room for the Pods without a node.
-  const brief = [...l.places.values()][0]?.brief;
+  const brief = [...l.places.values()][0]?.brief === true;
   return (
     <ReactFlow
       nodes={nodes}
@@ -85,7 +85,7 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
         <WireLayer l={l} />
         <LitHop l={l} />
         <Plates l={l} />
-        {!bare && <Shelf l={l}>{brief && <WaitingPods />}</Shelf>}
+        {!bare && <Shelf l={l} withPods={brief} />}
         <KinLines l={l} />
         {!brief && <WaitingPods />}
         <FateLayer l={l} />

@@ -1,10 +1,7 @@
 import { Plus, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { reveal } from '../kit/reveal.ts';
 import { closeFile, openFile, reopenFile, useEditor } from '../stores/editorStore.ts';
-
-function reveal(tab: HTMLElement | null): void {
-  tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-}
 
 /** The open manifests. */
 export function FileTabs() {

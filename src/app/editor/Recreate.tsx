@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Explained } from '../kit/Explained.tsx';
+import { reveal } from '../kit/reveal.ts';
 import { activeFile, useEditor } from '../stores/editorStore.ts';
 import { deleteObject } from './deleteObject.ts';
 import { StandingClock } from './StandingClock.tsx';
@@ -56,8 +57,4 @@ export function Recreate({ object, text, onApply }: Props) {
       </span>
     )
   );
-}
-
-function reveal(button: HTMLElement | null): void {
-  button?.scrollIntoView({ block: 'nearest' });
 }

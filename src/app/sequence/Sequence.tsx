@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { reveal } from '../kit/reveal.ts';
 import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
 import type { Hop } from '../story/Hop.ts';
@@ -88,6 +89,7 @@ function Diagram({ hops, lit }: { hops: readonly Hop[]; lit: number }) {
         return (
           <g key={h.n} onClick={() => director.look(h.n)}>
             <rect
+              ref={h.n === lit ? reveal : undefined}
               className={`row ${h.n === lit ? 'lit' : ''}`}
               x={0}
               y={y - 30}

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { duration } from '../kit/clock.ts';
+import { reveal } from '../kit/reveal.ts';
 import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
 import type { Hop } from '../story/Hop.ts';
@@ -8,7 +9,11 @@ import './sequence.css';
 
 function Row({ hop, lit, since }: { hop: Hop; lit: boolean; since: number }) {
   return (
-    <li className={lit ? 'lit' : ''} aria-current={lit ? 'step' : undefined}>
+    <li
+      ref={lit ? reveal : undefined}
+      className={lit ? 'lit' : ''}
+      aria-current={lit ? 'step' : undefined}
+    >
       <button type="button" onClick={() => director.look(hop.n)}>
         <span className={`hop ${lit ? '' : 'was'} ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>
         <span className="grow">

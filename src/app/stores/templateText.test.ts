@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { TEMPLATES } from '../../scenarios/templates.ts';
 import { templateText } from './templateText.ts';
 
-it('has every comment of the templates in Korean (templates/comments.ko.json)', async () => {
+it('has every comment of the templates in Korean (templateComments.ko.json)', async () => {
   await i18next.init({ lng: 'ko' });
   const texts = await Promise.all(TEMPLATES.map(({ id }) => templateText(id)));
   const comments = texts.flatMap((text) => text.match(/# .*/g) ?? []);

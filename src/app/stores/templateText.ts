@@ -7,7 +7,7 @@ const TEXTS = import.meta.glob<string>('../../scenarios/templates/*.yaml', {
 
 /** Translations of the templates' comment lines, by their English text. */
 const COMMENTS = import.meta.glob<Readonly<Record<string, string>>>(
-  '../../scenarios/templates/comments.*.json',
+  '../../scenarios/templateComments.*.json',
   { import: 'default' },
 );
 
@@ -15,7 +15,7 @@ const COMMENTS = import.meta.glob<Readonly<Record<string, string>>>(
 export async function templateText(id: string): Promise<string> {
   const [text, comments] = await Promise.all([
     TEXTS[`../../scenarios/templates/${id}.yaml`]!(),
-    COMMENTS[`../../scenarios/templates/comments.${i18next.language}.json`]?.(),
+    COMMENTS[`../../scenarios/templateComments.${i18next.language}.json`]?.(),
   ]);
   return text.replace(/(?<=# ).*/g, (comment) => comments?.[comment] ?? comment);
 }
