@@ -38,8 +38,8 @@ class Viewer {
     this.director.connect({
       play: () => worker.send({ type: 'play', pace: 'story' }),
       pause: () => worker.send({ type: 'pause' }),
-      stepHop: () => void worker.order({ ask: 'step', n: 1, of: 'hop' }),
-      stepEvent: () => void worker.order({ ask: 'step', n: 1, of: 'event' }),
+      stepHop: () => worker.order({ ask: 'step', n: 1, of: 'hop' }),
+      stepEvent: () => worker.order({ ask: 'step', n: 1, of: 'event' }),
       shown: (n) => worker.send({ type: 'shown', n }),
       seek: (at) => Promise.resolve(worker.order({ ask: 'seek', at })),
       lastChange: () => Promise.resolve(worker.order({ ask: 'lastChange' })),
