@@ -85,6 +85,8 @@ export type ToWorker =
       readonly headers?: Readonly<Record<string, string>>;
       /** While the clock stands it runs, from event to event, until the stream ends. */
       readonly run?: boolean;
+      /** Events arrive in batches, as `events`, instead of one `event` each. */
+      readonly batch?: boolean;
     }
   /**
    * The page has looked at the newest events of a stream: the next ones may come, and for a stream
@@ -119,6 +121,7 @@ export interface Stream {
         readonly step: 'events';
         readonly events: readonly { readonly change: string; readonly object: unknown }[];
       }
+    | { readonly step: 'event'; readonly change: string; readonly object: unknown }
     | { readonly step: 'closed'; readonly reason: string };
 }
 

@@ -170,7 +170,7 @@ describe('Host', () => {
   it('streams a watch', () => {
     const page = new HostPage();
     const watch = { path: PODS, query: { watch: 'true' } };
-    page.send({ type: 'open', id: 77, ...watch });
+    page.send({ type: 'open', id: 77, ...watch, batch: true });
     page.call('POST', PODS, POD);
     page.order({ ask: 'advance', us: 2_000_000 });
     const steps = () => page.messages.flatMap((m) => (m.type === 'stream' ? [m.step] : []));
@@ -194,7 +194,7 @@ describe('Host', () => {
     page.call('POST', PODS, POD);
     page.send({ type: 'open', id: 77, path: PODS, query: { watch: 'true' }, run: true });
     const events = () =>
-      page.messages.flatMap((m) => (m.type === 'stream' && m.step.step === 'events' ? [m.at] : []));
+      page.messages.flatMap((m) => (m.type === 'stream' && m.step.step === 'event' ? [m.at] : []));
     for (let seen = 1; seen <= 4; seen++) {
       while (events().length < seen) page.slices(1);
       const at = events().at(-1)!;

@@ -86,7 +86,10 @@ export class OpenRequests {
     const hurry = m.type === 'call' && m.hurry === true;
     const request = requestOf(m);
     const ticket = this.#run.command(m.type === 'call' ? request : { do: 'open', request });
-    const events = new EventFlow((step) => this.#step(id, step));
+    const events = new EventFlow((step) => {
+      if (step.step !== 'events' || (m.type === 'open' && m.batch)) return this.#step(id, step);
+      for (const event of step.events) this.#step(id, { step: 'event', ...event });
+    });
     this.#open.set(ticket, { id, kind: m.type, run, hurry, events });
     if (run) this.#urgent++;
     if (hurry) this.#hasty++;

@@ -50,10 +50,12 @@ function watch(
     const on = (s: Stream['step']): void => {
       if (s.step === 'opened') opened = { code: s.code, body: s.body };
       else if (s.step === 'closed') resolve(opened);
-      else for (const { change, object } of s.events) onEvent({ type: change, object });
+      else if (s.step === 'events') {
+        for (const { change, object } of s.events) onEvent({ type: change, object });
+      }
     };
     const rest = { ...(query ? { query } : {}), ...(headers ? { headers } : {}) };
-    const cancel = session.open({ path, ...rest, run }, on);
+    const cancel = session.open({ path, ...rest, run, batch: true }, on);
     if (signal.aborted) cancel();
     else signal.addEventListener('abort', cancel, { once: true });
   });

@@ -1,6 +1,7 @@
 import { boot, BOOT } from './boot.ts';
 import { BRING_UPS, bringUp } from './bringUp.ts';
 import { bringUpRounds } from './bringUpRound.ts';
+import { day } from './day.ts';
 import { FRAME_BYTES, frameBytes } from './frameBytes.ts';
 import { keyframe, KEYFRAME } from './keyframe.ts';
 import { firstPacket } from './firstPacket.ts';
@@ -36,7 +37,10 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
 ];
 
 /** Made only when asked for. */
-const EXTRA: readonly (readonly [string, Bench])[] = [['latency-chart', latencyChart]];
+const EXTRA: readonly (readonly [string, Bench])[] = [
+  ['latency-chart', latencyChart],
+  ['day', day],
+];
 
 /** Prints one line of JSON a figure: all, or those asked for. */
 async function main(asked: readonly string[]): Promise<void> {
