@@ -33,7 +33,7 @@ const page: BuildOptions = {
   assetsInlineLimit: 0,
   manifest: true,
   // Monaco is one chunk of this size, in kB, and loads late.
-  chunkSizeWarningLimit: 3000,
+  chunkSizeWarningLimit: 4200,
   rolldownOptions: { checks: { bundlerTimings: false }, input: { main: 'index.html' } },
 };
 

@@ -1,4 +1,7 @@
-import { expect } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import type { FrameLocator, Page } from '@playwright/test';
+import { expect, test as base } from '@playwright/test';
+import { StaticHost } from './fixtures/StaticHost.ts';
 import { test } from './fixtures/test.ts';
 
 test('a live block: the cluster and its caption, without the tools', async ({ page, cluster }) => {
@@ -11,4 +14,112 @@ test('a live block: the cluster and its caption, without the tools', async ({ pa
     await window.kubarium.kubectl('create deployment web --image=nginx:1.27');
   });
   await expect(cluster.pod('default/web-.*', 'Running')).toBeVisible({ timeout: 30_000 });
+});
+
+/** Opens HTML on another origin whose policy allows only Kubarium's script and frame. */
+const foreign = base.extend<{ show: (html: string) => Promise<void> }>({
+  show: async ({ page, baseURL }, use) => {
+    const blog = new StaticHost();
+    const policy = `default-src 'none'; script-src ${baseURL}; frame-src ${baseURL}; require-trusted-types-for 'script'`;
+    blog.headers = { 'Content-Security-Policy': policy };
+    const address = await blog.start();
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    await use(async (html) => {
+      blog.read = () => `<!doctype html>${html.replaceAll('/kubarium/', baseURL!)}`;
+      await page.goto(address);
+    });
+    blog.stop();
+    expect(errors).toEqual([]);
+  },
+});
+
+async function scrollToBlock(page: Page, n: number): Promise<FrameLocator> {
+  const frame = page.locator('iframe').nth(n);
+  await frame.evaluate((element) => element.scrollIntoView());
+  return frame.contentFrame();
+}
+
+const pod = (block: FrameLocator, name: string) =>
+  block.getByRole('listitem', { name: new RegExp(`^Pod default/${name}`) });
+
+foreign(
+  'five blocks start when seen, pause when hidden and follow the theme',
+  async ({ page, show }) => {
+    const engines = () => page.workers().filter((w) => /\/worker-/.test(w.url())).length;
+    const blocks = [
+      'panels="map"',
+      'panels="why" template="too-large"',
+      'panels="editor" steps="open=nginx" pace="10"',
+      'panels="controlplane" start="click"',
+      'panels="traffic"',
+    ];
+    await page.setViewportSize({ width: 336, height: 500 });
+    await show(
+      `<script src="/kubarium/embed.js"></script>${blocks.map((b) => `<p><kubarium-cluster scenario="small" ${b}></kubarium-cluster></p>`).join('')}`,
+    );
+    const map = await scrollToBlock(page, 0);
+    await expect(map.getByRole('listitem', { name: 'Node worker-1, Ready' })).toBeVisible();
+    await expect(map.getByRole('main')).not.toContainText('Apply');
+    expect(engines()).toBe(1);
+    await expect(map.locator('html')).toHaveAttribute('data-theme', 'light');
+    await page.evaluate(() => (document.body.style.color = 'oklch(0.9 0 0)'));
+    await expect(map.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await map.getByRole('button', { name: 'worker-1' }).click();
+    await expect(map.getByRole('region', { name: 'Inspector' })).toContainText('worker-1');
+
+    const why = await scrollToBlock(page, 1);
+    await expect(why.locator('[data-id="region/why"]')).toContainText('Insufficient');
+    await expect(why.getByRole('link', { name: 'Open in Kubarium' })).toHaveAttribute(
+      'href',
+      /\?template=too-large&scenario=small&panel=why/,
+    );
+    await expect(map.locator('[data-id="button/play"]')).toHaveAttribute('aria-label', 'Play');
+
+    const editor = await scrollToBlock(page, 2);
+    await editor.getByRole('tab', { name: 'Editor' }).click();
+    await expect(editor.getByRole('region', { name: 'Editor' })).toContainText('nginx.yaml');
+    await editor.getByRole('button', { name: 'Apply' }).click();
+    await editor.getByRole('tab', { name: 'Cluster' }).click();
+    await expect(pod(editor, 'nginx')).toBeVisible();
+
+    const controlPlane = await scrollToBlock(page, 3);
+    await controlPlane.getByRole('button', { name: 'Start the cluster' }).click();
+    await expect(controlPlane.getByRole('region', { name: 'Control plane' })).toContainText('cp-1');
+
+    const traffic = await scrollToBlock(page, 4);
+    await expect(traffic.getByRole('region', { name: 'Traffic lab' })).toContainText('web');
+    for (const block of [map, why, editor, controlPlane, traffic]) {
+      expect(await block.getByRole('main').evaluate((main) => main.scrollWidth - innerWidth)).toBe(
+        0,
+      );
+    }
+    await scrollToBlock(page, 0);
+    await expect(map.getByRole('button', { name: 'Pause' })).toBeVisible();
+  },
+);
+
+foreign('the HTML that each recipe generates runs its manifest', async ({ page, show }) => {
+  for (const name of ['hugo', 'docusaurus', 'mdx']) {
+    await show(readFileSync(new URL(`recipes/${name}/built.html`, import.meta.url), 'utf8'));
+    const block = await scrollToBlock(page, 0);
+    await expect(pod(block, `${name}, Running`)).toBeVisible();
+    await expect(block.getByRole('alert')).toHaveCount(0);
+  }
+});
+
+foreign('what Copy embed gives works in another page', async ({ page, show }) => {
+  await page.goto('/?scenario=small&paused=1');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('tab', { name: 'Copy embed' }).click();
+  await page.getByLabel('pace=').selectOption('10');
+  const copy = async (form: string): Promise<string> => {
+    await page.getByRole('radiogroup', { name: 'Format' }).getByText(form).click();
+    return page.getByLabel('Text to copy').inputValue();
+  };
+  expect(await copy('Markdown')).toMatch(
+    /^\[!\[Open in Kubarium]\(\S+badge\.svg\)]\(\S+#apply=\S+\)$/,
+  );
+  await show((await copy('iframe')) + (await copy('Component')));
+  for (const n of [0, 1]) await expect(pod(await scrollToBlock(page, n), 'ubuntu')).toBeVisible();
 });

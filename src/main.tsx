@@ -5,17 +5,32 @@ import './app/kit/base.css';
 import './app/shell/app.css';
 import { startI18n } from './app/i18n/startI18n.ts';
 import { Guard } from './app/kit/Guard.tsx';
+import { stepsOf } from './app/link/address.ts';
 import { readSettings } from './app/link/readSettings.ts';
+import { session } from './app/session/session.ts';
 import { App } from './app/shell/App.tsx';
 import { installAutomation } from './app/shell/installAutomation.ts';
+import { ignoreSavedFiles } from './app/stores/editorStore.ts';
 
 const settings = readSettings(window.location.search);
 document.documentElement.dataset['theme'] = settings.theme;
 installAutomation();
-// What fails before this line is told by the plain words of index.html.
-await startI18n(settings.lang);
-createRoot(document.getElementById('root')!).render(
-  <Guard what="page">
-    <App settings={settings} />
-  </Guard>,
-);
+if (settings.embed === '') session.startWorker();
+if (settings.embed !== '' || stepsOf(window.location).length > 0) ignoreSavedFiles();
+
+/** Errors before the first render are shown by the plain words of index.html. */
+async function render(): Promise<void> {
+  await startI18n(settings.lang);
+  const root = createRoot(document.getElementById('root')!);
+  if (settings.embed !== '') {
+    await (await import('./app/shell/block/prepareBlock.tsx')).prepareBlock(root, settings);
+  }
+  root.render(
+    <Guard what="page">
+      <App settings={settings} />
+    </Guard>,
+  );
+}
+
+// Not awaited: late chunks import this one and would wait for it.
+void render();

@@ -84,7 +84,15 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'app/story': ['protocol', 'engine/api'],
   'app/graph': ['protocol', 'engine/api', 'app/kit'],
   'app/session': ['protocol', 'engine/api', 'scenarios', 'app/stores', 'app/kit', 'kubectl'],
-  'app/link': ['protocol', 'app/stores', 'app/session', 'app/kit', 'app/i18n/languages.ts'],
+  'app/link': [
+    'scenarios',
+    'kubectl/cli/suggestions.ts',
+    'protocol',
+    'app/stores',
+    'app/session',
+    'app/kit',
+    'app/i18n/languages.ts',
+  ],
   'app/shell': ['app', 'kubectl', 'protocol', 'scenarios'],
   app: [
     'app/stores',
@@ -447,7 +455,7 @@ describe('the house', () => {
 
   it('posts between threads in the session and in workers only', () => {
     const allowed =
-      /^(worker|app\/session|app\/present|app\/canvas\/(flying|tiles)|app\/shell\/clock)\/|^app\/editor\/[\w/]*[wW]orker\w*\.ts$/;
+      /^(worker|standalone|app\/shell\/block|app\/session|app\/present|app\/canvas\/(flying|tiles)|app\/shell\/clock)\/|^app\/editor\/[\w/]*[wW]orker\w*\.ts$/;
     const bad = sources.filter((s) => /\.postMessage\(/.test(s.text) && !allowed.test(s.path));
     expect(bad.map((s) => s.path)).toEqual([]);
   });

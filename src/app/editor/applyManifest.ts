@@ -79,6 +79,11 @@ export async function applyManifest(
     onResult,
     signal,
   });
+  return appliedOf(results, text);
+}
+
+/** Converts the results of an apply to what the editor shows. */
+export function appliedOf(results: readonly AppliedObject[], text: string): Applied {
   const taken = results.filter((r) => r.verb !== 'failed').map((r) => r.key);
   return {
     verdicts: results.length === 0 ? [NOTHING] : results.flatMap((r) => verdictsOf(r, text)),

@@ -2,6 +2,7 @@ import revision from 'virtual:engine-revision';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { reportStorage, storageProblemOf } from '../kit/storage.ts';
 import type { Settings } from '../link/readSettings.ts';
+import { forNewCluster } from '../link/readSettings.ts';
 import { readSelection, writeSelection } from '../link/selection.ts';
 import { claimFree, claimOwn, heldVisits } from '../session/claim.ts';
 import { session } from '../session/session.ts';
@@ -32,7 +33,7 @@ function byWorth(x: VisitRow, y: VisitRow): number {
 
 /** The tab's own visit, else the newest one that a closed tab left, else a new one. */
 async function choose(free: readonly VisitRow[], shared: boolean): Promise<Choice> {
-  const link = linkOf(window.location.search);
+  const link = linkOf(window.location);
   const tab = readTab();
   if (!shared && tab?.link === link && (link === '' || isReload())) {
     if (await claimOwn(tab.visit)) return { id: tab.visit, from: tab.visit };
@@ -106,8 +107,8 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   if (from !== id) await claimFree(id);
   const row = rows.find((v) => v.id === from);
   if (row) await restorePage(store, row);
-  writeTab({ visit: id, link: linkOf(window.location.search) });
-  await start(settings, choice, shared);
+  writeTab({ visit: id, link: linkOf(window.location) });
+  await start(row ? settings : forNewCluster(settings), choice, shared);
   const others = free.filter((v) => v.id !== id && v.id !== from);
   if (useVisit.getState().restored === 0) {
     // The page that left the other visit may still be going.

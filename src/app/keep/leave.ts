@@ -1,3 +1,4 @@
+import { STEP_NAMES } from '../link/address.ts';
 import { automation } from '../session/automation.ts';
 import { linkOf, newId, readTab, writeTab } from './tab.ts';
 
@@ -6,7 +7,7 @@ export async function startAfresh(): Promise<void> {
   await automation.keep().catch(() => undefined);
   const other = readTab()?.visit;
   const visit = newId();
-  writeTab({ visit, link: linkOf(window.location.search), ...(other ? { other } : {}) });
+  writeTab({ visit, link: linkOf(window.location), ...(other ? { other } : {}) });
   window.location.reload();
 }
 
@@ -15,7 +16,16 @@ export async function goBackTo(visit: string): Promise<void> {
   await automation.keep().catch(() => undefined);
   writeTab({ visit, link: '' });
   const url = new URL(window.location.href);
-  for (const name of ['scenario', 'seed', 'lesson', 'paused', 'pace'])
+  for (const name of [
+    'scenario',
+    'seed',
+    'lesson',
+    'paused',
+    'pace',
+    'panel',
+    'select',
+    ...STEP_NAMES,
+  ])
     url.searchParams.delete(name);
   url.hash = '';
   window.location.assign(url);

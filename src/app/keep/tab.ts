@@ -1,3 +1,6 @@
+import type { Address } from '../link/address.ts';
+import { encodeParameters, stepsOf } from '../link/address.ts';
+
 const KEY = 'kubarium.visit';
 
 /** What a tab remembers of itself when it is loaded anew. */
@@ -14,9 +17,12 @@ export interface Tab {
 const NAMES = ['scenario', 'seed', 'lesson'];
 
 /** What an address asks for; '' when it asks for nothing. */
-export function linkOf(search: string): string {
-  const q = new URLSearchParams(search);
-  return NAMES.flatMap((n) => (q.has(n) ? [`${n}=${q.get(n)}`] : [])).join('&');
+export function linkOf(address: Address): string {
+  const q = new URLSearchParams(address.search);
+  return (
+    NAMES.flatMap((n) => (q.has(n) ? [`${n}=${q.get(n)}`] : [])).join('&') +
+    encodeParameters(stepsOf(address))
+  );
 }
 
 /** Returns a random id. Pages without HTTPS have no `crypto.randomUUID`. */
@@ -44,7 +50,7 @@ export function writeTab(tab: Tab): void {
 /** The address now names what the visitor chose in the page: the visit goes on. */
 export function followLink(): void {
   const tab = readTab();
-  if (tab) writeTab({ ...tab, link: linkOf(window.location.search) });
+  if (tab) writeTab({ ...tab, link: linkOf(window.location) });
 }
 
 /** The page was loaded anew by the browser, and not by a link or a typed address. */

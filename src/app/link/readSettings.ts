@@ -2,8 +2,10 @@ import type { Pace } from '../../protocol/Pace.ts';
 import type { Language } from '../i18n/languages.ts';
 import { LANGUAGES } from '../i18n/languages.ts';
 import { storage } from '../kit/storage.ts';
+import { stepsOf } from './address.ts';
 
-const PACES: readonly Pace[] = ['story', 0.1, 1, 10, 100, 1000, 'max'];
+/** The values of `pace`. */
+export const PACES: readonly Pace[] = ['story', 0.1, 1, 10, 100, 1000, 'max'];
 
 /** Where the browser keeps the theme that was chosen last. */
 export const THEME_KEY = 'theme';
@@ -16,8 +18,8 @@ export interface Settings {
   readonly theme: 'light' | 'dark';
   readonly paused: boolean;
   readonly pace: Pace;
-  /** The page is a live block in another one: only this panel, without tools; '' for all. */
-  readonly embed: '' | 'canvas';
+  /** The panels of a block in another page, separated by commas; '' for the whole page. */
+  readonly embed: string;
 }
 
 function languageOf(asked: string): Language | undefined {
@@ -34,7 +36,8 @@ export function readSettings(search: string): Settings {
   const [own = ''] = navigator.language.split('-');
   const lang = languageOf(q.get('lang') ?? '') ?? languageOf(own) ?? 'en';
   const dark = window.matchMedia('(prefers-color-scheme: dark)').matches;
-  const theme = q.get('theme') ?? storage.read(THEME_KEY) ?? (dark ? 'dark' : 'light');
+  const chosen = q.has('embed') ? null : storage.read(THEME_KEY);
+  const theme = q.get('theme') ?? chosen ?? (dark ? 'dark' : 'light');
   return {
     scenario: q.get('scenario') ?? '',
     seed: Number.isSafeInteger(seed) && seed >= 0 ? seed : 1,
@@ -42,6 +45,11 @@ export function readSettings(search: string): Settings {
     theme: theme === 'dark' ? 'dark' : 'light',
     paused: q.get('paused') === '1',
     pace: PACES.find((p) => String(p) === q.get('pace')) ?? 'story',
-    embed: q.get('embed') === 'canvas' ? 'canvas' : '',
+    embed: q.has('embed') ? q.get('embed') || 'map' : '',
   };
+}
+
+/** Returns the settings with which a new cluster starts: paused, if steps of a link come first. */
+export function forNewCluster(settings: Settings): Settings {
+  return { ...settings, paused: settings.paused || stepsOf(window.location).length > 0 };
 }

@@ -1,8 +1,9 @@
-import { codeInAddress } from './shareCode.ts';
+import { encodeParameters, fragmentParameters, hasParameters } from './address.ts';
 
-/** Key of the selected thing in the page's address: `#Pod/default/ubuntu`, or ''. */
+/** Returns the key of the selection in a fragment: `#Pod/default/web`, `#…&select=Pod/default/web`, or ''. */
 export function readSelection(hash: string): string {
-  if (codeInAddress(hash) !== undefined) return '';
+  if (hasParameters(hash) || hash.startsWith('#run='))
+    return fragmentParameters(hash).get('select') ?? '';
   try {
     return decodeURIComponent(hash.replace(/^#/, ''));
   } catch {
@@ -10,9 +11,19 @@ export function readSelection(hash: string): string {
   }
 }
 
-/** Puts the selection into the address without a step in the browser's history. */
+/** Puts the selection into the address without a history entry. Other parameters stay as written. */
 export function writeSelection(key: string): void {
   const { pathname, search, hash } = window.location;
-  const wanted = key === '' ? '' : `#${encodeURI(key)}`;
+  const parts = hasParameters(hash)
+    ? hash
+        .slice(1)
+        .split('&')
+        .filter((p) => !p.startsWith('select='))
+    : [];
+  if (key !== '')
+    parts.push(
+      parts.length > 0 ? encodeParameters([{ name: 'select', value: key }]) : encodeURI(key),
+    );
+  const wanted = parts.length === 0 ? '' : `#${parts.join('&')}`;
   if (hash !== wanted) window.history.replaceState(null, '', `${pathname}${search}${wanted}`);
 }

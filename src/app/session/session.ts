@@ -39,7 +39,7 @@ interface Waiting {
 
 /** The one connection of the page to its worker. */
 class Session {
-  readonly #worker: Worker;
+  #worker: Worker | undefined;
   /** Resolves when the first cluster serves. */
   readonly started: Promise<void>;
   #onStarted: () => void = () => undefined;
@@ -73,17 +73,23 @@ class Session {
 
   constructor() {
     this.started = new Promise((resolve) => (this.#onStarted = resolve));
+    usePlayback.subscribe(() => this.#release());
+  }
+
+  /** Returns the worker, which the first call starts. A block that is never seen starts none. */
+  startWorker(): Worker {
+    if (this.#worker) return this.#worker;
     this.#worker = new Worker(new URL('../../worker/worker.ts', import.meta.url), {
       type: 'module',
     });
     this.#worker.onmessage = (e: MessageEvent<ToPage>) => this.#receive(e.data);
     this.#worker.onerror = (e) => this.#crashed(e.message);
-    usePlayback.subscribe(() => this.#release());
+    return this.#worker;
   }
 
   /** Sends something that has no answer. */
   send(m: Exclude<ToWorker, { id: number }> | Message<'taken'>): void {
-    if (this.#begun) this.#worker.postMessage(m);
+    if (this.#begun) this.startWorker().postMessage(m);
     else this.#held.push(m);
   }
 
@@ -153,7 +159,7 @@ class Session {
 
   /** Sends a question or request now, or once there is a cluster and no seek is under way. */
   #say(m: ToWorker, leads = false): void {
-    if (this.#open || leads) this.#worker.postMessage(m);
+    if (this.#open || leads) this.startWorker().postMessage(m);
     else this.#held.push(m);
   }
 
@@ -163,7 +169,7 @@ class Session {
   }
 
   #release(): void {
-    if (this.#open) for (const m of this.#held.splice(0)) this.#worker.postMessage(m);
+    if (this.#open) for (const m of this.#held.splice(0)) this.startWorker().postMessage(m);
   }
 
   #receive(m: ToPage): void {

@@ -1,9 +1,13 @@
 import { Link } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { withTexts } from '../i18n/withTexts.ts';
 import { late } from '../kit/late.tsx';
 
-const ShareDialog = late(async () => (await import('./ShareDialog.tsx')).ShareDialog);
+/** The dialog, loaded with its first use. */
+export const ShareDialog = late(
+  withTexts(['link'], async () => (await import('./ShareDialog.tsx')).ShareDialog),
+);
 
 /** Opens the dialog whose code is loaded at its first use. */
 export function ShareButton() {

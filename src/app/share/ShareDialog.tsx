@@ -1,13 +1,14 @@
-import { Check, Copy, Download, FolderOpen } from 'lucide-react';
-import { Dialog } from 'radix-ui';
+import { Check, Copy, Download, FolderOpen, X } from 'lucide-react';
+import { Dialog, Tabs } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { clockParts } from '../kit/clock.ts';
 import { CopyButton } from '../kit/CopyButton.tsx';
 import { download } from '../kit/download.ts';
 import { codeIn } from '../link/shareCode.ts';
+import { LinkForm } from './LinkForm.tsx';
 import type { Share } from './makeShare.ts';
-import { LINK_MAX, makeShare } from './makeShare.ts';
+import { LINK_MAX, makeShare, pageAddress } from './makeShare.ts';
 import { openShared } from './openShared.ts';
 import '../kit/dialog.css';
 import './share.css';
@@ -79,8 +80,17 @@ function Body({ share }: { share: Share }) {
   );
 }
 
-/** A link or a file that opens exactly this moment of this run. */
-export function ShareDialog({ onClose }: { onClose: () => void }) {
+const TABS = ['moment', 'link', 'embed'] as const;
+const LOOPBACK = /^https?:\/\/(localhost|127\.[\d.]+|\[::1\])[:/]/;
+
+/** Shares this moment as a link or a file, or builds a written link or a block. */
+export function ShareDialog({
+  tab = 'moment',
+  onClose,
+}: {
+  tab?: (typeof TABS)[number];
+  onClose: () => void;
+}) {
   const { t } = useTranslation('share');
   const [share, setShare] = useState<Share>();
   const [failed, setFailed] = useState('');
@@ -93,25 +103,40 @@ export function ShareDialog({ onClose }: { onClose: () => void }) {
         <Dialog.Overlay className="dialog-overlay" />
         <Dialog.Content className="dialog share" aria-describedby={undefined}>
           <Dialog.Title>{t('title')}</Dialog.Title>
-          {failed !== '' && <p role="alert">{t('failed', { why: failed })}</p>}
-          {share && <Body share={share} />}
-          <div className="share-row">
-            <button
-              type="button"
-              data-id="button/save-run"
-              disabled={!share}
-              onClick={() => share && download('run.kubarium', share.code)}
-            >
-              <Download {...ICON} />
-              {t('save')}
-            </button>
-            <OpenFile onClose={onClose} />
-            <span className="grow" />
-            <Dialog.Close asChild>
-              <button type="button">{t('close')}</button>
-            </Dialog.Close>
-          </div>
-          {!import.meta.env['VITE_PUBLIC_URL'] && <p className="share-note">{t('loopback')}</p>}
+          <Tabs.Root className="share-column" defaultValue={tab}>
+            <Tabs.List className="tabs">
+              {TABS.map((id) => (
+                <Tabs.Trigger key={id} value={id} data-id={`tab/share-${id}`}>
+                  {t(`tab.${id}`)}
+                </Tabs.Trigger>
+              ))}
+            </Tabs.List>
+            <Tabs.Content className="share-column" value="moment">
+              {failed !== '' && <p role="alert">{t('failed', { why: failed })}</p>}
+              {share && <Body share={share} />}
+              <div className="share-row">
+                <button
+                  type="button"
+                  data-id="button/save-run"
+                  disabled={!share}
+                  onClick={() => share && download('run.kubarium', share.code)}
+                >
+                  <Download {...ICON} />
+                  {t('save')}
+                </button>
+                <OpenFile onClose={onClose} />
+              </div>
+            </Tabs.Content>
+            {['link', 'embed'].map((id) => (
+              <Tabs.Content key={id} className="share-column" value={id}>
+                <LinkForm isBlock={id === 'embed'} code={share?.code} />
+              </Tabs.Content>
+            ))}
+          </Tabs.Root>
+          {LOOPBACK.test(pageAddress()) && <p className="share-note">{t('loopback')}</p>}
+          <Dialog.Close className="btn bare share-close" aria-label={t('close')}>
+            <X {...ICON} />
+          </Dialog.Close>
         </Dialog.Content>
       </Dialog.Portal>
     </Dialog.Root>

@@ -27,10 +27,12 @@ function scenarioOfRun(config: unknown, seed: number): string {
 }
 
 /** The page's public address, where one was given at build time, else where it is now. */
-function pageAddress(): string {
+export function pageAddress(): string {
   const { origin, pathname } = window.location;
-  const lang = document.documentElement.lang === 'ko' ? 'ko' : 'en';
-  return `${import.meta.env['VITE_PUBLIC_URL'] ?? `${origin}${pathname}`}?lang=${lang}`;
+  return (
+    (import.meta.env['VITE_PUBLIC_URL'] as string | undefined)?.replace(/\/?$/, '/') ??
+    `${origin}${pathname}`
+  );
 }
 
 /** Makes the share of exactly this moment. */
@@ -54,6 +56,6 @@ export async function makeShare(): Promise<Share> {
     ...(story && lit > 0 ? { hop: { root: story.root, n: lit } } : {}),
     file: { name, text },
   });
-  const address = addressOf(pageAddress(), code);
+  const address = addressOf(`${pageAddress()}?lang=${document.documentElement.lang}`, code);
   return { code, address, commands: commands.length, at: until.at, hash };
 }

@@ -11,17 +11,20 @@ import { beginVisit } from '../keep/beginVisit.ts';
 import { KeepNote } from '../keep/KeepNote.tsx';
 import { StorageNotice } from '../kit/StorageNotice.tsx';
 import type { Settings } from '../link/readSettings.ts';
+import { forNewCluster } from '../link/readSettings.ts';
+import { useLink } from '../link/linkStore.ts';
 import { codeInAddress } from '../link/shareCode.ts';
 import { session } from '../session/session.ts';
+import { ShareDialog } from '../share/ShareButton.tsx';
 import { ShareNote } from '../share/ShareNote.tsx';
 import { usePlayback } from '../stores/playback.ts';
 import { useView } from '../stores/viewStore.ts';
 import { connectDirector } from './connectDirector.ts';
 import { Desktop } from './Desktop.tsx';
 import { EngineNotes } from './EngineNotes.tsx';
-import { Embedded } from './Embedded.tsx';
 import { fetchRest } from './fetchRest.ts';
 import { followApplied } from './followApplied.ts';
+import { openLink } from './link/openLink.ts';
 import { linkSelection } from './linkSelection.ts';
 import { Narrow } from './Narrow.tsx';
 import { NARROW, useMedia } from './useMedia.ts';
@@ -38,7 +41,7 @@ async function openCode(): Promise<boolean> {
 
 /** Goes on with an earlier visit, or starts the run of the address: a shared one or a new cluster. */
 async function begin(settings: Settings): Promise<void> {
-  const { scenario: name, seed, paused, pace, embed } = settings;
+  const { scenario: name, seed, paused, pace, embed } = forNewCluster(settings);
   const shared = codeInAddress(window.location.hash) !== undefined;
   const begun = embed === '' && (await beginVisit(settings, shared));
   if (!begun && !(await openCode())) {
@@ -47,10 +50,11 @@ async function begin(settings: Settings): Promise<void> {
   }
   session.send({ type: 'traffic', background: true });
   linkSelection();
-  followApplied();
+  if (embed === '') followApplied();
   if (embed === '') acceptDrops();
   if (settings.embed === '') void session.started.then(fetchRest);
   window.addEventListener('hashchange', () => void openCode());
+  await openLink(settings);
 }
 
 const Present = late<{ machines: ExpectedMachines; onClose: () => void }>(
@@ -65,19 +69,30 @@ const KeysDialog = late(
   withTexts(['keys'], async () => (await import('./keys/KeysDialog.tsx')).KeysDialog),
 );
 
+const Block = late(async () => (await import('./block/Block.tsx')).Block);
+const LinkNote = late(
+  withTexts(['link'], async () => (await import('../link/LinkNote.tsx')).LinkNote),
+);
+
+function LinkOverlays() {
+  const { running, problems, form } = useLink();
+  if (form) return <ShareDialog tab="link" onClose={() => useLink.setState({ form: false })} />;
+  return (running || problems.length > 0) && <LinkNote />;
+}
+
 function Keys() {
   const open = useKeysOpen();
   return open && <KeysDialog onClose={() => useKeysOpen.setState(false, true)} />;
 }
 
 /** All panels at once, one at a time, or what a class sees. */
-function Frame({ machines, embed }: { machines: ExpectedMachines; embed: boolean }) {
+function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string }) {
   const narrow = useMedia(NARROW);
   const presenting = useView((s) => s.presenting);
   if (presenting) {
     return <Present machines={machines} onClose={stopPresenting} />;
   }
-  if (embed) return <Embedded machines={machines} />;
+  if (embed !== '') return <Block embed={embed} machines={machines} />;
   return narrow ? <Narrow machines={machines} /> : <Desktop machines={machines} />;
 }
 
@@ -87,7 +102,7 @@ export function App({ settings }: { settings: Settings }) {
     const { controlPlanes, workers } = scenarioOf(settings.scenario);
     return { controlPlanes: controlPlanes.length, workers: workers.length };
   }, [settings]);
-  const embed = settings.embed === 'canvas';
+  const { embed } = settings;
   useShortcuts();
   useEffect(() => {
     connectDirector();
@@ -102,6 +117,7 @@ export function App({ settings }: { settings: Settings }) {
       </Guard>
       <EngineNotes />
       <ShareNote />
+      <LinkOverlays />
       <Keys />
       <KeepNote />
       <LateNotice />

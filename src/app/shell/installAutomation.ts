@@ -1,4 +1,5 @@
 import type { Kubarium } from '../../protocol/Kubarium.ts';
+import { linkOpened } from '../link/linkStore.ts';
 import { automation } from '../session/automation.ts';
 
 declare global {
@@ -9,5 +10,5 @@ declare global {
 
 /** Puts the automation contract onto the window. */
 export function installAutomation(): void {
-  window.kubarium = automation;
+  window.kubarium = { ...automation, ready: automation.ready.then(() => linkOpened) };
 }

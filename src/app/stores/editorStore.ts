@@ -90,7 +90,16 @@ export function filesAreKept(): void {
 /** Longer files are not for new visits. */
 const SHARED_MAX = 1_000_000;
 
+let savesFiles = true;
+
+/** Starts with the first example and leaves the saved files untouched: for links and blocks. */
+export function ignoreSavedFiles(): void {
+  savesFiles = false;
+  useEditor.setState({ files: [FIRST], active: FIRST.id, broken: '' });
+}
+
 function saveFiles(): void {
+  if (!savesFiles) return;
   const { files, active } = useEditor.getState();
   if (kept && files.reduce((n, f) => n + f.text.length, 0) > SHARED_MAX) return;
   storage.write(FILES_KEY, JSON.stringify({ files, active }));

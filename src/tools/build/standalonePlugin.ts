@@ -36,6 +36,11 @@ export function standalonePlugin(): Plugin {
         };
         const source = await compile('serviceWorker.ts', `const BUILD = ${JSON.stringify(build)};`);
         this.emitFile({ type: 'asset', fileName: 'sw.js', source });
+        this.emitFile({
+          type: 'asset',
+          fileName: 'embed.js',
+          source: await compile('clusterElement.ts'),
+        });
       },
     },
   };

@@ -1,0 +1,24 @@
+import { PANELS } from '../stores/panels.ts';
+
+/** What `embed=` can name. */
+export const BLOCK_PANELS = ['map', 'editor', 'inspector', 'why', ...PANELS, 'lesson'] as const;
+
+/** A panel of a block. A lesson is a strip above the panels. */
+export type BlockPanel = Exclude<(typeof BLOCK_PANELS)[number], 'lesson'>;
+
+/** Splits the value of `embed=`. `canvas` is the first release's name of the map. */
+export function embedNames(embed: string): readonly string[] {
+  return embed
+    .split(/[,\s]+/)
+    .filter(Boolean)
+    .map((name) => (name === 'canvas' ? 'map' : name));
+}
+
+/** Returns the panels for a value of `embed=`, with those that they need. Unknown names are omitted. */
+export function blockPanels(embed: string): readonly BlockPanel[] {
+  const panels = embedNames(embed)
+    .flatMap((name) => BLOCK_PANELS.filter((known) => known === name))
+    .flatMap((name): BlockPanel[] => (name === 'lesson' ? ['map', 'terminal', 'editor'] : [name]));
+  if (panels.every((name) => ['editor', 'inspector'].includes(name))) panels.unshift('map');
+  return [...new Set(panels)];
+}

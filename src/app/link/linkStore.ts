@@ -1,0 +1,49 @@
+import { create } from 'zustand';
+import type { LinkStep } from './address.ts';
+
+/** A mistake in a link, or a step that failed. */
+export interface LinkProblem {
+  readonly name: string;
+  readonly value: string;
+  /** Selects the text `problem.REASON`. */
+  readonly reason:
+    | 'typo'
+    | 'choice'
+    | 'empty'
+    | 'wait'
+    | 'seed'
+    | 'place'
+    | 'name'
+    | 'count'
+    | 'conflict'
+    | 'refused'
+    | 'exit'
+    | 'endless'
+    | 'failed'
+    | 'absent';
+  readonly detail?: string;
+  /** The message of kubectl or of the API server. */
+  readonly output?: string;
+}
+
+interface LinkState {
+  /** Is true until the address of the page has been carried out. */
+  readonly opening: boolean;
+  readonly running?: {
+    readonly step: LinkStep;
+    readonly n: number;
+    readonly of: number;
+    readonly stop: () => void;
+  };
+  readonly problems: readonly LinkProblem[];
+  /** The form that builds links is open (`panel=links`). */
+  readonly form: boolean;
+}
+
+/** Progress and problems of the link that opened the page. */
+export const useLink = create<LinkState>(() => ({ opening: true, problems: [], form: false }));
+
+/** Resolves when the steps of the link are done. */
+export const linkOpened = new Promise<void>((resolve) => {
+  useLink.subscribe(({ opening }) => opening || resolve());
+});

@@ -1,0 +1,150 @@
+import { ExternalLink, RotateCcw, X } from 'lucide-react';
+import { Tabs } from 'radix-ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExpectedMachines } from '../../canvas/useLayout.ts';
+import type { BlockPanel } from '../../link/blockPanels.ts';
+import { blockPanels, embedNames } from '../../link/blockPanels.ts';
+import { PANELS } from '../../stores/panels.ts';
+import { useView } from '../../stores/viewStore.ts';
+import { closeWhy } from '../../stores/whyStore.ts';
+import { Caption } from '../Caption.tsx';
+import { Clock } from '../clock/Clock.tsx';
+import { panelName } from '../panels.ts';
+import { Transport } from '../Transport.tsx';
+import { useMedia } from '../useMedia.ts';
+import { BlockBody } from './BlockBody.tsx';
+import { LOADED_HASH } from './prepareBlock.tsx';
+import { useRequestedPanel } from './useRequestedPanel.ts';
+
+const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** The address that loaded the block. The page's own address loses a share code when it opens it. */
+function firstAddress(): URL {
+  const url = new URL(window.location.href);
+  url.hash = LOADED_HASH || url.hash;
+  return url;
+}
+
+function restart(): void {
+  window.history.replaceState(null, '', firstAddress());
+  window.location.reload();
+}
+
+/** Returns the address of the whole page with the same cluster, steps and panel. */
+function wholePage(panels: readonly BlockPanel[]): string {
+  const url = firstAddress();
+  const panel = panels.find((p) => !['map', 'editor', 'inspector'].includes(p));
+  for (const name of ['embed', 'start', 'theme']) url.searchParams.delete(name);
+  if (panel && !url.searchParams.has('panel')) url.searchParams.set('panel', panel);
+  // An address without a seed would continue the reader's last visit.
+  if (!url.searchParams.has('seed')) url.searchParams.set('seed', '1');
+  return url.href;
+}
+
+function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
+  const { t } = useTranslation('block');
+  return (
+    <header className="block-bar">
+      <Transport />
+      <button
+        type="button"
+        className="btn bare"
+        data-id="button/restart"
+        aria-label={t('restart')}
+        title={t('restart')}
+        onClick={restart}
+      >
+        <RotateCcw {...ICON} />
+      </button>
+      <Clock short />
+      <a href={wholePage(panels)} target="_blank" rel="noopener" data-id="link/open">
+        {t('open')} <ExternalLink {...ICON} size={14} />
+      </a>
+    </header>
+  );
+}
+
+/** Returns the panels that have an area of their own. The others share one, with tabs. */
+function useOwnAreas(panels: readonly BlockPanel[], isLesson: boolean): readonly BlockPanel[] {
+  const medium = useMedia('(min-width: 640px)');
+  const wide = useMedia('(min-width: 1000px)');
+  const isShort = (p: BlockPanel): boolean =>
+    ['map', 'editor', 'inspector', 'terminal', 'timeline'].includes(p);
+  const fits: Partial<Record<BlockPanel, boolean>> = {
+    map: medium && panels.every(isShort),
+    editor: isLesson ? wide : medium,
+    inspector: wide,
+  };
+  return panels.filter((p) => fits[p]);
+}
+
+/** The page as a block in another page: the panels that `embed=` names, the clock and the caption. */
+export function Block({ embed, machines }: { embed: string; machines: ExpectedMachines }) {
+  const { t, i18n } = useTranslation('block');
+  const panels = blockPanels(embed);
+  const own = useOwnAreas(panels, embedNames(embed).includes('lesson'));
+  const tabs = panels.filter((p) => !own.includes(p));
+  const [chosen, choose] = useState<string>();
+  // A panel that the block does not have opens over the others.
+  const [extra, setExtra] = useState<BlockPanel>();
+  useRequestedPanel((panel) => {
+    setExtra(panels.includes(panel) ? undefined : panel);
+    if (tabs.includes(panel)) choose(panel);
+  });
+  const hasSelection = useView((s) => s.selected !== '');
+  const closeExtra = (): void => {
+    setExtra(undefined);
+    useView.getState().select('');
+    if (!panels.includes('why')) closeWhy();
+  };
+  const nameOf = (panel: BlockPanel): string => {
+    const docked = PANELS.find((id) => id === panel);
+    return docked ? panelName(docked, i18n.language) : t(`panel.${panel}`);
+  };
+  const body = (panel: BlockPanel) => <BlockBody panel={panel} machines={machines} />;
+  const tab = tabs.find((p) => p === chosen) ?? tabs[0];
+  return (
+    <main className="block">
+      <Toolbar panels={panels} />
+      <div className="block-panels">
+        {own.includes('editor') && <div className="block-side">{body('editor')}</div>}
+        <div className="block-middle">
+          {own.includes('map') && body('map')}
+          {tab && tabs.length === 1 && body(tab)}
+          {tab && tabs.length > 1 && (
+            <Tabs.Root className="block-tabs" value={tab} onValueChange={choose}>
+              <Tabs.List className="tabs" aria-label={t('panels')}>
+                {tabs.map((p) => (
+                  <Tabs.Trigger key={p} value={p} data-id={`tab/${p}`}>
+                    {nameOf(p)}
+                  </Tabs.Trigger>
+                ))}
+              </Tabs.List>
+              <Tabs.Content value={tab}>{body(tab)}</Tabs.Content>
+            </Tabs.Root>
+          )}
+        </div>
+        {own.includes('inspector') && <div className="block-side">{body('inspector')}</div>}
+        {extra && (extra !== 'inspector' || hasSelection) && (
+          <div className="block-extra" data-panel={extra}>
+            <header>
+              <b>{nameOf(extra)}</b>
+              <button
+                type="button"
+                className="btn bare"
+                data-id="button/close-panel"
+                aria-label={t('close')}
+                onClick={closeExtra}
+              >
+                <X {...ICON} />
+              </button>
+            </header>
+            {body(extra)}
+          </div>
+        )}
+      </div>
+      <Caption />
+    </main>
+  );
+}

@@ -1,0 +1,91 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { Canvas } from '../../canvas/Canvas.tsx';
+import { PhoneMap } from '../../canvas/PhoneMap.tsx';
+import type { ExpectedMachines } from '../../canvas/useLayout.ts';
+import { useSize } from '../../canvas/useSize.ts';
+import { Editor } from '../../editor/Editor.tsx';
+import { Inspector } from '../../inspector/Inspector.tsx';
+import { WhyOverlay } from '../../inspector/why/WhyOverlay.tsx';
+import { Guard } from '../../kit/Guard.tsx';
+import type { BlockPanel } from '../../link/blockPanels.ts';
+import { useLink } from '../../link/linkStore.ts';
+import { useCluster } from '../../stores/clusterStore.ts';
+import { keyOfSelection } from '../../stores/selectedKey.ts';
+import { useView } from '../../stores/viewStore.ts';
+import { openWhy, useWhy } from '../../stores/whyStore.ts';
+import { podsToExplain } from '../link/podsToExplain.ts';
+import { PanelBody } from '../PanelBody.tsx';
+
+/** Below this width the map is one column, px. */
+const CANVAS_MIN = 560;
+
+function FittingMap({ machines }: { machines: ExpectedMachines }) {
+  const [box, setBox] = useState<HTMLElement | null>(null);
+  const { width } = useSize(box);
+  const Map = width < CANVAS_MIN ? PhoneMap : Canvas;
+  return (
+    <div className="body block-map" ref={setBox}>
+      {width > 0 && <Map machines={machines} />}
+    </div>
+  );
+}
+
+const explain = (key: string): void => openWhy({ key }, key);
+
+/** The scheduler's table with a choice of Pods; it follows the selection. */
+function WhyTable() {
+  const { t } = useTranslation('block');
+  const pods = useCluster(useShallow(podsToExplain));
+  const shown = useWhy((s) => (s.subject ? s.name : ''));
+  const opening = useLink((s) => s.opening);
+  const selected = keyOfSelection(useView((s) => s.selected));
+  const [first] = pods;
+  useEffect(() => {
+    if (shown === '' && !opening && first !== undefined) explain(first);
+  }, [shown, opening, first]);
+  useEffect(() => {
+    const key = /^Pod\/(.*)/.exec(selected)?.[1];
+    if (key !== undefined && key !== useWhy.getState().name) explain(key);
+  }, [selected]);
+  if (shown === '') return <p className="block-empty">{opening ? '' : t('noPods')}</p>;
+  const choices = [...new Set([shown, ...pods])].sort();
+  return (
+    <div className="block-why">
+      {choices.length > 1 && (
+        <select aria-label="Pod" value={shown} onChange={(e) => explain(e.target.value)}>
+          {choices.map((key) => (
+            <option key={key}>{key}</option>
+          ))}
+        </select>
+      )}
+      <div>
+        <WhyOverlay />
+      </div>
+    </div>
+  );
+}
+
+interface Props {
+  readonly panel: BlockPanel;
+  readonly machines: ExpectedMachines;
+}
+
+function Content({ panel, machines }: Props) {
+  if (panel === 'map') return <FittingMap machines={machines} />;
+  if (panel === 'editor') return <Editor />;
+  if (panel === 'inspector') return <Inspector />;
+  return panel === 'why' ? <WhyTable /> : <PanelBody tab={panel} />;
+}
+
+/** One panel of a block. */
+export function BlockBody(props: Props) {
+  return (
+    <div className="panel">
+      <Guard what="panel" about={props.panel}>
+        <Content {...props} />
+      </Guard>
+    </div>
+  );
+}

@@ -1,0 +1,97 @@
+import i18next from 'i18next';
+import { Play } from 'lucide-react';
+import type { Root } from 'react-dom/client';
+import { loadTexts } from '../../i18n/loadTexts.ts';
+import { stepsOf } from '../../link/address.ts';
+import type { BlockPanel } from '../../link/blockPanels.ts';
+import { blockPanels } from '../../link/blockPanels.ts';
+import { linkOpened } from '../../link/linkStore.ts';
+import type { Settings } from '../../link/readSettings.ts';
+import { director } from '../../stores/Director.ts';
+import { usePlayback } from '../../stores/playback.ts';
+import { Brand } from '../Brand.tsx';
+import './block.css';
+
+/** The fragment with which the block was loaded. */
+export const LOADED_HASH = window.location.hash;
+
+/** Steps for panels that would be empty in a block without any. */
+const EXAMPLES: Partial<Record<BlockPanel, string>> = {
+  why: 'template=nginx&wait=10s',
+  traffic: 'template=service&wait=20s',
+};
+
+/** Follows the system's theme, which a frame inherits from its host, and messages of the host. */
+function followTheme(isFixed: boolean): void {
+  const set = (theme: unknown): void => {
+    if (theme === 'light' || theme === 'dark') document.documentElement.dataset['theme'] = theme;
+  };
+  const dark = window.matchMedia('(prefers-color-scheme: dark)');
+  if (!isFixed) dark.addEventListener('change', () => set(dark.matches ? 'dark' : 'light'));
+  window.addEventListener(
+    'message',
+    ({ source, data }: MessageEvent<{ kubariumTheme?: unknown } | null>) => {
+      if (source === window.parent) set(data?.kubariumTheme);
+    },
+  );
+  window.parent.postMessage({ kubariumListening: true }, '*');
+}
+
+/** Replaces the texts that mention Apply when the block has no editor. */
+async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<void> {
+  const replaced = [
+    ['story', 'idle', panels.includes('terminal') ? 'idle.terminal' : 'idle'],
+    ['timeline', 'empty', 'noStory'],
+    ['sequence', 'empty', 'noStory'],
+    ['lab', 'load.noService', 'noService'],
+  ] as const;
+  await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
+  if (panels.includes('editor')) return;
+  for (const [namespace, key, own] of replaced) {
+    i18next.addResourceBundle(lang, namespace, { [key]: i18next.t(own, { ns: 'block' }) });
+  }
+}
+
+/** Calls back whenever the block enters or leaves the viewport of the host page. */
+function observeVisibility(onChange: (visible: boolean) => void): void {
+  new IntersectionObserver((entries) => onChange(entries.at(-1)!.isIntersecting)).observe(
+    document.body,
+  );
+}
+
+function pauseWhileHidden(): void {
+  let resume = false;
+  observeVisibility((visible) => {
+    if (visible && resume) director.play();
+    resume = !visible && usePlayback.getState().playing;
+    if (resume) director.pause();
+  });
+}
+
+/** Shows a poster, and resolves when the block is scrolled into view or clicked. No worker runs before. */
+export async function prepareBlock(root: Root, { embed, lang }: Settings): Promise<void> {
+  const { location } = window;
+  const query = new URLSearchParams(location.search);
+  const panels = blockPanels(embed);
+  followTheme(query.has('theme'));
+  await adaptTexts(lang, panels);
+  const example = panels.flatMap((panel) => EXAMPLES[panel] ?? []).join('&');
+  const isEmpty =
+    location.hash === '' &&
+    !query.has('lesson') &&
+    stepsOf(location).every((s) => s.name === 'mode');
+  if (example !== '' && isEmpty) window.history.replaceState(null, '', `#${example}`);
+  await new Promise<void>((start) => {
+    if (query.get('start') !== 'click') observeVisibility((visible) => visible && start());
+    root.render(
+      <main className="block-poster">
+        <Brand name />
+        <p>{i18next.t('about', { ns: 'block' })}</p>
+        <button type="button" className="primary" data-id="button/start" onClick={() => start()}>
+          <Play size={16} aria-hidden /> {i18next.t('start', { ns: 'block' })}
+        </button>
+      </main>,
+    );
+  });
+  void linkOpened.then(pauseWhileHidden);
+}
