@@ -112,7 +112,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
 
 /** Files that hold each other by type and belong together. All other import circles are mistakes. */
 const CIRCLES = [
-  'engine/kubelet/runtime/Containerd.ts engine/kubelet/runtime/Listeners.ts engine/kubelet/runtime/Processes.ts',
+  'engine/kubelet/runtime/Containerd.ts engine/kubelet/runtime/Processes.ts',
   'engine/sim/Actor.ts engine/sim/ActorSaves.ts engine/sim/Simulation.ts',
 ];
 

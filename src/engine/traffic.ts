@@ -36,11 +36,11 @@ function inPod(c: Networked, key: string): Place | undefined {
     const pod = r.up ? r.containerd.state.pods.values().find((p) => p.key === key) : undefined;
     const container = pod?.containers.find((x) => x.state === 'running');
     if (!pod || !container) continue;
-    const files = r.containerd.processes.state.files.get(container.id) ?? {};
+    const read = (path: string): string => r.containerd.files.text(container.id, path);
     const ip = pod.sandboxes[0]?.ip ?? '';
     return {
       source: { from: ip === '' ? 'host' : 'pod', machine: r.machine, ip },
-      resolver: resolverConfig(files['/etc/resolv.conf'] ?? '', files['/etc/hosts'] ?? ''),
+      resolver: resolverConfig(read('/etc/resolv.conf'), read('/etc/hosts')),
       kernel: c.kernels.find((k) => k.machine === r.machine)!,
     };
   }

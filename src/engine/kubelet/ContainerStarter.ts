@@ -11,17 +11,17 @@ import type { HookRunner } from './HookRunner.ts';
 import type { ImageManager } from './ImageManager.ts';
 import type { MachineFacts } from './MachineFacts.ts';
 import type { AnyContainer } from './podSpec.ts';
-import { netFiles } from './netFiles.ts';
 import { podDesc } from './podSpec.ts';
 import type { Fetched, Reference } from './references.ts';
-import { environmentOf, envReferences, expandedArgs, keyOf } from './references.ts';
+import { dataOf, envReferences, keyOf } from './references.ts';
 import type { Reporter } from './Reporter.ts';
 import type { ServiceVariables } from './ServiceVariables.ts';
-import type { CriAnswer, NewContainer } from './runtime/Cri.ts';
+import type { CriAnswer } from './runtime/Cri.ts';
 import type { RuntimePod } from './runtime/RuntimePod.ts';
 import { newest } from './runtime/RuntimePod.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
 import type { VolumeManager } from './VolumeManager.ts';
+import { containerConfig } from './containerConfig.ts';
 
 /** A container that is being started. A Pod starts one at a time. */
 interface Start {
@@ -78,7 +78,8 @@ export class ContainerStarter implements Part {
   };
   readonly handlers: Handlers = {
     imaged: (d: { uid: string; failed?: WaitingReason }) => this.#imaged(d.uid, d.failed),
-    read: (a: Answer<Reading>) => this.#read(a),
+    read: (a: Answer<Reading>) => this.#read(a, (uid) => this.#create(uid)),
+    pullSecret: (a: Answer<Reading>) => this.#read(a, (uid) => this.#ensureImage(uid)),
     created: (a: CriAnswer<{ uid: string }>) => this.#created(a),
     started: (a: CriAnswer<{ uid: string }>) => this.#started(a),
     hooked: (d: { uid: string; failed?: string }) => this.#hooked(d.uid, d.failed),
@@ -132,7 +133,22 @@ export class ContainerStarter implements Part {
       this.#end(uid, held);
       return;
     }
-    const ensured = this.#p.images.ensure(pod, container, 'starter.imaged', { uid });
+    const secrets = pullSecretsOf(pod);
+    if (secrets.length === 0) this.#ensureImage(uid);
+    else this.#fetch(uid, secrets, 'starter.pullSecret');
+  }
+
+  /** Models: getPullSecretsForPod, EnsureImageExists */
+  #ensureImage(uid: string): void {
+    const { pod, container, fetched } = this.state.starts.get(uid)!;
+    const missing = pullSecretsOf(pod).filter((ref) => !fetched[keyOf(ref)]);
+    if (missing.length > 0) {
+      const text = `Unable to retrieve some image pull secrets (${missing.map((ref) => ref.name).join(', ')}); attempting to pull the image may not succeed.`;
+      this.#p.reporter.tell(pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);
+    }
+    const dockerConfigs = Object.values(fetched).flatMap(dockerConfigOf);
+    const order = { dockerConfigs, then: 'starter.imaged', data: { uid } };
+    const ensured = this.#p.images.ensure(pod, container, order);
     if (ensured === 'pulling') return;
     this.#imaged(uid, ensured === 'present' ? undefined : ensured);
   }
@@ -187,56 +203,41 @@ export class ContainerStarter implements Part {
       seen.add(keyOf(r));
       return fresh;
     });
+    if (refs.length === 0) this.#create(uid);
+    else this.#fetch(uid, refs, 'starter.read');
+  }
+
+  #fetch(uid: string, refs: readonly Reference[], then: string): void {
+    const s = this.state.starts.get(uid)!;
     this.state.starts.set(uid, { ...s, open: refs.length });
     for (const ref of refs) {
       const resource = ref.kind === 'secret' ? 'secrets' : 'configmaps';
       const path = `/api/v1/namespaces/${s.pod.metadata?.namespace}/${resource}/${ref.name}`;
-      this.#p.api.get(path, 'starter.read', { uid, ref } satisfies Reading);
+      this.#p.api.get(path, then, { uid, ref } satisfies Reading);
     }
-    if (refs.length === 0) this.#create(uid);
   }
 
-  #read({ response, data }: Answer<Reading>): void {
+  #read({ response, data }: Answer<Reading>, onLast: (uid: string) => void): void {
     const s = this.state.starts.get(data.uid);
     if (!s) return;
     const found = response.code === 200 ? (response.body as KubeObject) : null;
     const fetched = { ...s.fetched, [keyOf(data.ref)]: found };
     this.state.starts.set(data.uid, { ...s, fetched, open: s.open - 1 });
-    if (s.open === 1) this.#create(data.uid);
+    if (s.open === 1) onLast(data.uid);
   }
 
   #create(uid: string): void {
     const s = this.state.starts.get(uid)!;
-    const { pod, container: c } = s;
-    const node = {
-      nodeName: this.#actor.machine,
-      podIP: s.podIP || this.#p.facts.ip,
-      hostIP: this.#p.facts.ip,
-    };
-    const env = environmentOf(c, pod, s.fetched, { node, services: this.#p.services.of(pod) });
-    if ('error' in env && typeof env.error === 'string' && !('HOSTNAME' in env)) {
-      this.#fail(uid, 'CreateContainerConfigError', env.error);
-      return;
-    }
-    const vars = env as Readonly<Record<string, string>>;
-    const container: NewContainer = {
-      podUid: uid,
-      name: c.name ?? '',
-      attempt: s.attempt,
-      image: c.image ?? '',
-      command: expandedArgs(c.command, vars),
-      args: expandedArgs(c.args, vars),
-      env: vars,
-      files: { ...netFiles(pod, s.podIP), ...this.#p.volumes.filesFor(uid, pod, c.name ?? '') },
-      ...sharedFolders(pod, c),
-      ...(c.stdin || c.tty ? { input: true } : {}),
-      ports: (c.ports ?? []).map((p) => p.containerPort ?? 0),
-      terminationMessagePath: c.terminationMessagePath ?? '/dev/termination-log',
-      logAsMessage: c.terminationMessagePolicy === 'FallbackToLogsOnError',
-      annotations: pod.metadata?.annotations ?? {},
-      ...(c.resources ? { resources: c.resources as NonNullable<NewContainer['resources']> } : {}),
-    };
-    this.#p.cri.ask({ call: 'createContainer', container }, 'starter.created', { uid });
+    const { facts, services, volumes, cri } = this.#p;
+    const container = containerConfig(s.container, {
+      ...s,
+      facts,
+      services: services.of(s.pod),
+      volumes: volumes.objectsOf(uid),
+      now: this.#actor.now,
+    });
+    if (typeof container === 'string') this.#fail(uid, 'CreateContainerConfigError', container);
+    else cri.ask({ call: 'createContainer', container }, 'starter.created', { uid });
   }
 
   #created({ data: { uid }, error, id }: CriAnswer<{ uid: string }>): void {
@@ -292,15 +293,16 @@ export class ContainerStarter implements Part {
   }
 }
 
-/** Returns the folders that the container shares with the Pod's other containers. */
-function sharedFolders(pod: Pod, c: AnyContainer): Pick<NewContainer, 'shared'> {
-  const shared: Record<string, string> = {};
-  for (const m of c.volumeMounts ?? []) {
-    const v = pod.spec?.volumes?.find((x) => x.name === m.name);
-    if (!v?.emptyDir && !v?.persistentVolumeClaim) continue;
-    shared[(m.mountPath ?? '').replace(/\/$/, '')] = `${v.name}/${m.subPath ?? ''}`;
-  }
-  return Object.keys(shared).length === 0 ? {} : { shared };
+function pullSecretsOf({ spec }: Pod): readonly Reference[] {
+  return (spec?.imagePullSecrets ?? []).flatMap(({ name }) =>
+    name ? { kind: 'secret', name, optional: true } : [],
+  );
+}
+
+/** Returns the credentials in a Secret of one of the two Docker types. */
+function dockerConfigOf(secret: KubeObject | null): string | [] {
+  const { type = '' } = (secret ?? {}) as { readonly type?: string };
+  return dataOf(secret).get(type.replace('kubernetes.io/docker', '.docker')) ?? [];
 }
 
 const POST_START_FAILED: StartFailure = { reason: 'PostStartHookError', message: '' };

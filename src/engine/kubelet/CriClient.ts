@@ -1,4 +1,4 @@
-import type { Actor } from '../sim/Actor.ts';
+import type { Actor, SendOptions } from '../sim/Actor.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
 import type { CriAsked, CriCall } from './runtime/Cri.ts';
 
@@ -14,11 +14,15 @@ export class CriClient {
 
   /** Sends a CRI call. The handler `then` receives a `CriAnswer` with `data`. */
   ask(request: CriCall, then: string, data: unknown): void {
-    const runtime = (this.#runtime ??= this.#actor.sim.find(`${this.#actor.machine}/containerd`));
-    if (!runtime) return;
     const asked: CriAsked = { request, client: this.#actor.id, then, data };
     const options = TOLD[request.call] ? { trace: traceOf(request) } : undefined;
-    this.#actor.send(runtime, 'containerd.cri', asked, options);
+    this.send('containerd.cri', asked, options);
+  }
+
+  /** Sends a message to a handler of the runtime. */
+  send(what: string, data: unknown, options?: SendOptions): void {
+    this.#runtime ??= this.#actor.sim.find(`${this.#actor.machine}/containerd`);
+    if (this.#runtime) this.#actor.send(this.#runtime, what, data, options);
   }
 }
 

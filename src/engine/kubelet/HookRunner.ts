@@ -3,7 +3,7 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
-import { portOf } from './ports.ts';
+import { portOf, requestOf } from './ports.ts';
 import { containerNamed } from './podSpec.ts';
 import type { Reporter } from './Reporter.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
@@ -59,9 +59,8 @@ export class HookRunner implements Part {
       this.#actor.after((hook.sleep.seconds ?? 0) * SECOND, 'hooks.slept', running);
     } else if (hook.httpGet) {
       const port = portOf(containerNamed(pod, name), hook.httpGet.port) ?? 0;
-      const path = hook.httpGet.path ?? '/';
       this.#cri.ask(
-        { call: 'connect', id, port, path, timeoutUs: 30 * SECOND },
+        { call: 'connect', id, port, ...requestOf(hook.httpGet), timeoutUs: 30 * SECOND },
         'hooks.done',
         running,
       );

@@ -6,11 +6,12 @@ import { MS } from '../sim/time.ts';
 import type { BackOffEntry } from './BackOff.ts';
 import { BackOff } from './BackOff.ts';
 import type { CriClient } from './CriClient.ts';
-import { fullImageName, imageNameError } from './images/catalogue.ts';
+import { fullImageName, imageNameError } from './images/imageName.ts';
 import type { Reporter } from './Reporter.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
+import { imageCode } from './imageCode.ts';
 
 /** A pull that waits or runs. */
 interface Pull {
@@ -20,8 +21,14 @@ interface Pull {
   readonly image: string;
   readonly asked: number;
   readonly begun: number;
+  readonly hasCredentials: boolean;
   readonly then: string;
   readonly data: object;
+}
+
+interface ImageOrder extends Pick<Pull, 'then' | 'data'> {
+  /** The contents of the Pod's pull secrets. */
+  readonly dockerConfigs: readonly string[];
 }
 
 /** Immediate result of `ensure`: the image is present, is being pulled, or is unavailable. */
@@ -37,6 +44,8 @@ export class ImageManager implements Part {
     /** Text of the last failed pull, by the back-off's key. */
     failed: new PMap<string, string>(),
     waiting: new PMap<number, Pull>(),
+    /** Images that needed credentials. A Pod without them has to pull again. */
+    restricted: new PMap<string, true>(),
     seq: 0,
     busy: false,
   };
@@ -80,7 +89,7 @@ export class ImageManager implements Part {
   }
 
   /** After a pull, calls `then` with `data` and a `failed` reason. Models: EnsureImageExists */
-  ensure(pod: Pod, c: Container, then: string, data: object): Ensured {
+  ensure(pod: Pod, c: Container, { dockerConfigs, then, data }: ImageOrder): Ensured {
     const image = c.image ?? '';
     const name = c.name ?? '';
     const wrong = imageNameError(image);
@@ -90,7 +99,10 @@ export class ImageManager implements Part {
       return { reason: 'InvalidImageName', message };
     }
     const policy = c.imagePullPolicy ?? 'IfNotPresent';
-    const present = this.#runtime().state.images.has(fullImageName(image));
+    const full = fullImageName(image);
+    const hasCredentials = dockerConfigs.some((text) => imageCode().hasCredentialsFor(image, text));
+    const mayUse = hasCredentials || !this.state.restricted.has(full);
+    const present = mayUse && this.#runtime().state.images.has(full);
     if (present && policy !== 'Always') {
       const text = `Container image "${image}" already present on machine and can be accessed by the pod`;
       this.#reporter.tell(pod, 'Normal', 'Pulled', text, name);
@@ -101,14 +113,14 @@ export class ImageManager implements Part {
       this.#reporter.tell(pod, 'Warning', 'ErrImageNeverPull', message, name);
       return { reason: 'ErrImageNeverPull', message };
     }
-    return this.#pull(pod, name, image, { then, data });
+    return this.#pull(pod, name, image, { hasCredentials, then, data });
   }
 
   #pull(
     pod: Pod,
     name: string,
     image: string,
-    { then, data }: { readonly then: string; readonly data: object },
+    order: Pick<Pull, 'hasCredentials' | 'then' | 'data'>,
   ): Ensured {
     const uid = pod.metadata!.uid!;
     const key = `${uid}_${image}`;
@@ -122,7 +134,7 @@ export class ImageManager implements Part {
     }
     this.state.failed.delete(key);
     this.#reporter.tell(pod, 'Normal', 'Pulling', `Pulling image "${image}"`, name);
-    const pull: Pull = { uid, pod, name, image, asked: now, begun: now, then, data };
+    const pull: Pull = { uid, pod, name, image, asked: now, begun: now, ...order };
     this.state.waiting.set(++this.state.seq, pull);
     this.#next();
     return 'pulling';
@@ -136,8 +148,12 @@ export class ImageManager implements Part {
     s.waiting.delete(first);
     s.busy = true;
     const annotations = pull.pod.metadata?.annotations ?? {};
-    const { image, uid } = pull;
-    this.#cri.ask({ call: 'pullImage', image, podUid: uid, annotations }, 'images.pulled', pull);
+    const { image, uid, hasCredentials } = pull;
+    this.#cri.ask(
+      { call: 'pullImage', image, podUid: uid, annotations, hasCredentials },
+      'images.pulled',
+      pull,
+    );
   }
 
   #pulled(a: CriAnswer<Pull>): void {
@@ -146,11 +162,18 @@ export class ImageManager implements Part {
     const { pod, name, image } = pull;
     let failed: WaitingReason | undefined;
     if (a.error === undefined) {
+      if (pull.hasCredentials && imageCode().pullError(image, false)) {
+        this.state.restricted.set(fullImageName(image), true);
+      }
       const size = this.#runtime().state.images.get(fullImageName(image)) ?? 0;
       const { now } = this.#actor;
       const text = `Successfully pulled image "${image}" in ${goMs(now - pull.begun)} (${goMs(now - pull.asked)} including waiting). Image size: ${size} bytes.`;
       this.#reporter.tell(pod, 'Normal', 'Pulled', text, name);
-    } else failed = this.#failedPull(pull, `rpc error: code = ${a.errorCode} desc = ${a.error}`);
+    } else {
+      // cri-client drops the prefix for the code Unknown.
+      const prefix = a.errorCode === 'Unknown' ? '' : `rpc error: code = ${a.errorCode} desc = `;
+      failed = this.#failedPull(pull, prefix + a.error);
+    }
     this.#next();
     this.#actor.call(pull.then, { ...pull.data, failed }, this.#actor.sim.current);
   }

@@ -1,7 +1,7 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
-import type { ApiClient } from '../client/ApiClient.ts';
+import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { allocatableOf } from './allocatable.ts';
 import { keyOfObject } from '../client/Informer.ts';
@@ -33,6 +33,8 @@ import { StatusManager } from './status/StatusManager.ts';
 import { equal } from './status/statusPatch.ts';
 import { SyncPod } from './SyncPod.ts';
 import { VolumeManager } from './VolumeManager.ts';
+import type { MissingFeature } from './runtime/Cri.ts';
+import type { PodRequest } from './runtime/Programs.ts';
 
 /** Interval of the housekeeping, which removes the remains of Pods. */
 const HOUSEKEEPING_US = 2 * SECOND;
@@ -62,6 +64,9 @@ export class Kubelet implements Part {
     deadline: (uid: string) => this.#deadline(uid),
     cleanup: (uid: string) => this.#cleanup(uid),
     removed: () => undefined,
+    notModelled: (d: MissingFeature) => this.#notModelled(d),
+    podRequest: (d: PodRequest) => this.#podRequest(d),
+    podResponse: (a: Answer<PodRequest>) => this.#cri.send('containerd.apiResponse', a),
   };
   readonly prober: Prober;
   readonly status: StatusManager;
@@ -71,6 +76,7 @@ export class Kubelet implements Part {
   readonly #node: Informer<Node>;
   readonly #facts: MachineFacts;
   readonly #runtime: () => Containerd;
+  readonly #api: ApiClient;
   readonly #cri: CriClient;
   readonly #reporter: Reporter;
   readonly #images: ImageManager;
@@ -85,6 +91,7 @@ export class Kubelet implements Part {
     { api, pods, node, reporter, runtime, facts, setPressure }: KubeletParts,
   ) {
     this.#actor = actor;
+    this.#api = api;
     this.#pods = pods;
     this.#node = node;
     this.#facts = facts;
@@ -107,7 +114,13 @@ export class Kubelet implements Part {
     const hooks = new HookRunner(actor, cri, reporter);
     const killer = new ContainerKiller(actor, cri, reporter, hooks);
     const images = (this.#images = new ImageManager(actor, cri, reporter, runtime));
-    const volumes = (this.#volumes = new VolumeManager(actor, api, reporter));
+    const volumes = (this.#volumes = new VolumeManager(actor, {
+      api,
+      cri,
+      reporter,
+      facts,
+      runtime,
+    }));
     const services = new ServiceVariables(actor, api);
     const parts = { api, cri, reporter, images, volumes, hooks, killer, facts, services };
     const starter = (this.#starter = new ContainerStarter(actor, parts));
@@ -192,6 +205,24 @@ export class Kubelet implements Part {
     this.workers.update(pod);
     this.workers.reject(pod.metadata!.uid!);
     this.status.set(pod, rejectedStatus(pod, reason, message), true);
+  }
+
+  #notModelled({ podUid, name, feature }: MissingFeature): void {
+    const pod = this.podOf(podUid);
+    if (pod) this.#reporter.tell(pod, 'Warning', 'NotModelled', `not modelled: ${feature}`, name);
+  }
+
+  /** Sends the request of a program in a Pod, with the rights of the Pod's ServiceAccount. */
+  #podRequest(call: PodRequest): void {
+    const { metadata, spec } = this.podOf(call.podUid) ?? {};
+    const username = `system:serviceaccount:${metadata?.namespace}:${spec?.serviceAccountName}`;
+    const all = 'system:serviceaccounts';
+    const user = {
+      username,
+      groups: [all, `${all}:${metadata?.namespace}`, 'system:authenticated'],
+    };
+    const headers = { 'content-type': 'application/json' };
+    this.#api.request({ ...call.request, headers, user }, 'kubelet.podResponse', call);
   }
 
   #warn(pod: Pod): void {

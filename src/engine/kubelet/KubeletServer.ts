@@ -5,7 +5,7 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
 import { CriClient } from './CriClient.ts';
-import { imageOf } from './images/catalogue.ts';
+import { imageOf } from './images/imageOf.ts';
 import { programKind, programName } from './runtime/process/programs.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { LogLine } from './runtime/containerLog.ts';
@@ -133,7 +133,7 @@ export class KubeletServer implements Part {
       return;
     }
     const command = c.command ?? [];
-    const tools = imageOf(status.image ?? '')?.tools ?? [];
+    const tools = imageOf(status.image ?? '').tools;
     const lost = command.find((w, i) => i === 0 && programKind(w, tools) === 'not modelled');
     if (lost !== undefined) {
       this.#reply(c, internalError(`not modelled: program ${programName(lost)}`));

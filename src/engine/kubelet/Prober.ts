@@ -7,7 +7,7 @@ import type { SimEvent } from '../sim/SimEvent.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import type { ProbeVerdicts } from './podActions.ts';
-import { portOf } from './ports.ts';
+import { portOf, requestOf } from './ports.ts';
 import type { AnyContainer } from './podSpec.ts';
 import {
   containerNamed,
@@ -72,8 +72,8 @@ export interface ProberOptions {
   /** Returns a version that increases when any of these statuses changes. */
   readonly statuses: () => number;
   readonly podOf: (uid: string) => Pod | undefined;
-  /** Returns the result of connecting to a container. */
-  readonly reach: (call: Connect) => Reached;
+  /** Returns the result of a connection to a container; undefined when it needs a CRI call. */
+  readonly reach: (call: Connect) => Reached | undefined;
   /** Called when a result changes. */
   readonly onResult: (type: ProbeType, uid: string, containerID: string, result: Result) => void;
 }
@@ -274,7 +274,9 @@ export class Prober implements Part, ProbeVerdicts {
 
   /** Connects from the kubelet to the container. An immediate response needs no queue entry. */
   #connect(w: ProbeWorker, call: Connect, data: Asked): void {
-    const { answer, delayUs } = this.#options.reach(call);
+    const reached = this.#options.reach(call);
+    if (!reached) return this.#cri.ask(call, 'prober.answered', data);
+    const { answer, delayUs } = reached;
     if (delayUs === 0) this.#judge(w, answer, data);
     else this.#actor.after(delayUs, 'prober.answered', { ...answer, data });
   }
@@ -467,7 +469,7 @@ function callOf(containerID: string, c: AnyContainer, probe: Probe): CriCall {
   const target = probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port;
   const port = portOf(c, target) ?? 0;
   if (!probe.httpGet) return { call: 'connect', id, port, timeoutUs };
-  return { call: 'connect', id, port, timeoutUs, path: probe.httpGet.path ?? '/' };
+  return { call: 'connect', id, port, timeoutUs, ...requestOf(probe.httpGet) };
 }
 
 function statusNamed(status: PodStatus, name: string): ContainerStatus | undefined {

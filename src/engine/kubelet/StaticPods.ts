@@ -9,6 +9,7 @@ import { rfc3339 } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
 import type { StaticPod } from './MachineFacts.ts';
 import { equal } from './status/statusPatch.ts';
+import { imageId } from './images/imageName.ts';
 
 const RELIST_US = SECOND;
 const PODS = '/api/v1/namespaces/kube-system/pods';
@@ -181,7 +182,7 @@ export class StaticPods implements Part {
     return {
       name: c.name,
       image: c.image,
-      imageID: c.image,
+      imageID: imageId(c.image ?? ''),
       containerID: `containerd://${id.repeat(4)}`,
       ready: seen.up,
       started: seen.up,

@@ -202,6 +202,7 @@ export class SyncPod implements Part, PodSyncer {
   /** Models: Kubelet.SyncPod */
   #sync(w: PodWorker): void {
     const { uid, pod } = w;
+    this.#p.volumes.refresh(uid, pod);
     if (this.#isSettled(w)) {
       this.#p.workers.done(uid, 'sync', {});
       return;

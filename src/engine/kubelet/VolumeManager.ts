@@ -8,8 +8,15 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Fetched, Reference } from './references.ts';
-import { filesOf, keyOf, missingKey, volumeReferences } from './references.ts';
+import { isTokenVolume, keyOf, volumeReferences } from './references.ts';
 import type { Reporter } from './Reporter.ts';
+import type { MachineFacts } from './MachineFacts.ts';
+import type { Containerd } from './runtime/Containerd.ts';
+import type { Projection } from './runtime/Cri.ts';
+import { equal } from './status/statusPatch.ts';
+import { isProjected, projectedFiles } from './volumes/projection.ts';
+import { driverOf, hostPathError, persistentVolumeOf } from './volumes/storage.ts';
+import type { CriClient } from './CriClient.ts';
 
 /** The mount progress of a Pod's volumes. */
 interface Mounting {
@@ -22,6 +29,8 @@ interface Mounting {
   readonly failures: number;
   /** Time at which a sync began to wait; -1 when none waits. */
   readonly waitsSince: number;
+  /** Time of the last read of its objects. */
+  readonly readAt?: number;
 }
 
 interface Reading {
@@ -39,50 +48,42 @@ const GIVE_UP_US = 123 * SECOND;
 const FIRST_US = 500 * MS;
 const LONGEST_US = 122 * SECOND;
 
-/** Simulated sources of persistent volumes: directories on a machine or on a file server. */
-const MODELLED = new Set(['hostPath', 'local', 'nfs']);
-const SOURCES = new Set([
-  ...MODELLED,
-  'awsElasticBlockStore',
-  'azureDisk',
-  'azureFile',
-  'cephfs',
-  'cinder',
-  'csi',
-  'fc',
-  'flexVolume',
-  'flocker',
-  'gcePersistentDisk',
-  'glusterfs',
-  'iscsi',
-  'photonPersistentDisk',
-  'portworxVolume',
-  'quobyte',
-  'rbd',
-  'scaleIO',
-  'storageos',
-  'vsphereVolume',
-]);
+/** Syncs that follow each other this closely do not read ConfigMaps and Secrets again. */
+const FRESH_US = 10 * SECOND;
+
+interface Parts {
+  readonly api: ApiClient;
+  readonly cri: CriClient;
+  readonly reporter: Reporter;
+  readonly facts: MachineFacts;
+  readonly runtime: () => Containerd;
+}
 
 /**
- * Mounts volumes of ConfigMaps, Secrets, the downward API, claims and empty directories into Pods.
- * Models: pkg/kubelet/volumemanager. Volumes of other kinds are refused by `notModelled`; files do
- * not follow later changes of their objects.
+ * Sets up the volumes of Pods, and updates the files of projected ones at each sync.
+ * Models: pkg/kubelet/volumemanager, with configMapAndSecretChangeDetectionStrategy Get
  */
 export class VolumeManager implements Part {
   readonly state = { pods: new PMap<string, Mounting>() };
   readonly handlers: Handlers = {
     read: (a: Answer<Reading>) => this.#read(a),
     volume: (a: Answer<Reading>) => this.#volumeRead(a),
+    reread: (a: Answer<Reading>) => this.#reread(a),
     retry: (uid: string) => this.#fetch(uid),
     poll: (uid: string) => this.#poll(uid),
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
   readonly #reporter: Reporter;
+  readonly #cri: CriClient;
+  readonly #facts: MachineFacts;
+  readonly #runtime: () => Containerd;
 
   /** Calls `workers.mounted` with {uid, failed} when a wait ends. */
-  constructor(actor: Actor, api: ApiClient, reporter: Reporter) {
+  constructor(actor: Actor, { api, cri, reporter, facts, runtime }: Parts) {
+    this.#cri = cri;
+    this.#facts = facts;
+    this.#runtime = runtime;
     this.#actor = actor;
     this.#api = api;
     this.#reporter = reporter;
@@ -121,34 +122,91 @@ export class VolumeManager implements Part {
     this.state.pods.delete(uid);
   }
 
-  /** Returns the files of a container's mounts, by absolute path. */
-  filesFor(uid: string, pod: Pod, container: string): Readonly<Record<string, string>> {
-    const fetched = this.state.pods.get(uid)?.fetched ?? {};
-    const all = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
-    const c = all.find((x) => x.name === container);
-    const files: Record<string, string> = {};
-    for (const m of c?.volumeMounts ?? []) {
-      const v = pod.spec?.volumes?.find((x) => x.name === m.name);
-      if (!v) continue;
-      for (const [path, text] of Object.entries(filesOf(v, pod, fetched))) {
-        if (m.subPath === undefined) files[`${m.mountPath}/${path}`] = text;
-        else if (m.subPath === path) files[m.mountPath ?? ''] = text;
+  /** Returns the objects behind a Pod's volumes. */
+  objectsOf(uid: string): Fetched {
+    return this.state.pods.get(uid)?.fetched ?? {};
+  }
+
+  /** Updates a Pod's projected volumes. Immutable objects are not read again. */
+  refresh(uid: string, pod: Pod): void {
+    const m = pod.spec?.volumes?.some(followsChanges) ? this.state.pods.get(uid) : undefined;
+    if (!m?.mounted) return;
+    const { now } = this.#actor;
+    const isEdited = m.pod !== pod && !equal(editableOf(m.pod), editableOf(pod));
+    if (!isEdited && now - (m.readAt ?? 0) < FRESH_US) return;
+    this.state.pods.set(uid, { ...m, pod, readAt: now });
+    this.#project(uid);
+    for (const ref of pod.spec!.volumes!.filter(followsChanges).flatMap(volumeReferences)) {
+      const { immutable } = (m.fetched[keyOf(ref)] ?? {}) as { readonly immutable?: boolean };
+      if (!immutable) this.#get(pod, ref, 'volumes.reread');
+    }
+  }
+
+  #get({ metadata }: Pod, ref: Reference, then: string): void {
+    const path = `/api/v1/namespaces/${metadata?.namespace}/${ref.kind}s/${ref.name}`;
+    this.#api.get(path, then, { uid: metadata!.uid!, ref } satisfies Reading);
+  }
+
+  /** The files stay as they are when the object is gone or lacks a key. */
+  #reread({ response, data: { uid, ref } }: Answer<Reading>): void {
+    const old = this.state.pods.get(uid);
+    if (!old || (response.code !== 200 && response.code !== 404)) return;
+    const found = response.code === 200 ? (response.body as KubeObject) : null;
+    const before = old.fetched[keyOf(ref)];
+    if (found?.metadata?.resourceVersion === before?.metadata?.resourceVersion) return;
+    const m = { ...old, fetched: { ...old.fetched, [keyOf(ref)]: found } };
+    if (!this.#check(m)) return;
+    this.state.pods.set(uid, m);
+    this.#project(uid);
+  }
+
+  /** Sends the files that have changed to the Pod's containers. */
+  #project(uid: string): void {
+    const { pod, fetched } = this.state.pods.get(uid)!;
+    const runtime = this.#runtime();
+    for (const v of pod.spec!.volumes!.filter(followsChanges)) {
+      const files = projectedFiles(v, { pod, fetched, facts: this.#facts });
+      if (typeof files === 'string') continue;
+      for (const { id } of runtime.containersOf(uid)) {
+        const mount = runtime.state.specs
+          .get(id)
+          ?.mounts?.find((m) => m.volume === v.name && !m.subPath);
+        if (!mount || equal(mount.files, files)) continue;
+        const projection: Projection = { id, volume: mount.volume, files };
+        this.#cri.send('containerd.project', projection);
       }
     }
-    return files;
+  }
+
+  /** Returns whether all volumes can be mounted, and records an event for each that cannot. */
+  #check(m: Mounting): boolean {
+    const errors = m.pod.spec!.volumes!.flatMap((v) => this.#mountError(v, m) ?? []);
+    for (const error of errors) this.#reporter.tell(m.pod, 'Warning', 'FailedMount', error);
+    return errors.length === 0;
+  }
+
+  #mountError(v: Volume, { pod, fetched }: Mounting): string | undefined {
+    if (isTokenVolume(v)) return undefined;
+    const unable = `Unable to attach or mount volumes: unmounted volumes=[${v.name}], unattached volumes=[], failed to process volumes=[${v.name}]`;
+    if (driverOf(v)) return `${unable}: this cluster has no driver for ${driverOf(v)} volumes`;
+    if (v.persistentVolumeClaim && !persistentVolumeOf(v, fetched)) {
+      const claim = `${pod.metadata?.namespace}/${v.persistentVolumeClaim.claimName}`;
+      return `${unable}: error processing PVC ${claim}: PVC is not bound`;
+    }
+    const result = isProjected(v)
+      ? projectedFiles(v, { pod, fetched, facts: this.#facts })
+      : hostPathError(v, fetched, this.#runtime().files.disk);
+    if (typeof result !== 'string') return undefined;
+    return `MountVolume.SetUp failed for volume "${v.name}" : ${result}`;
   }
 
   #fetch(uid: string): void {
     const m = this.state.pods.get(uid);
     if (!m || m.mounted) return;
     const refs = (m.pod.spec?.volumes ?? []).flatMap(volumeReferences);
-    const open = refs.filter((r) => !m.fetched[keyOf(r)]);
-    this.state.pods.set(uid, { ...m, open: open.length });
-    for (const ref of open) {
-      const resource = `${ref.kind}s`;
-      const path = `/api/v1/namespaces/${m.pod.metadata?.namespace}/${resource}/${ref.name}`;
-      this.#api.get(path, 'volumes.read', { uid, ref } satisfies Reading);
-    }
+    const open = refs.filter((r) => r.kind !== 'persistentvolumeclaim' || !m.fetched[keyOf(r)]);
+    this.state.pods.set(uid, { ...m, open: open.length, readAt: this.#actor.now });
+    for (const ref of open) this.#get(m.pod, ref, 'volumes.read');
     if (open.length === 0) this.#settle(uid);
   }
 
@@ -163,7 +221,7 @@ export class VolumeManager implements Part {
     this.#keep(data, found);
   }
 
-  /** Reads the volume of a bound claim. An unbound claim is retried without an Event. */
+  /** Reads the volume of a claim that is bound. */
   #claimRead(data: Reading, claim: PersistentVolumeClaim | null): void {
     const name = claim?.status?.phase === 'Bound' ? claim.spec?.volumeName : undefined;
     if (name === undefined) this.#keep(data, null);
@@ -174,11 +232,10 @@ export class VolumeManager implements Part {
     const m = this.state.pods.get(data.uid);
     if (!m) return;
     const volume = response.code === 200 ? (response.body as PersistentVolume) : null;
-    if (volume) {
-      const source = Object.keys(volume.spec ?? {}).find((k) => SOURCES.has(k));
-      const told = source === undefined || MODELLED.has(source);
-      const text = `not modelled: persistent volume of ${source}`;
-      if (!told) this.#reporter.tell(m.pod, 'Warning', 'NotModelled', text);
+    const driver = driverOf(volume?.spec);
+    if (driver) {
+      const text = `not modelled: persistent volume of ${driver}`;
+      this.#reporter.tell(m.pod, 'Warning', 'NotModelled', text);
     }
     this.#keep(data, volume);
   }
@@ -194,16 +251,7 @@ export class VolumeManager implements Part {
   /** Runs when all references were read. Missing ones are retried later. */
   #settle(uid: string): void {
     const m = this.state.pods.get(uid)!;
-    let failed = false;
-    for (const v of m.pod.spec?.volumes ?? []) {
-      const why = unmountable(v, m);
-      if (why === undefined) continue;
-      failed = true;
-      if (why === '') continue;
-      const text = `MountVolume.SetUp failed for volume "${v.name}" : ${why}`;
-      this.#reporter.tell(m.pod, 'Warning', 'FailedMount', text);
-    }
-    if (!failed) {
+    if (this.#check(m)) {
       this.state.pods.set(uid, { ...m, mounted: true });
       return;
     }
@@ -225,11 +273,10 @@ export class VolumeManager implements Part {
   }
 }
 
-/** Returns why a volume cannot be mounted yet; '' for a reason that records no Event. */
-function unmountable(v: Volume, m: Mounting): string | undefined {
-  for (const r of volumeReferences(v)) {
-    if (r.kind === 'persistentvolumeclaim' && !m.fetched[keyOf(r)]) return '';
-    if (!m.fetched[keyOf(r)] && !r.optional) return `${r.kind} "${r.name}" not found`;
-  }
-  return missingKey(v, m.fetched);
+function followsChanges(v: Volume): boolean {
+  return !isTokenVolume(v) && isProjected(v);
+}
+
+function editableOf({ metadata }: Pod): readonly unknown[] {
+  return [metadata?.labels, metadata?.annotations, metadata?.generation];
 }

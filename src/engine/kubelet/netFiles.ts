@@ -46,6 +46,20 @@ function resolvConf(pod: Pod): string {
   return lines.map((l) => `${l}\n`).join('');
 }
 
+/** Returns a Pod's qualified name, if it has one, and its short name. Models: GeneratePodHostNameAndDomain */
+function namesOf({ spec = {}, metadata }: Pod): readonly string[] {
+  const fixed = spec.hostNetwork ? spec.nodeName : spec.hostnameOverride;
+  if (fixed) return [fixed];
+  const name = (spec.hostname || (metadata?.name ?? '')).slice(0, 63).replace(/[-.]+$/, '');
+  if (!spec.subdomain) return [name];
+  return [`${name}.${spec.subdomain}.${metadata?.namespace}.svc.${CLUSTER_DOMAIN}`, name];
+}
+
+/** Returns the host name that a Pod's processes see. */
+export function hostnameOf(pod: Pod): string {
+  return namesOf(pod).at(pod.spec?.setHostnameAsFQDN ? 0 : -1)!;
+}
+
 const HOSTS = [
   '# Kubernetes-managed hosts file.',
   '127.0.0.1\tlocalhost',
@@ -57,12 +71,9 @@ const HOSTS = [
 ];
 
 /** Returns `/etc/hosts` of a Pod. Models: pkg/kubelet/kubelet_pods.go managedHostsFileContent */
-function hostsFile(pod: Pod, podIP: string): string {
-  const { hostname, subdomain, hostAliases = [] } = pod.spec ?? {};
-  const name = hostname ?? pod.metadata?.name ?? '';
-  const domain = `${subdomain}.${pod.metadata?.namespace}.svc.${CLUSTER_DOMAIN}`;
-  const own = subdomain ? `${podIP}\t${name}.${domain}\t${name}` : `${podIP}\t${name}`;
-  const lines = [...HOSTS, own];
+function hostsFile(pod: Pod, ip: string): string {
+  const { hostAliases = [] } = pod.spec ?? {};
+  const lines = [...HOSTS, [ip, ...namesOf(pod)].join('	')];
   if (hostAliases.length > 0) {
     lines.push('', '# Entries added by HostAliases.');
     for (const a of hostAliases) lines.push(`${a.ip}\t${(a.hostnames ?? []).join('\t')}`);
@@ -71,6 +82,6 @@ function hostsFile(pod: Pod, podIP: string): string {
 }
 
 /** Returns a Pod's files for name resolution. */
-export function netFiles(pod: Pod, podIP: string): Readonly<Record<string, string>> {
-  return { '/etc/resolv.conf': resolvConf(pod), '/etc/hosts': hostsFile(pod, podIP) };
+export function netFiles(pod: Pod, ip: string): Readonly<Record<string, string>> {
+  return { '/etc/resolv.conf': resolvConf(pod), '/etc/hosts': hostsFile(pod, ip) };
 }

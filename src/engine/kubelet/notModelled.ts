@@ -1,11 +1,8 @@
 import { POD_SPEC } from '../api/core/pod/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Struct } from '../api/fields/Field.ts';
-import { containersOf, ephemeralOf, initContainersOf } from './podSpec.ts';
+import { containersOf } from './podSpec.ts';
 import { isDaemon } from './runtime/daemons.ts';
-import type { ShellNode } from './runtime/process/parseShell.ts';
-import { parseShell } from './runtime/process/parseShell.ts';
-import { isShell, programKind, programName } from './runtime/process/programs.ts';
 
 /** Values that equal the default behaviour. */
 const NOTHING: Readonly<Record<string, unknown>> = {
@@ -38,36 +35,11 @@ function fieldsOf(s: Struct, value: object, path: string, out: Set<string>): voi
   }
 }
 
-function programsOf(nodes: readonly ShellNode[]): readonly string[] {
-  return nodes.flatMap((n) => [
-    ...(n.kind === 'simple' && n.words[0] ? [n.words[0].text] : []),
-    ...programsOf(n.condition ?? []),
-    ...programsOf(n.body ?? []),
-    ...programsOf(n.otherwise ?? []),
-  ]);
-}
-
-/** Programs that a command runs. */
-function commandPrograms(command: readonly string[]): readonly string[] {
-  const [first, ...rest] = command;
-  if (first === undefined) return [];
-  if (!isShell(programName(first))) return [first];
-  const script = rest.find((_, i) => /^-\w*c$/.test(rest[i - 1] ?? ''));
-  return script === undefined ? [] : programsOf(parseShell(script));
-}
-
 /** Returns the names of the features that a Pod uses and this kubelet does not model. */
 export function notModelled(pod: Pod): readonly string[] {
   const out = new Set<string>();
   fieldsOf(POD_SPEC, pod.spec ?? {}, '', out);
   if (pod.spec?.os?.name === 'linux') out.delete('os');
-  for (const c of [...initContainersOf(pod), ...containersOf(pod), ...ephemeralOf(pod)]) {
-    const scripted = pod.metadata?.annotations?.[`fake/run.${c.name}`] !== undefined;
-    const command = [...(c.command ?? []), ...(c.command ? (c.args ?? []) : [])];
-    for (const p of scripted ? [] : commandPrograms(command)) {
-      if (programKind(p) === 'not modelled') out.add(`program ${programName(p)}`);
-    }
-  }
   // The cluster's own programs work without their privileges, so these are not reported.
   const own = containersOf(pod).every((c) => isDaemon(c.image ?? ''));
   return own ? [...out].filter((path) => !path.includes('securityContext.')) : [...out];

@@ -11,6 +11,7 @@ import {
 import type { RuntimeContainer, RuntimePod } from './runtime/RuntimePod.ts';
 import { newest, readySandbox } from './runtime/RuntimePod.ts';
 import { wouldStart } from './status/containerStatuses.ts';
+import { standInText } from '../api/core/pod/standIn.ts';
 
 /** Why a container is killed; decides whose grace period counts. */
 export type KillReason = 'liveness' | 'startup' | 'postStart' | '';
@@ -170,11 +171,13 @@ function anew(pod: Pod, runtime: RuntimePod): PodActions {
 
 /** Returns why a running container must be killed, or undefined. */
 function complaint(
+  pod: Pod,
   c: Container,
   r: RuntimeContainer,
   probes: ProbeVerdicts,
 ): { readonly text: string; readonly reason: KillReason } | undefined {
-  if (r.specImage !== c.image) return { text: 'definition changed', reason: '' };
+  const isRedescribed = r.standIn !== standInText(pod.metadata?.annotations, r.name);
+  if (r.specImage !== c.image || isRedescribed) return { text: 'definition changed', reason: '' };
   if (probes.liveness(r.id) === false) return { text: 'failed liveness probe', reason: 'liveness' };
   if (probes.startup(r.id) === false) return { text: 'failed startup probe', reason: 'startup' };
   return undefined;
@@ -200,7 +203,7 @@ export function podActions(pod: Pod, runtime: RuntimePod, probes: ProbeVerdicts)
       if (wouldStart(c, { pod, runtime })) start.push(c);
       continue;
     }
-    const wrong = complaint(c, r, probes);
+    const wrong = complaint(pod, c, r, probes);
     if (!wrong) {
       keeps++;
       continue;

@@ -1,4 +1,4 @@
-import type { Container } from '../api/core/pod/containerFields.ts';
+import type { Container, Probe } from '../api/core/pod/containerFields.ts';
 
 /**
  * Returns the number of a port that may be named.
@@ -12,4 +12,12 @@ export function portOf(
   const named = c?.ports?.find((p) => p.name === port);
   if (named) return named.containerPort;
   return /^\d+$/.test(port ?? '') ? Number(port) : undefined;
+}
+
+/** Returns the path and headers of a probe's or hook's request. */
+export function requestOf({ path = '/', httpHeaders = [] }: NonNullable<Probe['httpGet']>) {
+  return {
+    path,
+    headers: Object.fromEntries(httpHeaders.map((h) => [h.name ?? '', h.value ?? ''])),
+  };
 }

@@ -14,6 +14,7 @@ const DEFERRED = [
   'engine/api/apiextensions/cel/validateRules.ts',
   'engine/apiserver/admission/policyDenials.ts',
   'engine/apiserver/body/yamlBody.ts',
+  'engine/kubelet/imageCode.ts',
   'lab/ModeLab.ts',
   'worker/labAnswer.ts',
   'worker/rulesAnswer.ts',

@@ -1,6 +1,6 @@
 import type { Container } from '../../engine/api/core/pod/containerFields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
-import { imageOf } from '../../engine/kubelet/images/catalogue.ts';
+import { imageOf } from '../../engine/kubelet/images/imageOf.ts';
 import { KubeletServer } from '../../engine/kubelet/KubeletServer.ts';
 import type { LogLine } from '../../engine/kubelet/runtime/containerLog.ts';
 import { newProcess, stepProcess } from '../../engine/kubelet/runtime/process/stepProcess.ts';
@@ -17,7 +17,7 @@ function writtenBy(c: Container, startedAt: SimTime, now: SimTime): readonly Log
   const argv = [...(c.command ?? []), ...(c.args ?? [])];
   if (argv.length === 0) return [];
   const lines: LogLine[] = [];
-  let process = newProcess(argv, {}, imageOf(c.image ?? '')?.tools ?? []);
+  let process = newProcess(argv, {}, imageOf(c.image ?? '').tools);
   let files = {};
   let at = startedAt;
   for (let n = 0; n < STEPS_MAX && at <= now; n++) {

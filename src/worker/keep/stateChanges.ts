@@ -2,18 +2,25 @@ import type { ClusterKeyframe } from '../../engine/Cluster.ts';
 import type { SavedActor } from '../../engine/sim/ActorSaves.ts';
 import type { SavedState } from '../../engine/sim/state.ts';
 import { partsOf1 } from './partsOf1.ts';
+import { addDiskAndServers } from './addDiskAndServers.ts';
 
 /**
  * Turns the saved state of one part (`kubelet`, `images`) into that of the next version. Returns
  * the same record for parts that did not change.
  */
-type StateChange = (program: string, part: string, state: SavedState) => SavedState;
+type StateChange = (
+  program: string,
+  part: string,
+  state: SavedState,
+  /** Returns another part of the same process, before this change. */
+  partOf: (name: string) => SavedState,
+) => SavedState;
 
 /**
  * Changes of what the engine's processes remember, oldest first: the first one leads from version 1
  * to 2. A field or part that is new needs none: it begins with the value of a fresh process.
  */
-const CHANGES: readonly StateChange[] = [];
+const CHANGES: readonly StateChange[] = [addDiskAndServers];
 
 /** Version of the state that the engine saves now. */
 export const STATE_VERSION = CHANGES.length + 1;
@@ -25,9 +32,10 @@ function changed(
   changes: readonly StateChange[],
 ): SavedActor {
   const names = saved.names ?? partsOf1(program);
-  const parts = saved.parts.map((state, i) =>
-    changes.slice(from - 1).reduce((s, change) => change(program, names[i]!, s), state),
-  );
+  const parts = changes.slice(from - 1).reduce((before, change) => {
+    const partOf = (name: string): SavedState => before[names.indexOf(name)]!;
+    return before.map((state, i) => change(program, names[i]!, state, partOf));
+  }, saved.parts);
   return { ...saved, names, parts };
 }
 

@@ -16,6 +16,7 @@ import type { Route } from './routeOf.ts';
 import { routeOf } from './routeOf.ts';
 import type { Upstream } from './upstreams.ts';
 import { upstreamsOf } from './upstreams.ts';
+import { proxyRequest } from '../../network/client/proxyRequest.ts';
 
 /** `controller` of the classes that it serves. */
 const CONTROLLER = 'k8s.io/ingress-nginx';
@@ -160,30 +161,14 @@ export class IngressController implements Part {
   #forward(p: Proxied): void {
     const { machine, sim, id } = this.#actor;
     const kernel = sim.find(`${machine}/kernel`);
-    const { packet, path, to, headers } = p.arrived;
+    const { packet, to, headers } = p.arrived;
     const { ip, port } = p.rest[0]!;
     if (!(kernel instanceof KernelActor)) return;
     const source = { from: to === 'host' ? 'host' : 'pod', machine, ip: packet.dst } as const;
     const forwarded = { 'X-Forwarded-For': packet.src, 'X-Forwarded-Host': headers['Host'] ?? '' };
+    const target = { ...p.arrived, host: ip, port, headers: { ...headers, ...forwarded } };
     kernel.clients.begin({
-      request: {
-        kind: 'http',
-        tool: 'curl',
-        host: ip,
-        address: '',
-        ipv4Only: true,
-        port,
-        path,
-        method: 'GET',
-        headers: { ...headers, ...forwarded },
-        quiet: true,
-        include: false,
-        file: '',
-        writeOut: '',
-        fail: false,
-        connectTimeoutUs: CONNECT_US,
-        maxTimeUs: READ_US,
-      },
+      request: proxyRequest(target, CONNECT_US, READ_US),
       source,
       resolver: { nameservers: [], search: [], ndots: 1, hosts: {} },
       then: { actor: id, what: 'ingress.upstream', data: p },

@@ -12,7 +12,8 @@ import { accountUser } from '../serviceAccountNames.ts';
 import type { Environment } from '../Task.ts';
 import type { TokenRequest, TokenReview } from './fields.ts';
 import { TOKEN_REQUEST } from './fields.ts';
-import { ISSUER, issueToken, userOfToken } from './tokens.ts';
+import { ISSUER, issueToken } from '../../api/core/serviceaccount/token.ts';
+import { userOfToken } from './tokens.ts';
 
 function shown(u: UserInfo): object {
   return {

@@ -5,14 +5,12 @@ import type { Informer } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
+import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
 
 const NAME = 'kube-root-ca.crt';
 const DESCRIPTION = 'kubernetes.io/description';
 const TEXT =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
-
-/** Placeholder for the cluster's certificate; nothing verifies it here. */
-const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nS3ViYXJpdW0=\n-----END CERTIFICATE-----\n';
 
 /**
  * Every namespace has a ConfigMap with the certificate of the API server's authority.
@@ -50,7 +48,7 @@ export class RootCACertPublisher extends Controller {
   protected sync(key: string): void {
     const path = `/api/v1/namespaces/${key}/configmaps`;
     const cm = this.#configMaps.get(`${key}/${NAME}`);
-    const data = { 'ca.crt': CERTIFICATE };
+    const data = { 'ca.crt': PLACEHOLDER_CERTIFICATE };
     if (!cm) {
       if (this.#namespaces.get(key)?.metadata?.deletionTimestamp !== undefined) return;
       const metadata = { name: NAME, namespace: key, annotations: { [DESCRIPTION]: TEXT } };
@@ -58,7 +56,8 @@ export class RootCACertPublisher extends Controller {
       return;
     }
     const { annotations } = cm.metadata ?? {};
-    const whole = Object.keys(cm.data ?? {}).length === 1 && cm.data?.['ca.crt'] === CERTIFICATE;
+    const whole =
+      Object.keys(cm.data ?? {}).length === 1 && cm.data?.['ca.crt'] === PLACEHOLDER_CERTIFICATE;
     if (whole && annotations?.[DESCRIPTION]) return;
     const metadata = { ...cm.metadata, annotations: { ...annotations, [DESCRIPTION]: TEXT } };
     this.update(key, `${path}/${NAME}`, { ...cm, metadata, data } as ConfigMap);

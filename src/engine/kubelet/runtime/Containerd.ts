@@ -2,21 +2,39 @@ import type { Cni } from '../../network/cni/Cni.ts';
 import type { Actor, Handlers, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { MS } from '../../sim/time.ts';
-import { fullImageName, imageOf, pullError } from '../images/catalogue.ts';
-import type { CriAnswer, CriAsked, CriCall, NewContainer } from './Cri.ts';
+import type {
+  CriAnswer,
+  CriAsked,
+  CriCall,
+  MissingFeature,
+  NewContainer,
+  Projection,
+} from './Cri.ts';
 import { durationUs, fakeOf, optionsOf } from './fakes.ts';
 import { Listeners } from './Listeners.ts';
 import { Processes } from './Processes.ts';
 import type { RuntimeContainer, RuntimePod, Sandbox } from './RuntimePod.ts';
 import { NO_POD } from './RuntimePod.ts';
+import { standInText } from '../../api/core/pod/standIn.ts';
+import type { Answer as ApiAnswer } from '../../client/ApiClient.ts';
+import type { Finished } from '../../network/client/NetClients.ts';
+import type { FileNode } from '../../shell/FileSystem.ts';
+import { ARGUMENT_MAX } from '../environment.ts';
+import { imageCode } from '../imageCode.ts';
+import { fullImageName } from '../images/imageName.ts';
+import { imageOf } from '../images/imageOf.ts';
+import type { Server, Written } from '../programs/Program.ts';
+import { argvOf } from './argvOf.ts';
+import { AREA } from './files/Disk.ts';
+import { MachineFiles } from './files/MachineFiles.ts';
+import { outputLines } from './process/Process.ts';
+import type { PodRequest } from './Programs.ts';
+import { Programs } from './Programs.ts';
 
 /** Times of the pretend runtime; inputs, not Kubernetes' own. */
 const SANDBOX_US = 200 * MS;
 const CREATE_US = 40 * MS;
 const START_US = 60 * MS;
-
-/** Size of an image that the catalogue does not know. */
-const SIZE_BYTES = 10_000_000;
 
 const START_FAILED =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ';
@@ -56,9 +74,18 @@ export class Containerd implements Part {
     pulls: new PMap<string, RunningPull>(),
     /** What the machine is short of, and how much of it is left: `memory` → `40Mi`. */
     available: new PMap<string, string>(),
+    /** Written files of the machine, its volumes and its containers; see `Disk`. */
+    disk: new PMap<string, FileNode | null>(),
+    /** The running programs of images, by container. */
+    servers: new PMap<string, readonly Server[]>(),
   };
   readonly handlers: Handlers = {
     cri: (a: CriAsked) => this.#begin(a),
+    project: (p: Projection) => this.files.project(p.id, p.volume, p.files),
+    removeHostPath: (path: string) => this.files.disk.removeAll(AREA.host + path),
+    upstream: (d: Finished) => this.listeners.onUpstream(d),
+    resolved: (d: Finished) => this.programs.onResolved(d),
+    apiResponse: (a: ApiAnswer<PodRequest>) => this.programs.onApiResponse(a),
     finish: (a: CriAsked) => this.#finish(a),
     /** The machine runs short of something, or no more (''). */
     starve: (d: { resource: string; available: string }) => this.#starve(d.resource, d.available),
@@ -67,17 +94,24 @@ export class Containerd implements Part {
   };
   readonly processes: Processes;
   readonly listeners: Listeners;
+  readonly programs: Programs;
+  readonly files: MachineFiles;
   readonly #actor: Actor;
   /** Derived: containers by id. */
   readonly #byId = new Map<string, RuntimeContainer>();
 
   readonly #cni: Cni;
 
-  constructor(actor: Actor, cni: Cni) {
+  /** `machines` returns the files of all machines of the cluster. */
+  constructor(actor: Actor, cni: Cni, machines: () => readonly MachineFiles[]) {
     this.#actor = actor;
     this.#cni = cni;
     this.processes = new Processes(actor, this);
-    this.listeners = new Listeners(actor, this);
+    this.programs = new Programs(actor, this);
+    this.listeners = new Listeners(actor, this, this.programs);
+    const { disk: entries, specs } = this.state;
+    const onChange = (id: string): void => this.processes.filesChanged(id);
+    this.files = new MachineFiles(actor, { entries, specs, machines, onChange });
   }
 
   /** CRI Status, NetworkReady. */
@@ -87,26 +121,23 @@ export class Containerd implements Part {
 
   /** Puts images on the disk before the machine starts. */
   preload(names: readonly string[]): void {
-    for (const name of names) this.state.images.set(name, imageOf(name)?.sizeBytes ?? SIZE_BYTES);
+    for (const name of names) this.state.images.set(name, imageOf(name).sizeBytes);
   }
 
   rebuild(): void {
     this.#byId.clear();
-    this.listeners.forget();
+    this.listeners.rebuild();
     this.state.pods.forEach((p) => this.#index(p));
   }
 
   #index(pod: RuntimePod): void {
-    for (const c of pod.containers) {
-      if (this.#byId.get(c.id) === c) continue;
-      this.#byId.set(c.id, c);
-      this.listeners.forget(c.id);
-    }
+    for (const c of pod.containers) this.#byId.set(c.id, c);
   }
 
   onStop(how: StopKind): void {
     this.state.pulls.clear();
     if (how !== 'power') return;
+    this.state.servers.clear();
     for (const p of this.state.pods.values()) {
       const containers = p.containers.map((c) =>
         c.state === 'running'
@@ -151,8 +182,26 @@ export class Containerd implements Part {
       this.#actor.sim.note(this.#actor, { kind: 'work', ...exit });
     }
     const pod = this.pod(uid);
+    if (change.state === 'exited') this.programs.release(id);
     const containers = pod.containers.map((c) => (c.id === id ? { ...c, ...change } : c));
     this.#setPod({ ...pod, containers });
+  }
+
+  /** Records a NotModelled event for a container. */
+  notModelled(id: string, feature: string): void {
+    const { podUid = '', name = '' } = this.container(id) ?? {};
+    this.#sendToKubelet('kubelet.notModelled', { podUid, name, feature } satisfies MissingFeature);
+  }
+
+  write(id: string, { stdout, stderr, notModelled }: Written): void {
+    if (stdout) this.processes.log(id, outputLines('stdout', stdout));
+    if (stderr) this.processes.log(id, outputLines('stderr', stderr));
+    if (notModelled) this.notModelled(id, notModelled);
+  }
+
+  #sendToKubelet(what: string, data: unknown): void {
+    const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`);
+    if (kubelet?.up) this.#actor.send(kubelet, what, data);
   }
 
   #setPod(pod: RuntimePod): void {
@@ -164,25 +213,27 @@ export class Containerd implements Part {
   #starve(resource: string, available: string): void {
     if (available === '') this.state.available.delete(resource);
     else this.state.available.set(resource, available);
-    const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`);
-    if (kubelet?.up) this.#actor.send(kubelet, 'eviction.changed', undefined);
+    this.#sendToKubelet('eviction.changed', undefined);
   }
 
   #tell(podUid: string): void {
-    const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`);
-    if (kubelet?.up) this.#actor.send(kubelet, 'pleg.changed', { podUid } satisfies Told);
+    this.#sendToKubelet('pleg.changed', { podUid } satisfies Told);
   }
 
   #begin(a: CriAsked): void {
     const r = a.request;
-    if (r.call === 'exec') this.processes.exec(a, r);
-    else if (r.call === 'connect') this.processes.connect(a, this.listeners.reach(r));
+    if (r.call === 'stopContainer' && r.graceUs > 0) this.programs.onContainerStop(r.id);
+    // Only probes have a time limit. What they check in a stand-in is unknown, so they pass.
+    if (r.call === 'exec' && r.timeoutUs > 0 && this.programs.modelOf(r.id) === 'stand-in') {
+      this.answer(a, { exitCode: 0, output: '' });
+    } else if (r.call === 'exec') this.processes.exec(a, r);
+    else if (r.call === 'connect') this.listeners.connect(a, r);
     else if (r.call === 'stopContainer') this.processes.stop(a, r);
     else {
       const us = this.#takes(r);
       if (r.call === 'pullImage') {
         const from = this.#actor.now;
-        const bytes = imageOf(r.image)?.sizeBytes ?? 0;
+        const bytes = pullError(r) ? 0 : imageOf(r.image).sizeBytes;
         this.state.pulls.set(r.podUid, { image: r.image, from, until: from + us, bytes });
       }
       this.#actor.after(us, 'containerd.finish', a);
@@ -194,9 +245,10 @@ export class Containerd implements Part {
       case 'runPodSandbox':
         return fakeDelay(r.annotations['fake/sandbox'], SANDBOX_US);
       case 'pullImage': {
-        const failed = pullError(fullImageName(r.image));
-        const known = imageOf(r.image);
-        const own = failed ? (known ? 400 * MS : 500 * MS) : known!.pullUs;
+        const failed = pullError(r);
+        const own = failed
+          ? (failed.code === 'NotFound' ? 400 : 500) * MS
+          : imageOf(r.image).pullUs;
         return fakeDelay(r.annotations['fake/pull'], own);
       }
       case 'createContainer':
@@ -307,7 +359,7 @@ export class Containerd implements Part {
     const pod = this.state.pods.get(uid);
     if (!pod) return;
     for (const c of pod.containers) this.#forget(c.id);
-    this.processes.forgetPod(uid);
+    this.files.disk.removeAll(AREA.pod + uid);
     this.#release(pod);
     this.state.pods.delete(uid);
     this.#tell(uid);
@@ -324,7 +376,8 @@ export class Containerd implements Part {
 
   #forget(id: string): void {
     this.#byId.delete(id);
-    this.listeners.forget(id);
+    this.programs.release(id);
+    this.files.disk.removeAll(AREA.layer + id);
     this.state.owners.delete(id);
     this.state.specs.delete(id);
     this.processes.forget(id);
@@ -334,13 +387,13 @@ export class Containerd implements Part {
     this.state.pulls.delete(r.podUid);
     const full = fullImageName(r.image);
     const fake = optionsOf(r.annotations['fake/pull'] ?? '');
-    const failed = pullError(full);
+    const failed = pullError(r);
     if (fake['fail'] !== undefined && this.#failsAgain(`pull/${r.podUid}${full}`, fake['times'])) {
       const text = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": failed to do request: Head "https://registry-1.docker.io/v2/": dial tcp: lookup registry-1.docker.io: i/o timeout`;
       return { error: fake['fail'] || text, errorCode: 'Unknown' };
     }
     if (failed) return { error: failed.text, errorCode: failed.code };
-    this.state.images.set(full, imageOf(full)?.sizeBytes ?? SIZE_BYTES);
+    this.state.images.set(full, imageOf(r.image).sizeBytes);
     return {};
   }
 
@@ -348,6 +401,11 @@ export class Containerd implements Part {
     const pod = this.state.pods.get(spec.podUid);
     if (!pod) return { error: 'failed to find sandbox: not found', errorCode: 'NotFound' };
     const id = this.#newId();
+    if (argvOf(spec).length === 0) {
+      const error = `failed to generate container "${id}" spec: failed to generate spec: no command specified`;
+      return { error, errorCode: 'Unknown' };
+    }
+    this.files.prepare(spec);
     this.state.owners.set(id, spec.podUid);
     this.state.specs.set(id, spec);
     const container: RuntimeContainer = {
@@ -356,6 +414,7 @@ export class Containerd implements Part {
       name: spec.name,
       attempt: spec.attempt,
       specImage: spec.image,
+      standIn: standInText(spec.annotations, spec.name),
       state: 'created',
       createdAt: this.#actor.now,
       startedAt: 0,
@@ -373,7 +432,7 @@ export class Containerd implements Part {
     const c = this.container(id);
     const spec = this.state.specs.get(id);
     if (!c || !spec) return { error: 'container not found', errorCode: 'NotFound' };
-    const fails = this.processes.cannotStart(spec);
+    const fails = sizeError(spec) ?? this.processes.cannotStart(id, spec);
     if (fails !== undefined) {
       const message = START_FAILED + fails;
       const finishedAt = this.#actor.now;
@@ -388,8 +447,19 @@ export class Containerd implements Part {
     }
     this.change(id, { state: 'running', startedAt: this.#actor.now });
     this.processes.start(id, spec);
+    this.programs.onContainerStart(id, spec);
     return {};
   }
+}
+
+function pullError({ image, hasCredentials = false }: Extract<CriCall, { call: 'pullImage' }>) {
+  return imageCode().pullError(image, hasCredentials);
+}
+
+function sizeError(spec: NewContainer): string | undefined {
+  const argv = argvOf(spec);
+  const fits = [...argv, ...Object.values(spec.env)].every((text) => text.length < ARGUMENT_MAX);
+  return fits ? undefined : `exec ${argv[0]!.slice(0, 255)}: argument list too long`;
 }
 
 function fakeDelay(text: string | undefined, usual: number): number {

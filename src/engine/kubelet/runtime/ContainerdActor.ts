@@ -2,21 +2,23 @@ import { Cni } from '../../network/cni/Cni.ts';
 import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import { Containerd } from './Containerd.ts';
-import { Servers } from './Servers.ts';
+import type { Listeners } from './Listeners.ts';
 
 /** The process `<machine>/containerd`. */
 export class ContainerdActor extends Actor {
   readonly cni: Cni;
   readonly containerd: Containerd;
   /** Its listening containers, for the kernel. */
-  readonly servers: Servers;
+  readonly servers: Listeners;
 
   /** `cniTemplate`: its network needs no agent that configures it. */
   constructor(sim: Simulation, machine: string, cniTemplate = true) {
     super(sim, machine, 'containerd');
     this.cni = new Cni(this, cniTemplate);
-    this.containerd = this.addPart('containerd', new Containerd(this, this.cni));
+    const machines = () =>
+      sim.actors.filter((a) => a instanceof ContainerdActor).map((a) => a.containerd.files);
+    this.containerd = this.addPart('containerd', new Containerd(this, this.cni, machines));
     this.addPart('processes', this.containerd.processes);
-    this.servers = new Servers(this.containerd);
+    this.servers = this.containerd.listeners;
   }
 }

@@ -1,5 +1,7 @@
 import type { Annotations } from './fakes.ts';
 import type { ContainerResources } from './RuntimePod.ts';
+import type { User } from '../../shell/FileSystem.ts';
+import type { ContainerMount, ProjectedFiles } from './files/ContainerMount.ts';
 
 /** What a container is made of. */
 export interface NewContainer {
@@ -10,10 +12,16 @@ export interface NewContainer {
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Files that volumes bring, by absolute path. */
+  /** `/etc/hosts` and `/etc/resolv.conf`. */
   readonly files: Readonly<Record<string, string>>;
-  /** Folders that the Pod's containers share, by path: names of their volumes. */
-  readonly shared?: Readonly<Record<string, string>>;
+  readonly mounts?: readonly ContainerMount[];
+  /** Is undefined for root. */
+  readonly user?: User;
+  readonly workingDir?: string;
+  readonly readOnlyRoot?: boolean;
+  /** It is expected to exit: an init container, or a container of a Job. */
+  readonly isTask?: boolean;
+  /** The TCP ports that its spec and probes declare. They open nothing. */
   readonly ports: readonly number[];
   /** Its standard input stays open: whoever reads it waits. */
   readonly input?: true;
@@ -42,6 +50,8 @@ export type CriCall =
   | { readonly call: 'removePod'; readonly podUid: string }
   | {
       readonly call: 'pullImage';
+      /** A pull secret of the Pod matches the registry. */
+      readonly hasCredentials?: boolean;
       readonly image: string;
       readonly podUid: string;
       readonly annotations: Annotations;
@@ -63,6 +73,7 @@ export type CriCall =
       readonly port: number;
       /** An HTTP request; undefined: only the connection. */
       readonly path?: string;
+      readonly headers?: Readonly<Record<string, string>>;
       readonly timeoutUs: number;
     }
   | {
@@ -95,4 +106,18 @@ export interface CriAnswer<D = unknown> {
   readonly stderr?: string;
   /** Of `connect`: the HTTP status, 0 for a mere connection. */
   readonly status?: number;
+}
+
+/** `containerd.project`: the kubelet rewrites the files of a volume in a container. */
+export interface Projection {
+  readonly id: string;
+  readonly volume: string;
+  readonly files: ProjectedFiles;
+}
+
+/** `kubelet.notModelled`: a container has used a feature that the simulation lacks. */
+export interface MissingFeature {
+  readonly podUid: string;
+  readonly name: string;
+  readonly feature: string;
 }

@@ -1,158 +1,230 @@
+import type { Finished } from '../../network/client/NetClients.ts';
+import { proxyRequest } from '../../network/client/proxyRequest.ts';
+import type { HttpArrived, PodServers } from '../../network/sockets/messages.ts';
+import { nginxPage } from '../../network/sockets/nginxPage.ts';
+import type { HttpResponse } from '../../network/sockets/PodServers.ts';
+import { PLAIN_HTTP } from '../../network/sockets/PodServers.ts';
 import type { Actor } from '../../sim/Actor.ts';
-import { imageOf } from '../images/catalogue.ts';
-import type { Containerd } from './Containerd.ts';
-import type { CriAnswer, CriCall, NewContainer } from './Cri.ts';
-import { documentOf } from './documents.ts';
+import { MS, SECOND } from '../../sim/time.ts';
+import { imageCode } from '../imageCode.ts';
+import type { Reply, ServerRequest, Upstream } from '../programs/Program.ts';
+import { beginRequest } from './beginRequest.ts';
+import type { CriAnswer, CriAsked, CriCall } from './Cri.ts';
 import { fakeOf, phaseOf } from './fakes.ts';
-import { isServer, mainProgram } from './mainProgram.ts';
-import { wordsToHttp } from './otherProtocols.ts';
-import type { RuntimeContainer } from './RuntimePod.ts';
+import { AREA } from './files/Disk.ts';
+import type { Bound, Programs } from './Programs.ts';
+import { isSystemImage } from './Programs.ts';
+import type { RuntimeView } from './RuntimeView.ts';
 
 type Connect = Extract<CriCall, { call: 'connect' }>;
 
-/** What a connection came to, and how long that takes, µs. */
+/** The result of the kubelet's connection to a container, and its duration in µs. */
 export interface Reached {
   readonly answer: Pick<CriAnswer, 'status' | 'error'>;
   readonly delayUs: number;
 }
 
-/** What a request got, and the line of the access log that tells of it. */
-interface Served {
-  readonly path: string;
-  /** Version of the machine's files: as long as none changes, an equal request gets the same. */
-  readonly files: number;
-  readonly reached: Reached;
-  readonly line: string;
+/** A request whose server waits for a request of its own. */
+interface Waiting {
+  readonly container: string;
+  readonly request: ServerRequest;
+  /** A client on the network, or the kubelet. */
+  readonly client: HttpArrived | CriAsked;
 }
 
-/** How a container answers on its ports. */
-interface Listener {
-  readonly startedAt: number;
-  readonly ports: readonly number[];
-  /** An annotation's schedule holds for every path; else the server must find a document. */
-  readonly schedule: string;
-  readonly program: string | undefined;
-  last: Served | undefined;
+interface CachedProbe {
+  readonly version: number;
+  readonly bound: Bound;
+  readonly reply: Reply;
 }
 
 const REFUSED: Reached = { answer: { error: 'connection refused' }, delayUs: 0 };
 const OPEN: Reached = { answer: { status: 0 }, delayUs: 0 };
-const NOBODY: Listener = {
-  startedAt: 0,
-  ports: [],
-  schedule: '',
-  program: undefined,
-  last: undefined,
-};
+const OK: HttpResponse = { status: 200, server: '', body: 'OK\n' };
+const CLOSED: HttpResponse = { status: 0, server: '', body: '' };
 
-/** The ports of a machine's containers: who listens, and what a request gets. */
-export class Listeners {
-  readonly #actor: Actor;
-  readonly #runtime: Containerd;
-  /** Derived: by container, as long as that is what it was. */
-  readonly #known = new Map<string, Listener>();
+/** nginx's proxy_connect_timeout and proxy_read_timeout. */
+const UPSTREAM_US = 60 * SECOND;
 
-  constructor(actor: Actor, runtime: Containerd) {
-    this.#actor = actor;
-    this.#runtime = runtime;
-  }
-
-  /** A container has changed or is gone; without an id: all have. */
-  forget(id?: string): void {
-    if (id === undefined) this.#known.clear();
-    else this.#known.delete(id);
-  }
-
-  /** Whether a running container listens on a port. */
-  listens(id: string, port: number): boolean {
-    return this.#of(id).ports.includes(port);
-  }
-
-  /** The kubelet connects to a port of a container, and may send an HTTP request. */
-  reach(r: Connect): Reached {
-    const l = this.#of(r.id);
-    if (!l.ports.includes(r.port)) return REFUSED;
-    if (r.path === undefined) return OPEN;
-    const words = wordsToHttp(l.program);
-    if (words !== undefined) return { answer: { error: probeError(words) }, delayUs: 0 };
-    const { reached, line } = this.#serve(r.id, l, r.path);
-    const { delayUs } = reached;
-    if (r.timeoutUs > 0 && delayUs > r.timeoutUs) {
-      return { answer: { error: 'timeout' }, delayUs: r.timeoutUs };
-    }
-    this.#log(r.id, line);
-    return reached;
-  }
-
-  /** What a container says to HTTP when it speaks something else; undefined: it speaks HTTP. */
-  wordsToHttp(id: string): string | undefined {
-    return wordsToHttp(this.#of(id).program);
-  }
-
-  /** An HTTP request of somebody has arrived: what is answered, and after how long. */
-  request(id: string, path: string, from: string): { status: number; delayUs: number } {
-    const { reached, line } = this.#serve(id, this.#of(id), path);
-    this.#log(id, `${from} ${line}`);
-    return { status: reached.answer.status!, delayUs: reached.delayUs };
-  }
-
-  #log(id: string, text: string): void {
-    this.#actor.sim.changes(this.#actor);
-    this.#runtime.processes.log(id, [{ stream: 'stdout', text }]);
-  }
-
-  #serve(id: string, l: Listener, path: string): Served {
-    const files = this.#runtime.processes.state.files.version;
-    if (l.last?.path === path && l.last.files === files) return l.last;
-    const { value, delayUs } = phaseOf(l.schedule, this.#actor.now - l.startedAt);
-    let status = Number(value) || 200;
-    if (l.program !== undefined && status === 200) {
-      status = documentOf(l.program, path, this.#runtime.processes.filesIn(id)).status;
-    }
-    const line = `"GET ${path} HTTP/1.1" ${status}`;
-    const served: Served = { path, files, reached: { answer: { status }, delayUs }, line };
-    // What follows a schedule is another thing later.
-    l.last = l.schedule === PLAIN ? served : undefined;
-    return served;
-  }
-
-  #of(id: string): Listener {
-    let l = this.#known.get(id);
-    if (!l) {
-      const c = this.#runtime.container(id);
-      const spec = this.#runtime.state.specs.get(id);
-      l = c?.state === 'running' && spec ? listenerOf(spec, c) : NOBODY;
-      this.#known.set(id, l);
-    }
-    return l;
-  }
-}
-
-const PLAIN = '200';
-
-/** How Go's client tells that a server does not speak HTTP. */
-function probeError(words: string): string {
-  if (words === '') return 'EOF';
+/** Returns what Go's HTTP client makes of a reply. */
+function reachedBy({ response = CLOSED, delayUs = 0 }: Reply, timeoutUs: number): Reached {
+  const { status, body } = response;
+  if (timeoutUs > 0 && delayUs > timeoutUs)
+    return { answer: { error: 'timeout' }, delayUs: timeoutUs };
+  if (status !== 0) return { answer: { status }, delayUs };
   const broken = 'net/http: HTTP/1.x transport connection broken: malformed HTTP response';
-  return `${broken} ${JSON.stringify(words)}`;
+  return { answer: { error: body === '' ? 'EOF' : `${broken} ${JSON.stringify(body)}` }, delayUs };
 }
 
-function listenerOf(spec: NewContainer, c: RuntimeContainer): Listener {
-  const fake = fakeOf(spec.annotations, 'http', c.name, c.attempt);
-  const image = imageOf(spec.image);
-  const serves = image !== undefined && image.ports.length > 0 && isServer(spec);
-  if (fake === 'refuse' || (!serves && fake === undefined)) return NOBODY;
-  const own = spec.command.length === 0 ? (image?.ports ?? []) : [];
+/** Returns a reply with the status and delay of a `fake/http` schedule. */
+function scheduled(
+  { response = OK, stdout = '' }: Reply,
+  schedule: string,
+  uptimeUs: number,
+): Reply {
+  const { value, delayUs } = phaseOf(schedule, uptimeUs);
+  const status = Number(value) || 200;
+  if (status === response.status) return { response, stdout, delayUs };
+  const body = status < 400 ? OK.body : `<html><body><h1>${status}</h1></body></html>\n`;
+  const isNginx = status >= 400 && response.server.startsWith('nginx');
   return {
-    startedAt: c.startedAt,
-    ports: [...spec.ports, ...own],
-    schedule: fake ?? defaultHttp(spec),
-    program: fake === undefined ? mainProgram(spec) : undefined,
-    last: undefined,
+    response: isNginx ? nginxPage(status) : { status, server: response.server, body },
+    stdout: stdout.replace(`" ${response.status}`, `" ${status}`),
+    delayUs,
   };
 }
 
-/** agnhost's `liveness` fails ten seconds after its start; others answer 200. */
-function defaultHttp(spec: NewContainer): string {
-  return spec.args[0] === 'liveness' ? '200 for=10s; 500' : PLAIN;
+/** Passes requests of the network and of the kubelet to the servers in a machine's containers. */
+export class Listeners implements PodServers {
+  readonly #actor: Actor;
+  readonly #runtime: RuntimeView;
+  readonly #programs: Programs;
+  /** Derived. */
+  #probes = new WeakMap<Connect, CachedProbe>();
+
+  constructor(actor: Actor, runtime: RuntimeView, programs: Programs) {
+    this.#actor = actor;
+    this.#runtime = runtime;
+    this.#programs = programs;
+  }
+
+  rebuild(): void {
+    this.#probes = new WeakMap();
+  }
+
+  listener(uid: string, { dst, dport }: HttpArrived['packet']): string | undefined {
+    const bound = this.#programs.find(uid, dport);
+    return bound?.socket.loopback && !dst.startsWith('127.') ? undefined : bound?.container;
+  }
+
+  programOf(container: string): string {
+    return this.#programs.modelOf(container);
+  }
+
+  http(container: string, arrived: HttpArrived): ReturnType<PodServers['http']> {
+    const { path, headers, method, body, packet } = arrived;
+    const bound = this.#programs.findIn(container, packet.dport)!;
+    if (bound.socket.protocol === 'tls') return { delayUs: 0, response: PLAIN_HTTP };
+    const from = packet.dst.startsWith('127.') ? '127.0.0.1' : packet.src;
+    const line = { path, headers, ...(method && { method }), ...(body && { body }) };
+    const request = { ...line, from, port: packet.dport };
+    const reply = this.#serve(bound, { container, request, client: arrived });
+    if (!reply) return undefined;
+    const by = arrived.to === 'host' ? '' : packet.dst;
+    return { delayUs: reply.delayUs ?? 0, response: { ...reply.response!, by } };
+  }
+
+  /**
+   * Returns the result of a probe. It is undefined when the server has to send a request first;
+   * the probe then needs `connect`.
+   */
+  reach(call: Connect): Reached | undefined {
+    let known = this.#probes.get(call);
+    if (known?.version !== this.#version()) {
+      const bound = this.#probed(call);
+      if (!bound) return REFUSED;
+      if (call.path === undefined) return OPEN;
+      const reply = this.#reply(bound, this.#probeRequest(call));
+      if (reply.upstream) return undefined;
+      known = { version: this.#version(), bound, reply };
+      if (reply.cacheable) this.#probes.set(call, known);
+    }
+    this.#apply(known.bound, known.reply);
+    return reachedBy(known.reply, call.timeoutUs);
+  }
+
+  /** Answers the kubelet's call `connect`. */
+  connect(client: CriAsked, call: Connect): void {
+    const reached = this.reach(call);
+    if (reached) return this.#answer(client, reached);
+    const bound = this.#probed(call)!;
+    const request = this.#probeRequest(call);
+    const reply = this.#serve(bound, { container: bound.container, request, client });
+    if (reply) this.#answer(client, reachedBy(reply, call.timeoutUs));
+  }
+
+  /** Completes a request with the result of the one that its server sent. */
+  onUpstream({ data, finding }: Finished): void {
+    const { container, request, client } = data as Waiting;
+    const upstream = finding.response ?? (finding.outcome === 'timeout' ? 'timeout' : 'failed');
+    const bound = this.#programs.findIn(container, request.port);
+    const reply = bound ? this.#reply(bound, { ...request, upstream }) : {};
+    if (bound) this.#apply(bound, reply);
+    if ('packet' in client) {
+      const { sim, machine, now } = this.#actor;
+      const response = { ...(reply.response ?? CLOSED), by: client.packet.dst };
+      sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', { ...client, response });
+    } else if (upstream === 'timeout') this.#runtime.answer(client, { error: 'timeout' });
+    else this.#answer(client, reachedBy(reply, 0));
+  }
+
+  #answer(asked: CriAsked, { answer, delayUs }: Reached): void {
+    if (delayUs === 0) this.#runtime.answer(asked, answer);
+    else this.#actor.after(delayUs, 'processes.connected', { asked, answer });
+  }
+
+  /** Increases with every change that can affect a reply. */
+  #version(): number {
+    const { state, files } = this.#runtime;
+    const disks = files.disk.entries.version + files.diskOf(AREA.remote).entries.version;
+    return state.servers.version + state.specs.version + disks;
+  }
+
+  /** The kubelet connects to the Pod's address, so any of its containers may answer. */
+  #probed({ id, port }: Connect): Bound | undefined {
+    const podUid = this.#runtime.container(id)?.podUid ?? '';
+    const bound = this.#programs.findIn(id, port) ?? this.#programs.find(podUid, port);
+    return bound?.socket.loopback ? undefined : bound;
+  }
+
+  #probeRequest({ id, port, path = '/', headers }: Connect): ServerRequest {
+    const ip =
+      this.#runtime.pod(this.#runtime.container(id)!.podUid).sandboxes[0]?.ip || '127.0.0.1';
+    return {
+      path: path.startsWith('/') ? path : `/${path}`,
+      headers: { Host: `${ip}:${port}`, 'User-Agent': 'kube-probe/1.36', ...headers },
+      from: ip.replace(/\d+$/, '1'),
+      port,
+    };
+  }
+
+  /** Returns the reply, or undefined when `onUpstream` will complete the request. */
+  #serve(bound: Bound, waiting: Waiting): Reply | undefined {
+    let reply = this.#reply(bound, waiting.request);
+    if (reply.upstream && !this.#forward(bound, reply.upstream, waiting)) {
+      reply = this.#reply(bound, { ...waiting.request, upstream: 'failed' });
+    }
+    this.#apply(bound, reply);
+    return reply.upstream ? undefined : reply;
+  }
+
+  #forward({ container, server }: Bound, upstream: Upstream, data: Waiting): boolean {
+    const { client } = data;
+    const { addresses = {} } = server;
+    const host = Object.hasOwn(addresses, upstream.host)
+      ? addresses[upstream.host]!
+      : upstream.host;
+    const limitUs = 'packet' in client ? UPSTREAM_US : (client.request as Connect).timeoutUs;
+    const request = proxyRequest({ ...upstream, host }, 0, limitUs);
+    const then = { what: 'containerd.upstream', data };
+    return beginRequest(this.#actor, this.#programs.hostOf(container), request, then);
+  }
+
+  #reply({ container, server }: Bound, request: ServerRequest): Reply {
+    const host = this.#programs.hostOf(container);
+    const model = isSystemImage(host.image) ? undefined : imageCode().modelNamed(server.model);
+    const reply = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
+    const { annotations, name, attempt } = host.spec;
+    const schedule = fakeOf(annotations, 'http', name, attempt);
+    return schedule === undefined ? reply : scheduled(reply, schedule, host.now - server.startedAt);
+  }
+
+  #apply({ container, server }: Bound, reply: Reply): void {
+    const { config, exit, received } = reply;
+    this.#actor.sim.changes(this.#actor);
+    this.#runtime.write(container, reply);
+    if (config !== undefined) this.#programs.replace(container, server, { ...server, config });
+    if (exit !== undefined) this.#actor.after(MS, 'containerd.exit', { id: container, code: exit });
+    if (received !== undefined) this.#runtime.processes.resume(container, server.pid, received);
+  }
 }

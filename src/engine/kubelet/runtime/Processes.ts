@@ -2,7 +2,7 @@ import type { Finished } from '../../network/client/NetClients.ts';
 import type { Actor, Handlers, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
-import { imageOf } from '../images/catalogue.ts';
+import { imageOf } from '../images/imageOf.ts';
 import type { Containerd } from './Containerd.ts';
 import type { LogLine, LogRun } from './containerLog.ts';
 import { isCut, linesOf, withLine } from './containerLog.ts';
@@ -12,13 +12,15 @@ import { fakeOf, fakeRun, optionsOf, phaseOf } from './fakes.ts';
 import type { NetDone } from './netCalls.ts';
 import { beginNetCall, closeConnections, endNetCall, resumed } from './netCalls.ts';
 import { startDaemon, stopDaemon } from './daemons.ts';
-import { environmentIn } from './environmentIn.ts';
+import { environmentIn, userOf } from './environmentIn.ts';
 import type { Reached } from './Listeners.ts';
-import { argvOf, mainProgram } from './mainProgram.ts';
+import { argvOf } from './argvOf.ts';
 import type { NetCall, Output, Process } from './process/Process.ts';
 import { isClientProgram, isShell, programKind, programName } from './process/programs.ts';
 import { newProcess, stepProcess } from './process/stepProcess.ts';
-import { keepShared, withShared } from './sharedFolders.ts';
+import { Files as FileAccess } from '../../shell/Files.ts';
+import { childPath, dirName } from '../../shell/paths.ts';
+import { FileError } from '../../shell/ToolError.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -50,9 +52,6 @@ export class Processes implements Part {
     held: new PMap<string, Held>(),
     /** What an annotation says that a container's process does. */
     scripted: new PMap<string, FakeRun>(),
-    files: new PMap<string, Files>(),
-    /** Files of volumes that containers of a Pod share, by its uid and the volume. */
-    volumes: new PMap<string, Files>(),
     logs: new PMap<string, readonly LogRun[]>(),
     stopping: new PMap<string, readonly Stopping[]>(),
     execs: 0,
@@ -73,6 +72,8 @@ export class Processes implements Part {
   };
   readonly #actor: Actor;
   readonly #runtime: Containerd;
+  /** Derived: the results of `filesIn`. */
+  readonly #texts = new Map<string, Files>();
 
   constructor(actor: Actor, runtime: Containerd) {
     this.#actor = actor;
@@ -107,38 +108,40 @@ export class Processes implements Part {
   }
 
   /** Why the process of a container cannot even begin, as runc says it. */
-  cannotStart(spec: NewContainer): string | undefined {
+  cannotStart(id: string, spec: NewContainer): string | undefined {
     const fake = fakeOf(spec.annotations, 'start', spec.name, spec.attempt);
     const failure = fake === undefined ? undefined : optionsOf(fake)['fail'];
     if (failure !== undefined) return failure;
     if (fakeOf(spec.annotations, 'run', spec.name, spec.attempt) !== undefined) return undefined;
     const program = argvOf(spec)[0] ?? '';
-    if (has(spec, program)) return undefined;
+    if (this.#isOfImage(id, spec, program) || has(spec, program)) return undefined;
     if (!program.startsWith('/')) return `exec: "${program}": executable file not found in $PATH`;
     return `exec: "${program}": stat ${program}: no such file or directory`;
   }
 
   /** Begins the main process of a container. */
   start(id: string, spec: NewContainer): void {
-    this.state.files.set(id, this.#shared(spec, spec.files));
     const fake = fakeOf(spec.annotations, 'run', spec.name, spec.attempt);
     if (fake !== undefined) return this.#startScripted(id, fakeRun(fake, spec.attempt));
-    const image = imageOf(spec.image);
     const env = environmentIn(spec);
-    if (spec.command.length === 0) {
-      const missing = image?.need !== undefined && !env[image.need];
-      if (missing) {
-        const text = `Error: superuser password is not specified. You must specify ${image.need} to a non-empty value.`;
-        this.log(id, [{ stream: 'stderr', text }]);
-        return this.end(id, 1, '', '');
-      }
-      this.log(
-        id,
-        (image?.greeting ?? []).map((text) => ({ stream: 'stdout', text })),
-      );
+    let argv = argvOf(spec);
+    if (this.#isOfImage(id, spec, argv[0]!)) {
+      const { programs } = this.#runtime;
+      const launch = programs.launch({
+        container: id,
+        pid: 1,
+        argv,
+        env,
+        cwd: spec.workingDir ?? '/',
+      });
+      const { exec, exit, afterUs = 0, onTerm } = launch;
+      this.#runtime.write(id, launch);
+      startDaemon(this.#actor, this.state.daemons, id, programs.modelOf(id));
+      const end = { afterUs: exit === undefined ? undefined : afterUs, code: exit ?? 0, onTerm };
+      if (!exec) return this.#startScripted(id, { ...end, reason: '', message: '', log: '' });
+      argv = exec;
     }
-    startDaemon(this.#actor, this.state.daemons, id, mainProgram(spec));
-    const process = newProcess(waitsForInput(spec) ? FOR_EVER : argvOf(spec), env, toolsOf(spec));
+    const process = newProcess(waitsForInput(spec, argv) ? FOR_EVER : argv, env, toolsOf(spec));
     this.state.held.set(id, { container: id, process, round: 0, output: [] });
     return this.#step(id);
   }
@@ -185,29 +188,53 @@ export class Processes implements Part {
     else this.#arm(id, next);
   }
 
-  #shared(spec: NewContainer, files: Files): Files {
-    return spec.shared ? withShared(spec, files, this.state.volumes) : files;
+  #isOfImage(id: string, spec: NewContainer, program: string): boolean {
+    const isStandIn = imageOf(spec.image).base === 'unknown' && !has(spec, program);
+    return isStandIn || this.#runtime.programs.has(id, program);
   }
 
-  /** A process has written; what lies in shared folders, the Pod's other containers see. */
+  #access(id: string): FileAccess {
+    const user = userOf(this.#runtime.state.specs.get(id)!);
+    return new FileAccess(
+      this.#runtime.files.of(id),
+      { cwd: '/', user, umask: 0o022 },
+      this.#actor.now,
+    );
+  }
+
   #keepFiles(id: string, files: Files): void {
-    const { volumes, files: all } = this.state;
-    all.set(id, files);
-    const spec = this.#runtime.state.specs.get(id);
-    if (!spec?.shared || !keepShared(spec, files, volumes)) return;
-    for (const c of this.#runtime.pod(spec.podUid).containers) {
-      const other = this.#runtime.state.specs.get(c.id);
-      if (c.id !== id && other?.shared) {
-        all.set(c.id, this.#shared(other, this.filesIn(c.id)));
+    const old = this.filesIn(id);
+    const access = this.#access(id);
+    try {
+      for (const path of Object.keys(old).reverse()) if (!(path in files)) access.remove(path);
+      for (const [path, text] of Object.entries(files)) {
+        if (old[path] === text || !path.startsWith('/')) continue;
+        access.makeDirectories(path.endsWith('/') ? path : dirName(path));
+        if (!path.endsWith('/')) access.write(path, text);
       }
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      this.log(id, [{ stream: 'stderr', text: error.message }]);
     }
   }
 
-  /** Forgets the volumes of a Pod. */
-  forgetPod(uid: string): void {
-    const keys: string[] = [];
-    this.state.volumes.range(`${uid}/`, `${uid}0`, (_, key) => void keys.push(key));
-    for (const key of keys) this.state.volumes.delete(key);
+  /** Is called when a container's files have changed. */
+  filesChanged(id: string): void {
+    this.#texts.delete(id);
+  }
+
+  rebuild(): void {
+    this.#texts.clear();
+  }
+
+  /** Sends SIGTERM to a container's main process. */
+  signal(id: string): void {
+    this.#term(id);
+  }
+
+  /** Continues a container's main process. */
+  resume(id: string): void {
+    this.#step(id);
   }
 
   /** A process waits for a client program of the network. */
@@ -258,8 +285,7 @@ export class Processes implements Part {
     const c = this.#runtime.container(id);
     if (c?.state !== 'running') return;
     const spec = this.#runtime.state.specs.get(id)!;
-    const files = this.filesIn(id);
-    const written = message || (files[spec.terminationMessagePath] ?? '');
+    const written = message || this.#runtime.files.text(id, spec.terminationMessagePath);
     const last = this.logOf(id).slice(-80);
     const fallback = spec.logAsMessage && exitCode !== 0 && written === '';
     const text = fallback ? last.map((l) => `${l.text}\n`).join('') : written;
@@ -296,7 +322,7 @@ export class Processes implements Part {
 
   /** Forgets what a container left. */
   forget(id: string): void {
-    this.state.files.delete(id);
+    this.#texts.delete(id);
     this.state.logs.delete(id);
     this.state.held.delete(id);
     this.state.scripted.delete(id);
@@ -348,6 +374,16 @@ export class Processes implements Part {
     const fake = fakeOf(spec.annotations, 'exec', c.name, c.attempt);
     if (fake !== undefined) return this.#fakeExec(asked, r, fake, c.startedAt);
     const program = r.command[0] ?? '';
+    if (this.#runtime.programs.has(r.id, program)) {
+      const call = { container: r.id, pid: 0, argv: r.command, env: spec.env, cwd: '/' };
+      const { stdout = '', stderr = '', exit = 0 } = this.#runtime.programs.launch(call);
+      return this.#runtime.answer(asked, {
+        exitCode: exit,
+        output: stdout + stderr,
+        stdout,
+        stderr,
+      });
+    }
     if (!has(spec, program)) {
       const id = '0'.repeat(64);
       const error = `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: exec: "${program}": executable file not found in $PATH`;
@@ -383,43 +419,44 @@ export class Processes implements Part {
     this.#runtime.answer(h.asked, { error, errorCode: 'DeadlineExceeded' });
   }
 
-  /** A connection to a port of a container, or an HTTP request. */
-  connect(asked: CriAsked, reached: Reached): void {
-    const { answer, delayUs } = reached;
-    if (delayUs === 0) this.#runtime.answer(asked, answer);
-    else this.#actor.after(delayUs, 'processes.connected', { asked, answer });
-  }
-
   /** A file as the container sees it in which a process of the cluster runs; '' without one. */
   fileOf(process: string, path: string): string {
     const id = this.state.daemons.keys().find((k) => this.state.daemons.get(k) === process);
-    return (id === undefined ? undefined : this.filesIn(id)[path]) ?? '';
-  }
-
-  /** The program of a container. */
-  programOf(id: string): string {
-    const spec = this.#runtime.state.specs.get(id);
-    return spec ? mainProgram(spec) : '';
+    return id === undefined ? '' : this.#runtime.files.text(id, path);
   }
 
   /** Files that volumes brought into a container and processes wrote there, by path. */
   filesIn(id: string): Files {
-    return this.state.files.get(id) ?? {};
+    const known = this.#texts.get(id);
+    if (known) return known;
+    const access = this.#access(id);
+    const fs = this.#runtime.files.of(id);
+    const texts: Record<string, string> = {};
+    const add = (path: string): void => {
+      const node = access.find(path);
+      if (node?.kind === 'file') texts[path] = node.text;
+      if (node?.kind !== 'directory') return;
+      if (path !== '/') texts[`${path}/`] = '';
+      const names = fs.list(access.realPath(path)).filter((name) => !name.startsWith('..'));
+      for (const name of names) add(childPath(path, name));
+    };
+    add('/');
+    this.#texts.set(id, texts);
+    return texts;
   }
 }
 
 const FOR_EVER = ['sleep', 'infinity'];
 
 /** A shell or `cat` with nothing else to read than what nobody types. */
-function waitsForInput(spec: NewContainer): boolean {
-  const argv = argvOf(spec);
-  const name = mainProgram(spec);
+function waitsForInput(spec: NewContainer, argv: readonly string[]): boolean {
+  const name = programName(argv[0]!);
   return spec.input === true && argv.length === 1 && (isShell(name) || name === 'cat');
 }
 
 /** Client programs of the network that a container's image brings. */
 function toolsOf(spec: NewContainer): readonly string[] {
-  return imageOf(spec.image)?.tools ?? [];
+  return imageOf(spec.image).tools;
 }
 
 /** Whether a container has a program. */

@@ -17,6 +17,8 @@ export interface RuntimeContainer {
   readonly attempt: number;
   /** As the Pod's spec wrote it. */
   readonly specImage: string;
+  /** The annotation that described its program when it was created. */
+  readonly standIn?: string | undefined;
   readonly state: 'created' | 'running' | 'exited';
   readonly createdAt: number;
   readonly startedAt: number;

@@ -1,4 +1,5 @@
 import type { Output } from './process/Process.ts';
+import { dateText } from '../../sim/dateText.ts';
 
 /** A line of a container's log. */
 export interface LogLine extends Output {
@@ -21,6 +22,15 @@ export const LINES_MAX = 500;
 
 /** A line may continue one of so many newest entries: several probes write by turns. */
 const OPEN = 4;
+
+/** Is replaced by a line's time when it is read, so that the lines of an access log stay equal. */
+export const TIME_MARK = '\uFDD0';
+
+/** Formats a time for an access log: `02/Jan/2026:03:04:05 +0000`. */
+export function accessLogTime(at: number): string {
+  const [, month, day = '', time, , year] = dateText(at).split(/ +/);
+  return `${day.padStart(2, '0')}/${month}/${year}:${time} +0000`;
+}
 
 function lastAt(r: LogRun): number {
   return r.at + (r.times - 1) * r.everyUs;
@@ -61,7 +71,8 @@ export function linesOf(log: readonly LogRun[]): readonly LogLine[] {
   const lines: LogLine[] = [];
   for (const { stream, text, at, times, everyUs } of log) {
     for (let i = Math.max(0, times - LINES_MAX); i < times; i++) {
-      lines.push({ stream, text, at: at + i * everyUs });
+      const time = at + i * everyUs;
+      lines.push({ stream, text: text.replace(TIME_MARK, () => accessLogTime(time)), at: time });
     }
   }
   return lines.sort((a, b) => a.at - b.at).slice(-LINES_MAX);

@@ -1,5 +1,5 @@
 import type { Actor } from '../../sim/Actor.ts';
-import { imageOf } from '../images/catalogue.ts';
+import { imageOf } from '../images/imageOf.ts';
 import type { PMap } from '../../sim/PMap.ts';
 
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */
@@ -7,7 +7,7 @@ const DAEMONS = new Set(['kube-proxy', 'coredns', 'overlay-cni', 'nginx-ingress-
 
 /** Whether an image's program is a process of the cluster. */
 export function isDaemon(image: string): boolean {
-  return DAEMONS.has(imageOf(image)?.argv[0] ?? '');
+  return DAEMONS.has(imageOf(image).main);
 }
 
 /** Whether a process runs by its container and not by its machine. */

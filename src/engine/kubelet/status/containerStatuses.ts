@@ -5,7 +5,7 @@ import type {
 } from '../../api/core/pod/containerFields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
-import { fullImageName } from '../images/catalogue.ts';
+import { fullImageName, imageId } from '../images/imageName.ts';
 import { initContainersOf, isSidecar, shouldRestart } from '../podSpec.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
 import { newest } from '../runtime/RuntimePod.ts';
@@ -72,7 +72,7 @@ function converted(
     ready: false,
     restartCount: restarts,
     image,
-    imageID: image,
+    imageID: imageId(r.specImage),
     containerID: id,
     ...(requests && Object.keys(requests).length > 0 ? { allocatedResources: requests } : {}),
     resources: resourcesOf(c, r),

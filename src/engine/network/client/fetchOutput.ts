@@ -3,21 +3,11 @@ import type { ClientOutput } from './clientProgram.ts';
 import { curlTalk } from './curlTalk.ts';
 import type { HttpRequest } from './NetRequest.ts';
 import type { Finding } from './NetTask.ts';
+import { reasonPhrase } from '../sockets/reasonPhrase.ts';
 
-const REASONS: Readonly<Record<number, string>> = {
-  200: 'OK',
-  400: 'Bad Request',
-  404: 'Not Found',
-  500: 'Internal Server Error',
-  502: 'Bad Gateway',
-  503: 'Service Unavailable',
-  504: 'Gateway Time-out',
-};
-
-/** Formats a status: `404 Not Found`. nginx has its own reason phrase for 503. */
+/** Formats a status: `404 Not Found`. */
 function statusText({ status, server }: HttpResponse): string {
-  const reason = status === 503 && server === 'nginx' ? 'Service Temporarily Unavailable' : '';
-  return `${status} ${reason || (REASONS[status] ?? '')}`.trimEnd();
+  return `${status} ${reasonPhrase(status, server)}`.trimEnd();
 }
 
 function headersOf(r: HttpResponse): string {

@@ -4,7 +4,7 @@ import { NetClients } from '../client/NetClients.ts';
 import { PodFirewall } from '../cni/policy/PodFirewall.ts';
 import { LoadRuns } from '../load/LoadRuns.ts';
 import type { Fabric } from '../path/Fabric.ts';
-import type { PodServers } from '../sockets/PodServers.ts';
+import type { PodServers } from '../sockets/messages.ts';
 import { Sender } from '../sockets/Sender.ts';
 import { Sockets } from '../sockets/Sockets.ts';
 import { Kernel } from './Kernel.ts';

@@ -1,5 +1,8 @@
 /** An HTTP request. */
 export interface HttpRequestLine {
+  /** Is undefined for GET. */
+  readonly method?: string;
+  readonly body?: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
 }
@@ -16,16 +19,9 @@ export interface HttpResponse {
   readonly by?: string;
 }
 
-/** Processes of a machine's containers that listen, as the network sees them. */
-export interface PodServers {
-  /** The running container of a Pod that listens on a port; `host`: of Pods in the node's network. */
-  listener(uid: string, port: number): string | undefined;
-  /** The program of a container: `nginx`, `coredns`. */
-  programOf(container: string): string;
-  /** Returns a container's response to a GET, and its delay in µs. */
-  http(
-    container: string,
-    request: HttpRequestLine,
-    from: string,
-  ): { readonly delayUs: number; readonly response: HttpResponse };
-}
+/** A TLS server's response to plain HTTP. */
+export const PLAIN_HTTP: HttpResponse = {
+  status: 400,
+  server: '',
+  body: 'Client sent an HTTP request to an HTTPS server.\n',
+};

@@ -10,10 +10,11 @@ import type {
   DnsArrived,
   HttpArrived,
   HungUp,
+  PodServers,
   Returned,
   SocketOf,
 } from './messages.ts';
-import type { HttpResponse, PodServers } from './PodServers.ts';
+import { PLAIN_HTTP } from './PodServers.ts';
 import { hasArrived, resendUs } from './resend.ts';
 import type { Sender } from './Sender.ts';
 
@@ -21,13 +22,6 @@ import type { Sender } from './Sender.ts';
 const SERVE_US = 9;
 
 const INGRESS_CONTROLLER = 'nginx-ingress-controller';
-
-/** A TLS server's response to plain HTTP. */
-const PLAIN_HTTP: HttpResponse = {
-  status: 400,
-  server: '',
-  body: 'Client sent an HTTP request to an HTTPS server.\n',
-};
 
 /** Ports of a machine's own programs, by program. All of them speak TLS. */
 const HOST_PORTS: Readonly<Record<number, string>> = {
@@ -90,15 +84,15 @@ export class Sockets implements Part {
   closeEnded(pod: SocketOf): void {
     const ended: Arrived[] = [];
     this.state.kept.range(`${pod} `, `${pod}!`, (a) => {
-      if (!this.#listens(pod, a.packet.dport)) ended.push(a);
+      if (!this.#listens(pod, a.packet)) ended.push(a);
     });
     if (ended.length > 0) this.#kernel.touched();
     for (const a of ended) this.#hungUp({ ...afterAnswer(a), reset: false });
   }
 
-  #listens(to: SocketOf, port: number): boolean {
-    if (this.#servers()?.listener(to, port) !== undefined) return true;
-    const program = to === 'host' ? HOST_PORTS[port] : undefined;
+  #listens(to: SocketOf, packet: Arrived['packet']): boolean {
+    if (this.#servers()?.listener(to, packet) !== undefined) return true;
+    const program = to === 'host' ? HOST_PORTS[packet.dport] : undefined;
     if (program === undefined) return false;
     return this.#actor.sim.find(`${this.#actor.machine}/${program}`)?.up ?? false;
   }
@@ -116,7 +110,7 @@ export class Sockets implements Part {
       this.#back(a, 'answer', 'SYN-ACK', 'clients.opened', {});
       return;
     }
-    const open = this.#listens(a.to, a.packet.dport);
+    const open = this.#listens(a.to, a.packet);
     if (open) this.#back(a, 'answer', 'SYN-ACK', 'clients.opened', {});
     else this.#back(a, 'reset', 'RST', 'clients.failed', { why: 'refused' });
   }
@@ -124,14 +118,15 @@ export class Sockets implements Part {
   #http(a: HttpArrived): void {
     if (this.#handed(a, 'ports.read')) return;
     const servers = this.#servers();
-    const container = servers?.listener(a.to, a.packet.dport);
-    const proxy = container === undefined ? undefined : this.#proxyOf(container);
+    const container = servers?.listener(a.to, a.packet);
+    const isWeb = a.packet.dport === 80 || a.packet.dport === 443;
+    const proxy = container !== undefined && isWeb ? this.#proxyOf(container) : undefined;
     if (proxy) {
       this.#actor.sim.schedule(proxy, this.#actor.now + SERVE_US, 'ingress.request', a);
     } else if (container !== undefined && servers) {
-      const { delayUs, response } = servers.http(container, a, a.packet.src);
-      this.#after(delayUs + SERVE_US, { ...a, response });
-    } else if (this.#listens(a.to, a.packet.dport)) {
+      const served = servers.http(container, a);
+      if (served) this.#after(served.delayUs + SERVE_US, { ...a, response: served.response });
+    } else if (this.#listens(a.to, a.packet)) {
       this.#after(SERVE_US, { ...a, response: PLAIN_HTTP });
     } else this.#back(a, 'reset', 'RST', 'clients.failed', { why: 'refused' });
   }
@@ -165,7 +160,7 @@ export class Sockets implements Part {
   #udp(a: DnsArrived): void {
     if (this.#handed(a, 'ports.datagram')) return;
     const servers = this.#servers();
-    const container = servers?.listener(a.to, a.packet.dport);
+    const container = servers?.listener(a.to, a.packet);
     const program = container === undefined ? '' : servers!.programOf(container);
     const server = this.#actor.sim.find(`${this.#actor.machine}/${program}`);
     if (program === 'coredns' && server?.up) {

@@ -1,7 +1,7 @@
 import type { DnsAnswer, DnsQuestion } from '../dns/Dns.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { HopCosts } from '../path/HopList.ts';
-import type { HttpResponse } from './PodServers.ts';
+import type { HttpRequestLine, HttpResponse } from './PodServers.ts';
 
 /** The client task that waits for a response. */
 export interface ClientRef {
@@ -29,10 +29,7 @@ export function afterAnswer<T extends Arrived>(a: T): T {
 }
 
 /** The data of `sockets.http` */
-export interface HttpArrived extends Arrived {
-  readonly path: string;
-  /** `Host` and what the client adds. */
-  readonly headers: Readonly<Record<string, string>>;
+export interface HttpArrived extends Arrived, HttpRequestLine {
   /** The client keeps the connection for its next request. */
   readonly keep?: boolean;
 }
@@ -66,4 +63,17 @@ export interface Returned {
   readonly answer?: DnsAnswer;
   /** `refused`: an ICMP error or a reset. `unreachable`: no host has the address. */
   readonly why?: 'refused' | 'unreachable';
+}
+
+/** The servers in a machine's containers, as the network sees them. */
+export interface PodServers {
+  /** Returns the container whose socket accepts a packet. */
+  listener(to: SocketOf, packet: Tuple): string | undefined;
+  /** Returns the server of a container: `nginx`, `coredns`. */
+  programOf(container: string): string;
+  /** Returns a response with its delay in µs; undefined when `sockets.respond` follows later. */
+  http(
+    container: string,
+    request: HttpArrived,
+  ): { readonly delayUs: number; readonly response: HttpResponse } | undefined;
 }

@@ -347,7 +347,7 @@ export const VOLUME = struct('v1.Volume', {
   awsElasticBlockStore: obj(() => AWS_ELASTIC_BLOCK_STORE_VOLUME_SOURCE, { notModelled: true }),
   gitRepo: obj(() => GIT_REPO_VOLUME_SOURCE, { notModelled: true }),
   secret: obj(() => SECRET_VOLUME_SOURCE),
-  nfs: obj(() => NFS_VOLUME_SOURCE, { notModelled: true }),
+  nfs: obj(() => NFS_VOLUME_SOURCE),
   iscsi: obj(() => ISCSI_VOLUME_SOURCE, { notModelled: true }),
   glusterfs: obj(() => GLUSTERFS_VOLUME_SOURCE, { notModelled: true }),
   persistentVolumeClaim: obj(() => PERSISTENT_VOLUME_CLAIM_VOLUME_SOURCE),
@@ -471,7 +471,7 @@ const VOLUME_MOUNT = struct('v1.VolumeMount', {
     go: 'v1.MountPropagationMode',
     notModelled: true,
   }),
-  subPathExpr: str({ notModelled: true }),
+  subPathExpr: str(),
 });
 
 const VOLUME_DEVICE = struct('v1.VolumeDevice', {
@@ -493,10 +493,7 @@ const HTTP_GET_ACTION = struct('v1.HTTPGetAction', {
   port: intOrString({ required: true }),
   host: str(),
   scheme: oneOf(['HTTP', 'HTTPS'], { go: 'v1.URIScheme' }),
-  httpHeaders: list(
-    obj(() => HTTP_HEADER),
-    { notModelled: true },
-  ),
+  httpHeaders: list(obj(() => HTTP_HEADER)),
 });
 
 const TCP_SOCKET_ACTION = struct('v1.TCPSocketAction', {
@@ -653,10 +650,10 @@ export const SECURITY_CONTEXT = struct('v1.SecurityContext', {
   privileged: bool({ pointer: true, notModelled: true }),
   seLinuxOptions: obj(() => SE_LINUX_OPTIONS, { notModelled: true }),
   windowsOptions: obj(() => WINDOWS_SECURITY_CONTEXT_OPTIONS, { notModelled: true }),
-  runAsUser: int64({ pointer: true, notModelled: true }),
-  runAsGroup: int64({ pointer: true, notModelled: true }),
-  runAsNonRoot: bool({ pointer: true, notModelled: true }),
-  readOnlyRootFilesystem: bool({ pointer: true, notModelled: true }),
+  runAsUser: int64({ pointer: true }),
+  runAsGroup: int64({ pointer: true }),
+  runAsNonRoot: bool({ pointer: true }),
+  readOnlyRootFilesystem: bool({ pointer: true }),
   allowPrivilegeEscalation: bool({ pointer: true, notModelled: true }),
   procMount: oneOf(['Default', 'Unmasked'], {
     pointer: true,
@@ -673,7 +670,7 @@ export const CONTAINER = struct('v1.Container', {
   image: str(),
   command: list(str()),
   args: list(str()),
-  workingDir: str({ notModelled: true }),
+  workingDir: str(),
   ports: list(
     obj(() => CONTAINER_PORT),
     { mergeKey: 'containerPort', keys: ['containerPort', 'protocol'] },

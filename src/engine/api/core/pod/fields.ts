@@ -121,16 +121,16 @@ const SYSCTL = struct('v1.Sysctl', {
 const POD_SECURITY_CONTEXT = struct('v1.PodSecurityContext', {
   seLinuxOptions: obj(() => SE_LINUX_OPTIONS, { notModelled: true }),
   windowsOptions: obj(() => WINDOWS_SECURITY_CONTEXT_OPTIONS, { notModelled: true }),
-  runAsUser: int64({ pointer: true, notModelled: true }),
-  runAsGroup: int64({ pointer: true, notModelled: true }),
-  runAsNonRoot: bool({ pointer: true, notModelled: true }),
-  supplementalGroups: list(int64(), { notModelled: true }),
+  runAsUser: int64({ pointer: true }),
+  runAsGroup: int64({ pointer: true }),
+  runAsNonRoot: bool({ pointer: true }),
+  supplementalGroups: list(int64()),
   supplementalGroupsPolicy: oneOf(['Merge', 'Strict'], {
     pointer: true,
     notModelled: true,
     go: 'v1.SupplementalGroupsPolicy',
   }),
-  fsGroup: int64({ pointer: true, notModelled: true }),
+  fsGroup: int64({ pointer: true }),
   sysctls: list(
     obj(() => SYSCTL),
     { notModelled: true },
@@ -219,7 +219,7 @@ export const POD_SPEC = struct('v1.PodSpec', {
   securityContext: obj(() => POD_SECURITY_CONTEXT),
   imagePullSecrets: list(
     obj(() => LOCAL_OBJECT_REFERENCE),
-    { mergeKey: 'name', notModelled: true },
+    { mergeKey: 'name' },
   ),
   hostname: str(),
   subdomain: str(),
@@ -228,11 +228,11 @@ export const POD_SPEC = struct('v1.PodSpec', {
   tolerations: list(obj(() => TOLERATION)),
   hostAliases: list(
     obj(() => HOST_ALIAS),
-    { mergeKey: 'ip', notModelled: true },
+    { mergeKey: 'ip' },
   ),
   priorityClassName: str(),
   priority: int32({ pointer: true }),
-  dnsConfig: obj(() => POD_DNS_CONFIG, { notModelled: true }),
+  dnsConfig: obj(() => POD_DNS_CONFIG),
   readinessGates: list(obj(() => POD_READINESS_GATE)),
   runtimeClassName: str({ pointer: true }),
   enableServiceLinks: bool({ pointer: true }),
@@ -245,7 +245,7 @@ export const POD_SPEC = struct('v1.PodSpec', {
     obj(() => TOPOLOGY_SPREAD_CONSTRAINT),
     { mergeKey: 'topologyKey', keys: ['topologyKey', 'whenUnsatisfiable'] },
   ),
-  setHostnameAsFQDN: bool({ pointer: true, notModelled: true }),
+  setHostnameAsFQDN: bool({ pointer: true }),
   os: obj(() => POD_OS, { notModelled: true }),
   hostUsers: bool({ pointer: true, notModelled: true }),
   schedulingGates: list(
@@ -257,7 +257,7 @@ export const POD_SPEC = struct('v1.PodSpec', {
     { mergeKey: 'name', retainKeys: true, notModelled: true },
   ),
   resources: obj(() => RESOURCE_REQUIREMENTS),
-  hostnameOverride: str({ pointer: true, notModelled: true }),
+  hostnameOverride: str({ pointer: true }),
   schedulingGroup: obj(() => POD_SCHEDULING_GROUP, { notModelled: true }),
 });
 

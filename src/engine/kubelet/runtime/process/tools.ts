@@ -1,7 +1,6 @@
 import { MS, SECOND } from '../../../sim/time.ts';
 import { dateText } from '../../../sim/dateText.ts';
 import { FILTER_NAMES, textFilter } from '../../../sim/textFilter.ts';
-import { pagesOf } from '../documents.ts';
 import { complain, ownPath, say } from './programOutput.ts';
 import type { Program, ProgramContext, ProgramResult } from './Program.ts';
 
@@ -20,18 +19,13 @@ function missing(c: ProgramContext, path: string, text: string): number {
   return complain(c, `not modelled: files of the image (${path})`);
 }
 
-/** Pages that the image of a server of files brings. */
-function ownPages(c: ProgramContext): Readonly<Record<string, string>> {
-  return pagesOf(c.main.split(' ', 1)[0]!, c.files);
-}
-
 function cat(args: readonly string[], c: ProgramContext): number {
   if (args.length === 0) return say(c, c.stdin);
   let code = 0;
   for (const name of args) {
     const path = ownPath(c, name);
     const text = path === '/etc/hostname' ? `${c.env['HOSTNAME']}\n` : c.files[path];
-    const page = text ?? ownPages(c)[path];
+    const page = text;
     if (page === undefined) {
       code = missing(c, path, `cat: can't open '${name}': No such file or directory`);
     } else if (page !== '') say(c, page);
@@ -43,7 +37,7 @@ function ls(args: readonly string[], c: ProgramContext): number {
   const name = args.find((a) => !a.startsWith('-')) ?? '.';
   const path = ownPath(c, name);
   const prefix = path === '/' ? '/' : `${path}/`;
-  const all = [...Object.keys(c.files), ...Object.keys(ownPages(c))];
+  const all = Object.keys(c.files);
   const inside = all.filter((f) => f.startsWith(prefix));
   const names = new Set(inside.map((f) => f.slice(prefix.length).split('/', 1)[0]!));
   if (prefix === '/') for (const folder of FOLDERS) names.add(folder);
@@ -137,7 +131,7 @@ function rm(args: readonly string[], c: ProgramContext): number {
 function copy(name: string): Program {
   return (args, c) => {
     const [from = '', to = ''] = args.filter((a) => !a.startsWith('-'));
-    const text = c.files[ownPath(c, from)] ?? ownPages(c)[ownPath(c, from)];
+    const text = c.files[ownPath(c, from)];
     if (text === undefined) {
       return complain(c, `${name}: can't stat '${from}': No such file or directory`);
     }

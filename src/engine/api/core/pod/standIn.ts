@@ -1,0 +1,49 @@
+/** The Pod annotation that describes a stand-in; with `.CONTAINER` for a single container. */
+export const STAND_IN_ANNOTATION = 'kubarium/stand-in';
+
+/** What the program of an image really does. All fields are optional. */
+export interface StandIn {
+  /** Replaces the ports that the Pod declares. */
+  readonly listen?: readonly number[];
+  /** It exits after so many seconds; Infinity for never. */
+  readonly after?: number;
+  readonly exit?: number;
+  /** Without one of these variables it exits with 1. */
+  readonly needs?: readonly string[];
+}
+
+/** Returns the annotation's value for a container. */
+export function standInText(
+  annotations: Readonly<Record<string, string>> | undefined,
+  container: string,
+): string | undefined {
+  return annotations?.[`${STAND_IN_ANNOTATION}.${container}`] ?? annotations?.[STAND_IN_ANNOTATION];
+}
+
+const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };
+
+function parseWord(word: string): StandIn | undefined {
+  const [, key, value = ''] = /^(\w+)=(.+)$/.exec(word) ?? [];
+  const items = value.split(',');
+  const isUpTo = (text: string, max: number): boolean => /^\d+$/.test(text) && Number(text) <= max;
+  if (word === 'listen=none') return { listen: [] };
+  if (word === 'after=never') return { after: Infinity };
+  if (key === 'listen' && items.every((port) => isUpTo(port, 65_535) && Number(port) > 0)) {
+    return { listen: [...new Set(items.map(Number))] };
+  }
+  if (key === 'exit' && isUpTo(value, 255)) return { exit: Number(value) };
+  if (key === 'needs' && items.every((name) => /^[\w.-]+$/.test(name))) return { needs: items };
+  if (key !== 'after' || !/^\d{1,6}[smh]$/.test(value)) return undefined;
+  return { after: Number.parseInt(value) * SECONDS[value.at(-1)!]! };
+}
+
+/** Parses `listen=80,443 after=20s exit=3 needs=DB_URL`, or returns its first invalid word. */
+export function parseStandIn(text: string): StandIn | { readonly invalid: string } {
+  const standIn = {};
+  for (const word of text.match(/\S+/g) ?? []) {
+    const field = parseWord(word.replace(/[,;]$/, ''));
+    if (!field) return { invalid: word };
+    Object.assign(standIn, field);
+  }
+  return standIn;
+}

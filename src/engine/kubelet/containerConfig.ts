@@ -1,0 +1,92 @@
+import type { Pod } from '../api/core/pod/fields.ts';
+import type { User } from '../shell/FileSystem.ts';
+import { absolutePath } from '../shell/paths.ts';
+import type { EnvironmentSources } from './environment.ts';
+import { environmentOf, expand } from './environment.ts';
+import type { Image } from './images/Image.ts';
+import { imageOf } from './images/imageOf.ts';
+import { hostnameOf, netFiles } from './netFiles.ts';
+import type { AnyContainer } from './podSpec.ts';
+import { initContainersOf, isSidecar, podDesc } from './podSpec.ts';
+import { portOf } from './ports.ts';
+import type { Fetched } from './references.ts';
+import type { NewContainer } from './runtime/Cri.ts';
+import { containerMounts } from './volumes/containerMounts.ts';
+
+interface ConfigSources extends EnvironmentSources {
+  readonly attempt: number;
+  /** The objects behind the Pod's volumes. */
+  readonly volumes: Fetched;
+  readonly now: number;
+}
+
+/** The user of a stand-in that must not run as root. */
+const NON_ROOT = { uid: 65_532 };
+
+/** Returns the user of a container, or why it must not run. Models: kuberuntime verifyRunAsNonRoot */
+function userFor(c: AnyContainer, pod: Pod, image: Image): User | string {
+  const context = { ...pod.spec?.securityContext, ...c.securityContext };
+  const { runAsUser, runAsGroup, runAsNonRoot, fsGroup, supplementalGroups = [] } = context;
+  const own: Image['user'] = image.base === 'unknown' && runAsNonRoot ? NON_ROOT : image.user;
+  const uid = runAsUser ?? own?.uid ?? 0;
+  if (runAsNonRoot) {
+    const where = `(pod: "${podDesc(pod)}", container: ${c.name})`;
+    if (runAsUser === 0) return `container's runAsUser breaks non-root policy ${where}`;
+    if (uid === 0) return `container has runAsNonRoot and image will run as root ${where}`;
+    if (runAsUser === undefined && own?.name !== undefined) {
+      return `container has runAsNonRoot and image has non-numeric user (${own.name}), cannot verify user is non-root ${where}`;
+    }
+  }
+  const groups = fsGroup === undefined ? supplementalGroups : [fsGroup, ...supplementalGroups];
+  return { uid, gid: runAsGroup ?? (uid === own?.uid ? uid : 0), groups };
+}
+
+function declaredPorts(c: AnyContainer): readonly number[] {
+  const own = (c.ports ?? []).filter((p) => p.protocol !== 'UDP').map((p) => p.containerPort);
+  const probed = [c.startupProbe, c.readinessProbe, c.livenessProbe].map((probe) =>
+    portOf(c, (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port),
+  );
+  return [...new Set([...own, ...probed])].filter((port) => port !== undefined);
+}
+
+function isTask(c: AnyContainer, pod: Pod): boolean {
+  if (initContainersOf(pod).some(({ name }) => name === c.name)) return !isSidecar(c);
+  return pod.metadata?.ownerReferences?.some(({ kind }) => kind === 'Job') ?? false;
+}
+
+/**
+ * Returns what the runtime needs to create a container, or the error that prevents it.
+ * Models: kuberuntime_container.go generateContainerConfig
+ */
+export function containerConfig(c: AnyContainer, sources: ConfigSources): NewContainer | string {
+  const { pod, podIP = '', facts, attempt, volumes, now } = sources;
+  const env = environmentOf(c, sources);
+  if (typeof env === 'string') return env;
+  const mounts = containerMounts(c, { pod, facts, fetched: volumes }, env, now);
+  if (typeof mounts === 'string') return mounts;
+  const image = imageOf(c.image ?? '');
+  const user = userFor(c, pod, image);
+  if (typeof user === 'string') return user;
+  const workingDir = c.workingDir || image.workingDir;
+  return {
+    podUid: pod.metadata!.uid!,
+    name: c.name ?? '',
+    attempt,
+    image: c.image ?? '',
+    command: (c.command ?? []).map((word) => expand(word, env)),
+    args: (c.args ?? []).map((word) => expand(word, env)),
+    env: { HOSTNAME: hostnameOf(pod), ...env },
+    files: netFiles(pod, podIP || facts.ip),
+    mounts,
+    user,
+    ...(workingDir && { workingDir: absolutePath('/', workingDir) }),
+    ...(c.securityContext?.readOnlyRootFilesystem && { readOnlyRoot: true }),
+    ...((c.stdin || c.tty) && { input: true }),
+    ...(isTask(c, pod) && { isTask: true }),
+    ports: declaredPorts(c),
+    terminationMessagePath: absolutePath('/', c.terminationMessagePath ?? '/dev/termination-log'),
+    logAsMessage: c.terminationMessagePolicy === 'FallbackToLogsOnError',
+    annotations: pod.metadata?.annotations ?? {},
+    ...(c.resources && { resources: c.resources as NonNullable<NewContainer['resources']> }),
+  };
+}

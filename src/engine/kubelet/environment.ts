@@ -1,0 +1,64 @@
+import type { Container } from '../api/core/pod/containerFields.ts';
+import type { PodOnNode } from './downwardApi.ts';
+import { downwardText } from './downwardApi.ts';
+import type { Fetched } from './references.ts';
+import { dataOf, keyOf } from './references.ts';
+
+type Variables = Readonly<Record<string, string>>;
+
+/** What the environment of a container is made from. */
+export interface EnvironmentSources extends PodOnNode {
+  readonly fetched: Fetched;
+  /** The variables for Services. */
+  readonly services: Variables;
+}
+
+/** Linux refuses to start a program with a longer argument or variable (MAX_ARG_STRLEN). */
+export const ARGUMENT_MAX = 131_072;
+
+/**
+ * Replaces `$(NAME)` by a variable's value and `$$` by `$`. Unknown names stay.
+ * Models: third_party/forked/golang/expansion
+ */
+export function expand(text: string, env: Variables): string {
+  let added = 0;
+  return text.replace(/\$\$|\$\(([^)]{0,4096})\)/g, (whole, name: string | undefined) => {
+    if (name === undefined) return '$';
+    if (!Object.hasOwn(env, name) || added > ARGUMENT_MAX) return whole;
+    added += env[name]!.length;
+    return env[name]!;
+  });
+}
+
+/**
+ * Returns the environment of a container, or the error that prevents it.
+ * Models: pkg/kubelet/kubelet_pods.go makeEnvironmentVariables
+ */
+export function environmentOf(c: Container, sources: EnvironmentSources): Variables | string {
+  const { pod, fetched, services } = sources;
+  const env: Record<string, string> = { ...services };
+  for (const { configMapRef, secretRef, prefix = '' } of c.envFrom ?? []) {
+    const kind = configMapRef ? 'configmap' : 'secret';
+    const { name = '', optional } = configMapRef ?? secretRef ?? {};
+    const object = fetched[keyOf({ kind, name })];
+    if (!object && !optional) return `${kind} "${name}" not found`;
+    for (const [key, value] of dataOf(object)) env[prefix + key] = value;
+  }
+  for (const { name = '', value = '', valueFrom } of c.env ?? []) {
+    const ref = valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef;
+    if (!ref) {
+      if (valueFrom?.fileKeyRef) continue;
+      env[name] = valueFrom ? downwardText(valueFrom, sources, c.name) : expand(value, env);
+      continue;
+    }
+    const kind = valueFrom?.configMapKeyRef ? 'configmap' : 'secret';
+    const object = fetched[keyOf({ kind, name: ref.name ?? '' })];
+    const found = dataOf(object).get(ref.key ?? '');
+    if (found !== undefined) env[name] = found;
+    else if (!ref.optional) {
+      if (!object) return `${kind} "${ref.name}" not found`;
+      return `couldn't find key ${ref.key} in ${object.kind} ${pod.metadata?.namespace}/${ref.name}`;
+    }
+  }
+  return env;
+}

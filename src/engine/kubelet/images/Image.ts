@@ -1,0 +1,38 @@
+/** A TCP port on which a program listens. */
+export interface Socket {
+  readonly port: number;
+  /** Is undefined for plain HTTP. `tcp` is any other protocol. */
+  readonly protocol?: 'tcp' | 'tls';
+  /** Is bound to 127.0.0.1: only the Pod itself reaches it. */
+  readonly loopback?: boolean;
+}
+
+/** The facts of an image. */
+export interface Image {
+  /** Full name without tag: `docker.io/library/nginx`. */
+  readonly repository: string;
+  readonly sizeBytes: number;
+  readonly pullUs: number;
+  /** `scratch` has no shell and no tools. `unknown` marks a stand-in, which has all of them. */
+  readonly base: 'busybox' | 'alpine' | 'debian' | 'ubuntu' | 'rhel' | 'scratch' | 'unknown';
+  /** Programs beyond the standard tools, the entry point and the command. */
+  readonly tools: readonly string[];
+  readonly entrypoint: readonly string[];
+  readonly cmd: readonly string[];
+  /** Name of the program that entry point and command run in the end. */
+  readonly main: string;
+  /** Name of the model of `main`, where it differs from the program's name. */
+  readonly model?: string;
+  /**
+   * Ports of `main`; `declared` when only its configuration defines them. Is undefined for a
+   * program that exits by itself.
+   */
+  readonly sockets?: readonly Socket[] | 'declared';
+  /** Is undefined for root. `name` is set when the image specifies its user by name. */
+  readonly user?: { readonly uid: number; readonly name?: string };
+  readonly workingDir?: string;
+  /** Variables of which `main` needs one. */
+  readonly needs?: readonly string[];
+  /** Tags and ranges of versions; see `hasTag`. */
+  readonly tags: readonly string[];
+}

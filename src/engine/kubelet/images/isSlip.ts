@@ -1,0 +1,13 @@
+/**
+ * Returns whether a word is one typing error away from another: a character more, less, replaced
+ * or swapped with the next. Another digit is no error: `ubi8` and `ubi9` both exist.
+ */
+export function isSlip(typed: string, meant: string): boolean {
+  if (typed === meant || Math.abs(typed.length - meant.length) > 1) return false;
+  let at = 0;
+  while (typed[at] === meant[at]) at++;
+  const [a, b] = [typed.slice(at), meant.slice(at)];
+  if (a.length !== b.length) return a.slice(1) === b || a === b.slice(1);
+  if (a.slice(1) === b.slice(1)) return !/^\d\d$/.test(a[0]! + b[0]!);
+  return a[0] === b[1] && a[1] === b[0] && a.slice(2) === b.slice(2);
+}

@@ -1,0 +1,107 @@
+import { findImage, REPOSITORIES } from './catalogue.ts';
+import { hasTag } from './hasTag.ts';
+import type { ImageName } from './imageName.ts';
+import { parseImageName } from './imageName.ts';
+import { isSlip } from './isSlip.ts';
+import { memoize } from './memoize.ts';
+
+/** The result of looking up a name in the simulated registries. */
+export type Lookup =
+  | { readonly kind: 'known' | 'standIn' | 'private' | 'noTag' | 'missing' }
+  | { readonly kind: 'slip'; readonly meant: string };
+
+/** Registries that serve images without credentials. */
+const PUBLIC =
+  /(^|\.)(docker\.(io|com)|k8s\.io|quay\.io|gcr\.io|ghcr\.io|pkg\.dev|mcr\.microsoft\.com|public\.ecr\.aws|gitlab\.com|elastic\.co|access\.redhat\.com|fedoraproject\.org|suse\.com|opensuse\.org|nvcr\.io|cgr\.dev|lscr\.io|l5d\.io|fluentbit\.io|kyverno\.io|istio\.io|external-secrets\.io|upbound\.io|crossplane\.io|aliyuncs\.com|codeberg\.org|ttl\.sh|kind\.local|ko\.local)$|^(localhost|127\.0\.0\.1)(:\d+)?$/;
+
+/** Names that exercises use to provoke a failed pull. */
+const MEANT_TO_FAIL = /no[-_]?such|(non|not|doesnt)[-_]?exist|(invalid|wrong|bad)[-_]?image/;
+
+const OFFICIAL = 'docker.io/library/';
+
+/** Official names shorter than this are too near to unrelated words: `gcc`, `ros`. */
+const SLIP_LENGTH_MIN = 4;
+
+function intendedRepository(repository: string): string | undefined {
+  const withoutVersion = repository.replace(/-?([\d.]+|latest)$/, '');
+  return REPOSITORIES.find((known) => {
+    if (!known.startsWith(OFFICIAL)) return isSlip(repository, known);
+    if (known === withoutVersion) return true;
+    return known.length >= OFFICIAL.length + SLIP_LENGTH_MIN && isSlip(repository, known);
+  });
+}
+
+/** Looks up a well-formed name. */
+export const lookUpImage = memoize((name): Lookup => {
+  const { registry, repository, tag, digest } = parseImageName(name);
+  const image = findImage(name);
+  const isNoTag = digest === '' && (MEANT_TO_FAIL.test(tag) || !hasTag(image, tag));
+  if (image.base !== 'unknown') return { kind: isNoTag ? 'noTag' : 'known' };
+  const meant = intendedRepository(repository);
+  if (meant) return { kind: 'slip', meant: meant.replace(/^docker\.io\/(library\/)?/, '') };
+  if (MEANT_TO_FAIL.test(repository)) return { kind: 'missing' };
+  if (!PUBLIC.test(registry) || /\bprivate\b/.test(repository)) return { kind: 'private' };
+  return { kind: isNoTag ? 'noTag' : 'standIn' };
+});
+
+const DENIED = 'pull access denied, repository does not exist or may require authorization';
+
+/** Returns the reason with which a registry refuses a repository; undefined for "not found". */
+function refusal(name: ImageName, isPrivate: boolean): string | undefined {
+  const { registry, repository, tag, digest } = name;
+  const path = repository.slice(registry.length + 1);
+  const manifest = `https://${registry}/v2/${path}/manifests/${digest || tag}`;
+  if (registry === 'docker.io') {
+    return `${DENIED}: server message: insufficient_scope: authorization failed`;
+  }
+  if (registry === 'quay.io') {
+    return `unexpected status from HEAD request to ${manifest}: 401 UNAUTHORIZED`;
+  }
+  if (registry === 'ghcr.io') {
+    const url = `https://ghcr.io/token?scope=${encodeURIComponent(`repository:${path}:pull`)}&service=ghcr.io`;
+    const status = isPrivate ? '401 Unauthorized' : '403 Forbidden';
+    return `failed to authorize: failed to fetch anonymous token: unexpected status from GET request to ${url}: ${status}`;
+  }
+  if (isPrivate) return `${DENIED}: authorization failed: no basic auth credentials`;
+  if (PUBLIC.test(registry)) return undefined;
+  return `failed to do request: Head "${manifest}": dial tcp: lookup ${registry.split(':')[0]}: no such host`;
+}
+
+/** Returns containerd's error for a pull, with its gRPC code; undefined when the pull succeeds. */
+export function pullError(
+  image: string,
+  hasCredentials: boolean,
+): { readonly code: 'Unknown' | 'NotFound'; readonly text: string } | undefined {
+  const { kind } = lookUpImage(image);
+  if (kind === 'known' || kind === 'standIn') return undefined;
+  if (kind === 'private' && hasCredentials) return undefined;
+  const name = parseImageName(image);
+  const failed = `failed to pull and unpack image "${name.full}": failed to resolve reference "${name.full}"`;
+  const reason = kind === 'noTag' ? undefined : refusal(name, kind === 'private');
+  if (reason !== undefined) return { code: 'Unknown', text: `${failed}: ${reason}` };
+  return { code: 'NotFound', text: `${failed}: ${name.full}: not found` };
+}
+
+function hostsOf(dockerConfig: string): readonly string[] {
+  try {
+    const config = JSON.parse(dockerConfig) as { readonly auths?: object };
+    return Object.keys(config.auths ?? config);
+  } catch {
+    return [];
+  }
+}
+
+/**
+ * Returns whether a Docker configuration has an entry for an image's registry. Any password is
+ * accepted. Models: pkg/credentialprovider/keyring.go
+ */
+export function hasCredentialsFor(image: string, dockerConfig: string): boolean {
+  const { repository } = parseImageName(image);
+  const wildcard = repository.replace(/^[^.]+/, '*');
+  return hostsOf(dockerConfig).some((url) => {
+    const prefix = url
+      .replace(/^https?:\/\/|(\/v[12])?\/?$/g, '')
+      .replace(/^index\.docker\.io/, 'docker.io');
+    return [repository, wildcard].some((name) => `${name}/`.startsWith(`${prefix}/`));
+  });
+}

@@ -1,0 +1,95 @@
+import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
+import { base64Encode } from '../../api/meta/base64.ts';
+import {
+  bind,
+  failure,
+  flagOf,
+  GRACEFUL,
+  socketOf,
+  text,
+  unmodelled,
+  versionOf,
+} from './common.ts';
+import { plainServer, socketsOf } from './plainServer.ts';
+import type { Model } from './Program.ts';
+
+/** The container of ingress-nginx. Requests to ports 80 and 443 go to `addons/ingress`. */
+const ingressController: Model = {
+  start: (command, host) =>
+    bind(host, {
+      stdout: `NGINX Ingress controller\n  Release:       v${versionOf(host, '1.15.1')}\n`,
+      onTerm: GRACEFUL,
+      server: { model: 'nginx-ingress-controller', sockets: socketsOf(command, host) },
+      ...(flagOf(command.argv, 'validating-webhook') !== undefined && {
+        notModelled: 'the admission webhook, TLS and the ConfigMap of ingress-nginx',
+      }),
+    }),
+  respond: () => ({ ...text('ok'), cacheable: true }),
+};
+
+/** Creates the Secret of ingress-nginx's webhook, or writes its CA into the webhook. */
+const certgen: Model = {
+  start({ argv }) {
+    const flag = (name: string): string => encodeURIComponent(flagOf(argv, name) ?? '');
+    const placeholder = base64Encode(PLACEHOLDER_CERTIFICATE);
+    const running = {
+      server: { model: 'kube-webhook-certgen', sockets: [] },
+      notModelled: "keys: the webhook's certificate is a placeholder",
+    };
+    if (argv[1] === 'create') {
+      const data = Object.fromEntries(
+        ['ca', 'cert', 'key'].map((key) => [flag(`${key}-name`) || key, placeholder]),
+      );
+      const body = { metadata: { name: flag('secret-name') }, data };
+      const path = `/api/v1/namespaces/${flag('namespace')}/secrets`;
+      return { ...running, apiRequest: { method: 'POST', path, body } };
+    }
+    if (argv[1] !== 'patch') return unmodelled(argv.slice(0, 2).join(' '));
+    const path = `/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/${flag('webhook-name')}`;
+    return { ...running, apiRequest: { method: 'GET', path } };
+  },
+  onApiResponse({ code, body }, { method, path }) {
+    if (code === 409 && method === 'POST') return { stderr: 'secret already exists\n', exit: 0 };
+    if (code < 200 || code > 299) {
+      return failure((body as { readonly message?: string }).message ?? String(body));
+    }
+    if (method === 'POST') return { stderr: 'creating new secret\n', exit: 0 };
+    if (method === 'PUT') return { stderr: 'Patched hook(s)\n', exit: 0 };
+    const old = body as { readonly webhooks?: readonly { readonly clientConfig: object }[] };
+    const caBundle = base64Encode(PLACEHOLDER_CERTIFICATE);
+    const webhooks = (old.webhooks ?? []).map((hook) => ({
+      ...hook,
+      clientConfig: { ...hook.clientConfig, caBundle },
+    }));
+    return { apiRequest: { method: 'PUT', path, body: { ...old, webhooks } } };
+  },
+};
+
+/** Returns a server that passes its probes and reports which work it does not do. */
+function idle(notModelled: string): Model {
+  return {
+    start(command, host) {
+      const secure = socketOf(flagOf(command.argv, 'secure-port'));
+      const sockets = socketsOf(command, host)
+        .filter((s) => s.protocol === 'tls' || s.port !== secure?.port)
+        .map((s) => (s.protocol === 'tls' ? { ...s, ...secure } : s));
+      const start = plainServer.start(command, { ...host, image: { ...host.image, sockets } });
+      return { notModelled, ...start };
+    },
+  };
+}
+
+/** The programs of add-ons that are installed from their published manifests. */
+export const ADDON_MODELS: Readonly<Record<string, Model>> = {
+  'nginx-ingress-controller': ingressController,
+  'wait-shutdown': { start: () => ({ exit: 0 }) },
+  'kube-webhook-certgen': certgen,
+  'metrics-server': idle('the metrics of metrics-server'),
+  'cert-manager': idle(
+    "cert-manager's controller: Issuers and Certificates are stored, and no certificate is issued",
+  ),
+  cainjector: idle("cert-manager's CA injection"),
+  'cert-manager-webhook': idle(
+    "cert-manager's webhook: its resources are validated by their schemas only",
+  ),
+};

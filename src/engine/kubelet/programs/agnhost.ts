@@ -1,0 +1,121 @@
+import { rfc3339Micro } from '../../sim/rfc3339.ts';
+import { SECOND } from '../../sim/time.ts';
+import {
+  bind,
+  failure,
+  filesOf,
+  flagOf,
+  GO_DEFAULT,
+  GRACEFUL,
+  headerOf,
+  klogLine,
+  parameterOf,
+  socketOf,
+  splitTarget,
+  text,
+  unmodelled,
+} from './common.ts';
+import type { Model, ProgramHost, Reply, ServerRequest, Start } from './Program.ts';
+import { livenessReply } from './samples.ts';
+
+/** Sub-commands that serve: the flag for the port, and its default. */
+const SERVERS = new Map<string, readonly [flag: string, port: string]>([
+  ['netexec', ['http-port', '8080']],
+  ['serve-hostname', ['port', '9376']],
+  ['test-webserver', ['port', '80']],
+  ['liveness', ['port', '8080']],
+  ['grpc-health-checking', ['port', '5000']],
+]);
+
+function netexec(request: ServerRequest, host: ProgramHost, uptimeUs: number): Reply {
+  const parameter = (name: string): string => parameterOf(request.path, name) ?? '';
+  const [path] = splitTarget(request.path);
+  switch (path) {
+    case '/hostname':
+    case '/hostName':
+      return text(host.hostname);
+    case '/clientip':
+      return text(request.from);
+    case '/echo':
+      return text(parameter('msg'), Number(parameter('code')) || 200);
+    case '/header':
+      return text(headerOf(request, parameter('key').toLowerCase()) ?? '');
+    case '/healthz':
+    case '/readyz':
+      return text('');
+    case '/exit':
+      return { ...text(''), exit: Number(parameter('code')) & 127 };
+    case '/shell':
+    case '/dial':
+    case '/upload':
+      return { ...text(`NotModelled: ${path}\n`, 501), notModelled: `agnhost netexec ${path}` };
+    default: {
+      const time = rfc3339Micro(host.now).slice(0, -1).replace('T', ' ');
+      return text(`NOW: ${time} +0000 UTC m=+${(uptimeUs / SECOND).toFixed(9)}`);
+    }
+  }
+}
+
+/** Creates files and prints their content, mode and owner. */
+function mounttest(argv: readonly string[], host: ProgramHost): Start {
+  const files = filesOf(host);
+  let stdout = '';
+  for (const word of argv) {
+    const [, flag = '', path = ''] = /^--(\w+)=(.*)$/.exec(word) ?? [];
+    if (flag.startsWith('new_file_')) {
+      files.write(path, 'mount-tester new file\n');
+      files.change(path, { mode: Number.parseInt(flag.slice(-4), 8) });
+    }
+    if (flag === 'file_content' || flag.startsWith('new_file_')) {
+      stdout += `content of file "${path}": ${files.read(path)}\n`;
+    } else if (flag === 'file_mode' || flag === 'file_perm') {
+      const { mode } = files.stat(path);
+      const bits = 'rwxrwxrwx'.replace(/./g, (c, i: number) => (mode & (0o400 >> i) ? c : '-'));
+      stdout += `${flag === 'file_mode' ? 'mode' : 'perms'} of file "${path}": -${bits}\n`;
+    } else if (flag === 'file_owner') {
+      const { uid, gid } = files.stat(path);
+      stdout += `owner UID of "${path}": ${uid}\nowner GID of "${path}": ${gid}\n`;
+    } else if (flag === 'fs_type') {
+      stdout += `mount type of "${path}": ${files.mountOf(path)?.type}\n`;
+    } else return unmodelled(`agnhost mounttest ${word}`);
+  }
+  return { stdout, exit: 0 };
+}
+
+/** Kubernetes' test image; its config is the sub-command. Models: test/images/agnhost */
+export const agnhost: Model<string> = {
+  start({ argv }, host) {
+    const [, command = 'help', ...args] = argv;
+    if (command === 'pause') return { stdout: 'Paused\n', onTerm: GO_DEFAULT };
+    if (command === 'entrypoint-tester') return { stdout: `[${argv.join(' ')}]\n`, exit: 0 };
+    if (command === 'mounttest') return mounttest(args, host);
+    const [flag, usual] = SERVERS.get(command) ?? [];
+    if (flag === undefined) return unmodelled(`agnhost ${command}`);
+    const port = flagOf(args, flag) ?? usual;
+    const socket = socketOf(port);
+    if (!socket) return failure(`Error: invalid argument "${port}" for "--${flag}" flag`);
+    const log = (message: string): string => klogLine(host.now, 'log.go:245', message);
+    const greeting =
+      log(`Started HTTP server on port ${port}`) +
+      log(`Started UDP server on port  ${flagOf(args, 'udp-port') ?? 8081}`);
+    const delayUs = Math.round(Number(flagOf(args, 'delay-shutdown')) * SECOND);
+    return bind(host, {
+      stderr: command === 'netexec' ? greeting : '',
+      onTerm:
+        delayUs > 0 ? { us: delayUs, code: 0 } : command === 'liveness' ? GO_DEFAULT : GRACEFUL,
+      server: { model: 'agnhost', sockets: [socket], config: command },
+    });
+  },
+  respond(request, { config: command, startedAt }, host) {
+    const uptimeUs = host.now - startedAt;
+    if (command === 'liveness') return livenessReply(request.path, uptimeUs);
+    if (command === 'serve-hostname') return text(host.hostname);
+    if (command === 'grpc-health-checking') return text('', 0);
+    if (command === 'test-webserver') {
+      const file = filesOf(host).find(splitTarget(request.path)[0]);
+      return file ? text(file.text) : text('404 page not found\n', 404);
+    }
+    const stderr = klogLine(host.now, 'log.go:245', `GET ${request.path}`);
+    return { ...netexec(request, host, uptimeUs), stderr };
+  },
+};

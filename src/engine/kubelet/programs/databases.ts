@@ -1,0 +1,168 @@
+import type { Socket } from '../images/Image.ts';
+import { bind, failure, filesOf, flagOf, GRACEFUL, socketOf, text, versionOf } from './common.ts';
+import { parseJson, parseStrings } from './parseJson.ts';
+import type { Command, Model, ProgramHost, ServerRequest } from './Program.ts';
+
+/** What a database takes from its variables at the first start. Later starts ignore them. */
+type Accounts = readonly [rootPassword: string, user: string, password: string, database: string];
+
+/** The file in the data directory that stores the `Accounts`. */
+const ACCOUNTS_FILE = 'accounts.json';
+
+function tcp(address: string | undefined, port: number): readonly Socket[] {
+  return [{ port, ...socketOf(address), protocol: 'tcp' }];
+}
+
+/** Returns a variable, or the content of the file that `NAME_FILE` names. */
+function secretOf({ env }: Pick<Command, 'env'>, host: ProgramHost, name: string): string {
+  const path = env[`${name}_FILE`];
+  return env[name] || (path ? filesOf(host).read(path).trimEnd() : '');
+}
+
+/** Returns the accounts in a data directory. An empty one is initialized with `fresh`. */
+function openData(host: ProgramHost, directory: string, fresh: Accounts | undefined) {
+  const files = filesOf(host);
+  const stored = parseStrings(files.find(`${directory}/${ACCOUNTS_FILE}`)?.text);
+  if (stored.length === 4) return { accounts: stored as Accounts, isNew: false };
+  if (!fresh) return undefined;
+  files.makeDirectories(directory);
+  files.write(`${directory}/${ACCOUNTS_FILE}`, JSON.stringify(fresh));
+  return { accounts: fresh, isNew: true };
+}
+
+function initScripts(host: ProgramHost): { readonly notModelled?: string } {
+  const directory = '/docker-entrypoint-initdb.d';
+  return host.isPristine(directory) ? {} : { notModelled: `scripts in ${directory}` };
+}
+
+/** Reads the login that the shell's database clients send as a request. */
+function loginOf({ path }: ServerRequest) {
+  const login = parseJson(path) as Readonly<Record<string, string>> | undefined;
+  const { user = '', password = '', database = '' } = login ?? {};
+  return { user, password, database };
+}
+
+function postgresAccounts(command: Pick<Command, 'env'>, host: ProgramHost): Accounts | undefined {
+  const of = (name: string): string => secretOf(command, host, `POSTGRES_${name}`);
+  const isTrusting = of('HOST_AUTH_METHOD') === 'trust';
+  if (!isTrusting && of('PASSWORD') === '') return undefined;
+  const user = of('USER') || 'postgres';
+  return ['', user, isTrusting ? '' : of('PASSWORD'), of('DB') || user];
+}
+
+/** PostgreSQL: its first start and logins. */
+export const postgres: Model<Accounts> = {
+  start(command, host) {
+    const { argv, env } = command;
+    const version = versionOf(host, '18.6');
+    if (argv.includes('--version'))
+      return { stdout: `postgres (PostgreSQL) ${version}\n`, exit: 0 };
+    const directory = env['PGDATA'] ?? '/var/lib/postgresql/data';
+    const data = openData(host, directory, postgresAccounts(command, host));
+    if (!data) {
+      return failure(
+        'Error: Database is uninitialized and superuser password is not specified.\n       You must specify POSTGRES_PASSWORD to a non-empty value for the superuser.',
+      );
+    }
+    const setting = argv.find((arg) => arg.startsWith('port='))?.slice('port='.length);
+    const sockets = tcp(flagOf(argv, 'p', 'port') ?? setting ?? env['PGPORT'], 5432);
+    const start = {
+      stdout: data.isNew
+        ? 'PostgreSQL init process complete; ready for start up.\n'
+        : 'PostgreSQL Database directory appears to contain a database; Skipping initialization\n',
+      stderr: `LOG:  listening on IPv4 address "0.0.0.0", port ${sockets[0]!.port}\nLOG:  database system is ready to accept connections\n`,
+      onTerm: GRACEFUL,
+      server: { model: 'postgres', sockets, config: data.accounts },
+      ...initScripts(host),
+    };
+    const error = 'LOG:  could not bind IPv4 address "0.0.0.0": Address already in use';
+    return bind(host, start, () => `${error}\nFATAL:  could not create any TCP/IP sockets`);
+  },
+  respond(request, { config }, host) {
+    if (request.headers['Protocol'] !== 'postgres') return text('', 0);
+    const [, owner, secret, own] = config ?? postgresAccounts(host.spec, host) ?? [];
+    const { user, password, database } = loginOf(request);
+    const databases = [...new Set([own, 'postgres', 'template0', 'template1'])];
+    const isTrusted = secret === '' || request.from.startsWith('127.');
+    let error: string | undefined;
+    if (!isTrusted && password === '') error = 'fe_sendauth: no password supplied';
+    else if (!isTrusted && (user !== owner || password !== secret)) {
+      error = `FATAL:  password authentication failed for user "${user}"`;
+    } else if (user !== owner) error = `FATAL:  role "${user}" does not exist`;
+    else if (!databases.includes(database || user)) {
+      error = `FATAL:  database "${database || user}" does not exist`;
+    }
+    return text(JSON.stringify({ error, version: versionOf(host, '18.6'), databases }));
+  },
+};
+
+function mysqlAccounts(command: Pick<Command, 'env'>, host: ProgramHost): Accounts | undefined {
+  if (!host.image.needs?.some((name) => secretOf(command, host, name))) return undefined;
+  const of = (name: string): string =>
+    secretOf(command, host, `MARIADB_${name}`) || secretOf(command, host, `MYSQL_${name}`);
+  const root = of('RANDOM_ROOT_PASSWORD') ? host.spec.podUid : of('ROOT_PASSWORD');
+  return [root, of('USER'), of('PASSWORD'), of('DATABASE')];
+}
+
+function mysqlVersion(host: ProgramHost): string {
+  const isMariaDb = host.image.main === 'mariadbd';
+  return isMariaDb ? `${versionOf(host, '12.3.2')}-MariaDB` : versionOf(host, '26.7.0');
+}
+
+/** MySQL and MariaDB: their first start and logins. */
+export const mysqld: Model<Accounts> = {
+  start(command, host) {
+    const { argv, env } = command;
+    const version = mysqlVersion(host);
+    if (argv.includes('--version')) return { stdout: `mysqld  Ver ${version}\n`, exit: 0 };
+    if (flagOf(argv, 'ignore-db-dir') !== undefined && !/^5\.|MariaDB/.test(version)) {
+      return failure("[ERROR] [MY-000068] [Server] unknown option '--ignore-db-dir'.");
+    }
+    const fresh = mysqlAccounts(command, host);
+    const data = openData(host, flagOf(argv, 'datadir') ?? '/var/lib/mysql', fresh);
+    if (!data) {
+      const names = host.image.needs?.map((name) => `\n    - ${name}`).join('');
+      return failure(
+        `[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n    You need to specify one of the following as an environment variable:${names}`,
+      );
+    }
+    const sockets = tcp(flagOf(argv, 'port', 'P') ?? env['MYSQL_TCP_PORT'], 3306);
+    const [root] = data.accounts;
+    const isGenerated = data.isNew && root === host.spec.podUid;
+    const start = {
+      stdout: isGenerated ? `[Note] [Entrypoint]: GENERATED ROOT PASSWORD: ${root}\n` : '',
+      stderr: `[System] [MY-010931] [Server] ${argv[0]}: ready for connections. Version: '${version}'  port: ${sockets[0]!.port}\n`,
+      onTerm: GRACEFUL,
+      server: { model: 'mysqld', sockets, config: data.accounts },
+      ...initScripts(host),
+    };
+    const error = "Can't start server: Bind on TCP/IP port: Address already in use";
+    return bind(host, start, () => `[ERROR] [MY-010262] [Server] ${error}`);
+  },
+  respond(request, { config }, host) {
+    if (request.headers['Protocol'] !== 'mysql') return text('mysql_native_password', 0);
+    const [root, owner, secret, own] = config ?? mysqlAccounts(host.spec, host) ?? [];
+    const { user, password, database } = loginOf(request);
+    const system = ['information_schema', 'mysql', 'performance_schema', 'sys'];
+    const databases = own ? [...system, own].sort() : system;
+    const client = request.from.startsWith('127.') ? 'localhost' : request.from;
+    let error: string | undefined;
+    if (user === 'root' ? password !== root : user !== owner || password !== secret) {
+      error = `ERROR 1045 (28000): Access denied for user '${user}'@'${client}' (using password: ${password ? 'YES' : 'NO'})`;
+    } else if (database !== '' && !databases.includes(database)) {
+      error = `ERROR 1049 (42000): Unknown database '${database}'`;
+    }
+    return text(JSON.stringify({ error, version: mysqlVersion(host), databases }));
+  },
+};
+
+/** memcached: its port. */
+export const memcached: Model = {
+  start({ argv }, host) {
+    const server = { model: 'memcached', sockets: tcp(flagOf(argv, 'p', 'port'), 11_211) };
+    const error = (port: number): string =>
+      `failed to listen on TCP port ${port}: Address already in use`;
+    return bind(host, { server, onTerm: { us: 0, code: 143 } }, error);
+  },
+  respond: () => text('ERROR', 0),
+};

@@ -1,0 +1,45 @@
+import { ADDON_MODELS } from './addons.ts';
+import { agnhost } from './agnhost.ts';
+import { memcached, mysqld, postgres } from './databases.ts';
+import { guestbook } from './guestbook.ts';
+import { helloWorld, interpreter, perl, python } from './interpreters.ts';
+import { netcat } from './netcat.ts';
+import { healthCheck, plainServer } from './plainServer.ts';
+import type { Model } from './Program.ts';
+import { redis } from './redis/redis.ts';
+import { SAMPLE_MODELS } from './samples.ts';
+import { standIn } from './standIn.ts';
+import { httpd } from './web/httpd.ts';
+import { nginx } from './web/nginx.ts';
+
+/** Keys are names of programs, or the `model` of images; several are separated by spaces. */
+const MODELS: Readonly<Record<string, Model>> = {
+  'stand-in': standIn,
+  server: plainServer,
+  'nginx hello-frontend': nginx,
+  'httpd httpd-foreground apache2-foreground apachectl': httpd,
+  'redis-server': redis,
+  postgres,
+  'mysqld mariadbd': mysqld,
+  memcached,
+  agnhost,
+  'gb-frontend': guestbook,
+  nc: netcat,
+  hello: helloWorld,
+  perl,
+  'python python3': python,
+  'node php irb jshell pypy3 julia ghci iex erl clj groovysh': interpreter,
+  'nodetool ready-probe.sh rabbitmqctl rabbitmq-diagnostics mongo mongosh healthcheck.sh podcli zookeeper-ready':
+    healthCheck,
+  ...SAMPLE_MODELS,
+  ...ADDON_MODELS,
+};
+
+const BY_NAME = new Map(
+  Object.entries(MODELS).flatMap(([names, model]) => names.split(' ').map((name) => [name, model])),
+);
+
+/** Returns the model of a program. */
+export function modelNamed(name: string): Model | undefined {
+  return BY_NAME.get(name);
+}

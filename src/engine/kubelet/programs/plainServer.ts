@@ -1,0 +1,57 @@
+import type { Socket } from '../images/Image.ts';
+import { bind, failure, GRACEFUL, text, unmodelled } from './common.ts';
+import type { Command, Model, ProgramHost } from './Program.ts';
+
+/** Variables that the kubelet sets for Services. */
+const SERVICE_VARIABLE = /_SERVICE_|_PORT_\d+_|=(tcp|udp):/;
+
+/**
+ * Returns the ports of an image's main program. Its settings are not parsed, so a port that the Pod
+ * declares counts too when its number occurs in the arguments, variables or mounted files.
+ */
+export function socketsOf({ argv, env }: Command, { image, spec }: ProgramHost): readonly Socket[] {
+  const { sockets = [] } = image;
+  if (sockets === 'declared') return spec.ports.map((port) => ({ port }));
+  const others = spec.ports.filter((port) => !sockets.some((s) => s.port === port));
+  if (others.length === 0) return sockets;
+  const variables = Object.entries(env).map((pair) => pair.join('='));
+  const files = (spec.mounts ?? []).flatMap((mount) => Object.values(mount.files ?? {}));
+  const settings = [
+    ...argv,
+    ...variables.filter((variable) => !SERVICE_VARIABLE.test(variable)),
+    ...files.map(({ content }) => (typeof content === 'string' ? content : '')),
+  ];
+  const numbers = new Set(settings.join(' ').match(/\b\d+\b/g));
+  return [...sockets, ...others.filter((p) => numbers.has(String(p))).map((port) => ({ port }))];
+}
+
+/** A server of the catalogue of which only the ports are modelled. */
+export const plainServer: Model = {
+  start(command, host) {
+    const { argv } = command;
+    const isQuery = /^(--?)?(v|version|h|help)$/i.test(argv[1] ?? '') && argv.length === 2;
+    if (isQuery || host.servers.length > 0) return unmodelled(argv.slice(0, 2).join(' '));
+    const sockets = socketsOf(command, host);
+    const ports = sockets.map((s) => s.port).join(', ');
+    return bind(host, {
+      stdout: `${host.spec.image} is running${ports && ` on port ${ports}`}. Its work and its log are not modelled.\n`,
+      onTerm: GRACEFUL,
+      server: { model: 'server', sockets },
+    });
+  },
+  respond({ port }, { sockets }, { spec, hostname }) {
+    if (sockets.find((s) => s.port === port)?.protocol === 'tcp') return text('', 0);
+    const body = `${spec.image} in Pod ${hostname}. Its pages are not modelled.\n`;
+    return { ...text(body), cacheable: true };
+  },
+};
+
+/** A client that probes and hooks use to check the container's server: `nodetool status`. */
+export const healthCheck: Model = {
+  start({ argv }, { servers }) {
+    const line = argv.join(' ');
+    if (!/status|ping|check|ready|health|drain|hello/i.test(line)) return unmodelled(line);
+    if (servers.length === 0) return failure(`${argv[0]}: Connection refused`);
+    return { stdout: 'The server is running. Further output is not modelled.\n', exit: 0 };
+  },
+};

@@ -1,0 +1,90 @@
+import { standInText } from '../../api/core/pod/standIn.ts';
+import { baseName } from '../../shell/paths.ts';
+import { ToolError } from '../../shell/ToolError.ts';
+import type { Image } from '../images/Image.ts';
+import { failure, filesOf, unmodelled } from './common.ts';
+import { modelNamed } from './models.ts';
+import { plainServer } from './plainServer.ts';
+import type { Command, Model, ProgramHost, Start } from './Program.ts';
+import { standIn } from './standIn.ts';
+
+/** Programs that images list and the shell's tools implement. */
+const TOOLS = new Set(
+  `sh bash ash sleep echo env printenv cat ls tail busybox old-nslookup curl wget nslookup dig ps nc
+  ping jq redis-cli psql pg_isready mysql mysqladmin mariadb mariadb-admin stress fortio`.split(
+    /\s+/,
+  ),
+);
+
+/** An image's model applies to these only with the image's own arguments. */
+const INTERPRETERS = new Set(['node', 'npm', 'python', 'python3', 'ruby', 'java', 'php']);
+
+function isWrapper({ entrypoint: [script], main }: Image, name: string): boolean {
+  return script !== undefined && name === baseName(script) && name !== main;
+}
+
+/** Returns whether a word names a program of the container's image. A mounted file hides it. */
+export function hasProgram(word: string, host: ProgramHost): boolean {
+  const { image, spec } = host;
+  const name = baseName(word);
+  if (name === '' || TOOLS.has(name)) return false;
+  if (name !== image.main && !isWrapper(image, name) && !image.tools.includes(name)) return false;
+  if (name === word || (word.startsWith('/') && host.isPristine(word))) return true;
+  return !filesOf(host, spec.workingDir).find(word);
+}
+
+/** Returns the command that an entry point script runs: options go to the image's main program. */
+function unwrap({ argv }: Command, { cmd, main }: Image): readonly string[] {
+  const args = argv.slice(argv[1] === '--' ? 2 : 1);
+  const isForMain = /^-|^(server|agent)$|\.(conf|js|ya?ml)$|:\/\//.test(args[0] ?? '');
+  const isUrl = main === 'curl' && /^[^/]+[.:]/.test(args[0] ?? '');
+  return isForMain || isUrl ? [cmd[0]!, ...args] : args;
+}
+
+function missingVariable({ env, argv }: Command, { image }: ProgramHost): Start | undefined {
+  const { needs } = image;
+  if (!needs || needs.some((name) => env[name] || env[`${name}_FILE`])) return undefined;
+  return failure(`${argv[0]}: one of these variables must be set: ${needs.join(', ')}`);
+}
+
+function modelFor({ argv }: Command, image: Image): Model | undefined {
+  const name = baseName(argv[0]!);
+  const usual = [...image.entrypoint, ...image.cmd].map(baseName);
+  const isUsual = !INTERPRETERS.has(name) || usual.includes(baseName(argv[1] ?? ''));
+  if (name !== image.main || !isUsual) return modelNamed(name);
+  return modelNamed(image.model ?? name) ?? (image.sockets && plainServer);
+}
+
+/** Returns whether the container's own command line runs a program, and no other server runs. */
+function isOwnProgram(name: string, { spec, image, servers }: ProgramHost): boolean {
+  const line = [image.main, ...spec.command, ...spec.args];
+  return servers.length === 0 && line.some((word) => word.includes(name));
+}
+
+function start(command: Command, host: ProgramHost): Start {
+  const { image, spec } = host;
+  const [word = '', first = ''] = command.argv;
+  const name = baseName(word);
+  if (isWrapper(image, name) || (name === 'stand-in' && TOOLS.has(baseName(first)))) {
+    const argv = unwrap(command, image);
+    if (argv.length === 0) return { exit: 0 };
+    return hasProgram(argv[0]!, host) ? start({ ...command, argv }, host) : { exec: argv };
+  }
+  const isUnknown = image.base === 'unknown';
+  const isDescribed = standInText(spec.annotations, spec.name) !== undefined;
+  if ((isUnknown || isDescribed) && isOwnProgram(name, host)) return standIn.start(command, host);
+  const model = isUnknown ? undefined : modelFor(command, image);
+  if (!model) return unmodelled(`program ${name}`);
+  const checksVariables = name === image.main && (model === plainServer || image.model);
+  return (checksVariables && missingVariable(command, host)) || model.start(command, host);
+}
+
+/** Starts a program of a container's image. */
+export function startProgram(command: Command, host: ProgramHost): Start {
+  try {
+    return start(command, host);
+  } catch (error) {
+    if (!(error instanceof ToolError)) throw error;
+    return failure(`${host.image.main}: ${error.message}`, error.code);
+  }
+}

@@ -1,0 +1,35 @@
+/** The claims of a ServiceAccount token; the token is computed when its file is read. */
+export interface TokenSource {
+  readonly namespace: string;
+  readonly account: string;
+  readonly pod: { readonly name: string; readonly uid: string };
+  readonly audience?: string;
+  readonly seconds: number;
+}
+
+/** The files of a ConfigMap, Secret, downward API or projected volume, by relative path. */
+export type ProjectedFiles = Readonly<
+  Record<string, { readonly content: string | TokenSource; readonly mode: number }>
+>;
+
+/** A volume in a container. */
+export interface ContainerMount {
+  readonly path: string;
+  /** The volume's name in the Pod. */
+  readonly volume: string;
+  /** The key of the volume's root on a `Disk`; empty for a volume with `files`. */
+  readonly source: string;
+  readonly readOnly: boolean;
+  readonly subPath?: string;
+  /** The kubelet replaces them when their objects change, except with a `subPath`. */
+  readonly files?: ProjectedFiles;
+  /** Time at which `files` were written, µs. */
+  readonly writtenAt?: number;
+  /** The Pod's `fsGroup`, where it applies to the volume. */
+  readonly group?: number;
+  /** Mode of the root if it has to be created. */
+  readonly mode?: number;
+  /** The root is created as a file. */
+  readonly isFile?: boolean;
+  readonly inMemory?: boolean;
+}

@@ -1,0 +1,45 @@
+import type { Container } from '../../api/core/pod/containerFields.ts';
+import { absolutePath } from '../../shell/paths.ts';
+import { expand } from '../environment.ts';
+import type { ContainerMount } from '../runtime/files/ContainerMount.ts';
+import type { VolumeSources } from './projection.ts';
+import { isProjected, projectedFiles } from './projection.ts';
+import { storageOf } from './storage.ts';
+
+/** Returns the mounts of a container, or an error. Models: pkg/kubelet/kubelet_pods.go makeMounts */
+export function containerMounts(
+  c: Container,
+  sources: VolumeSources,
+  env: Readonly<Record<string, string>>,
+  now: number,
+): readonly ContainerMount[] | string {
+  const { volumes = [], securityContext } = sources.pod.spec ?? {};
+  const mounts: ContainerMount[] = [];
+  for (const m of c.volumeMounts ?? []) {
+    const v = volumes.find(({ name }) => name === m.name);
+    if (!v) return `cannot find volume "${m.name}" to mount into container "${c.name}"`;
+    const given = m.subPathExpr ? expand(m.subPathExpr, env) : (m.subPath ?? '');
+    const missing = m.subPathExpr && /\$\((\w+)\)/.exec(given)?.[1];
+    if (missing) return `missing value for ${missing}`;
+    const subPath = absolutePath('/', given).slice(1);
+    const path = absolutePath('/', m.mountPath ?? '');
+    const place = { path, volume: v.name!, ...(subPath && { subPath }) };
+    if (!isProjected(v)) {
+      const readOnly = m.readOnly || (v.persistentVolumeClaim ?? v.nfs)?.readOnly || false;
+      mounts.push({ ...place, readOnly, ...storageOf(v, sources) });
+      continue;
+    }
+    const files = projectedFiles(v, sources);
+    if (typeof files === 'string') return files;
+    const group = securityContext?.fsGroup;
+    const content = { files, writtenAt: now, inMemory: !v.configMap };
+    mounts.push({
+      ...place,
+      source: '',
+      readOnly: true,
+      ...content,
+      ...(group !== undefined && { group }),
+    });
+  }
+  return mounts;
+}
