@@ -75,7 +75,7 @@ export function PodSummary({ row, object }: { row: PodRow; object: Loose | undef
           <Explained message={status.message} />
         </p>
       )}
-      <WhyHere pod={row} />
+      {row.class !== 'failed' && <WhyHere pod={row} />}
       <Containers
         title={t('initContainers')}
         specs={spec?.initContainers ?? []}

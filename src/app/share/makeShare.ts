@@ -4,7 +4,7 @@ import { addressOf, encodeShare } from '../link/shareCode.ts';
 import { readSelection } from '../link/selection.ts';
 import { session } from '../session/session.ts';
 import { activeFile, useEditor } from '../stores/editorStore.ts';
-import { usePlayback } from '../stores/playback.ts';
+import { captionHop, usePlayback } from '../stores/playback.ts';
 
 /** Longer ones are cut by some mail and chat programs: they go into a file. */
 export const LINK_MAX = 8192;
@@ -41,7 +41,8 @@ export async function makeShare(): Promise<Share> {
     session.order({ ask: 'input' }),
     session.order({ ask: 'hash' }),
   ]);
-  const { story, lit } = usePlayback.getState();
+  const { story } = usePlayback.getState();
+  const hop = captionHop(usePlayback.getState());
   const { config, commands, until } = input;
   const { name, text } = activeFile(useEditor.getState());
   const code = await encodeShare({
@@ -53,7 +54,7 @@ export async function makeShare(): Promise<Share> {
     until,
     hash,
     selected: readSelection(window.location.hash),
-    ...(story && lit > 0 ? { hop: { root: story.root, n: lit } } : {}),
+    ...(story && hop ? { hop: { root: story.root, n: hop.n } } : {}),
     file: { name, text },
   });
   const address = addressOf(`${pageAddress()}?lang=${document.documentElement.lang}`, code);

@@ -369,9 +369,10 @@ export class Director {
   #showAll(): void {
     this.#waiting = 0;
     if (this.#current) this.#draw(this.#current);
-    const { story, shown } = usePlayback.getState();
+    const { story, shown, playing } = usePlayback.getState();
     const all = Math.max(this.#hopsRead(story), shown);
-    usePlayback.setState({ lit: all, shown: all, travels: false, grouped: false });
+    const grouped = useReading.getState().grouped && playing;
+    usePlayback.setState({ lit: all, shown: all, travels: false, grouped });
   }
 
   /** Returns how many hops of a story the rows up to the present moment contain. */
@@ -382,6 +383,13 @@ export class Director {
 
   /** Reads a frame's rows into their stories. */
   #follow(f: Frame): void {
+    if (f.past && f.past.branch !== this.#branch) {
+      this.#branch = f.past.branch;
+      this.#stories.forgetFuture();
+      const story = this.#stories.newest;
+      const shown = story?.hops.length ?? 0;
+      usePlayback.setState({ story, shown, lit: shown });
+    }
     this.#stories.push(f.trace, f.omitted);
     this.#untold ||= f.trace.length > 0;
   }

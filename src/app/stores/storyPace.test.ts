@@ -163,6 +163,18 @@ describe('Story pace', () => {
   });
 });
 
+it('does not repeat the undone story for another command', async () => {
+  const v = new Viewer();
+  await v.request('POST', PODS, POD);
+  await v.watch(12);
+  v.director.undo();
+  await v.watch(0.2);
+  await v.request('POST', PODS, { ...POD, spec: {} });
+  v.director.play();
+  await v.watch(5);
+  expect(codes()).toEqual(['request.POST', 'refused.validation']);
+});
+
 describe('a presentation', () => {
   it('knows the coming hops, and steps through each of them and back', async () => {
     const v = new Viewer();

@@ -31,6 +31,8 @@ export class Stories {
   readonly #storyOf = new RecentMap<number, number>(ROOTS_MAX);
   /** Running number of the last row that was read. */
   #read = -1;
+  /** The highest root of the rows that were read. */
+  #lastRoot = 0;
   /** Root of the newest story that has hops, and of the newest that has begun. */
   #newest = 0;
   #begun = 0;
@@ -62,8 +64,17 @@ export class Stories {
   rewind(): void {
     this.#readers.clear();
     this.#read = -1;
+    this.#lastRoot = 0;
     this.#newest = 0;
     this.#begun = 0;
+  }
+
+  /** Forgets what came after the present moment: a new branch gives the same roots to other commands. */
+  forgetFuture(): void {
+    this.#known.clear();
+    for (const root of this.#storyOf.keys()) {
+      if (root > this.#lastRoot) this.#storyOf.delete(root);
+    }
   }
 
   /** Forgets everything. */
@@ -89,6 +100,7 @@ export class Stories {
     for (const row of rows) {
       if (row.root === 0 || row.n <= this.#read) continue;
       this.#read = row.n;
+      this.#lastRoot = Math.max(this.#lastRoot, row.root);
       const story = this.#storyOf.get(row.root) ?? this.#assign(row);
       if (story === 0) continue;
       if (!this.#readers.has(story)) this.#readers.set(story, new StoryReader(story));

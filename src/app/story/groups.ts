@@ -7,12 +7,21 @@ type NewHop = Omit<Hop, 'head'>;
 const APART_US = 3e6;
 /** States that are worth a sentence; other status writes are bookkeeping. */
 const NEWS = /Running, ready|Ready=True|^([1-9]\d*)\/\1 ready$/;
+/** Calls to the runtime that are worth a sentence. */
+const LIFECYCLE = new Set([
+  'RunPodSandbox',
+  'PullImage',
+  'CreateContainer',
+  'StartContainer',
+  'StopContainer',
+]);
 /** Kinds whose writes are bookkeeping. */
 const DERIVED = new Set(['ControllerRevision', 'Endpoints']);
 
 /** Returns the key of the sentence that summarizes a hop with its neighbours, if there is one. */
 export function summaryOf({ code, verb }: NewHop): string | undefined {
   if (code === 'store' || code.startsWith('raft.')) return 'group.etcd';
+  if (code === 'packet') return 'group.packets';
   if (code === 'work.Decided') return 'group.scheduler';
   return verb === 'CreateContainer' || verb === 'StartContainer' ? 'group.container' : undefined;
 }
@@ -21,10 +30,12 @@ function saysLittle({ code, verb, params }: NewHop): boolean {
   const { kind, note, reason } = params;
   if (code === 'request.status') return kind === 'ReplicaSet' || !NEWS.test(String(note));
   if (code === 'request.PUT' || code === 'request.PATCH') return note === '' || kind === 'Node';
+  if (code === 'call.containerd') return !LIFECYCLE.has(verb);
   if (code === 'watch') return verb === 'MODIFIED';
   if (code === 'event') return reason === 'NodeNotReady';
   return (
-    ['storeAgain', 'request.binding', 'raft.commit'].includes(code) || DERIVED.has(String(kind))
+    ['storeAgain', 'request.binding', 'raft.commit', 'answered.stream'].includes(code) ||
+    DERIVED.has(String(kind))
   );
 }
 
