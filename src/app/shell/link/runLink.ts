@@ -16,6 +16,9 @@ import { podsToExplain } from './podsToExplain.ts';
 /** Cluster time that controllers get to create what `select` names, µs. */
 const SELECT_WAIT_US = 2e6;
 
+/** How far the picture may be behind when the clock starts, µs. */
+const DRAWN_LAG_US = 500_000;
+
 function report(problems: readonly LinkProblem[]): void {
   useLink.setState((s) => ({ problems: [...s.problems, ...problems] }));
 }
@@ -71,6 +74,9 @@ export async function runLink(resumed: boolean): Promise<void> {
   if (!resumed && link.steps.length > 0) {
     const code = await fetchClicked(() => import('./runSteps.ts'));
     report((await code?.runSteps(link.steps)) ?? []);
+    // The result is drawn while the clock is paused; Story pace would replay what `wait` skipped.
+    const now = (await session.order({ ask: 'now' })) * 1000;
+    await until(() => readTime().now > now - DRAWN_LAG_US);
   }
   void show(link);
 }
