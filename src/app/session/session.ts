@@ -2,6 +2,7 @@ import type { Frame, Reply, Stream, ToPage, ToWorker } from '../../protocol/mess
 import { isKeepOrder } from '../../protocol/keeping.ts';
 import type { Pace } from '../../protocol/Pace.ts';
 import type { Order, Results } from '../../protocol/orders.ts';
+import { reportUnloaded } from '../kit/fetchLate.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
@@ -83,7 +84,9 @@ class Session {
       type: 'module',
     });
     this.#worker.onmessage = (e: MessageEvent<ToPage>) => this.#receive(e.data);
-    this.#worker.onerror = (e) => this.#crashed(e.message);
+    // A worker whose script could not be fetched reports a plain Event.
+    this.#worker.onerror = (e) =>
+      e.message ? this.#crashed(e.message) : reportUnloaded('the worker could not be loaded');
     return this.#worker;
   }
 
@@ -197,6 +200,8 @@ class Session {
         if (m.step.step === 'closed') this.#streams.delete(m.id);
         if (m.step.step === 'events') this.send({ type: 'taken', id: m.id });
         return;
+      case 'unloaded':
+        return reportUnloaded(m.message);
       case 'survived':
         useCluster.setState({ survived: m.message });
         return;
