@@ -21,4 +21,9 @@ export const SUBCOMMANDS: readonly Entry[] = [
     summary: 'Apply manifests and check that their workloads become available',
     load: () => import('./run/run.ts'),
   },
+  {
+    name: 'serve',
+    summary: 'Serve a cluster to your own kubectl, Helm and client libraries',
+    load: () => import('./serve/serve.ts'),
+  },
 ];

@@ -15,7 +15,7 @@ export type WebhookResult = { readonly object: KubeObject | undefined } | ApiRes
  * Ends the handling of a request without a response. The host repeats the request with the command
  * `resume` when a webhook has answered.
  */
-export const SUSPENDED: ApiResponse = { code: 102, body: undefined };
+export const SUSPENDED: ApiResponse = { code: 102, body: {} };
 
 /**
  * The services that `kubarium serve` adds to an API server: everything that needs secrets or real

@@ -16,6 +16,7 @@ import type { SimTime } from '../sim/time.ts';
 import { SECOND } from '../sim/time.ts';
 import { kindOfKey } from './Watchers.ts';
 import type { Environment, Outcome, Procedure, Step, Task, Written } from './Task.ts';
+import { SUSPENDED } from './HostServices.ts';
 
 const PROCEDURES: Readonly<Record<string, Procedure>> = {
   create: CREATE as Procedure,
@@ -105,7 +106,8 @@ export class Transactor {
     const outcome = procedure.compute(task as never, old && objectOf(old), this.#in.env);
     if (outcome.do === 'next') this.run(outcome.task);
     else if (outcome.do === 'answer') {
-      if (fresh || (!old && task.procedure !== 'create')) {
+      const suspended = outcome.response.code === SUSPENDED.code;
+      if (fresh || suspended || (!old && task.procedure !== 'create')) {
         this.#in.reply(task.call, outcome.response);
       } else this.#read(task);
     } else {

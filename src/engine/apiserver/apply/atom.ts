@@ -23,7 +23,7 @@ export type Atom =
 /** An arbitrary value, treated as atomic. */
 const ANYTHING: Atom = { is: 'map', atomic: true };
 
-const atoms = new Map<Field, Atom>();
+const atoms = new WeakMap<Field, Atom>();
 
 function listAtom(f: Field): Atom {
   const keys = f.keys ?? (f.mergeKey ? [f.mergeKey] : []);

@@ -1,0 +1,113 @@
+import type { KeyObject } from 'node:crypto';
+import {
+  createHash,
+  createPrivateKey,
+  createPublicKey,
+  sign,
+  timingSafeEqual,
+  verify,
+} from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import type { TLSSocket } from 'node:tls';
+import type { UserInfo } from '../../../engine/apiserver/Request.ts';
+import { userOfToken } from '../../../engine/apiserver/reviews/tokens.ts';
+import type { Environment } from '../../../engine/apiserver/Task.ts';
+import type { Credentials } from './credentials.ts';
+
+const AUTHENTICATED = 'system:authenticated';
+const ADMIN: UserInfo = { username: 'admin', groups: ['system:masters', AUTHENTICATED] };
+const ANONYMOUS: UserInfo = { username: 'system:anonymous', groups: ['system:unauthenticated'] };
+
+/** A static bearer token and its user. */
+export type StaticToken = readonly [string, UserInfo];
+
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+
+/** Compares two secrets in constant time. */
+export function sameSecret(a: string, b: string): boolean {
+  return timingSafeEqual(digest(a), digest(b));
+}
+
+/** Parses the lines `token,user,uid[,"group1,group2"]` of `--token-auth-file`. */
+export function parseTokenFile(path: string, text: string): readonly StaticToken[] {
+  return text.split(/\r?\n/).flatMap((line, i): StaticToken[] => {
+    if (line.trim() === '') return [];
+    const [token, username, uid, ...groups] = line.replaceAll('"', '').split(',');
+    if (!token || !username || uid === undefined)
+      throw new Error(`${path}:${i + 1}: expected token,user,uid[,"groups"]`);
+    return [[token, { username, uid, groups: [...groups.filter(Boolean), AUTHENTICATED] }]];
+  });
+}
+
+/** Returns the user of a client certificate: anonymous without one, undefined for an invalid one. */
+function certificateUser(socket: TLSSocket): UserInfo | undefined {
+  const subject = socket.getPeerCertificate()?.subject;
+  if (!subject) return ANONYMOUS;
+  if (!socket.authorized || typeof subject.CN !== 'string') return undefined;
+  return { username: subject.CN, groups: [subject.O ?? [], AUTHENTICATED].flat() };
+}
+
+/** Finds the user of a request by its client certificate or bearer token. */
+export class Authenticator {
+  readonly #key: KeyObject;
+  readonly #tokens: readonly (readonly [Buffer, UserInfo])[];
+  /** The last result of each connection, unless it came from a ServiceAccount's token. */
+  readonly #known = new WeakMap<TLSSocket, { readonly header: Buffer; readonly user: UserInfo }>();
+
+  constructor(credentials: Credentials, tokens: readonly StaticToken[]) {
+    this.#key = createPrivateKey(credentials.accountKey);
+    this.#tokens = [[credentials.adminToken, ADMIN] as const, ...tokens].map(([token, user]) => [
+      digest(token),
+      user,
+    ]);
+  }
+
+  /** Returns the RS256 signature of a token's header and payload. */
+  sign(text: string): string {
+    return sign('sha256', Buffer.from(text), this.#key).toString('base64url');
+  }
+
+  /** Whether a signature comes from `sign`. */
+  verify(text: string, signature: string): boolean {
+    return verify('sha256', Buffer.from(text), this.#key, Buffer.from(signature, 'base64url'));
+  }
+
+  /** Returns the public key as a JSON Web Key Set. */
+  keySet(): object {
+    return {
+      keys: [
+        {
+          use: 'sig',
+          kid: 'kubarium',
+          alg: 'RS256',
+          ...createPublicKey(this.#key).export({ format: 'jwk' }),
+        },
+      ],
+    };
+  }
+
+  /** Returns the user of a static token. It is compared with all of them in constant time. */
+  staticUser(token: string): UserInfo | undefined {
+    const given = digest(token);
+    let found: UserInfo | undefined;
+    for (const [known, user] of this.#tokens) if (timingSafeEqual(known, given)) found = user;
+    return found;
+  }
+
+  /** Returns the user of a request, or undefined when its credentials are invalid. */
+  userOf(request: IncomingMessage, env: Environment): UserInfo | undefined {
+    const socket = request.socket as TLSSocket;
+    const { authorization = '' } = request.headers;
+    const header = Buffer.from(authorization);
+    const known = this.#known.get(socket);
+    if (known?.header.length === header.length && timingSafeEqual(known.header, header))
+      return known.user;
+    const token =
+      socket.authorized && certificateUser(socket) !== ANONYMOUS
+        ? undefined
+        : /^bearer +(\S+)/i.exec(authorization)?.[1];
+    const user = token === undefined ? certificateUser(socket) : this.staticUser(token);
+    if (user) this.#known.set(socket, { header, user });
+    return user ?? (token === undefined ? undefined : userOfToken(token, env));
+  }
+}

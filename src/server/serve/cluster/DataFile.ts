@@ -1,0 +1,136 @@
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import revision from 'virtual:engine-revision';
+import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
+import { Run } from '../../../worker/Run.ts';
+import { decodeSnapshot, encodeSnapshot } from '../../../worker/snapshot.ts';
+
+const FORMAT = 'kubarium-data-1';
+
+/** A journal beyond one of these limits is replaced by a snapshot. They bound the time of a start. */
+const JOURNAL_STEPS = 500_000;
+const JOURNAL_BYTES = 64 << 20;
+
+/** The time between two entries without commands, ms. */
+const IDLE_MS = 500;
+
+/** A line of the journal. */
+interface Entry {
+  readonly commands: readonly RecordedCommand[];
+  readonly until: Stamp;
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return pid > 0 && pid !== process.pid && process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * The file of `--data`: a header line, a snapshot, and a journal of the commands since. A command
+ * is appended before its response is sent. `docs/formats.md` describes the format.
+ */
+export class DataFile {
+  readonly #path: string;
+  #fd: number | undefined;
+  #snapshotStep = 0;
+  #journalBytes = 0;
+  #appendedMs = 0;
+
+  /** Locks the file. Throws when another process uses it. */
+  constructor(path: string) {
+    this.#path = path;
+    const lock = `${path}.lock`;
+    const holder = existsSync(lock) ? Number(readFileSync(lock, 'utf8')) : 0;
+    if (isRunning(holder)) {
+      throw new Error(
+        `${path} is used by process ${holder}; if that is not Kubarium, delete ${lock}`,
+      );
+    }
+    rmSync(lock, { force: true });
+    writeFileSync(lock, String(process.pid), { flag: 'wx' });
+  }
+
+  /** Loads the snapshot and replays the journal. Returns undefined for an absent or empty file. */
+  read(prepare: (run: Run) => void): Run | undefined {
+    const bytes = existsSync(this.#path) ? readFileSync(this.#path) : undefined;
+    try {
+      return bytes?.length ? replay(bytes, prepare) : undefined;
+    } catch (error) {
+      throw new Error(
+        `${this.#path} was not loaded and is unchanged: ${(error as Error).message}`,
+        { cause: error },
+      );
+    }
+  }
+
+  /** Appends commands and the current moment. `observed`: a client is about to see this moment. */
+  append(run: Run, commands: readonly RecordedCommand[], observed: boolean): void {
+    if (commands.length === 0 && !observed && Date.now() - this.#appendedMs < IDLE_MS) return;
+    const until = run.stamp();
+    const line = `${JSON.stringify({ commands, until } satisfies Entry)}\n`;
+    writeFileSync(this.#fd!, line);
+    this.#appendedMs = Date.now();
+    this.#journalBytes += line.length;
+    if (this.#journalBytes > JOURNAL_BYTES || until.step - this.#snapshotStep > JOURNAL_STEPS)
+      this.rewrite(run);
+  }
+
+  /** Replaces the file atomically by a snapshot. */
+  rewrite({ cluster }: Run): void {
+    const snapshot = encodeSnapshot({
+      config: cluster.config,
+      commands: [],
+      cluster: cluster.save(),
+    });
+    const temporary = `${this.#path}.tmp`;
+    rmSync(temporary, { force: true });
+    const fd = openSync(temporary, 'wx', 0o600);
+    writeFileSync(fd, `${FORMAT} ${revision} ${snapshot.length}\n`);
+    writeFileSync(fd, snapshot);
+    writeFileSync(fd, '\n');
+    fsyncSync(fd);
+    if (this.#fd !== undefined) closeSync(this.#fd);
+    this.#fd = fd;
+    renameSync(temporary, this.#path);
+    this.#snapshotStep = cluster.sim.steps;
+    this.#journalBytes = 0;
+  }
+
+  /** Closes and unlocks the file. */
+  close(): void {
+    if (this.#fd !== undefined) closeSync(this.#fd);
+    rmSync(`${this.#path}.lock`, { force: true });
+  }
+}
+
+function replay(bytes: Buffer, prepare: (run: Run) => void): Run {
+  const start = bytes.indexOf('\n') + 1;
+  const [format, engine, length] = bytes.toString('utf8', 0, start).split(' ');
+  if (format !== FORMAT) throw new Error(`it is not of format ${FORMAT}`);
+  const end = start + Number(length);
+  const snapshot = decodeSnapshot(bytes.subarray(start, end));
+  const run = new Run(snapshot.config, snapshot);
+  prepare(run);
+  // What follows the last line feed is an entry that a kill interrupted.
+  for (const line of bytes
+    .toString('utf8', end + 1)
+    .split('\n')
+    .slice(0, -1)) {
+    const { commands, until } = JSON.parse(line) as Entry;
+    run.repeat(commands, until, engine !== revision);
+    run.goTo({ ...until, commands: run.moment().commands + commands.length }, () => false);
+  }
+  run.cluster.sim.faults.length = 0;
+  return new Run(snapshot.config, { cluster: run.cluster.save(), commands: [] });
+}

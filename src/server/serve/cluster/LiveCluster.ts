@@ -1,0 +1,227 @@
+import type { ClusterCommand, RequestCommand } from '../../../engine/api/ClusterCommand.ts';
+import type { ApiRequest, ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { Environment } from '../../../engine/apiserver/Task.ts';
+import type { KubectlListener, StreamStep } from '../../../engine/KubectlActor.ts';
+import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';
+import { textOf } from '../../../worker/Refusal.ts';
+import type { Run } from '../../../worker/Run.ts';
+import type { DataFile } from './DataFile.ts';
+import { GAP_MAX_US, skipTime, switchComponents } from './openRun.ts';
+
+/** How far the clock may run ahead of the wall to answer a request at once. */
+const LEAD_US = 20 * MS;
+
+/** The longest run of the engine between two turns of the event loop, and the pause when idle. */
+const SLICE_MS = 10;
+
+/** The past is forgotten after this many commands or steps. */
+const PAST_COMMANDS = 2000;
+const PAST_STEPS = 20_000;
+
+/** Writes that begin no story on the page. */
+const ROUTINE = /\/(leases|events)(\/|$)|reviews$|\/(exec|attach)$/;
+
+/** Requests that last as long as a process does. They do not move a paused clock. */
+const LONG_RUNNING = /\/(exec|attach)$/;
+
+/** Options of a `LiveCluster`. */
+export interface LiveOptions {
+  readonly speed: number;
+  /** Binaries that stay stopped: `kube-scheduler`. */
+  readonly without: readonly string[];
+  readonly file: DataFile | undefined;
+  readonly log: (line: string) => void;
+}
+
+/** Runs a cluster by the wall clock and passes it the requests of real clients. */
+export class LiveCluster {
+  readonly run: Run;
+  /** Further receivers of responses: one for each open page. */
+  readonly listeners = new Set<KubectlListener>();
+  /** Is called before a client's write enters the cluster. */
+  onWrite: (() => void) | undefined;
+  readonly #options: LiveOptions;
+  readonly #calls = new Map<number, (response: ApiResponse) => void>();
+  readonly #streams = new Map<number, (step: StreamStep) => void>();
+  /** Tickets of the requests for which the clock hurries. */
+  readonly #urgent = new Set<number>();
+  /** Callbacks that run after the slice, when its commands are in the data file. */
+  #deliveries: (() => void)[] = [];
+  #speed: number;
+  /** The virtual time that is due at the wall time `#wallMs`. */
+  #dueUs: number;
+  #wallMs = Date.now();
+  #stored = 0;
+  #droppedAt = 0;
+  #lifecycle = -1;
+  readonly #idle = setTimeout(() => this.#tick(), SLICE_MS);
+  readonly #soon = setTimeout(() => this.#tick(), 1);
+  #woken = false;
+  #closed = false;
+
+  constructor(run: Run, options: LiveOptions) {
+    this.run = run;
+    this.#options = options;
+    this.#speed = options.speed;
+    this.#dueUs = Math.max(run.cluster.sim.now, this.#wallMs * MS);
+    run.cluster.kubectl.listener = {
+      answered: (ticket, response) => this.#answered(ticket, response),
+      streamed: (ticket, step) => this.#streamed(ticket, step),
+    };
+  }
+
+  /** The cache and clock of an API server that is ready, or else of the first one. */
+  get env(): Environment {
+    const { apiServers } = this.run.cluster;
+    return (apiServers.find((s) => s.apiServer.ready) ?? apiServers[0]!).apiServer.env;
+  }
+
+  /** Sets the virtual seconds per second. At 0 the clock runs only while a request is pending. */
+  setSpeed(speed: number): void {
+    this.#speed = speed;
+    this.#dueUs = this.run.cluster.sim.now;
+  }
+
+  /** Records and starts a command. Returns its ticket. */
+  command(command: ClusterCommand): number {
+    this.#wake();
+    return this.run.command(command);
+  }
+
+  /** Sends a request. `done` gets code 0 when no API server answers. */
+  send(request: ApiRequest, done: (response: ApiResponse) => void): void {
+    const ticket = this.command(this.#commandOf(request));
+    this.#calls.set(ticket, done);
+    if (!LONG_RUNNING.test(request.path)) this.#urgent.add(ticket);
+  }
+
+  /** Like `send`, with a promise. */
+  request(request: ApiRequest): Promise<ApiResponse> {
+    return new Promise((resolve) => this.send(request, resolve));
+  }
+
+  /** Opens a watch. Returns a function that ends it. */
+  open(request: ApiRequest, onStep: (step: StreamStep) => void): () => void {
+    const ticket = this.command({ do: 'open', request: this.#commandOf(request) });
+    this.#streams.set(ticket, onStep);
+    this.#urgent.add(ticket);
+    return () => {
+      this.#urgent.delete(ticket);
+      if (this.#streams.delete(ticket)) this.command({ do: 'cancel', ticket });
+    };
+  }
+
+  /** Stops the clock and writes the data file. */
+  close(): void {
+    this.#closed = true;
+    clearTimeout(this.#idle);
+    clearTimeout(this.#soon);
+    this.#options.file?.rewrite(this.run);
+  }
+
+  #commandOf(request: ApiRequest): RequestCommand {
+    const background = request.method === 'GET' || ROUTINE.test(request.path);
+    if (!background) this.onWrite?.();
+    const timeoutUs = Math.round(MINUTE * Math.max(1, this.#speed));
+    return { do: 'request', timeoutUs, background, ...request };
+  }
+
+  #answered(ticket: number, response: ApiResponse): void {
+    const done = this.#calls.get(ticket);
+    if (!done) return this.listeners.forEach((l) => l.answered(ticket, response));
+    this.#calls.delete(ticket);
+    this.#urgent.delete(ticket);
+    this.#deliveries.push(() => done(response));
+  }
+
+  #streamed(ticket: number, step: StreamStep): void {
+    const onStep = this.#streams.get(ticket);
+    if (!onStep) return this.listeners.forEach((l) => l.streamed(ticket, step));
+    if ('response' in step) this.#urgent.delete(ticket);
+    if ('response' in step ? !step.response.watch : step.step === 'closed')
+      this.#streams.delete(ticket);
+    this.#deliveries.push(() => onStep(step));
+  }
+
+  #wake(): void {
+    if (this.#woken) return;
+    this.#woken = true;
+    setImmediate(() => {
+      this.#woken = false;
+      this.#tick();
+    });
+  }
+
+  #tick(): void {
+    if (this.#closed) return;
+    const reached = this.#advance();
+    this.#supervise();
+    this.#store();
+    const deliveries = this.#deliveries;
+    this.#deliveries = [];
+    for (const deliver of deliveries) {
+      try {
+        deliver();
+      } catch (error) {
+        this.#options.log(`a response failed: ${textOf(error)}`);
+      }
+    }
+    if (!reached) this.#wake();
+    else (this.#urgent.size > 0 ? this.#soon : this.#idle).refresh();
+  }
+
+  /** Moves the due time with the wall clock. Only at speed 1 is lost time made up for. */
+  #readClock(): void {
+    const { now } = this.run.cluster.sim;
+    const wallMs = Date.now();
+    const elapsedUs = Math.max(0, wallMs - this.#wallMs) * MS;
+    this.#wallMs = wallMs;
+    const speed = this.#urgent.size > 0 ? Math.max(this.#speed, 1) : this.#speed;
+    this.#dueUs = Math.max(this.#dueUs, now - LEAD_US) + Math.round(elapsedUs * speed);
+    if (this.#speed !== 1) this.#dueUs = Math.min(this.#dueUs, now + Math.round(speed * SECOND));
+    else if (this.#dueUs - now > GAP_MAX_US) {
+      skipTime(this.run, this.#dueUs);
+      this.#dropPast();
+      this.#options.file?.rewrite(this.run);
+    }
+  }
+
+  /** Runs one slice. Returns whether the clock has reached the due time. */
+  #advance(): boolean {
+    this.#readClock();
+    if (this.#speed === 0 && this.#urgent.size === 0) return true;
+    for (let n = 1; this.run.step(this.#dueUs + (this.#urgent.size > 0 ? LEAD_US : 0)); n++) {
+      if (n % 64 === 0 && Date.now() - this.#wallMs > SLICE_MS) return false;
+    }
+    this.run.idleUntil(this.#dueUs);
+    return true;
+  }
+
+  /** Restarts a process whose step threw, and keeps the components of `--without` stopped. */
+  #supervise(): void {
+    const { sim } = this.run.cluster;
+    for (const { event, error, survived } of sim.faults.splice(0)) {
+      const target = sim.actor(event.to).name;
+      this.#options.log(`${target} failed in ${event.what}: ${textOf(error)}`);
+      const restart = { do: 'fault', fault: { kind: 'restart', target } } as const;
+      if (!survived && this.run.cluster.refusal(restart) === undefined) this.command(restart);
+    }
+    if (sim.lifecycle !== this.#lifecycle)
+      switchComponents(this.run, this.#options.without, 'stop');
+    this.#lifecycle = sim.lifecycle;
+  }
+
+  #store(): void {
+    const commands = this.run.commandsFrom(this.#stored);
+    this.#stored += commands.length;
+    this.#options.file?.append(this.run, commands, this.#deliveries.length > 0);
+    const steps = this.run.cluster.sim.steps - this.#droppedAt;
+    if (this.#stored > PAST_COMMANDS || steps > PAST_STEPS) this.#dropPast();
+  }
+
+  #dropPast(): void {
+    this.run.dropPast();
+    this.#stored = 0;
+    this.#droppedAt = this.run.cluster.sim.steps;
+  }
+}

@@ -1,0 +1,27 @@
+import type { IncomingMessage } from 'node:http';
+import { parse } from 'node:querystring';
+import type { ApiRequest, UserInfo } from '../../../engine/apiserver/Request.ts';
+
+/** Whether the Host header names loopback. This keeps out pages that rebind a name of their own. */
+export function hasLoopbackHost(request: IncomingMessage): boolean {
+  return /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/i.test(request.headers.host ?? '');
+}
+
+/** Returns the request for the engine, without its body and its credentials. */
+export function parseRequest(request: IncomingMessage, user: UserInfo): ApiRequest {
+  const { url = '/', method = 'GET' } = request;
+  const headers: Record<string, string> = {};
+  for (const name in request.headers) {
+    if (name === 'accept' || name === 'content-type' || name === 'user-agent')
+      headers[name] = request.headers[name]!;
+    else if (name.startsWith('impersonate-'))
+      headers[name] = request.headersDistinct[name]!.join('\n');
+  }
+  const mark = url.indexOf('?');
+  if (mark < 0) return { method, path: url, headers, user };
+  const query = { ...parse(url.slice(mark + 1), '&', '=', { maxKeys: 0 }) } as Record<
+    string,
+    string | string[]
+  >;
+  return { method, path: url.slice(0, mark), query, headers, user };
+}

@@ -1,0 +1,92 @@
+import { readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { CLUSTER_FLAGS, clusterOptions } from '../clusterFlags.ts';
+import { readManifests } from '../run/readManifests.ts';
+import { integerFlag, parseFlags, UsageError } from '../Subcommand.ts';
+import { parseTokenFile } from './auth/Authenticator.ts';
+import { OPTIONAL } from './cluster/openRun.ts';
+import type { ServeOptions } from './startServer.ts';
+import { startServer, USUAL_API_PORT } from './startServer.ts';
+
+/** The text of `--help`. */
+export const USAGE = `Usage: kubarium serve [--nodes N] [--port P] [--data FILE] [--manifests DIR] [FLAGS]
+
+Serves a simulated cluster over the Kubernetes API on loopback, for kubectl, Helm and client
+libraries, and a page that shows it live. Keys and kubeconfig go to $KUBARIUM_HOME or ~/.kubarium.
+
+  --nodes N               Workers with 4 CPUs and 8Gi each, up to 1000 (default: 3)
+  --control-planes N      Control-plane nodes, 1 to 7 (default: 1)
+  --seed N                Seed of all random choices (default: 1)
+  --speed X               Cluster seconds per second, 0.1 to 1000 (default: 1)
+  --port P                Port of the API; the page takes the next (default: ${USUAL_API_PORT}; 0: any)
+  --data FILE             Keep the cluster in this file and continue from it
+  --manifests DIR         Apply a folder or a file at the start
+  --without LIST          Leave out scheduler, controller-manager or both
+  --token-auth-file FILE  Further users, as lines of token,user,uid,"group1,group2"`;
+
+const TEXT = { type: 'string' } as const;
+
+async function parseOptions(args: readonly string[]): Promise<ServeOptions> {
+  const { values } = parseFlags({
+    args: [...args],
+    options: {
+      ...CLUSTER_FLAGS,
+      speed: TEXT,
+      port: TEXT,
+      data: TEXT,
+      manifests: { ...TEXT, multiple: true },
+      without: { ...TEXT, multiple: true },
+      'token-auth-file': TEXT,
+    },
+  });
+  const speed = Number(values.speed ?? 1);
+  if (!(speed >= 0.1 && speed <= 1000))
+    throw new UsageError(`--speed must be a number from 0.1 to 1000, not "${values.speed}"`);
+  const without = values.without?.flatMap((list) => list.split(',')) ?? [];
+  const unknown = without.find((name) => !OPTIONAL.includes(`kube-${name}`));
+  if (unknown !== undefined)
+    throw new UsageError(`--without takes scheduler and controller-manager, not "${unknown}"`);
+  const tokenFile = values['token-auth-file'];
+  return {
+    ...clusterOptions(values),
+    speed,
+    port: integerFlag('--port', values.port, 0, 65_500),
+    data: values.data,
+    without: without.map((name) => `kube-${name}`),
+    manifests: await readManifests(values.manifests ?? []),
+    tokens:
+      tokenFile === undefined ? [] : parseTokenFile(tokenFile, readFileSync(tokenFile, 'utf8')),
+    home: resolve(process.env['KUBARIUM_HOME'] || join(homedir(), '.kubarium')),
+    log: (line) => void process.stderr.write(`${line}\n`),
+  };
+}
+
+function exportLine(path: string): string {
+  if (process.platform === 'win32') return `$env:KUBECONFIG = '${path.replaceAll("'", "''")}'`;
+  return `export KUBECONFIG=${/^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`}`;
+}
+
+/** Serves a cluster until SIGINT or SIGTERM. */
+export async function main(args: readonly string[]): Promise<number> {
+  const options = await parseOptions(args);
+  const { live, apiUrl, pageUrl, kubeconfig, close } = await startServer(options);
+  const { seed, workers, controlPlanes } = live.run.cluster.config;
+  const actual = [seed, workers.length, controlPlanes.length];
+  if (
+    [options.seed, options.nodes, options.controlPlanes].some(
+      (n, i) => n !== undefined && n !== actual[i],
+    )
+  ) {
+    options.log(
+      `${options.data} has a cluster already: --seed, --nodes and --control-planes are ignored.`,
+    );
+  }
+  const stopped = new Promise((done) => process.once('SIGINT', done).once('SIGTERM', done));
+  process.stdout.write(
+    `API:  ${apiUrl}\nPage: ${pageUrl}\n\nIn another terminal:\n${exportLine(kubeconfig)}\n`,
+  );
+  await stopped;
+  close();
+  return 0;
+}

@@ -1,0 +1,181 @@
+import type { IncomingMessage } from 'node:http';
+import { STATUS_CODES } from 'node:http';
+import type { Duplex } from 'node:stream';
+import type { WebSocket } from 'ws';
+import { createWebSocketStream, WebSocketServer } from 'ws';
+import { flag, params } from '../../../engine/apiserver/query.ts';
+import type { ApiRequest, ApiResponse } from '../../../engine/apiserver/Request.ts';
+import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
+import { badRequest, notModelled } from '../../../engine/apiserver/status.ts';
+import type { LiveCluster } from '../cluster/LiveCluster.ts';
+import { withStatus } from '../http/respond.ts';
+import { forwardPort } from './forwardPort.ts';
+import { ProcessSession } from './ProcessSession.ts';
+import type { OnStream } from './SpdyConnection.ts';
+import { SpdyConnection } from './SpdyConnection.ts';
+import { webSocketChannels } from './webSocketChannels.ts';
+
+/** The arguments of Node's event `upgrade`. */
+export interface Upgrade {
+  readonly message: IncomingMessage;
+  readonly socket: Duplex;
+  readonly head: Buffer;
+}
+
+const V4 = 'v4.channel.k8s.io';
+const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
+const PROCESS = { websocket: ['v5.channel.k8s.io', V4], spdy: [V4] };
+
+/** The protocols of each subresource, the preferred one first. */
+const PROTOCOLS = new Map([
+  ['exec', PROCESS],
+  ['attach', PROCESS],
+  ['portforward', { websocket: [TUNNEL, V4], spdy: ['portforward.k8s.io'] }],
+]);
+
+/** In the order of their channels. */
+const STREAMS = ['stdin', 'stdout', 'stderr', 'error', 'resize'];
+
+const isWebSocket = ({ message }: Upgrade): boolean =>
+  message.headers.upgrade?.toLowerCase() === 'websocket';
+
+/** Answers an upgrade request with an error and closes its connection. */
+export function refuseUpgrade(socket: Duplex, refusal: ApiResponse): void {
+  const { code, body } = withStatus(refusal);
+  const text = JSON.stringify(body);
+  const headers = `Connection: close\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(text)}`;
+  socket.end(`HTTP/1.1 ${code} ${STATUS_CODES[code]}\r\n${headers}\r\n\r\n${text}`, () =>
+    socket.destroy(),
+  );
+}
+
+/** Completes the handshake of a WebSocket. `protocol` is '' for none. */
+export function acceptWebSocket(
+  { message, socket, head }: Upgrade,
+  protocol: string,
+  then: (ws: WebSocket) => void,
+): void {
+  // The name of kubectl's tunnel is not a valid token, so ws must not parse the header.
+  delete message.headers['sec-websocket-protocol'];
+  const server = new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    maxPayload: 16 << 20,
+  });
+  if (protocol !== '')
+    server.on('headers', (headers) => headers.push(`Sec-WebSocket-Protocol: ${protocol}`));
+  server.handleUpgrade(message, socket, head, (ws) => then(ws.on('error', () => ws.terminate())));
+}
+
+function acceptSpdy(upgrade: Upgrade, protocol: string, onStream: OnStream): void {
+  if (protocol === TUNNEL) {
+    return acceptWebSocket(upgrade, protocol, (ws) =>
+      new SpdyConnection(createWebSocketStream(ws), onStream).start(),
+    );
+  }
+  const { socket, head } = upgrade;
+  socket.write(
+    `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
+  );
+  socket.unshift(head);
+  new SpdyConnection(socket, onStream).start();
+}
+
+function connectProcess(
+  session: ProcessSession,
+  request: ApiRequest,
+  upgrade: Upgrade,
+  protocol: string,
+): void {
+  if (upgrade.socket.destroyed) return session.close();
+  upgrade.socket.on('close', () => session.close());
+  const tty = flag(request, 'tty');
+  const wanted = STREAMS.filter(
+    (name) =>
+      name === 'error' ||
+      (name === 'resize' ? tty : flag(request, name) && !(tty && name === 'stderr')),
+  );
+  const streams = new Map<string, Duplex>();
+  const add = (name: string, stream: Duplex, hangUp: () => void): void => {
+    if (name !== 'stdin') stream.resume();
+    if (!wanted.includes(name) || streams.has(name)) return;
+    if (streams.set(name, stream).size === wanted.length) session.connect(streams, hangUp);
+  };
+  if (!isWebSocket(upgrade)) {
+    return acceptSpdy(upgrade, protocol, (stream, headers) =>
+      add(headers.get('streamtype') ?? '', stream, () => upgrade.socket.end()),
+    );
+  }
+  acceptWebSocket(upgrade, protocol, (ws) =>
+    webSocketChannels(ws, STREAMS.length).forEach((stream, i) =>
+      add(STREAMS[i]!, stream, () => ws.close(1000)),
+    ),
+  );
+}
+
+function connectPorts(
+  live: LiveCluster,
+  request: ApiRequest,
+  upgrade: Upgrade,
+  protocol: string,
+): void {
+  if (protocol === V4) {
+    const ports = params(request, 'ports')
+      .flatMap((list) => list.split(','))
+      .slice(0, 127);
+    return acceptWebSocket(upgrade, protocol, (ws) => {
+      const channels = webSocketChannels(ws, 2 * ports.length);
+      // Each channel begins with its port.
+      channels.forEach((channel, i) =>
+        channel.write(Buffer.from(Uint16Array.of(Number(ports[i >> 1])).buffer)),
+      );
+      for (const channel of channels)
+        channel.on('finish', () => channels.every((c) => c.writableFinished) && ws.close(1000));
+      ports.forEach((port, i) =>
+        forwardPort(live, request, { port, data: channels[2 * i]!, error: channels[2 * i + 1]! }),
+      );
+    });
+  }
+  const errors = new Map<string | undefined, Duplex>();
+  acceptSpdy(upgrade, protocol, (stream, headers) => {
+    const id = headers.get('requestid');
+    const error = errors.get(id);
+    if (headers.get('streamtype') === 'error')
+      errors.set(
+        id,
+        stream.on('close', () => errors.delete(id)),
+      );
+    else if (error)
+      forwardPort(live, request, { port: headers.get('port') ?? '', data: stream, error });
+  });
+}
+
+/** Serves `exec`, `attach` and `port-forward` over WebSocket or SPDY. */
+export async function serveUpgrade(
+  live: LiveCluster,
+  given: ApiRequest,
+  upgrade: Upgrade,
+): Promise<void> {
+  const { message, socket } = upgrade;
+  const { subresource } = requestInfo(given.path);
+  const served = PROTOCOLS.get(subresource)?.[isWebSocket(upgrade) ? 'websocket' : 'spdy'];
+  if (!served)
+    return refuseUpgrade(socket, notModelled('an upgrade other than exec, attach and portforward'));
+  const offered = String(
+    message.headers[isWebSocket(upgrade) ? 'sec-websocket-protocol' : 'x-stream-protocol-version'],
+  ).split(/\s*,\s*/);
+  const protocol = served.find((p) => offered.includes(p));
+  if (!protocol)
+    return refuseUpgrade(
+      socket,
+      badRequest(`unable to negotiate protocol: the server supports ${served.join(', ')}`),
+    );
+  // POST also for a WebSocket's GET: both need the right to `create`.
+  const request = { ...given, method: 'POST', headers: { ...given.headers, upgrade: protocol } };
+  const opened = await live.request(
+    subresource === 'portforward' ? request : { ...request, body: {} },
+  );
+  if (opened.code !== 101) refuseUpgrade(socket, opened);
+  else if (subresource === 'portforward') connectPorts(live, request, upgrade, protocol);
+  else connectProcess(new ProcessSession(live, request, opened), request, upgrade, protocol);
+}
