@@ -7,7 +7,7 @@ const REASONS = Object.entries({
   liveness: /(Liveness|Startup) probe (failed|errored)/,
   readiness: /Readiness probe (failed|errored)/,
   pull: /Failed to pull|failed to pull|ErrImage|ImagePullBackOff|Back-off pulling|InvalidImageName|invalid reference format|pull policy of Never/,
-  backOff: /restarting failed container/,
+  backOff: /restarting failed container|CrashLoopBackOff/,
   oom: /OOMKilled/,
   command: /executable file not found|unable to start container process/,
   config: /(configmap|secret) ".*" not found|couldn't find key|non-existent (config|secret) key/,

@@ -1,6 +1,7 @@
 import { late } from '../kit/late.tsx';
 import { RichText } from '../kit/RichText.tsx';
 import { HopText } from '../sequence/HopText.tsx';
+import type { Playback } from '../stores/playback.ts';
 import { captionHop, litHop, usePlayback } from '../stores/playback.ts';
 import { useTime } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
@@ -8,19 +9,23 @@ import type { Hop } from '../story/Hop.ts';
 
 const NowText = late(async () => (await import('./NowText.tsx')).NowText);
 
-/** A hop of this age no longer describes the cluster, µs. Story pace skips gaps while a caption is read. */
-const OUTDATED_US = 20e6;
-const STORY_OUTDATED_US = 60e6;
+/** Returns the age at which the lit hop no longer describes the cluster, µs. */
+function outdatedAfter(p: Playback, storyPace: boolean): number {
+  if (!storyPace) return 20e6;
+  if (!p.playing || p.reading) return Infinity;
+  // The end of a long story is only counted.
+  if (p.story?.more && p.lit === p.story.hops.length) return 3e6;
+  // After a fault, minutes pass between the hops, and the last one explains the wait.
+  return p.story?.hops[0]?.kind === 'work' ? Infinity : 60e6;
+}
 
 /** Returns the hop that the caption is about; `now` when the clock has left the last one far behind. */
 export function useCaptionHop(): Hop | 'now' | undefined {
   const hop = usePlayback(captionHop);
   const at = usePlayback((p) => (p.lit === p.shown ? litHop(p)?.at : undefined));
   const story = useView((s) => s.pace === 'story');
-  // After a fault, minutes pass between the hops, and the last one explains the wait.
-  const waits = usePlayback((p) => !p.playing || p.story?.hops[0]?.kind === 'work');
-  const age = story ? STORY_OUTDATED_US : OUTDATED_US;
-  const outdated = useTime((s) => !(story && waits) && at !== undefined && s.now - at > age);
+  const age = usePlayback((p) => outdatedAfter(p, story));
+  const outdated = useTime((s) => at !== undefined && s.now - at > age);
   return outdated ? 'now' : hop;
 }
 

@@ -436,14 +436,17 @@ export class Director {
   #beginReading(hop: Hop): void {
     this.#endReading();
     this.#reading = this.#clock.set(() => {
-      this.#reading = undefined;
+      this.#endReading();
       this.#pump();
     }, this.#captionMs(hop));
+    usePlayback.setState({ reading: true });
   }
 
   #endReading(): void {
-    if (this.#reading !== undefined) this.#clock.clear(this.#reading);
+    if (this.#reading === undefined) return;
+    this.#clock.clear(this.#reading);
     this.#reading = undefined;
+    usePlayback.setState({ reading: false });
   }
 
   /** What runs with the clock is where the hop begins: a pull is over when its image is used. */

@@ -16,6 +16,8 @@ export interface Playback {
   readonly travels: boolean;
   /** The caption is that of the lit hop's group. False after a step or a jump. */
   readonly grouped: boolean;
+  /** The caption's reading time has not passed yet. */
+  readonly reading: boolean;
   /** The clock goes to this moment of the past, µs; 0: it does not. */
   readonly seeking: number;
   /** How far it has come, when that takes longer than an instant. */
@@ -29,6 +31,7 @@ export const usePlayback = create<Playback>(() => ({
   shown: 0,
   travels: false,
   grouped: false,
+  reading: false,
   seeking: 0,
   progress: undefined,
 }));

@@ -175,6 +175,18 @@ it('does not repeat the undone story for another command', async () => {
   expect(codes()).toEqual(['request.POST', 'refused.validation']);
 });
 
+it.each([
+  ['pending', 'selector'],
+  ['too-large', 'insufficient'],
+  ['bad-image', 'pull'],
+])('ends the story of %s with its failure and an explanation', async (id, reason) => {
+  const v = new Viewer();
+  await v.request('POST', PODS, template(id));
+  await v.watch(25);
+  const { hop } = v.captions.at(-1)!;
+  expect([hop.failed, reasonOf(String(hop.params['message']))]).toEqual([true, reason]);
+});
+
 describe('a presentation', () => {
   it('knows the coming hops, and steps through each of them and back', async () => {
     const v = new Viewer();

@@ -21,6 +21,8 @@ const REACH = 14;
 const NOISE = new Set(['leases', 'tokenreviews', 'subjectaccessreviews']);
 const READS = new Set(['GET', 'LIST', 'WATCH', 'HEAD', 'OPTIONS']);
 const WRITES = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
+/** States of a container that get an explanation. */
+const STUCK = /BackOff|ErrImage|OOMKilled/;
 const STORES = new Set(['put', 'delete']);
 /** Resources that the API server writes on the way to another object. */
 const CHARGED = new Set(['resourcequotas', 'poddisruptionbudgets']);
@@ -165,7 +167,9 @@ export class StoryReader {
     }
     const params = { name: fullName(objectRef(put.object)) };
     this.#effect(request, put);
-    this.#tell(request, requestCode(request, ref), params);
+    const failed = ref.subresource === 'status' && STUCK.test(request.note);
+    const words: HopParams = failed ? { note: '', message: request.note } : {};
+    this.#tell(request, requestCode(request, ref), { ...params, ...words }, failed);
     if (!this.#write && isClient(request.from)) {
       this.#write = { put, index: 0, done: false };
       this.#tell(
@@ -192,6 +196,9 @@ export class StoryReader {
     const evicts = reason === 'Preempted' || request.note.includes('Marking for deletion');
     const told = type === 'Warning' || evicts || own;
     if (!told || request.verb !== 'POST') return;
+    // An event's name is that of its object with a suffix.
+    const object = put.object.replace(/\.\w+$/, '');
+    if (reason === 'FailedScheduling') this.#effect(request, { ...put, object });
     const params = { event: put.object, reason, message: words.join(' ') };
     this.#tell(request, 'event', params, type === 'Warning');
   }

@@ -37,5 +37,6 @@ const TOLD: Readonly<Partial<Record<CriCall['call'], string>>> = {
 
 function traceOf(r: CriCall): TraceInfo {
   const object = r.call === 'runPodSandbox' ? r.key : '';
-  return { kind: 'request', verb: TOLD[r.call] ?? r.call, object, body: r };
+  const num = r.call === 'createContainer' ? r.container.attempt : 0;
+  return { kind: 'request', verb: TOLD[r.call] ?? r.call, object, num, body: r };
 }

@@ -28,6 +28,7 @@ interface StatusBody {
   readonly phase?: string;
   readonly replicas?: number;
   readonly readyReplicas?: number;
+  readonly updatedReplicas?: number;
   readonly containerStatuses?: readonly ContainerBody[];
   readonly conditions?: readonly { readonly type?: string; readonly status?: string }[];
 }
@@ -113,6 +114,9 @@ export function traceNote(r: TraceRow): string {
     return shortened(`${body.type ?? 'Normal'} ${body.reason ?? ''} ${body.message ?? ''}`);
   }
   if (object.endsWith('/binding')) return body.target?.name ?? '';
+  const { replicas = 0, updatedReplicas = 0 } = body.status ?? {};
+  if (/\/deployments\/.*\/status$/.test(object) && updatedReplicas < replicas)
+    return `updatedReplicas ${updatedReplicas}/${replicas}`;
   if (object.endsWith('/status') && body.status)
     return statusNote(body.status, body.spec?.replicas);
   if (object.endsWith('/scale')) return String(body.spec?.replicas ?? '');
