@@ -12,7 +12,7 @@ import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { issueToken } from '../../engine/apiserver/reviews/tokens.ts';
+import { issueToken } from '../../engine/api/core/serviceaccount/token.ts';
 import { TestServer } from '../../tools/TestServer.ts';
 import { parseTokenFile } from './auth/Authenticator.ts';
 import { createAuthority, createServerCertificate } from './auth/certificates.ts';

@@ -7,7 +7,7 @@ import { DEFINITIONS } from '../../../engine/apiserver/custom/definitions.ts';
 import { flag, param } from '../../../engine/apiserver/query.ts';
 import type { ApiRequest, ApiResponse } from '../../../engine/apiserver/Request.ts';
 import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
-import { ISSUER } from '../../../engine/apiserver/reviews/tokens.ts';
+import { ISSUER } from '../../../engine/api/core/serviceaccount/token.ts';
 import {
   badRequest,
   forbiddenText,
