@@ -1,16 +1,177 @@
+import { readFileSync } from 'node:fs';
+import { AxeBuilder } from '@axe-core/playwright';
+import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { TaskStrip } from './fixtures/TaskStrip.ts';
 import { test } from './fixtures/test.ts';
 
-test('a task is recognised when its Pod has a node, and remembered', async ({ page, editor }) => {
-  await page.goto('/?lang=en&seed=1&pace=10');
-  await page.locator('[data-id="button/lessons"]').click();
-  const task = page.locator('[data-id="task/template.apply"]');
-  await expect(task).toHaveAttribute('aria-current', 'true');
+const CONCEPTS =
+  'template leaders raft scheduler controllers kubelet node proxy objects namespaces'.split(' ');
+
+const OWN = `id: raft
+title: <b>Mine</b>
+start: { cluster: small }
+tasks:
+  - id: elect
+    text: Create the ConfigMap.
+    check: [get: configmap/a]
+    solution: [run: kubectl create configmap a]
+`;
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+
+async function kubectl(page: Page, line: string): Promise<string> {
+  return (await page.evaluate((l) => window.kubarium.kubectl(l), line)).stdout;
+}
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+test('the first course is played in Korean at Story pace by its own buttons', async ({ page }) => {
+  test.slow();
+  const strip = new TaskStrip(page);
+  await page.goto('/?lang=ko&lesson=template');
+  for (const [n, id] of CONCEPTS.entries()) {
+    await page.setViewportSize(n % 2 ? { width: 1440, height: 900 } : { width: 1280, height: 720 });
+    await strip.play(id, async () => {
+      await expect(page.getByRole('radio', { name: '스토리' })).toBeChecked();
+      // In the page, because the button is gone as soon as the task is done.
+      await page.evaluate(() =>
+        document.querySelector<HTMLElement>('[data-id="lesson/forward"]')?.click(),
+      );
+    });
+    await expect(strip.region).toContainText('수업 완료');
+    await strip.press(CONCEPTS[n + 1] ? 'next' : 'all');
+  }
+  await expect(byId(page, 'lessons/concepts')).toContainText('10개 중 10개');
+});
+
+test('a lesson has its own cluster, survives a reload and a deletion, and compares a prediction', async ({
+  page,
+  editor,
+}) => {
+  const strip = new TaskStrip(page);
+  await page.goto('/?lang=en&pace=10');
+  await kubectl(page, 'create configmap mine');
+  await byId(page, 'button/lessons').click();
+  await strip.press('scheduler');
+  await strip.region.getByRole('button', { name: 'Failed' }).click();
+  expect(await kubectl(page, 'get configmaps')).not.toContain('mine');
   await editor.apply.click();
-  await expect(task).toContainText('The scheduler saw one without a node');
+  await expect(strip.part('result')).toContainText(/Result: Pending.*You predicted: Failed/);
+  await strip.press('continue');
+  await expect(byId(page, 'region/terminal')).toBeVisible();
+  await kubectl(page, 'delete pod picky');
+  await page.evaluate(() => window.kubarium.keep());
   await page.reload();
-  await page.locator('[data-id="tab/lessons"]').click();
-  await expect(task).toHaveClass('done');
-  await page.locator('[data-id="lesson/raft"]').click();
-  await expect(page.getByRole('heading', { name: 'Etcd and its majority' })).toBeVisible();
+  await expect(byId(page, 'task/scheduler.pending')).toHaveClass('done');
+  await strip.press('help');
+  await strip.press('reset');
+  await strip.expectPhase('open');
+  expect(await kubectl(page, 'get pod picky')).toContain('Pending');
+  await strip.press('menu');
+  await strip.press('restart');
+  await expect(byId(page, 'task/scheduler.pending')).toHaveAttribute('aria-current', 'true');
+  expect((await new AxeBuilder({ page }).include('.task-strip').analyze()).violations).toEqual([]);
+  await strip.press('leave');
+  await expect.poll(() => kubectl(page, 'get configmaps')).toContain('mine');
+  expect(page.url()).not.toContain('lesson');
+});
+
+test('a teacher writes a lesson, and it opens from a link, a folder and a dropped file', async ({
+  page,
+  context,
+}) => {
+  const strip = new TaskStrip(page);
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('/?lang=en&lesson=none');
+  await expect(byId(page, 'region/lessons')).toContainText('There is no lesson “none”');
+  await byId(page, 'lessons/write').click();
+  const text = page.getByRole('textbox', { name: 'Lesson file' });
+  await text.fill(`${OWN}    hint: x`);
+  await expect(page.getByRole('dialog')).toContainText(/line 9.*Unknown field: hint/);
+  await text.fill(OWN);
+  await byId(page, 'editor/link').click();
+  await expect(byId(page, 'editor/link')).toHaveText('Copied');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await byId(page, 'editor/try').click();
+  await expect(strip.region).toContainText('Check 1 does not pass');
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(strip.region).toContainText('<b>Mine</b>');
+  await strip.press('help');
+  await strip.press('all');
+  await expect(byId(page, 'lessons/own:raft')).toContainText('1 of 1');
+
+  await context.route('**/week1/*', (route) => {
+    const isIndex = route.request().url().endsWith('course.yaml');
+    return route.fulfill({ body: isIndex ? 'id: w\ntitle: Week\nlessons: [a.yaml]' : OWN });
+  });
+  await page.goto('/?lang=en&course=week1&lesson=raft');
+  await expect(strip.region).toContainText('Create the ConfigMap.');
+  await page.evaluate(
+    (content) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([content], 'dropped.yaml'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+    },
+    OWN.replace('raft', 'dropped'),
+  );
+  await expect(strip.part('dropped')).toBeVisible();
+  await expect(byId(page, 'lessons/own:w')).toContainText('Week 0 of 1');
+});
+
+test('an exam ends with its time, and is exported with the progress of the first release', async ({
+  page,
+}) => {
+  const strip = new TaskStrip(page);
+  await page.addInitScript(() =>
+    localStorage.setItem('lessons', '["leaders.lose","leaders.back"]'),
+  );
+  await page.goto('/?lang=en&exam=105');
+  await strip.expectPhase('open');
+  await expect(strip.part('hint').or(strip.part('help'))).toHaveCount(0);
+  await kubectl(page, 'set image deployment/web nginx=nginx:1.27');
+  await strip.press('continue');
+  await strip.expectPhase('open');
+  await page.evaluate(() => {
+    const later = Date.now() + 30 * 60_000;
+    Date.now = () => later;
+  });
+  const result = byId(page, 'exam/result');
+  await expect(result).toContainText('1 of 10 solved');
+  await expect(result.getByRole('link')).toHaveCount(10);
+
+  await byId(page, 'lessons/progress').click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    byId(page, 'progress/export').click(),
+  ]);
+  await byId(page, 'progress/clear').click();
+  await byId(page, 'region/lessons').getByRole('button', { name: 'Close' }).click();
+  await expect(byId(page, 'lessons/concepts')).toContainText('0 of 10');
+  const buffer = readFileSync(await download.path());
+  await byId(page, 'progress/import').setInputFiles({
+    name: 'a.json',
+    mimeType: 'application/json',
+    buffer,
+  });
+  await byId(page, 'progress/add').click();
+  await expect(byId(page, 'lessons/concepts')).toContainText('1 of 10');
+  await expect(result).toContainText('1 of 10 solved');
+});
+
+test('hints come one by one, and the Access panel follows the fix', async ({ page }) => {
+  const strip = new TaskStrip(page);
+  await page.goto('/?lang=en&lesson=who-may');
+  await strip.press('hint');
+  await expect(strip.part('hint-text')).toHaveCount(1);
+  await byId(page, 'access/verb').selectOption('delete');
+  const intern = page.getByRole('row', { name: /intern/ });
+  await expect(intern).toContainText(/ClusterRoleBinding migration.*ClusterRole edit.*delete/);
+  expect((await new AxeBuilder({ page }).include('.access').analyze()).violations).toEqual([]);
+  await kubectl(page, 'delete clusterrolebinding migration');
+  await strip.expectPhase('done');
+  await expect(page.getByRole('row', { name: /operator/ })).toBeVisible();
+  await expect(intern).toHaveCount(0);
 });

@@ -69,6 +69,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   library: ['engine', 'worker', 'protocol', 'kubectl', 'scenarios'],
   server: ['engine', 'worker', 'library', 'protocol', 'kubectl', 'scenarios'],
   standalone: [],
+  lessons: ['engine/api', 'engine/sim', 'protocol', 'kubectl', 'scenarios'],
   tools: [''],
   'app/kit': [],
   'app/i18n': [],
@@ -93,6 +94,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/kit',
     'app/i18n/languages.ts',
   ],
+  'app/lessons': ['app', 'lessons', 'protocol', 'scenarios'],
   'app/shell': ['app', 'kubectl', 'protocol', 'scenarios'],
   app: [
     'app/stores',

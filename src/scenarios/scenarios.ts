@@ -28,8 +28,11 @@ export const SCENARIOS: readonly Scenario[] = [
 /** Clusters of the control-plane lab: as many members of etcd as there can be. */
 const MEMBERS: readonly Scenario[] = [2, 4, 5, 6, 7].map((n) => scenario(`members-${n}`, n, 3));
 
+/** The cluster of a lesson that names no other. */
+const LESSON = scenario('lesson', 1, 3);
+
 /** Every cluster that a link may name. */
-export const ALL_SCENARIOS: readonly Scenario[] = [...SCENARIOS, ...MEMBERS];
+export const ALL_SCENARIOS: readonly Scenario[] = [LESSON, ...SCENARIOS, ...MEMBERS];
 
 /** The scenario of a name; an unknown name and '' get the default: three and three machines. */
 export function scenarioOf(id: string): Scenario {

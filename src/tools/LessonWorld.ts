@@ -1,112 +1,95 @@
-import { readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { mirror, readCluster } from '../app/stores/clusterStore.ts';
-import { proxyModeOrder } from '../app/stores/proxyModes.ts';
-import type { Env } from '../kubectl/cli/Command.ts';
-import { splitLine } from '../kubectl/cli/splitLine.ts';
-import type { KubeRequest, KubeResponse, Transport } from '../kubectl/client/Transport.ts';
-import { kubectl } from '../kubectl/kubectl.ts';
-import { pageConfig } from '../kubectl/shell/Shell.ts';
-import type { ToPage } from '../protocol/messages.ts';
-import type { Order } from '../protocol/orders.ts';
-import type { Help, Scene } from '../scenarios/Lesson.ts';
+import type { Transport } from '../kubectl/client/Transport.ts';
+import type { LessonPort } from '../lessons/Attempt.ts';
+import { Attempt } from '../lessons/Attempt.ts';
+import type { Lesson } from '../lessons/Lesson.ts';
+import type { Outcome } from '../lessons/runCommand.ts';
+import { runCommand } from '../lessons/runCommand.ts';
+import type { ToPage, ToWorker } from '../protocol/messages.ts';
+import type { SendOrder } from '../protocol/orders.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { Host } from '../worker/Host.ts';
 
 const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
 
-/** A page without a screen: the worker's host, the page's mirror, kubectl, and who follows a lesson. */
-export class LessonWorld {
+/** A command that waits for longer than this fails, µs. */
+const WAIT_MAX_US = 120e6;
+
+/** Runs lessons in Node, on the worker's host. The clock is paused and moves only on request. */
+export class LessonWorld implements LessonPort {
+  readonly #inbox: ToPage[] = [];
   #ms = 0;
-  #id = 0;
-  readonly #answers = new Map<number, ToPage>();
   readonly #host = new Host(
-    (m) => {
-      if (m.type === 'frame') mirror(m);
-      else if ('id' in m && m.type !== 'stream') this.#answers.set(m.id, m);
-    },
-    () => this.#ms,
+    (m) => this.#inbox.push(m),
+    () => this.#ms++,
   );
+  #id = 0;
+  /** When the last step or check began, µs. */
+  #since = 0;
 
-  constructor(seed: number) {
-    const config = scenarioConfig('default', seed);
-    this.#order({ ask: 'start', config, paused: true, pace: 'max' });
-    this.advance(20);
+  /** Virtual time, µs. */
+  get now(): number {
+    return this.#host.present?.run.cluster.sim.now ?? 0;
   }
 
-  get scene(): Scene {
-    return readCluster();
+  readonly order: SendOrder = async (order) => {
+    const m = this.#send({ type: 'order', id: ++this.#id, order });
+    if (order.ask !== 'advance') this.#since = this.now;
+    if (m.type !== 'done') throw new Error('message' in m ? m.message : m.type);
+    return m.value as never;
+  };
+
+  readonly transport: Transport = {
+    request: async (request) => {
+      const m = this.#send({ type: 'call', id: ++this.#id, ...request, run: true });
+      if (m.type !== 'reply') throw new Error('message' in m ? m.message : m.type);
+      return m;
+    },
+    watch: () => Promise.reject(new Error('the built-in lessons open no watch')),
+    now: () => this.now,
+    sleep: async (us) => {
+      if (this.now - this.#since > WAIT_MAX_US) throw new Error('the command does not end');
+      await this.order({ ask: 'advance', us });
+    },
+  };
+
+  readonly hurried = this.transport;
+
+  template(id: string): Promise<string> {
+    return readFile(join(TEMPLATES, `${id}.yaml`), 'utf8');
   }
 
-  advance(seconds: number): void {
-    this.#order({ ask: 'advance', us: seconds * 1e6 });
-    this.#look();
+  /** Starts a lesson's cluster and brings it to the beginning of a task. */
+  async open(lesson: Lesson, task = 0): Promise<Attempt> {
+    const config = scenarioConfig(lesson.start.cluster, lesson.start.seed);
+    await this.order({ ask: 'start', config, paused: true });
+    const attempt = new Attempt(lesson, this);
+    await attempt.prepare(task);
+    return attempt;
   }
 
-  /** Does what a task's help offers. */
-  async help(h: Help): Promise<void> {
-    if ('template' in h) {
-      const text = readFileSync(join(TEMPLATES, `${h.template}.yaml`), 'utf8');
-      await this.#kubectl('kubectl apply -f -', text);
-    } else if ('kubectl' in h) await this.#kubectl(h.kubectl(this.scene), '');
-    else if ('mode' in h) this.#order(proxyModeOrder(h.mode));
-    else if ('faults' in h) {
-      for (const fault of h.faults(this.scene)) {
-        this.#order({ ask: 'command', command: { do: 'fault', fault } });
-      }
-    }
-    this.#look();
+  async advance(seconds: number): Promise<void> {
+    await this.order({ ask: 'advance', us: Math.round(seconds * 1e6) });
   }
 
-  /** Takes the next frame; the last one was drawn. */
-  #look(): void {
-    this.#host.receive({ type: 'drawn' });
-    this.#host.frame();
+  /** Runs a line as if it were typed in the terminal. */
+  run(line: string): Promise<Outcome> {
+    return runCommand(line, this.transport, new AbortController().signal);
   }
 
-  #answer(id: number): ToPage {
-    for (let i = 0; i < 100_000; i++) {
-      const m = this.#answers.get(id);
-      if (m) return m;
-      this.#ms += 10;
+  /** Goes to the moment before the last change, as the page's Undo does. */
+  async undo(): Promise<void> {
+    const at = await this.order({ ask: 'lastChange' });
+    if (at > 0) await this.order({ ask: 'seek', at: at - 1 });
+  }
+
+  #send(message: ToWorker): ToPage {
+    this.#host.receive(message);
+    while (this.#inbox.length === 0) {
+      if (!this.#host.busy) throw new Error(`no answer to ${JSON.stringify(message)}`);
       this.#host.slice();
     }
-    throw new Error('no answer');
-  }
-
-  #order(order: Order): void {
-    const id = ++this.#id;
-    this.#host.receive({ type: 'order', id, order });
-    const m = this.#answer(id);
-    if (m.type === 'failed') throw new Error(m.message);
-  }
-
-  #request({ method, path, query, headers, body }: KubeRequest): KubeResponse {
-    const id = ++this.#id;
-    const rest = { ...(query ? { query } : {}), ...(headers ? { headers } : {}) };
-    this.#host.receive({ type: 'call', id, method, path, body, run: true, ...rest });
-    const m = this.#answer(id);
-    if (m.type !== 'reply') throw new Error(`answered by ${m.type}`);
-    return m;
-  }
-
-  async #kubectl(line: string, stdin: string): Promise<void> {
-    let said = '';
-    const transport: Transport = {
-      request: async (r) => this.#request(r),
-      watch: () => Promise.reject(new Error('a lesson waits for nothing')),
-      now: () => 0,
-      sleep: () => Promise.reject(new Error('a lesson waits for nothing')),
-    };
-    const env: Env = {
-      transport,
-      out: () => {},
-      err: (text) => void (said += text),
-      stdin,
-      signal: new AbortController().signal,
-      config: pageConfig(),
-    };
-    const code = await kubectl(splitLine(line).slice(1), env);
-    if (code !== 0) throw new Error(`${line}: ${said}`);
+    return this.#inbox.shift()!;
   }
 }

@@ -1,4 +1,5 @@
 import { decodeManifest, MANIFEST_MAX } from '../../kubectl/manifest/decodeManifest.ts';
+import { fetchClicked } from '../kit/fetchLate.ts';
 import { freeName, useEditor, writeFile } from '../stores/editorStore.ts';
 
 /** Why a file or a text was refused: a key of `editor.json` and its parameters. */
@@ -10,20 +11,35 @@ export interface Refused {
 /** Files and subfolders that a dropped folder may contain. */
 const ENTRIES_MAX = 100;
 
+/** Dropped lessons, course indexes and progress files, by name. The lessons' panel opens them. */
+type CourseFiles = Record<string, string>;
+
+function isCourseFile(text: string): boolean {
+  const isLesson = /^(tasks|lessons):/m.test(text) && /^(id|title):/m.test(text);
+  return (isLesson || text.includes('"kubarium-progress-')) && !/^kind:/m.test(text);
+}
+
 /** Opens a file under its own name, or under a free one when that has other content. */
-async function openOne(file: File, name: string): Promise<readonly Refused[]> {
+async function openOne(file: File, name: string, course: CourseFiles): Promise<readonly Refused[]> {
   if (file.size > MANIFEST_MAX) return [{ code: 'tooLarge', params: { name } }];
   const decoded = decodeManifest(new Uint8Array(await file.arrayBuffer()));
   if ('refused' in decoded) {
     const line = decoded.refused === 'encoding' ? decoded.line : 0;
     return [{ code: decoded.refused, params: { name, line } }];
   }
+  if (isCourseFile(decoded.text)) {
+    course[file.name] = decoded.text;
+    return [];
+  }
   const others = useEditor.getState().files.filter((f) => f.text !== decoded.text);
   useEditor.setState({ active: writeFile(freeName(others, name), decoded.text) });
   return [];
 }
 
-async function openFolder(folder: FileSystemEntry): Promise<readonly Refused[]> {
+async function openFolder(
+  folder: FileSystemEntry,
+  course: CourseFiles,
+): Promise<readonly Refused[]> {
   const entries = [folder];
   for (const entry of entries) {
     if (!entry.isDirectory) continue;
@@ -44,7 +60,7 @@ async function openFolder(folder: FileSystemEntry): Promise<readonly Refused[]> 
     const file = await new Promise<File>((ok, fail) =>
       (entry as FileSystemFileEntry).file(ok, fail),
     );
-    refused.push(...(await openOne(file, entry.fullPath.slice(1))));
+    refused.push(...(await openOne(file, entry.fullPath.slice(1), course)));
   }
   return refused;
 }
@@ -54,12 +70,18 @@ export async function openDropped(
   dropped: readonly (File | FileSystemEntry)[],
 ): Promise<readonly Refused[]> {
   const refused: Refused[] = [];
+  const course: CourseFiles = {};
   for (const one of dropped) {
     try {
-      refused.push(...(await (one instanceof File ? openOne(one, one.name) : openFolder(one))));
+      refused.push(
+        ...(await (one instanceof File ? openOne(one, one.name, course) : openFolder(one, course))),
+      );
     } catch {
       refused.push({ code: 'unreadable', params: { name: one.name } });
     }
+  }
+  if (Object.keys(course).length > 0) {
+    void fetchClicked(() => import('../lessons/openFiles.ts')).then((m) => m?.openFiles(course));
   }
   return refused;
 }

@@ -20,6 +20,8 @@ export async function goBackTo(visit: string): Promise<void> {
     'scenario',
     'seed',
     'lesson',
+    'course',
+    'exam',
     'paused',
     'pace',
     'panel',

@@ -14,7 +14,7 @@ export interface Tab {
 }
 
 /** Words of an address that ask for a certain cluster. */
-const NAMES = ['scenario', 'seed', 'lesson'];
+const NAMES = ['scenario', 'seed', 'lesson', 'course', 'exam'];
 
 /** What an address asks for; '' when it asks for nothing. */
 export function linkOf(address: Address): string {

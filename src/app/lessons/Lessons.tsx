@@ -1,80 +1,86 @@
+import { Pencil } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Lesson } from '../../scenarios/Lesson.ts';
-import { LESSONS } from '../../scenarios/lessons.ts';
-import { beginAgain, isDone, isFinished, openLesson, useProgress } from './progress.ts';
-import { TaskItem } from './TaskItem.tsx';
+import { late } from '../kit/late.tsx';
+import { entriesOf, taskKeys, useCatalogue } from './catalogue.ts';
+import { editLesson, useDraft } from './editor/draft.ts';
+import { CoursePage } from './index/CoursePage.tsx';
+import { DomainsPage } from './index/DomainsPage.tsx';
+import { ExamPage } from './index/ExamPage.tsx';
+import { FileButton } from './index/FileButton.tsx';
+import { ProgressPage } from './index/ProgressPage.tsx';
+import { LessonText } from './LessonText.tsx';
+import { openFiles } from './openFiles.ts';
+import { usePlayer } from './playerStore.ts';
+import { Problems } from './Problems.tsx';
+import { useProgress } from './progress.ts';
+import '../kit/fields.css';
+import '../kit/mapSwitch.css';
 import './lessons.css';
 
-/** The chapters, each with how far it has come. */
-function Chapters({ open, done }: { readonly open: Lesson; readonly done: readonly string[] }) {
-  const { t } = useTranslation('lessons');
-  return (
-    <nav aria-label={t('title')}>
-      {LESSONS.map((l) => {
-        const n = l.tasks.filter((x) => isDone(l, x, done)).length;
-        return (
-          <button
-            key={l.id}
-            type="button"
-            data-id={`lesson/${l.id}`}
-            aria-current={l === open}
-            className={isFinished(l, done) ? 'finished' : ''}
-            onClick={() => openLesson(l.id)}
-          >
-            <span className="dim">{t('section', { section: l.section })}</span>
-            <span className="cut">{t(`${l.id}.title`)}</span>
-            <small>{t('progress', { done: n, all: l.tasks.length })}</small>
-          </button>
-        );
-      })}
-    </nav>
-  );
-}
+const LessonEditor = late(async () => (await import('./editor/LessonEditor.tsx')).LessonEditor);
 
-/** What comes when all tasks are done. */
-function End({ lesson }: { readonly lesson: Lesson }) {
-  const { t } = useTranslation('lessons');
-  const next = LESSONS[LESSONS.indexOf(lesson) + 1];
-  return (
-    <footer>
-      <b>{t('finished')}</b>
-      {next && (
-        <button
-          type="button"
-          className="btn"
-          data-id="lesson/next"
-          onClick={() => openLesson(next.id)}
-        >
-          {t('next', { title: t(`${next.id}.title`) })}
-        </button>
-      )}
-      <button type="button" className="btn bare" onClick={() => beginAgain(lesson)}>
-        {t('again')}
-      </button>
-    </footer>
-  );
-}
+const PAGES = new Map([
+  ['domains', <DomainsPage key="domains" />],
+  ['exam', <ExamPage key="exam" />],
+  ['progress', <ProgressPage key="progress" />],
+]);
 
-/** The course in short scenes on the live cluster: what is done there is recognised. */
+/** The index of all lessons, by course and by exam domain, with the exam and the progress. */
 export function Lessons() {
   const { t } = useTranslation('lessons');
-  const { lesson: id, done } = useProgress();
-  const lesson = LESSONS.find((l) => l.id === id)!;
-  const now = lesson.tasks.find((x) => !isDone(lesson, x, done));
+  const { courses, page, problems } = useCatalogue();
+  const done = useProgress((p) => p.done);
+  const editing = useDraft((d) => d.open);
+  const inExam = usePlayer((p) => p.exam !== undefined);
+  if (inExam) return <p className="lessons-closed dim">{t('exam.closed')}</p>;
+  const course = courses.find((c) => c.id === page) ?? courses[0]!;
+  const link = (id: string, label: ReactNode, count?: string) => (
+    <button
+      key={id}
+      type="button"
+      data-id={`lessons/${id}`}
+      aria-current={id === (PAGES.has(page) ? page : course.id)}
+      onClick={() => useCatalogue.setState({ page: id, problems: [] })}
+    >
+      {label} {count && <small>{count}</small>}
+    </button>
+  );
   return (
-    <div className="lessons">
-      <Chapters open={lesson} done={done} />
-      <article>
-        <h3>{t(`${lesson.id}.title`)}</h3>
-        {done.length === 0 && <p className="dim">{t('about')}</p>}
-        <ol aria-live="polite">
-          {lesson.tasks.map((task) => {
-            const state = isDone(lesson, task, done) ? 'done' : task === now ? 'now' : 'later';
-            return <TaskItem key={`${id}.${task.id}`} lesson={lesson} task={task} state={state} />;
-          })}
-        </ol>
-        {!now && <End lesson={lesson} />}
+    <div className="lessons whole">
+      <nav aria-label={t('courses')}>
+        {courses.map((c) => {
+          const finished = entriesOf(c).filter((e) =>
+            taskKeys(e).every((key) => done.includes(key)),
+          );
+          return link(
+            c.id,
+            <LessonText text={c.title} />,
+            t('progress', { done: finished.length, all: c.lessons.length }),
+          );
+        })}
+        <hr />
+        {[...PAGES.keys()].map((id) => link(id, t(`page.${id}`)))}
+        <footer>
+          <button
+            type="button"
+            className="btn"
+            data-id="lessons/write"
+            onClick={() => editLesson()}
+          >
+            <Pencil size={14} aria-hidden />
+            {t('write')}
+          </button>
+          <FileButton dataId="lessons/open" accept=".yaml,.yml,.md" multiple onFiles={openFiles}>
+            {t('open')}
+          </FileButton>
+        </footer>
+      </nav>
+      <article key={page}>
+        <Problems problems={problems} />
+        {PAGES.get(page) ?? <CoursePage course={course} />}
       </article>
+      {editing && <LessonEditor onClose={() => useDraft.setState({ open: false })} />}
     </div>
   );
 }

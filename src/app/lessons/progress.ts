@@ -1,78 +1,48 @@
+import * as v from 'valibot';
 import { create } from 'zustand';
-import type { Lesson, Task } from '../../scenarios/Lesson.ts';
-import { LESSONS } from '../../scenarios/lessons.ts';
+import type { Progress } from '../../lessons/Progress.ts';
+import { mergeProgress, PROGRESS } from '../../lessons/Progress.ts';
 import { storage } from '../kit/storage.ts';
-import { readCluster, useCluster } from '../stores/clusterStore.ts';
 
-const KEY = 'lessons';
+/** The tasks that are done, as the first release stores them, and everything else. */
+const DONE_KEY = 'lessons';
+const REST_KEY = 'kubarium.progress.1';
 
-interface Progress {
-  /** Id of the lesson that is open. */
-  readonly lesson: string;
-  /** Tasks that were recognised as done, as `lesson.task`. */
-  readonly done: readonly string[];
+const NONE = v.parse(PROGRESS, {});
+
+function stored(): Progress {
+  const done = storage.readJson(DONE_KEY);
+  return {
+    ...v.parse(v.fallback(PROGRESS, NONE), storage.readJson(REST_KEY)),
+    done: Array.isArray(done) ? done.filter((key) => typeof key === 'string') : [],
+  };
 }
 
-function remembered(): readonly string[] {
-  const kept = storage.readJson(KEY);
-  return Array.isArray(kept) ? kept.filter((x) => typeof x === 'string') : [];
-}
+/** The visitor's progress, stored in the browser. */
+export const useProgress = create<Progress>(stored);
 
-function remember(done: readonly string[]): void {
-  storage.write(KEY, JSON.stringify(done));
-}
+/** Progress from a file, shown before it is added to the visitor's own. */
+export const useImported = create<Progress | undefined>(() => undefined);
 
-/** How far the visitor has come; kept in the browser. */
-export const useProgress = create<Progress>(() => {
-  const done = remembered();
-  const next = LESSONS.find((l) => !isFinished(l, done)) ?? LESSONS[0]!;
-  return { lesson: next.id, done };
+window.addEventListener('storage', ({ key }) => {
+  if (key === DONE_KEY || key === REST_KEY) useProgress.setState(stored());
 });
 
-/** Whether a task was done. */
-export function isDone(l: Lesson, task: Task, done: readonly string[]): boolean {
-  return done.includes(`${l.id}.${task.id}`);
+/** Replaces parts of the progress. */
+export function setProgress(parts: Partial<Progress>): void {
+  useProgress.setState(parts);
+  const { done, ...rest } = useProgress.getState();
+  storage.write(DONE_KEY, JSON.stringify(done));
+  storage.write(REST_KEY, JSON.stringify(rest));
 }
 
-/** Whether all tasks of a lesson were done. */
-export function isFinished(l: Lesson, done: readonly string[]): boolean {
-  return l.tasks.every((t) => isDone(l, t, done));
+/** Adds tasks or exams to the progress. */
+export function addProgress(added: Partial<Progress>): void {
+  setProgress(mergeProgress(useProgress.getState(), added));
 }
 
-/** The open lesson and its first task that is not done. */
-function present(): { readonly lesson: Lesson; readonly task: Task | undefined } {
-  const { lesson: id, done } = useProgress.getState();
-  const lesson = LESSONS.find((l) => l.id === id)!;
-  return { lesson, task: lesson.tasks.find((t) => !isDone(lesson, t, done)) };
-}
-
-/** The task that is looked for, and what was remembered when it began. */
-let watched: { readonly task: Task; readonly mark: string } | undefined;
-
-/** Looks whether the present task is done. What follows from it at once may be done as well. */
-function look(): void {
-  const scene = readCluster();
-  const { lesson, task } = present();
-  if (!task || scene.machines.length === 0) return;
-  if (watched?.task !== task) watched = { task, mark: task.mark?.(scene) ?? '' };
-  if (!task.done(scene, watched.mark)) return;
-  const done = [...useProgress.getState().done, `${lesson.id}.${task.id}`];
-  remember(done);
-  useProgress.setState({ done });
-}
-
-// The lesson goes on while another panel is open.
-useCluster.subscribe(look);
-useProgress.subscribe(look);
-
-/** Opens a lesson where it was left. */
-export function openLesson(id: string): void {
-  useProgress.setState({ lesson: id });
-}
-
-/** Forgets what was done of a lesson. */
-export function beginAgain(l: Lesson): void {
-  const done = useProgress.getState().done.filter((d) => !d.startsWith(`${l.id}.`));
-  remember(done);
-  useProgress.setState({ done });
+/** Clears the progress. It is shown like an imported file, so that it can be added again. */
+export function clearProgress(): void {
+  useImported.setState(useProgress.getState(), true);
+  setProgress(NONE);
 }

@@ -104,13 +104,19 @@ async function readAll(stream: ReadableStream<Uint8Array>): Promise<Uint8Array<A
 }
 
 /** A run as text that may stand in an address. */
-export async function encodeShare(run: SharedRun): Promise<string> {
-  const bytes = new TextEncoder().encode(JSON.stringify(run));
+export function encodeShare(run: SharedRun): Promise<string> {
+  return encodeText(JSON.stringify(run));
+}
+
+/** Compresses a text into a code for an address. */
+export async function encodeText(text: string): Promise<string> {
+  const bytes = new TextEncoder().encode(text);
   const small = await readAll(through(bytes, new CompressionStream('deflate-raw')));
   return FORMAT + toBase64Url(small);
 }
 
-async function textOf(code: string): Promise<string> {
+/** Returns the text of a code; rejects with a `ShareError`. */
+export async function decodeText(code: string): Promise<string> {
   try {
     const bytes = fromBase64Url(code.slice(FORMAT.length));
     const all = await readAll(through(bytes, new DecompressionStream('deflate-raw')));
@@ -159,7 +165,7 @@ export async function decodeShare(code: string): Promise<SharedRun> {
   if (format !== FORMAT) throw new ShareError('format', format.slice(0, -1));
   let run: unknown;
   try {
-    run = JSON.parse(await textOf(code));
+    run = JSON.parse(await decodeText(code));
   } catch (error) {
     if (error instanceof ShareError) throw error;
     throw new ShareError('damaged', error instanceof Error ? error.message : String(error));

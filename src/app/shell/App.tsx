@@ -1,4 +1,5 @@
 import { useEffect, useMemo } from 'react';
+import { followLessonLink } from '../lessons/followLessonLink.ts';
 import { scenarioConfig, scenarioOf } from '../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
 import { acceptDrops } from '../editor/incoming.ts';
@@ -54,6 +55,7 @@ async function begin(settings: Settings): Promise<void> {
   if (embed === '') acceptDrops();
   if (settings.embed === '') void session.started.then(fetchRest);
   window.addEventListener('hashchange', () => void openCode());
+  await followLessonLink();
   await openLink(settings);
 }
 

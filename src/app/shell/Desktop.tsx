@@ -7,6 +7,7 @@ import { Editor } from '../editor/Editor.tsx';
 import { Inspector } from '../inspector/Inspector.tsx';
 import { WhyOverlay } from '../inspector/why/WhyOverlay.tsx';
 import { Guard } from '../kit/Guard.tsx';
+import { LessonSlot } from '../lessons/LessonSlot.tsx';
 import { editorShown } from '../stores/editorStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { Bar } from './Bar.tsx';
@@ -54,6 +55,7 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
       <Guard what="strip">
         <Bar />
       </Guard>
+      <LessonSlot />
       <Group className="panels" orientation="vertical" id="frame">
         <Panel id="upper" minSize={200}>
           <Group orientation="horizontal" id="sides" style={{ height: '100%' }}>

@@ -11,6 +11,7 @@ import { Guard } from '../kit/Guard.tsx';
 import { keyIn } from '../kit/keys.ts';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
 import { LazyMenu } from '../kit/LazyMenu.tsx';
+import { LessonSlot } from '../lessons/LessonSlot.tsx';
 import { ProfilesButton } from '../profiles/ProfilesButton.tsx';
 import { StoryList } from '../sequence/StoryList.tsx';
 import { PANELS } from '../stores/panels.ts';
@@ -173,6 +174,7 @@ export function Narrow({ machines }: { machines: ExpectedMachines }) {
   return (
     <main className="narrow">
       <Head />
+      <LessonSlot />
       <div className="panel">
         {panel ? (
           <PanelBody tab={panel} />

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { PresentMap } from '../canvas/PresentMap.tsx';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
 import { KEYS } from '../kit/keys.ts';
+import { LessonSlot } from '../lessons/LessonSlot.tsx';
 import { choosePace } from '../session/choosePace.ts';
 import { ShareButton } from '../share/ShareButton.tsx';
 import { useView } from '../stores/viewStore.ts';
@@ -75,6 +76,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
   }, []);
   return (
     <main className={`present ${blank ? 'blank' : ''}`}>
+      <LessonSlot />
       <h1>
         <CaptionText hop={hop} idle={t('presentIdle')} />
       </h1>

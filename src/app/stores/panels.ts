@@ -9,6 +9,7 @@ export const PANELS = [
   'traffic',
   'rules',
   'sequence',
+  'access',
   'lessons',
 ] as const;
 

@@ -3,6 +3,7 @@ import { Tabs } from 'radix-ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExpectedMachines } from '../../canvas/useLayout.ts';
+import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import type { BlockPanel } from '../../link/blockPanels.ts';
 import { blockPanels, embedNames } from '../../link/blockPanels.ts';
 import { PANELS } from '../../stores/panels.ts';
@@ -107,6 +108,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
   return (
     <main className="block">
       <Toolbar panels={panels} />
+      <LessonSlot />
       <div className="block-panels">
         {own.includes('editor') && <div className="block-side">{body('editor')}</div>}
         <div className="block-middle">

@@ -1,0 +1,44 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { fetchCourse } from './fetchCourse.ts';
+
+const PAGE = 'https://school.test/lab/?lang=en';
+
+function serve(files: Readonly<Record<string, string>>) {
+  const fetch = vi.fn(
+    async ({ pathname }: URL) =>
+      new Response(files[pathname], { status: pathname in files ? 200 : 404 }),
+  );
+  vi.stubGlobal('fetch', fetch);
+  return fetch;
+}
+
+afterEach(() => void vi.unstubAllGlobals());
+
+it.each(['week', 'week/', '/lab/week/course.yaml'])('fetches the folder of %s', async (address) => {
+  const index = 'id: w\ntitle: W\nlessons: [a.md, missing.yaml]';
+  serve({ '/lab/week/course.yaml': index, '/lab/week/a.md': 'A' });
+  expect(await fetchCourse(address, PAGE)).toEqual({
+    value: { 'course.yaml': index, 'a.md': 'A' },
+  });
+});
+
+it.each(['https://other.test/a.yaml', '//other.test/', 'data:,a.yaml', 'http://'])(
+  'refuses %s without a request',
+  async (address) => {
+    const fetch = serve({});
+    expect(await fetchCourse(address, PAGE)).toMatchObject({ problems: [{ code: 'origin' }] });
+    expect(fetch).not.toHaveBeenCalled();
+  },
+);
+
+it('names a missing file, and stops reading one that does not end', async () => {
+  const fetch = serve({});
+  expect(await fetchCourse('x', PAGE)).toMatchObject({
+    problems: [{ detail: '/lab/x/course.yaml' }],
+  });
+  const endless = new ReadableStream({ pull: (c) => c.enqueue(new Uint8Array(150_000)) });
+  fetch.mockResolvedValue(new Response(endless));
+  expect(await fetchCourse('a.yaml', PAGE)).toMatchObject({
+    value: { 'a.yaml': '\0'.repeat(300_000) },
+  });
+});

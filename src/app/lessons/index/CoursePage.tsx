@@ -1,0 +1,62 @@
+import { Check } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Entry, ListedCourse } from '../catalogue.ts';
+import { entriesOf, removeCourse, taskKeys } from '../catalogue.ts';
+import { LessonText } from '../LessonText.tsx';
+import { useProgress } from '../progress.ts';
+import { LessonLink } from './LessonLink.tsx';
+
+function Card({ entry, n }: { entry: Entry; n: number }) {
+  const { t } = useTranslation('lessons');
+  const { title, about, language, minutes, domains, tasks } = entry.lesson;
+  const done = useProgress((p) => taskKeys(entry).filter((key) => p.done.includes(key)).length);
+  const finished = done === tasks.length;
+  const facts = [
+    done > 0 && !finished && t('progress', { done, all: tasks.length }),
+    minutes && t('minutes', { minutes }),
+    ...domains.map((d) => t(`domain.${d}`)),
+  ];
+  return (
+    <LessonLink entry={entry}>
+      <span className="task-marks">
+        <span className={finished ? 'done' : ''}>
+          {finished ? <Check size={12} strokeWidth={3} aria-label={t('isDone')} /> : n}
+        </span>
+      </span>
+      <b>
+        <LessonText text={title} language={language} />
+      </b>
+      <LessonText text={about} language={language} />
+      <small>{facts.filter(Boolean).join(' · ')}</small>
+    </LessonLink>
+  );
+}
+
+/** The lessons of one course. */
+export function CoursePage({ course }: { course: ListedCourse }) {
+  const { t } = useTranslation('lessons');
+  return (
+    <>
+      <header>
+        <h3>
+          <LessonText text={course.title} />
+        </h3>
+        <p className="dim">
+          <LessonText text={course.about} /> {t('about')}
+        </p>
+        {course.folder && (
+          <button type="button" className="link" onClick={() => removeCourse(course.id)}>
+            {t('remove')}
+          </button>
+        )}
+      </header>
+      <ol className="lesson-cards">
+        {entriesOf(course).map((entry, i) => (
+          <li key={entry.lesson.id}>
+            <Card entry={entry} n={i + 1} />
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

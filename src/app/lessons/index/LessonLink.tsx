@@ -1,0 +1,24 @@
+import type { MouseEvent, ReactNode } from 'react';
+import type { Entry } from '../catalogue.ts';
+import { addressWith, parametersOf } from '../catalogue.ts';
+import { LessonText } from '../LessonText.tsx';
+import { openLesson } from '../player.ts';
+
+/** A link that opens a lesson in this page. Its default content is the lesson's title. */
+export function LessonLink({ entry, children }: { entry: Entry; children?: ReactNode }) {
+  const { id, title, language } = entry.lesson;
+  const open = (e: MouseEvent): void => {
+    if (e.ctrlKey || e.metaKey || e.shiftKey) return;
+    e.preventDefault();
+    void openLesson(entry);
+  };
+  return (
+    <a
+      href={addressWith({ lesson: id, ...parametersOf(entry) })}
+      data-id={`lesson/${id}`}
+      onClick={open}
+    >
+      {children ?? <LessonText text={title} language={language} />}
+    </a>
+  );
+}

@@ -1,0 +1,101 @@
+import { create } from 'zustand';
+import type { TaskRecord, TaskStatus } from '../../lessons/Attempt.ts';
+import type { ExamResult } from '../../lessons/Progress.ts';
+import type { Outcome } from '../../lessons/runCommand.ts';
+import type { Pace } from '../../protocol/Pace.ts';
+import { readTab } from '../keep/tab.ts';
+import { storage } from '../kit/storage.ts';
+import type { Entry } from './catalogue.ts';
+
+/** The part of the player's state that survives a reload. */
+interface Lasting {
+  /** The visitor's own cluster, pace and file, restored when the lesson is left. */
+  readonly home: {
+    readonly profile: string;
+    readonly pace: Pace;
+    readonly playing: boolean;
+    readonly file: number;
+  };
+  /** Files that the lesson added to the editor, with their text at that time. */
+  readonly opened: readonly { readonly id: number; readonly text: string }[];
+  /** The chosen option of each task's question, by the task's index. */
+  readonly guesses: Readonly<Record<number, string>>;
+  /** Indexes of the tasks whose solution was shown or run. */
+  readonly helped: readonly number[];
+  readonly exam: ExamResult | undefined;
+}
+
+interface Player extends Lasting {
+  readonly entry: Entry | undefined;
+  /** Is undefined while the cluster is prepared. */
+  readonly status: TaskStatus | undefined;
+  /** Why the cluster could not be prepared, or ''. */
+  readonly error: string;
+  readonly solving: boolean;
+  readonly forwarding: boolean;
+  /** What the solution printed. */
+  readonly outcome: Outcome | undefined;
+}
+
+/** The player's state between two lessons. */
+export const IDLE = {
+  entry: undefined,
+  status: undefined,
+  error: '',
+  solving: false,
+  forwarding: false,
+  outcome: undefined,
+} as const;
+
+/** The open lesson. */
+export const usePlayer = create<Player>(() => ({
+  ...IDLE,
+  home: { profile: 'lab', pace: 'story', playing: true, file: 0 },
+  opened: [],
+  guesses: {},
+  helped: [],
+  exam: undefined,
+}));
+
+/** The lesson of a visit. It includes the lesson's text, to which the records belong. */
+interface Saved {
+  readonly visit: string;
+  readonly course: string;
+  readonly source: string;
+  readonly records: TaskRecord[];
+  readonly lasting: Lasting;
+}
+
+const KEY = 'kubarium.attempts.1';
+const VISITS_MAX = 6;
+
+/** Returns the id of this tab's visit. A block in another page has none. */
+export function visitId(): string | undefined {
+  return new URLSearchParams(window.location.search).has('embed') ? undefined : readTab()?.visit;
+}
+
+function allSaved(): readonly (Saved | null)[] {
+  const saved = storage.readJson(KEY);
+  return Array.isArray(saved) ? saved : [];
+}
+
+/** Returns the lesson that this tab's visit had open. */
+export function readSaved(): Saved | undefined {
+  return allSaved().find(
+    (s): s is Saved =>
+      s?.visit === visitId() && typeof s?.source === 'string' && Array.isArray(s.records),
+  );
+}
+
+/** Stores the open lesson for this tab's visit, or that there is none. */
+export function save(records: TaskRecord[]): void {
+  const visit = visitId();
+  if (!visit) return;
+  const { entry, home, opened, guesses, helped, exam } = usePlayer.getState();
+  const lasting = { home, opened, guesses, helped, exam };
+  const own: Saved[] = entry
+    ? [{ visit, course: entry.course, source: entry.source, records, lasting }]
+    : [];
+  const others = allSaved().filter((s) => s?.visit !== visit);
+  storage.write(KEY, JSON.stringify([...own, ...others].slice(0, VISITS_MAX)));
+}

@@ -1,0 +1,116 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { TaskStatus } from '../../../lessons/Attempt.ts';
+import type { Text } from '../../../lessons/Lesson.ts';
+import { fill } from '../../../lessons/variables.ts';
+import { Verbatim } from '../../kit/Verbatim.tsx';
+import { usePlayback } from '../../stores/playback.ts';
+import type { Entry } from '../catalogue.ts';
+import { DRAFT } from '../catalogue.ts';
+import { LessonText } from '../LessonText.tsx';
+import { fastForward, markHelped } from '../player.ts';
+import { usePlayer } from '../playerStore.ts';
+import { solutionText } from '../solutionText.ts';
+import { MainButton } from './MainButton.tsx';
+import { Prediction } from './Prediction.tsx';
+
+interface Props {
+  readonly entry: Entry;
+  readonly status: TaskStatus;
+}
+
+/** Why an open task does not count yet. An author also sees the check that fails. */
+function Note({ entry: { lesson, course }, status }: Props) {
+  const { t } = useTranslation('lessons');
+  const playing = usePlayback((p) => p.playing);
+  const inExam = usePlayer((p) => p.exam !== undefined);
+  const { phase, warning, failing, vars } = status;
+  const task = lesson.tasks[status.index]!;
+  if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
+  if (warning !== undefined && !inExam) {
+    return (
+      <p className="task-warning">
+        <LessonText text={task.warnings[warning]!.text} vars={vars} language={lesson.language} />
+      </p>
+    );
+  }
+  if (phase === 'holding' && task.for >= 5 && playing)
+    return <p className="dim">{t('holding', { seconds: task.for })}</p>;
+  if (course === DRAFT && failing) {
+    return (
+      <p className="dim cut">
+        {t('failing', { n: failing.index + 1 })}{' '}
+        <code>{failing.error ?? JSON.stringify(failing.value)}</code>
+      </p>
+    );
+  }
+  return !playing && <p className="task-paused dim">{t('paused')}</p>;
+}
+
+/** The text and the buttons of the current task. Hints come one by one; the last one is the solution. */
+export function TaskBody({ entry, status }: Props) {
+  const { t } = useTranslation('lessons');
+  const { exam, outcome, forwarding } = usePlayer();
+  const [revealed, setRevealed] = useState<Readonly<Record<number, number>>>({});
+  const { lesson } = entry;
+  const { index, vars } = status;
+  const task = lesson.tasks[index]!;
+  const done = status.phase === 'done';
+  const hints = done ? 0 : (revealed[index] ?? 0);
+  const hasSolution = task.solution.length > 0;
+  const solution = hints > task.hints.length ? fill(solutionText(task, lesson, t), vars) : '';
+  const printed = outcome?.output || solution;
+  const say = (text: Text | undefined) => (
+    <LessonText text={text} vars={vars} language={lesson.language} />
+  );
+  const reveal = (): void => {
+    if (hints === task.hints.length) markHelped(index);
+    setRevealed({ ...revealed, [index]: hints + 1 });
+  };
+  return (
+    <>
+      <div className="task-text">
+        <div aria-live="polite">
+          <p className="task-goal">
+            {done && (
+              <b className="task-done">
+                {t(exam || lesson.tasks[index + 1] ? 'done' : 'finished')}{' '}
+              </b>
+            )}
+            {say(done && !exam ? task.after : task.text)}
+          </p>
+          {!exam && <Prediction lesson={lesson} status={status} />}
+          {task.hints.slice(0, hints).map((hint, i) => (
+            <p key={i} data-id="lesson/hint-text">
+              <b>{t('hint.label', { n: i + 1 })}</b> {say(hint)}
+            </p>
+          ))}
+          {!done && <Note entry={entry} status={status} />}
+        </div>
+        {printed && <Verbatim data-id="lesson/output">{printed}</Verbatim>}
+      </div>
+      <div className="task-actions">
+        {!done && !exam && hints < task.hints.length + Number(hasSolution) && (
+          <button type="button" className="btn bare" data-id="lesson/hint" onClick={reveal}>
+            {hints < task.hints.length
+              ? t('hint', { n: hints + 1, all: task.hints.length })
+              : t('solution')}
+          </button>
+        )}
+        {(exam ? !done : status.phase === 'open') && (
+          <button
+            type="button"
+            className="btn bare"
+            data-id="lesson/forward"
+            title={t('forward.about')}
+            disabled={forwarding}
+            onClick={() => void fastForward()}
+          >
+            {t('do.forward')}
+          </button>
+        )}
+        <MainButton entry={entry} status={status} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { LessonWorld } from '../tools/LessonWorld.ts';
+import { Attempt } from './Attempt.ts';
+import { readLesson } from './readLesson.ts';
+
+async function open(text: string) {
+  const read = readLesson(text);
+  if ('problems' in read) throw new Error(JSON.stringify(read.problems));
+  const world = new LessonWorld();
+  const attempt = await world.open(read.value);
+  const phaseAfter = async (seconds: number): Promise<string> => {
+    await world.advance(seconds);
+    return (await attempt.check()).phase;
+  };
+  return { world, attempt, phaseAfter };
+}
+
+function lesson(task: string, steps = ''): string {
+  return `{id: l, title: L, start: {cluster: small, steps: [${steps}]}, tasks: [{id: t, text: T, solution: [run: ${CREATE}], ${task}}]}`;
+}
+
+const CREATE = 'kubectl create configmap a';
+
+describe('an attempt', () => {
+  it('solves the examples of the manual and of the editor', async () => {
+    const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+    const examples = [...read('../docs/lessons.md').matchAll(/^```\w+\n(.*?)^```/gms)].map(
+      (m) => m[1]!,
+    );
+    expect(examples).toHaveLength(2);
+    for (const text of [...examples, read('../app/lessons/editor/example.yaml')]) {
+      const { attempt, phaseAfter } = await open(text);
+      expect(await phaseAfter(1)).toBe('open');
+      await attempt.solve();
+      expect((await attempt.fastForward()).phase).toBe('done');
+    }
+  });
+
+  it('begins the time of a condition again after a break', async () => {
+    const { world, phaseAfter } = await open(
+      lesson('check: [get: cm/a], for: 5s', `run: ${CREATE}`),
+    );
+    expect([await phaseAfter(0), await phaseAfter(4)]).toEqual(['holding', 'holding']);
+    await world.run('kubectl delete configmap a --wait=false');
+    expect(await phaseAfter(0)).toBe('open');
+    await world.run(CREATE);
+    expect([await phaseAfter(0), await phaseAfter(4), await phaseAfter(1)]).toEqual([
+      'holding',
+      'holding',
+      'done',
+    ]);
+  });
+
+  it('counts a task when the page shows its result, and reopens it after Undo', async () => {
+    const { world, attempt, phaseAfter } = await open(lesson('check: [get: cm/a]'));
+    await world.advance(1);
+    await world.run(CREATE);
+    expect((await attempt.check(world.now - 1)).phase).toBe('holding');
+    expect(await phaseAfter(0)).toBe('done');
+    const reloaded = new Attempt(
+      attempt.lesson,
+      world,
+      JSON.parse(JSON.stringify(attempt.records)),
+    );
+    expect((await reloaded.check(0)).phase).toBe('done');
+    await world.undo();
+    await world.run('kubectl create configmap b');
+    expect(await phaseAfter(5)).toBe('open');
+  });
+
+  it('keeps Undo out of the steps of the start', async () => {
+    const { world, phaseAfter } = await open(
+      lesson('check: [{get: cm/a, fails: true}]', `run: ${CREATE}`),
+    );
+    await world.undo();
+    expect(await phaseAfter(0)).toBe('open');
+  });
+
+  it('leaves no trace of its checks, and does not count a missing client as a failed request', async () => {
+    const request = 'request: "http://10.0.0.21:30080", fails: true';
+    const { world, attempt } = await open(
+      lesson(`check: [run: ${CREATE}, {${request}}, {${request}, from: none}]`),
+    );
+    const hash = await world.order({ ask: 'hash' });
+    expect((await attempt.check()).failing).toMatchObject({
+      index: 2,
+      error: 'no running container in Pod default/none',
+    });
+    expect(await world.order({ ask: 'hash' })).toBe(hash);
+  });
+
+  it('names a step of the start that fails, and sends nothing after its end', async () => {
+    await expect(open(lesson('check: [get: pods]', 'run: kubectl get pod x'))).rejects.toThrow(
+      /\$ kubectl get pod x\n.*NotFound/,
+    );
+    const { world, attempt } = await open(lesson('check: [get: cm/a]'));
+    const solving = attempt.solve();
+    attempt.end();
+    await expect(solving).rejects.toThrow('aborted');
+    expect((await world.order({ ask: 'input' })).commands).toEqual([]);
+  });
+});

@@ -1,0 +1,282 @@
+import type { Transport } from '../kubectl/client/Transport.ts';
+import type { SendOrder } from '../protocol/orders.ts';
+import type { CheckContext, CheckResult, Scene } from './checks.ts';
+import { evaluate, kindsOf } from './checks.ts';
+import type { Lesson, Step, Task } from './Lesson.ts';
+import type { Outcome } from './runCommand.ts';
+import { runSteps } from './steps.ts';
+import type { Variables } from './variables.ts';
+
+/** The connection to a lesson's cluster: the page's session, or a test's host. */
+export interface LessonPort {
+  readonly order: SendOrder;
+  /** Follows the visitor's pace. */
+  readonly transport: Transport;
+  /** Runs a paused clock as fast as possible. */
+  readonly hurried: Transport;
+  readonly template: (id: string) => Promise<string>;
+}
+
+/** A moment of one branch: its time, the number of commands before it and the time of the last one. */
+interface Mark {
+  readonly at: number;
+  readonly commands: number;
+  readonly last: number;
+}
+
+/** What happened in a task. Plain data, stored for a reload. */
+export interface TaskRecord {
+  readonly index: number;
+  readonly begun: Mark;
+  vars: Variables;
+  /** When the solution was run last, and whether a step of it failed. */
+  solved?: Mark & { failed: boolean };
+  done?: Mark;
+  /** The cluster's answer to the task's question. */
+  observed?: string | undefined;
+}
+
+/** The state of the current task. */
+export interface TaskStatus {
+  readonly index: number;
+  /**
+   * `waiting`: the solution was run, or the task needs none. `holding`: the checks pass, but not yet
+   * for long enough. `stuck`: the solution has failed, or has had its time without passing the checks.
+   */
+  readonly phase: 'open' | 'waiting' | 'holding' | 'stuck' | 'done';
+  readonly vars: Variables;
+  readonly observed?: string | undefined;
+  /** Index of the task's first warning that applies. */
+  readonly warning?: number | undefined;
+  /** The first check that does not pass. */
+  readonly failing?: CheckResult & { readonly index: number };
+}
+
+const SECOND = 1e6;
+
+function markOf({ now, commands }: Scene): Mark {
+  return { at: now, commands: commands.length, last: commands.at(-1)?.at ?? 0 };
+}
+
+/** Returns whether a moment is in the past of a scene: not undone, and not on another branch. */
+function hasPassed(mark: Mark | undefined, { now, commands }: Scene): boolean {
+  if (!mark || now < mark.at) return false;
+  const next = commands[mark.commands]?.at ?? Infinity;
+  return (commands[mark.commands - 1]?.at ?? 0) === mark.last && next >= mark.at;
+}
+
+/**
+ * One pass through a lesson on one cluster. Tasks begin and end at moments of the cluster's history,
+ * so Undo reopens a task and a return to the present closes it again.
+ */
+export class Attempt {
+  readonly lesson: Lesson;
+  readonly records: TaskRecord[];
+  readonly #port: LessonPort;
+  readonly #kinds: readonly string[];
+  readonly #abort = new AbortController();
+  /** Since when the checks of a task have passed without a break. */
+  #passing: { readonly record: TaskRecord; readonly since: Mark } | undefined;
+  /** Checks run one after the other: the worker keeps one copy of the cluster for them. */
+  #checking: Promise<unknown> = Promise.resolve();
+  #solving = false;
+
+  constructor(lesson: Lesson, port: LessonPort, records: TaskRecord[] = []) {
+    this.lesson = lesson;
+    this.records = records;
+    this.#port = port;
+    this.#kinds = kindsOf(lesson);
+  }
+
+  /** Ends running steps and checks, whose promises then reject. Nothing more is sent. */
+  end(): void {
+    this.#abort.abort();
+  }
+
+  /** Resolves to a file of the lesson or a template of the gallery. */
+  readonly manifest = async (name: string): Promise<string> =>
+    Object.hasOwn(this.lesson.files, name) ? this.lesson.files[name]! : this.#port.template(name);
+
+  /**
+   * Brings a new, paused cluster to the beginning of a task: runs the lesson's start and the solutions
+   * of the tasks before. Undo cannot go behind this moment. Rejects when a step fails.
+   */
+  async prepare(index: number): Promise<void> {
+    const run = async (steps: readonly Step[]): Promise<void> => {
+      const { ok, output } = await this.#run(steps, this.#port.hurried, this.records.at(-1)?.vars);
+      if (!ok) throw new Error(output);
+    };
+    await run(this.lesson.start.steps);
+    await this.#begin(0, {});
+    for (const task of this.lesson.tasks.slice(0, index)) {
+      await run(task.solution);
+      const { phase } = await this.fastForward();
+      if (phase !== 'done')
+        throw new Error(`the solution of task ${task.id} does not pass its check`);
+      await this.next();
+    }
+    this.records.splice(0, index);
+    await this.#order({ ask: 'dropPast' });
+  }
+
+  /** Begins the next task, if the current one is done and is not the last. */
+  async next(): Promise<void> {
+    const scene = await this.#scene();
+    const record = this.#current(scene);
+    if (!record || !hasPassed(record.done, scene) || !this.lesson.tasks[record.index + 1]) return;
+    this.records.length = this.records.indexOf(record) + 1;
+    await this.#begin(record.index + 1, record.vars);
+  }
+
+  /** Runs the solution of the current task, or its typical wrong answer. */
+  async solve(steps: 'solution' | 'wrong' = 'solution'): Promise<Outcome> {
+    const scene = await this.#scene();
+    const record = this.#current(scene);
+    if (!record) return { ok: false, output: '' };
+    const solved = { ...markOf(scene), failed: false };
+    record.solved = solved;
+    this.#solving = true;
+    const outcome = await this.#run(this.#task(record)[steps], this.#port.transport, record.vars);
+    solved.failed = !outcome.ok;
+    this.#solving = false;
+    return outcome;
+  }
+
+  /** Runs the clock as fast as possible until the current task is done, at most for its `within`. */
+  async fastForward(): Promise<TaskStatus> {
+    let status = await this.check();
+    const { within } = this.#task(status);
+    for (let passed = 0; status.phase !== 'done' && passed <= within;) {
+      // The steps of a running solution must keep up with the clock.
+      const seconds = this.#solving ? 0.25 : Math.min(1 + Math.floor(passed / 8), 5);
+      await this.#order({ ask: 'advance', us: seconds * SECOND });
+      passed += seconds;
+      status = await this.check();
+    }
+    return status;
+  }
+
+  /**
+   * Evaluates the current task. `shown` is the virtual time that the visitor sees: at Story pace the
+   * worker is ahead of it, and a task is not done before its result is visible.
+   */
+  check(shown = Infinity): Promise<TaskStatus> {
+    const checked = this.#checking.then(() => this.#check(shown));
+    this.#checking = checked.catch(() => undefined);
+    return checked;
+  }
+
+  async #check(shown: number): Promise<TaskStatus> {
+    const scene = await this.#scene();
+    const record = this.#current(scene);
+    if (!record) return { index: this.records.at(-1)?.index ?? 0, phase: 'stuck', vars: {} };
+    const { index } = record;
+    const task = this.#task(record);
+    if (!hasPassed(record.done, scene)) {
+      await this.#readVariables(record, scene);
+      const context = this.#context(record, scene);
+      const failing = await firstFailing(task, context);
+      if (failing) {
+        this.#passing = undefined;
+        const phase = openPhase(task, record, scene);
+        return {
+          index,
+          phase,
+          vars: record.vars,
+          failing,
+          warning: await firstWarning(task, context),
+        };
+      }
+      if (this.#passing?.record !== record || !hasPassed(this.#passing.since, scene)) {
+        this.#passing = { record, since: markOf(scene) };
+      }
+      const held = Math.min(shown, scene.now) - this.#passing.since.at;
+      if (held < task.for * SECOND) return { index, phase: 'holding', vars: record.vars };
+      record.observed = task.question && (await evaluate(task.question.observe, context)).value;
+      record.done = markOf(scene);
+    }
+    return { index, phase: 'done', vars: record.vars, observed: record.observed };
+  }
+
+  readonly #order: SendOrder = async (order) => {
+    this.#abort.signal.throwIfAborted();
+    return this.#port.order(order);
+  };
+
+  #scene(): Promise<Scene> {
+    return this.#order({ ask: 'scene', kinds: this.#kinds });
+  }
+
+  #task({ index }: { readonly index: number }): Task {
+    return this.lesson.tasks[index]!;
+  }
+
+  /** Is undefined when the cluster was replaced by another one. */
+  #current(scene: Scene): TaskRecord | undefined {
+    return this.records.findLast((r) => hasPassed(r.begun, scene));
+  }
+
+  #context({ vars, begun }: TaskRecord, scene: Scene): CheckContext {
+    const { signal } = this.#abort;
+    return { order: this.#order, scene, vars, commandsBefore: begun.commands, signal };
+  }
+
+  async #begin(index: number, before: Variables): Promise<void> {
+    const scene = await this.#scene();
+    const own = this.#task({ index }).let;
+    const vars = Object.fromEntries(Object.entries(before).filter(([name]) => !(name in own)));
+    const record = { index, begun: markOf(scene), vars };
+    await this.#readVariables(record, scene);
+    this.records.push(record);
+  }
+
+  /** Reads the task's variables that have no value yet. */
+  async #readVariables(record: TaskRecord, scene: Scene): Promise<void> {
+    for (const [name, check] of Object.entries(this.#task(record).let)) {
+      if (Object.hasOwn(record.vars, name)) continue;
+      const { value } = await evaluate(check, this.#context(record, scene));
+      if (value) record.vars = { ...record.vars, [name]: value };
+    }
+  }
+
+  #run(steps: readonly Step[], via: Transport, vars: Variables = {}): Promise<Outcome> {
+    const { signal } = this.#abort;
+    const transport: Transport = {
+      ...via,
+      request: async (request) => {
+        signal.throwIfAborted();
+        return via.request(request);
+      },
+    };
+    return runSteps(steps, {
+      order: this.#order,
+      transport,
+      manifest: this.manifest,
+      vars,
+      signal,
+    });
+  }
+}
+
+async function firstFailing(task: Task, context: CheckContext): Promise<TaskStatus['failing']> {
+  for (const [index, check] of task.check.entries()) {
+    const result = await evaluate(check, context);
+    if (!result.passed) return { ...result, index };
+  }
+  return undefined;
+}
+
+async function firstWarning(task: Task, context: CheckContext): Promise<number | undefined> {
+  for (const [index, { when }] of task.warnings.entries()) {
+    if ((await evaluate(when, context)).passed) return index;
+  }
+  return undefined;
+}
+
+/** Returns the phase of a task whose checks do not pass. */
+function openPhase(task: Task, record: TaskRecord, scene: Scene): TaskStatus['phase'] {
+  // In a task without a solution, waiting is the solution.
+  const solved = task.solution.length > 0 ? record.solved : { ...record.begun, failed: false };
+  if (!solved || !hasPassed(solved, scene)) return 'open';
+  return solved.failed || scene.now - solved.at > task.within * SECOND ? 'stuck' : 'waiting';
+}

@@ -1,0 +1,190 @@
+import * as v from 'valibot';
+import { goPattern } from '../engine/api/apiextensions/cel/functions/regularExpressions.ts';
+import { JsonPath } from '../kubectl/print/jsonPath.ts';
+import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
+import { ALL_SCENARIOS } from '../scenarios/scenarios.ts';
+import { DOMAIN_IDS } from './domains.ts';
+import { compileExpression } from './expression.ts';
+
+// The schema of a lesson file, as `docs/lessons.md` describes it.
+// The message of a validation is the code of a `Problem`, a space, and its detail.
+
+const LIST_MAX = 50;
+const SECONDS_MAX = 900;
+
+/** A string that `parse` takes without throwing. */
+function parsedBy(parse: (text: string) => unknown) {
+  return v.pipe(
+    v.string(),
+    v.rawCheck(({ dataset, addIssue }) => {
+      try {
+        if (dataset.typed) parse(dataset.value);
+      } catch (error) {
+        addIssue({ message: `invalid ${(error as Error).message}` });
+      }
+    }),
+  );
+}
+
+function list<S extends v.GenericSchema>(item: S, least = 0) {
+  const message = `count ${least}–${LIST_MAX}`;
+  return v.pipe(v.array(item), v.minLength(least, message), v.maxLength(LIST_MAX, message));
+}
+
+function countOf(o: object, keys: readonly string[]): number {
+  return keys.filter((key) => key in o).length;
+}
+
+const id = v.pipe(v.string(), v.regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'id'));
+const words = v.pipe(v.string(), v.trim(), v.nonEmpty('empty'));
+const scalar = v.pipe(v.union([v.string(), v.number(), v.boolean()]), v.transform(String));
+const language = v.pipe(v.string(), v.regex(/^[a-z]{2}$/, 'language'));
+const translations = v.pipe(v.record(language, words), v.minEntries(1, 'empty'));
+const text = v.lazy((input) => (typeof input === 'object' && input ? translations : words));
+const pattern = parsedBy(goPattern);
+const target = parsedBy((t) => kindNamed(t.split('/')[0]!));
+const seconds = v.pipe(
+  scalar,
+  v.regex(/^\d+[sm]$/, 'duration'),
+  v.transform((t) => Number.parseInt(t, 10) * (t.endsWith('m') ? 60 : 1)),
+  v.maxValue(SECONDS_MAX, 'duration'),
+);
+
+const fault = v.variant('kind', [
+  v.strictObject({
+    kind: v.picklist(['stop', 'restart']),
+    target: words,
+    how: v.exactOptional(v.picklist(['term', 'kill', 'power'])),
+  }),
+  v.strictObject({ kind: v.picklist(['start', 'heal', 'kill-container']), target: words }),
+  v.strictObject({ kind: v.literal('partition'), target: words, from: v.exactOptional(words) }),
+  v.strictObject({
+    kind: v.literal('link'),
+    target: words,
+    latencyMs: v.exactOptional(v.number()),
+    lossPercent: v.exactOptional(v.number()),
+  }),
+  v.strictObject({
+    kind: v.literal('pressure'),
+    target: words,
+    resource: v.picklist(['memory', 'ephemeral-storage']),
+    available: v.exactOptional(words),
+  }),
+]);
+
+const ACTIONS = ['run', 'apply', 'fault', 'mode', 'wait'];
+const step = v.pipe(
+  v.strictObject({
+    run: v.optional(words),
+    apply: v.optional(words),
+    fault: v.optional(fault),
+    mode: v.optional(v.picklist(['iptables', 'ipvs', 'nftables', 'userspace'])),
+    wait: v.optional(seconds),
+    mayFail: v.optional(v.boolean()),
+  }),
+  v.check((s) => countOf(s, ACTIONS) === 1, `oneOf ${ACTIONS.join(', ')}`),
+);
+
+const SOURCES = ['get', 'ready', 'run', 'request', 'sent'];
+const check = v.pipe(
+  v.strictObject({
+    get: v.optional(target),
+    ready: v.optional(target),
+    namespace: v.optional(words),
+    labels: v.optional(v.record(v.string(), scalar)),
+    run: v.optional(words),
+    request: v.optional(words),
+    from: v.optional(words),
+    host: v.optional(words),
+    sent: v.optional(pattern),
+    cel: v.optional(parsedBy(compileExpression)),
+    jsonpath: v.optional(parsedBy((t) => new JsonPath(t))),
+    equals: v.optional(scalar),
+    contains: v.optional(scalar),
+    matches: v.optional(pattern),
+    fails: v.optional(v.boolean()),
+  }),
+  v.check(
+    (c) => (countOf(c, SOURCES) || countOf(c, ['cel'])) === 1,
+    `oneOf ${SOURCES.join(', ')}, cel`,
+  ),
+  v.check((c) => countOf(c, ['cel', 'jsonpath', 'fails']) < 2, 'oneOf cel, jsonpath, fails'),
+  v.check((c) => !(c.jsonpath ?? c.labels ?? c.namespace) || !!(c.get ?? c.ready), 'missing get'),
+  v.check((c) => !(c.from ?? c.host) || !!c.request, 'missing request'),
+);
+
+const question = v.strictObject({
+  text,
+  observe: check,
+  options: list(v.strictObject({ value: scalar, text: v.optional(text) }), 2),
+});
+
+const task = v.strictObject({
+  id,
+  text,
+  exam: v.optional(v.boolean(), false),
+  let: v.optional(v.record(v.string(), check), {}),
+  open: v.optional(words),
+  select: v.optional(words),
+  panel: v.optional(
+    v.picklist(['timeline', 'terminal', 'controlplane', 'traffic', 'rules', 'sequence', 'access']),
+  ),
+  question: v.optional(question),
+  hints: v.optional(list(text), []),
+  warnings: v.optional(list(v.strictObject({ when: check, text })), []),
+  check: list(check, 1),
+  for: v.optional(seconds, '0s'),
+  within: v.optional(seconds, '60s'),
+  solution: v.optional(list(step), []),
+  wrong: v.optional(list(step), []),
+  after: v.optional(text),
+});
+
+const start = v.strictObject({
+  cluster: v.optional(v.picklist(ALL_SCENARIOS.map((s) => s.id)), 'lesson'),
+  seed: v.optional(
+    v.pipe(
+      v.number(),
+      v.check((n) => Number.isSafeInteger(n) && n >= 0, 'expected 0, 1, 2 …'),
+    ),
+    1,
+  ),
+  pace: v.optional(v.picklist(['story', 1, 10]), 1),
+  steps: v.optional(list(step), []),
+});
+
+/** The schema of a lesson file. */
+export const LESSON = v.strictObject({
+  id,
+  title: text,
+  language: v.optional(language, 'en'),
+  minutes: v.optional(v.number()),
+  domains: v.optional(list(v.picklist(DOMAIN_IDS)), []),
+  about: v.optional(text),
+  start: v.optional(start, {}),
+  tasks: list(task, 1),
+  files: v.optional(v.record(id, v.string()), {}),
+});
+
+/** The schema of a `course.yaml`, which lists the lesson files beside it. */
+export const COURSE = v.strictObject({
+  id,
+  title: text,
+  about: v.optional(text),
+  lessons: list(v.pipe(v.string(), v.regex(/^\w[\w.-]*\.(ya?ml|md)$/, 'fileName')), 1),
+});
+
+/** A lesson with its defaults filled in. Durations are seconds. */
+export type Lesson = v.InferOutput<typeof LESSON>;
+/** One task of a lesson. */
+export type Task = v.InferOutput<typeof task>;
+/** An action on the cluster. */
+export type Step = v.InferOutput<typeof step>;
+/** A value that is read from the cluster, and what is expected of it. */
+export type Check = v.InferOutput<typeof check>;
+/** One text, or its translations by language. */
+export type Text = v.InferOutput<typeof text>;
+/** A course with its lessons read. */
+export type Course = Omit<v.InferOutput<typeof COURSE>, 'lessons'> & {
+  readonly lessons: readonly Lesson[];
+};

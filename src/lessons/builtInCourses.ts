@@ -1,0 +1,24 @@
+/// <reference types="vite/client" />
+import type { SourcedCourse } from './readLesson.ts';
+import { readCourse } from './readLesson.ts';
+
+const FOLDERS = ['concepts', 'fix', 'network', 'config', 'workloads'];
+
+const FILES = import.meta.glob<string>('../scenarios/courses/*/*.yaml', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+function courseIn(folder: string): SourcedCourse {
+  const prefix = `../scenarios/courses/${folder}/`;
+  const files = Object.entries(FILES).filter(([path]) => path.startsWith(prefix));
+  const read = readCourse(
+    Object.fromEntries(files.map(([path, text]) => [path.slice(prefix.length), text])),
+  );
+  if ('problems' in read) throw new Error(`course ${folder}: ${JSON.stringify(read.problems)}`);
+  return read.value;
+}
+
+/** The courses that come with the page, in the order of the index. */
+export const BUILT_IN_COURSES: readonly SourcedCourse[] = FOLDERS.map(courseIn);

@@ -1,0 +1,176 @@
+import { goPattern } from '../engine/api/apiextensions/cel/functions/regularExpressions.ts';
+import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
+import type { ForkHandle } from '../kubectl/client/forkTransport.ts';
+import { forkTransport, runFork } from '../kubectl/client/forkTransport.ts';
+import { JsonPath } from '../kubectl/print/jsonPath.ts';
+import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
+import type { SendOrder } from '../protocol/orders.ts';
+import type { Answers } from '../protocol/questions.ts';
+import { evaluateExpression } from './expression.ts';
+import { isReady } from './isReady.ts';
+import type { Check, Lesson } from './Lesson.ts';
+import type { Outcome } from './runCommand.ts';
+import { runCommand } from './runCommand.ts';
+import type { Variables } from './variables.ts';
+import { fill } from './variables.ts';
+
+/** The state of the cluster at one moment. */
+export type Scene = Answers['scene'];
+
+/** What a check reads from. */
+export interface CheckContext {
+  readonly order: SendOrder;
+  readonly scene: Scene;
+  readonly vars: Variables;
+  /** How many of the scene's commands came before the task. */
+  readonly commandsBefore: number;
+  readonly signal: AbortSignal;
+}
+
+/** The result of a check. `value` is undefined when it could not be read; `error` then has the reason. */
+export interface CheckResult {
+  readonly passed: boolean;
+  readonly value?: string;
+  readonly error?: string;
+}
+
+type Source = Outcome & {
+  readonly object?: object | undefined;
+  readonly items?: readonly object[];
+};
+
+/** Real time after which a command or request of a check is ended, ms. */
+const TIMEOUT_MS = 20_000;
+
+/** Returns the kinds of all objects that the checks of a lesson read. */
+export function kindsOf({ tasks }: Lesson): readonly string[] {
+  const checks = tasks.flatMap((t) => [
+    ...t.check,
+    ...Object.values(t.let),
+    ...t.warnings.map((w) => w.when),
+    t.question?.observe,
+  ]);
+  const targets = checks.flatMap((c) => c?.get ?? c?.ready ?? []);
+  return [...new Set(targets.map((t) => kindNamed(t.split('/')[0]!).kind))];
+}
+
+function readObjects(target: string, check: Check, { scene, vars }: CheckContext): Source {
+  const [type = '', name] = fill(target, vars).split('/');
+  const { kind, namespaced } = kindNamed(type);
+  const { namespace = 'default', labels = {} } = check;
+  const items = scene.objects.filter(
+    ({ kind: own, metadata: m }) =>
+      own === kind &&
+      (!namespaced || m?.namespace === namespace) &&
+      (name === undefined || m?.name === name) &&
+      Object.entries(labels).every(([key, value]) => m?.labels?.[key] === value),
+  );
+  return {
+    ok: items.length > 0 && (!check.ready || items.every(isReady)),
+    output: items.map((o) => o.metadata?.name).join(' '),
+    object: name === undefined ? { items } : items[0],
+    items,
+  };
+}
+
+/** Runs something on a copy of the cluster, so that a check leaves no trace in the cluster itself. */
+async function onFork(
+  { order, signal }: CheckContext,
+  run: (fork: ForkHandle, signal: AbortSignal) => Promise<Outcome>,
+): Promise<Outcome> {
+  const fork = await order({ ask: 'fork', purpose: 'check' });
+  const limit = new AbortController();
+  const abort = (): void => limit.abort(new Error('the check did not end'));
+  const timer = setTimeout(abort, TIMEOUT_MS);
+  signal.addEventListener('abort', abort);
+  try {
+    const outcome = await run({ ...fork, order }, limit.signal);
+    limit.signal.throwIfAborted();
+    return outcome;
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener('abort', abort);
+    await order({ ask: 'endFork', fork: fork.fork });
+  }
+}
+
+function sendRequest(
+  url: string,
+  { from: pod, host }: Check,
+  context: CheckContext,
+): Promise<Outcome> {
+  const name = fill(pod ?? '', context.vars);
+  const from: TrafficFrom = pod
+    ? { at: 'pod', name: name.includes('/') ? name : `default/${name}` }
+    : { at: 'outside' };
+  // One second: a retransmission would test a later state of the cluster.
+  const command = ['curl', '-sSf', '-m', '1', ...(host ? ['-H', `Host: ${host}`] : []), url];
+  return onFork(context, async (fork, signal) => {
+    const request = { do: 'traffic', from, command } as const;
+    const first = await fork.order({ ask: 'forkRequest', fork: fork.fork, request });
+    const goal = { ticket: first.ticket, until: fork.now + 2e6 };
+    const { traffic } = first.traffic ? first : await runFork(fork, goal, signal);
+    if (!traffic) throw new Error('the request did not end');
+    return { ok: traffic.exit === 0, output: (traffic.stdout + traffic.stderr).trim() };
+  });
+}
+
+async function readSource(check: Check, context: CheckContext): Promise<Source> {
+  const { get = check.ready, run, request, sent } = check;
+  const { vars, scene } = context;
+  if (get) return readObjects(get, check, context);
+  if (request) return sendRequest(fill(request, vars), check, context);
+  if (run)
+    return onFork(context, (fork, signal) =>
+      runCommand(fill(run, vars), forkTransport(fork, signal), signal),
+    );
+  if (sent === undefined) return { ok: true, output: '' };
+  const found = scene.commands
+    .slice(context.commandsBefore)
+    .findLast((c) => goPattern(sent).test(c.text));
+  return { ok: found !== undefined, output: found?.text ?? '' };
+}
+
+function valueOf(check: Check, source: Source, { scene, vars }: CheckContext): string {
+  const { object, items, ok, output } = source;
+  if (check.jsonpath) return new JsonPath(check.jsonpath).text(object ?? {});
+  if (!check.cel) return output;
+  const leading = scene.components.filter((c) => c.state === 'leader');
+  const leaders = Object.fromEntries(leading.map((c) => [c.binary, c.machine]));
+  const proxies = scene.components.filter((c) => c.binary === 'kube-proxy' && c.state !== 'down');
+  const proxyModes = [...new Set(proxies.map((c) => c.detail))];
+  return evaluateExpression(check.cel, {
+    object,
+    items,
+    ok,
+    output,
+    vars,
+    leaders,
+    off: scene.off,
+    proxyModes,
+  });
+}
+
+function passes(check: Check, ok: boolean, value: string, vars: Variables): boolean {
+  const { equals, contains, matches, cel } = check;
+  // An expression decides by itself (it can read `ok`), but `ready` is always required.
+  if ((!cel || check.ready) && ok === (check.fails ?? false)) return false;
+  if ((equals ?? contains ?? matches) === undefined)
+    return cel ? value === 'true' : !check.jsonpath || value !== '';
+  return (
+    (equals === undefined || value === fill(equals, vars)) &&
+    (contains === undefined || value.includes(fill(contains, vars))) &&
+    (matches === undefined || goPattern(matches).test(value))
+  );
+}
+
+/** Evaluates a check. One that cannot be read does not pass, even with `fails`. Never rejects. */
+export async function evaluate(check: Check, context: CheckContext): Promise<CheckResult> {
+  try {
+    const source = await readSource(check, context);
+    const value = valueOf(check, source, context);
+    return { passed: passes(check, source.ok, value, context.vars), value };
+  } catch (error) {
+    return { passed: false, error: (error as Error).message };
+  }
+}

@@ -1,0 +1,58 @@
+import { applyText } from '../kubectl/apply/applyText.ts';
+import type { Transport } from '../kubectl/client/Transport.ts';
+import type { SendOrder } from '../protocol/orders.ts';
+import type { Step } from './Lesson.ts';
+import type { Outcome } from './runCommand.ts';
+import { runCommand } from './runCommand.ts';
+import type { Variables } from './variables.ts';
+import { fill } from './variables.ts';
+
+/** What steps need in order to run. */
+export interface StepContext {
+  readonly order: SendOrder;
+  readonly transport: Transport;
+  /** Resolves to a file of the lesson or a template of the gallery. */
+  readonly manifest: (name: string) => Promise<string>;
+  readonly vars: Variables;
+  readonly signal: AbortSignal;
+}
+
+async function runStep(step: Step, context: StepContext): Promise<Outcome> {
+  const { order, transport, vars, signal } = context;
+  if (step.run) {
+    const line = fill(step.run, vars);
+    const { ok, output } = await runCommand(line, transport, signal);
+    return { ok, output: `$ ${line}\n${output}`.trim() };
+  }
+  if (step.apply) {
+    const text = await context.manifest(step.apply);
+    const results = await applyText(text, transport, { namespace: 'default', signal });
+    return {
+      ok: results.every((r) => r.verb !== 'failed'),
+      output: results.map((r) => r.message).join('\n'),
+    };
+  }
+  if (step.fault) {
+    for (const target of fill(step.fault.target, vars).split(' ')) {
+      await order({ ask: 'command', command: { do: 'fault', fault: { ...step.fault, target } } });
+    }
+  }
+  if (step.mode) await order({ ask: 'command', command: { do: 'proxyMode', mode: step.mode } });
+  if (step.wait) await transport.sleep(step.wait * 1e6, signal);
+  return { ok: true, output: '' };
+}
+
+/** Runs steps in order until one fails. Rejects only when the signal is aborted. */
+export async function runSteps(steps: readonly Step[], context: StepContext): Promise<Outcome> {
+  let output = '';
+  for (const step of steps) {
+    const result = await runStep(step, context).catch((e: Error) => ({
+      ok: false,
+      output: e.message,
+    }));
+    context.signal.throwIfAborted();
+    if (!result.ok && !step.mayFail) return result;
+    output = `${output}\n${result.output}`.trim();
+  }
+  return { ok: true, output };
+}

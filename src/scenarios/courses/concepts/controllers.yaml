@@ -1,0 +1,97 @@
+id: controllers
+title:
+  en: Who creates Pods
+  ko: Pod를 만드는 컨트롤러
+minutes: 6
+domains: [kcna/fundamentals, cka/workloads, ckad/deployment]
+about:
+  en: A Deployment creates ReplicaSets, which create and replace Pods.
+  ko: Deployment가 ReplicaSet을 만들고, ReplicaSet이 Pod를 만들고 교체합니다.
+start:
+  cluster: default
+  pace: story
+tasks:
+  - id: apply
+    text:
+      en: Apply the Deployment `web` in the editor.
+      ko: 편집기의 Deployment `web`을 적용하세요.
+    open: deployment
+    select: Deployment/default/web
+    check:
+      - ready: deployment/web
+    solution:
+      - apply: deployment
+    after:
+      en: You wrote one object. The Deployment controller created a ReplicaSet, and the ReplicaSet controller created the Pods.
+      ko: 직접 만든 오브젝트는 하나입니다. Deployment 컨트롤러가 ReplicaSet을 만들었고, ReplicaSet 컨트롤러가 Pod를 만들었습니다.
+
+  - id: replace
+    text:
+      en: 'Delete one of its Pods: `kubectl delete pod ${{ pod }}`'
+      ko: 'Pod 하나를 삭제하세요: `kubectl delete pod ${{ pod }}`'
+    panel: terminal
+    let:
+      pod:
+        get: pods
+        labels:
+          app: web
+        jsonpath: '{.items[0].metadata.name}'
+      names:
+        get: pods
+        labels:
+          app: web
+    question:
+      text:
+        en: How many Pods will there be afterwards?
+        ko: 그 뒤에 Pod는 몇 개가 될까요?
+      observe:
+        get: pods
+        labels:
+          app: web
+        cel: items.size()
+      options:
+        - value: '2'
+        - value: '3'
+        - value: '4'
+    check:
+      - ready: pods
+        labels:
+          app: web
+        cel: output != vars.names && items.size() == vars.names.split(' ').size()
+    solution:
+      - run: kubectl delete pod ${{ pod }} --wait=false
+    wrong:
+      - run: kubectl scale deployment web --replicas=2
+    after:
+      en: One Pod was missing from the desired number, so the ReplicaSet controller created another, with a new name.
+      ko: 원하는 개수보다 1개가 모자라자 ReplicaSet 컨트롤러가 새 이름의 Pod를 하나 만들었습니다.
+
+  - id: scale
+    text:
+      en: 'Scale to 5 Pods: `kubectl scale deployment web --replicas=5`'
+      ko: 'Pod를 5개로 늘리세요: `kubectl scale deployment web --replicas=5`'
+    check:
+      - ready: deployment/web
+        jsonpath: '{.spec.replicas}'
+        equals: 5
+    solution:
+      - run: kubectl scale deployment web --replicas=5
+    after:
+      en: Only one number in the Deployment changed. The controllers did the rest.
+      ko: Deployment에서 숫자 하나만 바꿨습니다. 나머지는 컨트롤러가 처리했습니다.
+
+  - id: rollout
+    text:
+      en: 'Change the image: `kubectl set image deployment/web web=nginx:1.28`'
+      ko: '이미지를 바꾸세요: `kubectl set image deployment/web web=nginx:1.28`'
+    check:
+      - ready: deployment/web
+      - ready: pods
+        labels:
+          app: web
+        cel: items.all(p, p.spec.containers[0].image == 'nginx:1.28')
+    solution:
+      - run: kubectl set image deployment/web web=nginx:1.28
+    after:
+      en: A second ReplicaSet grew while the first one shrank, so some Pods were always ready. The old one stays, empty, for `kubectl rollout undo`.
+      ko: 새 ReplicaSet이 늘어나는 동안 이전 ReplicaSet이 줄어들어, 준비된 Pod가 항상 있었습니다. 이전 ReplicaSet은 `kubectl rollout undo`를 위해 빈 채로 남습니다.

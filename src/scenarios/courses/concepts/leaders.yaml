@@ -1,0 +1,67 @@
+id: leaders
+title:
+  en: Many serve, one leads
+  ko: 리더 선출과 Lease
+minutes: 2
+domains: [kcna/fundamentals, cka/architecture]
+about:
+  en: The scheduler's Lease moves to another machine.
+  ko: 스케줄러의 Lease가 다른 머신으로 넘어갑니다.
+start:
+  cluster: default
+  pace: story
+tasks:
+  - id: lose
+    text:
+      en: Of three schedulers, only the one on `${{ old }}` is active. Select this node on the map, press **Power off** in its details, and wait for a new leader.
+      ko: 스케줄러 3개 중 `${{ old }}`에 있는 것만 일합니다. 지도에서 이 노드를 선택하고 상세 정보의 **전원 끄기**를 누른 뒤 새 리더를 기다리세요.
+    let:
+      old:
+        cel: leaders['kube-scheduler']
+    select: Node/${{ old }}
+    check:
+      - cel: vars.old in off && leaders['kube-scheduler'] != vars.old
+    solution:
+      - fault:
+          kind: stop
+          target: ${{ old }}
+          how: power
+    wrong:
+      - fault:
+          kind: stop
+          target: worker-1
+          how: power
+    after:
+      en: 'The leader renews a Lease every 2 s. After 15 s without a renewal, a standby took it. The other API servers stayed in service: they need no leader.'
+      ko: 리더는 2초마다 Lease를 갱신합니다. 15초 동안 갱신되지 않자 대기하던 스케줄러가 Lease를 넘겨받았습니다. API 서버는 리더가 필요 없어서 나머지 2개가 그대로 요청을 받습니다.
+
+  - id: back
+    text:
+      en: Select `${{ old }}` and press **Power on**.
+      ko: '`${{ old }}` 노드를 선택하고 **전원 켜기**를 누르세요.'
+    select: Node/${{ old }}
+    question:
+      text:
+        en: Will its scheduler lead again?
+        ko: 이 노드의 스케줄러가 다시 리더가 될까요?
+      observe:
+        cel: leaders['kube-scheduler'] == vars.old
+      options:
+        - value: 'true'
+          text:
+            en: It leads again
+            ko: 다시 리더가 됩니다
+        - value: 'false'
+          text:
+            en: It stands by
+            ko: 대기합니다
+    check:
+      - cel: "!(vars.old in off) && 'kube-scheduler' in leaders"
+    for: 5s
+    solution:
+      - fault:
+          kind: start
+          target: ${{ old }}
+    after:
+      en: A scheduler that returns does not take the Lease from its holder. It stands by until the Lease expires.
+      ko: 돌아온 스케줄러는 현재 리더의 Lease를 빼앗지 않습니다. Lease가 만료될 때까지 대기합니다.

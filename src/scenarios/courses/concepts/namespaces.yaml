@@ -1,0 +1,46 @@
+id: namespaces
+title:
+  en: Namespaces divide a cluster
+  ko: 네임스페이스로 나누기
+minutes: 2
+domains: [kcna/fundamentals]
+about:
+  en: Two Pods have the same name; one goes with its namespace.
+  ko: 이름이 같은 Pod 2개 중 하나가 네임스페이스와 함께 사라집니다.
+start:
+  cluster: default
+  pace: story
+  steps:
+    - run: kubectl run web --image=nginx:1.27
+    - wait: 5s
+tasks:
+  - id: create
+    text:
+      en: "`default` already has a Pod `web`. Apply the editor's file: the namespace `team-a` with another Pod `web`."
+      ko: '`default`에는 이미 Pod `web`이 있습니다. 편집기의 파일을 적용해 네임스페이스 `team-a`와 그 안의 Pod `web`을 만드세요.'
+    open: namespace
+    select: Pod/team-a/web
+    check:
+      - ready: pod/web
+        namespace: team-a
+    solution:
+      - apply: namespace
+    after:
+      en: 'Both Pods exist: a name must be unique only within its namespace. If you name no namespace, kubectl uses `default`.'
+      ko: 두 Pod가 함께 있습니다. 이름은 네임스페이스 안에서만 겹치지 않으면 됩니다. 네임스페이스를 지정하지 않으면 kubectl은 `default`를 사용합니다.
+
+  - id: delete
+    text:
+      en: 'Delete the namespace: `kubectl delete namespace team-a`'
+      ko: '네임스페이스를 삭제하세요: `kubectl delete namespace team-a`'
+    panel: terminal
+    check:
+      - get: namespace/team-a
+        fails: true
+    solution:
+      - run: kubectl delete namespace team-a --wait=false
+    wrong:
+      - run: kubectl delete pod web -n team-a --wait=false
+    after:
+      en: Its contents were deleted first, then the namespace itself. Namespaces share the nodes; a separate cluster would be another minikube profile.
+      ko: 안에 있던 오브젝트가 먼저 삭제되고 그다음 네임스페이스가 삭제되었습니다. 네임스페이스는 노드를 공유합니다. 완전히 분리된 클러스터가 필요하면 minikube 프로필을 따로 만듭니다.

@@ -1,0 +1,78 @@
+id: node
+title:
+  en: A node is lost
+  ko: 노드 장애
+minutes: 3
+domains: [kcna/fundamentals, cka/troubleshooting]
+about:
+  en: A node without power counts as Ready for almost a minute.
+  ko: 전원이 꺼진 노드가 1분 가까이 Ready로 남아 있습니다.
+start:
+  cluster: default
+  pace: story
+  steps:
+    - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+    - wait: 6s
+tasks:
+  - id: off
+    text:
+      en: Select `worker-1` on the map and press **Power off** in its details.
+      ko: 지도에서 `worker-1`을 선택하고 상세 정보의 **전원 끄기**를 누르세요.
+    select: Node/worker-1
+    question:
+      text:
+        en: What will `kubectl get nodes` show right afterwards?
+        ko: 직후에 `kubectl get nodes`에는 어떻게 보일까요?
+      observe:
+        get: node/worker-1
+        jsonpath: '{.status.conditions[?(@.type=="Ready")].status}'
+      options:
+        - value: 'True'
+          text:
+            en: Ready
+            ko: Ready
+        - value: Unknown
+          text:
+            en: NotReady
+            ko: NotReady
+    check:
+      - cel: "'worker-1' in off"
+    for: 1s
+    solution:
+      - fault:
+          kind: stop
+          target: worker-1
+          how: power
+    wrong:
+      - run: kubectl cordon worker-1
+    after:
+      en: "A machine without power cannot report it. At first the API keeps the kubelet's last report: node Ready, Pods Running."
+      ko: 전원이 꺼진 머신은 그 사실을 알릴 수 없습니다. 한동안 API에는 kubelet의 마지막 보고(노드 Ready, Pod Running)가 그대로 남습니다.
+
+  - id: noticed
+    text:
+      en: Wait until the cluster notices the missing heartbeats and marks the node NotReady.
+      ko: 응답이 끊긴 것을 보고 클러스터가 노드를 NotReady로 표시할 때까지 기다리세요.
+    check:
+      - get: node/worker-1
+        jsonpath: '{.status.conditions[?(@.type=="Ready")].status}'
+        equals: Unknown
+    within: 70s
+    after:
+      en: The node's Lease was not renewed for 50 s, so the controller manager marked it. After 5 more minutes it evicts the Pods, and their ReplicaSet creates new ones elsewhere.
+      ko: 노드의 Lease가 50초 동안 갱신되지 않자 컨트롤러 매니저가 노드 상태를 바꿨습니다. 5분이 더 지나면 Pod를 축출(evict)하고, ReplicaSet이 다른 노드에 새 Pod를 만듭니다.
+
+  - id: back
+    text:
+      en: Select `worker-1` and press **Power on**.
+      ko: '`worker-1`을 선택하고 **전원 켜기**를 누르세요.'
+    select: Node/worker-1
+    check:
+      - ready: node/worker-1
+    solution:
+      - fault:
+          kind: start
+          target: worker-1
+    after:
+      en: The kubelet reported again, and the node is Ready.
+      ko: kubelet이 다시 상태를 보고해 노드가 Ready가 되었습니다.

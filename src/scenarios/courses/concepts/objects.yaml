@@ -1,0 +1,67 @@
+id: objects
+title:
+  en: Three more controllers
+  ko: DaemonSet, StatefulSet, Job
+minutes: 6
+domains: [kcna/fundamentals, ckad/design]
+about:
+  en: Pods appear on every node, one after another, and two at a time.
+  ko: Pod가 노드마다 하나씩, 순서대로, 한 번에 2개씩 만들어집니다.
+start:
+  cluster: lesson
+  pace: story
+tasks:
+  - id: daemonset
+    text:
+      en: Apply the DaemonSet `node-agent` in the editor.
+      ko: 편집기의 DaemonSet `node-agent`를 적용하세요.
+    open: daemonset
+    select: DaemonSet/default/node-agent
+    question:
+      text:
+        en: It has no `replicas`. How many Pods will it create?
+        ko: '`replicas`가 없습니다. Pod는 몇 개 생길까요?'
+      observe:
+        get: daemonset/node-agent
+        jsonpath: '{.status.numberReady}'
+      options:
+        - value: '1'
+        - value: '3'
+        - value: '4'
+    check:
+      - ready: daemonset/node-agent
+    solution:
+      - apply: daemonset
+    wrong:
+      - run: kubectl create deployment node-agent --image=nginx:1.27 --replicas=4
+    after:
+      en: Every node has one Pod. The template has a toleration, so the control-plane node has one too.
+      ko: 모든 노드에 Pod가 하나씩 있습니다. toleration이 있으므로 컨트롤 플레인 노드에도 있습니다.
+
+  - id: statefulset
+    text:
+      en: Apply the StatefulSet `db` in the editor.
+      ko: 편집기의 StatefulSet `db`를 적용하세요.
+    open: statefulset
+    select: StatefulSet/default/db
+    check:
+      - ready: statefulset/db
+    solution:
+      - apply: statefulset
+    after:
+      en: '`db-0`, `db-1` and `db-2` started one after another. Each keeps its name and its volume.'
+      ko: '`db-0`, `db-1`, `db-2`가 차례로 시작되었습니다. 각 Pod는 자기 이름과 볼륨을 계속 유지합니다.'
+
+  - id: job
+    text:
+      en: Apply the Job `report` in the editor and wait until it is complete.
+      ko: 편집기의 Job `report`를 적용하고 완료될 때까지 기다리세요.
+    open: job
+    select: Job/default/report
+    check:
+      - ready: job/report
+    solution:
+      - apply: job
+    after:
+      en: 5 Pods ran, 2 at a time, and all completed. A Job is complete when the requested number of Pods has succeeded.
+      ko: Pod 5개가 한 번에 2개씩 실행되어 모두 완료되었습니다. 정해진 횟수만큼 성공하면 Job이 완료됩니다.

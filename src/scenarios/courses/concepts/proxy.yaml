@@ -1,0 +1,108 @@
+id: proxy
+title:
+  en: Four ways to a Service
+  ko: Service로 가는 네 가지 길
+minutes: 4
+domains: [kcna/fundamentals, cka/networking, ckne/services]
+about:
+  en: The same request travels under iptables, userspace, ipvs and nftables.
+  ko: 같은 요청을 iptables, userspace, ipvs, nftables 모드로 보내 봅니다.
+start:
+  cluster: default
+  pace: story
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: service
+    text:
+      en: 'Apply the Service `web` in the editor, then send it a request: `kubectl exec client -- curl -s web`'
+      ko: '편집기의 Service `web`을 적용하고 요청을 보내세요: `kubectl exec client -- curl -s web`'
+    open: web-service
+    panel: terminal
+    check:
+      - sent: curl|wget
+      - request: http://web
+        from: client
+    for: 1s
+    solution:
+      - apply: web-service
+      - wait: 2s
+      - run: kubectl exec client -- curl -s web
+    wrong:
+      - apply: web-service
+    after:
+      en: A Service is a virtual address on which no process listens. kube-proxy wrote iptables rules on every node, and the kernel sends each connection straight to a random Pod.
+      ko: Service는 어떤 프로세스도 리슨하지 않는 가상 주소입니다. kube-proxy가 모든 노드에 iptables 규칙을 써 두었고, 커널이 연결마다 Pod를 무작위로 골라 바로 보냅니다.
+
+  - id: ipvs
+    text:
+      en: Choose **ipvs** in the kube-proxy menu at the top, then run `kubectl exec client -- curl -s web` again.
+      ko: 위쪽 kube-proxy 메뉴에서 **ipvs**를 고른 뒤 `kubectl exec client -- curl -s web`을 다시 실행하세요.
+    check:
+      - cel: proxyModes == ['ipvs']
+      - sent: proxyMode|curl|wget
+        matches: curl|wget
+      - request: http://web
+        from: client
+    for: 1s
+    solution:
+      - mode: ipvs
+      - wait: 2s
+      - run: kubectl exec client -- curl -s web
+    wrong:
+      - run: kubectl exec client -- curl -s web
+      - mode: ipvs
+    after:
+      en: The address is now a virtual server in the kernel, found with one lookup however many Services exist. This mode is deprecated since 1.35.
+      ko: 같은 주소가 이제 커널의 가상 서버입니다. Service가 아무리 많아도 한 번에 찾습니다. 이 모드는 1.35부터 사용 중단 예정입니다.
+
+  - id: nftables
+    text:
+      en: Choose **nftables**, the successor of both, and send the request again.
+      ko: 두 모드의 후속인 **nftables**를 고르고 요청을 다시 보내세요.
+    check:
+      - cel: proxyModes == ['nftables']
+      - sent: proxyMode|curl|wget
+        matches: curl|wget
+      - request: http://web
+        from: client
+    for: 1s
+    solution:
+      - mode: nftables
+      - wait: 2s
+      - run: kubectl exec client -- curl -s web
+    after:
+      en: One map holds all Services, so this is one lookup too. The panel **Rules** shows it.
+      ko: 맵 하나에 모든 Service가 들어 있어 역시 한 번에 찾습니다. **규칙** 패널에서 볼 수 있습니다.
+
+  - id: userspace
+    text:
+      en: Choose **userspace**, the mode that gave kube-proxy its name, and send the request once more.
+      ko: kube-proxy라는 이름의 유래인 **userspace**를 고르고 요청을 한 번 더 보내세요.
+    check:
+      - cel: proxyModes == ['userspace']
+      - sent: proxyMode|curl|wget
+        matches: curl|wget
+      - request: http://web
+        from: client
+    for: 1s
+    solution:
+      - mode: userspace
+      - wait: 2s
+      - run: kubectl exec client -- curl -s web
+    after:
+      en: kube-proxy itself accepted the connection and opened a second one to a Pod. It can retry, but it is slow, and 1.26 removed it. The **Traffic lab** compares all four modes.
+      ko: kube-proxy가 직접 연결을 받고 Pod로 두 번째 연결을 열었습니다. 재시도할 수 있지만 느려서 1.26에서 제거되었습니다. **트래픽 실험실**에서 네 모드를 비교할 수 있습니다.
+files:
+  web-service: |
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+    spec:
+      selector:
+        app: web
+      ports:
+        - port: 80

@@ -1,0 +1,111 @@
+id: raft
+title:
+  en: Etcd and its majority
+  ko: etcd와 과반수
+minutes: 3
+domains: [kcna/fundamentals, cka/architecture]
+about:
+  en: Etcd elects a leader, loses its majority and recovers.
+  ko: etcd가 리더를 선출하고, 과반수를 잃었다가 복구됩니다.
+start:
+  cluster: default
+  pace: story
+tasks:
+  - id: elect
+    text:
+      en: The leader of etcd is on `${{ first }}`. Select this node on the map and press **Power off** in its details.
+      ko: etcd 리더는 `${{ first }}`에 있습니다. 지도에서 이 노드를 선택하고 상세 정보의 **전원 끄기**를 누르세요.
+    let:
+      first:
+        cel: leaders.etcd
+    select: Node/${{ first }}
+    question:
+      text:
+        en: Which member will lead next?
+        ko: 다음 리더는 어느 멤버일까요?
+      observe:
+        cel: leaders.etcd
+      options:
+        - value: cp-1
+        - value: cp-2
+        - value: cp-3
+    hints:
+      - en: The panel **Control plane** shows each member's role, log and election timer.
+        ko: '**컨트롤 플레인** 패널에서 멤버별 역할, 로그, 선거 타이머를 볼 수 있습니다.'
+    check:
+      - cel: vars.first in off && leaders.etcd != vars.first
+    solution:
+      - fault:
+          kind: stop
+          target: ${{ first }}
+          how: power
+    wrong:
+      - fault:
+          kind: stop
+          target: ${{ first }}/kube-apiserver
+    after:
+      en: 'Each follower waits a random 1 to 2 s for a heartbeat. One timed out, requested votes and got a majority, 2 of 3: it leads the next term.'
+      ko: 팔로워는 저마다 무작위로 정한 1~2초 동안 하트비트를 기다립니다. 시간이 다 된 멤버가 투표를 요청해 과반수(3표 중 2표)를 얻고 다음 term의 리더가 되었습니다.
+
+  - id: lost
+    text:
+      en: Power off the new leader, `${{ second }}`, too.
+      ko: 새 리더인 `${{ second }}`의 전원도 끄세요.
+    let:
+      second:
+        cel: leaders.etcd
+    select: Node/${{ second }}
+    question:
+      text:
+        en: One member is left. What happens to the next write?
+        ko: 멤버가 1개 남습니다. 다음 쓰기 요청은 어떻게 될까요?
+      observe:
+        run: kubectl create configmap write-test
+        cel: ok
+      options:
+        - value: 'true'
+          text:
+            en: It is stored
+            ko: 저장됩니다
+        - value: 'false'
+          text:
+            en: It fails
+            ko: 실패합니다
+    check:
+      - cel: off.filter(m, m.startsWith('cp-')).size() >= 2 && !('etcd' in leaders)
+    for: 3s
+    solution:
+      - fault:
+          kind: stop
+          target: ${{ second }}
+          how: power
+    wrong:
+      - fault:
+          kind: stop
+          target: worker-1
+          how: power
+    after:
+      en: '1 of 3 is no majority: nothing can be written, not even that these nodes are down. Pods keep running. Clusters have an odd number of members because 4, like 3, survive the loss of only 1.'
+      ko: 3개 중 1개는 과반수가 아니어서 노드가 꺼졌다는 사실조차 기록할 수 없습니다. Pod는 계속 실행됩니다. 멤버 수는 홀수로 둡니다. 4개여도 3개일 때처럼 1개까지만 잃을 수 있기 때문입니다.
+
+  - id: heal
+    text:
+      en: Power on both machines.
+      ko: 두 머신의 전원을 다시 켜세요.
+    let:
+      down:
+        cel: off.join(' ')
+    check:
+      - cel: off.size() == 0 && 'etcd' in leaders
+    for: 2s
+    solution:
+      - fault:
+          kind: start
+          target: ${{ down }}
+    wrong:
+      - fault:
+          kind: start
+          target: ${{ first }}
+    after:
+      en: With a majority, etcd elected a leader again. The members that were down received the entries that they had missed.
+      ko: 과반수가 돌아오자 etcd가 다시 리더를 선출했습니다. 꺼져 있던 멤버는 놓친 엔트리를 받았습니다.

@@ -1,0 +1,64 @@
+id: scheduler
+title:
+  en: Why a Pod is Pending
+  ko: Pod가 Pending인 이유
+minutes: 2
+domains: [kcna/fundamentals, cka/workloads]
+about:
+  en: A Pod waits outside the nodes until one has the right label.
+  ko: 맞는 레이블이 붙은 노드가 생길 때까지 Pod가 노드 밖에서 기다립니다.
+start:
+  cluster: default
+  pace: story
+tasks:
+  - id: pending
+    text:
+      en: Apply the Pod `picky` in the editor. It requires a node with the label `disktype=ssd`.
+      ko: 편집기의 Pod `picky`를 적용하세요. `disktype=ssd` 레이블이 있는 노드에서만 실행되는 Pod입니다.
+    open: pending
+    select: Pod/default/picky
+    question:
+      text:
+        en: No node has this label. What will the Pod's phase be?
+        ko: 이 레이블이 있는 노드는 없습니다. Pod는 어떤 상태가 될까요?
+      observe:
+        get: pod/picky
+        jsonpath: '{.status.phase}'
+      options:
+        - value: Running
+        - value: Pending
+        - value: Failed
+    check:
+      - get: pod/picky
+        jsonpath: '{.status.conditions[*].reason}'
+        contains: Unschedulable
+    solution:
+      - apply: pending
+    after:
+      en: The Pod is stored and waits. The tab **Why** in its details shows why each node was ruled out.
+      ko: Pod는 저장된 채로 기다립니다. Pod 상세 정보의 **이유** 탭에서 노드마다 탈락한 이유를 볼 수 있습니다.
+
+  - id: label
+    text:
+      en: 'Label a node in the terminal: `kubectl label node worker-2 disktype=ssd`'
+      ko: '터미널에서 노드에 레이블을 붙이세요: `kubectl label node worker-2 disktype=ssd`'
+    panel: terminal
+    select: Pod/default/picky
+    warnings:
+      - when:
+          get: pod/picky
+          jsonpath: '{.status.phase}'
+          equals: Failed
+        text:
+          en: 'The kubelet got the Pod before it saw the new label, and rejected it. A failed Pod is not scheduled again: run `kubectl delete pod picky` and apply it again.'
+          ko: kubelet이 새 레이블을 보기 전에 Pod를 받아 거부했습니다. 실패한 Pod는 다시 스케줄링되지 않으니 `kubectl delete pod picky`를 실행하고 다시 적용하세요.
+    check:
+      - ready: pod/picky
+    within: 30s
+    solution:
+      - run: kubectl label node worker-2 disktype=ssd --overwrite
+    wrong:
+      - run: kubectl label pod picky disktype=ssd
+    after:
+      en: 'The scheduler saw the node change, tried the Pod again and bound it. It never contacts the node: it writes its decision to the API server.'
+      ko: 스케줄러는 노드가 바뀐 것을 보고 Pod를 다시 검토해 배치했습니다. 노드와 직접 통신하지 않고 결정을 API 서버에 기록할 뿐입니다.

@@ -1,0 +1,82 @@
+id: template
+title:
+  en: A Pod from a template
+  ko: 템플릿으로 만드는 Pod
+minutes: 3
+domains: [kcna/fundamentals, ckad/design]
+about:
+  en: One request passes the API server, etcd, the scheduler and a kubelet.
+  ko: 요청 하나가 API 서버, etcd, 스케줄러, kubelet을 차례로 거칩니다.
+start:
+  cluster: default
+  pace: story
+tasks:
+  - id: apply
+    text:
+      en: The editor has the template of the Pod `ubuntu`. Press **Apply**.
+      ko: 편집기에 Pod `ubuntu`의 템플릿이 있습니다. **적용**을 누르세요.
+    open: ubuntu
+    select: Pod/default/ubuntu
+    question:
+      text:
+        en: Which node will it take?
+        ko: 어느 노드에 배치될까요?
+      observe:
+        get: pod/ubuntu
+        jsonpath: '{.spec.nodeName}'
+      options:
+        - value: cp-1
+        - value: worker-1
+        - value: worker-2
+        - value: worker-3
+    check:
+      - get: pod/ubuntu
+        jsonpath: '{.status.containerStatuses[0].containerID}'
+    solution:
+      - apply: ubuntu
+    wrong:
+      - run: kubectl run ubuntu --image=ubunut:20.04
+    after:
+      en: The API server stored the Pod in etcd, the scheduler chose a node, and its kubelet started the container. A taint excludes the control plane; among workers with the best score the choice is random.
+      ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인은 taint 때문에 제외되며, 최고점인 워커가 여럿이면 무작위로 고릅니다.
+
+  - id: ends
+    text:
+      en: Watch the Pod `ubuntu` until it has been restarted twice.
+      ko: Pod `ubuntu`가 두 번 재시작될 때까지 지켜보세요.
+    check:
+      - get: pod/ubuntu
+        cel: object.status.containerStatuses[0].restartCount >= 2
+    after:
+      en: 'The image has no long-running command, so its shell exits at once. The kubelet restarts it: first immediately, then after 10 s, 20 s and so on, up to 5 minutes.'
+      ko: 이 이미지에는 계속 실행되는 명령이 없어서 셸이 바로 종료됩니다. kubelet은 처음에는 즉시, 그다음부터는 10초, 20초 … 최대 5분 간격으로 재시작합니다.
+
+  - id: awake
+    text:
+      en: The editor now has the Pod `ubuntu-awake`, with a `command`. Apply it.
+      ko: 이번에는 편집기에 `command`가 있는 Pod `ubuntu-awake`가 있습니다. 적용하세요.
+    open: ubuntu-awake
+    select: Pod/default/ubuntu-awake
+    check:
+      - ready: pod/ubuntu-awake
+    for: 2s
+    solution:
+      - apply: ubuntu-awake
+    wrong:
+      - run: kubectl run ubuntu-awake --image=ubuntu:20.04
+    after:
+      en: '`sleep infinity` never exits, so the Pod stays Running. A container lives exactly as long as its main process.'
+      ko: '`sleep infinity`는 종료되지 않으므로 Pod가 Running 상태를 유지합니다. 컨테이너는 메인 프로세스가 실행되는 동안에만 살아 있습니다.'
+files:
+  ubuntu-awake: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: ubuntu-awake
+    spec:
+      containers:
+        - name: ubuntu
+          image: ubuntu:20.04
+          command:
+            - sleep
+            - infinity

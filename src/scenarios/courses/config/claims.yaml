@@ -1,0 +1,111 @@
+id: claims
+title:
+  en: Claims and volumes
+  ko: PVC와 PV
+minutes: 4
+domains: [cka/storage, ckad/design]
+about:
+  en: A volume appears only when a Pod has a node, and goes with its claim.
+  ko: 볼륨은 Pod의 노드가 정해져야 생기고 PVC와 함께 사라집니다.
+tasks:
+  - id: claim
+    text:
+      en: Apply the PersistentVolumeClaim `data` in the editor.
+      ko: 편집기의 PersistentVolumeClaim `data`를 적용하세요.
+    panel: terminal
+    open: claim
+    select: PersistentVolumeClaim/default/data
+    question:
+      text:
+        en: What will its status be?
+        ko: 어떤 상태가 될까요?
+      observe:
+        get: pvc/data
+        jsonpath: '{.status.phase}'
+      options:
+        - value: Bound
+        - value: Pending
+    check:
+      - get: pvc/data
+    for: 3s
+    solution:
+      - apply: claim
+    after:
+      en: The default StorageClass has `WaitForFirstConsumer`. Its volumes are local to one node, so the scheduler must choose the node first.
+      ko: 기본 StorageClass는 `WaitForFirstConsumer` 방식입니다. 볼륨이 한 노드에만 있으므로 스케줄러가 먼저 노드를 골라야 합니다.
+
+  - id: bind
+    text:
+      en: Apply the Pod `app` in the editor, which uses the claim.
+      ko: 이 PVC를 사용하는 편집기의 Pod `app`을 적용하세요.
+    open: app
+    check:
+      - get: pvc/data
+        jsonpath: '{.status.phase}'
+        equals: Bound
+      - ready: pod/app
+    solution:
+      - apply: app
+    after:
+      en: The scheduler chose a node, the provisioner created a PersistentVolume there, and the claim was bound to it. See its reclaim policy in `kubectl get pv`.
+      ko: 스케줄러가 노드를 고르고, 프로비저너가 그 노드에 PersistentVolume을 만들고, PVC가 여기에 바인딩되었습니다. `kubectl get pv`에서 반환 정책을 확인해 보세요.
+
+  - id: retain
+    text:
+      en: Delete the Pod `app` and the claim `data`, but keep the PersistentVolume with its data.
+      ko: Pod `app`과 PVC `data`를 삭제하되, PersistentVolume과 그 데이터는 남기세요.
+    exam: true
+    let:
+      volume:
+        get: pvc/data
+        jsonpath: '{.spec.volumeName}'
+    hints:
+      - en: First change the volume's `persistentVolumeReclaimPolicy`.
+        ko: 먼저 볼륨의 `persistentVolumeReclaimPolicy`를 바꾸세요.
+    warnings:
+      - when:
+          get: pv/${{ volume }}
+          fails: true
+        text:
+          en: The volume was deleted with its claim. Use Undo, or reset the task in the menu.
+          ko: 볼륨이 PVC와 함께 삭제되었습니다. 실행을 취소하거나 메뉴에서 과제를 초기화하세요.
+    check:
+      - get: pv/${{ volume }}
+        jsonpath: '{.status.phase} {.spec.persistentVolumeReclaimPolicy}'
+        equals: Released Retain
+    solution:
+      - run: kubectl patch pv ${{ volume }} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+      - run: kubectl delete pod/app pvc/data --wait=false
+    wrong:
+      - run: kubectl delete pod/app pvc/data --wait=false
+    after:
+      en: 'With `Delete`, the default of provisioned volumes, the data goes with the claim. With `Retain` the volume is Released: no new claim gets it until an administrator clears its `claimRef`.'
+      ko: 동적으로 만든 볼륨의 기본값인 `Delete`에서는 데이터가 PVC와 함께 사라집니다. `Retain`이면 Released 상태로 남고, 관리자가 `claimRef`를 지워야 새 PVC가 쓸 수 있습니다.
+files:
+  claim: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes:
+        - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi
+  app: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: app
+    spec:
+      volumes:
+        - name: data
+          persistentVolumeClaim:
+            claimName: data
+      containers:
+        - name: app
+          image: nginx:1.27
+          volumeMounts:
+            - name: data
+              mountPath: /data

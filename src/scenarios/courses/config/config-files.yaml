@@ -1,0 +1,95 @@
+id: config-files
+title:
+  en: A ConfigMap as files
+  ko: 파일로 쓰는 ConfigMap
+minutes: 4
+domains: [ckad/configuration, cka/workloads]
+about:
+  en: The same Pod serves a new page without a restart.
+  ko: 같은 Pod가 재시작 없이 새 페이지를 응답합니다.
+start:
+  steps:
+    - run: kubectl create configmap page --from-literal=index.html=Open
+    - apply: web
+    - run: kubectl expose deployment web --port=80
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: mount
+    text:
+      en: nginx serves the folder `/usr/share/nginx/html`. Mount the ConfigMap `page` there in the Deployment `web`. The editor has the manifest.
+      ko: nginx는 `/usr/share/nginx/html` 폴더를 서비스합니다. Deployment `web`의 이 위치에 ConfigMap `page`를 마운트하세요. 매니페스트는 편집기에 있습니다.
+    exam: true
+    panel: terminal
+    open: web
+    hints:
+      - en: The volume is declared. The container still needs `volumeMounts` with `name` and `mountPath`.
+        ko: 볼륨은 이미 선언되어 있습니다. 컨테이너에 `name`과 `mountPath`가 있는 `volumeMounts`를 추가하세요.
+    check:
+      - ready: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].volumeMounts}'
+      - request: http://web
+        from: client
+        equals: Open
+    solution:
+      - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","volumeMounts":[{"name":"page","mountPath":"/usr/share/nginx/html"}]}]}}}}'
+    wrong:
+      - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","volumeMounts":[{"name":"page","mountPath":"/html"}]}]}}}}'
+    after:
+      en: Each key became a file. The mount hides everything that the image had in this folder.
+      ko: 키마다 파일이 하나씩 생겼습니다. 이미지의 이 폴더에 있던 파일은 마운트에 모두 가려집니다.
+
+  - id: update
+    text:
+      en: Change `index.html` in the ConfigMap to `Closed`, and wait until `kubectl exec client -- curl -s web` shows it. This can take over a minute.
+      ko: ConfigMap의 `index.html`을 `Closed`로 바꾸고 `kubectl exec client -- curl -s web`에 반영될 때까지 기다리세요. 1분 넘게 걸릴 수 있습니다.
+    question:
+      text:
+        en: How many restarts will it take?
+        ko: 재시작은 몇 번 필요할까요?
+      observe:
+        get: pods
+        labels:
+          app: web
+        jsonpath: '{.items[0].status.containerStatuses[0].restartCount}'
+      options:
+        - value: '0'
+        - value: '1'
+    hints:
+      - en: Use `kubectl edit configmap page`. **Fast-forward** shortens the wait.
+        ko: '`kubectl edit configmap page`를 쓰세요. **빨리 감기**로 기다리는 시간을 줄일 수 있습니다.'
+    check:
+      - get: configmap/page
+        jsonpath: '{.data}'
+        contains: Closed
+      - request: http://web
+        from: client
+        equals: Closed
+    within: 2m
+    solution:
+      - run: kubectl patch configmap page -p '{"data":{"index.html":"Closed"}}'
+    after:
+      en: The kubelet updates mounted files at its next sync of the Pod. Variables and `subPath` mounts are not updated.
+      ko: kubelet은 Pod를 다음에 동기화할 때 마운트된 파일을 갱신합니다. 환경 변수와 `subPath` 마운트는 갱신되지 않습니다.
+files:
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          volumes:
+            - name: page
+              configMap:
+                name: page
+          containers:
+            - name: nginx
+              image: nginx:1.27

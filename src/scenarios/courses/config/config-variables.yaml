@@ -1,0 +1,79 @@
+id: config-variables
+title:
+  en: A ConfigMap as variables
+  ko: 환경 변수로 쓰는 ConfigMap
+minutes: 4
+domains: [ckad/configuration, cka/workloads]
+about:
+  en: A changed template replaces the Pods; a changed ConfigMap does not.
+  ko: 템플릿이 바뀌면 Pod가 교체되지만 ConfigMap이 바뀌면 그대로입니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
+    - wait: 5s
+tasks:
+  - id: use
+    text:
+      en: Create a ConfigMap `settings` with `COLOR=blue`, and give the Deployment `web` the variable `COLOR` from it.
+      ko: '`COLOR=blue`가 담긴 ConfigMap `settings`를 만들고, Deployment `web`이 여기에서 환경 변수 `COLOR`를 받게 하세요.'
+    exam: true
+    panel: terminal
+    hints:
+      - en: Use `kubectl create configmap --from-literal`, then `kubectl set env --from`.
+        ko: '`kubectl create configmap --from-literal`과 `kubectl set env --from`을 차례로 쓰세요.'
+    check:
+      - ready: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0]}'
+        contains: '"name":"settings"'
+      - run: kubectl exec deploy/web -- printenv COLOR
+        equals: blue
+    solution:
+      - run: kubectl create configmap settings --from-literal=COLOR=blue
+      - run: kubectl set env deployment/web --from=configmap/settings
+    wrong:
+      - run: kubectl set env deployment/web COLOR=blue
+    after:
+      en: The template holds only a reference. The kubelet read the value when it created each container.
+      ko: 템플릿에는 참조만 들어 있습니다. 값은 kubelet이 컨테이너를 만들 때 읽어 넣었습니다.
+
+  - id: change
+    text:
+      en: 'Change the value: `kubectl patch configmap settings -p ''{"data":{"COLOR":"green"}}''`'
+      ko: '값을 바꾸세요: `kubectl patch configmap settings -p ''{"data":{"COLOR":"green"}}''`'
+    question:
+      text:
+        en: What will `COLOR` be in the Pods?
+        ko: Pod 안의 `COLOR`는 무엇이 될까요?
+      observe:
+        run: kubectl exec deploy/web -- printenv COLOR
+      options:
+        - value: blue
+        - value: green
+    check:
+      - get: configmap/settings
+        jsonpath: '{.data.COLOR}'
+        equals: green
+    for: 3s
+    solution:
+      - run: kubectl patch configmap settings -p '{"data":{"COLOR":"green"}}'
+    after:
+      en: A process gets its variables once, at its start. No controller restarts Pods for a ConfigMap.
+      ko: 프로세스는 시작할 때 한 번만 환경 변수를 받습니다. ConfigMap이 바뀌었다고 Pod를 재시작해 주는 컨트롤러는 없습니다.
+
+  - id: restart
+    text:
+      en: The ConfigMap `settings` has changed. Make the Pods of `web` use the new `COLOR`.
+      ko: ConfigMap `settings`가 바뀌었습니다. `web`의 Pod에 새 `COLOR` 값이 반영되게 하세요.
+    exam: true
+    hints:
+      - en: '`kubectl rollout` has a command that replaces all Pods.'
+        ko: '`kubectl rollout`에 모든 Pod를 교체하는 명령이 있습니다.'
+    check:
+      - ready: deployment/web
+      - run: kubectl exec deploy/web -- printenv COLOR
+        equals: green
+    solution:
+      - run: kubectl rollout restart deployment web
+    after:
+      en: New containers read the new value. `rollout restart` only writes a timestamp into the template, which starts an ordinary rollout.
+      ko: 새 컨테이너가 새 값을 읽었습니다. `rollout restart`는 템플릿에 시각을 적어 넣어 평범한 롤아웃을 일으킬 뿐입니다.

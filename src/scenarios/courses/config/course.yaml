@@ -1,0 +1,16 @@
+id: config
+title:
+  en: Configuration, storage, security
+  ko: 설정, 스토리지, 보안
+about:
+  en: What a Pod gets from outside its image, what outlives it, and what it may do.
+  ko: Pod가 이미지 밖에서 받는 것, Pod보다 오래 남는 것, Pod에 허용되는 것을 다룹니다.
+lessons:
+  - config-variables.yaml
+  - config-files.yaml
+  - secrets.yaml
+  - claims.yaml
+  - service-account.yaml
+  - who-may.yaml
+  - pod-security.yaml
+  - limits.yaml

@@ -1,0 +1,93 @@
+id: limits
+title:
+  en: Quotas and default limits
+  ko: 쿼터와 기본 limit
+minutes: 4
+domains: [ckad/configuration, cka/workloads]
+about:
+  en: The CPU meters rise until the namespace's budget is used up.
+  ko: 네임스페이스의 한도에 이를 때까지 CPU 막대가 올라갑니다.
+tasks:
+  - id: quota
+    text:
+      en: Create a ResourceQuota `budget` that limits the CPU requests in `default` to 2 CPUs in total.
+      ko: '`default`의 CPU request 합계를 2개로 제한하는 ResourceQuota `budget`을 만드세요.'
+    exam: true
+    panel: terminal
+    question:
+      text:
+        en: What happens to a new Pod without requests?
+        ko: request가 없는 새 Pod는 어떻게 될까요?
+      observe:
+        run: kubectl run plain --image=nginx:1.27
+        cel: ok
+      options:
+        - value: 'true'
+          text:
+            en: It is created
+            ko: 생성됩니다
+        - value: 'false'
+          text:
+            en: It is refused
+            ko: 거부됩니다
+    hints:
+      - en: Use `kubectl create quota --hard`, with the resource `requests.cpu`.
+        ko: '`kubectl create quota --hard`에 `requests.cpu` 리소스를 지정하세요.'
+    check:
+      - get: quota/budget
+        cel: "['cpu', 'requests.cpu'].exists(r, object.status.hard[r] == '2')"
+    solution:
+      - run: kubectl create quota budget --hard=requests.cpu=2
+    wrong:
+      - run: kubectl create quota budget --hard=limits.cpu=2
+    after:
+      en: Under a CPU quota, every container must state its request. A LimitRange can supply a default.
+      ko: CPU 쿼터가 있으면 모든 컨테이너가 request를 명시해야 합니다. LimitRange로 기본값을 줄 수 있습니다.
+
+  - id: defaults
+    text:
+      en: Apply the LimitRange in the editor, then run `kubectl create deployment web --image=nginx:1.27 --replicas=6`.
+      ko: 편집기의 LimitRange를 적용한 뒤 `kubectl create deployment web --image=nginx:1.27 --replicas=6`을 실행하세요.
+    open: defaults
+    select: Deployment/default/web
+    question:
+      text:
+        en: How many Pods will run?
+        ko: Pod는 몇 개 실행될까요?
+      observe:
+        get: pods
+        labels:
+          app: web
+        cel: items.size()
+      options:
+        - value: '0'
+        - value: '2'
+        - value: '4'
+        - value: '6'
+    check:
+      - get: limitranges
+      - ready: pods
+        labels:
+          app: web
+    for: 2s
+    solution:
+      - apply: defaults
+      - run: kubectl create deployment web --image=nginx:1.27 --replicas=6
+    wrong:
+      - run: kubectl create deployment web --image=nginx:1.27 --replicas=6
+    after:
+      en: Admission first gave each container the default request, `500m`, and then charged it to the quota. See `kubectl describe quota`.
+      ko: 어드미션이 먼저 컨테이너마다 기본 request `500m`을 채우고, 그 값을 쿼터에서 차감했습니다. `kubectl describe quota`로 확인해 보세요.
+files:
+  defaults: |
+    apiVersion: v1
+    kind: LimitRange
+    metadata:
+      name: defaults
+    spec:
+      limits:
+        - type: Container
+          defaultRequest:
+            cpu: 500m
+          default:
+            cpu: 1

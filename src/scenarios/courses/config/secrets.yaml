@@ -1,0 +1,85 @@
+id: secrets
+title:
+  en: Secrets as variables and files
+  ko: 환경 변수와 파일로 쓰는 Secret
+minutes: 4
+domains: [ckad/configuration, cka/workloads]
+about:
+  en: A crashing database starts once it has its password.
+  ko: 계속 종료되던 데이터베이스가 비밀번호를 받고 시작됩니다.
+start:
+  steps:
+    - run: kubectl create deployment db --image=postgres:17
+    - wait: 8s
+tasks:
+  - id: variable
+    text:
+      en: The Deployment `db` crashes without the variable `POSTGRES_PASSWORD`. Provide the value `example` from a Secret `db`, under a key of the same name as the variable.
+      ko: Deployment `db`는 환경 변수 `POSTGRES_PASSWORD`가 없어 계속 종료됩니다. Secret `db`에 같은 이름의 키로 `example`을 저장하고 이 변수로 전달하세요.
+    exam: true
+    panel: terminal
+    hints:
+      - en: Use `kubectl create secret generic --from-literal`, then `kubectl set env --from`.
+        ko: '`kubectl create secret generic --from-literal`과 `kubectl set env --from`을 차례로 쓰세요.'
+    check:
+      - get: secret/db
+        jsonpath: '{.data.POSTGRES_PASSWORD}'
+        equals: ZXhhbXBsZQ==
+      - ready: deployment/db
+        jsonpath: '{.spec.template.spec.containers[0]}'
+        matches: secret(Key)?Ref
+    for: 2s
+    solution:
+      - run: kubectl create secret generic db --from-literal=POSTGRES_PASSWORD=example
+      - run: kubectl set env deployment/db --from=secret/db
+    wrong:
+      - run: kubectl set env deployment/db POSTGRES_PASSWORD=example
+    after:
+      en: 'The Deployment does not contain the password. `kubectl get secret db -o yaml` shows it in base64, which is no encryption: access rights are what protects a Secret.'
+      ko: Deployment에는 비밀번호가 들어 있지 않습니다. `kubectl get secret db -o yaml`에 보이는 base64는 암호화가 아닙니다. Secret을 보호하는 것은 접근 권한입니다.
+
+  - id: file
+    text:
+      en: Apply the Pod `backup` in the editor, which mounts the same Secret. Then read the file in `/etc/db` with `kubectl exec` and `cat`.
+      ko: 같은 Secret을 마운트하는 편집기의 Pod `backup`을 적용하세요. 그다음 `kubectl exec`와 `cat`으로 `/etc/db` 안의 파일을 읽으세요.
+    open: backup
+    question:
+      text:
+        en: What will the file contain?
+        ko: 파일에는 무엇이 들어 있을까요?
+      observe:
+        run: kubectl exec backup -- cat /etc/db/POSTGRES_PASSWORD
+      options:
+        - value: ZXhhbXBsZQ==
+        - value: example
+    check:
+      - ready: pod/backup
+      - sent: backup/exec.*cat
+    for: 1s
+    solution:
+      - apply: backup
+      - wait: 6s
+      - run: kubectl exec backup -- cat /etc/db/POSTGRES_PASSWORD
+    after:
+      en: The container gets the plain value. So a user who may create Pods in a namespace can read all its Secrets.
+      ko: 컨테이너는 원래 값을 그대로 받습니다. 따라서 네임스페이스에 Pod를 만들 수 있는 사용자는 그 안의 모든 Secret을 읽을 수 있습니다.
+files:
+  backup: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: backup
+    spec:
+      volumes:
+        - name: db
+          secret:
+            secretName: db
+      containers:
+        - name: backup
+          image: busybox:1.36
+          command:
+            - sleep
+            - infinity
+          volumeMounts:
+            - name: db
+              mountPath: /etc/db

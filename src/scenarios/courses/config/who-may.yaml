@@ -1,0 +1,66 @@
+id: who-may
+title:
+  en: Who may do this?
+  ko: 누가 할 수 있나요?
+minutes: 5
+domains: [cka/architecture, ckad/configuration]
+about:
+  en: Access traces a right to its rule; a refused request ends at the API server.
+  ko: 권한의 근거가 되는 규칙을 찾고, 거부된 요청이 API 서버에서 끝나는 것을 봅니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2
+    - run: kubectl create rolebinding readers --clusterrole=view --user=intern
+    - run: kubectl create rolebinding operators --clusterrole=edit --user=operator
+    - run: kubectl create clusterrolebinding migration --clusterrole=edit --user=intern
+    - wait: 4s
+tasks:
+  - id: revoke
+    text:
+      en: The user `intern` can delete Pods in `default`, but should only read them. Find the reason and remove it. `operator` keeps all rights.
+      ko: 사용자 `intern`은 `default`의 Pod를 읽기만 해야 하는데 삭제도 할 수 있습니다. 원인을 찾아 없애세요. `operator`의 권한은 그대로 둡니다.
+    exam: true
+    panel: access
+    hints:
+      - en: In the panel **Access**, choose `delete` and `pods`.
+        ko: '**권한** 패널에서 `delete`와 `pods`를 고르세요.'
+      - en: A ClusterRoleBinding applies in every namespace. Delete it in the terminal.
+        ko: ClusterRoleBinding은 모든 네임스페이스에 적용됩니다. 터미널에서 삭제하세요.
+    check:
+      - run: kubectl auth can-i delete pods --as=intern
+        fails: true
+      - run: kubectl auth can-i list pods --as=intern
+      - run: kubectl auth can-i delete pods --as=operator
+    solution:
+      - run: kubectl delete clusterrolebinding migration
+    wrong:
+      - run: kubectl delete rolebinding readers
+    after:
+      en: 'The forgotten ClusterRoleBinding `migration` granted `edit` everywhere. RBAC has no deny rules: to remove a right, remove every grant of it.'
+      ko: 잊고 있던 ClusterRoleBinding `migration`이 모든 네임스페이스에서 `edit`을 부여하고 있었습니다. RBAC에는 거부 규칙이 없으므로 권한을 없애려면 허용하는 곳을 모두 없애야 합니다.
+
+  - id: try
+    text:
+      en: 'Try it as that user, and watch the map: `kubectl delete pods -l app=web --as=intern`'
+      ko: '그 사용자로 삭제를 시도하면서 지도를 보세요: `kubectl delete pods -l app=web --as=intern`'
+    panel: terminal
+    let:
+      pods:
+        get: pods
+        labels:
+          app: web
+    check:
+      - sent: DELETE .*/pods
+      - ready: pods
+        labels:
+          app: web
+        equals: ${{ pods }}
+    for: 1s
+    solution:
+      - run: kubectl delete pods -l app=web --as=intern
+        mayFail: true
+    wrong:
+      - run: kubectl delete pods -l app=web --wait=false
+    after:
+      en: The API server answered 403 Forbidden. Authorization comes before admission and storage, so the deletion never reached etcd.
+      ko: API 서버가 403 Forbidden으로 응답했습니다. 인가는 어드미션과 저장보다 먼저여서 삭제 요청은 etcd까지 가지 않았습니다.

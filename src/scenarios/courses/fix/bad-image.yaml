@@ -1,0 +1,35 @@
+id: bad-image
+title:
+  en: Pods that never start
+  ko: 시작되지 않는 Pod
+minutes: 2
+domains: [cka/troubleshooting, ckad/observability]
+about:
+  en: Red Pods count down to their next pull, until new ones replace them.
+  ko: 다음 이미지 받기를 기다리던 빨간 Pod가 새 Pod로 교체됩니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=nginx:1.277 --replicas=2
+    - wait: 18s
+tasks:
+  - id: fix
+    text:
+      en: The Deployment `web` should run nginx 1.27 in 2 Pods, but none starts. Make both ready.
+      ko: Deployment `web`은 Pod 2개로 nginx 1.27을 실행해야 하는데 하나도 시작되지 않습니다. 2개 모두 준비되게 하세요.
+    exam: true
+    panel: terminal
+    hints:
+      - en: Read the events at the end of `kubectl describe pods -l app=web`.
+        ko: '`kubectl describe pods -l app=web` 끝부분의 이벤트를 읽어 보세요.'
+      - en: Check the tag. Correct it in the Deployment, with `kubectl set image`.
+        ko: 태그를 확인하세요. `kubectl set image`로 Deployment에서 고칩니다.
+    check:
+      - ready: deployment/web
+        cel: object.spec.replicas >= 2 && object.spec.template.spec.containers[0].image.matches('nginx:1[.]27($|[.-])')
+    solution:
+      - run: kubectl set image deployment/web nginx=nginx:1.27
+    wrong:
+      - run: kubectl delete pods -l app=web --wait=false
+    after:
+      en: 'The tag `1.277` does not exist. The API server does not check images, so only the kubelet noticed: ErrImagePull, then ever longer pauses, ImagePullBackOff. Deleted Pods would return from the same template.'
+      ko: '`1.277`이라는 태그는 없습니다. API 서버는 이미지를 검사하지 않으므로 kubelet에서야 ErrImagePull이 나고, 재시도를 기다리는 동안 ImagePullBackOff가 됩니다. Pod를 지워도 같은 템플릿으로 다시 만들어질 뿐입니다.'

@@ -1,0 +1,19 @@
+id: fix
+title:
+  en: Break and fix
+  ko: 장애 찾아 고치기
+about:
+  en: Something is broken. Find the cause and make it work again, in any way that works.
+  ko: 무언가 고장 나 있습니다. 원인을 찾아 원하는 방법으로 고치세요.
+lessons:
+  - wrong-selector.yaml
+  - wrong-port.yaml
+  - bad-image.yaml
+  - missing-configmap.yaml
+  - failing-probe.yaml
+  - unschedulable.yaml
+  - taint.yaml
+  - quota.yaml
+  - broken-dns.yaml
+  - lost-node.yaml
+  - lost-control-plane.yaml

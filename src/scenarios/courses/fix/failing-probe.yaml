@@ -1,0 +1,71 @@
+id: failing-probe
+title:
+  en: Running, but not ready
+  ko: Running인데 준비되지 않음
+minutes: 3
+domains: [cka/troubleshooting, ckad/observability]
+about:
+  en: Half-filled Pods get no traffic; ready ones replace them.
+  ko: 트래픽을 받지 못하던 Pod가 준비된 Pod로 교체됩니다.
+start:
+  steps:
+    - apply: web
+    - run: kubectl expose deployment web --port=80
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 8s
+tasks:
+  - id: fix
+    text:
+      en: The Pods of `web` are Running, but their Service does not answer `client`. Make them ready, and keep a readiness probe. The editor has the manifest.
+      ko: '`web`의 Pod는 Running인데 Service가 `client`에 응답하지 않습니다. readiness 프로브는 남겨 둔 채 Pod가 준비되게 하세요. 매니페스트는 편집기에 있습니다.'
+    exam: true
+    panel: terminal
+    open: web
+    hints:
+      - en: Which status does the probe get? `kubectl describe pods -l app=web`
+        ko: 프로브가 어떤 상태 코드를 받나요? `kubectl describe pods -l app=web`
+      - en: This nginx serves `/`, but not the probe's path. Change it in the editor and apply.
+        ko: 이 nginx에는 `/`만 있고 프로브의 경로는 없습니다. 편집기에서 고치고 적용하세요.
+    warnings:
+      - when:
+          get: deployment/web
+          cel: '!has(object.spec.template.spec.containers[0].readinessProbe)'
+        text:
+          en: Without a probe, a broken Pod would get traffic too. Put it back and correct it.
+          ko: 프로브가 없으면 고장 난 Pod에도 트래픽이 갑니다. 프로브를 되살려서 고치세요.
+    check:
+      - ready: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].readinessProbe}'
+      - request: http://web
+        from: client
+    solution:
+      - run: kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/"}]'
+    wrong:
+      - run: kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
+    after:
+      en: 'The probe requested `/ready` and got 404. A failing readiness probe restarts nothing: it marks the endpoint as not ready, and kube-proxy sends it no traffic.'
+      ko: 프로브가 `/ready`를 요청해 404를 받았습니다. readiness 프로브는 실패해도 컨테이너를 재시작하지 않습니다. 엔드포인트가 준비되지 않은 것으로 표시되어 트래픽에서 빠질 뿐입니다.
+files:
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 2
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: nginx
+              image: nginx:1.27
+              readinessProbe:
+                httpGet:
+                  path: /ready
+                  port: 80
+                periodSeconds: 3

@@ -1,0 +1,69 @@
+id: lost-control-plane
+title:
+  en: kubectl gets no answer
+  ko: kubectl이 응답하지 않음
+minutes: 4
+domains: [cka/troubleshooting, cka/architecture]
+about:
+  en: Stopped processes in the control plane, above Pods that keep running.
+  ko: 컨트롤 플레인의 프로세스가 중지되어도 Pod는 계속 실행됩니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2
+    - wait: 5s
+    - fault:
+        kind: stop
+        target: cp-1/kube-scheduler
+    - run: kubectl scale deployment web --replicas=4
+    - wait: 2s
+    - fault:
+        kind: stop
+        target: cp-1/etcd
+    - wait: 3s
+tasks:
+  - id: api
+    text:
+      en: '`kubectl get pods` fails, although the Pods run. Find the cause on the map and make the API work again.'
+      ko: Pod는 실행 중인데 `kubectl get pods`가 실패합니다. 지도에서 원인을 찾아 API가 다시 동작하게 하세요.
+    exam: true
+    panel: terminal
+    hints:
+      - en: The API server stores nothing itself. Look at the processes of `cp-1`.
+        ko: API 서버는 직접 저장하지 않습니다. `cp-1`의 프로세스를 살펴보세요.
+      - en: Select etcd on the map and start it in its details.
+        ko: 지도에서 etcd를 선택하고 상세 정보에서 시작하세요.
+    check:
+      - cel: "'etcd' in leaders"
+      - run: kubectl create configmap write-test
+    solution:
+      - fault:
+          kind: start
+          target: cp-1/etcd
+    wrong:
+      - fault:
+          kind: restart
+          target: cp-1/kube-apiserver
+    after:
+      en: The only member of etcd was stopped, so the API server had no storage. Containers do not depend on it. On a kubeadm cluster, check `crictl ps -a` and `/etc/kubernetes/manifests` on that node.
+      ko: 하나뿐인 etcd 멤버가 중지되어 API 서버가 저장소를 쓸 수 없었습니다. 실행 중인 컨테이너는 영향을 받지 않습니다. kubeadm 클러스터라면 그 노드에서 `crictl ps -a`와 `/etc/kubernetes/manifests`를 확인합니다.
+
+  - id: scheduler
+    text:
+      en: Two Pods of `web` are Pending and have no events. Get all 4 ready.
+      ko: '`web`의 Pod 2개가 이벤트도 없이 Pending입니다. 4개 모두 준비되게 하세요.'
+    exam: true
+    hints:
+      - en: Which component would write Scheduled or FailedScheduling? Find it on the map.
+        ko: Scheduled나 FailedScheduling 이벤트는 어느 컴포넌트가 남기나요? 지도에서 찾아보세요.
+    check:
+      - ready: deployment/web
+        cel: object.spec.replicas >= 4
+    solution:
+      - fault:
+          kind: start
+          target: cp-1/kube-scheduler
+    wrong:
+      - run: kubectl delete pods --field-selector=status.phase=Pending --wait=false
+    after:
+      en: 'Pending without an event means that no scheduler has seen the Pod. Nothing was lost: once it had the Lease, the scheduler found the waiting Pods in the API.'
+      ko: 이벤트 없는 Pending은 스케줄러가 그 Pod를 본 적이 없다는 뜻입니다. 잃은 것은 없습니다. 스케줄러는 Lease를 얻은 뒤 기다리던 Pod를 API에서 찾아 배치했습니다.

@@ -1,0 +1,69 @@
+id: lost-node
+title:
+  en: A node that will not return
+  ko: 돌아오지 않는 노드
+minutes: 4
+domains: [cka/troubleshooting, cka/architecture]
+about:
+  en: A Pod is stranded on a dead node, then starts on another.
+  ko: 꺼진 노드에 묶여 있던 Pod가 다른 노드에서 시작됩니다.
+start:
+  steps:
+    - run: kubectl cordon worker-1 worker-3
+    - apply: queue
+    - wait: 5s
+    - run: kubectl uncordon worker-1 worker-3
+    - fault:
+        kind: stop
+        target: worker-2
+        how: power
+    - wait: 60s
+tasks:
+  - id: fix
+    text:
+      en: '`worker-2` has a hardware fault and must stay off. Get the Pod `queue-0` ready on another node.'
+      ko: '`worker-2`는 하드웨어 고장으로 다시 켤 수 없습니다. Pod `queue-0`이 다른 노드에서 준비되게 하세요.'
+    exam: true
+    panel: terminal
+    select: Pod/default/queue-0
+    hints:
+      - en: A StatefulSet creates `queue-0` again only when the old Pod object is gone.
+        ko: StatefulSet은 이전 Pod 오브젝트가 사라져야 `queue-0`을 다시 만듭니다.
+      - en: A normal deletion waits for the kubelet. Force it, or delete the Node object.
+        ko: 일반 삭제는 kubelet의 확인을 기다립니다. 강제로 삭제하거나 Node 오브젝트를 삭제하세요.
+    warnings:
+      - when:
+          get: pod/queue-0
+          jsonpath: '{.metadata.deletionTimestamp}'
+        text:
+          en: 'The Pod stays Terminating: no kubelet can confirm that it has stopped.'
+          ko: 종료를 확인해 줄 kubelet이 없어서 Pod가 Terminating에 머뭅니다.
+    check:
+      - ready: pod/queue-0
+        cel: object.spec.nodeName != 'worker-2'
+    solution:
+      - run: kubectl delete pod queue-0 --force --grace-period=0
+    wrong:
+      - run: kubectl delete pod queue-0 --wait=false
+    after:
+      en: The cluster cannot distinguish a dead node from an unreachable one, and a StatefulSet never runs one name twice, so it would have waited forever. Remove such a Pod only when you are sure that the machine is off.
+      ko: 클러스터는 꺼진 노드와 통신만 끊긴 노드를 구별하지 못하고, StatefulSet은 같은 이름의 Pod를 둘 실행하지 않으므로 끝없이 기다립니다. 이런 Pod는 머신이 꺼진 것이 확실할 때만 강제로 지우세요.
+files:
+  queue: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata:
+      name: queue
+    spec:
+      serviceName: queue
+      selector:
+        matchLabels:
+          app: queue
+      template:
+        metadata:
+          labels:
+            app: queue
+        spec:
+          containers:
+            - name: redis
+              image: redis:7.4

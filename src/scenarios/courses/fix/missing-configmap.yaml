@@ -1,0 +1,61 @@
+id: missing-configmap
+title:
+  en: The container is not created
+  ko: 컨테이너가 생성되지 않음
+minutes: 3
+domains: [cka/troubleshooting, ckad/configuration]
+about:
+  en: The same Pods turn from red to green without being replaced.
+  ko: Pod가 교체되지 않고 그 자리에서 정상으로 바뀝니다.
+start:
+  steps:
+    - apply: web
+    - wait: 6s
+tasks:
+  - id: fix
+    text:
+      en: The Pods of `web` have their image but do not start. Make them run, with the variable `MODE` set to `production`.
+      ko: '`web`의 Pod가 이미지를 받고도 시작되지 않습니다. 환경 변수 `MODE`가 `production`인 상태로 실행되게 하세요.'
+    exam: true
+    panel: terminal
+    hints:
+      - en: '`kubectl describe pods -l app=web` names what is missing.'
+        ko: '`kubectl describe pods -l app=web`에 무엇이 없는지 나옵니다.'
+      - en: Under Environment it names the ConfigMap and the key. Keys are case-sensitive.
+        ko: Environment 항목에 ConfigMap과 키 이름이 있습니다. 키는 대소문자를 구분합니다.
+    check:
+      - ready: deployment/web
+      - run: kubectl exec deploy/web -- printenv MODE
+        equals: production
+    solution:
+      - run: kubectl create configmap settings --from-literal=mode=production
+    wrong:
+      - run: kubectl create configmap settings --from-literal=MODE=production
+    after:
+      en: '`MODE` referred to the key `mode` of the ConfigMap `settings`, which did not exist: CreateContainerConfigError. The kubelet keeps retrying, so creating the ConfigMap is enough.'
+      ko: '`MODE`가 존재하지 않는 ConfigMap `settings`의 `mode` 키를 참조해서 CreateContainerConfigError가 났습니다. kubelet이 계속 재시도하므로 ConfigMap만 만들면 됩니다.'
+files:
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 2
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: nginx
+              image: nginx:1.27
+              env:
+                - name: MODE
+                  valueFrom:
+                    configMapKeyRef:
+                      name: settings
+                      key: mode

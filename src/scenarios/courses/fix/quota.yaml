@@ -1,0 +1,48 @@
+id: quota
+title:
+  en: Two of four Pods
+  ko: 4개 중 2개만 생성됨
+minutes: 3
+domains: [cka/troubleshooting, ckad/configuration]
+about:
+  en: The missing Pods are nowhere on the map, not even Pending.
+  ko: 모자란 Pod가 Pending으로도 지도에 나타나지 않습니다.
+start:
+  steps:
+    - run: kubectl create quota team --hard=pods=2
+    - wait: 2s
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=4
+    - wait: 4s
+tasks:
+  - id: fix
+    text:
+      en: The Deployment `web` wants 4 Pods and has 2. Get all 4 ready. The namespace must remain limited to at most 6 Pods.
+      ko: Deployment `web`은 Pod 4개를 원하는데 2개뿐입니다. 4개 모두 준비되게 하세요. 네임스페이스의 Pod 수는 계속 6개 이하로 제한되어야 합니다.
+    exam: true
+    panel: terminal
+    select: Deployment/default/web
+    hints:
+      - en: A Pod that was never created has no events. Try `kubectl describe replicaset`.
+        ko: 생성되지 않은 Pod에는 이벤트도 없습니다. `kubectl describe replicaset`을 보세요.
+      - en: See `kubectl get quota`, and raise `spec.hard.pods`.
+        ko: '`kubectl get quota`를 확인하고 `spec.hard.pods`를 올리세요.'
+    warnings:
+      - when:
+          get: resourcequotas
+          cel: items.exists(q, int(q.spec.hard.pods) in [4, 5, 6])
+        text:
+          en: 'The quota has room now. The ReplicaSet retries with a growing delay: wait, or press **Fast-forward**.'
+          ko: 이제 쿼터에 여유가 있습니다. ReplicaSet은 간격을 늘려 가며 재시도하니 기다리거나 **빨리 감기**를 누르세요.
+    check:
+      - get: resourcequotas
+        cel: items.exists(q, int(q.spec.hard.pods) <= 6)
+      - ready: deployment/web
+        cel: object.spec.replicas >= 4
+    within: 6m
+    solution:
+      - run: kubectl patch quota team -p '{"spec":{"hard":{"pods":"6"}}}'
+    wrong:
+      - run: kubectl delete quota team
+    after:
+      en: 'A ResourceQuota allowed 2 Pods, so the API server refused the others at admission. The request came from the ReplicaSet controller: that is why the error was in its events and not in your terminal.'
+      ko: ResourceQuota가 Pod를 2개까지만 허용해 API 서버가 어드미션에서 나머지를 거부했습니다. 요청한 쪽이 ReplicaSet 컨트롤러여서 오류도 터미널이 아닌 ReplicaSet의 이벤트에 남았습니다.

@@ -1,0 +1,72 @@
+id: taint
+title:
+  en: The reserved node
+  ko: 전용 노드에 들어가지 못함
+minutes: 4
+domains: [cka/troubleshooting, cka/workloads]
+about:
+  en: One Pod gets onto a node that all others avoid.
+  ko: 다른 Pod가 피하는 노드에 Pod 하나만 들어갑니다.
+start:
+  steps:
+    - run: kubectl taint node worker-3 dedicated=batch:NoSchedule
+    - apply: batch
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3
+    - wait: 5s
+tasks:
+  - id: fix
+    text:
+      en: '`worker-3` is reserved for the Deployment `batch`, but its Pod is Pending. Make it run there. The node must stay closed to other Pods.'
+      ko: '`worker-3`은 Deployment `batch` 전용 노드인데 그 Pod가 Pending입니다. 이 노드에서 실행되게 하세요. 다른 Pod는 계속 들어올 수 없어야 합니다.'
+    exam: true
+    panel: terminal
+    open: batch
+    hints:
+      - en: Read Taints in `kubectl describe node worker-3`.
+        ko: '`kubectl describe node worker-3`에서 Taints를 확인하세요.'
+      - en: Add `tolerations` beside `nodeSelector`, with the taint's `key`, `value` and `effect`.
+        ko: '`nodeSelector`와 같은 깊이에 `tolerations`를 추가하고 taint의 `key`, `value`, `effect`를 적으세요.'
+    warnings:
+      - when:
+          get: node/worker-3
+          cel: '!has(object.spec.taints)'
+        text:
+          en: 'Now any Pod can use the node. Restore the taint: `kubectl taint node worker-3 dedicated=batch:NoSchedule`'
+          ko: '이제 아무 Pod나 이 노드를 쓸 수 있습니다. taint를 되돌리세요: `kubectl taint node worker-3 dedicated=batch:NoSchedule`'
+    check:
+      - get: node/worker-3
+        jsonpath: '{.spec.taints[*].key}'
+        contains: dedicated
+      - ready: deployment/batch
+        jsonpath: '{.spec.template.spec.tolerations}'
+      - ready: pods
+        labels:
+          app: batch
+        cel: items.all(p, p.spec.nodeName == 'worker-3')
+    solution:
+      - run: kubectl patch deployment batch -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"batch","effect":"NoSchedule"}]}}}}'
+    wrong:
+      - run: kubectl taint node worker-3 dedicated-
+    after:
+      en: 'The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. A reserved node needs both: a toleration permits the node, a selector requires it.'
+      ko: '`nodeSelector` 때문에 다른 노드가, taint 때문에 이 노드가 탈락했습니다. 전용 노드에는 둘 다 필요합니다. toleration은 그 노드를 허용할 뿐이고, 그 노드로 보내는 것은 셀렉터입니다.'
+files:
+  batch: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: batch
+    spec:
+      selector:
+        matchLabels:
+          app: batch
+      template:
+        metadata:
+          labels:
+            app: batch
+        spec:
+          nodeSelector:
+            kubernetes.io/hostname: worker-3
+          containers:
+            - name: nginx
+              image: nginx:1.27

@@ -1,0 +1,58 @@
+id: unschedulable
+title:
+  en: Pending on an idle cluster
+  ko: 한가한 클러스터에서 Pending
+minutes: 3
+domains: [cka/troubleshooting, cka/workloads]
+about:
+  en: Pods wait beside empty nodes; after the fix the CPU meters rise.
+  ko: 빈 노드 옆에서 기다리던 Pod가 배치되면서 CPU 막대가 올라갑니다.
+start:
+  steps:
+    - apply: web
+    - wait: 3s
+tasks:
+  - id: fix
+    text:
+      en: Each of the 3 Pods of `web` should reserve half a CPU. All are Pending, although the workers are idle. Make them run with that reservation.
+      ko: '`web`의 Pod 3개는 CPU를 0.5개씩 예약해야 합니다. 워커가 한가한데도 모두 Pending입니다. 이 예약량으로 실행되게 하세요.'
+    exam: true
+    panel: terminal
+    open: web
+    hints:
+      - en: Select a waiting Pod on the map and open the tab **Why**.
+        ko: 지도에서 기다리는 Pod를 선택하고 **이유** 탭을 여세요.
+      - en: 'What is the unit of `cpu: 500`?'
+        ko: '`cpu: 500`의 단위는 무엇일까요?'
+    check:
+      - ready: deployment/web
+        cel: object.spec.replicas >= 3 && object.spec.template.spec.containers[0].resources.requests.cpu == '500m'
+    solution:
+      - run: kubectl set resources deployment web --requests=cpu=500m
+    wrong:
+      - run: kubectl scale deployment web --replicas=1
+    after:
+      en: '`500` means 500 CPUs; half a CPU is `500m`. The scheduler compares requests with what each node can still allocate. Actual usage plays no part.'
+      ko: '`500`은 CPU 500개이고, 0.5개는 `500m`입니다. 스케줄러는 request를 노드의 남은 할당 가능량과 비교할 뿐 실제 사용량은 보지 않습니다.'
+files:
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 3
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: nginx
+              image: nginx:1.27
+              resources:
+                requests:
+                  cpu: 500

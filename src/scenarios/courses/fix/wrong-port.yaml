@@ -1,0 +1,44 @@
+id: wrong-port
+title:
+  en: Connection refused
+  ko: 연결이 거부됨
+minutes: 3
+domains: [cka/troubleshooting, ckad/networking, ckne/services]
+about:
+  en: The packet reaches a Pod and comes back as a reset.
+  ko: 패킷이 Pod까지 갔다가 리셋되어 돌아옵니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2
+    - run: kubectl expose deployment web --port=80 --target-port=8080
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: fix
+    text:
+      en: The Service `web` has endpoints, but `kubectl exec client -- curl -sS web` is refused. Make this request work.
+      ko: Service `web`에 엔드포인트가 있는데도 `kubectl exec client -- curl -sS web`이 거부됩니다. 이 요청이 성공하게 하세요.
+    exam: true
+    panel: terminal
+    let:
+      ip:
+        get: pods
+        labels:
+          app: web
+        jsonpath: '{.items[0].status.podIP}'
+    hints:
+      - en: 'Try a Pod directly: `kubectl exec client -- curl -sS ${{ ip }}:80`'
+        ko: 'Pod에 직접 요청해 보세요: `kubectl exec client -- curl -sS ${{ ip }}:80`'
+      - en: To which port does the Service forward? `kubectl describe service web`
+        ko: Service는 어느 포트로 전달하나요? `kubectl describe service web`
+    check:
+      - request: http://web
+        from: client
+        contains: 'Hostname: web-'
+    solution:
+      - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
+    wrong:
+      - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"whoami","ports":[{"containerPort":8080}]}]}}}}'
+    after:
+      en: 'The Service forwarded to `targetPort` 8080, but the process listened on 80, so the Pod answered with a reset. Declaring a `containerPort` would not help: it opens nothing.'
+      ko: Service는 `targetPort` 8080으로 전달했지만 프로세스는 80에서 리슨하고 있어 Pod가 리셋으로 응답했습니다. `containerPort`를 선언해도 포트가 열리지는 않습니다.

@@ -1,0 +1,39 @@
+id: wrong-selector
+title:
+  en: Healthy Pods, no answer
+  ko: Pod는 정상인데 응답이 없음
+minutes: 3
+domains: [cka/troubleshooting, ckad/networking, ckne/services]
+about:
+  en: Lines from the Service to its Pods appear when the fix is right.
+  ko: 제대로 고치면 Service와 Pod를 잇는 선이 나타납니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2
+    - run: kubectl expose deployment web --port=80 --selector=app=website
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: fix
+    text:
+      en: The Pods of `web` are ready, but `kubectl exec client -- curl -sS web` fails. Make this request work.
+      ko: '`web`의 Pod는 모두 준비되었는데 `kubectl exec client -- curl -sS web`이 실패합니다. 이 요청이 성공하게 하세요.'
+    exam: true
+    panel: terminal
+    select: Service/default/web
+    hints:
+      - en: Does the Service have endpoints? `kubectl describe service web`
+        ko: Service에 엔드포인트가 있나요? `kubectl describe service web`
+      - en: Compare its selector with `kubectl get pods --show-labels`.
+        ko: 셀렉터를 `kubectl get pods --show-labels`의 결과와 비교하세요.
+    check:
+      - request: http://web
+        from: client
+        contains: 'Hostname: web-'
+    solution:
+      - run: kubectl patch service web -p '{"spec":{"selector":{"app":"web"}}}'
+    wrong:
+      - run: kubectl rollout restart deployment web
+    after:
+      en: 'The Service selected `app=website`, but the Pods had `app=web`. That is valid, so there was no error: only an empty EndpointSlice, for which kube-proxy rejects connections.'
+      ko: Service의 셀렉터는 `app=website`, Pod의 레이블은 `app=web`이었습니다. 문법상 문제가 없어 오류는 나지 않고 EndpointSlice만 비어 있었으며, 이런 Service로 가는 연결은 kube-proxy의 규칙이 거부합니다.

@@ -1,0 +1,77 @@
+id: dns
+title:
+  en: Names in the cluster
+  ko: 클러스터 DNS
+minutes: 4
+domains: [cka/networking, ckad/networking, ckne/services]
+about:
+  en: Queries travel to CoreDNS before the request leaves.
+  ko: 요청을 보내기 전에 질의가 CoreDNS를 다녀옵니다.
+start:
+  steps:
+    - run: kubectl create namespace shop
+    - run: kubectl create deployment cart -n shop --image=traefik/whoami:v1.11
+    - run: kubectl expose deployment cart -n shop --port=80
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: across
+    text:
+      en: 'The Service `cart` is in the namespace `shop`. Call it by name from `default`: `kubectl exec client -- curl -sS NAME`'
+      ko: 'Service `cart`는 네임스페이스 `shop`에 있습니다. `default`에서 이름으로 호출하세요: `kubectl exec client -- curl -sS NAME`'
+    panel: terminal
+    question:
+      text:
+        en: Is the name `cart` enough?
+        ko: '`cart`라는 이름만으로 될까요?'
+      observe:
+        request: http://cart
+        from: client
+        cel: ok
+      options:
+        - value: 'true'
+          text:
+            en: Yes
+            ko: 예
+        - value: 'false'
+          text:
+            en: No
+            ko: 아니요
+    hints:
+      - en: The full name is `SERVICE.NAMESPACE.svc.cluster.local`.
+        ko: 전체 이름은 `SERVICE.NAMESPACE.svc.cluster.local`입니다.
+    check:
+      - sent: (curl|wget).*cart\.shop(\.svc(\.cluster\.local\.?)?)?($|[\s/:])
+      - request: http://cart.shop
+        from: client
+    for: 1s
+    solution:
+      - run: kubectl exec client -- curl -sS cart.shop
+    wrong:
+      - run: kubectl exec client -- curl -sS cart
+        mayFail: true
+    after:
+      en: 'The resolver appends the search domains in `/etc/resolv.conf`: first `default.svc.cluster.local`, then `svc.cluster.local`. So a short name works only within its namespace.'
+      ko: 리졸버는 `/etc/resolv.conf`의 검색 도메인을 `default.svc.cluster.local`, `svc.cluster.local` 순서로 붙여 봅니다. 그래서 짧은 이름은 같은 네임스페이스에서만 통합니다.
+
+  - id: headless
+    text:
+      en: Create a Service `peers` whose name resolves to the addresses of all 3 Pods of `web`.
+      ko: 이름을 조회하면 `web`의 Pod 3개의 IP가 모두 나오는 Service `peers`를 만드세요.
+    exam: true
+    select: Service/default/peers
+    hints:
+      - en: 'A headless Service has `clusterIP: None`. `kubectl expose` has `--cluster-ip` and `--name`.'
+        ko: '헤드리스 Service는 `clusterIP: None`입니다. `kubectl expose`의 `--cluster-ip`와 `--name`을 쓰세요.'
+    check:
+      - get: service/peers
+      - run: kubectl exec client -- dig +short peers.default.svc.cluster.local
+        matches: ^([\d.]+\n){2,}[\d.]+$
+    solution:
+      - run: kubectl expose deployment web --name=peers --port=80 --cluster-ip=None
+    wrong:
+      - run: kubectl expose deployment web --name=peers --port=80
+    after:
+      en: A headless Service has no virtual address and no rules. DNS returns the Pods, and the client chooses. Try `kubectl exec client -- nslookup peers`.
+      ko: 헤드리스 Service에는 가상 주소도 규칙도 없습니다. DNS가 Pod의 IP를 돌려주고 클라이언트가 직접 고릅니다. `kubectl exec client -- nslookup peers`로 확인해 보세요.

@@ -1,0 +1,64 @@
+id: endpoints
+title:
+  en: A Service and its endpoints
+  ko: Service와 엔드포인트
+minutes: 4
+domains: [cka/networking, ckad/networking, ckne/services]
+about:
+  en: The Service's lines follow the labels of the Pods.
+  ko: Service의 선이 Pod의 레이블을 따라 바뀝니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: expose
+    text:
+      en: The Pods of the Deployment `web` listen on port 80. Create a Service `web` through which `client` reaches them on port 8080.
+      ko: Deployment `web`의 Pod는 80번 포트에서 리슨합니다. `client`가 8080번 포트로 접속할 수 있는 Service `web`을 만드세요.
+    exam: true
+    panel: terminal
+    select: Service/default/web
+    hints:
+      - en: '`kubectl expose deployment` has `--port` for the Service and `--target-port` for the Pods.'
+        ko: '`kubectl expose deployment`에서 `--port`는 Service의 포트, `--target-port`는 Pod의 포트입니다.'
+    check:
+      - get: service/web
+      - request: http://web:8080
+        from: client
+    solution:
+      - run: kubectl expose deployment web --port=8080 --target-port=80
+    wrong:
+      - run: kubectl expose deployment web --port=8080
+    after:
+      en: A controller listed the selected Pods in an EndpointSlice, and each kube-proxy turned it into rules. See `kubectl get endpointslices`.
+      ko: 컨트롤러가 셀렉터에 맞는 Pod를 EndpointSlice에 기록하고, 각 노드의 kube-proxy가 이를 규칙으로 만들었습니다. `kubectl get endpointslices`로 확인해 보세요.
+
+  - id: isolate
+    text:
+      en: Take the Pod `${{ pod }}` out of the Service `web` for debugging. It must keep running.
+      ko: 디버깅을 위해 Pod `${{ pod }}`만 Service `web`에서 빼세요. 이 Pod는 계속 실행되어야 합니다.
+    exam: true
+    let:
+      pod:
+        get: pods
+        labels:
+          app: web
+        jsonpath: '{.items[0].metadata.name}'
+    hints:
+      - en: The Service selects by the label `app`. `kubectl label pod NAME KEY-` removes a label.
+        ko: Service는 `app` 레이블로 Pod를 고릅니다. 레이블은 `kubectl label pod NAME KEY-`로 지웁니다.
+    check:
+      - ready: pod/${{ pod }}
+      - get: endpointslices
+        labels:
+          kubernetes.io/service-name: web
+        cel: items.exists(s, s.endpoints.size() >= 3 && s.endpoints.all(e, e.conditions.ready && e.targetRef.name != vars.pod))
+    solution:
+      - run: kubectl label pod ${{ pod }} app-
+    wrong:
+      - run: kubectl delete pod ${{ pod }} --wait=false
+    after:
+      en: Without the label, the Pod left the Service and also its ReplicaSet, which created a replacement. Both find their Pods only by labels.
+      ko: 레이블이 없어진 Pod는 Service뿐 아니라 ReplicaSet에서도 빠졌고, ReplicaSet은 대신할 Pod를 만들었습니다. 둘 다 레이블로 Pod를 찾기 때문입니다.

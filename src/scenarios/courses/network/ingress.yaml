@@ -1,0 +1,75 @@
+id: ingress
+title:
+  en: 'Ingress: hosts and paths'
+  ko: 'Ingress: 호스트와 경로'
+minutes: 5
+domains: [cka/networking, ckad/networking, ckne/traffic]
+about:
+  en: Requests stop at the controller's Pod and continue by their path.
+  ko: 요청이 컨트롤러 Pod를 거쳐 경로에 따라 갈라집니다.
+start:
+  steps:
+    - apply: ingress
+    - run: kubectl delete ingress shop
+    - wait: 16s
+tasks:
+  - id: host
+    text:
+      en: An Ingress controller of the class `nginx` is running. Create an Ingress `shop` that sends all paths of `shop.example.com` to the Service `front`, port 80.
+      ko: '`nginx` 클래스의 Ingress 컨트롤러가 실행 중입니다. `shop.example.com`의 모든 경로를 Service `front`의 80번 포트로 보내는 Ingress `shop`을 만드세요.'
+    exam: true
+    panel: terminal
+    let:
+      ip:
+        get: service/ingress-nginx-controller
+        namespace: ingress-nginx
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+    hints:
+      - en: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`; the `*` makes the path a prefix."
+        ko: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`를 쓰세요. `*`를 붙이면 Prefix 경로가 됩니다."
+    check:
+      - get: ingress/shop
+      - request: http://${{ ip }}/about
+        host: shop.example.com
+        contains: 'Hostname: front-'
+    solution:
+      - run: kubectl create ingress shop --class=nginx --rule='shop.example.com/*=front:80'
+    wrong:
+      - run: kubectl create ingress shop --rule='shop.example.com/*=front:80'
+    after:
+      en: An Ingress is only a rule. The controller of its class accepts the connection, reads the Host header and opens a second connection to a Pod.
+      ko: Ingress는 규칙일 뿐입니다. 해당 클래스의 컨트롤러가 연결을 받아 Host 헤더를 읽고 Pod로 두 번째 연결을 엽니다.
+
+  - id: path
+    text:
+      en: Send `/cart` of `shop.example.com`, and everything below it, to the Service `cart`, port 80. The rest stays with `front`.
+      ko: '`shop.example.com`의 `/cart`와 그 하위 경로를 Service `cart`의 80번 포트로 보내세요. 나머지는 그대로 `front`로 갑니다.'
+    exam: true
+    question:
+      text:
+        en: Where will `/cartoon` go?
+        ko: '`/cartoon`은 어디로 갈까요?'
+      observe:
+        request: http://${{ ip }}/cartoon
+        host: shop.example.com
+        cel: output.find('front|cart')
+      options:
+        - value: front
+        - value: cart
+    hints:
+      - en: 'Add a path with `pathType: Prefix`, or a second Ingress for the same host.'
+        ko: '`pathType: Prefix`인 경로를 추가하거나 같은 호스트의 Ingress를 하나 더 만드세요.'
+    check:
+      - request: http://${{ ip }}/cart/items
+        host: shop.example.com
+        contains: 'Hostname: cart-'
+      - request: http://${{ ip }}/
+        host: shop.example.com
+        contains: 'Hostname: front-'
+    solution:
+      - run: kubectl create ingress cart --class=nginx --rule='shop.example.com/cart*=cart:80'
+    wrong:
+      - run: kubectl create ingress cart --class=nginx --rule='shop.example.com/cart=cart:80'
+    after:
+      en: The longest matching path wins, and a prefix matches whole path elements only. Press **browser** on the map to try both paths.
+      ko: 가장 길게 일치하는 경로가 우선하며, Prefix는 `/`로 나뉜 단위로만 비교합니다. 지도의 **브라우저**를 눌러 두 경로를 열어 보세요.

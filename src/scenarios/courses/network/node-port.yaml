@@ -1,0 +1,86 @@
+id: node-port
+title:
+  en: NodePort and load balancer
+  ko: NodePort와 로드 밸런서
+minutes: 4
+domains: [cka/networking, ckad/networking, ckne/services]
+about:
+  en: A request from outside enters at one node and ends on another.
+  ko: 외부 요청이 한 노드로 들어와 다른 노드의 Pod에 도착합니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1
+    - run: kubectl expose deployment web --port=80
+    - wait: 5s
+tasks:
+  - id: node-port
+    text:
+      en: Make the Service `web` reachable from outside the cluster on port 30080 of the nodes.
+      ko: 클러스터 외부에서 노드의 30080번 포트로 Service `web`에 접속할 수 있게 하세요.
+    exam: true
+    panel: terminal
+    open: web-service
+    select: Service/default/web
+    question:
+      text:
+        en: Will `cp-1`, which has no Pod of `web`, answer too?
+        ko: '`web`의 Pod가 없는 `cp-1`도 응답할까요?'
+      observe:
+        request: http://10.0.0.11:30080
+        cel: ok
+      options:
+        - value: 'true'
+          text:
+            en: Yes
+            ko: 예
+        - value: 'false'
+          text:
+            en: No
+            ko: 아니요
+    hints:
+      - en: 'In the editor, set `type: NodePort` and add `nodePort: 30080` to the port.'
+        ko: '편집기에서 `type: NodePort`로 바꾸고 포트에 `nodePort: 30080`을 추가하세요.'
+    check:
+      - request: http://10.0.0.21:30080
+    for: 1s
+    solution:
+      - run: kubectl patch service web -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'
+    wrong:
+      - run: kubectl patch service web -p '{"spec":{"type":"NodePort"}}'
+    after:
+      en: Every node has the rule and forwards to the Pod, wherever it runs. But clients still need the address of a node that is up.
+      ko: 모든 노드에 규칙이 있어서 Pod가 어디에 있든 전달됩니다. 다만 클라이언트가 살아 있는 노드의 주소를 알아야 합니다.
+
+  - id: balancer
+    text:
+      en: Give the Service `web` an external address of its own.
+      ko: Service `web`에 전용 외부 IP가 할당되게 하세요.
+    exam: true
+    let:
+      ip:
+        get: service/web
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+    hints:
+      - en: Change `type` to `LoadBalancer`.
+        ko: '`type`을 `LoadBalancer`로 바꾸세요.'
+    check:
+      - get: service/web
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+      - request: http://${{ ip }}
+    solution:
+      - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
+    after:
+      en: The cloud's controller created a balancer at `${{ ip }}`; without one, the address would stay `<pending>`. Press **browser** on the map to send a request through it.
+      ko: 클라우드의 컨트롤러가 `${{ ip }}`에 로드 밸런서를 만들었습니다. 이런 컨트롤러가 없으면 주소는 `<pending>`에 머뭅니다. 지도의 **브라우저**를 눌러 요청을 보내 보세요.
+files:
+  web-service: |
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+    spec:
+      type: ClusterIP
+      selector:
+        app: web
+      ports:
+        - port: 80

@@ -1,0 +1,106 @@
+id: pod-network
+title:
+  en: The Pod network
+  ko: Pod 네트워크
+minutes: 3
+domains: [cka/networking, ckne/core]
+about:
+  en: A packet crosses from one node to another with its address unchanged.
+  ko: 패킷이 주소를 바꾸지 않고 다른 노드로 건너갑니다.
+start:
+  steps:
+    - run: kubectl cordon worker-2 worker-3
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 1s
+    - run: kubectl cordon worker-1
+    - run: kubectl uncordon worker-3
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1
+    - wait: 6s
+    - run: kubectl uncordon worker-1 worker-2
+tasks:
+  - id: call
+    text:
+      en: 'Call the Pod of `web`, on another node, by its address: `kubectl exec client -- curl -s ${{ ip }}`'
+      ko: '다른 노드에 있는 `web`의 Pod를 IP로 호출하세요: `kubectl exec client -- curl -s ${{ ip }}`'
+    panel: terminal
+    let:
+      ip:
+        get: pods
+        labels:
+          app: web
+        jsonpath: '{.items[0].status.podIP}'
+      client:
+        get: pod/client
+        jsonpath: '{.status.podIP}'
+    question:
+      text:
+        en: Which source address will the server see?
+        ko: 서버에는 어떤 출발지 주소가 보일까요?
+      observe:
+        request: http://${{ ip }}
+        from: client
+        cel: "output.contains('RemoteAddr: ' + vars.client)"
+      options:
+        - value: 'true'
+          text:
+            en: The client Pod's
+            ko: client Pod의 주소
+        - value: 'false'
+          text:
+            en: Its node's
+            ko: 노드의 주소
+    check:
+      - sent: curl|wget
+        contains: ${{ ip }}
+      - request: http://${{ ip }}
+        from: client
+    for: 1s
+    solution:
+      - run: kubectl exec client -- curl -s ${{ ip }}
+    wrong:
+      - run: kubectl exec client -- curl -s web
+        mayFail: true
+    after:
+      en: "`RemoteAddr` is `${{ client }}`, the client's own address. Each node gives its Pods addresses from its own range, and Pods reach each other without NAT."
+      ko: '`RemoteAddr`는 client 자신의 주소인 `${{ client }}`입니다. 노드는 저마다의 대역에서 Pod에 주소를 나눠 주고, Pod끼리는 NAT 없이 통신합니다.'
+
+  - id: replace
+    text:
+      en: "Delete the server's Pod and wait for its replacement: `kubectl delete pod -l app=web`"
+      ko: '서버 Pod를 삭제하고 새 Pod를 기다리세요: `kubectl delete pod -l app=web`'
+    let:
+      old:
+        get: pods
+        labels:
+          app: web
+    question:
+      text:
+        en: Will the old address still answer?
+        ko: 이전 주소가 계속 응답할까요?
+      observe:
+        request: http://${{ ip }}
+        from: client
+        cel: ok
+      options:
+        - value: 'true'
+          text:
+            en: Yes
+            ko: 예
+        - value: 'false'
+          text:
+            en: No
+            ko: 아니요
+    check:
+      - ready: pods
+        labels:
+          app: web
+        cel: '!output.contains(vars.old)'
+    solution:
+      - run: kubectl delete pod -l app=web --wait=false
+    wrong:
+      - fault:
+          kind: kill-container
+          target: default/${{ old }}
+    after:
+      en: 'An address belongs to one Pod and goes with it. Clients need one that stays: a Service.'
+      ko: IP는 Pod 하나에 속하고 Pod와 함께 사라집니다. 그래서 바뀌지 않는 주소인 Service가 필요합니다.

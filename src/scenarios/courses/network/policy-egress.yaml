@@ -1,0 +1,120 @@
+id: policy-egress
+title:
+  en: 'NetworkPolicy: egress'
+  ko: 'NetworkPolicy: 나가는 트래픽'
+minutes: 5
+domains: [cka/networking, ckad/networking, ckne/policy]
+about:
+  en: Packets are dropped before they leave the client's node.
+  ko: 패킷이 클라이언트의 노드를 떠나기도 전에 버려집니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1
+    - run: kubectl expose deployment web --port=80
+    - run: kubectl run billing --image=traefik/whoami:v1.11 --port=80 --expose
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: limit
+    text:
+      en: '`client` should reach `web`, but not `billing`. Apply the policy in the editor.'
+      ko: '`client`는 `web`에만 접속하고 `billing`에는 접속하지 못해야 합니다. 편집기의 정책을 적용하세요.'
+    panel: terminal
+    let:
+      billing:
+        get: pod/billing
+        jsonpath: '{.status.podIP}'
+      web:
+        get: service/web
+        jsonpath: '{.spec.clusterIP}'
+    open: egress
+    question:
+      text:
+        en: Will `curl web` work in `client`?
+        ko: '`client`에서 `curl web`이 성공할까요?'
+      observe:
+        request: http://web
+        from: client
+        cel: ok
+      options:
+        - value: 'true'
+          text:
+            en: Yes
+            ko: 예
+        - value: 'false'
+          text:
+            en: No
+            ko: 아니요
+    check:
+      - get: networkpolicies
+      - request: http://${{ billing }}
+        from: client
+        fails: true
+      - request: http://${{ web }}
+        from: client
+    solution:
+      - apply: egress
+    after:
+      en: '`curl ${{ web }}` works, but a name needs a query to CoreDNS first, and that is egress too. Watch `kubectl exec client -- curl -m 2 web` on the map.'
+      ko: '`curl ${{ web }}` 명령은 성공합니다. 하지만 이름을 쓰려면 먼저 CoreDNS에 질의해야 하고, 이것도 나가는 트래픽입니다. `kubectl exec client -- curl -m 2 web`을 지도에서 지켜보세요.'
+
+  - id: dns
+    text:
+      en: An egress policy breaks `curl web` in the Pod `client`. Make it work, while `billing` stays unreachable.
+      ko: egress 정책 때문에 Pod `client`에서 `curl web`이 실패합니다. `billing`은 계속 차단한 채 이 요청이 성공하게 하세요.
+    exam: true
+    open: egress
+    hints:
+      - en: Add an egress rule for port 53. The default protocol is TCP, but DNS mostly uses UDP.
+        ko: 53번 포트를 허용하는 egress 규칙을 추가하세요. 프로토콜의 기본값은 TCP지만 DNS는 주로 UDP를 씁니다.
+    check:
+      - request: http://web
+        from: client
+      - request: http://${{ billing }}
+        from: client
+        fails: true
+    solution:
+      - apply: allow-dns
+    wrong:
+      - run: kubectl patch networkpolicy egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":53}]}}]'
+    after:
+      en: Nearly every egress policy needs a rule for DNS. Policies apply after a Service's address was translated, so they name Pods, never Services.
+      ko: egress 정책에는 거의 항상 DNS 규칙이 필요합니다. 정책은 Service 주소가 변환된 뒤에 적용되므로 Service가 아닌 Pod를 지정합니다.
+files:
+  egress: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata:
+      name: egress
+    spec:
+      podSelector:
+        matchLabels:
+          run: client
+      policyTypes:
+        - Egress
+      egress:
+        - to:
+            - podSelector:
+                matchLabels:
+                  app: web
+  allow-dns: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata:
+      name: allow-dns
+    spec:
+      podSelector:
+        matchLabels:
+          run: client
+      policyTypes:
+        - Egress
+      egress:
+        - to:
+            - namespaceSelector:
+                matchLabels:
+                  kubernetes.io/metadata.name: kube-system
+          ports:
+            - port: 53
+              protocol: UDP
+            - port: 53
+              protocol: TCP

@@ -1,0 +1,54 @@
+id: rule-cost
+title:
+  en: What a rule costs
+  ko: 프록시 모드와 규칙의 비용
+minutes: 5
+domains: [cka/networking, ckne/services, ckne/core]
+about:
+  en: Each new endpoint becomes rules on every node.
+  ko: 엔드포인트가 늘 때마다 모든 노드에 규칙이 추가됩니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2
+    - run: kubectl expose deployment web --port=80
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: grow
+    text:
+      en: Search for `default/web` in the panel **Rules**. Then scale `web` to 5 Pods in the terminal, and look again.
+      ko: '**규칙** 패널에서 `default/web`을 검색하세요. 그다음 터미널에서 `web`의 Pod를 5개로 늘리고 다시 살펴보세요.'
+    panel: rules
+    check:
+      - ready: deployment/web
+        cel: object.spec.replicas == 5
+    for: 2s
+    solution:
+      - run: kubectl scale deployment web --replicas=5
+    after:
+      en: iptables has one rule for each endpoint, tried in order with the probabilities 1/5, 1/4, 1/3, 1/2 and 1. Before that, a new connection walks a list with one rule for each Service port.
+      ko: iptables에는 엔드포인트마다 규칙이 있고 1/5, 1/4, 1/3, 1/2, 1의 확률로 차례로 시도합니다. 그에 앞서 새 연결은 Service 포트마다 하나씩 있는 규칙 목록을 위에서부터 훑습니다.
+
+  - id: choose
+    text:
+      en: In the **Traffic lab**, raise the number of Services and compare the modes. Then switch kube-proxy, in the menu at the top, to the mode that stays fast and is not deprecated.
+      ko: '**트래픽 실험실**에서 Service 수를 늘려 가며 모드를 비교하세요. 그다음 위쪽 kube-proxy 메뉴에서, 느려지지 않으면서 사용 중단 예정도 아닌 모드로 바꾸세요.'
+    panel: traffic
+    warnings:
+      - when:
+          cel: proxyModes == ['ipvs']
+        text:
+          en: ipvs stays fast, but it is deprecated since 1.35.
+          ko: ipvs도 느려지지 않지만 1.35부터 사용 중단 예정입니다.
+    check:
+      - cel: proxyModes == ['nftables']
+      - request: http://web
+        from: client
+    for: 2s
+    solution:
+      - mode: nftables
+    wrong:
+      - mode: ipvs
+    after:
+      en: "nftables finds a Service with one map lookup. This matters only with thousands of Services, and only for a connection's first packet: conntrack handles the rest."
+      ko: nftables는 맵 조회 한 번으로 Service를 찾습니다. 차이는 Service가 수천 개일 때, 그것도 연결의 첫 패킷에서만 납니다. 이후의 패킷은 conntrack이 처리합니다.

@@ -1,0 +1,57 @@
+id: session-affinity
+title:
+  en: Session affinity
+  ko: 세션 어피니티
+minutes: 3
+domains: [ckne/traffic, cka/networking]
+about:
+  en: Requests spread over three Pods, then all go to one.
+  ko: Pod 3개로 흩어지던 요청이 한 Pod로만 갑니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3
+    - run: kubectl expose deployment web --port=80
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: spread
+    text:
+      en: Run `kubectl exec client -- curl -s web | grep Hostname` a few times, and watch where the requests go.
+      ko: '`kubectl exec client -- curl -s web | grep Hostname`을 몇 번 실행하면서 요청이 어디로 가는지 보세요.'
+    panel: terminal
+    check:
+      - sent: (curl|wget).*web
+      - request: http://web
+        from: client
+    for: 2s
+    solution:
+      - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done' | grep Hostname
+    after:
+      en: iptables picks a random Pod for each new connection. A session that one Pod keeps in memory would be lost.
+      ko: iptables는 새 연결마다 Pod를 무작위로 고릅니다. 세션을 Pod의 메모리에 두는 앱이라면 세션이 끊깁니다.
+
+  - id: stick
+    text:
+      en: Make the Service `web` send all connections of one client to the same Pod. Keep 3 Pods.
+      ko: 한 클라이언트의 연결이 항상 같은 Pod로 가도록 Service `web`을 설정하세요. Pod는 3개를 유지합니다.
+    exam: true
+    hints:
+      - en: See `kubectl explain service.spec.sessionAffinity`.
+        ko: '`kubectl explain service.spec.sessionAffinity`를 참고하세요.'
+    check:
+      - ready: deployment/web
+        cel: object.spec.replicas >= 3
+      - get: service/web
+        jsonpath: '{.spec.sessionAffinity}'
+        equals: ClientIP
+      - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done'
+        cel: "output.findAll('Hostname: .*').distinct().size() == 1"
+    solution:
+      - run: kubectl patch service web -p '{"spec":{"sessionAffinity":"ClientIP"}}'
+      - wait: 2s
+      - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done' | grep Hostname
+    wrong:
+      - run: kubectl scale deployment web --replicas=1
+    after:
+      en: "The node's kernel now stores the endpoint for each source address, by default for 3 hours. It uses no cookies: clients behind one NAT all get the same Pod."
+      ko: 이제 노드의 커널이 출발지 주소별로 엔드포인트를 기억합니다(기본 3시간). 쿠키를 쓰지 않으므로 같은 NAT 뒤의 클라이언트는 모두 같은 Pod로 갑니다.

@@ -1,0 +1,82 @@
+id: source-address
+title:
+  en: The client's address
+  ko: 클라이언트의 출발지 주소
+minutes: 4
+domains: [ckne/traffic, ckne/services, cka/networking]
+about:
+  en: Requests from outside stop crossing between nodes.
+  ko: 외부 요청이 더는 노드 사이를 건너가지 않습니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1
+    - run: kubectl expose deployment web --port=80 --type=LoadBalancer
+    - wait: 10s
+tasks:
+  - id: keep
+    text:
+      en: "Press **browser** on the map and open `${{ ip }}`: `RemoteAddr` is not the visitor's 198.51.100.10. Change the Service `web` so that its Pod sees this address."
+      ko: 지도의 **브라우저**로 `${{ ip }}`에 접속하면 `RemoteAddr`가 방문자의 주소 198.51.100.10이 아닙니다. Pod에 이 주소가 보이도록 Service `web`을 고치세요.
+    exam: true
+    panel: terminal
+    let:
+      ip:
+        get: service/web
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+      port:
+        get: service/web
+        jsonpath: '{.spec.ports[0].nodePort}'
+    question:
+      text:
+        en: Will a node without the Pod still answer on the node port?
+        ko: 그 뒤에도 Pod가 없는 노드가 노드 포트로 응답할까요?
+      observe:
+        request: http://10.0.0.11:${{ port }}
+        cel: ok
+      options:
+        - value: 'true'
+          text:
+            en: Yes
+            ko: 예
+        - value: 'false'
+          text:
+            en: No
+            ko: 아니요
+    hints:
+      - en: A node that may forward to another one replaces the source, so that the reply returns through it.
+        ko: 다른 노드로 전달할 수도 있는 노드는 응답이 자신을 거쳐 돌아오도록 출발지 주소를 바꿉니다.
+      - en: See `kubectl explain service.spec.externalTrafficPolicy`.
+        ko: '`kubectl explain service.spec.externalTrafficPolicy`를 참고하세요.'
+    check:
+      - request: http://${{ ip }}
+        contains: 'RemoteAddr: 198.51.100.10'
+    for: 1s
+    solution:
+      - run: kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Local"}}'
+    wrong:
+      - run: kubectl patch service web -p '{"spec":{"internalTrafficPolicy":"Local"}}'
+    after:
+      en: With `Local`, a node delivers only to its own Pods and needs no source NAT. Nodes without a Pod drop the traffic, so the load balancer leaves them out.
+      ko: '`Local`이면 노드는 자기 Pod에만 전달하므로 SNAT가 필요 없습니다. Pod가 없는 노드는 트래픽을 버리기 때문에 로드 밸런서가 대상에서 뺍니다.'
+
+  - id: all
+    text:
+      en: Keep this setting, and make all 3 workers answer on the node port ${{ port }}.
+      ko: 이 설정을 유지한 채 워커 3개가 모두 ${{ port }}번 노드 포트로 응답하게 하세요.
+    hints:
+      - en: Each worker needs a Pod of its own.
+        ko: 워커마다 자기 Pod가 있어야 합니다.
+    check:
+      - request: http://10.0.0.21:${{ port }}
+        contains: 198.51.100.10
+      - request: http://10.0.0.22:${{ port }}
+        contains: 198.51.100.10
+      - request: http://10.0.0.23:${{ port }}
+        contains: 198.51.100.10
+    solution:
+      - run: kubectl scale deployment web --replicas=3
+    wrong:
+      - run: kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Cluster"}}'
+    after:
+      en: The balancer spreads over nodes, not Pods. With `Local`, the load is even only if the Pods are spread evenly.
+      ko: 로드 밸런서는 Pod가 아닌 노드 단위로 분산합니다. `Local`에서는 Pod가 노드에 고르게 퍼져 있어야 부하도 고르게 나뉩니다.

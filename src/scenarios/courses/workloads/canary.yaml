@@ -1,0 +1,113 @@
+id: canary
+title:
+  en: A canary with two Deployments
+  ko: Deployment 2개로 하는 카나리 배포
+minutes: 5
+domains: [ckad/deployment, ckne/traffic]
+about:
+  en: One Service has lines to the Pods of two Deployments.
+  ko: Service 하나가 두 Deployment의 Pod에 연결됩니다.
+start:
+  steps:
+    - apply: shop
+    - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+    - wait: 6s
+tasks:
+  - id: share
+    text:
+      en: The Service `shop` sends everything to the Deployment `stable`. Send about a quarter of its connections to `canary`, with 4 Pods in total.
+      ko: Service `shop`은 모든 연결을 Deployment `stable`로 보냅니다. Pod는 모두 4개로 하고, 연결의 약 4분의 1이 `canary`로 가게 하세요.
+    exam: true
+    panel: terminal
+    open: shop
+    select: Service/default/shop
+    hints:
+      - en: 'A Service has no weights: the share follows the number of Pods.'
+        ko: Service에는 가중치가 없습니다. 비율은 Pod 수로 정해집니다.
+      - en: Its selector must contain only the label that both Deployments share.
+        ko: 셀렉터에는 두 Deployment에 공통인 레이블만 있어야 합니다.
+    check:
+      - get: endpointslices
+        labels:
+          kubernetes.io/service-name: shop
+        cel: items.exists(s, s.endpoints.size() == 4 && s.endpoints.all(e, e.conditions.ready) && s.endpoints.exists_one(e, e.targetRef.name.startsWith('canary-')))
+    solution:
+      - run: kubectl patch service shop -p '{"spec":{"selector":{"track":null}}}'
+      - run: kubectl scale deployment canary --replicas=1
+      - run: kubectl scale deployment stable --replicas=3
+    wrong:
+      - run: kubectl scale deployment canary --replicas=1
+      - run: kubectl scale deployment stable --replicas=3
+    after:
+      en: 1 of 4 endpoints is the canary. Repeat `kubectl exec client -- curl -s shop` to see it. A share of 1% would need 100 Pods, or a proxy with weights.
+      ko: 엔드포인트 4개 중 1개가 카나리입니다. `kubectl exec client -- curl -s shop`을 반복해 확인해 보세요. 1%만 보내려면 Pod 100개나 가중치를 지원하는 프록시가 필요합니다.
+
+  - id: promote
+    text:
+      en: The canary works. Update `stable` to its image, `traefik/whoami:v1.11`, with 4 Pods, and remove the canary's Pod.
+      ko: 카나리가 정상입니다. `stable`을 같은 이미지 `traefik/whoami:v1.11`의 Pod 4개로 업데이트하고 카나리 Pod는 없애세요.
+    check:
+      - ready: deployment/stable
+        jsonpath: '{.spec.replicas} {.spec.template.spec.containers[0].image}'
+        equals: 4 traefik/whoami:v1.11
+      - get: pods
+        labels:
+          track: canary
+        fails: true
+    solution:
+      - run: kubectl set image deployment/stable app=traefik/whoami:v1.11
+      - run: kubectl scale deployment stable --replicas=4
+      - run: kubectl scale deployment canary --replicas=0
+    after:
+      en: The Service and its address never changed. A bad canary would have been removed by scaling it to 0.
+      ko: Service의 주소는 한 번도 바뀌지 않았습니다. 카나리에 문제가 있었다면 0개로 줄이기만 하면 됩니다.
+files:
+  shop: |
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: shop
+    spec:
+      selector:
+        app: shop
+        track: stable
+      ports:
+        - port: 80
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: stable
+    spec:
+      replicas: 4
+      selector:
+        matchLabels:
+          track: stable
+      template:
+        metadata:
+          labels:
+            app: shop
+            track: stable
+        spec:
+          containers:
+            - name: app
+              image: traefik/whoami:v1.10
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: canary
+    spec:
+      replicas: 0
+      selector:
+        matchLabels:
+          track: canary
+      template:
+        metadata:
+          labels:
+            app: shop
+            track: canary
+        spec:
+          containers:
+            - name: app
+              image: traefik/whoami:v1.11

@@ -1,0 +1,83 @@
+id: daemon-sets
+title:
+  en: One Pod for each node
+  ko: '노드마다 하나씩: DaemonSet'
+minutes: 3
+domains: [ckad/design, cka/workloads]
+about:
+  en: Pods come and go with the labels of the nodes.
+  ko: 노드의 레이블에 따라 Pod가 생기고 사라집니다.
+start:
+  steps:
+    - run: kubectl label node worker-1 logs=collect
+    - apply: logs
+    - wait: 5s
+tasks:
+  - id: workers
+    text:
+      en: The DaemonSet `logs` runs on one node only. Without changing it, make it run on all 3 workers.
+      ko: DaemonSet `logs`가 노드 하나에서만 실행됩니다. DaemonSet은 고치지 말고 워커 3개 모두에서 실행되게 하세요.
+    exam: true
+    panel: terminal
+    select: DaemonSet/default/logs
+    hints:
+      - en: See NODE SELECTOR in `kubectl get daemonset logs`.
+        ko: '`kubectl get daemonset logs`에서 NODE SELECTOR를 확인하세요.'
+    check:
+      - ready: daemonset/logs
+        cel: object.status.numberReady >= 3 && has(object.spec.template.spec.nodeSelector)
+    solution:
+      - run: kubectl label node worker-2 worker-3 logs=collect --overwrite
+    wrong:
+      - run: kubectl scale daemonset logs --replicas=3
+        mayFail: true
+    after:
+      en: A DaemonSet has no `replicas`. Its controller watches the nodes and creates one Pod for each that matches.
+      ko: DaemonSet에는 `replicas`가 없습니다. 컨트롤러가 노드를 지켜보다가 조건에 맞는 노드마다 Pod를 하나씩 만듭니다.
+
+  - id: control-plane
+    text:
+      en: Make the DaemonSet `logs` run on `cp-1` too. The node keeps its taint.
+      ko: DaemonSet `logs`가 `cp-1`에서도 실행되게 하세요. 노드의 taint는 그대로 둡니다.
+    exam: true
+    open: logs
+    hints:
+      - en: 'The node needs the label, and the template a toleration: `kubectl describe node cp-1`.'
+        ko: '노드에는 레이블이, 템플릿에는 toleration이 필요합니다: `kubectl describe node cp-1`'
+    check:
+      - get: node/cp-1
+        jsonpath: '{.spec.taints}'
+      - ready: daemonset/logs
+        cel: object.status.numberReady >= 4
+    solution:
+      - run: kubectl label node cp-1 logs=collect --overwrite
+      - run: kubectl patch daemonset logs -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"node-role.kubernetes.io/control-plane","effect":"NoSchedule"}]}}}}'
+    wrong:
+      - run: kubectl label node cp-1 logs=collect
+    after:
+      en: The template changed, so the other Pods were replaced too, one node at a time. kube-proxy gets onto every node with a toleration in the same way.
+      ko: 템플릿이 바뀌었으므로 다른 Pod도 한 노드씩 교체되었습니다. kube-proxy도 같은 방식으로 toleration을 써서 모든 노드에서 실행됩니다.
+files:
+  logs: |
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata:
+      name: logs
+    spec:
+      selector:
+        matchLabels:
+          app: logs
+      template:
+        metadata:
+          labels:
+            app: logs
+        spec:
+          nodeSelector:
+            logs: collect
+          terminationGracePeriodSeconds: 1
+          containers:
+            - name: logs
+              image: busybox:1.36
+              command:
+                - sleep
+                - infinity

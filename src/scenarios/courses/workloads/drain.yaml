@@ -1,0 +1,86 @@
+id: drain
+title:
+  en: Draining within a budget
+  ko: PDB를 지키는 드레인
+minutes: 5
+domains: [cka/architecture, cka/workloads]
+about:
+  en: Pods leave a node one at a time, each after its replacement is ready.
+  ko: 대체 Pod가 준비될 때마다 Pod가 하나씩 노드를 떠납니다.
+start:
+  steps:
+    - run: kubectl cordon worker-2 worker-3
+    - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+    - wait: 6s
+    - run: kubectl uncordon worker-2 worker-3
+tasks:
+  - id: budget
+    text:
+      en: All 3 Pods of `web` run on one node. Create a PodDisruptionBudget `web` that keeps 2 of them available during maintenance.
+      ko: '`web`의 Pod 3개가 모두 한 노드에 있습니다. 점검 중에도 2개는 사용 가능하도록 PodDisruptionBudget `web`을 만드세요.'
+    exam: true
+    panel: terminal
+    hints:
+      - en: Use `kubectl create pdb --selector --min-available`. The Pods have the label `app=web`.
+        ko: '`kubectl create pdb --selector --min-available`을 쓰세요. Pod의 레이블은 `app=web`입니다.'
+    check:
+      - get: pdb/web
+        cel: object.status.desiredHealthy == 2 && object.status.disruptionsAllowed == 1
+    solution:
+      - run: kubectl create pdb web --selector=app=web --min-available=2
+    wrong:
+      - run: kubectl create pdb web --selector=app=web --max-unavailable=2
+    after:
+      en: One disruption is allowed at a time. A budget limits evictions only; it does not stop `kubectl delete` or a power cut.
+      ko: 한 번에 1개까지만 중단할 수 있습니다. PDB는 축출만 제한하며 `kubectl delete`나 정전은 막지 못합니다.
+
+  - id: drain
+    text:
+      en: 'Prepare `worker-1` for maintenance: move the Pods of `web` away within their budget, and keep new Pods off it.'
+      ko: '`worker-1`을 점검할 수 있게 준비하세요. PDB를 지키면서 `web`의 Pod를 옮기고 새 Pod도 배치되지 않게 합니다.'
+    exam: true
+    hints:
+      - en: Use `kubectl drain`. It needs a flag to leave the Pods of DaemonSets alone.
+        ko: '`kubectl drain`을 쓰세요. DaemonSet의 Pod를 건너뛰는 플래그가 필요합니다.'
+    check:
+      - get: pdb/web
+      - get: node/worker-1
+        cel: object.spec.unschedulable
+      - ready: pods
+        labels:
+          app: web
+        cel: items.size() >= 3 && items.all(p, p.spec.nodeName != 'worker-1')
+    solution:
+      - run: kubectl drain worker-1 --ignore-daemonsets
+    wrong:
+      - run: kubectl cordon worker-1
+    after:
+      en: A drain cordons the node and requests evictions. The API server refuses them with 429 while the budget is used up, and kubectl retries every 5 s.
+      ko: 드레인은 노드를 cordon한 뒤 축출을 요청합니다. PDB에 여유가 없는 동안 API 서버는 429로 거부하고, kubectl은 5초마다 재시도합니다.
+
+  - id: uncordon
+    text:
+      en: 'The maintenance is over: `kubectl uncordon worker-1`'
+      ko: '점검이 끝났습니다: `kubectl uncordon worker-1`'
+    question:
+      text:
+        en: How many Pods will move back?
+        ko: Pod는 몇 개 돌아올까요?
+      observe:
+        get: pods
+        labels:
+          app: web
+        cel: items.filter(p, p.spec.nodeName == 'worker-1').size()
+      options:
+        - value: '0'
+        - value: '1'
+        - value: '3'
+    check:
+      - get: node/worker-1
+        cel: '!has(object.spec.unschedulable)'
+    for: 3s
+    solution:
+      - run: kubectl uncordon worker-1
+    after:
+      en: The scheduler places each Pod once and never rebalances. The node fills again with the next new Pods.
+      ko: 스케줄러는 Pod를 한 번 배치할 뿐 다시 분산하지 않습니다. 이 노드는 앞으로 생기는 Pod로 채워집니다.

@@ -1,0 +1,79 @@
+id: jobs
+title:
+  en: Jobs and CronJobs
+  ko: Job과 CronJob
+minutes: 5
+domains: [ckad/design, cka/workloads]
+about:
+  en: Failed Pods pile up to a limit; a new Pod appears on the minute.
+  ko: 실패한 Pod가 한도까지 쌓이고, 매분 새 Pod가 나타납니다.
+tasks:
+  - id: retries
+    text:
+      en: 'The Job in the editor always fails and has `backoffLimit: 2`. Apply it and wait until it gives up.'
+      ko: '편집기의 Job은 항상 실패하며 `backoffLimit: 2`입니다. 적용하고 Job이 실패로 끝날 때까지 기다리세요.'
+    panel: terminal
+    open: import
+    select: Job/default/import
+    question:
+      text:
+        en: How many Pods will it create?
+        ko: Pod는 몇 개 만들어질까요?
+      observe:
+        get: job/import
+        jsonpath: '{.status.failed}'
+      options:
+        - value: '1'
+        - value: '2'
+        - value: '3'
+    check:
+      - get: job/import
+        cel: object.status.conditions.exists(c, c.type == 'Failed')
+    within: 90s
+    solution:
+      - apply: import
+    after:
+      en: The limit counts retries after the first attempt; they came after 10 s and 20 s. Failed Pods stay, so that you can read their logs.
+      ko: 이 한도는 첫 시도 이후의 재시도 횟수이며, 재시도는 10초와 20초 뒤에 있었습니다. 실패한 Pod는 로그를 볼 수 있도록 남겨 둡니다.
+
+  - id: cron
+    text:
+      en: Create a CronJob `tick` that runs `date` in `busybox:1.36` every minute, and wait for its first successful run.
+      ko: 매분 `busybox:1.36`에서 `date`를 실행하는 CronJob `tick`을 만들고 첫 실행이 성공할 때까지 기다리세요.
+    exam: true
+    select: CronJob/default/tick
+    hints:
+      - en: Use `kubectl create cronjob --image --schedule`. The five fields are minute, hour, day, month and weekday.
+        ko: '`kubectl create cronjob --image --schedule`을 쓰세요. 다섯 필드는 분, 시, 일, 월, 요일입니다.'
+    check:
+      - get: cronjob/tick
+        jsonpath: '{.spec.schedule}'
+        matches: ^(\*|\*/1|0-59)( \*){4}$
+      - get: cronjob/tick
+        jsonpath: '{.status.lastSuccessfulTime}'
+    within: 90s
+    solution:
+      - run: kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- date
+    wrong:
+      - run: kubectl create cronjob tick --image=busybox:1.36 --schedule='1 * * * *' -- date
+    after:
+      en: On the minute, the CronJob created a Job, and the Job a Pod. By default the last 3 successful Jobs are kept.
+      ko: 매분 0초에 CronJob이 Job을 만들고 Job이 Pod를 만듭니다. 성공한 Job은 기본적으로 최근 3개까지 보관됩니다.
+files:
+  import: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: import
+    spec:
+      backoffLimit: 2
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: import
+              image: busybox:1.36
+              command:
+                - sh
+                - -c
+                - exit 1

@@ -1,0 +1,75 @@
+id: rollback
+title:
+  en: Rolling back
+  ko: 롤백
+minutes: 3
+domains: [ckad/deployment, cka/workloads]
+about:
+  en: A bad rollout stops halfway while old Pods keep serving.
+  ko: 잘못된 롤아웃이 중간에 막히고 이전 Pod가 계속 응답합니다.
+start:
+  steps:
+    - run: kubectl create deployment web --image=nginx:1.27 --replicas=4
+    - wait: 5s
+tasks:
+  - id: break
+    text:
+      en: 'Release an image that does not exist: `kubectl set image deployment/web nginx=nginx:1.99`'
+      ko: '존재하지 않는 이미지를 배포해 보세요: `kubectl set image deployment/web nginx=nginx:1.99`'
+    panel: terminal
+    select: Deployment/default/web
+    question:
+      text:
+        en: How many of the 4 Pods will stay available?
+        ko: Pod 4개 중 몇 개가 사용 가능한 상태로 남을까요?
+      observe:
+        get: deployment/web
+        jsonpath: '{.status.availableReplicas}'
+      options:
+        - value: '0'
+        - value: '2'
+        - value: '3'
+        - value: '4'
+    check:
+      - get: pods
+        labels:
+          app: web
+        jsonpath: '{.items[*].status.containerStatuses[*].state.waiting.reason}'
+        contains: ImagePull
+    for: 2s
+    solution:
+      - run: kubectl set image deployment/web nginx=nginx:1.99
+    after:
+      en: By default 25% of the Pods may be unavailable. The new ones never become ready, so the rollout stops there. Kubernetes does not roll back by itself.
+      ko: 기본값으로는 Pod의 25%까지 사용 불가여도 됩니다. 새 Pod가 준비되지 않으므로 롤아웃은 더 진행되지 않습니다. 쿠버네티스는 스스로 롤백하지 않습니다.
+
+  - id: undo
+    text:
+      en: The rollout of `web` is stuck. Return to the last version that worked.
+      ko: '`web`의 롤아웃이 막혀 있습니다. 마지막으로 정상이던 버전으로 되돌리세요.'
+    exam: true
+    question:
+      text:
+        en: Which revision will be current?
+        ko: 현재 리비전은 몇 번이 될까요?
+      observe:
+        get: deployment/web
+        cel: object.metadata.annotations['deployment.kubernetes.io/revision']
+      options:
+        - value: '1'
+        - value: '2'
+        - value: '3'
+    hints:
+      - en: See `kubectl rollout history deployment web` and `kubectl rollout undo`.
+        ko: '`kubectl rollout history deployment web`과 `kubectl rollout undo`를 참고하세요.'
+    check:
+      - ready: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        equals: nginx:1.27
+    solution:
+      - run: kubectl rollout undo deployment web
+    wrong:
+      - run: kubectl rollout restart deployment web
+    after:
+      en: A rollback copies the old template into the Deployment. The old ReplicaSet is reused under a new revision number, so its Pods were not touched.
+      ko: 롤백은 이전 템플릿을 Deployment에 다시 복사하는 것입니다. 이전 ReplicaSet이 새 리비전 번호로 재사용되므로 남아 있던 Pod는 그대로입니다.

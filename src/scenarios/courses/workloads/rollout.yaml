@@ -1,0 +1,101 @@
+id: rollout
+title:
+  en: A rollout at full capacity
+  ko: 용량을 유지하는 롤아웃
+minutes: 4
+domains: [ckad/deployment, cka/workloads]
+about:
+  en: One new Pod becomes ready before each old one goes.
+  ko: 새 Pod가 하나 준비될 때마다 이전 Pod가 하나 사라집니다.
+start:
+  steps:
+    - apply: web
+    - wait: 9s
+tasks:
+  - id: strategy
+    text:
+      en: Configure the Deployment `web` so that a rollout always keeps its 4 Pods available and adds at most 1 extra Pod.
+      ko: 롤아웃 중에도 Pod 4개가 항상 사용 가능하고 추가 Pod는 최대 1개가 되도록 Deployment `web`을 설정하세요.
+    exam: true
+    panel: terminal
+    open: web
+    select: Deployment/default/web
+    question:
+      text:
+        en: Will this change replace the Pods?
+        ko: 이 변경으로 Pod가 교체될까요?
+      observe:
+        get: replicasets
+        labels:
+          app: web
+        cel: items.size() > 1
+      options:
+        - value: 'true'
+          text:
+            en: Yes
+            ko: 예
+        - value: 'false'
+          text:
+            en: No
+            ko: 아니요
+    hints:
+      - en: '`maxUnavailable` is how many Pods may be missing, `maxSurge` how many may be extra.'
+        ko: '`maxUnavailable`은 모자라도 되는 수, `maxSurge`는 더 있어도 되는 수입니다.'
+    check:
+      - ready: deployment/web
+        jsonpath: '{.spec.strategy.rollingUpdate.maxUnavailable} {.spec.strategy.rollingUpdate.maxSurge}'
+        matches: ^0%? (1|25%)$
+    solution:
+      - run: kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0,"maxSurge":1}}}}'
+    wrong:
+      - run: kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1,"maxSurge":0}}}}'
+    after:
+      en: Only a change below `spec.template` starts a rollout. The strategy applies to the next one.
+      ko: 롤아웃은 `spec.template` 아래가 바뀔 때만 시작됩니다. 전략은 다음 롤아웃부터 적용됩니다.
+
+  - id: update
+    text:
+      en: Update the Deployment `web` to `nginx:1.28`, and wait until all Pods are replaced.
+      ko: Deployment `web`을 `nginx:1.28`로 업데이트하고 모든 Pod가 교체될 때까지 기다리세요.
+    exam: true
+    hints:
+      - en: Use `kubectl set image`; the container is called `nginx`.
+        ko: '`kubectl set image`를 쓰세요. 컨테이너 이름은 `nginx`입니다.'
+    check:
+      - ready: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        equals: nginx:1.28
+    solution:
+      - run: kubectl set image deployment/web nginx=nginx:1.28
+    after:
+      en: The controller added one Pod, waited for its readiness probe, and removed an old one, four times. Without a probe, a Pod counts as ready as soon as it starts.
+      ko: 컨트롤러는 Pod 하나를 추가하고, readiness 프로브를 기다린 뒤, 이전 Pod 하나를 지우기를 4번 반복했습니다. 프로브가 없으면 시작하자마자 준비된 것으로 봅니다.
+files:
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 4
+      strategy:
+        rollingUpdate:
+          maxUnavailable: 50%
+          maxSurge: 50%
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: nginx
+              image: nginx:1.27
+              readinessProbe:
+                httpGet:
+                  path: /
+                  port: 80
+                initialDelaySeconds: 2
+                periodSeconds: 2

@@ -1,0 +1,80 @@
+id: stateful-sets
+title:
+  en: Pods with an identity
+  ko: '고유한 신원: StatefulSet'
+minutes: 3
+domains: [ckad/design, cka/workloads, cka/storage]
+about:
+  en: A Pod returns with its name, on its node; Pods leave in reverse order.
+  ko: Pod가 같은 이름으로 같은 노드에 돌아오고, 줄일 때는 역순으로 사라집니다.
+start:
+  steps:
+    - apply: statefulset
+    - wait: 28s
+tasks:
+  - id: identity
+    text:
+      en: 'Delete the middle Pod of the StatefulSet: `kubectl delete pod db-1`'
+      ko: 'StatefulSet의 가운데 Pod를 삭제하세요: `kubectl delete pod db-1`'
+    panel: terminal
+    let:
+      uid:
+        get: pod/db-1
+        jsonpath: '{.metadata.uid}'
+      ip:
+        get: pod/db-1
+        jsonpath: '{.status.podIP}'
+    select: StatefulSet/default/db
+    question:
+      text:
+        en: Will its replacement have the same IP address?
+        ko: 새 Pod의 IP는 이전과 같을까요?
+      observe:
+        get: pod/db-1
+        cel: object.status.podIP == vars.ip
+      options:
+        - value: 'true'
+          text:
+            en: Yes
+            ko: 예
+        - value: 'false'
+          text:
+            en: No
+            ko: 아니요
+    check:
+      - ready: pod/db-1
+        cel: object.metadata.uid != vars.uid
+    solution:
+      - run: kubectl delete pod db-1 --wait=false
+    after:
+      en: The name, the claim `data-db-1` and the DNS name `db-1.db` stay. The address is not part of the identity, so peers use the name.
+      ko: Pod 이름, PVC `data-db-1`, DNS 이름 `db-1.db`는 유지됩니다. IP는 유지되지 않으므로 서로를 이름으로 찾아야 합니다.
+
+  - id: shrink
+    text:
+      en: Reduce the StatefulSet `db` to 1 Pod.
+      ko: StatefulSet `db`의 Pod를 1개로 줄이세요.
+    exam: true
+    question:
+      text:
+        en: How many claims will be left?
+        ko: PVC는 몇 개 남을까요?
+      observe:
+        get: pvc
+        cel: items.size()
+      options:
+        - value: '1'
+        - value: '3'
+    hints:
+      - en: '`kubectl scale` works for StatefulSets too.'
+        ko: '`kubectl scale`은 StatefulSet에도 쓸 수 있습니다.'
+    check:
+      - ready: statefulset/db
+        cel: object.spec.replicas == 1
+    solution:
+      - run: kubectl scale statefulset db --replicas=1
+    wrong:
+      - run: kubectl delete pod db-1 db-2 --wait=false
+    after:
+      en: '`db-2` went first, then `db-1`. By default their claims stay, and the Pods get their data back when you scale up.'
+      ko: '`db-2`, `db-1` 순서로 종료되었습니다. PVC는 기본적으로 남아 있어서 다시 늘리면 각 Pod가 자기 데이터를 되찾습니다.'
