@@ -49,6 +49,16 @@ describe('StaticPods', () => {
     );
   });
 
+  it('[KU37] writes no status while nothing changes', () => {
+    const c = booted(1);
+    run(c, 10);
+    const { background } = c.sim.trace.marks();
+    run(c, 10);
+    const requests = c.sim.trace.background(background).filter((r) => r.kind === 'request');
+    expect(requests.length).toBeGreaterThan(0);
+    expect(requests.filter((r) => r.object.includes('/pods/'))).toEqual([]);
+  });
+
   it('[KU38] a mirror that is deleted comes again; the process does not notice', () => {
     const c = booted(2);
     const before = pod(c, 'kube-scheduler-cp-1')!;

@@ -8,7 +8,6 @@ import { PMap } from '../sim/PMap.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
 import type { StaticPod } from './MachineFacts.ts';
-import { equal } from './status/statusPatch.ts';
 import { imageId } from './images/imageName.ts';
 
 const RELIST_US = SECOND;
@@ -26,6 +25,14 @@ interface Seen {
 /** Whether a Pod is the mirror of a static Pod. */
 export function isMirror(p: Pod): boolean {
   return p.metadata?.annotations?.[MIRROR] !== undefined;
+}
+
+/** Whether a mirror's status shows the state of its process. The node controller also writes Ready. */
+function reflects(status: PodStatus | undefined, { up, incarnation }: Seen): boolean {
+  const container = status?.containerStatuses?.[0];
+  if (status?.phase !== 'Running' || container?.restartCount !== incarnation - 1) return false;
+  const ready = status.conditions?.find((c) => c.type === 'Ready')?.status === 'True';
+  return container.ready === up && ready === up;
 }
 
 interface StaticPodsParts {
@@ -124,8 +131,8 @@ export class StaticPods implements Part {
 
   #tell({ pod }: StaticPod, mirror: Pod, name: string): void {
     const seen = this.state.seen.get(name)!;
+    if (reflects(mirror.status, seen)) return;
     const status = this.#statusOf(pod, seen, mirror.status);
-    if (equal(mirror.status, status)) return;
     this.state.asked.set(name, true);
     this.#api.patch(`${PODS}/${name}/status`, { status }, 'static.asked', name);
   }

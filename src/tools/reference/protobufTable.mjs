@@ -11,7 +11,10 @@ const short = (name) => name.split('.').slice(-3).join('.');
 const letters = (name) => name.replace(/\W/g, '').toLowerCase();
 
 const definitions = new Map(
-  Object.entries(JSON.parse(readFileSync(swagger, 'utf8')).definitions).map(([name, d]) => [short(name), d]),
+  Object.entries(JSON.parse(readFileSync(swagger, 'utf8')).definitions).map(([name, d]) => [
+    short(name),
+    d,
+  ]),
 );
 
 const messages = new Map();
@@ -39,18 +42,26 @@ function jsonName(message, field) {
   if (!properties) return field.name;
   const inner = messages.get(field.type) ?? [];
   if (field.prefix === '' && inner.some((f) => f.name in properties)) return '';
-  const free = Object.keys(properties).filter((p) => !messages.get(message).some((f) => f.json === p));
+  const free = Object.keys(properties).filter(
+    (p) => !messages.get(message).some((f) => f.json === p),
+  );
   const rest = free.filter((p) => p !== 'kind' && p !== 'apiVersion');
   if (rest.length !== 1) throw new Error(`no JSON name for ${message}.${field.name}`);
   return rest[0];
 }
 
 const wanted = new Set(
-  [...definitions].filter(([name, d]) => d['x-kubernetes-group-version-kind'] && !name.endsWith('List')).map(([name]) => name),
+  [...definitions]
+    .filter(([name, d]) => d['x-kubernetes-group-version-kind'] && !name.endsWith('List'))
+    .map(([name]) => name),
 );
 for (const name of wanted) for (const field of messages.get(name) ?? []) wanted.add(field.type);
 
-for (const name of [...messages.keys()].filter((n) => wanted.has(n)).sort((a, b) => (a < b ? -1 : 1))) {
-  const fields = messages.get(name).map((f) => `${f.number}:${jsonName(name, f)}:${f.prefix}${f.type}`);
+for (const name of [...messages.keys()]
+  .filter((n) => wanted.has(n))
+  .sort((a, b) => (a < b ? -1 : 1))) {
+  const fields = messages
+    .get(name)
+    .map((f) => `${f.number}:${jsonName(name, f)}:${f.prefix}${f.type}`);
   process.stdout.write(`${[name, ...fields].join(' ')}\n`);
 }
