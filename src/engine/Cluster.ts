@@ -35,6 +35,7 @@ import type { Keyframe } from './sim/Simulation.ts';
 import { Simulation } from './sim/Simulation.ts';
 import { SECOND } from './sim/time.ts';
 import { beginTraffic, trafficError } from './traffic.ts';
+import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {
@@ -164,6 +165,7 @@ export class Cluster {
     this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), addons);
     this.cloud = addons ? new CloudActor(this.sim, () => this.readyServers()) : undefined;
     this.#actors = this.sim.actors.length;
+    if (addons) this.#constructProvisioner();
   }
 
   /** Names of machines that were removed permanently. */
@@ -314,10 +316,23 @@ export class Cluster {
     ];
     for (const list of lists) (list as unknown[]).length = first;
     this.fabric.forget();
-    for (const m of k.added) this.#construct(m);
+    // The provisioner follows the workers that existed when it was first constructed.
+    for (const m of [...k.added, undefined]) {
+      const next = k.sim.actors[this.sim.actors.length];
+      if (next?.name === LOCAL_PATH_PROCESS) this.#constructProvisioner();
+      if (m) this.#construct(m);
+    }
     this.#removed = k.removed;
     this.fabric.forget();
-    return this.sim.load(k.sim);
+    const outdated = this.sim.load(k.sim);
+    if (!this.cloud || this.sim.find(LOCAL_PATH_PROCESS)) return outdated;
+    // In the first release the provisioner was a part of the cloud's process.
+    this.sim.start(this.#constructProvisioner());
+    return [...outdated, this.cloud];
+  }
+
+  #constructProvisioner(): Actor {
+    return new LocalPathActor(this.sim, () => this.readyServers());
   }
 
   /** Stops everything on a machine, or starts it again. */

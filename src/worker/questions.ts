@@ -6,6 +6,7 @@ import type { WhySubject } from '../protocol/answers.ts';
 import type { LabQuestion } from '../protocol/labQuestion.ts';
 import type { RunInput } from '../protocol/RunInput.ts';
 import { controlPlaneView } from './controlPlaneView.ts';
+import { containerView, imageNotes } from './imageAnswers.ts';
 import { labLatencies, labSyncs, labWays } from './labAnswer.ts';
 import { lastChange } from './lastChange.ts';
 import { loadRows } from './loadRows.ts';
@@ -43,6 +44,10 @@ export const QUESTIONS = {
   object: ({ cluster }: Run, q: OfObject) => objectAnswer(cluster, q.key),
   /** Owners, owned, selected objects and endpoints of an object. */
   related: ({ cluster }: Run, q: OfObject) => relatedRows(cluster, q.key),
+  /** Which of these image names are stand-ins or cannot be pulled. */
+  imageNotes: (_: Run, q: { readonly images: readonly string[] }) => imageNotes(q.images),
+  /** The ports of a container, by its ID. */
+  container: ({ cluster }: Run, q: { readonly id: string }) => containerView(cluster, q.id),
   trace: ({ cluster }: Run, q: TraceQuestion) => traceRows(cluster, q),
   /** What a trace row carried; undefined when the row is forgotten or carried nothing. */
   body: ({ cluster }: Run, q: { readonly n: number; readonly background?: boolean }): unknown =>

@@ -7,6 +7,7 @@ import { activeFile, useEditor } from '../stores/editorStore.ts';
 import { AdviceList } from './AdviceList.tsx';
 import { ApplyingNote } from './ApplyingNote.tsx';
 import './editor.css';
+import { ImageAdvice } from './images/ImageAdvice.tsx';
 import { FileTabs } from './FileTabs.tsx';
 import type { Handover } from './PlainText.tsx';
 import { handover, PlainText } from './PlainText.tsx';
@@ -100,6 +101,7 @@ export function Editor() {
       {applying && <ApplyingNote applying={applying} onStop={stop} />}
       <Verdicts verdicts={verdicts} onApply={onApply} />
       <AdviceList file={file} />
+      <ImageAdvice file={file} />
       {dialog === 'gallery' && <Gallery onClose={() => setDialog(undefined)} />}
       {dialog === 'preview' && (
         <Preview text={file.text} onApply={onApply} onClose={() => setDialog(undefined)} />

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../protocol/rows.ts';
 import { Explained } from '../kit/Explained.tsx';
 import { Explanation } from '../kit/Explanation.tsx';
+import { ContainerImage } from './ContainerImage.tsx';
 import { Facts } from './Facts.tsx';
 import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
 import { PodTrack } from './PodTrack.tsx';
@@ -15,7 +16,16 @@ function stateText(s: ContainerStatus['state']): string {
   return `${reason} (exit code ${exitCode})`;
 }
 
-function Container({ c, status }: { c: ContainerSpec; status: ContainerStatus | undefined }) {
+interface OfPod {
+  readonly pod: PodRow;
+  readonly object: Loose | undefined;
+}
+
+function Container({
+  c,
+  status,
+  ...of
+}: OfPod & { c: ContainerSpec; status: ContainerStatus | undefined }) {
   const { t } = useTranslation('inspector');
   const message = status?.state?.waiting?.message ?? status?.state?.terminated?.message;
   const last = status?.lastState?.terminated;
@@ -37,6 +47,7 @@ function Container({ c, status }: { c: ContainerSpec; status: ContainerStatus | 
             : `${stateText(status?.state)} ${message ?? ''}`
         }
       />
+      <ContainerImage {...of} spec={c} status={status} />
     </li>
   );
 }
@@ -45,7 +56,8 @@ function Containers({
   title,
   specs,
   statuses,
-}: {
+  ...of
+}: OfPod & {
   title: string;
   specs: readonly ContainerSpec[];
   statuses: readonly ContainerStatus[];
@@ -56,7 +68,7 @@ function Containers({
       <h3>{title}</h3>
       <ul className="containers">
         {specs.map((c) => (
-          <Container key={c.name} c={c} status={statuses.find((s) => s.name === c.name)} />
+          <Container key={c.name} {...of} c={c} status={statuses.find((s) => s.name === c.name)} />
         ))}
       </ul>
     </section>
@@ -77,11 +89,15 @@ export function PodSummary({ row, object }: { row: PodRow; object: Loose | undef
       )}
       {row.class !== 'failed' && <WhyHere pod={row} />}
       <Containers
+        pod={row}
+        object={object}
         title={t('initContainers')}
         specs={spec?.initContainers ?? []}
         statuses={status?.initContainerStatuses ?? []}
       />
       <Containers
+        pod={row}
+        object={object}
         title={t('containers')}
         specs={spec?.containers ?? []}
         statuses={status?.containerStatuses ?? []}

@@ -21,6 +21,7 @@ interface ContainerState {
 /** One container's status. */
 export interface ContainerStatus {
   readonly name?: string;
+  readonly containerID?: string;
   readonly ready?: boolean;
   readonly restartCount?: number;
   readonly state?: ContainerState;

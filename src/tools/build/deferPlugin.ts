@@ -9,6 +9,7 @@ import { normalizePath, parseSync } from 'vite';
  * may refer to their functions, but call none and use no other export.
  */
 const DEFERRED = [
+  'engine/addons/ingress/routeOf.ts',
   'engine/api/apiextensions/cel/checkRules.ts',
   'engine/api/apiextensions/cel/compileCel.ts',
   'engine/api/apiextensions/cel/validateRules.ts',

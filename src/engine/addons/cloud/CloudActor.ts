@@ -9,11 +9,10 @@ import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import { BY_EXTERNAL_IP, OF_SERVICE } from './balancerRoutes.ts';
 import { LoadBalancers } from './LoadBalancers.ts';
-import { VolumeProvisioner } from './VolumeProvisioner.ts';
 
 /**
  * The process `client/cloud-controller-manager`: the lab's cloud, outside of the cluster as
- * cloud-provider-kind is. It runs only the Service controller and a volume provisioner.
+ * cloud-provider-kind is. It runs only the Service controller.
  */
 export class CloudActor extends Actor {
   readonly balancers: LoadBalancers;
@@ -40,6 +39,5 @@ export class CloudActor extends Actor {
       manual: true,
     });
     this.balancers = new LoadBalancers(this, api, events, { services, nodes, slices });
-    this.addPart('provisioner', new VolumeProvisioner(this, api));
   }
 }

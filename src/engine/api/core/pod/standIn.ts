@@ -12,12 +12,17 @@ export interface StandIn {
   readonly needs?: readonly string[];
 }
 
+/** Returns the annotation's key for a container, cut to the length that a key may have. */
+export function standInKey(container: string): string {
+  return `${STAND_IN_ANNOTATION}.${container.slice(-54)}`;
+}
+
 /** Returns the annotation's value for a container. */
 export function standInText(
   annotations: Readonly<Record<string, string>> | undefined,
   container: string,
 ): string | undefined {
-  return annotations?.[`${STAND_IN_ANNOTATION}.${container}`] ?? annotations?.[STAND_IN_ANNOTATION];
+  return annotations?.[standInKey(container)] ?? annotations?.[STAND_IN_ANNOTATION];
 }
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };
@@ -46,4 +51,9 @@ export function parseStandIn(text: string): StandIn | { readonly invalid: string
     Object.assign(standIn, field);
   }
   return standIn;
+}
+
+/** Returns whether a text is a valid value of the annotation. */
+export function isValidStandIn(text: string): boolean {
+  return !('invalid' in parseStandIn(text));
 }

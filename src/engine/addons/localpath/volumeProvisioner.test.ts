@@ -2,6 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
 import { networked, post } from '../../../tools/networkWorld.ts';
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { Run } from '../../../worker/Run.ts';
+import { decodeSnapshot } from '../../../worker/snapshot.ts';
 
 const CLAIMS = '/api/v1/namespaces/default/persistentvolumeclaims';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -58,6 +62,8 @@ describe('[AD23] volumes of the class `standard`', () => {
     run(c, 40);
     expect(list(c, CLAIMS)).toEqual([]);
     expect(list(c, '/api/v1/persistentvolumes')).toEqual([]);
+    const keys = c.runtimes.flatMap((r) => r.containerd.state.disk.keys());
+    expect(keys.filter((key) => key.includes('local-path'))).toEqual([]);
   });
 
   it('are made for each Pod of a StatefulSet', () => {
@@ -83,5 +89,23 @@ describe('[AD23] volumes of the class `standard`', () => {
       'data-db-1',
       'data-db-2',
     ]);
+  });
+
+  it('come from a process of their own, also in a snapshot of the first release', () => {
+    const file = new URL('../../../../e2e/released/14ba4a1.snapshot.gz', import.meta.url);
+    const snapshot = decodeSnapshot(gunzipSync(readFileSync(file)));
+    const c = new Run(snapshot.config, snapshot).cluster;
+    c.command({ do: 'addWorker' });
+    c.load(c.save());
+    const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }];
+    const containers = [{ name: 'c', image: 'nginx' }];
+    post(c, CLAIMS, DATA);
+    post(c, PODS, { metadata: { name: 'a' }, spec: { volumes, containers } });
+    c.sim.stop(c.sim.find('client/local-path-provisioner')!, 'term');
+    run(c, 20);
+    expect(list(c, CLAIMS)[0]!.status.phase).toBe('Pending');
+    c.sim.start(c.sim.find('client/local-path-provisioner')!);
+    run(c, 10);
+    expect(list(c, CLAIMS)[0]!.status.phase).toBe('Bound');
   });
 });

@@ -48,7 +48,7 @@ export class VolumeProvisioner implements Part {
     this.#claims = new Informer(actor, 'claims', api, { path: '/api/v1/persistentvolumeclaims' });
     this.#claims.onEvent({ add: (c) => this.#seen(c), update: (_, c) => this.#seen(c) });
     const volumes = new Informer<PersistentVolume>(actor, 'volumes', api, { path: VOLUMES });
-    volumes.onEvent({ update: (_, v) => this.#release(v) });
+    volumes.onEvent({ add: (v) => this.#release(v), update: (_, v) => this.#release(v) });
   }
 
   onStart(): void {
@@ -59,6 +59,10 @@ export class VolumeProvisioner implements Part {
     const key = keyOfObject(c);
     if (c.metadata?.annotations?.[ASKED] !== PROVISIONER) return;
     if (c.spec?.volumeName || c.metadata.deletionTimestamp || this.state.making.has(key)) return;
+    if (c.spec?.selector) {
+      const error = `failed to provision volume with StorageClass "${c.spec.storageClassName}": claim.Spec.Selector is not supported`;
+      return this.#tell(c, 'ProvisioningFailed', error);
+    }
     this.state.making.set(key, true);
     const message = `External provisioner is provisioning volume for claim "${key}"`;
     this.#tell(c, 'Provisioning', message);
@@ -90,6 +94,10 @@ export class VolumeProvisioner implements Part {
     const ours = v.metadata?.annotations?.[MADE_BY] === PROVISIONER;
     if (!ours || v.status?.phase !== 'Released' || v.metadata?.deletionTimestamp) return;
     if (v.spec?.persistentVolumeReclaimPolicy !== 'Delete') return;
+    const [term] = v.spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
+    const runtime = this.#actor.sim.find(`${term?.matchExpressions?.[0]?.values?.[0]}/containerd`);
+    const path = v.spec.hostPath?.path;
+    if (runtime && path) this.#actor.send(runtime, 'containerd.removeHostPath', path);
     this.#api.delete(`${VOLUMES}/${v.metadata?.name}`, {}, 'provisioner.gone');
   }
 
@@ -97,7 +105,8 @@ export class VolumeProvisioner implements Part {
     const { name = '', namespace = '', uid = '', resourceVersion = '' } = c.metadata ?? {};
     const kind = 'PersistentVolumeClaim';
     const about = { apiVersion: 'v1', kind, name, namespace, uid, resourceVersion };
-    this.#events.record({ about, type: 'Normal', reason, message });
+    const type = reason === 'ProvisioningFailed' ? 'Warning' : 'Normal';
+    this.#events.record({ about, type, reason, message });
   }
 }
 
