@@ -19,11 +19,12 @@ export class ShellTestHost implements SystemHost {
   stderr = '';
   exitCode: number | undefined;
   runs = 0;
-  #now = EPOCH;
+  #now: number;
   #seed = 1;
 
   /** Starts a command beside a process 1 that sleeps. */
-  constructor(argv: readonly string[], more: Partial<NewSession> = {}) {
+  constructor(argv: readonly string[], more: Partial<NewSession> = {}, now = EPOCH) {
+    this.#now = now;
     this.busybox = argv[0] === 'ash';
     const env = { PATH: '/usr/bin:/bin', HOME: '/home/me' };
     const base = { env, cwd: '/work', user: { uid: 0, gid: 0, groups: [] } };

@@ -76,7 +76,10 @@ interface AdmissionProgress {
   readonly identity?: { readonly name: string; readonly uid: string };
 }
 
-/** The body of `pods/exec` and `pods/attach` for a session with input. */
+/**
+ * The body of `pods/exec` and `pods/attach` for a session. The first request is answered at once;
+ * a later one when there is output, or the process has begun to wait for input or has ended.
+ */
 export interface SessionInput {
   /** Is absent in the first request, which opens the session. */
   readonly session?: string | number;
@@ -84,6 +87,22 @@ export interface SessionInput {
   readonly eof?: boolean;
   readonly interrupt?: boolean;
   readonly close?: boolean;
+  /** The first answer, and one for output, may wait a second for the process to finish. */
+  readonly wait?: boolean;
+  /** An attachment begins with the container's log, also when the container has ended. */
+  readonly replay?: boolean;
+}
+
+/** The answer to a `SessionInput`: the output since the last one. */
+export interface SessionOutput {
+  readonly session: string;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** The same output in the order of writing. */
+  readonly chunks: readonly (readonly [stream: 'stdout' | 'stderr', text: string])[];
+  readonly waitsForInput: boolean;
+  /** Is set in the last answer. */
+  readonly exitCode?: number;
 }
 
 /** One HTTP request to a port of a Pod; without `ip` and `port` the body of `pods/portforward`. */

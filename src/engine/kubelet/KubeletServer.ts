@@ -5,8 +5,6 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
 import { CriClient } from './CriClient.ts';
-import { imageOf } from './images/imageOf.ts';
-import { programKind, programName } from './runtime/process/programs.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { LogLine } from './runtime/containerLog.ts';
 import { LINES_MAX } from './runtime/containerLog.ts';
@@ -43,11 +41,15 @@ function internalError(message: string): ApiResponse {
   return { code: 500, body: { ...status, message: text, reason, code: 500 } };
 }
 
-function ranAnswer(a: CriAnswer): ApiResponse {
+function ranAnswer(a: CriAnswer<KubeletCall>): ApiResponse {
   if (a.error !== undefined) {
     return internalError(`error executing command in container: ${a.error}`);
   }
-  const { stdout = '', stderr = '', exitCode = 0 } = a;
+  const { stdout = '', stderr = '', exitCode = 0 } = { ...a, ...a.streams };
+  if (a.data.input || (a.streams && a.streams.exitCode === undefined)) {
+    const ended = { session: '', stdout, stderr, chunks: [], waitsForInput: false, exitCode };
+    return { code: 101, body: a.streams ?? ended };
+  }
   return { code: 101, body: { stdout, stderr, exitCode } satisfies ExecResult };
 }
 
@@ -101,8 +103,8 @@ export class KubeletServer implements Part {
   readonly state = {};
   readonly handlers: Handlers = {
     logs: (c: KubeletCall) => this.#reply(c, this.#read(c)),
-    exec: (c: KubeletCall) => this.#exec(c),
-    attach: (c: KubeletCall) => this.#reply(c, internalError('not modelled: pods/attach')),
+    exec: (c: KubeletCall) => this.#exec(c, false),
+    attach: (c: KubeletCall) => this.#exec(c, true),
     forward: (c: KubeletCall) => this.#fetch(c, 'forward'),
     proxy: (c: KubeletCall) => this.#fetch(c, 'proxy'),
     fetched: (f: Finished) => this.#reply(...fetchResult(f)),
@@ -126,21 +128,17 @@ export class KubeletServer implements Part {
   }
 
   /** Models: pkg/kubelet/kubelet_pods.go GetExec, kuberuntime_container.go RunInContainer */
-  #exec(c: KubeletCall): void {
+  #exec(c: KubeletCall, attach: boolean): void {
     const status = this.#options.statusOf(c.uid, c.container) ?? c.status;
-    if (!status?.state?.running) {
+    const { uid: podUid, command = [], input = attach ? {} : undefined } = c;
+    if (!status?.state?.running && input?.session === undefined && !input?.replay) {
       this.#reply(c, internalError(`container not found ("${c.container}")`));
       return;
     }
-    const command = c.command ?? [];
-    const tools = imageOf(status.image ?? '').tools;
-    const lost = command.find((w, i) => i === 0 && programKind(w, tools) === 'not modelled');
-    if (lost !== undefined) {
-      this.#reply(c, internalError(`not modelled: program ${programName(lost)}`));
-      return;
-    }
-    const id = (status.containerID ?? '').replace('containerd://', '');
-    this.#cri.ask({ call: 'exec', id, command, timeoutUs: 0 }, 'server.ran', c);
+    const isOn = (name: string): boolean => /^(true|1)$/i.test(String(c.query[name]));
+    const client = { podUid, attach, stdin: isOn('stdin'), tty: isOn('tty'), input };
+    const id = (status?.containerID ?? '').replace('containerd://', '');
+    this.#cri.ask({ call: 'exec', id, command, timeoutUs: 0, client }, 'server.ran', c);
   }
 
   #fetch(c: KubeletCall, via: 'forward' | 'proxy'): void {

@@ -82,6 +82,8 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     ...(workingDir && { workingDir: absolutePath('/', workingDir) }),
     ...(c.securityContext?.readOnlyRootFilesystem && { readOnlyRoot: true }),
     ...((c.stdin || c.tty) && { input: true }),
+    ...(c.stdinOnce && { inputOnce: true }),
+    ...(c.tty && { tty: true }),
     ...(isTask(c, pod) && { isTask: true }),
     ports: declaredPorts(c),
     terminationMessagePath: absolutePath('/', c.terminationMessagePath ?? '/dev/termination-log'),

@@ -237,7 +237,7 @@ describe('from a Pod to a Service by name', () => {
       'not modelled: program tcpdump',
     );
     expect(exec(c, 'shell', ['curl', '--http3', 'web']).stderr).toContain(
-      'not modelled: curl --http3',
+      'curl: not modelled: option --http3',
     );
   });
 

@@ -42,5 +42,5 @@ export interface SystemHost {
   /** Is called for every process that ends, also by a signal. */
   exited(pid: number, code: number): void;
   /** Is called when a process has failed with `NotModelled`. */
-  notModelled?(feature: string): void;
+  notModelled?(feature: string, session: number): void;
 }

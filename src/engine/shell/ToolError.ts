@@ -13,7 +13,7 @@ export class NotModelled extends ToolError {
   readonly feature: string;
 
   constructor(feature: string) {
-    super(`NotModelled: ${feature}`, 127);
+    super(`not modelled: ${feature}`, 127);
     this.feature = feature;
   }
 }

@@ -1,35 +1,24 @@
 import type { Container } from '../../engine/api/core/pod/containerFields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
-import { imageOf } from '../../engine/kubelet/images/imageOf.ts';
 import { KubeletServer } from '../../engine/kubelet/KubeletServer.ts';
 import type { LogLine } from '../../engine/kubelet/runtime/containerLog.ts';
-import { newProcess, stepProcess } from '../../engine/kubelet/runtime/process/stepProcess.ts';
+import { outputLines } from '../../engine/kubelet/runtime/containerLog.ts';
 import { Actor } from '../../engine/sim/Actor.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import type { Simulation } from '../../engine/sim/Simulation.ts';
 import type { SimTime } from '../../engine/sim/time.ts';
-
-/** Steps of a program that are followed. */
-const STEPS_MAX = 1_000;
+import { ShellTestHost } from '../ShellTestHost.ts';
 
 /** What a container's command wrote until now; images without a command wrote nothing. */
 function writtenBy(c: Container, startedAt: SimTime, now: SimTime): readonly LogLine[] {
   const argv = [...(c.command ?? []), ...(c.args ?? [])];
   if (argv.length === 0) return [];
   const lines: LogLine[] = [];
-  let process = newProcess(argv, {}, imageOf(c.image ?? '').tools);
-  let files = {};
-  let at = startedAt;
-  for (let n = 0; n < STEPS_MAX && at <= now; n++) {
-    const stepped = stepProcess(process, files, at);
-    const time = at;
-    lines.push(...stepped.output.map((o) => ({ ...o, at: time })));
-    const { wait } = stepped.process;
-    if (stepped.exit !== undefined || wait?.us === undefined || wait.exit !== undefined) break;
-    at += wait.us;
-    process = { ...stepped.process, wait: undefined };
-    files = stepped.files;
-  }
+  const host = new ShellTestHost(argv, {}, startedAt);
+  host.output = (_session, stream, text) => {
+    lines.push(...outputLines(stream, text).map((line) => ({ ...line, at: host.now() })));
+  };
+  host.advance(now - startedAt);
   return lines;
 }
 

@@ -1,6 +1,7 @@
 import type { ClusterKeyframe } from '../../engine/Cluster.ts';
 import type { SavedActor } from '../../engine/sim/ActorSaves.ts';
 import type { SavedState } from '../../engine/sim/state.ts';
+import { convertScripts } from './convertScripts.ts';
 import { partsOf1 } from './partsOf1.ts';
 import { addDiskAndServers } from './addDiskAndServers.ts';
 
@@ -20,7 +21,7 @@ type StateChange = (
  * Changes of what the engine's processes remember, oldest first: the first one leads from version 1
  * to 2. A field or part that is new needs none: it begins with the value of a fresh process.
  */
-const CHANGES: readonly StateChange[] = [addDiskAndServers];
+const CHANGES: readonly StateChange[] = [addDiskAndServers, convertScripts];
 
 /** Version of the state that the engine saves now. */
 export const STATE_VERSION = CHANGES.length + 1;

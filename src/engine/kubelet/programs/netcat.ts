@@ -5,7 +5,8 @@ import type { Model } from './Program.ts';
 export const netcat: Model<string> = {
   start: () => unmodelled('nc'),
   respond(request, { config: sent = '' }) {
-    const received = rawRequest(request);
+    const received =
+      request.headers['Protocol'] === 'raw' ? (request.body ?? '') : rawRequest(request);
     const status = /^HTTP\/1\.[01] (\d{3})/.exec(sent)?.[1];
     if (status === undefined) return { ...text(sent, 0), received };
     const end = /\r?\n\r?\n|$/.exec(sent)!;

@@ -27,7 +27,7 @@ import type { Server, Written } from '../programs/Program.ts';
 import { argvOf } from './argvOf.ts';
 import { AREA } from './files/Disk.ts';
 import { MachineFiles } from './files/MachineFiles.ts';
-import { outputLines } from './process/Process.ts';
+import { outputLines } from './containerLog.ts';
 import type { PodRequest } from './Programs.ts';
 import { Programs } from './Programs.ts';
 

@@ -1,3 +1,4 @@
+import type { SessionInput, SessionOutput } from '../../apiserver/Request.ts';
 import type { Annotations } from './fakes.ts';
 import type { ContainerResources } from './RuntimePod.ts';
 import type { User } from '../../shell/FileSystem.ts';
@@ -25,6 +26,9 @@ export interface NewContainer {
   readonly ports: readonly number[];
   /** Its standard input stays open: whoever reads it waits. */
   readonly input?: true;
+  /** Its standard input ends with the first attachment. */
+  readonly inputOnce?: true;
+  readonly tty?: true;
   readonly terminationMessagePath: string;
   readonly logAsMessage: boolean;
   readonly annotations: Annotations;
@@ -66,6 +70,8 @@ export type CriCall =
       readonly command: readonly string[];
       /** µs; 0 for none. */
       readonly timeoutUs: number;
+      /** Is undefined for a probe or a hook. */
+      readonly client?: ExecClient;
     }
   | {
       readonly call: 'connect';
@@ -101,9 +107,8 @@ export interface CriAnswer<D = unknown> {
   /** Of `exec`. */
   readonly exitCode?: number;
   readonly output?: string;
-  /** Of `exec`: its output by stream. */
-  readonly stdout?: string;
-  readonly stderr?: string;
+  /** Of `exec` with a client. */
+  readonly streams?: SessionOutput;
   /** Of `connect`: the HTTP status, 0 for a mere connection. */
   readonly status?: number;
 }
@@ -121,3 +126,16 @@ export interface MissingFeature {
   readonly name: string;
   readonly feature: string;
 }
+
+/** The request of a client for `pods/exec` or `pods/attach`. */
+interface ExecClient {
+  readonly podUid: string;
+  readonly attach: boolean;
+  readonly stdin: boolean;
+  readonly tty: boolean;
+  /** Is undefined for a command without a session, which is answered at its end. */
+  readonly input?: SessionInput | undefined;
+}
+
+/** The call that runs a command in a container. */
+export type ExecCall = Extract<CriCall, { call: 'exec' }>;

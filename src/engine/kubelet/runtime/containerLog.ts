@@ -1,5 +1,18 @@
-import type { Output } from './process/Process.ts';
 import { dateText } from '../../sim/dateText.ts';
+
+/** A line that a process wrote. */
+export interface Output {
+  readonly stream: 'stdout' | 'stderr';
+  readonly text: string;
+}
+
+/** Splits a text that is not empty into lines. */
+export function outputLines(stream: Output['stream'], text: string): readonly Output[] {
+  return text
+    .replace(/\n$/, '')
+    .split('\n')
+    .map((line) => ({ stream, text: line }));
+}
 
 /** A line of a container's log. */
 export interface LogLine extends Output {

@@ -15,6 +15,7 @@ import { hasArrived, resendUs } from '../sockets/resend.ts';
 import type { Outgoing, Sender } from '../sockets/Sender.ts';
 import type { TaskRequest } from './NetRequest.ts';
 import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
+import { requestLine } from './requestLine.ts';
 import type { Then } from './Then.ts';
 
 /** Timeout and number of attempts of a DNS query. Models: resolv.conf(5) timeout, attempts */
@@ -117,7 +118,7 @@ export class NetClients implements Part {
       connectedUs: 0,
     };
     this.state.tasks.set(id, task);
-    if (request.kind === 'http' || request.kind === 'dial') this.#beginFetch(id, task);
+    if ('host' in request) this.#beginFetch(id, task);
     else this.#ask(id, task);
     return id;
   }
@@ -163,20 +164,23 @@ export class NetClients implements Part {
     this.#sender.send(outgoing, 'sockets.finished', (f): Arrived => arrivedAt(f, client));
   }
 
+  #startTimeouts(task: number, request: TaskRequest): void {
+    const after = (us: number, of: 'connect' | 'all'): void => {
+      if (us > 0) this.#actor.after(us, 'clients.deadline', { task, of });
+    };
+    if (request.kind === 'http') after(request.maxTimeUs, 'all');
+    if ('host' in request) after(request.connectTimeoutUs, 'connect');
+  }
+
   #beginFetch(id: number, task: NetTask): void {
     const { request, resolver } = task;
-    if (request.kind !== 'http' && request.kind !== 'dial') return;
-    const { connectTimeoutUs, host } = request;
+    if (!('host' in request)) return;
+    const { host } = request;
     const given = request.kind === 'http' ? request.address : '';
-    const maxTimeUs = request.kind === 'http' ? request.maxTimeUs : 0;
-    const after = (us: number, of: 'connect' | 'all'): void => {
-      if (us > 0) this.#actor.after(us, 'clients.deadline', { task: id, of });
-    };
-    after(maxTimeUs, 'all');
-    after(connectTimeoutUs, 'connect');
+    if (limitsLookup(request)) this.#startTimeouts(id, request);
     const own = ipv4Number(host) >= 0 ? host : resolver.hosts[host];
     const known = given === '' ? own : given;
-    if (known === undefined) this.#ask(id, task);
+    if (typeof known !== 'string') this.#ask(id, task);
     else this.#connect(id, { ...task, ip: known });
   }
 
@@ -271,6 +275,7 @@ export class NetClients implements Part {
   }
 
   #connect(id: number, old: NetTask): void {
+    if (!limitsLookup(old.request)) this.#startTimeouts(id, old.request);
     this.#syn(id, { ...old, phase: 'connect', tries: 0, sport: this.#kernel.port() });
   }
 
@@ -279,11 +284,17 @@ export class NetClients implements Part {
     const t = { ...old, round: old.round + 1 };
     this.state.tasks.set(id, t);
     const client = this.#ref(id, t);
-    const packet = tcp(t, old.request.port);
-    const outgoing = this.#outgoing(t, { packet, flag: 'open', verb: 'SYN' });
+    const isEcho = old.request.kind === 'echo';
+    const packet = { ...tcp(t, old.request.port), ...(isEcho && { protocol: 'icmp' as const }) };
+    const outgoing = this.#outgoing(t, {
+      packet,
+      flag: 'open',
+      verb: isEcho ? 'echo request' : 'SYN',
+    });
     const f = this.#sender.send(outgoing, 'sockets.syn', (x): Arrived => arrivedAt(x, client));
     this.state.tasks.set(id, { ...t, endpoint: f.packet.dst });
     this.#notDelivered(id, t, f);
+    if (isEcho) return;
     const wait = SYN_WAITS_US[t.tries] ?? 0;
     this.#actor.after(wait, 'clients.late', { task: id, round: t.round });
   }
@@ -291,13 +302,12 @@ export class NetClients implements Part {
   #opened(r: Returned): void {
     const old = this.#current(r);
     if (old?.phase !== 'connect') return;
-    const t = { ...old, connectedUs: this.#actor.now - old.startedAt };
+    // 0 would mean that it has not connected.
+    const t = { ...old, connectedUs: Math.max(1, this.#actor.now - old.startedAt) };
     const { request } = t;
-    if (request.kind === 'http') {
-      const { host, port, path, method } = request;
-      const headers = { Host: port === 80 ? host : `${host}:${port}`, ...request.headers };
-      this.#request(r.task, t, method, { path, headers });
-    } else {
+    if (request.kind === 'http') this.#request(r.task, t, request.method, requestLine(request));
+    else if (request.kind === 'echo') this.#end(r.task, t, 'ok');
+    else {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
       this.#tell(r.task, t, 'ok');
     }
@@ -314,14 +324,17 @@ export class NetClients implements Part {
   #transmit(d: Transmission): void {
     const t = this.#current(d);
     if (!t || !('host' in t.request)) return;
-    const { path, headers } = d.line;
+    const { path, headers, method, body } = d.line;
     const client = this.#ref(d.task, t);
     const packet = tcp(t, t.request.port);
-    const outgoing = this.#outgoing(t, { packet, flag: 'data', verb: `${d.method} ${path}` });
+    const verb = headers['Protocol'] ?? `${method ?? d.method} ${path}`;
+    const outgoing = this.#outgoing(t, { packet, flag: 'data', verb });
     const f = this.#sender.send(outgoing, 'sockets.http', (x): HttpArrived => ({
       ...arrivedAt(x, client),
       path,
       headers,
+      ...(method && { method }),
+      ...(body && { body }),
       ...(t.request.kind === 'dial' && t.request.keep ? { keep: true } : {}),
     }));
     if (hasArrived(f)) return;
@@ -333,7 +346,7 @@ export class NetClients implements Part {
   #response(r: Returned): void {
     const t = this.#current(r);
     if (!t || !r.response) return;
-    if (r.response.status === 0) return this.#end(r.task, t, 'not http');
+    if (r.response.status === 0) return this.#end(r.task, t, 'not http', r.response);
     if (t.request.kind === 'dial' && t.request.keep) {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
       this.#tell(r.task, t, 'ok', r.response);
@@ -400,7 +413,7 @@ export class NetClients implements Part {
       ip: t.ip,
       localIP: t.source.ip,
       localPort: t.sport,
-      ...(response ? { response } : {}),
+      ...(response && (response.status === 0 ? { rawReply: response.body } : { response })),
       ...(t.endpoint === undefined ? {} : { endpoint: t.endpoint }),
       resolvedUs: t.resolvedUs,
       connectedUs: t.connectedUs,
@@ -410,6 +423,11 @@ export class NetClients implements Part {
     const { actor, what, data } = t.then;
     sim.schedule(sim.actor(actor), sim.now, what, { task: id, data, finding } satisfies Finished);
   }
+}
+
+/** curl's time limits include the look-up of the name. Those of other clients begin after it. */
+function limitsLookup(r: TaskRequest): boolean {
+  return r.kind === 'http' && r.tool === 'curl';
 }
 
 function tcp(t: NetTask, dport: number) {

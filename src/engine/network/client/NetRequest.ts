@@ -12,7 +12,8 @@ export interface HttpRequest {
   /** Skips the query for IPv6 addresses. */
   readonly ipv4Only: boolean;
   readonly path: string;
-  readonly method: 'GET' | 'HEAD';
+  readonly method: string;
+  readonly body?: string;
   /** Headers beside those that the program sends by itself; `Host` may be among them. */
   readonly headers: Readonly<Record<string, string>>;
   readonly quiet: boolean;
@@ -43,6 +44,8 @@ export interface LookupRequest {
   /** The arguments as they were given. */
   readonly line: string;
   readonly short: boolean;
+  /** `dig +noall +answer`. */
+  readonly answerOnly?: boolean;
   /** The search path is used. */
   readonly search: boolean;
 }
@@ -75,7 +78,12 @@ export interface RelayRequest {
 }
 
 /** Any request that a kernel's clients run. */
-export type TaskRequest = NetRequest | DialRequest | RelayRequest;
+export type TaskRequest = NetRequest | DialRequest | RelayRequest | EchoRequest;
+
+/** One ICMP echo request. The reply counts as an open connection. */
+export interface EchoRequest extends Pick<DialRequest, 'host' | 'port' | 'connectTimeoutUs'> {
+  readonly kind: 'echo';
+}
 
 /** A command line that cannot be carried out. */
 export interface BadCommand {

@@ -55,6 +55,8 @@ export interface Finding {
   readonly localIP: string;
   readonly localPort: number;
   readonly response?: HttpResponse;
+  /** What a server sent that is not HTTP. */
+  readonly rawReply?: string;
   /** Where its first packet arrived, after all translation. */
   readonly endpoint?: string;
   /** Output and exit code of a program whose output covers more than one result. */

@@ -1,5 +1,6 @@
 import type { HttpRequest } from './NetRequest.ts';
 import type { Finding, Outcome } from './NetTask.ts';
+import { requestLine } from './requestLine.ts';
 
 const IPV4 = /^\d+\.\d+\.\d+\.\d+$/;
 
@@ -10,13 +11,8 @@ const FAILED: Readonly<Partial<Record<Outcome, string>>> = {
   timeout: 'Connection timed out',
 };
 
-function sent({ method, path, host, port, headers }: HttpRequest): readonly string[] {
-  const all = {
-    Host: port === 80 ? host : `${host}:${port}`,
-    'User-Agent': 'curl/8.14.1',
-    Accept: '*/*',
-    ...headers,
-  };
+function sent(r: HttpRequest): readonly string[] {
+  const { method = 'GET', path, headers: all } = requestLine(r);
   return [`${method} ${path} HTTP/1.1`, ...Object.entries(all).map(([k, v]) => `${k}: ${v}`), ''];
 }
 

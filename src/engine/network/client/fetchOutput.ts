@@ -1,7 +1,9 @@
+import { byteLength } from '../../shell/text/bytes.ts';
 import type { HttpResponse } from '../sockets/PodServers.ts';
 import type { ClientOutput } from './clientProgram.ts';
 import { curlTalk } from './curlTalk.ts';
 import type { HttpRequest } from './NetRequest.ts';
+import { authority } from './requestLine.ts';
 import type { Finding } from './NetTask.ts';
 import { reasonPhrase } from '../sockets/reasonPhrase.ts';
 
@@ -10,12 +12,13 @@ function statusText({ status, server }: HttpResponse): string {
   return `${status} ${reasonPhrase(status, server)}`.trimEnd();
 }
 
-function headersOf(r: HttpResponse): string {
+/** Formats the status line and headers of a response. */
+export function responseHead(r: HttpResponse): string {
   const lines = [
     `HTTP/1.1 ${statusText(r)}`,
     ...(r.server === '' ? [] : [`Server: ${r.server}`]),
     ...Object.entries(r.headers ?? {}).map(([k, v]) => `${k}: ${v}`),
-    `Content-Length: ${r.body.length}`,
+    `Content-Length: ${byteLength(r.body)}`,
     ...(r.server === '' ? [] : ['Connection: keep-alive']),
   ];
   return `${lines.join('\n')}\n\n`;
@@ -32,12 +35,19 @@ function writtenOut(r: HttpRequest, f: Finding): string {
     time_namelookup: seconds(f.resolvedUs),
     time_connect: seconds(f.connectedUs),
     time_total: seconds(f.totalUs),
+    time_starttransfer: seconds(f.response ? f.totalUs : 0),
+    url_effective: `http://${authority(r)}${r.path}`,
+    content_type: f.response?.headers?.['Content-Type'] ?? '',
+    redirect_url: f.response?.headers?.['Location'] ?? '',
+    remote_port: String(r.port),
     remote_ip: f.ip,
     local_ip: f.localIP,
     size_download: String(f.response?.body.length ?? 0),
   };
   return r.writeOut
-    .replace(/%\{(\w+)\}/g, (all, name: string) => values[name] ?? all)
+    .replace(/%\{(\w+)\}/g, (all, name: string) =>
+      Object.hasOwn(values, name) ? values[name]! : `(not modelled: ${all})`,
+    )
     .replaceAll('\\n', '\n')
     .replaceAll('\\t', '\t');
 }
@@ -88,7 +98,7 @@ export function curlOutput(r: HttpRequest, f: Finding): ClientOutput {
   const after = writtenOut(r, f);
   const { response } = f;
   const talk = (error: string): string =>
-    r.verbose ? curlTalk(r, f, response ? headersOf(response) : '', error) : '';
+    r.verbose ? curlTalk(r, f, response ? responseHead(response) : '', error) : '';
   if (!response) {
     const [exit, text] = curlError(r, f);
     return {
@@ -106,10 +116,26 @@ export function curlOutput(r: HttpRequest, f: Finding): ClientOutput {
     };
   }
   const body = r.method === 'HEAD' ? '' : response.body;
-  const text = (r.include ? headersOf(response) : '') + body;
+  const text = (r.include ? responseHead(response) : '') + body;
   const stderr = talk('');
   if (r.file === '') return { stdout: text + after, stderr, exit: 0 };
   return { stdout: after, stderr, exit: 0, file: { path: r.file, text } };
+}
+
+function wgetProgress(r: HttpRequest, { ip, response }: Finding): string {
+  const connecting =
+    ip === '' || r.quiet ? '' : `Connecting to ${authority(r)} (${ip}:${r.port})\n`;
+  return (
+    connecting + (r.include && response ? responseHead(response).replace(/.*\n/g, '  $&') : '')
+  );
+}
+
+/** Formats the output for a redirect that the client follows. */
+export function redirectOutput(r: HttpRequest, f: Finding): ClientOutput {
+  if (r.tool === 'wget') return { stdout: '', stderr: wgetProgress(r, f), exit: 0 };
+  const head = responseHead(f.response!);
+  const stderr = r.verbose ? curlTalk(r, f, head, '') : '';
+  return { stdout: r.include && r.file === '' ? head : '', stderr, exit: 0 };
 }
 
 function wgetError(r: HttpRequest, f: Finding): string {
@@ -117,7 +143,7 @@ function wgetError(r: HttpRequest, f: Finding): string {
     case 'not found':
     case 'dns failed':
     case 'dns timeout':
-      return `bad address '${r.host}'`;
+      return `bad address '${authority(r)}'`;
     case 'timeout':
       if (f.connectedUs > 0 && r.maxTimeUs === 0)
         return 'error getting response: Operation timed out';
@@ -136,23 +162,28 @@ function wgetError(r: HttpRequest, f: Finding): string {
   }
 }
 
-/** Formats the output of busybox's wget, without the progress bar. */
+/** Formats the output of busybox's wget. */
 export function wgetOutput(r: HttpRequest, f: Finding): ClientOutput {
   const { response } = f;
-  const port = r.port === 80 ? '' : `:${r.port}`;
-  const connecting =
-    f.ip === '' || r.quiet ? '' : `Connecting to ${r.host}${port} (${f.ip}:${r.port})\n`;
+  const connecting = wgetProgress(r, f);
   if (!response) return { stdout: '', stderr: `${connecting}wget: ${wgetError(r, f)}\n`, exit: 1 };
   if (response.status >= 400) {
     const status = `HTTP/1.1 ${statusText(response)}`;
     return { stdout: '', stderr: `${connecting}wget: server returned error: ${status}\n`, exit: 1 };
   }
   if (r.method === 'HEAD') {
-    return { stdout: '', stderr: r.quiet ? '' : `${connecting}remote file exists\n`, exit: 0 };
+    return {
+      stdout: '',
+      stderr: r.quiet ? connecting : `${connecting}remote file exists\n`,
+      exit: 0,
+    };
   }
   const where = r.file === '' ? 'writing to stdout' : `saving to '${r.file}'`;
   const done = r.file === '' ? 'written to stdout' : `'${r.file}' saved`;
-  const stderr = r.quiet ? '' : `${connecting}${where}\n${done}\n`;
-  if (r.file === '') return { stdout: response.body, stderr, exit: 0 };
-  return { stdout: '', stderr, exit: 0, file: { path: r.file, text: response.body } };
+  const size = String(byteLength(response.body)).padStart(5);
+  const bar = `${(r.file.split('/').at(-1) || '-').padEnd(20)} 100% |${'*'.repeat(32)}| ${size}  0:00:00 ETA`;
+  const closing = r.quiet ? '' : `${bar}\n${done}\n`;
+  const stderr = r.quiet ? connecting : `${connecting}${where}\n${closing}`;
+  if (r.file === '') return { stdout: response.body, stderr, closing, exit: 0 };
+  return { stdout: '', stderr, closing, exit: 0, file: { path: r.file, text: response.body } };
 }

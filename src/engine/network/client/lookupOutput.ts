@@ -121,8 +121,8 @@ export function digOutput(r: LookupRequest, f: Finding): ClientOutput {
     const text = `;; communications error to ${f.server}#${r.port}: timed out\n;; no servers could be reached\n`;
     return { stdout: text, stderr: '', exit: 9 };
   }
-  if (r.short) {
-    const data = last.answer.answers.map((a) => `${a.data}\n`).join('');
+  if (r.short || r.answerOnly) {
+    const data = last.answer.answers.map((a) => `${r.short ? a.data : recordLine(a)}\n`).join('');
     return { stdout: data, stderr: '', exit: 0 };
   }
   return { stdout: digAnswer(last, r, f.server), stderr: '', exit: 0 };

@@ -7,7 +7,7 @@ export function proxyRequest(
   connectTimeoutUs: number,
   maxTimeUs: number,
 ): HttpRequest {
-  const { host, port, path, headers } = target;
+  const { host, port, path, headers, method = 'GET', body } = target;
   return {
     kind: 'http',
     tool: 'curl',
@@ -16,7 +16,8 @@ export function proxyRequest(
     ipv4Only: true,
     port,
     path,
-    method: 'GET',
+    method,
+    ...(body && { body }),
     headers,
     quiet: true,
     include: false,

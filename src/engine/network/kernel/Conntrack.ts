@@ -134,7 +134,7 @@ export class Conntrack {
       this.#state.conntrackFull++;
       return false;
     }
-    const state = original.protocol === 'udp' ? 'UNREPLIED' : 'SYN_SENT';
+    const state = isDatagram(original) ? 'UNREPLIED' : 'SYN_SENT';
     const key = tupleKey(original);
     const expires = now + TIMEOUT_US[state];
     connections.set(key, { original, reply, state, since: now, expires });
@@ -178,4 +178,9 @@ export class Conntrack {
     const reply = tupleKey(c.reply);
     if (this.#replies.get(reply) === key) this.#replies.delete(reply);
   }
+}
+
+/** Returns whether a packet's protocol has no handshake. */
+export function isDatagram({ protocol }: Tuple): boolean {
+  return protocol === 'udp' || protocol === 'icmp';
 }

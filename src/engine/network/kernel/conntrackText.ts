@@ -1,8 +1,9 @@
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Connection, Tuple } from './Conntrack.ts';
+import { isDatagram } from './Conntrack.ts';
 
-const NUMBERS = { tcp: 6, udp: 17, sctp: 132 } as const;
+const NUMBERS = { icmp: 1, tcp: 6, udp: 17, sctp: 132 } as const;
 
 function tupleText(t: Tuple): string {
   return `src=${t.src} dst=${t.dst} sport=${t.sport} dport=${t.dport}`;
@@ -20,7 +21,7 @@ export function conntrackLine(c: Connection, now: SimTime): string {
   const unreplied = state === 'UNREPLIED' || state === 'SYN_SENT' ? '[UNREPLIED] ' : '';
   const assured = ['ASSURED', 'ESTABLISHED', 'TIME_WAIT'].includes(state) ? ' [ASSURED]' : '';
   const words = [protocol.padEnd(8), NUMBERS[protocol], secondsLeft(c, now)];
-  if (protocol !== 'udp') words.push(state);
+  if (!isDatagram(original)) words.push(state);
   const ways = `${tupleText(original)} ${unreplied}${tupleText(reply)}${assured}`;
   return `${words.join(' ')} ${ways} mark=0 use=1`;
 }

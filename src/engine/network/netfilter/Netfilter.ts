@@ -1,7 +1,7 @@
 import type { RecentList } from './RecentList.ts';
 
-/** Transport protocols that Services support, in lower case. */
-export type Transport = 'tcp' | 'udp' | 'sctp';
+/** Transport protocols that Services support, and ping's, in lower case. */
+export type Transport = 'tcp' | 'udp' | 'sctp' | 'icmp';
 
 /**
  * The five places of the kernel at which rules are evaluated.

@@ -1,7 +1,7 @@
 import type { Prng } from '../../sim/Prng.ts';
 import { gatewayOf } from '../cni/hostLocal.ts';
 import type { ConnState, Connection, Tracked, Tuple } from '../kernel/Conntrack.ts';
-import { reversed } from '../kernel/Conntrack.ts';
+import { isDatagram, reversed } from '../kernel/Conntrack.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import { judgeAtNode } from '../netfilter/judgeAtNode.ts';
 import type { CtState, HookPacket } from '../netfilter/Netfilter.ts';
@@ -46,7 +46,7 @@ interface Passed {
 /** Returns the state of a connection after a packet. */
 function stateAfter(flag: Flag, t: Tracked, now: number): ConnState {
   const { original, state, since } = t.connection;
-  if (original.protocol === 'udp') {
+  if (isDatagram(original)) {
     if (!t.reply && state === 'UNREPLIED') return state;
     return now - since > UDP_STREAM_US ? 'ASSURED' : 'REPLIED';
   }

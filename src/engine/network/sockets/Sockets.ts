@@ -106,6 +106,10 @@ export class Sockets implements Part {
   }
 
   #syn(a: Arrived): void {
+    if (a.packet.protocol === 'icmp') {
+      this.#back(a, 'answer', 'echo reply', 'clients.opened', {});
+      return;
+    }
     if (this.#handed(a, 'ports.accepted')) {
       this.#back(a, 'answer', 'SYN-ACK', 'clients.opened', {});
       return;

@@ -138,7 +138,8 @@ export class Shell {
   /** Writes the message of a `ToolError` and returns its exit code. Rethrows other exceptions. */
   report(error: unknown, prefix = ''): number {
     if (!(error instanceof ToolError)) throw error;
-    if (error instanceof NotModelled) this.c.table.host.notModelled?.(prefix + error.feature);
+    if (error instanceof NotModelled)
+      this.c.table.host.notModelled?.(prefix + error.feature, this.c.process.session);
     this.warn(prefix + error.message);
     return error.code;
   }

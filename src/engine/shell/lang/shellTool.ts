@@ -80,7 +80,7 @@ function newShell(c: ProcessContext): Shell {
     directories: [],
     line: 1,
   });
-  if (sh.isInteractive) resetSignals(sh);
+  if (sh.isInteractive || c.pid === 1) resetSignals(sh);
   return sh;
 }
 

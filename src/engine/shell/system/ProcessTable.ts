@@ -133,7 +133,7 @@ export class ProcessTable {
     }
   }
 
-  /** Ends a process. */
+  /** Ends a process. The end of process 1 ends all others. */
   exit(p: Process, code: number): void {
     if (!this.processes.delete(p.pid)) return;
     for (const d of Object.values(p.fds)) this.#count(d, -1);
@@ -146,6 +146,7 @@ export class ProcessTable {
     }
     this.filesChanged();
     this.host.exited(p.pid, code);
+    if (p.pid === 1) for (const other of this.processes.values()) this.signal(other, 'KILL');
   }
 
   #count(d: Descriptor | undefined, by: number): void {

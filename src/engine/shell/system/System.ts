@@ -1,5 +1,6 @@
 import { MS, SECOND } from '../../sim/time.ts';
 import { NO_SUCH_FILE } from '../Files.ts';
+import { TEXT_MAX } from '../limits.ts';
 import { baseName } from '../paths.ts';
 import type { NewSession, SystemHost } from '../SystemHost.ts';
 import type { Wait } from '../Tool.ts';
@@ -65,7 +66,12 @@ export class System {
   /** Appends to the standard input of a session. */
   input(session: number, text: string): void {
     const pipe = this.#inputOf(session);
-    if (pipe) pipe.text += text;
+    if (!pipe) return;
+    if (pipe.text.length + text.length <= TEXT_MAX) pipe.text += text;
+    else {
+      this.#host.output(session, 'stderr', 'not modelled: more than 8 MiB of unread input\n');
+      this.hangUp(session);
+    }
   }
 
   /** Ends the standard input of a session. With `once` it ends for one reader, as by Ctrl-D. */
@@ -145,7 +151,7 @@ export class System {
     this.#debt = Math.min(debt, Math.floor(limit));
     this.#debtAt = now;
     const isSlow = this.#debt >= BURST_UNITS;
-    if (isSlow && !wasSlow) this.#host.notModelled?.('the speed of a long computation');
+    if (isSlow && !wasSlow) this.#host.notModelled?.('the speed of a long computation', 0);
     const us = wasSlow ? (units * SECOND) / SUSTAINED_UNITS_PER_SECOND : BURST_PAUSE_US;
     for (const p of unfinished) Object.assign(p, { pausedUntil: now + us, wait: undefined });
   }
@@ -195,7 +201,11 @@ export class System {
     if (error instanceof Killed) return 0;
     // Messages of the JavaScript engine differ between browsers and must not enter the state.
     const known = error instanceof ToolError ? error : new NotModelled('this input');
-    if (known instanceof NotModelled) this.#host.notModelled?.(`${c.name}: ${known.feature}`);
+    if (known instanceof NotModelled) {
+      const { feature } = known;
+      const named = feature.split(' ').includes(c.name) ? feature : `${c.name}: ${feature}`;
+      this.#host.notModelled?.(named, c.process.session);
+    }
     try {
       c.err(`${c.name}: ${known.message}\n`);
     } catch {

@@ -125,7 +125,7 @@ export const PRINTING_TOOLS: Readonly<Record<string, Tool>> = {
     if (c.discardsOutput()) return BUSY;
     const line = `${c.args.length > 0 ? c.args.join(' ') : 'y'}\n`;
     c.out(line.repeat(Math.ceil(4096 / line.length)));
-    c.spend(500);
+
     return { until: c.now };
   },
   clear: (c) => {

@@ -10,7 +10,9 @@ export function resetSignals(sh: Shell): void {
   const { traps } = sh.state;
   const handles = sh.isInteractive || (sh.isBash && Boolean(traps['EXIT']));
   for (const name of ['INT', 'TERM', 'QUIT']) {
-    if (traps[name] === undefined) sh.c.onSignal(name, handles ? 'handle' : 'default');
+    // Ctrl-C ends a shell even as process 1.
+    const isHandled = handles || (name === 'INT' && sh.c.pid === 1);
+    if (traps[name] === undefined) sh.c.onSignal(name, isHandled ? 'handle' : 'default');
   }
 }
 

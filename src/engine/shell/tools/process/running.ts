@@ -97,7 +97,7 @@ const watch: Tool<number> = (c) => {
   const title = `Every ${seconds.toFixed(1)}s: ${command}`.padEnd(52);
   if (c.isTerminal(1)) c.out(CLEAR_SCREEN);
   if (!o.has('t')) c.out(`${title}  ${formatTime('%c', c.now)}\n\n`);
-  if (o.has('d')) c.err('watch: NotModelled: highlighting of differences (-d)\n');
+  if (o.has('d')) c.err('watch: not modelled: highlighting of differences (-d)\n');
   c.state = c.spawn(o.has('x') ? o.operands : ['sh', '-c', command], { stdin: '' });
   return { child: true };
 };

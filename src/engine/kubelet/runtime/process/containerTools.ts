@@ -1,0 +1,86 @@
+import type { Finding } from '../../../network/client/NetTask.ts';
+import { lookupTool, oldNslookup } from '../../../network/client/tools/lookupTools.ts';
+import { NET_TOOLS } from '../../../network/client/tools/netTools.ts';
+import { parseFortio } from '../../../network/load/parseFortio.ts';
+import { baseName } from '../../../shell/paths.ts';
+import type { Tool } from '../../../shell/Tool.ts';
+import { NotModelled } from '../../../shell/ToolError.ts';
+import { parseOptions } from '../../../shell/tools/options.ts';
+import { STANDARD_TOOL_NAMES, standardTool } from '../../../shell/tools/standardTools.ts';
+import type { Container } from './Container.ts';
+import { imageHasTool, UNMODELLED_TOOLS } from './imageTools.ts';
+import { ifconfig, ip, netstat } from './interfaceTools.ts';
+import { packageManager } from './packageManager.ts';
+import { MAIN_PROCESS, mainProcess, programTool } from './programTool.ts';
+import { stress } from './stress.ts';
+
+type ToolFactory = (container: Container) => Tool;
+
+const fortio: ToolFactory = (container) => (c) => {
+  if (c.result) {
+    const { text = '', exit = 1 } = (c.result as Finding).printed ?? {};
+    c.out(text);
+    return exit;
+  }
+  const request = parseFortio([c.name, ...c.args]);
+  if ('text' in request) throw new NotModelled(request.text.replace('not modelled: ', ''));
+  container.startLoad(c.pid, request);
+  return {};
+};
+
+const nslookup: ToolFactory = (container) => {
+  const tools = new Set([...container.facts.image.tools, ...container.installed]);
+  if (tools.has('old-nslookup')) return oldNslookup(container);
+  return lookupTool(container, tools.has('busybox') && !tools.has('dig') ? 'busybox' : 'nslookup');
+};
+
+const busybox: Tool = (c) => {
+  const { operands } = parseOptions(c.args, '+');
+  if (operands.length === 0) throw new NotModelled('the list of applets; see ls /bin');
+  return c.exec(operands);
+};
+
+const unmodelled: Tool = (c) => {
+  throw new NotModelled(`program ${c.name}`);
+};
+
+const FACTORIES = new Map<string, ToolFactory>([
+  ...[...UNMODELLED_TOOLS].map((name) => [name, () => unmodelled] as const),
+  ...NET_TOOLS,
+  ...['apt', 'apt-get', 'apk', 'yum', 'dnf', 'microdnf'].map(
+    (name) => [name, packageManager] as const,
+  ),
+  ...Object.entries({ fortio, nslookup, ip, ifconfig, netstat, ss: netstat }),
+  ['busybox', () => busybox],
+  ['stress', () => stress],
+  ['stress-ng', () => stress],
+]);
+
+/** The files of a stand-in are unknown: a script that is missing counts as its program. */
+function standInShell(shell: Tool): Tool {
+  return (c) => {
+    const [script = '-', ...rest] = c.args;
+    const isMissing = !c.state && !/^[-+]/.test(script) && !c.files.find(script);
+    return isMissing ? c.exec([script, ...rest]) : shell(c);
+  };
+}
+
+/** Returns the program that a word names in a container. */
+export function containerTool(container: Container, word: string): Tool | undefined {
+  if (word === MAIN_PROCESS) return mainProcess(container);
+  const { image } = container.facts;
+  const name = word === (image.entrypoint[0] ?? image.cmd[0]) ? baseName(word) : word;
+  if (container.hasProgram(word)) return programTool(container);
+  const tool = standardTool(name) ?? FACTORIES.get(name)?.(container);
+  if (image.base !== 'unknown')
+    return tool && imageHasTool(image, name, container.installed) ? tool : undefined;
+  if (!tool) return programTool(container);
+  return tool === standardTool('sh') ? standInShell(tool) : tool;
+}
+
+/** Returns the names of a container's tools. */
+export function containerToolNames(container: Container): readonly string[] {
+  return [...STANDARD_TOOL_NAMES, ...FACTORIES.keys()].filter((name) =>
+    containerTool(container, name),
+  );
+}

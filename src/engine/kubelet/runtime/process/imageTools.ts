@@ -1,0 +1,65 @@
+import { baseName } from '../../../shell/paths.ts';
+import type { Image } from '../../images/Image.ts';
+
+// Which programs the base images contain. These lists are model-written.
+
+const names = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
+
+const PROCPS = 'ps pgrep pkill kill watch top free uptime sysctl vmstat';
+
+/** Applets of BusyBox that the small images of Debian, Ubuntu and Red Hat lack. */
+const ONLY_BUSYBOX =
+  names(`${PROCPS} ash busybox killall less usleep xxd wget nslookup nc telnet ping
+  ip ifconfig netstat route arp traceroute vi bc hexdump strings unzip crond crontab lsof pstree tree
+  time adduser addgroup`);
+
+/** Programs that an image has only if the catalogue lists them or a package has added them. */
+const OPTIONAL =
+  names(`bash jq envsubst column uuidgen curl dig host ss redis-cli psql pg_isready mysql
+  mysqladmin mariadb mariadb-admin stress stress-ng fortio tcpdump iperf iperf3 nmap iptables socat vim`);
+
+/** Programs that come with another one. */
+const COMPANIONS: Readonly<Record<string, ReadonlySet<string>>> = {
+  ps: names(PROCPS),
+  dig: names('host nslookup'),
+  nginx: names('envsubst'),
+  psql: names('pg_isready'),
+  mysql: names('mysqladmin'),
+  mariadb: names('mariadb-admin'),
+  fortio: names('ss jq tcpdump iperf iperf3 nmap iptables socat vim'),
+};
+
+const OF_BASES = new Map<string, readonly Image['base'][]>([
+  ['apk', ['alpine']],
+  ['getent', ['alpine', 'debian', 'ubuntu', 'rhel']],
+  ...['yum', 'dnf', 'microdnf', 'rpm'].map((name) => [name, ['rhel']] as const),
+  ...['apt', 'apt-get', 'apt-cache', 'dpkg', 'dash'].map(
+    (name) => [name, ['debian', 'ubuntu']] as const,
+  ),
+  ...['useradd', 'groupadd', 'lscpu', 'lsblk', 'findmnt'].map(
+    (name) => [name, ['debian', 'ubuntu', 'rhel']] as const,
+  ),
+]);
+
+/** Programs that real images have and that are not modelled. */
+export const UNMODELLED_TOOLS =
+  names(`top free uptime sysctl vmstat route arp traceroute vi vim bc hexdump
+  strings unzip crond crontab lsof pstree tree time adduser addgroup useradd groupadd tcpdump iperf iperf3
+  nmap iptables socat rpm dpkg apt-cache lscpu lsblk findmnt od split expand factor cksum install mkfifo
+  mknod chroot nsenter unshare umount su passwd flock setsid renice dmesg logger stty who shred`);
+
+/** Returns whether an image's tools are BusyBox's. */
+export function usesBusybox({ base }: Image): boolean {
+  return base === 'busybox' || base === 'alpine';
+}
+
+/** Returns whether an image contains one of the tools that are modelled or listed above. */
+export function imageHasTool(image: Image, name: string, installed: readonly string[]): boolean {
+  const { base, main, entrypoint, cmd } = image;
+  const own = [...image.tools, ...installed, main, baseName(entrypoint[0] ?? cmd[0] ?? '')];
+  if (base === 'unknown' || own.includes(name)) return true;
+  if (base === 'scratch') return false;
+  if (own.some((tool) => COMPANIONS[tool]?.has(name))) return true;
+  const isUsual = !OPTIONAL.has(name) && (usesBusybox(image) || !ONLY_BUSYBOX.has(name));
+  return OF_BASES.get(name)?.includes(base) ?? isUsual;
+}

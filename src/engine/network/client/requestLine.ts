@@ -1,0 +1,24 @@
+import type { HttpRequestLine } from '../sockets/PodServers.ts';
+import type { HttpRequest } from './NetRequest.ts';
+
+const OWN_HEADERS = {
+  curl: { 'User-Agent': 'curl/8.14.1', Accept: '*/*' },
+  wget: { 'User-Agent': 'Wget' },
+};
+
+/** Returns `host:port`, without the port 80. */
+export function authority({ host, port }: HttpRequest): string {
+  return port === 80 ? host : `${host}:${port}`;
+}
+
+/** Returns what a client sends. */
+export function requestLine(r: HttpRequest): HttpRequestLine {
+  const { method, path, body } = r;
+  const headers = { Host: authority(r), ...OWN_HEADERS[r.tool], ...r.headers };
+  return {
+    path,
+    headers,
+    ...(method !== 'GET' && { method }),
+    ...(body !== undefined && { body }),
+  };
+}

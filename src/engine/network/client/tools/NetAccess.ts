@@ -1,0 +1,56 @@
+import { ToolError } from '../../../shell/ToolError.ts';
+import type { HttpRequest, TaskRequest } from '../NetRequest.ts';
+import type { Finding, Outcome } from '../NetTask.ts';
+import { proxyRequest } from '../proxyRequest.ts';
+
+/** The network of the host in which the tools run. */
+export interface NetAccess {
+  /** Starts a request. The host resumes the process with its `Finding`, and closes what was dialled. */
+  send(pid: number, request: TaskRequest): void;
+  /**
+   * Opens a port that answers with `reply`. The host resumes the process with each request's text.
+   * Returns false when the port is in use.
+   */
+  listen?(pid: number, port: number, reply: string): boolean;
+}
+
+const REASONS: Readonly<Partial<Record<Outcome, string>>> = {
+  refused: 'Connection refused',
+  unreachable: 'No route to host',
+  timeout: 'Connection timed out',
+};
+
+/** Returns whether a request failed before it had an address. */
+export function isUnresolved(f: Finding): boolean {
+  return f.ip === '' && f.outcome !== 'ok';
+}
+
+/** Returns the C library's text for a failed request. */
+export function failureReason(f: Finding): string {
+  if (!isUnresolved(f)) return REASONS[f.outcome] ?? 'Connection reset by peer';
+  return f.outcome === 'not found'
+    ? 'Name or service not known'
+    : 'Temporary failure in name resolution';
+}
+
+/** Parses a port number. */
+export function parsePort(text = ''): number {
+  if (!/^\d+$/.test(text) || Number(text) > 65_535) throw new ToolError(`bad port '${text}'`);
+  return Number(text);
+}
+
+/** Returns a request whose response the tool formats itself. */
+export function plainRequest(
+  fields: Pick<HttpRequest, 'host' | 'port'> & Partial<HttpRequest>,
+): HttpRequest {
+  return { ...proxyRequest({ path: '/', headers: {}, ...fields }, 0, 0), ...fields };
+}
+
+/** Returns the JSON reply of a database's model. Is undefined when another server has answered. */
+export function databaseReply({ response }: Finding): unknown {
+  try {
+    return response?.status === 200 ? JSON.parse(response.body) : undefined;
+  } catch {
+    return undefined;
+  }
+}

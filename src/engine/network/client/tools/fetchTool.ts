@@ -1,0 +1,93 @@
+import type { Tool, ToolContext } from '../../../shell/Tool.ts';
+import { ToolError } from '../../../shell/ToolError.ts';
+import { attempt, readOperand } from '../../../shell/tools/input.ts';
+import { SECOND } from '../../../sim/time.ts';
+import { clientOutput } from '../clientOutput.ts';
+import type { ClientOutput } from '../clientProgram.ts';
+import { redirectOutput } from '../fetchOutput.ts';
+import type { HttpRequest } from '../NetRequest.ts';
+import type { Finding } from '../NetTask.ts';
+import type { FetchCommand } from '../parseFetch.ts';
+import { parseFetch, parseUrl } from '../parseFetch.ts';
+import type { NetAccess } from './NetAccess.ts';
+
+const REDIRECTS_MAX = 50;
+const TRANSIENT = new Set([408, 429, 500, 502, 503, 504]);
+
+/** `requests` holds those that remain, the current one first. */
+interface Fetching extends FetchCommand {
+  readonly redirects: number;
+  readonly retries: number;
+}
+
+/** Prints a client's output and returns its exit code. */
+export function printOutput(c: ToolContext, output: ClientOutput): number {
+  const { stdout, stderr, file, exit, closing = '' } = output;
+  c.err(stderr.slice(0, stderr.length - closing.length));
+  const isCurl = c.name === 'curl';
+  const subject = isCurl
+    ? '(23) Failure writing output to destination'
+    : `can't open '${file?.path}'`;
+  if (file && !attempt(c, subject, () => c.files.write(file.path, file.text)))
+    return isCurl ? 23 : 1;
+  c.out(stdout);
+  c.err(closing);
+  return exit;
+}
+
+function redirected(request: HttpRequest, { response }: Finding): HttpRequest | undefined {
+  const location = response?.headers?.['Location'];
+  if (!response || !location || Math.floor(response.status / 100) !== 3) return undefined;
+  const { body: _body, ...withoutBody } = request;
+  const next =
+    request.method === 'POST' && response.status < 307
+      ? { ...withoutBody, method: 'GET' }
+      : request;
+  if (/^\w+:\/\//.test(location)) {
+    const url = parseUrl(request.tool, location);
+    return url.host === request.host
+      ? { ...next, ...url }
+      : { ...next, ...url, address: '', headers: {} };
+  }
+  const directory = location.startsWith('/')
+    ? ''
+    : request.path.slice(0, request.path.lastIndexOf('/') + 1);
+  return { ...next, path: directory + location };
+}
+
+/** Returns `curl` and `wget`. */
+export function fetchTool(net: NetAccess): Tool<Fetching> {
+  return (c) => {
+    c.state ??= {
+      ...parseFetch(c.name, c.args, (name) => readOperand(c, name)),
+      redirects: 0,
+      retries: 0,
+    };
+    const { requests, retry, retries, redirects, followsRedirects } = c.state;
+    const request = requests[0]!;
+    const finding = c.result as Finding | undefined;
+    if (!finding) {
+      net.send(c.pid, request);
+      return {};
+    }
+    const next = followsRedirects && redirected(request, finding);
+    if (next) {
+      if (redirects >= REDIRECTS_MAX) {
+        if (c.name === 'wget') throw new ToolError('too many redirections');
+        throw new ToolError(`(47) Maximum (${REDIRECTS_MAX}) redirects followed`, 47);
+      }
+      printOutput(c, redirectOutput(request, finding));
+      c.state = { ...c.state, requests: requests.with(0, next), redirects: redirects + 1 };
+      return { until: c.now };
+    }
+    const code = printOutput(c, clientOutput(request, finding));
+    const isTransient = retry?.exits.includes(code) || TRANSIENT.has(finding.response?.status ?? 0);
+    if (retry && isTransient && retries < retry.times) {
+      c.state = { ...c.state, retries: retries + 1 };
+      return { until: c.now + (retry.delayUs || SECOND * (1 << Math.min(retries, 9))) };
+    }
+    if (requests.length === 1 || (code !== 0 && c.name === 'wget')) return code;
+    c.state = { ...c.state, requests: requests.slice(1), redirects: 0, retries: 0 };
+    return { until: c.now };
+  };
+}

@@ -1,0 +1,30 @@
+import type { Tool } from '../../../shell/Tool.ts';
+import { fetchTool } from './fetchTool.ts';
+import { getent, hostTool, lookupTool } from './lookupTools.ts';
+import type { NetAccess } from './NetAccess.ts';
+import { netcat } from './netcat.ts';
+import { ping } from './ping.ts';
+import { redisCli } from './redisCli.ts';
+import { sqlClient } from './sqlClients.ts';
+
+/** The tools that use the network, by name. */
+export const NET_TOOLS: ReadonlyMap<string, (net: NetAccess) => Tool> = new Map(
+  Object.entries<(net: NetAccess) => Tool>({
+    curl: fetchTool,
+    wget: fetchTool,
+    dig: (net) => lookupTool(net, 'dig'),
+    nslookup: (net) => lookupTool(net, 'nslookup'),
+    host: hostTool,
+    getent,
+    nc: netcat,
+    telnet: netcat,
+    ping,
+    'redis-cli': redisCli,
+    psql: sqlClient,
+    pg_isready: sqlClient,
+    mysql: sqlClient,
+    mysqladmin: sqlClient,
+    mariadb: sqlClient,
+    'mariadb-admin': sqlClient,
+  }),
+);
