@@ -23,6 +23,9 @@ export interface StreamListener {
   readonly onClose: () => void;
 }
 
+/** The part of a `Run` that a driver uses. */
+export type Runnable = Pick<Run, 'cluster' | 'command' | 'step' | 'idleUntil'>;
+
 interface Timer {
   /** Virtual time, µs. */
   readonly at: number;
@@ -34,10 +37,10 @@ interface Timer {
  * step that answers a caller it yields to the event loop, so the caller continues at exactly that
  * virtual time. Results therefore do not depend on the speed of the machine.
  */
-export class Driver implements Transport {
+export class Driver<R extends Runnable = Run> implements Transport {
   /** Whether an open `watch` runs the clock. Is false when the owner runs it in real time. */
   watchesRunClock = true;
-  #run: Run;
+  #run: R;
   /** The reject functions of the promises for which the clock runs. */
   readonly #pending = new Set<(error: unknown) => void>();
   readonly #calls = new Map<number, (response: KubeResponse) => void>();
@@ -51,17 +54,17 @@ export class Driver implements Transport {
   /** An error that occurred while no call was pending. */
   #unreported: unknown;
 
-  constructor(run: Run) {
+  constructor(run: R) {
     this.#run = run;
     this.replace(run);
   }
 
-  get run(): Run {
+  get run(): R {
     return this.#run;
   }
 
   /** Continues with another run. Streams of the old one end and its pending calls reject. */
-  replace(run: Run): void {
+  replace(run: R): void {
     this.#reject(new Refusal('Replaced', 'the cluster was replaced while the call was pending'));
     for (const ticket of this.#streams.keys()) this.#cancel(ticket);
     this.#calls.clear();

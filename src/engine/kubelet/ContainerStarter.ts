@@ -22,9 +22,12 @@ import { newest } from './runtime/RuntimePod.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
 import type { VolumeManager } from './VolumeManager.ts';
 import { containerConfig } from './containerConfig.ts';
+import { hashHex, hashValue } from '../sim/hash.ts';
 
 /** A container that is being started. A Pod starts one at a time. */
 interface Start {
+  /** The message of its failed postStart hook. */
+  readonly hookError?: string;
   readonly pod: Pod;
   readonly container: AnyContainer;
   /** Values read from the Pod's runtime state when the sync began. */
@@ -83,7 +86,10 @@ export class ContainerStarter implements Part {
     created: (a: CriAnswer<{ uid: string }>) => this.#created(a),
     started: (a: CriAnswer<{ uid: string }>) => this.#started(a),
     hooked: (d: { uid: string; failed?: string }) => this.#hooked(d.uid, d.failed),
-    hookKilled: (d: { uid: string }) => this.#end(d.uid, POST_START_FAILED),
+    hookKilled: (d: { uid: string }) => {
+      const message = this.state.starts.get(d.uid)?.hookError ?? '';
+      this.#end(d.uid, { reason: 'PostStartHookError', message });
+    },
   };
   readonly #actor: Actor;
   readonly #p: Parts;
@@ -114,7 +120,7 @@ export class ContainerStarter implements Part {
     let longest = { from: 0, until: 0 };
     for (const c of runtime.containers) {
       if (newest(runtime, c.name) !== c || c.state !== 'exited') continue;
-      const us = this.#backOff.get(`${c.podUid}/${c.name}/${c.specImage}`);
+      const us = this.#backOff.get(backOffKey(c.podUid, c.name, c.specImage, c.resources));
       const until = c.finishedAt + us;
       if (us > 0 && until > longest.until) longest = { from: c.finishedAt, until };
     }
@@ -158,7 +164,7 @@ export class ContainerStarter implements Part {
     const name = container.name ?? '';
     const dead = runtime.containers.find((c) => c.name === name && c.state === 'exited');
     if (!dead) return undefined;
-    const key = `${uid}/${name}/${container.image}`;
+    const key = backOffKey(uid, name, container.image, container.resources);
     const { now } = this.#actor;
     if (!this.#backOff.since(key, dead.finishedAt, now)) {
       this.#backOff.next(key, dead.finishedAt, now);
@@ -278,6 +284,7 @@ export class ContainerStarter implements Part {
       return;
     }
     const name = s.container.name ?? '';
+    this.state.starts.set(uid, { ...s, hookError: failed });
     this.#p.killer.kill(
       {
         uid,
@@ -305,4 +312,8 @@ function dockerConfigOf(secret: KubeObject | null): string | [] {
   return dataOf(secret).get(type.replace('kubernetes.io/docker', '.docker')) ?? [];
 }
 
-const POST_START_FAILED: StartFailure = { reason: 'PostStartHookError', message: '' };
+/** A container with another image or other resources begins without back-off. Models: GetBackoffKey */
+function backOffKey(uid: string, name: string, image = '', resources: object = {}): string {
+  const size = Object.keys(resources).length === 0 ? '' : hashHex(hashValue(resources));
+  return `${uid}/${name}/${image}${size}`;
+}

@@ -4,7 +4,7 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import { portOf, requestOf } from './ports.ts';
-import { containerNamed } from './podSpec.ts';
+import { containerNamed, podDesc } from './podSpec.ts';
 import type { Reporter } from './Reporter.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 
@@ -24,8 +24,31 @@ interface HookOrder {
 }
 
 interface Running extends Pick<HookOrder, 'pod' | 'name' | 'failure'> {
+  /** Is absent in hooks that an earlier version started. */
+  readonly hook?: Hook;
   readonly then: string;
   readonly data: object;
+}
+
+/** Returns the message of a failed hook. An HTTP hook succeeds with any status. */
+function failureOf({
+  data,
+  error,
+  errorCode,
+  exitCode,
+  stderr = '',
+  output = '',
+}: CriAnswer<Running>): string | undefined {
+  if (error === undefined && !exitCode) return undefined;
+  const { pod, name, hook = {} } = data;
+  const failed = `for Container "${name}" in Pod "${podDesc(pod)}" failed - error:`;
+  if (hook.httpGet) return `HTTP lifecycle hook (${hook.httpGet.path}) ${failed} ${error}`;
+  const command = hook.exec?.command?.join(' ');
+  const cause =
+    error === undefined
+      ? `command '${command}' exited with ${exitCode}: ${stderr}`
+      : `rpc error: code = ${errorCode} desc = ${error}`;
+  return `Exec lifecycle hook ([${command}]) ${failed} ${cause}, message: ${JSON.stringify(output)}`;
 }
 
 /**
@@ -35,7 +58,7 @@ interface Running extends Pick<HookOrder, 'pod' | 'name' | 'failure'> {
 export class HookRunner implements Part {
   readonly state = {};
   readonly handlers: Handlers = {
-    done: (a: CriAnswer<Running>) => this.#done(a),
+    done: (a: CriAnswer<Running>) => this.#tell(a.data, failureOf(a)),
     slept: (r: Running) => this.#tell(r, undefined),
   };
   readonly #actor: Actor;
@@ -51,7 +74,7 @@ export class HookRunner implements Part {
 
   /** Runs a hook, then calls the handler `then` with `data` and the failure's text, if any. */
   run({ pod, name, id, hook, failure }: HookOrder, then: string, data: object): void {
-    const running: Running = { pod, name, failure, then, data };
+    const running: Running = { pod, name, hook, failure, then, data };
     if (hook.exec) {
       const command = hook.exec.command ?? [];
       this.#cri.ask({ call: 'exec', id, command, timeoutUs: 0 }, 'hooks.done', running);
@@ -65,14 +88,6 @@ export class HookRunner implements Part {
         running,
       );
     } else this.#tell(running, undefined);
-  }
-
-  #done(a: CriAnswer<Running>): void {
-    const failed =
-      a.error ??
-      (a.exitCode ? `command exited with ${a.exitCode}: ${a.output ?? ''}` : undefined) ??
-      (a.status !== undefined && a.status >= 400 ? `HTTP status ${a.status}` : undefined);
-    this.#tell(a.data, failed);
   }
 
   #tell(r: Running, failed: string | undefined): void {

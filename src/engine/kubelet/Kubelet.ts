@@ -64,6 +64,7 @@ export class Kubelet implements Part {
     deadline: (uid: string) => this.#deadline(uid),
     cleanup: (uid: string) => this.#cleanup(uid),
     removed: () => undefined,
+    orphanStopped: (a: { data: string }) => this.#removeOrphan(a.data),
     notModelled: (d: MissingFeature) => this.#notModelled(d),
     podRequest: (d: PodRequest) => this.#podRequest(d),
     podResponse: (a: Answer<PodRequest>) => this.#cri.send('containerd.apiResponse', a),
@@ -270,9 +271,34 @@ export class Kubelet implements Part {
   #endOrphans(): void {
     for (const uid of this.#runtime().state.pods.keys()) {
       if (this.workers.get(uid)) continue;
-      this.#cri.ask({ call: 'stopPodSandbox', podUid: uid }, 'kubelet.removed', undefined);
-      this.#cri.ask({ call: 'removePod', podUid: uid }, 'kubelet.removed', undefined);
+      const { key, containers } = this.#runtime().pod(uid);
+      const [namespace = '', name = ''] = key.split('/');
+      const running = containers.filter((c) => c.state === 'running');
+      const pod = {
+        metadata: { namespace, name, uid },
+        spec: { containers: running.map((c) => ({ name: c.name })) },
+      };
+      for (const c of running) {
+        this.#reporter.tell(pod, 'Normal', 'Killing', `Stopping container ${c.name}`, c.name);
+        this.#cri.ask(
+          { call: 'stopContainer', id: c.id, graceUs: 2 * SECOND },
+          'kubelet.orphanStopped',
+          uid,
+        );
+      }
+      this.#removeOrphan(uid);
     }
+  }
+
+  #removeOrphan(podUid: string): void {
+    if (
+      this.#runtime()
+        .containersOf(podUid)
+        .some((c) => c.state === 'running')
+    )
+      return;
+    this.#cri.ask({ call: 'stopPodSandbox', podUid }, 'kubelet.removed', undefined);
+    this.#cri.ask({ call: 'removePod', podUid }, 'kubelet.removed', undefined);
   }
 
   #onFinished(uid: string): void {

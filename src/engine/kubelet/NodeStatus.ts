@@ -138,7 +138,10 @@ export class NodeStatus implements Part {
       return;
     }
     s.registered = true;
-    const { prng } = this.#actor;
+    const { prng, sim } = this.#actor;
+    // Upstream builds the Node and records its Events again while the cache lacks it. Nodes that
+    // boot with the cluster omit these writes.
+    if (response.code === 201 && sim.root !== 0) this.#initialNode();
     this.#actor.after(FAST_US, 'nodeStatus.fast', undefined);
     this.#actor.after(prng.jitter(LOOK_US, 4), 'nodeStatus.look', undefined);
   }
@@ -229,7 +232,7 @@ export class NodeStatus implements Part {
   }
 
   /**
-   * A node that was not ready is still not ready at the first check after a start. That result is
+   * A node that was not ready may still be so at the first check after a start. That result is
    * recorded as Events but not written to the status.
    * Models: fastNodeStatusUpdate
    */
@@ -239,6 +242,7 @@ export class NodeStatus implements Part {
     const ready = old.some((c) => c.type === 'Ready' && c.status === 'True');
     if (ready || s.seen) return false;
     s.seen = true;
+    if (old.some((c) => c.status === 'Unknown') && this.#actor.prng.chance(1, 2)) return false;
     const { memoryPressure, diskPressure } = s;
     const health = { memoryPressure, diskPressure, notReady: STARTING };
     this.#tell(nodeConditions(health, old, rfc3339(this.#actor.now)).events);

@@ -4,7 +4,7 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
 import type { CriClient } from './CriClient.ts';
-import { containersOf } from './podSpec.ts';
+import { containersOf, initContainersOf, isSidecar } from './podSpec.ts';
 import type { Reporter } from './Reporter.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { ContainerResources, RuntimeContainer, RuntimePod } from './runtime/RuntimePod.ts';
@@ -26,8 +26,8 @@ interface Updating {
 /**
  * Changes requests and limits of running containers in place.
  * Models: pkg/kubelet/allocation, kuberuntime doPodResizeAction. A resize that does not fit the
- * node is refused by the API server; it is not deferred here, and `resizePolicy` RestartContainer
- * is not modelled.
+ * node is refused by the API server; it is not deferred here. `podActions.ts` restarts the
+ * containers whose `resizePolicy` requires it.
  */
 export class Resizer implements Part {
   readonly state = { pods: new PMap<string, Resizing>() };
@@ -121,7 +121,7 @@ interface Differing {
 
 function differing(pod: Pod, runtime: RuntimePod): readonly Differing[] {
   const out: Differing[] = [];
-  for (const container of containersOf(pod)) {
+  for (const container of [...containersOf(pod), ...initContainersOf(pod).filter(isSidecar)]) {
     const running = newest(runtime, container.name ?? '');
     if (running?.state !== 'running') continue;
     const inForce = resourcesOf({ resources: running.resources ?? {} } as Container);

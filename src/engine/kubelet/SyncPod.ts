@@ -152,6 +152,8 @@ export class SyncPod implements Part, PodSyncer {
   /** Computes a Pod's status from its runtime state. Models: generateAPIPodStatus */
   #statusOf(w: PodWorker, runtime: RuntimePod, ends: boolean): PodStatus {
     const { uid, pod, verdict } = w;
+    if (verdict?.reason === 'DeadlineExceeded')
+      this.#p.reporter.tell(pod, 'Normal', verdict.reason, verdict.message);
     return podStatus({
       pod,
       runtime,
@@ -286,7 +288,8 @@ export class SyncPod implements Part, PodSyncer {
     if (step.step === 'killPod') this.#killPod(uid, undefined);
     else if (step.step === 'kill') this.#killOne(uid, step.kill);
     else if (step.step === 'sandbox') this.#newSandbox(uid, s, step.attempt);
-    else if (step.step === 'resize') this.#p.resizer.resize(s.pod, s.runtime, 'workers.resized');
+    else if (step.step === 'resize')
+      this.#p.resizer.resize(s.pod, this.#p.runtime().pod(uid), 'workers.resized');
     else {
       const { pod, runtime, podIP } = this.state.syncs.get(uid)!;
       this.#p.starter.start({ uid, pod, container: step.container, runtime, podIP });

@@ -126,9 +126,13 @@ class InitPlan {
       if (!started) return;
     }
     this.#passed(next);
+    const resize = resizeKill(c, r);
     if (r.specImage !== c.image) this.#again(c, r, 'definition changed', '');
     else if (c.livenessProbe && this.#probes.liveness(r.id) === false) {
       this.#again(c, r, 'failed liveness probe', 'liveness');
+    } else if (resize) {
+      this.#kill.push(resize);
+      this.#start.push(c);
     }
   }
 
@@ -136,6 +140,18 @@ class InitPlan {
     this.#kill.push(killed(r, `Init container ${c.name} ${what}`, reason));
     this.#start.push(c);
   }
+}
+
+/** Returns why a container must be killed for a resize. Models: computePodResizeAction */
+function resizeKill(c: Container, r: RuntimeContainer): ToKill | undefined {
+  const isNeeded = c.resizePolicy?.some(
+    ({ resourceName: name = '', restartPolicy }) =>
+      restartPolicy === 'RestartContainer' &&
+      (['requests', 'limits'] as const).some(
+        (side) => c.resources?.[side]?.[name] !== r.resources?.[side]?.[name],
+      ),
+  );
+  return isNeeded ? killed(r, `Container ${c.name} resize requires restart`, '') : undefined;
 }
 
 function succeeded(c: Container, runtime: RuntimePod): boolean {
@@ -205,7 +221,11 @@ export function podActions(pod: Pod, runtime: RuntimePod, probes: ProbeVerdicts)
     }
     const wrong = complaint(pod, c, r, probes);
     if (!wrong) {
-      keeps++;
+      const resize = resizeKill(c, r);
+      if (resize) {
+        kill.push(resize);
+        start.push(c);
+      } else keeps++;
       continue;
     }
     const policy = c.restartPolicy ?? pod.spec?.restartPolicy;

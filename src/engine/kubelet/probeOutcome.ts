@@ -1,6 +1,8 @@
 import type { Container, Probe } from '../api/core/pod/containerFields.ts';
 import { portOf } from './ports.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
+import { SECOND } from '../sim/time.ts';
+import { goSeconds } from './BackOff.ts';
 
 /** The result of one probe. */
 export interface ProbeOutcome {
@@ -16,8 +18,13 @@ function failure(text: string): ProbeOutcome {
 }
 
 /** Models: pkg/probe/exec */
-function execOutcome(a: Answer): ProbeOutcome {
-  if (a.errorCode === 'DeadlineExceeded') return failure(`command timed out: ${a.error}`);
+function execOutcome({ exec, timeoutSeconds = 1 }: Probe, a: Answer): ProbeOutcome {
+  if (a.errorCode === 'DeadlineExceeded') {
+    const command = JSON.stringify(exec?.command?.join(' '));
+    return failure(
+      `command timed out: ${command} timed out after ${goSeconds(timeoutSeconds * SECOND)}`,
+    );
+  }
   if (a.error !== undefined) {
     return { result: 'error', text: `rpc error: code = ${a.errorCode} desc = ${a.error}` };
   }
@@ -69,6 +76,6 @@ function refused(address: string): string {
 
 /** Converts the runtime's response to a probe result. */
 export function probeOutcome(probe: Probe, c: Container, podIP: Text, a: Answer): ProbeOutcome {
-  if (probe.exec) return execOutcome(a);
+  if (probe.exec) return execOutcome(probe, a);
   return probe.httpGet ? httpOutcome(probe, c, podIP, a) : openOutcome(probe, c, podIP, a);
 }

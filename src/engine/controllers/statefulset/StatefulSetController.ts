@@ -21,11 +21,16 @@ import { claimsOf, ordinalOf } from './identity.ts';
 import type { Plan } from './plan.ts';
 import { differs, planOf } from './plan.ts';
 import { isOf, newRevision, revisionOf, sorted, surplusRevisions } from './revisions.ts';
+import { isStale, withPolicyOwner } from './retention.ts';
 
 /** A sync under way. */
 interface Work {
   readonly set: StatefulSet;
   readonly all: readonly ControllerRevision[];
+}
+
+interface Retaining extends Work {
+  readonly update: ControllerRevision;
 }
 
 interface Doing extends Work {
@@ -35,7 +40,7 @@ interface Doing extends Work {
 
 /**
  * Manages Pods with stable names and their own claims, one Pod at a time.
- * Models: pkg/controller/statefulset; claims are never deleted, sets of a lost revision collide
+ * Models: pkg/controller/statefulset; sets of a lost revision collide
  */
 export class StatefulSetController extends Controller {
   readonly #sets: Informer<StatefulSet>;
@@ -53,6 +58,9 @@ export class StatefulSetController extends Controller {
       handlers: {
         claimed: (s: Step<StatefulSet>) => this.#claimed(s),
         revision: (s: Step<Work>) => this.#revisionMade(s),
+        retained: ({ key, data }: Step<Retaining>) => {
+          if (this.isLast(key) && !this.hasFailed(key)) this.#go(key, data, data.update);
+        },
         claimMade: (s: Step<Doing>) => this.#claimMade(s),
         created: (s: Step<Doing>) => this.#told(s, 'Create', true),
         createFailed: (s: Step<Doing>) => this.#told(s, 'Create', false),
@@ -127,7 +135,7 @@ export class StatefulSetController extends Controller {
     const all = sorted(this.#revisions.byIndex('controller', set.metadata?.uid ?? ''));
     const newest = all.at(-1);
     if (newest && isOf(set, newest)) {
-      this.#go(key, { set, all }, newest);
+      this.#retain(key, { set, all, update: newest });
       return;
     }
     const next = (newest?.revision ?? 0) + 1;
@@ -141,7 +149,28 @@ export class StatefulSetController extends Controller {
   }
 
   #revisionMade({ key, response, data }: Step<Work>): void {
-    this.#go(key, data, response.body as ControllerRevision);
+    this.#retain(key, { ...data, update: response.body as ControllerRevision });
+  }
+
+  #existingClaims(set: StatefulSet, pod: Pod): readonly PersistentVolumeClaim[] {
+    return claimsOf(set, ordinalOf(set, pod)).flatMap(
+      (c) => this.#claims.get(keyOfObject(c)) ?? [],
+    );
+  }
+
+  /** Sets the owners of claims by the retention policy, before any Pod is deleted. */
+  #retain(key: string, data: Retaining): void {
+    const { set } = data;
+    const { uid = '', namespace, deletionTimestamp } = set.metadata ?? {};
+    const pods = deletionTimestamp ? [] : this.#pods.byIndex('controller', uid);
+    const changed = pods.flatMap((pod) =>
+      this.#existingClaims(set, pod).flatMap((claim) => withPolicyOwner(claim, set, pod) ?? []),
+    );
+    for (const claim of changed) {
+      const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${claim.metadata?.name}`;
+      this.update(key, path, claim, { then: 'retained', data });
+    }
+    if (changed.length === 0) this.#go(key, data, data.update);
   }
 
   #go(key: string, work: Work, update: ControllerRevision): void {
@@ -149,7 +178,12 @@ export class StatefulSetController extends Controller {
     const { uid, name } = set.metadata ?? {};
     const pods = this.#pods.byIndex('controller', uid ?? '').filter((p) => ordinalOf(set, p) >= 0);
     const current = all.find((r) => r.metadata?.name === set.status?.currentRevision) ?? update;
-    const plan = planOf({ set, pods, current, update, now: this.actor.now });
+    const wanted = planOf({ set, pods, current, update, now: this.actor.now });
+    const create = wanted.create.filter(
+      (pod) => !this.#existingClaims(set, pod).some((claim) => isStale(claim, pod)),
+    );
+    if (create.length < wanted.create.length) this.fail(key);
+    const plan = { ...wanted, create };
     const names = plan.remove.map((p) => p.metadata?.name ?? '');
     if (name !== undefined) this.#expectations.expect(key, plan.create.length, names);
     for (const pod of plan.create) this.#makeClaims(key, { ...work, plan, pod });
@@ -189,7 +223,7 @@ export class StatefulSetController extends Controller {
     const { namespace, name } = data.set.metadata ?? {};
     const made = (response.body as PersistentVolumeClaim).metadata?.name;
     if (response.code !== 409) {
-      const text = `create Claim ${made} Pod ${data.pod.metadata?.name} in StatefulSet ${name} success`;
+      const text = `Create Claim ${made} Pod ${data.pod.metadata?.name} in StatefulSet ${name} success`;
       this.event(data.set, 'Normal', 'SuccessfulCreate', text);
     }
     const at = all.findIndex((c) => c.metadata?.name === made);
