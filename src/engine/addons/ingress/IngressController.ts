@@ -17,6 +17,7 @@ import { routeOf } from './routeOf.ts';
 import type { Upstream } from './upstreams.ts';
 import { upstreamsOf } from './upstreams.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
+import { ignoredSettings } from './annotations.ts';
 
 /** `controller` of the classes that it serves. */
 const CONTROLLER = 'k8s.io/ingress-nginx';
@@ -81,7 +82,7 @@ export class IngressController implements Part {
     ingresses.onEvent({
       add: (i) => this.#seen(i),
       update: (old, i) => {
-        if (old.metadata?.generation !== i.metadata?.generation) this.#seen(i);
+        if (settingsOf(old) !== settingsOf(i)) this.#seen(i);
       },
       delete: ask,
     });
@@ -118,6 +119,9 @@ export class IngressController implements Part {
       const about = { ...type, namespace, name, uid, resourceVersion };
       const message = 'Scheduled for sync';
       this.#o.events.record({ about, type: 'Normal', reason: 'Sync', message });
+      const ignored = ignoredSettings(i).join(', ');
+      const warning = { reason: 'NotModelled', message: `not modelled: ${ignored}` };
+      if (ignored !== '') this.#o.events.record({ about, type: 'Warning', ...warning });
     }
     this.#ask();
   }
@@ -143,7 +147,8 @@ export class IngressController implements Part {
     if (!route) return this.#respond(a, nginxPage(404));
     const upstreams = this.#inTurn(route);
     if (upstreams.length === 0) return this.#respond(a, nginxPage(503));
-    return this.#forward({ arrived: a, rest: upstreams.slice(0, TRIES) });
+    const arrived = { ...a, path: route.rewritten ?? a.path };
+    return this.#forward({ arrived, rest: upstreams.slice(0, TRIES) });
   }
 
   /** Endpoints of a backend, beginning with the one whose turn it is: round robin. */
@@ -189,4 +194,8 @@ export class IngressController implements Part {
     const kernel = sim.find(`${machine}/kernel`);
     if (kernel) sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response });
   }
+}
+
+function settingsOf({ metadata }: Ingress): string {
+  return JSON.stringify([metadata?.generation, metadata?.annotations]);
 }

@@ -4,6 +4,9 @@ import type {
   IngressBackend,
   IngressRule,
 } from '../../api/networking/ingress/fields.ts';
+import { compileRegex } from '../../shell/text/Regex.ts';
+import { ToolError } from '../../shell/ToolError.ts';
+import { annotationOf } from './annotations.ts';
 
 /** The backend chosen for a request. */
 export interface Route {
@@ -11,11 +14,36 @@ export interface Route {
   readonly ingress: string;
   readonly namespace: string;
   readonly backend: IngressBackend;
+  /** The path with its query after `rewrite-target`. */
+  readonly rewritten?: string;
 }
 
 interface Candidate extends Route {
   readonly host: string;
   readonly path: HTTPIngressPath;
+  readonly target: string | undefined;
+  readonly usesRegex: boolean;
+}
+
+/** Matches a rule's path as an expression. An invalid one matches nothing. */
+function groupsOf({ path = '' }: HTTPIngressPath, asked: string) {
+  try {
+    return compileRegex(`^${path}`, 'perl', true).exec(asked)?.groups;
+  } catch (error) {
+    if (error instanceof ToolError) return undefined;
+    throw error;
+  }
+}
+
+function routeTo(
+  { ingress, namespace, backend, path, target }: Candidate,
+  asked: string,
+  query: string,
+): Route {
+  if (target === undefined) return { ingress, namespace, backend };
+  const groups = groupsOf(path, asked)!;
+  const rewritten = target.replace(/\$(\d)/g, (_, n: string) => groups[Number(n)] ?? '') + query;
+  return { ingress, namespace, backend, rewritten };
 }
 
 /**
@@ -44,6 +72,7 @@ function hostOf(r: IngressRule): string {
 
 function candidatesOf(i: Ingress): readonly Candidate[] {
   const { name = '', namespace = '' } = i.metadata ?? {};
+  const target = annotationOf(i, 'rewrite-target');
   return (i.spec?.rules ?? []).flatMap((r) =>
     (r.http?.paths ?? []).map((path) => ({
       ingress: `${namespace}/${name}`,
@@ -51,6 +80,8 @@ function candidatesOf(i: Ingress): readonly Candidate[] {
       host: hostOf(r),
       path,
       backend: path.backend ?? {},
+      target: target === path.path ? undefined : target,
+      usesRegex: annotationOf(i, 'use-regex') === 'true',
     })),
   );
 }
@@ -81,11 +112,14 @@ export function routeOf(
   const server = serverOf(ingresses, host.toLowerCase().replace(/:\d+$/, ''));
   const asked = path.replace(/\?.*$/, '');
   let best: Candidate | undefined;
-  for (const c of ingresses.flatMap(candidatesOf)) {
-    if (c.host !== server || !matches(c.path, asked)) continue;
+  const candidates = ingresses.flatMap(candidatesOf).filter((c) => c.host === server);
+  // One rule that needs an expression makes expressions of all paths of its host.
+  const isRegex = candidates.some((c) => c.usesRegex || c.target !== undefined);
+  for (const c of candidates) {
+    if (!(isRegex ? groupsOf : matches)(c.path, asked)) continue;
     if (!best || isBetter(c, best)) best = c;
   }
-  if (best) return { ingress: best.ingress, namespace: best.namespace, backend: best.backend };
+  if (best) return routeTo(best, asked, path.slice(asked.length));
   const other = ingresses.find(({ spec }) => {
     const rules = spec?.rules ?? [];
     const serves = rules.length === 0 ? server === '' : rules.some((r) => hostOf(r) === server);

@@ -7,7 +7,8 @@ const WORDS = new Set(
   otel threaded debian ubuntu centos oracle oraclelinux ubi minimal innovation management apache fpm
   cli zts php jdk jre openjdk temurin corretto dind git rootless builder scratch linux debug distroless
   wheezy jessie stretch buster bullseye bookworm trixie forky precise trusty xenial bionic focal jammy
-  noble plucky questing resolute carbon dubnium erbium fermium gallium hydrogen iron jod krypton`.split(
+  noble plucky questing resolute carbon dubnium erbium fermium gallium hydrogen iron jod krypton
+  stonking otp scala java amazonlinux`.split(
     /\s+/,
   ),
 );

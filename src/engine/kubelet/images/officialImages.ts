@@ -3,10 +3,10 @@
  * follow docker-library/official-images of August 2026; the other facts are model-written.
  */
 export const OFFICIAL_IMAGES = `
-adminer|45|alpine curl|entrypoint.sh|php -S [::]:8080|8080|4..6|user=adminer:100 as=server
+adminer|45|alpine curl|entrypoint.sh|php -S [::]:8080|8080|4..6 standalone fastcgi|user=adminer:100 as=server
 aerospike|80|ubuntu|/entrypoint.sh|asd|3000t|any
 almalinux|68|rhel||/bin/bash||8..10
-alpine|3.8|alpine||/bin/sh||2.6..3.24.15|pull=600
+alpine|3.8|alpine||/bin/sh||2.6..3.24.15 20190101..20261231|pull=600
 amazoncorretto|140|rhel java||/bin/bash||8..27
 amazonlinux|53|rhel||/bin/bash||1..2027
 arangodb|240|alpine|/entrypoint.sh|arangod|8529|2..3|needs=ARANGO_ROOT_PASSWORD,ARANGO_NO_AUTH,ARANGO_RANDOM_ROOT_PASSWORD
@@ -27,29 +27,29 @@ consul|55|alpine curl|~|consul agent -dev -client 0.0.0.0|8300t 8500 8600t|0..1.
 couchbase|800|ubuntu|/entrypoint.sh|couchbase-server|8091 11210t|any
 couchdb|140|debian curl|/docker-entrypoint.sh|/opt/couchdb/bin/couchdb|5984|1..3|needs=COUCHDB_PASSWORD
 crate|230|rhel|/docker-entrypoint.sh|crate|4200 5432t|1..6
-dart|290|debian curl dart||bash||2..3
+dart|290|debian curl dart||bash||2..3 sdk
 debian|48.49|debian||bash||6..13|pull=900
 docker|140|alpine docker|dockerd-entrypoint.sh|dockerd|2376s|1..29
 drupal|200|php|docker-php-entrypoint|apache2-foreground|80|7..11|as=server
-eclipse-mosquitto|10|alpine|/docker-entrypoint.sh|/usr/sbin/mosquitto|1883t|1..2
+eclipse-mosquitto|10|alpine|/docker-entrypoint.sh|/usr/sbin/mosquitto|1883t|1..2 openssl
 eclipse-temurin|200|ubuntu java|/__cacert_entrypoint.sh|jshell||8..27
 elasticsearch,docker.elastic.co/elasticsearch/elasticsearch|700|rhel|~|eswrapper|9200 9300t|1..9 -latest|user=1000
 elixir|600|buildpack||iex||1..1
 emqx|110|debian curl|~|/opt/emqx/bin/emqx foreground|1883t 18083|4..5|user=emqx:1000
 erlang|590|buildpack||erl||17..29
-fedora|58|rhel||/bin/bash||20..46
+fedora|58|rhel||/bin/bash||20..46 rawhide
 flink|640|ubuntu java|/docker-entrypoint.sh||6123t 8081|1..2
 fluentd,fluent/fluentd|22|debian|/bin/entrypoint.sh|fluentd|24224t|any|pull=900 user=fluent:999
 gcc|520|buildpack gcc||bash||4..16
 ghost|200|debian|~|node current/index.js|2368|0..6|as=server
 golang|300|buildpack go||bash||1.2..1.27|dir=/go
-gradle|400|ubuntu curl java||gradle||3..9
+gradle|400|ubuntu curl java||gradle||3..9 graal
 groovy|260|ubuntu java||groovysh||2..6|user=groovy:1000
 haproxy|43|debian|~|haproxy -f /usr/local/etc/haproxy/haproxy.cfg|*|1..3|user=haproxy:99
 haskell|700|debian curl||ghci||7..9
 hello-world|0.010372|scratch||/hello||latest linux|pull=400
 httpd|58.6|debian httpd apachectl||httpd-foreground|80|2.2..2.4.70|pull=1100 dir=/usr/local/apache2
-influxdb|160|debian curl influx|/entrypoint.sh|influxd|8086|0..3
+influxdb|160|debian curl influx|/entrypoint.sh|influxd|8086|0..3 data meta core enterprise
 jetty|270|ubuntu curl|/docker-entrypoint.sh|java -jar /usr/local/jetty/start.jar|8080|9..12|user=jetty:999 as=server
 joomla|270|php|/entrypoint.sh|apache2-foreground|80|3..6|as=server
 jruby|190|ubuntu java||irb||1..10
@@ -62,7 +62,7 @@ liquibase|250|ubuntu java|~|liquibase --help||4..5|user=liquibase:1001
 logstash,docker.elastic.co/logstash/logstash|490|rhel|/usr/local/bin/docker-entrypoint||5044t 9600|1..9 -latest|user=1000
 mariadb|105|ubuntu mariadb mariadb-admin mysql mysqladmin mysqld healthcheck.sh|~|mariadbd|3306t|5..13|needs=MARIADB_ROOT_PASSWORD,MARIADB_ROOT_PASSWORD_HASH,MARIADB_ALLOW_EMPTY_ROOT_PASSWORD,MARIADB_RANDOM_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD
 matomo|205|php|/entrypoint.sh|apache2-foreground|80|3..5|as=server
-maven|240|ubuntu curl java|/usr/local/bin/mvn-entrypoint.sh|mvn||3..4
+maven|240|ubuntu curl java|/usr/local/bin/mvn-entrypoint.sh|mvn||3..4 ibmjava amazoncorretto sapmachine
 mediawiki|340|php|docker-php-entrypoint|apache2-foreground|80|1..1|as=server
 memcached|31.2|debian|~|memcached|11211t|1.4..1.6.50|pull=800 user=memcache:11211
 mongo|290|ubuntu mongosh mongo|~|mongod|27017t|2..8
@@ -70,7 +70,7 @@ mongo-express|59|alpine bash|/docker-entrypoint.sh|mongo-express|8081|0..1
 mysql|233|rhel mysql mysqladmin mysqldump|~|mysqld|3306t|5.5..5.7.44 8..9 26..26|pull=2200 needs=MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD
 nats|6.5|scratch|/nats-server|--config nats-server.conf|4222t 6222t 8222|0..2
 neo4j|360|debian wget|/startup/docker-entrypoint.sh|neo4j|7474 7687t|any
-nextcloud|480|php|/entrypoint.sh|apache2-foreground|80|10..35|as=server
+nextcloud|480|php|/entrypoint.sh|apache2-foreground|80|10..35 production|as=server
 nginx|72.223946|debian curl|/docker-entrypoint.sh|nginx -g 'daemon off;'|80|1.6..1.31.15|pull=1200
 node|390|buildpack npm npx yarn|~|node||0..26|pull=1500
 odoo|640|ubuntu curl|/entrypoint.sh|odoo|8069|8..19|user=odoo:100
@@ -107,9 +107,9 @@ swift|1100|ubuntu swift||/bin/bash||3..6
 telegraf|170|debian curl|/entrypoint.sh|telegraf|-|1..1
 tomcat|220|ubuntu curl java||catalina.sh run|8080|6..11|as=tomcat dir=/usr/local/tomcat
 tomee|170|ubuntu java||catalina.sh run|8080|any
-traefik|50|alpine|/entrypoint.sh|traefik|*|1..3 v1..3
+traefik|50|alpine|/entrypoint.sh|traefik|*|1..3 v1..3 langres mimolette
 ubuntu|27.51|ubuntu||/bin/bash||10.04..26.10.6|pull=900
-varnish|125|debian|/usr/local/bin/docker-varnish-entrypoint||80|6..9|user=varnish:1000
+varnish|125|debian|/usr/local/bin/docker-varnish-entrypoint||80|6..9 fresh old|user=varnish:1000
 vault|95|alpine|~|vault server -dev|8200|0..1.13 -latest
 websphere-liberty|520|ubuntu||/opt/ibm/wlp/bin/server run|9080|any|user=1001
 wordpress|250|php|~|apache2-foreground|80|3..7|as=server dir=/var/www/html

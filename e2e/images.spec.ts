@@ -1,0 +1,42 @@
+import { expect } from '@playwright/test';
+import { test } from './fixtures/test.ts';
+
+const POD = `apiVersion: v1
+kind: Pod
+metadata:
+  name: shop
+spec:
+  containers:
+    - name: app
+      image: acme/shop:1
+    - name: web
+      image: ngnix:1.27
+      ports: [{ containerPort: 8080 }]
+`;
+
+test('a stand-in is explained and described in the editor and the inspector', async ({
+  page,
+  editor,
+  cluster,
+}) => {
+  await page.goto('/?lang=en&seed=1&pace=10');
+  await editor.paste(POD);
+  await editor.region.getByRole('button', { name: 'Change to nginx' }).click();
+  await expect(editor.region).toContainText('image: nginx:1.27');
+  await editor.region.getByRole('button', { name: 'Describe what it does' }).click();
+  const ports = page.getByLabel('Listens on ports');
+  await ports.fill('70000');
+  await ports.press('Enter');
+  await expect(editor.region.getByRole('form').getByRole('alert')).toContainText('1 to 65535');
+  await ports.fill('3000');
+  await ports.press('Enter');
+  await editor.apply.click();
+  await cluster.pod('default/shop', 'Running').click();
+  const containers = page.getByRole('region', { name: 'Containers' });
+  await expect(containers).toContainText('Listens on 3000');
+  await expect(containers).toContainText('No process listens on 8080');
+  await containers.getByRole('button', { name: 'Describe what it does' }).click();
+  await ports.fill('8080');
+  await ports.press('Enter');
+  await expect(containers).toContainText('Listens on 8080');
+});
