@@ -9,7 +9,7 @@ import { adviceFor } from './advice.ts';
 export function AdviceList({ file }: { file: EditorFile }) {
   const { t } = useTranslation('editor');
   const advice = useMemo(() => adviceFor(file.text).slice(0, 3), [file.text]);
-  if (advice.length === 0) return null;
+  if (advice.length === 0 || !/\.(?:ya?ml|json)$/i.test(file.name)) return null;
   return (
     <ul className="advice" aria-label={t('notes')}>
       {advice.map((a) => {

@@ -1,6 +1,6 @@
 import type { KubeConfig } from '../../kubectl/cli/Command.ts';
 import type { Clusters } from '../../kubectl/shell/Clusters.ts';
-import { pageConfig } from '../../kubectl/shell/Shell.ts';
+import { pageConfig } from '../../kubectl/shell/pageConfig.ts';
 import { profileClusters } from '../../kubectl/shell/profileClusters.ts';
 import { chooseNamespace, namespaceOf, useContextOf } from '../stores/contextStore.ts';
 import { useView } from '../stores/viewStore.ts';

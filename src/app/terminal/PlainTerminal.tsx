@@ -1,83 +1,60 @@
 import type { FormEvent, KeyboardEvent } from 'react';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isOpen } from '../../kubectl/shell/heredoc.ts';
-import type { Shell } from '../../kubectl/shell/Shell.ts';
+import { isOpen } from '../../kubectl/shell/isOpen.ts';
+import type { Entry, TerminalSession } from './TerminalSession.ts';
 
-/** What was said, and who said it. */
-interface Said {
-  readonly id: number;
-  readonly by: 'input' | 'out' | 'err';
-  readonly text: string;
+// oxlint-disable-next-line no-control-regex -- colours and cursor movements
+const ESCAPES = /\x1b\[[\d;?]*[A-Za-z]/g;
+
+/** Joins the entries that share a line. */
+function wholeLines(entries: readonly Entry[]): readonly Entry[] {
+  const joined: Entry[] = [];
+  for (const entry of entries) {
+    const open = joined.at(-1)?.text.endsWith('\n') === false && joined.pop();
+    joined.push(open ? { ...open, text: open.text + entry.text } : entry);
+  }
+  return joined;
 }
-
-/** A running command asks for a line. */
-interface Asking {
-  readonly prompt: string;
-  readonly answer: (line: string | undefined) => void;
-}
-
-let ids = 0;
 
 /** The same terminal as a log and a text field: for screen readers, touch, and composed input. */
-export function PlainTerminal({ shell }: { shell: Shell }) {
+export function PlainTerminal({ session }: { session: TerminalSession }) {
   const { t } = useTranslation('terminal');
-  const [said, setSaid] = useState<readonly Said[]>([]);
+  const version = useSyncExternalStore(session.subscribe, () => session.version);
   const [line, setLine] = useState('');
-  const [running, setRunning] = useState<AbortController>();
-  const [asking, setAsking] = useState<Asking>();
-  const busy = running !== undefined && !asking;
-  useEffect(() => () => running?.abort(), [running]);
-  const say = (by: Said['by'], text: string): void =>
-    setSaid((old) => [...old, { id: ++ids, by, text }]);
-  const run = async (): Promise<void> => {
-    if (asking) {
-      say('input', asking.prompt + line);
-      setAsking(undefined);
-      setLine('');
-      return asking.answer(line);
-    }
-    if (isOpen(line)) return setLine(`${line}\n`);
-    const stop = new AbortController();
-    setRunning(stop);
+  const log = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // In an embedded page, scrollIntoView would scroll the host page too.
+    if (window.top === window) log.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    log.current?.scrollTo(0, log.current.scrollHeight);
+  }, [version]);
+  const { isRunning, prompt } = session;
+  const submit = (e: FormEvent): void => {
+    e.preventDefault();
+    if (!isRunning && isOpen(line)) return setLine(`${line}\n`);
     setLine('');
-    say('input', `$ ${line}`);
-    const io = {
-      out: (text: string) => say('out', text),
-      err: (text: string) => say('err', text),
-      clear: () => setSaid([]),
-      ask: (prompt: string) =>
-        new Promise<string | undefined>((answer) => {
-          setAsking({ prompt, answer });
-          stop.signal.addEventListener('abort', () => answer(undefined));
-        }),
-    };
-    await shell.run(line, io, stop.signal);
-    setAsking(undefined);
-    setRunning(undefined);
+    session.enter(line);
   };
   const onKeyDown = (e: KeyboardEvent<HTMLTextAreaElement>): void => {
     if (e.nativeEvent.isComposing) return;
-    if (e.key === 'c' && e.ctrlKey) running?.abort();
-    if (e.key !== 'Enter' || e.shiftKey || busy) return;
+    if (e.key === 'Enter' && !e.shiftKey) submit(e);
+    if (!isRunning || !e.ctrlKey) return;
+    if (e.key === 'c') session.interrupt();
+    if (e.key !== 'd') return;
     e.preventDefault();
-    void run();
-  };
-  const onSubmit = (e: FormEvent): void => {
-    e.preventDefault();
-    if (!busy) void run();
+    session.endInput();
   };
   return (
     <div className="plain">
-      <div className="log" role="log" aria-label={t('output')} data-id="terminal/log">
-        {said.map((s) => (
-          <pre key={s.id} className={s.by} ref={(pre) => pre?.scrollIntoView({ block: 'nearest' })}>
-            {s.text}
+      <div className="log" role="log" ref={log} aria-label={t('output')} data-id="terminal/log">
+        {wholeLines(session.entries).map((entry) => (
+          <pre key={entry.id} className={entry.by}>
+            {entry.prompt + entry.text.replace(ESCAPES, '')}
           </pre>
         ))}
       </div>
-      <form onSubmit={onSubmit}>
-        {asking && <code>{asking.prompt}</code>}
+      <form onSubmit={submit}>
+        {isRunning && prompt && <code>{prompt}</code>}
         <textarea
           aria-label={t('input')}
           rows={Math.min(8, line.split('\n').length)}
@@ -87,12 +64,12 @@ export function PlainTerminal({ shell }: { shell: Shell }) {
           onChange={(e) => setLine(e.target.value)}
           onKeyDown={onKeyDown}
         />
-        {running && (
-          <button type="button" className="btn" onClick={() => running.abort()}>
+        {isRunning && (
+          <button type="button" className="btn" onClick={() => session.stop()}>
             {t('stop')}
           </button>
         )}
-        {!busy && (
+        {prompt !== undefined && (
           <button type="submit" className="btn">
             {t('run')}
           </button>

@@ -3,9 +3,9 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal as Xterm } from '@xterm/xterm';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Shell } from '../../kubectl/shell/Shell.ts';
 import { UNICODE_WIDTHS } from '../../kubectl/shell/textWidth.ts';
-import { TerminalSession } from './TerminalSession.ts';
+import { ScreenView } from './ScreenView.ts';
+import type { TerminalSession } from './TerminalSession.ts';
 import { xtermTheme } from './xtermTheme.ts';
 
 const FONT_SIZE = 13;
@@ -15,19 +15,21 @@ function fontFamily(): string {
   return getComputedStyle(document.documentElement).getPropertyValue('--mono').trim();
 }
 
-/** Lets Tab move the focus on after Escape; otherwise it completes. */
-function letTabLeave(term: Xterm): void {
+/** Leaves Ctrl+V, Ctrl+C with a selection, and Tab after Escape to the browser. */
+function passBrowserKeys(term: Xterm): void {
   let escaped = false;
   term.attachCustomKeyEventHandler((e) => {
     if (e.type !== 'keydown') return true;
     const leaves = escaped && e.key === 'Tab';
     escaped = e.key === 'Escape' || (escaped && e.key === 'Shift');
-    return !leaves;
+    const usesClipboard =
+      e.ctrlKey && (e.code === 'KeyV' || (e.code === 'KeyC' && term.hasSelection()));
+    return !leaves && !usesClipboard;
   });
 }
 
 /** The terminal as a grid of characters. */
-export function ScreenTerminal({ shell }: { shell: Shell }) {
+export function ScreenTerminal({ session }: { session: TerminalSession }) {
   const { t } = useTranslation('terminal');
   const host = useRef<HTMLDivElement>(null);
   const label = t('input');
@@ -48,28 +50,23 @@ export function ScreenTerminal({ shell }: { shell: Shell }) {
     term.loadAddon(fit);
     term.open(element);
     term.textarea?.setAttribute('aria-label', label);
-    const session = new TerminalSession(shell, {
-      get cols() {
-        return term.cols;
-      },
-      write: (data) => term.write(data),
-      clear: () => term.write('\x1b[H\x1b[2J\x1b[3J'),
-    });
-    term.onData((data) => void session.type(data));
     const sizes = new ResizeObserver(() => fit.fit());
     sizes.observe(element);
     const themes = new MutationObserver(() => (term.options.theme = xtermTheme()));
     themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-    letTabLeave(term);
+    passBrowserKeys(term);
+    term.element?.addEventListener('copy', () => term.clearSelection());
     fit.fit();
-    session.begin();
-    term.focus();
+    const view = new ScreenView(session, term);
+    term.onData((data) => void view.type(data));
+    // In an embedded page, taking the focus would scroll the host page.
+    if (window.top === window || document.hasFocus()) term.focus();
     return () => {
-      session.end();
+      view.close();
       sizes.disconnect();
       themes.disconnect();
       term.dispose();
     };
-  }, [shell, label]);
+  }, [session, label]);
   return <div className="screen" ref={host} data-id="terminal/screen" />;
 }

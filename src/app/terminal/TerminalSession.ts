@@ -1,229 +1,208 @@
-import { isOpen } from '../../kubectl/shell/heredoc.ts';
-import { keysOf, LineEditor } from '../../kubectl/shell/LineEditor.ts';
-import { completions } from '../../kubectl/shell/completions.ts';
-import type { Shell } from '../../kubectl/shell/Shell.ts';
-import { textWidth } from '../../kubectl/shell/textWidth.ts';
+import { isOpen } from '../../kubectl/shell/isOpen.ts';
+import type { Shell, ShellIo } from '../../kubectl/shell/Shell.ts';
 
-/** What a session writes to: xterm, or in tests a recorder. */
-export interface Screen {
-  readonly cols: number;
-  write(data: string): void;
-  clear(): void;
+/** A piece of the transcript. */
+export interface Entry {
+  readonly id: number;
+  readonly by: 'input' | 'out' | 'err';
+  readonly text: string;
+  /** Precedes the text of an input. */
+  readonly prompt: string;
 }
 
-const RED = '\x1b[31m';
-const DIM = '\x1b[2m';
-const RESET = '\x1b[0m';
+/** A change of a session: a new entry, an emptied transcript, or only another prompt. */
+export type Change = Entry | 'clear' | 'prompt';
 
-/** Line ends as a terminal needs them. */
-function lines(text: string): string {
-  return text.replaceAll('\n', '\r\n');
+/** A running command waits for a line. */
+interface Question {
+  readonly prompt: string;
+  readonly answer: (line?: string) => void;
 }
 
-/** A person at a terminal: keys come in, lines are edited and run one after the other. */
+const ENTRIES_MAX = 2000;
+const ENTRY_LENGTH_MAX = 500_000;
+const EDITING = 'Press Enter to continue: ';
+const ENDS_WITH_EDITOR = /\b(?:vim?|nano|edit)\b[^;&|\n]*$/;
+
+/** One terminal: its shell, its transcript and the lines that wait. It outlives its views. */
 export class TerminalSession {
-  readonly #shell: Shell;
-  readonly #screen: Screen;
-  #editor: LineEditor;
-  /** Lines of an input that goes on: a here-document, an open quote. */
+  readonly shell: Shell;
+  readonly entries: Entry[] = [];
+  /** Grows with every change. */
+  version = 0;
+  readonly #listeners = new Set<(change: Change) => void>();
+  readonly #queue: string[] = [];
+  /** Lines that were typed into programs. */
+  readonly #answers: string[] = [];
+  /** The lines of an incomplete command. */
   #begun = '';
   #running: AbortController | undefined;
-  /** A running command asks for a line. */
-  #asking: { readonly prompt: string; readonly answer: (line?: string) => void } | undefined;
-  /** Keys typed while a command runs. */
-  #ahead: string[] = [];
-  /** What was answered to commands. */
-  readonly #answers: string[] = [];
-  /** Rows that the line under the cursor took when it was drawn, and the cursor's row in them. */
-  #row = 0;
+  #question: Question | undefined;
+  #interrupted = false;
 
-  constructor(shell: Shell, screen: Screen) {
-    this.#shell = shell;
-    this.#screen = screen;
-    this.#editor = new LineEditor(shell.history);
+  constructor(shell: Shell) {
+    this.shell = shell;
   }
 
-  begin(): void {
-    this.#draw();
+  /** Is undefined while no line is expected. */
+  get prompt(): string | undefined {
+    if (this.#running) return this.#question?.prompt;
+    return this.#begun === '' ? this.shell.prompt : '> ';
   }
 
-  /** Ends a running command. */
-  end(): void {
+  get isRunning(): boolean {
+    return this.#running !== undefined;
+  }
+
+  /** Further commands are held back while a file is edited. */
+  get isEditing(): boolean {
+    return this.#question?.prompt === EDITING;
+  }
+
+  /** The lines that Up recalls. */
+  get history(): readonly string[] {
+    return this.#question ? this.#answers : this.shell.history;
+  }
+
+  /** Adds a listener; returns the function that removes it. */
+  readonly subscribe = (listener: (change: Change) => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  };
+
+  /** Takes typed or pasted lines. They wait while a command runs. */
+  enter(text: string): void {
+    if (!this.isEditing || text !== '') for (const line of text.split('\n')) this.#queue.push(line);
+    if (this.isEditing) this.#question!.answer();
+    this.#work();
+  }
+
+  /** Handles Ctrl-D. */
+  endInput(): void {
+    if (this.#question?.prompt) this.#add('input', '\n', this.#question.prompt);
+    this.#question?.answer();
+  }
+
+  /** Handles Ctrl-C. A second one ends a command that has ignored the first. */
+  interrupt(typed = ''): void {
+    this.#queue.length = 0;
+    this.#add('input', `${typed}^C\n`, this.prompt);
+    this.#begun = '';
+    if (this.#interrupted) this.#running?.abort();
+    else if (this.#running) {
+      this.#interrupted = true;
+      this.shell.interrupt();
+    }
+    this.#changed('prompt');
+  }
+
+  /** Ends the running command and drops the lines that wait. */
+  stop(): void {
+    this.#queue.length = 0;
     this.#running?.abort();
   }
 
-  /** Takes what was typed or pasted. */
-  async type(data: string): Promise<void> {
-    for (const key of keysOf(data)) {
-      if (this.#running && !this.#asking && key === '\x03') {
-        this.#ahead = [];
-        this.#screen.write('^C\r\n');
-        this.#running.abort();
-      } else this.#ahead.push(key);
-    }
-    if (this.#asking) this.#answerKeys();
-    else if (!this.#running) await this.#work();
+  clear(): void {
+    this.entries.length = 0;
+    this.#changed('clear');
   }
 
-  async #work(): Promise<void> {
-    for (let key = this.#ahead.shift(); key !== undefined; key = this.#ahead.shift()) {
-      await this.#key(key);
-    }
+  /** Runs a command that was not typed, with its prompt and output in the transcript. It gets no input. */
+  async runScripted(
+    input: string,
+    signal: AbortSignal,
+  ): Promise<{ exitCode: number; stderr: string }> {
+    let stderr = '';
+    const err = (text: string): void => {
+      stderr += text;
+      this.#add('err', text);
+    };
+    const stop = (): void => this.stop();
+    this.#add('input', `${input}\n`, this.shell.prompt);
+    signal.addEventListener('abort', stop);
+    const exitCode = await this.#run(input, { err });
+    signal.removeEventListener('abort', stop);
+    return { exitCode, stderr };
   }
 
-  /** Lets whoever types answer a running command; its lines have a history of their own. */
-  #ask(prompt: string, signal: AbortSignal): Promise<string | undefined> {
+  #changed(change: Change): void {
+    this.version++;
+    for (const listener of this.#listeners) listener(change);
+  }
+
+  #add(by: Entry['by'], given: string, prompt = ''): void {
+    const end = this.prompt === undefined || given.endsWith('\n') ? '' : '\n';
+    const entry = { id: this.version, by, text: given.slice(-ENTRY_LENGTH_MAX) + end, prompt };
+    if (this.entries.push(entry) > ENTRIES_MAX) this.entries.splice(0, ENTRIES_MAX / 4);
+    this.#changed(entry);
+  }
+
+  #work(): void {
+    while (this.prompt !== undefined && !this.isEditing && this.#queue.length > 0) {
+      const line = this.#queue.shift()!;
+      this.#add('input', `${line}\n`, this.prompt);
+      if (this.#question) this.#question.answer(line);
+      else this.#command(this.#begun + line);
+    }
+    this.#changed('prompt');
+  }
+
+  #command(input: string): void {
+    this.#begun = isOpen(input) ? `${input}\n` : '';
+    if (this.#begun !== '') return;
+    const pause = async (): Promise<void> => {
+      const isLast =
+        ENDS_WITH_EDITOR.test(input) && this.#queue.every((l) => /^\s*(?:#|$)/.test(l));
+      if (!isLast) await this.#ask(EDITING);
+    };
+    void this.#run(input, { ask: (prompt, signal) => this.#ask(prompt, signal), pause });
+  }
+
+  async #run(input: string, more: Partial<ShellIo>): Promise<number> {
+    const io: ShellIo = {
+      out: (text) => this.#add('out', text),
+      err: (text) => this.#add('err', text),
+      clear: () => this.clear(),
+      ...more,
+    };
+    this.#running = new AbortController();
+    this.#changed('prompt');
+    const code = await this.shell.run(input, io, this.#running.signal);
+    this.#question?.answer();
+    if (this.entries.at(-1)?.text.endsWith('\n') === false) this.#add('out', '\n');
+    if (this.shell.exited && code !== 0) {
+      this.#queue.length = 0;
+      this.#add('err', `The shell ended with code ${code}; this is a new one.\n`);
+    }
+    this.#running = undefined;
+    this.#interrupted = false;
+    this.#work();
+    return code;
+  }
+
+  /** Removes the unfinished last line from the transcript and returns it. */
+  #takeLastLine(): string {
+    const last = this.entries.at(-1);
+    if (!last || last.text.endsWith('\n')) return '';
+    const at = last.text.lastIndexOf('\n') + 1;
+    this.entries.splice(-1, 1, ...(at > 0 ? [{ ...last, text: last.text.slice(0, at) }] : []));
+    return this.#takeLastLine() + last.text.slice(at);
+  }
+
+  #ask(prompt: string, signal?: AbortSignal): Promise<string | undefined> {
     return new Promise((resolve) => {
+      const withdraw = (): void => answer();
       const answer = (line?: string): void => {
-        this.#asking = undefined;
+        signal?.removeEventListener('abort', withdraw);
+        this.#question = undefined;
         if (line?.trim()) this.#answers.push(line);
+        this.#changed('prompt');
         resolve(line);
       };
-      this.#asking = { prompt, answer };
-      signal.addEventListener('abort', () => answer());
-      this.#fresh('');
-      this.#answerKeys();
+      signal?.addEventListener('abort', withdraw);
+      this.#question = { prompt: this.#takeLastLine() + prompt, answer };
+      this.#interrupted = false;
+      this.#work();
     });
   }
-
-  #answerKeys(): void {
-    while (this.#asking && this.#ahead.length > 0) {
-      const r = this.#editor.key(this.#ahead.shift()!);
-      if (r.did === 'enter' || r.did === 'end') {
-        this.#screen.write(r.did === 'enter' ? '\r\n' : '');
-        this.#asking.answer(r.did === 'enter' ? r.line : undefined);
-      } else if (r.did === 'cancel') {
-        this.#screen.write('^C\r\n');
-        this.#fresh('');
-      } else if (r.did === 'clear') {
-        this.#screen.clear();
-        this.#row = 0;
-        this.#draw();
-      } else if (r.did === 'edit') this.#draw();
-    }
-  }
-
-  async #key(key: string): Promise<void> {
-    const r = this.#editor.key(key);
-    switch (r.did) {
-      case 'edit':
-        return this.#draw();
-      case 'enter':
-        return this.#enter(r.line);
-      case 'cancel':
-        this.#screen.write('^C\r\n');
-        return this.#fresh('');
-      case 'clear':
-        this.#screen.clear();
-        this.#row = 0;
-        return this.#draw();
-      case 'complete':
-        return this.#complete();
-      default:
-        return undefined;
-    }
-  }
-
-  #fresh(begun: string): void {
-    this.#begun = begun;
-    this.#editor = new LineEditor(this.#asking ? this.#answers : this.#shell.history);
-    this.#row = 0;
-    this.#draw();
-  }
-
-  async #enter(line: string): Promise<void> {
-    this.#screen.write('\r\n');
-    const input = this.#begun === '' ? line : `${this.#begun}\n${line}`;
-    if (isOpen(input)) return this.#fresh(input);
-    const running = new AbortController();
-    this.#running = running;
-    let ended = true;
-    const say = (text: string, before = '', after = ''): void => {
-      if (text === '' || running.signal.aborted) return;
-      ended = text.endsWith('\n');
-      this.#screen.write(before + lines(text) + after);
-    };
-    await this.#shell.run(
-      input.replaceAll('\\\n', ''),
-      {
-        out: (t) => say(t),
-        err: (t) => say(t, RED, RESET),
-        clear: () => this.#screen.clear(),
-        ask: (prompt) => this.#ask(prompt, running.signal),
-      },
-      running.signal,
-    );
-    this.#running = undefined;
-    if (!ended) this.#screen.write('\r\n');
-    this.#fresh('');
-  }
-
-  /** One completion is put in; several are put in as far as they agree, or shown. */
-  async #complete(): Promise<void> {
-    if (this.#begun !== '') {
-      this.#editor.insert('  ');
-      return this.#draw();
-    }
-    const { namespace } = this.#shell.config;
-    const { typed, words } = await completions(
-      this.#editor.before,
-      this.#shell.transport,
-      namespace,
-    );
-    const common = commonPrefix(words);
-    if (words.length === 1)
-      this.#editor.insert(`${common.slice(typed.length)}${/[=/]$/.test(common) ? '' : ' '}`);
-    else if (common.length > typed.length) this.#editor.insert(common.slice(typed.length));
-    else if (words.length > 1) this.#show(words);
-    return this.#draw();
-  }
-
-  #show(words: readonly string[]): void {
-    const width = Math.max(...words.map(textWidth)) + 2;
-    const perRow = Math.max(1, Math.floor(this.#screen.cols / width));
-    const rows: string[] = [];
-    for (let i = 0; i < words.length; i += perRow) {
-      rows.push(
-        words
-          .slice(i, i + perRow)
-          .map((w) => w.padEnd(width))
-          .join('')
-          .trimEnd(),
-      );
-    }
-    this.#screen.write(`\r\n${DIM}${rows.join('\r\n')}${RESET}\r\n`);
-    this.#row = 0;
-  }
-
-  #prompt(): string {
-    const { search } = this.#editor;
-    if (search !== undefined) return `(search)'${search}': `;
-    if (this.#asking) return this.#asking.prompt;
-    return this.#begun === '' ? `${this.#shell.config.namespace} $ ` : '> ';
-  }
-
-  /** Draws the line anew and puts the cursor where it belongs. */
-  #draw(): void {
-    const { cols } = this.#screen;
-    const prompt = this.#prompt();
-    const up = this.#row > 0 ? `\x1b[${this.#row}A` : '';
-    const whole = textWidth(prompt + this.#editor.text);
-    const cursor = textWidth(prompt + this.#editor.before);
-    const lastRow = Math.floor(whole / cols);
-    const row = Math.floor(cursor / cols);
-    const wrapped = whole > 0 && whole % cols === 0 ? '\r\n' : '';
-    const back = lastRow > row ? `\x1b[${lastRow - row}A` : '';
-    const column = cursor % cols;
-    const right = column > 0 ? `\x1b[${column}C` : '';
-    this.#screen.write(
-      `${up}\r\x1b[J${DIM}${prompt}${RESET}${this.#editor.text}${wrapped}${back}\r${right}`,
-    );
-    this.#row = row;
-  }
-}
-
-function commonPrefix(words: readonly string[]): string {
-  let prefix = words[0] ?? '';
-  for (const w of words) while (!w.startsWith(prefix)) prefix = prefix.slice(0, -1);
-  return prefix;
 }

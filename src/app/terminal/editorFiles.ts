@@ -1,20 +1,30 @@
-import type { ShellFiles } from '../../kubectl/shell/Shell.ts';
-import { openFile, setText, useEditor } from '../stores/editorStore.ts';
+import type { ShellFiles } from '../../kubectl/shell/HomeFiles.ts';
+import { closeFile, revealLine, showEditor, useEditor, writeFile } from '../stores/editorStore.ts';
 
-function named(path: string) {
-  const name = path.replace(/^\.\//, '');
-  return useEditor.getState().files.find((f) => f.name === name);
+const FILES_MAX = 200;
+
+const named = (name: string) => useEditor.getState().files.find((f) => f.name === name);
+
+function write(name: string, text: string): number {
+  if (named(name) || useEditor.getState().files.length < FILES_MAX) return writeFile(name, text);
+  throw new Error(`the editor holds at most ${FILES_MAX} files; /tmp has room for more`);
 }
 
-/** The editor's files, as the terminal sees them. */
+/** The editor's files, as the terminal's home directory. */
 export const EDITOR_FILES: ShellFiles = {
   names: () => useEditor.getState().files.map((f) => f.name),
-  read: (path) => named(path)?.text,
-  write: (path, text) => {
-    const there = named(path);
-    if (!there) return openFile(path.replace(/\.ya?ml$/, ''), text);
-    setText(there.id, text);
-    return useEditor.setState({ active: there.id });
+  read: (name) => named(name)?.text,
+  write(name, text) {
+    const active = write(name, text);
+    if (/\.ya?ml$/.test(name)) useEditor.setState({ active });
   },
-  open: openFile,
+  remove(name) {
+    const file = named(name);
+    if (file) closeFile(file.id);
+  },
+  open(name, text) {
+    useEditor.setState({ active: write(name, text) });
+    showEditor();
+    revealLine(1);
+  },
 };

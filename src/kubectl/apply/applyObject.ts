@@ -6,6 +6,7 @@ import type { Info } from '../manifest/manifestObjects.ts';
 import { infoText } from '../manifest/manifestObjects.ts';
 import { annotated, LAST_APPLIED, lastApplied } from './lastApplied.ts';
 import { fieldsOfStruct, threeWayPatch } from './threeWayPatch.ts';
+import { EDIT_HEADER, editable } from '../resources/editableText.ts';
 
 /** How to apply. */
 export interface ApplyOptions {
@@ -55,15 +56,20 @@ export async function applyObject(
     throw new KubectlError(`from ${generate}: cannot use generate name with apply`);
   }
   if (o.serverSide) return serverSide(client, info, o);
-  const manifest = annotated(info.object);
+  const manifest = isEdit(info) ? info.object : annotated(info.object);
   const live = await current(client, info);
   if (!live) return create(client, info, manifest, o);
-  if (live.metadata?.annotations?.[LAST_APPLIED] === undefined) warn(missingAnnotation(info));
+  if (!isEdit(info) && live.metadata?.annotations?.[LAST_APPLIED] === undefined)
+    warn(missingAnnotation(info));
   const applied = await patchWithRetries(client, info, manifest, { live, o, sleep });
   if (applied.object.metadata?.deletionTimestamp !== undefined) {
     warn(`Detected changes to resource ${info.name} which is currently being deleted.`);
   }
   return applied;
+}
+
+function isEdit(info: Info): boolean {
+  return info.doc?.text.startsWith(EDIT_HEADER) === true;
 }
 
 function missingAnnotation(i: Info): string {
@@ -153,7 +159,7 @@ async function patchWithRetries(
 
 function patchFor(info: Info, manifest: KubeObject, live: KubeObject): Record<string, unknown> {
   type Json = Readonly<Record<string, unknown>>;
-  const original = lastApplied(live);
+  const original = isEdit(info) ? (editable(live) as Json) : lastApplied(live);
   try {
     return threeWayPatch(original, manifest as Json, live as Json, {
       fieldOf: fieldsOfStruct(info.kind.fields),

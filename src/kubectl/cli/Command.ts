@@ -2,6 +2,7 @@ import type { Client } from '../client/Client.ts';
 import type { Transport } from '../client/Transport.ts';
 import type { Flags, FlagTable } from './flags.ts';
 import type { ConfigFile } from './ConfigFile.ts';
+import type { LocalPorts } from '../client/LocalPorts.ts';
 
 /** Where kubectl runs: who it is, what it talks to, where its words go. */
 export interface Env {
@@ -23,10 +24,15 @@ export interface Env {
   readonly variables?: Readonly<Record<string, string>>;
   /** Is called with every manifest that is read. */
   readonly onManifest?: (source: string, text: string) => void;
-  /** Opens a text for somebody to change. */
-  readonly edit?: (name: string, text: string) => void;
-  /** Asks whoever types for a line; undefined: there is no more. */
-  readonly ask?: (prompt: string) => Promise<string | undefined>;
+  /** Opens a text in an editor; returns false when there is none. */
+  readonly edit?: (name: string, text: string) => boolean;
+  /** Holds back further commands while that text is edited. */
+  readonly pause?: () => Promise<void>;
+  /** Reads a typed line, or undefined at the end. Is absent when standard input is no terminal. */
+  readonly ask?: (prompt: string, withdraw: AbortSignal) => Promise<string | undefined>;
+  /** Passes the next Ctrl-C to a handler instead of ending the command. */
+  readonly onInterrupt?: (handler: (() => void) | undefined) => void;
+  readonly ports?: LocalPorts;
 }
 
 /** The contexts beside the present one. */

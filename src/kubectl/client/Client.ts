@@ -4,6 +4,7 @@ import { KubectlError, StatusError } from './errors.ts';
 import type { StatusBody } from './errors.ts';
 import { pathOf } from './paths.ts';
 import type { KubeRequest, KubeResponse, KubeWatchEvent, Transport } from './Transport.ts';
+import { untilAborted } from './untilAborted.ts';
 
 type Query = Readonly<Record<string, string>>;
 
@@ -37,7 +38,7 @@ export class Client {
 
   async ask(r: KubeRequest): Promise<unknown> {
     this.#signal.throwIfAborted();
-    const answer = await this.transport.request(this.#signed(r), this.#signal);
+    const answer = await this.send(r);
     this.#signal.throwIfAborted();
     for (const w of warningsOf(answer)) {
       if (!this.#warned.has(w)) this.#warn(w);
@@ -46,6 +47,16 @@ export class Client {
     const switched = answer.code === 101;
     if (switched || (answer.code >= 200 && answer.code < 300)) return answer.body;
     throw failureOf(answer);
+  }
+
+  /** Returns the response whatever its code. Rejects as soon as the command is cancelled. */
+  send(r: KubeRequest): Promise<KubeResponse> {
+    return untilAborted(this.#signal, this.transport.request(this.#signed(r), this.#signal));
+  }
+
+  /** Sends a last request that nothing waits for, also after the command was cancelled. */
+  notify(r: KubeRequest): void {
+    this.transport.request(this.#signed(r)).catch(() => undefined);
   }
 
   /** Deletes, and answers what the API server said. */

@@ -1,217 +1,227 @@
+import type { Stream } from '../../engine/shell/SystemHost.ts';
 import type { KubeConfig } from '../cli/Command.ts';
-import { splitLine } from '../cli/splitLine.ts';
-import { errorText } from '../client/errors.ts';
+import { configObject } from '../cli/ConfigFile.ts';
+import { ownConfig } from '../cli/kubeconfig.ts';
+import { LocalPorts } from '../client/LocalPorts.ts';
 import type { Transport } from '../client/Transport.ts';
-import { kubectl } from '../kubectl.ts';
-import { FILTER_NAMES } from '../../engine/sim/textFilter.ts';
+import { untilAborted } from '../client/untilAborted.ts';
+import { goYaml } from '../print/goYaml.ts';
+import { textAt } from '../print/read.ts';
+import { Bash } from './Bash.ts';
 import type { Clusters } from './Clusters.ts';
-import { readHeredoc } from './heredoc.ts';
-import { minikube } from './minikube.ts';
-import { NODE_TOOLS } from './nodeTools.ts';
-import { isFilter, Piped, splitList, splitPipes, splitTarget } from './Piped.ts';
+import { completeLine } from './completeLine.ts';
+import type { Completions } from './completions.ts';
+import type { ShellFiles } from './HomeFiles.ts';
+import { HOME, HomeFiles } from './HomeFiles.ts';
+import { pageConfig } from './pageConfig.ts';
+import type { Workstation } from './Workstation.ts';
 
-/** Where a shell's words go. */
+/** The terminal of a command. Background jobs write to that of the latest command. */
 export interface ShellIo {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   readonly clear: () => void;
-  /** Asks whoever types for one more line; undefined: there is no more. */
-  readonly ask?: (prompt: string) => Promise<string | undefined>;
+  /** Reads a line; returns undefined at the end of the input. The signal withdraws the request. */
+  readonly ask?: (prompt: string, signal: AbortSignal) => Promise<string | undefined>;
+  /** Is awaited after a file was opened in the editor. */
+  readonly pause?: () => Promise<void>;
 }
 
-/** The files of a shell: what is open in the page's editor. */
-export interface ShellFiles {
-  readonly names: () => readonly string[];
-  readonly read: (name: string) => string | undefined;
-  /** Replaces a file or makes a new one. */
-  readonly write: (name: string, text: string) => void;
-  /** Shows a text in a new file, for somebody to change. */
-  readonly open: (name: string, text: string) => void;
-}
-
-/** Tools that a later release brings; each says so. */
-const NOT_YET = ['minikube', 'iptables-save', 'ipvsadm', 'nft', 'etcdctl', 'crictl', 'docker'];
-
-const NOT_FOUND = 127;
-
-const HELP = `kubectl (or k)   Kubernetes' own command line: kubectl help
-ls, cat FILE     the files of the editor; -f FILE applies one
-minikube         profiles, each a cluster of its own: minikube help
-clear            empties the terminal
-history          the commands so far
-help             this text
-
-Tab completes verbs, kinds and names. Up and Down walk through history, Ctrl+R searches it.
-Ctrl+C ends a command that watches. What a command says may go through grep, head, tail, wc and sort,
-or into a file: kubectl get pods | grep web, kubectl get pod web -o yaml > web.yaml
-A manifest may follow a command:
-
-  kubectl apply -f - <<EOF
-  ...
-  EOF
-`;
-
-/** The kubeconfig of whoever sits at the page. */
-export function pageConfig(namespace = 'default'): KubeConfig {
-  return {
-    context: 'kubarium',
-    cluster: 'kubarium',
-    user: 'kubernetes-admin',
-    server: 'https://10.0.0.10:6443',
-    namespace,
-  };
-}
-
-/** What a shell has beside its way to the API. */
+/** What a shell has besides its way to the API. */
 interface Surroundings {
   readonly config?: KubeConfig;
-  /** Absent: there are no files. */
+  /** Without them, files exist only in the shell's memory. */
   readonly files?: ShellFiles;
-  /** Absent: there is only the cluster that the transport leads to. */
   readonly clusters?: Clusters;
-  /** Lines of before, to which new ones are added. */
+  /** Earlier commands, to which new ones are added. */
   readonly history?: string[];
-  /** Is called after a line was added. */
+  /** Is called after a command was added. */
   readonly onLine?: () => void;
+  /** The clock runs by itself, so background jobs may sleep between commands too. */
+  readonly live?: boolean;
 }
 
-/**
- * What answers a command line: kubectl and a few words of its own. What is said may
- * go through filters or into a file; other programs are refused by name. A here-document is the standard input.
- */
+/** The input of one `run`. */
+interface Foreground {
+  readonly lines: string[];
+  readonly finish: (code: number) => void;
+  /** A line is being read for a process of the interpreter. */
+  reading?: AbortController;
+}
+
+const INTERRUPTED = 130;
+
+const ETC = {
+  hosts: '127.0.0.1\tlocalhost\n',
+  hostname: 'workstation\n',
+  passwd: 'root:x:0:0:root:/root:/bin/bash\n',
+  group: 'root:x:0:\n',
+};
+
+// oxlint-disable-next-line no-control-regex -- the sequences that clear a screen
+const CLEARS = /\x1b\[H\x1b\[2?J/;
+
+/** A terminal's shell: the interpreter of the containers, with kubectl and the editor's files. */
 export class Shell {
-  readonly config: KubeConfig;
-  readonly history: string[];
-  readonly #transport: Transport;
-  readonly #files: ShellFiles | undefined;
-  readonly #onLine: (() => void) | undefined;
-  readonly #clusters: Clusters | undefined;
+  /** The last input has ended the shell. The next one gets a new shell. */
+  exited = false;
+  readonly #workstation: Workstation;
+  readonly #around: Surroundings;
+  readonly #bash: Bash;
+  #io: ShellIo | undefined;
+  #foreground: Foreground | undefined;
+  #onInterrupt: (() => void) | undefined;
 
-  constructor(transport: Transport, around: Surroundings = {}) {
-    const { config, files, clusters, history = [], onLine } = around;
-    this.history = history;
-    this.#onLine = onLine;
-    this.#transport = transport;
-    this.config = config ?? pageConfig();
-    this.#files = files;
-    this.#clusters = clusters;
-  }
-
-  get transport(): Transport {
-    return this.#transport;
-  }
-
-  /** Runs a command line, with its here-document in the lines below it; answers the exit code. */
-  async run(input: string, io: ShellIo, signal: AbortSignal): Promise<number> {
-    const { command, stdin } = readHeredoc(input);
-    if (command.trim() === '') return 0;
-    this.history.push(input.trimEnd());
-    this.#onLine?.();
-    let code = 0;
-    let skips = false;
-    for (const { command: one, join } of splitList(command)) {
-      if (!skips) code = await this.#pipe(one, stdin, io, signal);
-      if (signal.aborted) break;
-      skips = (join === '&&' && code !== 0) || (join === '||' && code === 0);
-    }
-    return code;
-  }
-
-  async #pipe(command: string, stdin: string, io: ShellIo, signal: AbortSignal): Promise<number> {
-    let stages: readonly (readonly string[])[];
-    const { line, target } = splitTarget(command);
-    try {
-      stages = splitPipes(line).map(splitLine);
-    } catch (e) {
-      io.err(errorText(e));
-      return 1;
-    }
-    const [first = [], ...filters] = stages;
-    const strange = filters.map(([name = '']) => name).find((name) => !isFilter(name));
-    if (strange !== undefined) {
-      io.err(`not modelled: ${strange} after a pipe (there are ${FILTER_NAMES.join(', ')})\n`);
-      return NOT_FOUND;
-    }
-    if (filters.length === 0 && target === undefined)
-      return this.#program(first, stdin, io, signal);
-    const out = new Piped(filters, (name) => this.#files?.read(name), {
-      out: target === undefined ? io.out : (text) => (written += text),
-      err: io.err,
+  constructor(transport: Transport, around: Surroundings = {}, shared?: Workstation) {
+    const { config = pageConfig(), clusters, history = [] } = around;
+    this.#around = around;
+    this.#workstation = shared ?? {
+      transport,
+      config,
+      clusters,
+      history,
+      ports: new LocalPorts(),
+      files: new HomeFiles(around.files, transport.now()),
+    };
+    for (const [name, text] of shared ? [] : Object.entries(ETC))
+      this.#workstation.files.provide(`/etc/${name}`, text);
+    this.#bash = new Bash(this.#workstation, {
+      output: (stream, text) => this.#output(stream, text),
+      settled: () => this.#feed(),
+      usesClock: () => around.live === true || this.#foreground !== undefined,
+      isForeground: (pid) => this.#bash.system.process(pid)?.job === this.#bash.session,
+      ask: (prompt, signal) => this.#readLine(prompt, signal),
+      pause: () => Promise.resolve().then(this.#io?.pause),
+      onInterrupt: (handler) => (this.#onInterrupt = handler),
     });
-    let written = '';
-    const code = await this.#program(first, stdin, { ...io, out: out.take }, signal);
-    const filtered = out.end();
-    if (target !== undefined) this.#files?.write(target, written);
-    return filters.length > 0 ? filtered : code;
   }
 
-  async #program(
-    words: readonly string[],
-    stdin: string,
-    io: ShellIo,
-    signal: AbortSignal,
-  ): Promise<number> {
-    const [program = '', ...rest] = words;
-    const files = this.#files;
-    switch (program) {
-      case 'kubectl':
-      case 'k':
-        return kubectl(rest, {
-          transport: this.#transport,
-          out: io.out,
-          err: io.err,
-          stdin,
-          signal,
-          config: this.config,
-          ...(io.ask ? { ask: io.ask } : {}),
-          ...(files ? { readFile: files.read, edit: files.open } : {}),
-        });
-      case 'minikube':
-        if (!this.#clusters) return this.#other(program, io);
-        return minikube(rest, { ...io, clusters: this.#clusters, config: this.config });
-      case 'clear':
-        io.clear();
-        return 0;
-      case 'ls':
-        for (const name of files?.names() ?? []) io.out(`${name}\n`);
-        return 0;
-      case 'cat':
-        return this.#cat(rest, io);
-      case 'help':
-        io.out(HELP);
-        return 0;
-      case 'history':
-        this.history.forEach((h, i) => io.out(`${String(i + 1).padStart(5)}  ${h}\n`));
-        return 0;
-      default:
-        return this.#other(program, io);
+  get config(): KubeConfig {
+    return this.#workstation.config;
+  }
+
+  get history(): readonly string[] {
+    return this.#workstation.history;
+  }
+
+  /** The namespace, and the directory once it has changed: `default ~/app $ `. */
+  get prompt(): string {
+    const { cwd } = this.#bash.last;
+    const place =
+      cwd === this.#workstation.files.directory ? '' : ` ${cwd.replace(/^\/root\//, '~/')}`;
+    return `${this.#namespace()}${place} $ `;
+  }
+
+  /** Returns another shell with the same files, ports, kubeconfig and history. */
+  sibling(): Shell {
+    return new Shell(this.#workstation.transport, this.#around, this.#workstation);
+  }
+
+  /** Returns the words that can complete the end of a line. */
+  complete(line: string): Promise<Completions> {
+    const { last, toolNames } = this.#bash;
+    return completeLine(line, {
+      ...this.#workstation,
+      ...last,
+      toolNames,
+      namespace: this.#namespace(),
+    });
+  }
+
+  /** Runs lines as if they were typed; returns the exit code of the last. The signal ends them. */
+  async run(input: string, io: ShellIo, signal: AbortSignal): Promise<number> {
+    if (input.trim() === '') return 0;
+    if (signal.aborted) return INTERRUPTED;
+    if (this.#foreground) return this.sibling().run(input, io, signal);
+    const { history, files, ports } = this.#workstation;
+    history.push(input.trimEnd());
+    this.#around.onLine?.();
+    files.provide(`${HOME}/.kube/config`, goYaml(configObject(ownConfig(this.config))));
+    this.#io = io;
+    this.exited = false;
+    const end = (): void => queueMicrotask(() => this.#end());
+    signal.addEventListener('abort', end);
+    const code = await new Promise<number>((finish) => {
+      this.#foreground = { lines: input.replace(/\r?\n$/, '').split(/\r\n?|\n/), finish };
+      this.#bash.run();
+    });
+    signal.removeEventListener('abort', end);
+    if (/port-forward|proxy/.test(input))
+      await untilAborted(signal, ports.started()).catch(() => undefined);
+    return signal.aborted ? INTERRUPTED : code;
+  }
+
+  /** Does what Ctrl-C does: programs can catch it, and a shell in a container continues. */
+  interrupt(): void {
+    const handler = this.#onInterrupt;
+    this.#onInterrupt = undefined;
+    this.#foreground?.lines.splice(0);
+    if (handler) return handler();
+    this.#bash.system.interrupt(this.#bash.session);
+    this.#bash.run();
+  }
+
+  /** Ends all processes, background jobs included. */
+  close(): void {
+    const { system } = this.#bash;
+    this.#foreground?.lines.splice(0);
+    for (const { pid } of system.save().processes) system.signal(pid, 'KILL');
+    this.#bash.run();
+  }
+
+  #end(): void {
+    this.#onInterrupt = undefined;
+    if (this.#foreground) this.interrupt();
+    if (!this.#foreground) return;
+    this.#bash.system.hangUp(this.#bash.session);
+    this.#bash.run();
+    this.exited = false;
+  }
+
+  #namespace(): string {
+    const { context, current } = ownConfig(this.config);
+    return textAt(context.get(current), 'namespace') || 'default';
+  }
+
+  #output(stream: Stream, text: string): void {
+    for (const [i, part] of text.split(CLEARS).entries()) {
+      if (i > 0) this.#io?.clear();
+      if (part !== '') this.#io?.[stream === 'stdout' ? 'out' : 'err'](part);
     }
   }
 
-  #cat(names: readonly string[], io: ShellIo): number {
-    let code = 0;
-    for (const name of names) {
-      const text = this.#files?.read(name);
-      if (text !== undefined) io.out(text.endsWith('\n') ? text : `${text}\n`);
-      else {
-        io.err(`cat: ${name}: No such file or directory\n`);
-        code = 1;
-      }
-    }
-    return code;
+  async #readLine(prompt: string, signal: AbortSignal): Promise<string | undefined> {
+    // Output that was written before the prompt is delivered first.
+    await Promise.resolve();
+    if (!this.#foreground || signal.aborted) return undefined;
+    const line = this.#foreground.lines.shift();
+    if (line !== undefined && prompt !== '') this.#io?.out(`${prompt}${line}\n`);
+    return line ?? this.#io?.ask?.(prompt, signal);
   }
 
-  #other(program: string, io: ShellIo): number {
-    const tool = NODE_TOOLS.find((t) => t.split(' ', 1)[0] === program);
-    if (tool !== undefined && this.#clusters) {
-      io.err(`${program} runs on a node: minikube ssh -n worker-1 -- ${tool}\n`);
-      return NOT_FOUND;
+  /** Gives the next line to the process that waits for one, or finishes the input. */
+  #feed(): void {
+    const [bash, f] = [this.#bash, this.#foreground];
+    if (!f) return;
+    const { system, session, prompt, exitCode } = bash;
+    const waits = system.waitsForInput(session);
+    if (prompt || !waits) f.reading = void f.reading?.abort();
+    if (exitCode !== undefined || (prompt && !prompt.continues && f.lines.length === 0)) {
+      this.exited = exitCode !== undefined;
+      this.#foreground = undefined;
+      if (this.exited) bash.start();
+      return f.finish(exitCode ?? prompt!.status);
     }
-    if (NOT_YET.includes(program)) {
-      io.err(`not modelled: ${program} is not there yet\n`);
-      return 1;
-    }
-    io.err(`${program}: command not found (try help)\n`);
-    return NOT_FOUND;
+    if (!waits || f.reading) return;
+    const give = (line: string | undefined): void => {
+      if (line === undefined) system.closeInput(session, true);
+      else system.input(session, `${line}\n`);
+      queueMicrotask(() => bash.run());
+    };
+    if (prompt) return give(f.lines.shift());
+    const { signal } = (f.reading = new AbortController());
+    void this.#readLine('', signal).then((line) => {
+      if (!signal.aborted) f.reading = void give(line);
+    });
   }
 }

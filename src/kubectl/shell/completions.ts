@@ -15,10 +15,9 @@ export interface Completions {
   readonly words: readonly string[];
 }
 
-const PROGRAMS = ['clear', 'help', 'history', 'kubectl', 'minikube'];
 const FORMATS = ['custom-columns=', 'go-template=', 'json', 'jsonpath=', 'name', 'wide', 'yaml'];
 const ACCESS_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];
-const OF_PODS = ['logs', 'exec', 'attach', 'port-forward'];
+const OF_PODS = ['logs', 'exec', 'attach', 'debug', 'port-forward'];
 
 /** Verbs whose first argument is a kind. */
 const OF_KINDS = [
@@ -45,7 +44,7 @@ const OF_KINDS = [
 ];
 
 /**
- * Words that may stand at the end of a line: programs, verbs, flags, kinds, and names that the API
+ * Completes a line of kubectl: verbs, flags, kinds, and names that the API
  * server is asked for. Never throws: what cannot be asked has no completions.
  */
 export async function completions(
@@ -55,8 +54,6 @@ export async function completions(
 ): Promise<Completions> {
   const words = line.split(/\s+/).filter((w, i, all) => w !== '' || i === all.length - 1);
   const typed = words.pop() ?? '';
-  if (words.length === 0) return matching(typed, PROGRAMS);
-  if (words[0] !== 'kubectl' && words[0] !== 'k') return { typed, words: [] };
   const { verb, command, args } = findVerb(words.slice(1));
   if (command && 'verbs' in command && args.length === 0 && !typed.startsWith('-')) {
     const files = command.own && typed === '' ? ['-f'] : [];
@@ -72,7 +69,8 @@ export async function completions(
   return matching(typed, await argumentsOf(verb, args, typed, ask));
 }
 
-function matching(typed: string, words: readonly string[]): Completions {
+/** Returns the words that begin with the typed text. */
+export function matching(typed: string, words: readonly string[]): Completions {
   return { typed, words: [...new Set(words)].filter((w) => w.startsWith(typed)).sort() };
 }
 
@@ -114,7 +112,7 @@ function namespaceOf(words: readonly string[], namespace: string): string {
 }
 
 function flagsOf(command: Command | CommandGroup | undefined): readonly string[] {
-  const own = command && 'flags' in command ? command.flags : {};
+  const own = command && 'flags' in command ? command.flags : command?.own?.flags;
   const all = Object.entries({ ...own, ...GLOBAL_FLAGS }).filter(([, f]) => f.hidden !== true);
   return all.map(([name, f]) =>
     f.type === 'bool' || f.bare !== undefined ? `--${name}` : `--${name}=`,

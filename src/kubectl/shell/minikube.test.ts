@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import type { ProfileRow } from '../../protocol/profiles.ts';
 import type { Clusters } from './Clusters.ts';
 import { minikube } from './minikube.ts';
-import { pageConfig } from './Shell.ts';
+import { pageConfig } from './pageConfig.ts';
+import { SimulatedServer } from '../../tools/golden/SimulatedServer.ts';
 
 /** Profiles that are but rows. */
 class Rows implements Clusters {
@@ -35,7 +36,15 @@ function size(controlPlanes: number, workers: number) {
 it('[KC15] keeps profiles by minikube, and names what is not there', async () => {
   const clusters = new Rows();
   const said: string[] = [];
-  const env = { clusters, config: pageConfig(), out: told, err: told };
+  const transport = new SimulatedServer([], 0);
+  const env = {
+    clusters,
+    transport,
+    signal: new AbortController().signal,
+    config: pageConfig(),
+    out: told,
+    err: told,
+  };
   function told(text: string): void {
     said.push(text);
   }
@@ -54,7 +63,7 @@ it('[KC15] keeps profiles by minikube, and names what is not there', async () =>
   expect(await run('ssh -n worker-1 -- sudo iptables-save -t nat')).toBe('0 *nat\n');
   expect(await run('ssh -n worker-1 -- reboot')).toMatch(/^1 not modelled: reboot on a node/);
   expect(await run('ssh -n worker-9 -- conntrack -L')).toContain('Could not find node worker-9');
-  expect(await run('tunnel')).toBe('1 not modelled: minikube tunnel\n');
+  expect(await run('mount')).toBe('1 not modelled: minikube mount\n');
   expect(await run('start --foo')).toBe('1 Error: unknown flag: --foo\n');
   expect(await run('strat')).toBe('1 Error: unknown command "strat" for "minikube"\n');
 });

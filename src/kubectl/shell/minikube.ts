@@ -5,24 +5,37 @@ import { parseFlags } from '../cli/flags.ts';
 import { errorText, ExitError } from '../client/errors.ts';
 import type { Clusters } from './Clusters.ts';
 import { NODE_TOOLS, onNode } from './nodeTools.ts';
+import type { ClusterEnv } from './minikubeCluster.ts';
+import { boxed, CLUSTER_VERBS } from './minikubeCluster.ts';
 
-/** Where minikube's words go, and whose clusters these are. */
-export interface MinikubeEnv {
-  readonly out: (text: string) => void;
-  readonly err: (text: string) => void;
+interface ProfileEnv extends ClusterEnv {
   readonly clusters: Clusters;
-  readonly config: KubeConfig;
 }
 
-type Verb = (line: ParsedLine, env: MinikubeEnv) => Promise<number>;
+type Verb = (line: ParsedLine, env: ProfileEnv) => Promise<number>;
 
 /** What every verb takes. */
 const PROFILE: FlagTable = { profile: { type: 'string', short: 'p' } };
 
+/** Flags of `start` that describe a real machine. */
+const IGNORED = [
+  'driver',
+  'vm-driver',
+  'cpus',
+  'memory',
+  'cni',
+  'container-runtime',
+  'kubernetes-version',
+];
+
 const FLAGS: Readonly<Record<string, FlagTable>> = {
-  profile: {},
-  delete: {},
-  start: { nodes: { type: 'int', short: 'n' }, ha: { type: 'bool' } },
+  ip: { node: { type: 'string', short: 'n' } },
+  service: { namespace: { type: 'string', short: 'n' }, url: { type: 'bool' } },
+  start: {
+    nodes: { type: 'int', short: 'n' },
+    ha: { type: 'bool' },
+    ...Object.fromEntries(IGNORED.map((f) => [f, { type: 'string' }])),
+  },
   ssh: { node: { type: 'string', short: 'n' } },
 };
 
@@ -30,24 +43,17 @@ const HELP = `minikube start [-p NAME] [--nodes N] [--ha]    a new cluster in a 
 minikube profile [NAME]                        the open profile, or opens another
 minikube profile list                          all profiles
 minikube delete [-p NAME]                      forgets a profile
+minikube status, minikube ip [-n NODE]         the nodes, and the address of one
+minikube service NAME [--url], service list    the URLs of NodePorts
+minikube addons list|enable|disable [NAME]     ingress and metrics-server
 minikube ssh [-n NODE] -- COMMAND              looks into a node's kernel: ${NODE_TOOLS.join(', ')}
 `;
 
 /** What minikube has and this page does not. */
 const NOT_MODELLED =
-  'addons cache config cp dashboard docker-env image ip kubectl logs mount node pause podman-env service status stop tunnel unpause version'.split(
+  'cache config cp dashboard docker-env image logs mount node pause podman-env stop unpause'.split(
     ' ',
   );
-
-/** What is printed in a box: the first row is the head. */
-function boxed(rows: readonly (readonly string[])[]): string {
-  const widths = rows[0]!.map((_, i) => Math.max(...rows.map((r) => r[i]!.length)));
-  const rule = (left: string, middle: string, right: string): string =>
-    `${left}${widths.map((w) => '─'.repeat(w + 2)).join(middle)}${right}\n`;
-  const lines = rows.map((r) => `│ ${r.map((c, i) => c.padEnd(widths[i]!)).join(' │ ')} │\n`);
-  const [head, ...rest] = lines;
-  return `${rule('┌', '┬', '┐')}${head}${rule('├', '┼', '┤')}${rest.join('')}${rule('└', '┴', '┘')}`;
-}
 
 const HEAD =
   'Profile,Driver,Runtime,IP,Version,Status,Nodes,Active Profile,Active Kubecontext'.split(',');
@@ -82,6 +88,8 @@ const start: Verb = async ({ flags }, env) => {
   const all = await env.clusters.list();
   const open = all.find((p) => p.open)!.name;
   const name = flags.text('profile') || open;
+  for (const flag of IGNORED)
+    if (flags.has(flag)) env.err(`❗  not modelled: --${flag} has no effect\n`);
   const controlPlanes = flags.bool('ha') ? 3 : 1;
   const nodes = flags.has('nodes') ? flags.int('nodes') : controlPlanes * 2;
   const workers = nodes - controlPlanes;
@@ -124,11 +132,6 @@ const remove: Verb = async ({ flags }, env) => {
 
 /** Reduced: one command a call, of those that look into the kernel. */
 const ssh: Verb = async ({ flags, args }, env) => {
-  const other = flags.text('profile');
-  if (other !== '' && other !== env.config.context) {
-    env.err(`not modelled: a node of ${other}, which is not the open profile\n`);
-    return 1;
-  }
   const node = flags.text('node') || 'cp-1';
   const kernel = await env.clusters.kernel(node);
   if (!kernel) {
@@ -149,18 +152,27 @@ const ssh: Verb = async ({ flags, args }, env) => {
 
 const VERBS: Readonly<Record<string, Verb>> = { profile, start, delete: remove, ssh };
 
-/** `minikube`, as far as profiles go. Answers the exit code. Models: minikube cmd/minikube/cmd */
-export async function minikube(words: readonly string[], env: MinikubeEnv): Promise<number> {
-  const verb = words.find((w) => !w.startsWith('-')) ?? 'help';
-  const run = VERBS[verb];
+/** Runs `minikube` and returns the exit code. Models: minikube cmd/minikube/cmd */
+export async function minikube(
+  words: readonly string[],
+  env: ClusterEnv & { readonly clusters: Clusters | undefined },
+): Promise<number> {
+  const verb = words.find((w, i) => !w.startsWith('-') && words[i - 1] !== '-p') ?? 'help';
+  const run = new Map(Object.entries({ ...CLUSTER_VERBS, ...(env.clusters && VERBS) })).get(verb);
   if (!run) {
     if (verb === 'help') env.out(HELP);
-    else if (NOT_MODELLED.includes(verb)) env.err(`not modelled: minikube ${verb}\n`);
+    else if (NOT_MODELLED.includes(verb) || verb in VERBS)
+      env.err(`not modelled: minikube ${verb}\n`);
     else env.err(`Error: unknown command "${verb}" for "minikube"\n`);
     return verb === 'help' ? 0 : 1;
   }
   try {
-    return await run(parseFlags(words, FLAGS[verb]!, verb, PROFILE), env);
+    const line = parseFlags(words, FLAGS[verb] ?? {}, verb, PROFILE);
+    const chosen = line.flags.text('profile') || env.config.context;
+    if (chosen === env.config.context || /start|delete|profile/.test(verb))
+      return await run(line, env as ProfileEnv);
+    env.err(`not modelled: minikube ${verb} for ${chosen}, which is not the open profile\n`);
+    return 1;
   } catch (e) {
     env.err(e instanceof ExitError ? `Error: ${wordOf(e)}\n` : errorText(e));
     return 1;

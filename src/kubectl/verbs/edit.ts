@@ -1,23 +1,24 @@
 import type { Command } from '../cli/Command.ts';
-import { KubectlError } from '../client/errors.ts';
+import { FILE_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
+import { KubectlError, oneOrMany } from '../client/errors.ts';
 import { nameOf } from '../print/objectPrinter.ts';
-import { editableText } from '../resources/editableText.ts';
-import { kindNamed } from '../resources/resourceTypes.ts';
+import { EDIT_HEADER, editableText } from '../resources/editableText.ts';
+import { readTargets, targetsOf } from '../resources/targets.ts';
 
-/** `kubectl edit` opens its object where a text can be changed; what is applied there is the edit. */
+/** `kubectl edit` opens its objects in the editor. Apply there saves them. */
 export const EDIT: Command = {
-  flags: { output: { type: 'string', short: 'o' }, filename: { type: 'list', short: 'f' } },
-  run: async (c) => {
-    const [first = '', second] = c.args;
-    const [type = '', slashed] = first.split('/');
-    const name = slashed ?? second;
-    if (name === undefined) throw new KubectlError('must specify one of -f and -k');
-    const kind = kindNamed(type);
-    const object = await c.client.get(kind, c.namespace, name);
-    if (!c.env.edit) {
+  flags: { ...FILE_FLAGS, ...WRITE_FLAGS, output: { type: 'string', short: 'o' } },
+  async run(c) {
+    const { found, errors } = await readTargets(c, targetsOf(c, c.args, { typeMeansAll: true }));
+    if (errors.length > 0) throw oneOrMany(errors)!;
+    const [first] = found;
+    if (!first) throw new KubectlError('edit cancelled, no objects found');
+    const name = `edit-${first.kind.kind.toLowerCase()}-${first.object.metadata?.name}.yaml`;
+    const text = found.map((f) => EDIT_HEADER + editableText(f.object)).join('---\n');
+    if (!c.env.edit?.(name, text))
       throw new KubectlError('not modelled: kubectl edit (there is no editor here: use apply)');
-    }
-    c.env.edit(name, editableText(object));
-    c.env.out(`${nameOf(object)} is open in the editor: change it there, then press Apply\n`);
+    for (const { object } of found)
+      c.env.out(`${nameOf(object)} is open in the editor: change it there, then press Apply\n`);
+    await c.env.pause?.();
   },
 };

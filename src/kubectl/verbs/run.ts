@@ -3,7 +3,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
 import { ExitError, KubectlError, quoted } from '../client/errors.ts';
-import { attaches, attachRun } from './attachRun.ts';
+import { attaches, attachRun } from './container/attach.ts';
 import { overridden, OVERRIDE_FLAGS } from './overridden.ts';
 import { createAndPrint, objectOf, pairOf } from './create/generator.ts';
 
@@ -67,7 +67,7 @@ async function run(c: Invocation): Promise<void> {
   await c.client.create(kindOfObject('v1', 'Pod')!, c.namespace, pod, {
     fieldManager: 'kubectl-run',
   });
-  await attachRun(c, name);
+  await attachRun(c, pod);
 }
 
 function labelsOf(c: Invocation, name: string): Readonly<Record<string, string>> {
@@ -93,7 +93,7 @@ function podOf(c: Invocation, name: string, image: string, restart: string): Kub
     name,
     ...(port === '' ? {} : { ports: [{ containerPort: Number(port) }] }),
     resources: {},
-    ...(c.flags.bool('stdin') ? { stdin: true, stdinOnce: true } : {}),
+    ...(c.flags.bool('stdin') ? { stdin: true, stdinOnce: !c.flags.bool('leave-stdin-open') } : {}),
     ...(c.flags.bool('tty') ? { tty: true } : {}),
     ...(c.flags.bool('privileged') ? { securityContext: { privileged: true } } : {}),
   };

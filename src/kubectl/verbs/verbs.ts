@@ -15,9 +15,11 @@ import { EVENTS } from './events.ts';
 import { EXPLAIN } from './explain.ts';
 import { EXPOSE } from './expose.ts';
 import { GET } from './get.ts';
-import { EXEC } from './exec.ts';
+import { ATTACH, EXEC } from './container/exec.ts';
 import { EDIT } from './edit.ts';
-import { intoPod } from './intoPod.ts';
+import { CP } from './container/cp.ts';
+import { DEBUG } from './container/debug.ts';
+import { PORT_FORWARD, PROXY } from './portForward.ts';
 import { LABEL } from './label.ts';
 import { VIEW_LAST_APPLIED } from './viewLastApplied.ts';
 import { LOGS } from './logs.ts';
@@ -40,9 +42,6 @@ import { CERTIFICATE_VERBS } from './certificate.ts';
 import { CONFIG_VERBS } from './config.ts';
 import { COMPLETION, KUSTOMIZE, OPTIONS, PLUGIN_LIST } from './local.ts';
 import { SET_SUBJECT } from './set/subject.ts';
-
-/** Verbs of kubectl that are not there yet; each says so. */
-const NOT_YET = ['cp', 'debug', 'kuberc', 'proxy'];
 
 const ROLLOUT: CommandGroup = {
   verbs: {
@@ -69,7 +68,6 @@ const SET: CommandGroup = {
 
 /** Every verb of kubectl. */
 export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
-  ...Object.fromEntries(NOT_YET.map((name) => [name, notYet(name)])),
   annotate: ANNOTATE,
   'api-resources': API_RESOURCES,
   'api-versions': API_VERSIONS,
@@ -81,7 +79,7 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
       'set-last-applied': notYet('apply set-last-applied'),
     },
   },
-  attach: intoPod('attach'),
+  attach: ATTACH,
   auth: { verbs: { 'can-i': CAN_I, reconcile: notYet('auth reconcile'), whoami: WHO_AM_I } },
   autoscale: AUTOSCALE,
   certificate: { verbs: CERTIFICATE_VERBS },
@@ -89,7 +87,9 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   completion: COMPLETION,
   config: { verbs: CONFIG_VERBS },
   cordon: CORDON,
+  cp: CP,
   create: CREATE,
+  debug: DEBUG,
   delete: DELETE,
   describe: DESCRIBE,
   diff: DIFF,
@@ -100,13 +100,15 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   explain: EXPLAIN,
   expose: EXPOSE,
   get: GET,
+  kuberc: notYet('kuberc'),
   kustomize: KUSTOMIZE,
   label: LABEL,
   logs: LOGS,
   options: OPTIONS,
   patch: PATCH,
   plugin: { verbs: { list: PLUGIN_LIST } },
-  'port-forward': intoPod('port-forward'),
+  'port-forward': PORT_FORWARD,
+  proxy: PROXY,
   replace: REPLACE,
   rollout: ROLLOUT,
   run: RUN,

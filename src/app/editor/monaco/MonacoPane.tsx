@@ -18,8 +18,9 @@ type Instance = monaco.editor.IStandaloneCodeEditor;
 
 /** One model a file, so that undo and caret are kept while another file is shown. */
 function modelOf(file: EditorFile): monaco.editor.ITextModel {
-  const uri = monaco.Uri.parse(`file:///manifests/${file.id}.yaml`);
-  return monaco.editor.getModel(uri) ?? monaco.editor.createModel(file.text, 'yaml', uri);
+  const language = /\.(?:ya?ml|json)$/i.test(file.name) ? 'yaml' : 'plaintext';
+  const uri = monaco.Uri.parse(`file:///manifests/${file.id}.${language}`);
+  return monaco.editor.getModel(uri) ?? monaco.editor.createModel(file.text, language, uri);
 }
 
 function create(host: HTMLElement, label: string): Instance {

@@ -1,5 +1,6 @@
 import { shellTool } from '../lang/shellTool.ts';
 import type { Tool } from '../Tool.ts';
+import { awk } from './awk/awk.ts';
 import { date } from './date.ts';
 import { expr } from './expr.ts';
 import { dd } from './files/dd.ts';
@@ -19,6 +20,7 @@ import { grep } from './filters/grep.ts';
 import { head, tail } from './filters/headAndTail.ts';
 import { SORTING_TOOLS } from './filters/sorting.ts';
 import { IDENTITY_TOOLS } from './identity.ts';
+import { jq } from './jq/jq.ts';
 import { PRINTING_TOOLS } from './printing.ts';
 import { SIGNAL_TOOLS } from './process/kill.ts';
 import { ps } from './process/ps.ts';
@@ -50,6 +52,7 @@ const TOOLS = new Map<string, Tool>(
     false: () => 1,
     test,
     '[': test,
+    awk,
     chgrp: chown,
     chmod,
     chown,
@@ -65,6 +68,7 @@ const TOOLS = new Map<string, Tool>(
     gunzip: gzip,
     gzip,
     head,
+    jq,
     ls,
     ps,
     sed,

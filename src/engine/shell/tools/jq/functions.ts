@@ -1,7 +1,7 @@
 import { base64Decode, base64Encode } from '../../../api/meta/base64.ts';
 import { parseRfc3339, rfc3339 } from '../../../sim/rfc3339.ts';
 import { checkLength } from '../../limits.ts';
-import { byteLength, toBytes } from '../../text/bytes.ts';
+import { byteLength, fromBytes, toBytes } from '../../text/bytes.ts';
 import { compileRegex } from '../../text/Regex.ts';
 import { NotModelled } from '../../ToolError.ts';
 import { NESTING_MAX, readJsonValues } from './JsonReader.ts';
@@ -169,7 +169,8 @@ export const FUNCTIONS: Readonly<Record<string, SimpleFunction>> = {
   '@base64d/0'(v) {
     const data = toText(v);
     if (!/^[A-Za-z\d+/]*={0,2}$/.test(data)) refuse(data, 'is not valid base64 data');
-    return base64Decode(data.padEnd(Math.ceil(data.length / 4) * 4, '='));
+    const bytes = base64Decode(data.padEnd(Math.ceil(data.length / 4) * 4, '='));
+    return fromBytes(Array.from(bytes, (byte) => byte.charCodeAt(0)));
   },
   '@html/0': (v) => toText(v).replace(/[<>&'"]/g, (c) => `&${ENTITIES[c]};`),
   '@uri/0': (v) => toText(v).replace(/[^\w.~-]+/g, (s) => Array.from(toBytes(s), percent).join('')),

@@ -1,0 +1,67 @@
+import type { Stream } from '../../engine/shell/SystemHost.ts';
+import type { Tool, ToolContext } from '../../engine/shell/Tool.ts';
+
+/** The streams of an asynchronous program. Its signal aborts when the process ends. */
+export interface ProgramIo {
+  readonly out: (text: string) => void;
+  readonly err: (text: string) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Starts a program. `c` may be used only until the function returns its promise. */
+export type AsyncProgram = (c: ToolContext, io: ProgramIo) => Promise<number>;
+
+interface Running {
+  readonly output: (readonly [Stream, string])[];
+  readonly stop: AbortController;
+  result?: number | Error;
+}
+
+/** Runs asynchronous functions, such as kubectl, as processes of the step-wise interpreter. */
+export class AsyncPrograms {
+  readonly #running = new Map<number, Running>();
+  readonly #wake: (pid: number) => void;
+
+  /** `wake` must give the process another step. */
+  constructor(wake: (pid: number) => void) {
+    this.#wake = wake;
+  }
+
+  get anyRunning(): boolean {
+    return this.#running.size > 0;
+  }
+
+  /** Returns the tool that runs a program. */
+  tool(program: AsyncProgram): Tool {
+    return (c) => {
+      const { output, result } = this.#running.get(c.pid) ?? this.#start(c, program);
+      for (const [stream, text] of output.splice(0)) c[stream === 'stdout' ? 'out' : 'err'](text);
+      if (result instanceof Error) throw result;
+      return result ?? {};
+    };
+  }
+
+  /** Cancels the program of a process that has ended. */
+  exited(pid: number): void {
+    this.#running.get(pid)?.stop.abort();
+    this.#running.delete(pid);
+  }
+
+  #start(c: ToolContext, program: AsyncProgram): Running {
+    const { pid } = c;
+    const running: Running = { output: [], stop: new AbortController() };
+    const { signal } = running.stop;
+    const wake = (): void => void (signal.aborted || this.#wake(pid));
+    const to = (stream: Stream) => (text: string) => {
+      running.output.push([stream, text]);
+      wake();
+    };
+    const end = (result: number | Error): void => {
+      running.result = result;
+      wake();
+    };
+    program(c, { out: to('stdout'), err: to('stderr'), signal }).then(end, end);
+    this.#running.set(pid, running);
+    return running;
+  }
+}

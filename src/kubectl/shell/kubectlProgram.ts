@@ -1,0 +1,78 @@
+import { Files } from '../../engine/shell/Files.ts';
+import { absolutePath, dirName } from '../../engine/shell/paths.ts';
+import type { ToolContext } from '../../engine/shell/Tool.ts';
+import type { Env } from '../cli/Command.ts';
+import { kubectl } from '../kubectl.ts';
+import { copyHints } from '../manifest/copyHints.ts';
+import type { AsyncProgram } from './AsyncPrograms.ts';
+import type { Keyboard, Workstation } from './Workstation.ts';
+
+/** Reads standard input only for a command that uses it, so that `while read` loops keep theirs. */
+function inputOf(c: ToolContext): string {
+  const own = c.args.slice(0, c.args.includes('--') ? c.args.indexOf('--') : undefined);
+  const asFile = own.some((w) => /^(?:-f=?|--(?:filename|patch-file)=)?-$|\/dev\/stdin$/.test(w));
+  const passedOn =
+    !c.isTerminal(0) && own.some((w) => /^-[tq]*i[tq]*$|^--stdin(?:=true)?$/.test(w));
+  return asFile || passedOn ? c.readAll() : '';
+}
+
+function fileAccess(
+  c: ToolContext,
+  w: Workstation,
+): Pick<Env, 'readFile' | 'listFiles' | 'writeFile'> {
+  const { cwd, user, now } = c;
+  const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
+  const pipes = new Map(
+    c.args.flatMap((a) => a.match(/\/dev\/fd\/\d+$/) ?? []).map((p) => [p, c.files.read(p)]),
+  );
+  return {
+    readFile(path) {
+      w.files.discover(absolutePath(cwd, path));
+      return files.find(path)?.kind === 'file' ? files.read(path) : pipes.get(path);
+    },
+    listFiles: (path) => (files.find(path)?.kind === 'directory' ? files.list(path) : undefined),
+    writeFile(path, text) {
+      files.makeDirectories(dirName(path));
+      files.write(path, text);
+    },
+  };
+}
+
+async function withHints(words: readonly string[], env: Env): Promise<number> {
+  const manifests = new Map<string, string>();
+  const code = await kubectl(words, {
+    ...env,
+    onManifest: (source, text) => manifests.set(source, text),
+  });
+  if (code === 0 || env.signal.aborted) return code;
+  for (const [source, text] of manifests) env.err(copyHints(text, source).join(''));
+  if (words.some((w) => /^[–—]|(?:^|=)[“”‘’]/.test(w))) {
+    env.err(
+      'hint: the command has a long dash or typographic quotes; type them again as -- or "\n',
+    );
+  }
+  return code;
+}
+
+/** Returns kubectl as a program of the terminal. */
+export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram {
+  return (c, io) => {
+    const { transport, config, ports } = w;
+    const typed: Partial<Env> = {
+      ask: (prompt, withdraw) => keyboard.ask(prompt, AbortSignal.any([io.signal, withdraw])),
+      onInterrupt: (handler) => keyboard.onInterrupt(handler),
+    };
+    return withHints(c.args, {
+      ...io,
+      ...fileAccess(c, w),
+      ...(c.isTerminal(0) && keyboard.isForeground(c.pid) ? typed : {}),
+      transport,
+      config,
+      ports,
+      stdin: inputOf(c),
+      variables: c.env,
+      edit: (name, text) => w.files.open(absolutePath(w.files.directory, name), text),
+      pause: () => keyboard.pause(),
+    });
+  };
+}

@@ -1,0 +1,37 @@
+import type { Command, Invocation } from '../../cli/Command.ts';
+import { KubectlError, usageError } from '../../client/errors.ts';
+import { attach } from './attach.ts';
+import { checkExit, runSession, STREAM_FLAGS } from './session.ts';
+import { containerTarget } from './target.ts';
+
+function targetOf(c: Invocation): string {
+  if (c.beforeDash > 0) return c.args[0]!;
+  throw new KubectlError('pod, type/name or --filename must be specified');
+}
+
+/** `kubectl exec`. Models: kubectl pkg/cmd/exec */
+export const EXEC: Command = {
+  flags: STREAM_FLAGS,
+  async run(c) {
+    const target = targetOf(c);
+    const command = c.args.slice(c.beforeDash);
+    if (command.length === 0 && c.args.length > 1) {
+      throw usageError(
+        c.verb,
+        'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
+      );
+    }
+    if (command.length === 0)
+      throw new KubectlError('you must specify at least one command for the container');
+    const options = { command, stdin: c.flags.bool('stdin'), tty: c.flags.bool('tty') };
+    checkExit(await runSession(c, await containerTarget(c, target), options));
+  },
+};
+
+/** `kubectl attach`. Models: kubectl pkg/cmd/attach */
+export const ATTACH: Command = {
+  flags: STREAM_FLAGS,
+  async run(c) {
+    await attach(c, await containerTarget(c, c.args.length === 2 ? c.args.join('/') : targetOf(c)));
+  },
+};
