@@ -34,8 +34,9 @@ import type { Actor, StopKind } from './sim/Actor.ts';
 import type { Keyframe } from './sim/Simulation.ts';
 import { Simulation } from './sim/Simulation.ts';
 import { SECOND } from './sim/time.ts';
-import { beginTraffic, trafficError } from './traffic.ts';
+import { beginTerminalTask, beginTraffic, trafficError } from './traffic.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
+import { NETWORK_PATH } from './network/client/TerminalTask.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {
@@ -239,7 +240,8 @@ export class Cluster {
     switch (c.do) {
       case 'request':
         if (c.background) this.sim.endCommand();
-        this.kubectl.submit(requestOf(c), root);
+        if (c.path === NETWORK_PATH) beginTerminalTask(this, c.body, root);
+        else this.kubectl.submit(requestOf(c), root);
         break;
       case 'open':
         if (c.request.background) this.sim.endCommand();

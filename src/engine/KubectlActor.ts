@@ -7,6 +7,8 @@ import type { Handlers, Part } from './sim/Actor.ts';
 import { Actor } from './sim/Actor.ts';
 import { PMap } from './sim/PMap.ts';
 import type { Simulation } from './sim/Simulation.ts';
+import type { Finished } from './network/client/NetClients.ts';
+import type { KernelActor } from './network/kernel/KernelActor.ts';
 
 /** Steps that a request may take at most when it is waited for. */
 const STEPS_MAX = 2_000_000;
@@ -31,6 +33,7 @@ export class KubectlActor extends Actor implements Part {
   };
   readonly handlers: Handlers = {
     answered: (a: Answer<number>) => this.listener?.answered(a.data, a.response),
+    fetched: (f: Finished) => this.#fetched(f),
     streamed: (s: StreamStep) => this.#streamed(s),
   };
   listener: KubectlListener | undefined;
@@ -85,6 +88,13 @@ export class KubectlActor extends Actor implements Part {
     }
     this.listener = before;
     return { response: answers.get(root) ?? { code: 0, body: 'no answer' }, root };
+  }
+
+  /** Delivers the result of `beginTerminalTask` and closes its connection. */
+  #fetched({ task, data, finding }: Finished): void {
+    const { ticket, kernel } = data as { ticket: number; kernel: number };
+    (this.sim.actor(kernel) as KernelActor).clients.close(task);
+    this.listener?.answered(ticket, { code: 200, body: finding });
   }
 
   #streamed(s: StreamStep): void {

@@ -8,6 +8,9 @@ import type { ResolverConfig } from './network/dns/ResolverConfig.ts';
 import { resolverConfig } from './network/dns/ResolverConfig.ts';
 import type { KernelActor } from './network/kernel/KernelActor.ts';
 import { OUTSIDE } from './network/path/Fabric.ts';
+import type { HttpRequest } from './network/client/NetRequest.ts';
+import type { TerminalTask } from './network/client/TerminalTask.ts';
+import type { Actor } from './sim/Actor.ts';
 
 type TrafficCommand = Extract<ClusterCommand, { do: 'traffic' }>;
 
@@ -77,4 +80,29 @@ export function beginTraffic(c: Networked, t: TrafficCommand, root: number): voi
   const then = { actor: c.outside.id, what: 'traffic.done', data: asked };
   const { source, resolver, kernel } = place;
   kernel.clients.begin({ request, source, resolver, then });
+}
+
+/** Starts the request of a client program in the terminal; `cluster.kubectl` gets the result. */
+export function beginTerminalTask(
+  c: Networked & { readonly kubectl: Actor },
+  body: unknown,
+  ticket: number,
+): void {
+  const { request, node, hosts } = (body ?? {}) as Partial<TerminalTask>;
+  const isValid =
+    typeof (request as HttpRequest | undefined)?.host === 'string' && typeof hosts === 'string';
+  const place = isValid
+    ? placeOf(c, node ? { at: 'node', name: node } : { at: 'outside' })
+    : 'invalid request';
+  if (typeof place === 'string') {
+    c.kubectl.after(0, 'kubectl.answered', { data: ticket, response: { code: 400, body: place } });
+    return;
+  }
+  const { source, kernel } = place;
+  const then = {
+    actor: c.kubectl.id,
+    what: 'kubectl.fetched',
+    data: { ticket, kernel: kernel.id },
+  };
+  kernel.clients.begin({ request: request!, source, resolver: resolverConfig('', hosts!), then });
 }

@@ -102,7 +102,7 @@ export class ScreenView {
     if (change === 'clear') this.#write(CLEAR);
     if (typeof change === 'string') return;
     const { by, text, prompt } = change;
-    this.#write(by === 'err' ? RED + text + RESET : (prompt && DIM + prompt + RESET) + text);
+    this.#write(by === 'err' ? RED + text + RESET : (prompt && `\r${DIM}${prompt}${RESET}`) + text);
   }
 
   /** Writes text in place of the drawn line. */

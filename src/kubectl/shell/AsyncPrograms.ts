@@ -20,15 +20,16 @@ interface Running {
 /** Runs asynchronous functions, such as kubectl, as processes of the step-wise interpreter. */
 export class AsyncPrograms {
   readonly #running = new Map<number, Running>();
-  readonly #wake: (pid: number) => void;
+  readonly #waiting = new Set<number>();
+  readonly #wake: (pid: number, result?: unknown) => void;
 
   /** `wake` must give the process another step. */
-  constructor(wake: (pid: number) => void) {
+  constructor(wake: (pid: number, result?: unknown) => void) {
     this.#wake = wake;
   }
 
   get anyRunning(): boolean {
-    return this.#running.size > 0;
+    return this.#running.size + this.#waiting.size > 0;
   }
 
   /** Returns the tool that runs a program. */
@@ -41,10 +42,19 @@ export class AsyncPrograms {
     };
   }
 
+  /** Resumes a process with the value or the error of a promise. */
+  resumeWith(pid: number, work: Promise<unknown>): void {
+    const resume = (result: unknown): void =>
+      void (this.#waiting.delete(pid) && this.#wake(pid, result));
+    this.#waiting.add(pid);
+    work.then(resume, resume);
+  }
+
   /** Cancels the program of a process that has ended. */
   exited(pid: number): void {
     this.#running.get(pid)?.stop.abort();
     this.#running.delete(pid);
+    this.#waiting.delete(pid);
   }
 
   #start(c: ToolContext, program: AsyncProgram): Running {

@@ -12,6 +12,8 @@ import { HOME } from './HomeFiles.ts';
 import { terminalTools } from './terminalTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 
+const ROOT = { uid: 0, gid: 0, groups: [] };
+
 const ENVIRONMENT = {
   HOME,
   PATH: DEFAULT_PATH,
@@ -52,7 +54,7 @@ export class Bash {
   exitCode: number | undefined;
   readonly #workstation: Workstation;
   readonly #terminal: BashTerminal;
-  readonly #programs = new AsyncPrograms((pid) => this.#resume(pid));
+  readonly #programs = new AsyncPrograms((pid, result) => this.#resume(pid, result));
   #timer: { readonly at: number; readonly stop: AbortController } | undefined;
   /** The end of the last sleep; a transport may report its time late. */
   #reached = 0;
@@ -86,6 +88,11 @@ export class Bash {
         if (pid === this.session) this.exitCode = code;
       },
     });
+    // Process 1 ignores signals and takes all others with it, so the shell must not be that one.
+    this.system.start(
+      { argv: ['init'], cwd: '/', env: {}, user: ROOT },
+      { program: 'true', wait: {} },
+    );
     this.start();
   }
 
@@ -97,13 +104,12 @@ export class Bash {
   /** Starts a shell with the directory, environment and aliases of the one before. */
   start(): void {
     const { cwd, env, aliases } = this.last;
-    const user = { uid: 0, gid: 0, groups: [] };
     this.exitCode = undefined;
     this.session = this.system.start({
       argv: ['bash', '-i'],
       cwd,
       env: { ...env, ...ENVIRONMENT },
-      user,
+      user: ROOT,
       stdin: true,
       tty: true,
     });

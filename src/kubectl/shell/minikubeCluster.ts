@@ -112,7 +112,8 @@ const addons: Verb = async ({ args: [, action = 'list', name = ''] }, env) => {
   }
   const stdin = name === 'ingress' ? ingressAddon(text, await nodeAddress(env)) : text;
   const words = action === 'enable' ? ['apply'] : ['delete', '--ignore-not-found', '--wait=false'];
-  const code = await kubectl([...words, '-f', '-'], { ...env, stdin, out: () => undefined });
+  const err = (line: string): void => void (line.startsWith('Warning:') || env.err(line));
+  const code = await kubectl([...words, '-f', '-'], { ...env, stdin, err, out: () => undefined });
   if (code === 0) env.out(`🌟  The '${name}' addon is ${action}d\n`);
   return code;
 };

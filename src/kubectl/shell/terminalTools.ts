@@ -1,5 +1,5 @@
 import { dirName } from '../../engine/shell/paths.ts';
-import type { Tool } from '../../engine/shell/Tool.ts';
+import type { Tool, ToolContext, Wait } from '../../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { goDuration } from '../cli/goDuration.ts';
 import type { AsyncProgram, AsyncPrograms } from './AsyncPrograms.ts';
@@ -7,6 +7,7 @@ import { kubectlProgram } from './kubectlProgram.ts';
 import { minikube } from './minikube.ts';
 import { NODE_TOOLS } from './nodeTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
+import { FROM_A_POD, networkTools, NODE_VARIABLE } from './networkTools.ts';
 
 /** Clears a terminal's screen. */
 const CLEAR = '\x1b[H\x1b[2J';
@@ -34,6 +35,7 @@ const MISSING: Readonly<Record<string, string>> = {
   'systemctl journalctl crictl ctr': 'the map shows, stops and starts the processes of a node',
   'apt apt-get yum dnf brew snap git': 'the page reaches no network; drop files on it instead',
   'openssl cfssl': 'kubectl create token and --as give other identities',
+  'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
   yq: 'use -o json and jq',
   'python python3 node perl go': 'only shell scripts run',
 };
@@ -81,6 +83,16 @@ const prefix: Tool = (c) => {
   return at < 0 ? 0 : c.exec(['env', ...c.args.slice(at)]);
 };
 
+/** Runs the commands of minikube that are other programs: kubectl, and clients on a node. */
+function delegated(c: ToolContext): Wait | undefined {
+  const [verb, ...rest] = c.args;
+  if (verb === 'kubectl') return c.exec([verb, ...rest.slice(rest[0] === '--' ? 1 : 0)]);
+  const at = rest.findIndex((word) => /^(?:curl|wget|nc|ping)(?: |$)/.test(word));
+  if (verb !== 'ssh' || at < 0) return undefined;
+  const node = /(?:-n|--node)[= ](\S+)/.exec(rest.slice(0, at).join(' '))?.[1] ?? 'cp-1';
+  return c.exec(['sh', '-c', rest.slice(at).join(' ')], { ...c.env, [NODE_VARIABLE]: node });
+}
+
 /** Returns the programs that the terminal has in addition to those of a container. */
 export function terminalTools(
   w: Workstation,
@@ -89,14 +101,12 @@ export function terminalTools(
 ): ReadonlyMap<string, Tool> {
   const ownVerb = programs.tool((c, io) => minikube(c.args, { ...w, ...io }));
   const tools: Record<string, Tool> = {
+    ...networkTools(w, programs),
     'kubectl k': programs.tool(kubectlProgram(w, keyboard)),
     'vi vim nano': programs.tool(editor(w, keyboard)),
     ':w :wq :wq! :x :q': printing(() => ''),
     'sudo $': prefix,
-    minikube: (c) =>
-      c.args[0] === 'kubectl'
-        ? c.exec(['kubectl', ...c.args.slice(c.args[1] === '--' ? 2 : 1)])
-        : ownVerb(c),
+    minikube: (c) => delegated(c) ?? ownVerb(c),
     ssh: (c) =>
       c.exec([
         'minikube',

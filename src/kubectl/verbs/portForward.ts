@@ -101,7 +101,7 @@ export const PORT_FORWARD: Command = {
 };
 
 /** Returns a server that passes requests on to the API server, with JSON indented as it is for curl. */
-export function apiServerAt(send: Invocation['client']['send']): LocalServer {
+function apiServerAt(send: Invocation['client']['send']): LocalServer {
   return async ({ method, path: url, headers: given, body }): Promise<LocalResponse> => {
     const [path = '/', search] = url.split('?');
     const query = Object.fromEntries(new URLSearchParams(search));

@@ -1,4 +1,4 @@
-import type { SessionInput } from '../../../engine/apiserver/Request.ts';
+import type { SessionInput, SessionOutput } from '../../../engine/apiserver/Request.ts';
 import type { Invocation } from '../../cli/Command.ts';
 import type { FlagTable } from '../../cli/flags.ts';
 import { ExitError } from '../../client/errors.ts';
@@ -33,10 +33,7 @@ export function checkExit(code: number): void {
 
 /** Prints output, except for a last line that is a prompt, which it returns. */
 function print({ env }: Invocation, answer: SessionOutput, tty: boolean): string {
-  const chunks = answer.chunks ?? [
-    ['stdout', answer.stdout],
-    ['stderr', answer.stderr],
-  ];
+  const { chunks } = answer;
   if (!tty) {
     for (const [stream, text] of chunks) (stream === 'stdout' ? env.out : env.err)(text);
     return '';

@@ -62,8 +62,6 @@ function declareOne(sh: Shell, a: Assignment<string>, add: string, remove: strin
   mark(add.replace(/[rn]/g, ''));
   if (a.value !== undefined || a.elements) variables.assign(a);
   mark(add);
-  // kubectl's shellSession.ts restores the working directory by exporting PWD.
-  if (a.name === 'PWD' && a.value?.startsWith('/')) sh.c.process.cwd = a.value;
 }
 
 function declareFunctions(sh: Shell, names: readonly string[], letters: string): number {

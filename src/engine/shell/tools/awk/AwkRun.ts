@@ -30,8 +30,8 @@ class Unwinding extends Error {}
 
 /** A limit of our own, so that the result does not depend on the size of the stack. */
 const DEPTH_MAX = 600;
-const NODE_COST = 1 / 32;
-const CHAR_COST = 1 / 1024;
+const NODE_COST = 1 / 4;
+const CHAR_COST = 1 / 256;
 
 /** Runs the statements and expressions of an awk program. */
 export class AwkRun {

@@ -58,8 +58,8 @@ export interface JqHost {
 
 /** A limit of our own, so that the result does not depend on the size of the stack. */
 const DEPTH_MAX = 400;
-const NODE_COST = 1 / 16;
-const COPY_COST = 1 / 512;
+const NODE_COST = 1 / 2;
+const COPY_COST = 1 / 64;
 const ROOT: Scope = { name: '' };
 const GENERATORS =
   'empty/0 path/1 getpath/1 delpaths/1 contains/1 limit/2 range/3 recurse/1 inputs/0'.split(' ');

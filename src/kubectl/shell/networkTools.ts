@@ -1,0 +1,91 @@
+import type { HttpRequest, TaskRequest } from '../../engine/network/client/NetRequest.ts';
+import type { Finding } from '../../engine/network/client/NetTask.ts';
+import type { TerminalTask } from '../../engine/network/client/TerminalTask.ts';
+import { NETWORK_PATH } from '../../engine/network/client/TerminalTask.ts';
+import { NET_TOOLS } from '../../engine/network/client/tools/netTools.ts';
+import type { Tool, ToolContext } from '../../engine/shell/Tool.ts';
+import { ToolError } from '../../engine/shell/ToolError.ts';
+import type { AsyncPrograms } from './AsyncPrograms.ts';
+import type { Workstation } from './Workstation.ts';
+
+/** The variable by which `ssh` passes its node to a client program. */
+export const NODE_VARIABLE = 'SSH_NODE';
+
+/** Where Pod and Service addresses and names can be used. */
+export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
+
+const NAMES = ['curl', 'wget', 'nc', 'telnet', 'ping', 'redis-cli', 'psql', 'mysql'];
+const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1\]?)$/;
+
+/** The ranges of Services and Pods. */
+const INTERNAL = /^10\.(?:9[6-9]|10\d|11[01]|244)\./;
+
+const NO_TIMES = {
+  asked: [],
+  server: '',
+  localIP: '127.0.0.1',
+  localPort: 0,
+  resolvedUs: 0,
+  connectedUs: 0,
+  totalUs: 0,
+};
+
+type Addressed = Extract<TaskRequest, { host: string }>;
+
+async function fetchLocal(w: Workstation, request: Addressed): Promise<Finding> {
+  await w.ports.started();
+  const server = w.ports.serverAt(request.port);
+  const base = { ...NO_TIMES, ip: '127.0.0.1' };
+  if (!server || request.kind !== 'http')
+    return { ...base, outcome: server || request.kind === 'echo' ? 'ok' : 'refused' };
+  const { method, path, body, host, port }: HttpRequest = request;
+  const startedAt = w.transport.now();
+  const headers = { Host: `${host}:${port}`, ...request.headers };
+  const response = await server({ method, path, headers, body }).catch(() => undefined);
+  return {
+    ...base,
+    response,
+    outcome: response ? 'ok' : 'closed',
+    totalUs: w.transport.now() - startedAt,
+  };
+}
+
+async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding> {
+  const answer = await w.transport.request({ method: 'POST', path: NETWORK_PATH, body });
+  if (answer.code === 200) return answer.body as Finding;
+  throw new ToolError(String(answer.body));
+}
+
+function addressOf(request: Addressed, hosts: string): string {
+  const entries = hosts.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  return (
+    ('address' in request && request.address) ||
+    (entries.find((e) => e.includes(request.host))?.[0] ?? request.host)
+  );
+}
+
+function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Finding> {
+  const [node = '', hosts = ''] = [c.env[NODE_VARIABLE], c.files.find('/etc/hosts')?.text];
+  const address = addressOf(request, hosts);
+  if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
+  const isName = !/^[\d.]+$/.test(address);
+  if (node === '' && c.isTerminal(2) && (isName || INTERNAL.test(address))) {
+    c.err(
+      `hint: this terminal is outside of the cluster and has no internet. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${request.host}:${request.port || 80}\n`,
+    );
+  }
+  return isName
+    ? Promise.resolve({ ...NO_TIMES, ip: '', outcome: 'not found' })
+    : fetchRemote(w, { request, node, hosts });
+}
+
+/** Returns the containers' client programs, connected to the network outside of the cluster. */
+export function networkTools(w: Workstation, programs: AsyncPrograms): Record<string, Tool> {
+  const tool: Tool = (c) => {
+    if (c.result instanceof Error) throw c.result;
+    return NET_TOOLS.get(c.name)!({
+      send: (pid, request) => programs.resumeWith(pid, send(c, w, request as Addressed)),
+    })(c);
+  };
+  return Object.fromEntries(NAMES.map((name) => [name, tool]));
+}
