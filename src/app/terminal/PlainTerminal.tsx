@@ -20,14 +20,14 @@ function wholeLines(entries: readonly Entry[]): readonly Entry[] {
 /** The same terminal as a log and a text field: for screen readers, touch, and composed input. */
 export function PlainTerminal({ session }: { session: TerminalSession }) {
   const { t } = useTranslation('terminal');
-  const version = useSyncExternalStore(session.subscribe, () => session.version);
+  useSyncExternalStore(session.subscribe, () => session.version);
   const [line, setLine] = useState('');
   const log = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // In an embedded page, scrollIntoView would scroll the host page too.
     if (window.top === window) log.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
     log.current?.scrollTo(0, log.current.scrollHeight);
-  }, [version]);
+  });
   const { isRunning, prompt } = session;
   const submit = (e: FormEvent): void => {
     e.preventDefault();

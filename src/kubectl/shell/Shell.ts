@@ -205,7 +205,10 @@ export class Shell {
     if (!f) return;
     const { system, session, prompt, exitCode } = bash;
     const waits = system.waitsForInput(session);
-    if (prompt || !waits) f.reading = void f.reading?.abort();
+    if (prompt || !waits) {
+      f.reading?.abort();
+      f.reading = undefined;
+    }
     if (exitCode !== undefined || (prompt && !prompt.continues && f.lines.length === 0)) {
       this.exited = exitCode !== undefined;
       this.#foreground = undefined;
@@ -221,7 +224,9 @@ export class Shell {
     if (prompt) return give(f.lines.shift());
     const { signal } = (f.reading = new AbortController());
     void this.#readLine('', signal).then((line) => {
-      if (!signal.aborted) f.reading = void give(line);
+      if (signal.aborted) return;
+      f.reading = undefined;
+      give(line);
     });
   }
 }

@@ -8,6 +8,7 @@ import { minikube } from './minikube.ts';
 import { NODE_TOOLS } from './nodeTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { FROM_A_POD, networkTools, NODE_VARIABLE } from './networkTools.ts';
+import { openssl, sshKeygen } from './keyTools.ts';
 
 /** Clears a terminal's screen. */
 const CLEAR = '\x1b[H\x1b[2J';
@@ -34,7 +35,6 @@ const MISSING: Readonly<Record<string, string>> = {
   'etcdctl etcdutl': 'the panel Control plane shows etcd',
   'systemctl journalctl crictl ctr': 'the map shows, stops and starts the processes of a node',
   'apt apt-get yum dnf brew snap git': 'the page reaches no network; drop files on it instead',
-  'openssl cfssl': 'kubectl create token and --as give other identities',
   'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
   yq: 'use -o json and jq',
   'python python3 node perl go': 'only shell scripts run',
@@ -121,6 +121,8 @@ export function terminalTools(
       return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);
     },
     wait,
+    openssl,
+    'ssh-keygen': sshKeygen,
     // Completion of kubectl and its aliases is built in.
     complete: printing(() => ''),
     clear: printing(() => CLEAR),

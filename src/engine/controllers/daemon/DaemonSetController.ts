@@ -183,6 +183,14 @@ export class DaemonSetController extends Controller<Own> {
   #claim(key: string, ds: DaemonSet): void {
     const t = { then: 'claimed', data: ds, tolerate: [404] };
     let asked = false;
+    for (const r of this.#revisions.byIndex('orphan', ds.metadata?.namespace ?? '')) {
+      if (claimOf(ds, r, selects(ds.spec?.selector, r.metadata?.labels)) !== 'adopt') continue;
+      const path = `/apis/apps/v1/namespaces/${ds.metadata?.namespace}/controllerrevisions`;
+      this.strategicPatch(key, `${path}/${r.metadata?.name}`, adoptPatch(ds, r), t);
+      // The sync is repeated until the cache has the adopted revision.
+      this.fail(key);
+      asked = true;
+    }
     for (const pod of this.#pods.byIndex('controller', ds.metadata?.uid ?? '')) {
       if (claimOf(ds, pod, selects(ds.spec?.selector, pod.metadata?.labels)) !== 'release')
         continue;

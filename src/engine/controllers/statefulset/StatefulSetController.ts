@@ -40,7 +40,7 @@ interface Doing extends Work {
 
 /**
  * Manages Pods with stable names and their own claims, one Pod at a time.
- * Models: pkg/controller/statefulset; sets of a lost revision collide
+ * Models: pkg/controller/statefulset
  */
 export class StatefulSetController extends Controller {
   readonly #sets: Informer<StatefulSet>;
@@ -115,6 +115,14 @@ export class StatefulSetController extends Controller {
     const owned = this.#pods.byIndex('controller', set.metadata?.uid ?? '');
     const orphans = this.#pods.byIndex('orphan', set.metadata?.namespace ?? '');
     let asked = false;
+    for (const r of this.#revisions.byIndex('orphan', set.metadata?.namespace ?? '')) {
+      if (claimOf(set, r, selects(set.spec?.selector, r.metadata?.labels)) !== 'adopt') continue;
+      const path = `/apis/apps/v1/namespaces/${set.metadata?.namespace}/controllerrevisions`;
+      this.strategicPatch(key, `${path}/${r.metadata?.name}`, adoptPatch(set, r), t);
+      // The sync is repeated until the cache has the adopted revision.
+      this.fail(key);
+      asked = true;
+    }
     for (const pod of [...owned, ...orphans]) {
       const ours = selects(set.spec?.selector, pod.metadata?.labels) && ordinalOf(set, pod) >= 0;
       const claim = claimOf(set, pod, ours);

@@ -33,6 +33,15 @@ function readSpec(text: string): ReadonlyMap<string, OptionSpec> {
   return spec;
 }
 
+/** Returns the only long option that begins with a spelling. */
+function abbreviated(
+  spec: ReadonlyMap<string, OptionSpec>,
+  spelling: string,
+): OptionSpec | undefined {
+  const [first, ...more] = [...spec].filter(([long]) => long.startsWith(spelling));
+  return more.length === 0 ? first?.[1] : undefined;
+}
+
 /**
  * Parses arguments like getopt_long. In the specification `'q|quiet n|lines= color?'`, `=` marks a
  * required value and `?` an optional one; a leading `+` ends options at the first operand.
@@ -44,7 +53,7 @@ export function parseOptions(args: readonly string[], specification: string): Op
   const operands: string[] = [];
   let i = 0;
   const add = (spelling: string, attached: string | undefined): boolean => {
-    const option = spec.get(spelling);
+    const option = spec.get(spelling) ?? abbreviated(spec, spelling);
     if (!option) throw new NotModelled(`option ${spelling}`);
     const { name, takes } = option;
     const value = takes === '' ? '' : (attached ?? (takes === '=' ? args[++i] : ''));
