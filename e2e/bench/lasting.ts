@@ -17,12 +17,18 @@ async function play(page: Page, pace: string): Promise<void> {
 
 /** Calls a DevTools method in a worker, for which Playwright has no session. */
 async function inWorker(cdp: CDPSession, sessionId: string, method: string): Promise<unknown> {
-  const answer = new Promise<string>((resolve) => {
-    cdp.once('Target.receivedMessageFromTarget', (e) => resolve(e.message));
+  const answer = new Promise((resolve) => {
+    const receive = (e: { readonly message: string }): void => {
+      const { id, result } = JSON.parse(e.message) as { id?: number; result?: unknown };
+      if (id === undefined) return;
+      cdp.off('Target.receivedMessageFromTarget', receive);
+      resolve(result);
+    };
+    cdp.on('Target.receivedMessageFromTarget', receive);
   });
   const message = JSON.stringify({ id: 1, method });
   await cdp.send('Target.sendMessageToTarget', { sessionId, message });
-  return (JSON.parse(await answer) as { result: unknown }).result;
+  return answer;
 }
 
 /** Returns the heaps of page and worker after a collection, bytes. */

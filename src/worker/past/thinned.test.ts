@@ -35,6 +35,7 @@ describe('the past', () => {
     expect(spans).toHaveLength(1);
     expect(spans[0]!.from).toBe(0);
     const newest = long.at(-1)!.stamp.at;
-    expect(newest - spans[0]!.until).toBeGreaterThanOrEqual(21_000_000 * 4000);
+    expect(newest - spans[0]!.until).toBeGreaterThanOrEqual(86_400e6);
+    expect(newest - spans[0]!.until).toBeLessThan(87_400e6);
   });
 });

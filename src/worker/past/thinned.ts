@@ -7,7 +7,8 @@ import type { KeyframeAt } from './Branch.ts';
  */
 export const GAP_STEPS = 80_000;
 
-/** Steps that a cluster of six machines takes in a day, and somewhat more. */
+/** The dense part of the past: one day, in µs, or these steps where a large cluster takes more. */
+const DAY_US = 86_400e6;
 const DAY_STEPS = 22_000_000;
 
 /** Keyframes that are kept of what is older. */
@@ -25,13 +26,15 @@ const gapOver = (k: readonly KeyframeAt[], i: number): number =>
  */
 export function thinned(all: readonly KeyframeAt[]): readonly KeyframeAt[] {
   const k = [...all];
-  const newest = k.at(-1)!.stamp.step;
+  const newest = k.at(-1)!.stamp;
   for (let i = 1; i < k.length - RECENT;) {
     if (gapOver(k, i) <= GAP_STEPS) k.splice(i, 1);
     else i++;
   }
   for (;;) {
-    const old = k.findIndex((f) => newest - f.stamp.step <= DAY_STEPS);
+    const old = k.findLastIndex(
+      ({ stamp }) => newest.step - stamp.step > DAY_STEPS || newest.at - stamp.at > DAY_US,
+    );
     if (old <= OLD_MAX) return k;
     let least = 1;
     for (let i = 2; i < old; i++) if (gapOver(k, i) < gapOver(k, least)) least = i;

@@ -8,9 +8,7 @@ const WORDS = new Set(
   cli zts php jdk jre openjdk temurin corretto dind git rootless builder scratch linux debug distroless
   wheezy jessie stretch buster bullseye bookworm trixie forky precise trusty xenial bionic focal jammy
   noble plucky questing resolute carbon dubnium erbium fermium gallium hydrogen iron jod krypton
-  stonking otp scala java amazonlinux`.split(
-    /\s+/,
-  ),
+  stonking otp scala java amazonlinux`.split(/\s+/),
 );
 
 /** Returns whether a version is above a bound, as far as both have numbers. */
