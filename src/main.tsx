@@ -15,7 +15,7 @@ import { ignoreSavedFiles } from './app/stores/editorStore.ts';
 const settings = readSettings(window.location.search);
 document.documentElement.dataset['theme'] = settings.theme;
 installAutomation();
-if (settings.embed === '') session.startWorker();
+if (settings.embed === '' && settings.live === '') session.startWorker();
 if (settings.embed !== '' || stepsOf(window.location).length > 0) ignoreSavedFiles();
 
 /** Errors before the first render are shown by the plain words of index.html. */

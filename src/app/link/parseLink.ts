@@ -31,7 +31,7 @@ export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, r
 /** These start a cluster of their own; the lessons validate them. */
 const LESSON_NAMES = ['lesson', 'course', 'exam'];
 const FRAGMENT_NAMES = [...STEP_NAMES, 'panel', 'select', 'lesson'];
-const NAMES = [...new Set([...FRAGMENT_NAMES, ...CHOICES.keys(), ...LESSON_NAMES, 'seed'])];
+const NAMES = [...new Set([...FRAGMENT_NAMES, ...CHOICES.keys(), ...LESSON_NAMES, 'seed', 'live'])];
 
 /** The valid parts of a link, and its mistakes. */
 export interface Link {

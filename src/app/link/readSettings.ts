@@ -20,6 +20,8 @@ export interface Settings {
   readonly pace: Pace;
   /** The panels of a block in another page, separated by commas; '' for the whole page. */
   readonly embed: string;
+  /** The token for the cluster of `kubarium serve`; '' for a cluster in this tab. */
+  readonly live: string;
 }
 
 function languageOf(asked: string): Language | undefined {
@@ -46,6 +48,7 @@ export function readSettings(search: string): Settings {
     paused: q.get('paused') === '1',
     pace: PACES.find((p) => String(p) === q.get('pace')) ?? 'story',
     embed: q.has('embed') ? q.get('embed') || 'map' : '',
+    live: q.get('live') ?? '',
   };
 }
 

@@ -33,6 +33,10 @@ export class SessionError extends Error {
   }
 }
 
+interface Port {
+  postMessage(m: ToWorker): void;
+}
+
 interface Waiting {
   resolve(value: unknown): void;
   reject(error: SessionError): void;
@@ -40,7 +44,7 @@ interface Waiting {
 
 /** The one connection of the page to its worker. */
 class Session {
-  #worker: Worker | undefined;
+  #worker: Port | undefined;
   /** Resolves when the first cluster serves. */
   readonly started: Promise<void>;
   #onStarted: () => void = () => undefined;
@@ -78,16 +82,28 @@ class Session {
   }
 
   /** Returns the worker, which the first call starts. A block that is never seen starts none. */
-  startWorker(): Worker {
+  startWorker(): Port {
     if (this.#worker) return this.#worker;
-    this.#worker = new Worker(new URL('../../worker/worker.ts', import.meta.url), {
+    const worker = new Worker(new URL('../../worker/worker.ts', import.meta.url), {
       type: 'module',
     });
-    this.#worker.onmessage = (e: MessageEvent<ToPage>) => this.#receive(e.data);
+    worker.onmessage = (e: MessageEvent<ToPage>) => this.#receive(e.data);
     // A worker whose script could not be fetched reports a plain Event.
-    this.#worker.onerror = (e) =>
+    worker.onerror = (e) =>
       e.message ? this.#crashed(e.message) : reportUnloaded('the worker could not be loaded');
-    return this.#worker;
+    this.#worker = worker;
+    return worker;
+  }
+
+  /** Uses a cluster that runs elsewhere in place of a worker. Returns the receiver of its messages. */
+  connect(port: Port): (m: ToPage) => void {
+    this.#worker = port;
+    this.#begun = true;
+    this.#release();
+    return (m) => {
+      this.#receive(m);
+      this.#onStarted();
+    };
   }
 
   /** Sends something that has no answer. */

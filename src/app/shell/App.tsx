@@ -40,11 +40,18 @@ async function openCode(): Promise<boolean> {
   return shared?.openShared(code) ?? false;
 }
 
+/** Shows the cluster of `kubarium serve`; this code is loaded only then. */
+async function connectLive(token: string): Promise<void> {
+  const live = await fetchClicked(() => import('../session/LiveConnection.ts'));
+  if (live) new live.LiveConnection(token).start();
+}
+
 /** Goes on with an earlier visit, or starts the run of the address: a shared one or a new cluster. */
 async function begin(settings: Settings): Promise<void> {
   const { scenario: name, seed, paused, pace, embed } = forNewCluster(settings);
   const shared = codeInAddress(window.location.hash) !== undefined;
-  const begun = embed === '' && (await beginVisit(settings, shared));
+  if (settings.live !== '') await connectLive(settings.live);
+  const begun = settings.live !== '' || (embed === '' && (await beginVisit(settings, shared)));
   if (!begun && !(await openCode())) {
     void session.order({ ask: 'start', config: scenarioConfig(name, seed), paused, pace });
     if (paused) usePlayback.setState({ playing: false });
@@ -71,6 +78,9 @@ const KeysDialog = late(
   withTexts(['keys'], async () => (await import('./keys/KeysDialog.tsx')).KeysDialog),
 );
 
+const LiveNote = late(
+  withTexts(['live'], async () => (await import('../live/LiveNote.tsx')).LiveNote),
+);
 const Block = late(async () => (await import('./block/Block.tsx')).Block);
 const LinkNote = late(
   withTexts(['link'], async () => (await import('../link/LinkNote.tsx')).LinkNote),
@@ -121,7 +131,7 @@ export function App({ settings }: { settings: Settings }) {
       <ShareNote />
       <LinkOverlays />
       <Keys />
-      <KeepNote />
+      {settings.live === '' ? <KeepNote /> : <LiveNote />}
       <LateNotice />
       {!embed && <StorageNotice />}
     </>

@@ -11,6 +11,7 @@ import { readTime, useTime } from './timeStore.ts';
 import { traffic } from './traffic.ts';
 import { captionMs } from './useSay.ts';
 import { useView } from './viewStore.ts';
+import { useLive } from './liveStore.ts';
 
 /** How long a hop travels at Story pace, ms of the viewer's time. */
 export const HOP_MS = 450;
@@ -223,6 +224,13 @@ export class Director {
   }
 
   #request(seeking: number, seeks: readonly Seek[]): void {
+    if (useLive.getState().connection !== 'off') {
+      // A served cluster has no past: a hop is only highlighted.
+      const { lit } = seeks.at(-1)!;
+      return lit > 0
+        ? usePlayback.setState({ lit, travels: false })
+        : useLive.setState({ refused: true });
+    }
     usePlayback.setState({ playing: false, travels: false, seeking });
     this.#stepping = 0;
     this.#next = seeks;

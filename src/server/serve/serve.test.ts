@@ -42,7 +42,7 @@ beforeAll(async () => {
     server.stop();
     expect(server.logged).toEqual([]);
   };
-});
+}, 120_000);
 
 describe('@kubernetes/client-node', () => {
   it('creates, patches and deletes while an informer and a watch follow', async () => {

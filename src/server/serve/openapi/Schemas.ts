@@ -135,18 +135,21 @@ export class Schemas {
   }
 
   #field(f: Field, message: string): Schema {
+    // These parts of a definition's schema have several JSON types.
+    if (!f.of && /\.JSON(SchemaPropsOr\w+)?$/.test(message))
+      return this.define(schemaName(message), () => ({}));
     if (f.type === 'list') return { type: 'array', items: this.#field(f.of!, message) };
     if (f.type === 'map')
       return { type: 'object', additionalProperties: this.#field(f.of!, message) };
     const scalar = SCALARS[f.type];
     if (scalar) return { ...scalar, enum: f.enum?.toSorted() };
     return this.define(schemaName(message), () =>
-      f.struct ? this.struct(f.struct(), message) : this.#special(f, message),
+      f.struct ? this.struct(f.struct(), message) : this.#special(f),
     );
   }
 
-  #special({ type }: Field, message: string): Schema {
-    if (type === 'any') return message.includes('.JSON') ? {} : { type: 'object' };
+  #special({ type }: Field): Schema {
+    if (type === 'any') return { type: 'object' };
     const description = reference.types[type as keyof typeof reference.types];
     if (type === 'time' || type === 'microTime')
       return { description, ...STRING, format: 'date-time' };

@@ -67,7 +67,8 @@ export function versionPath(k: Published): string {
 
 function pathsOf(k: Published, schemas: Schemas): Readonly<Record<string, object>> {
   const gvk = { group: k.group, kind: k.kind, version: k.version };
-  const one = schemas.define(k.name, () => ({ ...k.schema(schemas), [GVK]: [gvk] }));
+  const one = schemas.define(k.name, () => k.schema(schemas));
+  schemas.byName[k.name] = { ...schemas.byName[k.name], [GVK]: [gvk] };
   const list = schemas.define(`${k.name}List`, () => ({
     ...schemas.list(one),
     [GVK]: [{ ...gvk, kind: `${k.kind}List` }],

@@ -83,7 +83,7 @@ function readField(
       depth,
     );
     const map = (into[name] ??= Object.create(null)) as Json;
-    map[(entry['key'] ?? '') as string] = entry['value'] ?? '';
+    map[(entry['key'] ?? '') as string] = 'value' in entry ? entry['value'] : '';
     return;
   }
   const value = readValue(reader, type, depth);

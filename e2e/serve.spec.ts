@@ -1,0 +1,63 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
+import { expect, test } from '@playwright/test';
+import { ClusterPanel } from './fixtures/ClusterPanel.ts';
+import './fixtures/kubarium.ts';
+
+const PROGRAM = fileURLToPath(new URL('../dist/node/kubarium.js', import.meta.url));
+const namespace = 'default';
+
+async function serve(home: string, signal: AbortSignal) {
+  const args = [PROGRAM, 'serve', '--port', '0', '--data', `${home}/data`];
+  const child = spawn(process.execPath, args, {
+    env: { KUBARIUM_HOME: home },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  signal.addEventListener('abort', () => child.kill());
+  const printed = String(await once(child.stdout, 'data'));
+  const config = new KubeConfig();
+  config.loadFromFile(/KUBECONFIG='?([^'\n]+)/.exec(printed)![1]!);
+  return {
+    child,
+    url: new URL(/Page: (\S+)/.exec(printed)![1]!),
+    api: config.makeApiClient(CoreV1Api),
+  };
+}
+
+const servers = new AbortController();
+test.afterAll(() => servers.abort());
+
+test('the page and a real client share a served cluster, also after kill -9', async ({
+  page,
+}, info) => {
+  const home = info.outputPath('home');
+  const cluster = new ClusterPanel(page);
+  const { child, url, api } = await serve(home, servers.signal);
+  await page.goto(`${url.href}&lang=en`);
+  await expect(cluster.node('worker-1')).toBeVisible();
+  expect(page.workers().filter((w) => /\/worker-/.test(w.url()))).toEqual([]);
+
+  const body = {
+    metadata: { name: 'outside' },
+    spec: { containers: [{ name: 'a', image: 'nginx' }] },
+  };
+  await api.createNamespacedPod({ namespace, body });
+  await expect(cluster.pod('default/outside', 'Running')).toBeVisible();
+  await page.evaluate(() => window.kubarium.kubectl('label pod outside from=page'));
+  expect(
+    (await api.readNamespacedPod({ namespace, name: 'outside' })).metadata?.labels,
+  ).toMatchObject({ from: 'page' });
+
+  await page.keyboard.press('ControlOrMeta+Z');
+  await expect(page.getByText('cannot go back in time')).toBeVisible();
+
+  await api.createNamespacedPod({ namespace, body: { ...body, metadata: { name: 'last' } } });
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  await expect(page.getByText('No connection to kubarium serve')).toBeVisible();
+  const again = await serve(home, servers.signal);
+  await page.goto(`${again.url.href}&lang=en`);
+  await expect(cluster.pod('default/last', 'Running')).toBeVisible();
+});
