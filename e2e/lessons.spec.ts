@@ -126,7 +126,7 @@ test('an exam ends with its time, and is exported with the progress of the first
 }) => {
   const strip = new TaskStrip(page);
   await page.addInitScript(() =>
-    localStorage.setItem('lessons', '["leaders.lose","leaders.back"]'),
+    localStorage.setItem('lessons', '["proxy.service","proxy.ipvs","proxy.nftables"]'),
   );
   await page.goto('/?lang=en&exam=105');
   await strip.expectPhase('open');

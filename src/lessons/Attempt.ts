@@ -6,6 +6,7 @@ import type { Lesson, Step, Task } from './Lesson.ts';
 import type { Outcome } from './runCommand.ts';
 import { runSteps } from './steps.ts';
 import type { Variables } from './variables.ts';
+import { withTimeLimit } from './withTimeLimit.ts';
 
 /** The connection to a lesson's cluster: the page's session, or a test's host. */
 export interface LessonPort {
@@ -103,8 +104,12 @@ export class Attempt {
    */
   async prepare(index: number): Promise<void> {
     const run = async (steps: readonly Step[]): Promise<void> => {
-      const { ok, output } = await this.#run(steps, this.#port.hurried, this.records.at(-1)?.vars);
-      if (!ok) throw new Error(output);
+      for (const step of steps) {
+        const { ok, output } = await withTimeLimit(this.#abort.signal, (signal) =>
+          this.#run([step], this.#port.hurried, this.records.at(-1)?.vars, signal),
+        );
+        if (!ok) throw new Error(output);
+      }
     };
     await run(this.lesson.start.steps);
     await this.#begin(0, {});
@@ -239,8 +244,12 @@ export class Attempt {
     }
   }
 
-  #run(steps: readonly Step[], via: Transport, vars: Variables = {}): Promise<Outcome> {
-    const { signal } = this.#abort;
+  #run(
+    steps: readonly Step[],
+    via: Transport,
+    vars: Variables = {},
+    signal = this.#abort.signal,
+  ): Promise<Outcome> {
     const transport: Transport = {
       ...via,
       request: async (request) => {

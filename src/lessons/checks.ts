@@ -13,6 +13,7 @@ import type { Outcome } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
 import type { Variables } from './variables.ts';
 import { fill } from './variables.ts';
+import { withTimeLimit } from './withTimeLimit.ts';
 
 /** The state of the cluster at one moment. */
 export type Scene = Answers['scene'];
@@ -38,9 +39,6 @@ type Source = Outcome & {
   readonly object?: object | undefined;
   readonly items?: readonly object[];
 };
-
-/** Real time after which a command or request of a check is ended, ms. */
-const TIMEOUT_MS = 20_000;
 
 /** Returns the kinds of all objects that the checks of a lesson read. */
 export function kindsOf({ tasks }: Lesson): readonly string[] {
@@ -79,17 +77,9 @@ async function onFork(
   run: (fork: ForkHandle, signal: AbortSignal) => Promise<Outcome>,
 ): Promise<Outcome> {
   const fork = await order({ ask: 'fork', purpose: 'check' });
-  const limit = new AbortController();
-  const abort = (): void => limit.abort(new Error('the check did not end'));
-  const timer = setTimeout(abort, TIMEOUT_MS);
-  signal.addEventListener('abort', abort);
   try {
-    const outcome = await run({ ...fork, order }, limit.signal);
-    limit.signal.throwIfAborted();
-    return outcome;
+    return await withTimeLimit(signal, (limited) => run({ ...fork, order }, limited));
   } finally {
-    clearTimeout(timer);
-    signal.removeEventListener('abort', abort);
     await order({ ask: 'endFork', fork: fork.fork });
   }
 }

@@ -1,7 +1,8 @@
-import { Pencil } from 'lucide-react';
+import { ArrowLeft, Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { late } from '../kit/late.tsx';
+import { useView } from '../stores/viewStore.ts';
 import { entriesOf, taskKeys, useCatalogue } from './catalogue.ts';
 import { editLesson, useDraft } from './editor/draft.ts';
 import { CoursePage } from './index/CoursePage.tsx';
@@ -49,6 +50,17 @@ export function Lessons() {
   return (
     <div className="lessons whole">
       <nav aria-label={t('courses')}>
+        <p>
+          <button
+            type="button"
+            className="btn bare"
+            onClick={() => useView.getState().setDockOpen(false)}
+          >
+            <ArrowLeft size={14} aria-hidden />
+            {t('toMap')}
+          </button>
+        </p>
+        <hr />
         {courses.map((c) => {
           const finished = entriesOf(c).filter((e) =>
             taskKeys(e).every((key) => done.includes(key)),

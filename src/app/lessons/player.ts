@@ -48,6 +48,14 @@ function recordDone(entry: Entry, index: number): void {
     addProgress({ done, helped: helped.includes(index) ? done : [] });
 }
 
+/**
+ * Returns whether a task is solved by waiting. The clock pauses before such a task until it has been
+ * read and its question answered, so that the learner does not miss what it is about.
+ */
+function isWatched({ lesson }: Attempt, index: number): boolean {
+  return lesson.tasks[index]?.solution.length === 0;
+}
+
 async function refresh(attempt: Attempt): Promise<TaskStatus> {
   const status = await attempt.check(readTime().now);
   const { status: was, entry } = usePlayer.getState();
@@ -56,6 +64,8 @@ async function refresh(attempt: Attempt): Promise<TaskStatus> {
   const moved = status.index !== was?.index;
   usePlayer.setState(moved ? { status, outcome: undefined } : { status });
   if (status.phase === 'done') recordDone(entry, status.index);
+  const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
+  if (justDone && isWatched(attempt, status.index + 1)) director.pause();
   if (moved || status.phase !== was.phase) save(attempt.records);
   return status;
 }
@@ -161,6 +171,7 @@ useContextOf.subscribe((now, was) => {
 /** Records the visitor's prediction for a task. */
 export function guess(index: number, value: string): void {
   usePlayer.setState((p) => ({ guesses: { ...p.guesses, [index]: value } }));
+  if (current && isWatched(current, index)) director.play();
   save(current?.records ?? []);
 }
 
@@ -174,7 +185,10 @@ export function markHelped(index: number): void {
 export function nextTask(): Promise<void> {
   return act(async (attempt) => {
     await attempt.next();
-    await arrangePage(attempt, await refresh(attempt));
+    const status = await refresh(attempt);
+    const { question } = attempt.lesson.tasks[status.index]!;
+    if (isWatched(attempt, status.index) && !question) director.play();
+    await arrangePage(attempt, status);
     save(attempt.records);
   });
 }

@@ -11,11 +11,12 @@ const REST_KEY = 'kubarium.progress.1';
 const NONE = v.parse(PROGRESS, {});
 
 function stored(): Progress {
-  const done = storage.readJson(DONE_KEY);
-  return {
-    ...v.parse(v.fallback(PROGRESS, NONE), storage.readJson(REST_KEY)),
-    done: Array.isArray(done) ? done.filter((key) => typeof key === 'string') : [],
-  };
+  const list = storage.readJson(DONE_KEY);
+  const rest = storage.readJson(REST_KEY);
+  const done = Array.isArray(list) ? list.filter((key) => typeof key === 'string') : [];
+  // In the first release this lesson ended one task earlier. It stays finished.
+  if (rest === undefined && done.includes('proxy.nftables')) done.push('proxy.userspace');
+  return { ...v.parse(v.fallback(PROGRESS, NONE), rest), done };
 }
 
 /** The visitor's progress, stored in the browser. */

@@ -26,7 +26,6 @@ function Note({ entry: { lesson, course }, status }: Props) {
   const inExam = usePlayer((p) => p.exam !== undefined);
   const { phase, warning, failing, vars } = status;
   const task = lesson.tasks[status.index]!;
-  if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
   if (warning !== undefined && !inExam) {
     return (
       <p className="task-warning">
@@ -34,6 +33,7 @@ function Note({ entry: { lesson, course }, status }: Props) {
       </p>
     );
   }
+  if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
   if (phase === 'holding' && task.for >= 5 && playing)
     return <p className="dim">{t('holding', { seconds: task.for })}</p>;
   if (course === DRAFT && failing) {

@@ -2,7 +2,7 @@ id: controllers
 title:
   en: Who creates Pods
   ko: Pod를 만드는 컨트롤러
-minutes: 6
+minutes: 5
 domains: [kcna/fundamentals, cka/workloads, ckad/deployment]
 about:
   en: A Deployment creates ReplicaSets, which create and replace Pods.

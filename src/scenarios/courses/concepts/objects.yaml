@@ -2,7 +2,7 @@ id: objects
 title:
   en: Three more controllers
   ko: DaemonSet, StatefulSet, Job
-minutes: 6
+minutes: 4
 domains: [kcna/fundamentals, ckad/design]
 about:
   en: Pods appear on every node, one after another, and two at a time.

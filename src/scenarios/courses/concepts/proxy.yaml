@@ -22,7 +22,8 @@ tasks:
     open: web-service
     panel: terminal
     check:
-      - sent: curl|wget
+      - sent: POST .*/services|curl|wget
+        matches: curl|wget
       - request: http://web
         from: client
     for: 1s

@@ -10,7 +10,9 @@ lessons:
   - config-files.yaml
   - secrets.yaml
   - claims.yaml
+  - what-survives.yaml
   - service-account.yaml
   - who-may.yaml
+  - security-context.yaml
   - pod-security.yaml
   - limits.yaml

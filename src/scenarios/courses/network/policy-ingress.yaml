@@ -44,7 +44,8 @@ tasks:
             ko: HTTP 403
     check:
       - get: networkpolicies
-      - sent: curl|wget
+      - sent: POST .*/networkpolicies|curl|wget
+        matches: curl|wget
       - request: http://web
         from: client
         fails: true

@@ -1,0 +1,22 @@
+/** Real time after which a check or a step of the start is ended. */
+const LIMIT_S = 60;
+
+/** Runs work with a signal that is also aborted after a time limit. Rejects when it was aborted. */
+export async function withTimeLimit<T>(
+  signal: AbortSignal,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  signal.throwIfAborted();
+  const limit = new AbortController();
+  const abort = (): void => limit.abort(new Error(`a command did not end within ${LIMIT_S} s`));
+  const timer = setTimeout(abort, LIMIT_S * 1000);
+  signal.addEventListener('abort', abort);
+  try {
+    const result = await work(limit.signal);
+    limit.signal.throwIfAborted();
+    return result;
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener('abort', abort);
+  }
+}

@@ -1,0 +1,85 @@
+id: security-context
+title:
+  en: Not as root
+  ko: root 없이 실행하기
+minutes: 4
+domains: [ckad/configuration]
+about:
+  en: The kubelet refuses a container that the API server accepted.
+  ko: API 서버가 받아들인 컨테이너를 kubelet이 거부합니다.
+tasks:
+  - id: refuse
+    text:
+      en: 'The Deployment in the editor has `runAsNonRoot: true`, but its image runs as root. Apply it.'
+      ko: '편집기의 Deployment에는 `runAsNonRoot: true`가 있지만 이미지는 root로 실행됩니다. 적용하세요.'
+    panel: terminal
+    open: worker
+    question:
+      text:
+        en: What will the Pod show?
+        ko: Pod에는 어떤 상태가 표시될까요?
+      observe:
+        get: pods
+        labels:
+          app: worker
+        jsonpath: '{.items[0].status.containerStatuses[0].state.waiting.reason}'
+      options:
+        - value: Running
+        - value: CrashLoopBackOff
+        - value: CreateContainerConfigError
+    check:
+      - get: pods
+        labels:
+          app: worker
+        jsonpath: '{.items[*].status.containerStatuses[0].state.waiting.message}'
+        contains: runAsNonRoot
+    solution:
+      - apply: worker
+    after:
+      en: '`runAsNonRoot` is a check; it does not change the user. Only the kubelet can make it, because the user is stored in the image.'
+      ko: '`runAsNonRoot`는 검사일 뿐 사용자를 바꾸지 않습니다. 사용자 정보가 이미지 안에 있으므로 kubelet만 이 검사를 할 수 있습니다.'
+
+  - id: user
+    text:
+      en: Make the Deployment `worker` run as user 1000, with a read-only root file system.
+      ko: Deployment `worker`가 사용자 1000으로, 읽기 전용 루트 파일 시스템에서 실행되게 하세요.
+    exam: true
+    open: worker
+    hints:
+      - en: Add `runAsUser` and `readOnlyRootFilesystem` to the container's `securityContext`.
+        ko: 컨테이너의 `securityContext`에 `runAsUser`와 `readOnlyRootFilesystem`을 추가하세요.
+    check:
+      - ready: deployment/worker
+        cel: object.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
+      - run: kubectl exec deploy/worker -- id
+        contains: uid=1000
+    solution:
+      - run: kubectl patch deployment worker -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","securityContext":{"runAsUser":1000,"readOnlyRootFilesystem":true}}]}}}}'
+    wrong:
+      - run: kubectl patch deployment worker -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","securityContext":{"runAsNonRoot":false,"readOnlyRootFilesystem":true}}]}}}}'
+    after:
+      en: "`runAsUser` overrides the image's user; see `kubectl exec deploy/worker -- id`. A program that must write files now needs a volume for them."
+      ko: '`runAsUser`는 이미지의 사용자보다 우선합니다. `kubectl exec deploy/worker -- id`로 확인해 보세요. 파일을 써야 하는 프로그램에는 이제 볼륨이 필요합니다.'
+files:
+  worker: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: worker
+    spec:
+      selector:
+        matchLabels:
+          app: worker
+      template:
+        metadata:
+          labels:
+            app: worker
+        spec:
+          containers:
+            - name: worker
+              image: busybox:1.36
+              command:
+                - sleep
+                - infinity
+              securityContext:
+                runAsNonRoot: true

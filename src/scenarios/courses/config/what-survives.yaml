@@ -1,0 +1,128 @@
+id: what-survives
+title:
+  en: What survives
+  ko: 어떤 데이터가 남는지
+minutes: 4
+domains: [cka/storage, ckad/design]
+about:
+  en: The new Pod returns to the node that has its volume.
+  ko: 새 Pod가 볼륨이 있는 노드로 돌아옵니다.
+start:
+  steps:
+    - apply: app
+    - wait: 12s
+tasks:
+  - id: write
+    text:
+      en: 'The Pod has an emptyDir at `/cache` and a claim at `/data`. Write three files: `kubectl exec deploy/app -- touch /tmp/a /cache/b /data/c`'
+      ko: '이 Pod의 `/cache`는 emptyDir, `/data`는 PVC입니다. 파일 3개를 만드세요: `kubectl exec deploy/app -- touch /tmp/a /cache/b /data/c`'
+    panel: terminal
+    open: app
+    check:
+      - run: kubectl exec deploy/app -- cat /tmp/a /cache/b /data/c
+    solution:
+      - run: kubectl exec deploy/app -- touch /tmp/a /cache/b /data/c
+    after:
+      en: "`a` is in the container's own file system, `b` in a folder of the Pod, `c` on a PersistentVolume."
+      ko: '`a`는 컨테이너의 파일 시스템에, `b`는 Pod의 폴더에, `c`는 PersistentVolume에 있습니다.'
+
+  - id: container
+    text:
+      en: Select the Pod on the map and kill its container with the button in its details.
+      ko: 지도에서 Pod를 선택하고 상세 정보의 버튼으로 컨테이너를 강제 종료하세요.
+    let:
+      pod:
+        get: pods
+        labels:
+          app: app
+    select: Pod/default/${{ pod }}
+    question:
+      text:
+        en: Which files will be left?
+        ko: 어느 파일이 남을까요?
+      observe:
+        run: kubectl exec deploy/app -- ls /tmp /cache /data
+        cel: "['a', 'b', 'c'].filter(f, f in output.split('\\n')).join(', ')"
+      options:
+        - value: a, b, c
+        - value: b, c
+        - value: c
+    check:
+      - ready: pod/${{ pod }}
+        cel: object.status.containerStatuses[0].restartCount > 0
+    solution:
+      - fault:
+          kind: kill-container
+          target: default/${{ pod }}
+    wrong:
+      - run: kubectl delete pod ${{ pod }} --wait=false
+    after:
+      en: A restarted container begins from its image again. An emptyDir belongs to the Pod and stays.
+      ko: 재시작된 컨테이너는 이미지에서 새로 시작합니다. emptyDir는 Pod에 속하므로 남습니다.
+
+  - id: pod
+    text:
+      en: 'Now delete the whole Pod: `kubectl delete pod ${{ pod }}`'
+      ko: '이번에는 Pod를 삭제하세요: `kubectl delete pod ${{ pod }}`'
+    question:
+      text:
+        en: Which files will the new Pod have?
+        ko: 새 Pod에는 어느 파일이 있을까요?
+      observe:
+        run: kubectl exec deploy/app -- ls /tmp /cache /data
+        cel: "['a', 'b', 'c'].filter(f, f in output.split('\\n')).join(', ')"
+      options:
+        - value: a, b, c
+        - value: b, c
+        - value: c
+    check:
+      - ready: pods
+        labels:
+          app: app
+        cel: '!output.contains(vars.pod)'
+      - run: kubectl exec deploy/app -- cat /data/c
+    solution:
+      - run: kubectl delete pod ${{ pod }} --wait=false
+    after:
+      en: Only the claim outlives the Pod. Its volume is local to one node, so the scheduler had to put the new Pod there.
+      ko: Pod보다 오래 남는 것은 PVC뿐입니다. 이 볼륨은 한 노드에만 있으므로 스케줄러는 새 Pod도 그 노드에 배치했습니다.
+files:
+  app: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: app
+    spec:
+      selector:
+        matchLabels:
+          app: app
+      template:
+        metadata:
+          labels:
+            app: app
+        spec:
+          volumes:
+            - name: cache
+              emptyDir: {}
+            - name: data
+              persistentVolumeClaim:
+                claimName: data
+          containers:
+            - name: app
+              image: nginx:1.27
+              volumeMounts:
+                - name: cache
+                  mountPath: /cache
+                - name: data
+                  mountPath: /data
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes:
+        - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi
