@@ -347,7 +347,7 @@ export class Cluster {
   }
 
   #construct(machine: MachineConfig): void {
-    const runtime = new ContainerdActor(this.sim, machine.name, !this.config.addons);
+    const runtime = new ContainerdActor(this.sim, machine.name, !this.config.addons, machine);
     const system = this.config.addons ? SYSTEM_IMAGES : [];
     runtime.containerd.preload([...machine.images, ...system]);
     const servers = (): readonly Actor[] => this.readyServers();

@@ -21,7 +21,7 @@ import { param } from './query.ts';
 import { Reader } from './Reader.ts';
 import type { Handling } from './callOf.ts';
 import { callOf } from './callOf.ts';
-import type { ApiCall, ApiRequest, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiRequest, ApiResponse, MetricsReply } from './Request.ts';
 import { infoOf } from './RequestContext.ts';
 import { requestInfo } from './requestInfo.ts';
 import { inVersion } from './respond/inVersion.ts';
@@ -39,6 +39,7 @@ import type { HostServices } from './HostServices.ts';
 import { SUSPENDED } from './HostServices.ts';
 import { compactByCount } from './Compactor.ts';
 import { systemObjectWrites } from './systemObjects.ts';
+import { forwardMetrics, metricsResponse } from './metrics/metricsApi.ts';
 
 /** Processing time of a request before the call to etcd. */
 const HANDLING_US = 300;
@@ -100,6 +101,9 @@ export class ApiServer implements Part {
     afterCommit: this.#stored((a) => this.#transactor.afterCommit(a)),
     afterCheck: (a: EtcdAnswer<number>) => this.#health.afterCheck(a),
     lateCheck: (id: number) => this.#health.lateCheck(id),
+    afterMetrics: this.#contained((d: MetricsReply) =>
+      this.#reply(d.call, metricsResponse(d, this.#env)),
+    ),
     again: this.#contained((d: Postponed) => this.#dispatcher.again(d)),
     afterNamespace: this.#stored((a) => this.#dispatcher.afterNamespace(a)),
   };
@@ -169,6 +173,7 @@ export class ApiServer implements Part {
       health,
       reply,
       later,
+      forwardMetrics: (call: ApiCall) => forwardMetrics(actor, call, env),
       isUp: (binary: string) => actor.sim.find(`${actor.machine}/${binary}`)?.up === true,
     };
     this.#dispatcher = new Dispatcher(parts);

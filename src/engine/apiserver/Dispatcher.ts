@@ -62,6 +62,7 @@ interface Surroundings {
   /** Whether a process of this machine runs: `etcd`. */
   readonly isUp: (binary: string) => boolean;
   reply(call: ApiCall, r: ApiResponse): void;
+  forwardMetrics(call: ApiCall): ApiResponse | undefined;
   /** Schedules a call of `again` after `us`. */
   later(us: number, d: Postponed): void;
 }
@@ -102,6 +103,7 @@ export class Dispatcher {
     if (!ready) return initializing();
     if (info.resource === 'bindings' && info.apiVersion === 'v1') return this.#binding(call, info);
     if (!info.kind) {
+      if (info.group.endsWith('metrics.k8s.io')) return this.#in.forwardMetrics(call);
       const known = this.#other(call, info);
       return known ?? (info.served ? noSuchResource() : unknownPath(info.path));
     }
@@ -136,7 +138,9 @@ export class Dispatcher {
       this.#in.health.begin(call, question);
       return undefined;
     }
-    const r = version(path) ?? documentAt(request, this.#in.cache.list(DEFINITIONS, ''));
+    const { cache } = this.#in;
+    const hasMetrics = cache.get('apiservices', '', 'v1beta1.metrics.k8s.io') !== undefined;
+    const r = version(path) ?? documentAt(request, cache.list(DEFINITIONS, ''), hasMetrics);
     if (!r) return unknownPath(path);
     return method === 'GET' ? r : methodNotAllowed();
   }

@@ -21,6 +21,7 @@ const PATHS = {
   attach: 'attach',
   forward: 'portForward',
   proxy: 'proxy',
+  stats: 'stats',
 };
 
 interface Waiting {
@@ -71,13 +72,13 @@ export class KubeletClient implements Part {
     call: ApiCall,
     pod: Pod,
     handler: keyof typeof PATHS,
-    given: Pick<KubeletCall, 'container' | 'command' | 'input' | 'http'>,
+    given: Pick<KubeletCall, 'container' | 'command' | 'input' | 'http' | 'path'>,
   ): undefined {
     const { container } = given;
     const node = pod.spec?.nodeName ?? '';
     const { name, namespace, uid = '' } = pod.metadata ?? {};
     const host = `${pod.status?.hostIP ?? node}:10250`;
-    const path = `${PATHS[handler]}/${namespace}/${name}/${container}`;
+    const path = given.path ?? `${PATHS[handler]}/${namespace}/${name}/${container}`;
     const url = `Get "https://${host}/${path}": dial tcp ${host}`;
     const kubelet = this.#actor.sim.find(`${node}/kubelet`);
     const id = this.state.next++;
@@ -96,8 +97,12 @@ export class KubeletClient implements Part {
       ...(known ? { status: known } : {}),
       ...given,
     };
-    const object = `${namespace}/${name}/${container}`;
-    const trace = { kind: 'request', verb: handler === 'logs' ? 'GET' : 'POST', object } as const;
+    const object = given.path ?? `${namespace}/${name}/${container}`;
+    const trace = {
+      kind: 'request',
+      verb: handler === 'logs' || given.path ? 'GET' : 'POST',
+      object,
+    } as const;
     this.#actor.send(kubelet, `server.${handler}`, asked, {
       bounce: 'kubeletClient.refused',
       trace,

@@ -1,5 +1,6 @@
 import type { Definition } from '../api/apiextensions/customresourcedefinition/fields.ts';
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
+import type { NodeMetrics, PodMetrics } from '../api/metrics/ResourceMetrics.ts';
 
 /**
  * The authenticated user of a request.
@@ -153,6 +154,8 @@ export interface KubeletCall {
   readonly input?: SessionInput;
   /** For `server.forward` and `server.proxy`. */
   readonly http?: PodRequest;
+  /** For `server.stats`: `metrics/resource` or `stats/summary`. */
+  readonly path?: string;
 }
 
 /**
@@ -163,6 +166,23 @@ export interface ExecResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
+}
+
+/** A request of a metrics API that an API server forwards to `containerd.metrics`. */
+export interface MetricsCall {
+  readonly call: ApiCall;
+  /** Actor id of the API server. */
+  readonly server: number;
+  /** The Pod of metrics-server. */
+  readonly podUid: string;
+  readonly resource: string;
+  readonly namespace: string;
+}
+
+/** The answer to a `MetricsCall`. `items` is absent when no metrics-server runs in the Pod. */
+export interface MetricsReply {
+  readonly call: ApiCall;
+  readonly items?: readonly (NodeMetrics | PodMetrics)[];
 }
 
 /** A kubelet's answer. */

@@ -99,7 +99,7 @@ function availability(o: APIService, path: string, env: Environment): readonly A
         'MissingEndpoints',
         `endpoints for service/${name} in "${namespace}" have no addresses`,
       ]
-    : o.spec.group === 'metrics.k8s.io'
+    : o.spec.group === 'metrics.k8s.io' || name === 'metrics-server'
       ? ['True', 'Passed', 'all checks passed']
       : ['False', 'FailedDiscoveryCheck', 'not modelled: aggregated API servers'];
   if (o.status?.conditions?.[0]?.reason === reason) return [];

@@ -6,6 +6,7 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import { Cluster } from '../Cluster.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
 import { evictionMessage, rankedForEviction } from './evictionRank.ts';
+import type { Starved } from './evictionRank.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
@@ -68,7 +69,7 @@ describe('eviction by the node', () => {
     const evicted = events(c).filter((e) => e.reason === 'Evicted');
     expect(evicted.map((e) => e.involvedObject?.name)[0]).toBe('best');
     expect(evicted.map((e) => e.message)[0]).toBe(
-      'The node was low on resource: memory. Threshold quantity: 100Mi, available: 40Mi. Container c was using 8Mi, request is 0, has larger consumption of memory. ',
+      'The node was low on resource: memory. Threshold quantity: 100Mi, available: 40Mi. Container c was using 4Mi, request is 0, has larger consumption of memory. ',
     );
     expect(pod(c, 'best').status).toMatchObject({
       phase: 'Succeeded',
@@ -116,9 +117,25 @@ describe('eviction by the node', () => {
       p('small', {}, 0),
       p('large', {}, 0, '1Gi'),
     ];
-    const names = rankedForEviction(pods, 'memory').map((x) => x.metadata?.name);
-    expect(names).toEqual(['large', 'small', 'important', 'within']);
-    expect(evictionMessage(pods[3]!, 'memory', '40Mi')).toContain('was using 1Gi, request is 0');
-    expect(rankedForEviction(pods, 'ephemeral-storage').at(-1)?.metadata?.name).toBe('important');
+    const c = new Cluster({ seed: 1, controlPlanes: 1, workers: 1 });
+    c.boot();
+    const running = pods.map((given) => {
+      const request = { method: 'POST', path: '/api/v1/namespaces/default/pods' };
+      const created = c.kubectl.ask({
+        ...request,
+        body: { ...given, spec: { ...given.spec, priority: 0 } },
+      });
+      return { ...given, metadata: (created.response.body as Pod).metadata! };
+    });
+    run(c, MINUTE);
+    const { containerd } = c.runtimes[1]!;
+    const ranked = (resource: Starved) =>
+      rankedForEviction(containerd, running, resource).map((x) => x.metadata?.name);
+    expect(ranked('memory')).toEqual(['large', 'small', 'important', 'within']);
+    const shortage = { resource: 'memory', threshold: '100Mi', available: '40Mi' } as const;
+    expect(evictionMessage(containerd, running[3]!, shortage)).toContain(
+      'was using 1Gi, request is 0',
+    );
+    expect(ranked('ephemeral-storage').at(-1)).toBe('important');
   });
 });

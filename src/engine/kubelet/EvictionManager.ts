@@ -1,12 +1,16 @@
 import { qosClass } from '../api/core/pod/qosClass.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import { compareQuantities } from '../api/quantity.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import type { SimTime } from '../sim/time.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
 import type { Rejection } from './admission.ts';
-import type { Starved } from './evictionRank.ts';
-import { evictionMessage, isCritical, rankedForEviction, THRESHOLDS } from './evictionRank.ts';
+import type { Shortage, Starved } from './evictionRank.ts';
+import {
+  evictionMessage,
+  rankedForEviction,
+  shortagesOf,
+  storageViolation,
+} from './evictionRank.ts';
 import type { PodWorkers } from './PodWorkers.ts';
 import type { Reporter } from './Reporter.ts';
 import type { Containerd } from './runtime/Containerd.ts';
@@ -24,7 +28,8 @@ const CLEANUP_US = 30 * SECOND;
 /** Grace period of an evicted Pod. Models: immediateEvictionGracePeriodSeconds */
 const GRACE_S = 1;
 
-const ORDER: readonly Starved[] = ['memory', 'ephemeral-storage'];
+/** Pods with at least this priority are never evicted by their node. */
+const SYSTEM_CRITICAL = 2_000_000_000;
 const TAINT = 'node.kubernetes.io/memory-pressure';
 
 /** Dependencies of the eviction manager. */
@@ -38,7 +43,7 @@ interface Surroundings {
 
 /**
  * Evicts Pods one at a time when the machine runs out of memory or disk, and rejects new Pods
- * meanwhile. Upstream checks every 10 s; this one checks only during and after a shortage.
+ * meanwhile. Upstream checks every 10 s; this one checks only when usage requires it.
  * Models: pkg/kubelet/eviction/eviction_manager.go; hard thresholds only, images are not collected
  */
 export class EvictionManager implements Part {
@@ -74,7 +79,8 @@ export class EvictionManager implements Part {
     s.armed = false;
     s.evicted = '';
     s.phase = this.#actor.prng.int(LOOK_US);
-    if (this.#in.runtime().state.available.size > 0) this.#arm();
+    const { available, cgroups } = this.#in.runtime().state;
+    if (available.size + cgroups.size > 0) this.#arm();
   }
 
   /** Schedules the next periodic check. */
@@ -86,34 +92,24 @@ export class EvictionManager implements Part {
     this.#actor.after(LOOK_US - past, 'eviction.look', undefined);
   }
 
-  /** Returns the resources below their thresholds, each with the available amount. */
-  #starved(): readonly (readonly [Starved, string])[] {
-    const { available } = this.#in.runtime().state;
-    return ORDER.flatMap((r) => {
-      const left = available.get(r);
-      const short = left !== undefined && compareQuantities(left, THRESHOLDS[r]) < 0;
-      return short ? [[r, left] as const] : [];
-    });
-  }
-
   /** Models: synchronize */
   #look(): void {
     const s = this.state;
     s.armed = false;
     // The period restarts at this check.
     s.phase = this.#actor.now % LOOK_US;
-    const starved = this.#starved();
-    this.#observe(starved.map(([r]) => r));
+    const starved = shortagesOf(this.#in.runtime());
+    this.#observe(starved.map((shortage) => shortage.resource));
+    if (this.#evictOverLimits()) return;
     const [first] = starved;
     if (!first) {
       if (s.memoryAt > 0 || s.diskAt > 0) this.#arm();
       return;
     }
-    const [resource, available] = first;
     const node = this.#actor.machine;
-    const text = `Attempting to reclaim ${resource}`;
+    const text = `Attempting to reclaim ${first.resource}`;
     this.#in.reporter.tellNode(node, 'Warning', 'EvictionThresholdMet', text);
-    if (!this.#evictOne(resource, available)) this.#arm();
+    if (!this.#evictOne(first)) this.#arm();
   }
 
   #observe(resources: readonly Starved[]): void {
@@ -126,21 +122,33 @@ export class EvictionManager implements Part {
     this.#in.setPressure(s.memoryAt > 0, s.diskAt > 0);
   }
 
-  #evictOne(resource: Starved, available: string): boolean {
-    const active: Pod[] = [];
-    this.#in.workers.state.workers.forEach((w) => {
-      if (!w.terminating && !isCritical(w.pod)) active.push(w.pod);
+  #candidates(): readonly Pod[] {
+    const active = this.#in.workers.state.workers.values().filter((w) => !w.terminating);
+    return active.map((w) => w.pod).filter((pod) => !isCritical(pod));
+  }
+
+  #evictOverLimits(): boolean {
+    return this.#candidates().some((pod) => {
+      const message = storageViolation(this.#in.runtime(), pod);
+      if (message) this.#evict(pod, message, false);
+      return message !== undefined;
     });
-    const [pod] = rankedForEviction(active, resource);
-    if (!pod) return false;
-    const message = evictionMessage(pod, resource, available);
+  }
+
+  #evictOne(shortage: Shortage): boolean {
+    const runtime = this.#in.runtime();
+    const [pod] = rankedForEviction(runtime, this.#candidates(), shortage.resource);
+    if (pod) this.#evict(pod, evictionMessage(runtime, pod, shortage), true);
+    return pod !== undefined;
+  }
+
+  #evict(pod: Pod, message: string, disrupted: boolean): void {
     this.#in.reporter.tell(pod, 'Warning', 'Evicted', message);
-    const verdict = { reason: 'Evicted', message, disrupted: true };
+    const verdict = { reason: 'Evicted', message, disrupted };
     this.#in.workers.update(pod, { graceS: GRACE_S, verdict });
     this.state.evicted = pod.metadata!.uid!;
     this.state.since = this.#actor.now;
     this.#actor.after(POLL_US, 'eviction.poll', undefined);
-    return true;
   }
 
   /** Models: waitForPodsCleanup */
@@ -167,6 +175,11 @@ export class EvictionManager implements Part {
     const list = names.filter((n) => n !== '').join(' ');
     return { reason: 'Evicted', message: `The node had condition: [${list}]. ` };
   }
+}
+
+/** Models: kubelet/types IsCriticalPod */
+function isCritical(pod: Pod): boolean {
+  return (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL;
 }
 
 function tolerates(pod: Pod): boolean {

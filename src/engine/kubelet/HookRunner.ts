@@ -36,7 +36,6 @@ function failureOf({
   error,
   errorCode,
   exitCode,
-  stderr = '',
   output = '',
 }: CriAnswer<Running>): string | undefined {
   if (error === undefined && !exitCode) return undefined;
@@ -46,7 +45,7 @@ function failureOf({
   const command = hook.exec?.command?.join(' ');
   const cause =
     error === undefined
-      ? `command '${command}' exited with ${exitCode}: ${stderr}`
+      ? `command '${command}' exited with ${exitCode}: ${output}`
       : `rpc error: code = ${errorCode} desc = ${error}`;
   return `Exec lifecycle hook ([${command}]) ${failed} ${cause}, message: ${JSON.stringify(output)}`;
 }

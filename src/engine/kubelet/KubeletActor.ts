@@ -14,6 +14,8 @@ import { Reporter } from './Reporter.ts';
 import { RuntimeConfig } from './RuntimeConfig.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 import { StaticPods } from './StaticPods.ts';
+import type { StatsSources } from './usage/nodeStats.ts';
+import { statsSources } from './usage/nodeStats.ts';
 
 /** The process `<machine>/kubelet`. */
 export class KubeletActor extends Actor {
@@ -22,6 +24,7 @@ export class KubeletActor extends Actor {
   readonly server: KubeletServer;
   readonly lease: NodeLease;
   readonly runtimeConfig: RuntimeConfig;
+  readonly statsSources: () => StatsSources;
 
   /** `servers` returns the API servers behind the cluster's address. */
   constructor(
@@ -52,10 +55,15 @@ export class KubeletActor extends Actor {
     const parts = { api, pods, node, reporter, runtime, facts, setPressure };
     this.kubelet = new Kubelet(this, parts);
     const own = { ip: facts.ip, uid: () => node.get(machine)?.metadata?.uid };
-    this.addPart('static', new StaticPods(this, api, pods, { list: facts.staticPods, node: own }));
+    const statics = this.addPart(
+      'static',
+      new StaticPods(this, api, pods, { list: facts.staticPods, node: own }),
+    );
+    this.statsSources = () => statsSources(machine, runtime(), statics.state);
     const { kubelet } = this;
     this.server = new KubeletServer(this, {
       runtime,
+      stats: this.statsSources,
       podOf: (uid) => kubelet.podOf(uid),
       statusOf: (uid, name) => kubelet.statusOf(uid, name),
     });

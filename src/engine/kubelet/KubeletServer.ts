@@ -10,6 +10,9 @@ import type { LogLine } from './runtime/containerLog.ts';
 import { LINES_MAX } from './runtime/containerLog.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import { fetchFromPod, fetchResult } from './podHttp.ts';
+import type { StatsSources } from './usage/nodeStats.ts';
+import { nodeStats } from './usage/nodeStats.ts';
+import { statsResponse } from './usage/statsEndpoints.ts';
 
 /** The part of the container runtime that the server reads. */
 interface ContainerLogs {
@@ -21,6 +24,8 @@ interface ContainerLogs {
 /** The server's dependencies in the kubelet. */
 export interface KubeletServerOptions {
   readonly runtime: () => ContainerLogs;
+  /** Is absent in the replay of recorded logs. */
+  readonly stats?: () => StatsSources;
   readonly podOf: (uid: string) => Pod | undefined;
   readonly statusOf: (uid: string, container: string) => ContainerStatus | undefined;
 }
@@ -107,6 +112,12 @@ export class KubeletServer implements Part {
     attach: (c: KubeletCall) => this.#exec(c, true),
     forward: (c: KubeletCall) => this.#fetch(c, 'forward'),
     proxy: (c: KubeletCall) => this.#fetch(c, 'proxy'),
+    stats: (c: KubeletCall) =>
+      this.#reply(c, statsResponse(c.path!, this.#options.stats!(), this.#actor.now)),
+    scrape: (id: string, { from }) => {
+      const stats = nodeStats(this.#options.stats!(), this.#actor.now);
+      this.#actor.send(this.#actor.sim.actor(from), 'containerd.scraped', { id, stats });
+    },
     fetched: (f: Finished) => this.#reply(...fetchResult(f)),
     ran: (a: CriAnswer<KubeletCall>) => this.#reply(a.data, ranAnswer(a)),
   };

@@ -1,11 +1,13 @@
 import { addQuantities, canonicalQuantity, quantityValue } from '../api/quantity.ts';
-import { THRESHOLDS } from './evictionRank.ts';
 import type { MachineFacts } from './MachineFacts.ts';
 
 type Resources = Readonly<Record<string, string>>;
 
 /** Disk size of every machine. */
-const DISK = '100Gi';
+export const DISK = '100Gi';
+
+/** Available memory below which Pods are evicted. */
+export const MEMORY_THRESHOLD = '100Mi';
 
 /** Part of the disk below which Pods are evicted: `nodefs.available<10%`, a float32 upstream. */
 const DISK_PART = Math.fround(0.1);
@@ -22,7 +24,7 @@ export function capacityOf({ cpu, memory }: MachineFacts): Resources {
 export function allocatableOf(m: MachineFacts): Resources {
   const capacity = capacityOf(m);
   if (m.evictionHard === false) return capacity;
-  const memory = addQuantities(m.memory, `-${THRESHOLDS.memory}`);
+  const memory = addQuantities(m.memory, `-${MEMORY_THRESHOLD}`);
   const disk = Math.trunc(quantityValue(DISK) * DISK_PART);
   return {
     ...capacity,

@@ -49,6 +49,10 @@ function declaredPorts(c: AnyContainer): readonly number[] {
   return [...new Set([...own, ...probed])].filter((port) => port !== undefined);
 }
 
+function isOomProtected({ spec, status }: Pod): boolean {
+  return status?.qosClass === 'Guaranteed' || spec?.priorityClassName === 'system-node-critical';
+}
+
 function isTask(c: AnyContainer, pod: Pod): boolean {
   if (initContainersOf(pod).some(({ name }) => name === c.name)) return !isSidecar(c);
   return pod.metadata?.ownerReferences?.some(({ kind }) => kind === 'Job') ?? false;
@@ -89,6 +93,8 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     terminationMessagePath: absolutePath('/', c.terminationMessagePath ?? '/dev/termination-log'),
     logAsMessage: c.terminationMessagePolicy === 'FallbackToLogsOnError',
     annotations: pod.metadata?.annotations ?? {},
+    ...(pod.metadata?.labels && { labels: pod.metadata.labels }),
+    ...(isOomProtected(pod) && { oomProtected: true }),
     ...(c.resources && { resources: c.resources as NonNullable<NewContainer['resources']> }),
   };
 }

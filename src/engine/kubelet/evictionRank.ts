@@ -1,59 +1,114 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 import { canonicalQuantity, compareQuantities, quantityValue } from '../api/quantity.ts';
+import { DISK, MEMORY_THRESHOLD } from './allocatable.ts';
 import { containersOf, initContainersOf } from './podSpec.ts';
+import type { Containerd } from './runtime/Containerd.ts';
+import { AREA } from './runtime/files/Disk.ts';
 import { podRequests } from './status/podResources.ts';
 
+const STORAGE = 'ephemeral-storage';
+
 /** A resource that a node can run out of. */
-export type Starved = 'memory' | 'ephemeral-storage';
+export type Starved = 'memory' | typeof STORAGE;
 
-/** Default memory use of a process in bytes, when its Pod declares none. */
-const USE = 8 * 1024 * 1024;
-
-/** Hard eviction thresholds. Models: pkg/kubelet/eviction/defaults_linux.go */
-export const THRESHOLDS: Readonly<Record<Starved, string>> = {
-  memory: '100Mi',
-  'ephemeral-storage': '10Gi',
-};
-
-/** Pods with at least this priority are never evicted by their node. */
-const SYSTEM_CRITICAL = 2_000_000_000;
-
-/** Returns a container's memory use: the annotation `fake/memory.<c>`, or a small default. */
-function useOf(pod: Pod, container: string): number {
-  const declared = pod.metadata?.annotations?.[`fake/memory.${container}`];
-  return declared === undefined ? USE : quantityValue(declared);
+/** A resource below its threshold. */
+export interface Shortage {
+  readonly resource: Starved;
+  readonly threshold: string;
+  readonly available: string;
 }
+
+/** The size of an empty directory, and of the machine's system and images. */
+const DIRECTORY_BYTES = 4096;
+const SYSTEM_DISK = '10Gi';
+
+/**
+ * `imagefs.available<15%`, a float32 upstream. Images are on the node's one disk, so this threshold
+ * is met before the 10 % of nodefs. Models: pkg/kubelet/eviction/defaults_linux.go
+ */
+const IMAGEFS_PART = Math.fround(0.15);
 
 function printed(bytes: number): string {
-  const mebi = bytes / (1024 * 1024);
-  return canonicalQuantity(Number.isInteger(mebi) ? `${mebi}Mi` : String(bytes)) ?? '0';
+  return canonicalQuantity(`${Math.ceil(Math.max(0, bytes) / 1024)}Ki`)!;
+}
+
+function freeDiskBytes({ state }: Containerd): number {
+  let free = quantityValue(DISK) - quantityValue(SYSTEM_DISK);
+  state.disk.forEach((node, key) => {
+    if (node && !key.startsWith(AREA.remote)) free -= node.text.length + (node.zeros ?? 0);
+  });
+  return free;
+}
+
+/** Returns the resources below their hard thresholds. A fault overrides the measured amount. */
+export function shortagesOf(runtime: Containerd): readonly Shortage[] {
+  const signal = (resource: Starved, threshold: string, bytes: number): Shortage => ({
+    resource,
+    threshold,
+    available: runtime.state.available.get(resource) ?? printed(bytes),
+  });
+  return [
+    signal('memory', MEMORY_THRESHOLD, runtime.cgroups.availableBytes()),
+    signal(STORAGE, String(Math.trunc(quantityValue(DISK) * IMAGEFS_PART)), freeDiskBytes(runtime)),
+  ].filter((s) => compareQuantities(s.available, s.threshold) < 0);
+}
+
+/** Returns the running containers of a Pod with their working sets or writable layers. */
+function containerUsage(runtime: Containerd, pod: Pod, resource: Starved) {
+  const { disk } = runtime.files;
+  const running = runtime.containersOf(pod.metadata!.uid!).filter((c) => c.state === 'running');
+  return [...containersOf(pod), ...initContainersOf(pod)].flatMap(({ name, resources }) => {
+    const c = running.find((r) => r.name === name);
+    if (!c) return [];
+    const layer = AREA.layer + c.id;
+    const bytes =
+      resource === 'memory'
+        ? runtime.cgroups.workingSet(c)
+        : DIRECTORY_BYTES + disk.bytesBelow(layer) - disk.bytesBelow(`${layer}/dev/shm`);
+    return [
+      {
+        name,
+        bytes,
+        request: resources?.requests?.[resource] ?? '0',
+        limit: resources?.limits?.[resource],
+      },
+    ];
+  });
+}
+
+function emptyDirUsage({ files }: Containerd, { spec, metadata }: Pod) {
+  return (spec?.volumes ?? []).flatMap(({ name, emptyDir }) => {
+    if (!emptyDir || emptyDir.medium === 'Memory') return [];
+    const bytes = files.disk.bytesBelow(`${AREA.pod}${metadata?.uid}/${name}`);
+    return [{ name, bytes, limit: emptyDir.sizeLimit }];
+  });
+}
+
+function podUsage(runtime: Containerd, pod: Pod, resource: Starved): number {
+  const volumes = resource === STORAGE ? emptyDirUsage(runtime, pod) : [];
+  return [...containerUsage(runtime, pod, resource), ...volumes].reduce(
+    (sum, u) => sum + u.bytes,
+    0,
+  );
 }
 
 /**
- * Whether a Pod is critical: admitted even under pressure, and never evicted.
- * Models: kubelet/types IsCriticalPod
+ * Sorts Pods in eviction order: Pods above their request first, then lower priority, then the
+ * larger excess. Models: pkg/kubelet/eviction/helpers.go rankMemoryPressure, rankDiskPressureFunc
  */
-export function isCritical(pod: Pod): boolean {
-  return (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL;
-}
-
-function memoryOf(pod: Pod): number {
-  return containersOf(pod).reduce((n, c) => n + useOf(pod, c.name ?? ''), 0);
-}
-
-/**
- * Sorts Pods in eviction order. For memory: Pods above their request first, then lower priority,
- * then the larger excess.
- * Models: pkg/kubelet/eviction/helpers.go rankMemoryPressure, rankDiskPressureFunc
- */
-export function rankedForEviction(pods: readonly Pod[], resource: Starved): readonly Pod[] {
-  const over = (pod: Pod): number =>
-    resource === 'memory'
-      ? memoryOf(pod) - quantityValue(podRequests(pod, 'requests')['memory'])
-      : 0;
-  const all = pods.map((pod) => ({ pod, over: over(pod), priority: pod.spec?.priority ?? 0 }));
-  return all
-    .toSorted(
+export function rankedForEviction(
+  runtime: Containerd,
+  pods: readonly Pod[],
+  resource: Starved,
+): readonly Pod[] {
+  return pods
+    .map((pod) => ({
+      pod,
+      over:
+        podUsage(runtime, pod, resource) - quantityValue(podRequests(pod, 'requests')[resource]),
+      priority: pod.spec?.priority ?? 0,
+    }))
+    .sort(
       (a, b) =>
         Number(b.over > 0) - Number(a.over > 0) || a.priority - b.priority || b.over - a.over,
     )
@@ -61,16 +116,30 @@ export function rankedForEviction(pods: readonly Pod[], resource: Starved): read
 }
 
 /** Models: pkg/kubelet/eviction/helpers.go evictionMessage */
-export function evictionMessage(pod: Pod, resource: Starved, available: string): string {
-  let text =
-    `The node was low on resource: ${resource}. ` +
-    `Threshold quantity: ${THRESHOLDS[resource]}, available: ${available}. `;
-  if (resource !== 'memory') return text;
-  for (const c of [...containersOf(pod), ...initContainersOf(pod)]) {
-    const use = printed(useOf(pod, c.name ?? ''));
-    const request = c.resources?.requests?.['memory'] ?? '0';
-    if (compareQuantities(use, request) <= 0) continue;
-    text += `Container ${c.name} was using ${use}, request is ${request}, has larger consumption of ${resource}. `;
+export function evictionMessage(runtime: Containerd, pod: Pod, shortage: Shortage): string {
+  const { resource, threshold, available } = shortage;
+  const offenders = containerUsage(runtime, pod, resource)
+    .filter((c) => c.bytes > quantityValue(c.request))
+    .map(
+      (c) =>
+        `Container ${c.name} was using ${printed(c.bytes)}, request is ${c.request}, has larger consumption of ${resource}. `,
+    );
+  return `The node was low on resource: ${resource}. Threshold quantity: ${threshold}, available: ${available}. ${offenders.join('')}`;
+}
+
+function isOver({ bytes, limit }: { bytes: number; limit: string | undefined }): boolean {
+  return bytes > (quantityValue(limit) || Infinity);
+}
+
+/** Returns the message for a Pod above a limit of local storage. Models: localStorageEviction */
+export function storageViolation(runtime: Containerd, pod: Pod): string | undefined {
+  const volume = emptyDirUsage(runtime, pod).find(isOver);
+  if (volume)
+    return `Usage of EmptyDir volume "${volume.name}" exceeds the limit "${volume.limit}". `;
+  const limit = podRequests(pod, 'limits')[STORAGE];
+  if (isOver({ bytes: podUsage(runtime, pod, STORAGE), limit })) {
+    return `Pod ephemeral local storage usage exceeds the total limit of containers ${limit}. `;
   }
-  return text;
+  const c = containerUsage(runtime, pod, STORAGE).find(isOver);
+  return c && `Container ${c.name} exceeded its local ephemeral storage limit "${c.limit}". `;
 }

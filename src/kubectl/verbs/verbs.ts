@@ -36,7 +36,7 @@ import { SET_ENV } from './set/env.ts';
 import { SET_IMAGE } from './set/image.ts';
 import { SET_RESOURCES, SET_SELECTOR, SET_SERVICE_ACCOUNT } from './set/others.ts';
 import { TAINT } from './taint.ts';
-import { TOP } from './top.ts';
+import { TOP_NODE, TOP_POD } from './top.ts';
 import { WAIT } from './wait.ts';
 import { CERTIFICATE_VERBS } from './certificate.ts';
 import { CONFIG_VERBS } from './config.ts';
@@ -115,7 +115,16 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   scale: SCALE,
   set: SET,
   taint: TAINT,
-  top: { verbs: { node: TOP, nodes: TOP, no: TOP, pod: TOP, pods: TOP, po: TOP } },
+  top: {
+    verbs: {
+      node: TOP_NODE,
+      nodes: TOP_NODE,
+      no: TOP_NODE,
+      pod: TOP_POD,
+      pods: TOP_POD,
+      po: TOP_POD,
+    },
+  },
   uncordon: UNCORDON,
   version: VERSION,
   wait: WAIT,

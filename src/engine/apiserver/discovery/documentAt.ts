@@ -7,8 +7,9 @@ import { discovery, hasOpenapi, isGroup, openapiIndex, rootIndex, UNSERVED } fro
 export function documentAt(
   r: ApiRequest,
   definitions: readonly Definition[],
+  hasMetrics: boolean,
 ): ApiResponse | undefined {
-  const found = discovery(r, definitions);
+  const found = discovery(r, definitions, hasMetrics);
   if (found) return found;
   const { path } = r;
   if (path === '/') return rootIndex();

@@ -5,6 +5,7 @@ import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { withCustom } from './customResources.ts';
 import type { ApiResource, Catalogue } from './resources.ts';
 import { servedResources } from './resources.ts';
+import { withMetrics } from '../metrics/metricsApi.ts';
 
 /** Groups in the order of their priority. Models: pkg/controlplane/apiserver, kube-aggregator */
 const GROUPS = [
@@ -154,11 +155,13 @@ function isDiscovery(path: string): boolean {
 export function discovery(
   r: ApiRequest,
   definitions: readonly Definition[],
+  hasMetrics: boolean,
 ): ApiResponse | undefined {
   const path = r.path.length > 1 && r.path.endsWith('/') ? r.path.slice(0, -1) : r.path;
   if (!isDiscovery(path)) return undefined;
   const accept = r.headers?.['accept'];
-  const of = withCustom(ownCatalogue(), definitions);
+  const local = withCustom(ownCatalogue(), definitions);
+  const of = hasMetrics ? withMetrics(local) : local;
   const root = paths.has(path);
   if (root && wantsAggregated(accept)) return aggregated(path === '/api' ? [''] : of.groups, of);
   const body = documentOf(path, of);

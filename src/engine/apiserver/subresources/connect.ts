@@ -59,6 +59,11 @@ function proxy(
   env: Environment,
   kubelets: KubeletClient,
 ): ApiResponse | undefined {
+  const stats = /^proxy\/(metrics\/resource|stats\/summary)\/?$/.exec(c.info.subresource)?.[1];
+  if (stats && c.kind.kind === 'Node' && env.get('nodes', '', c.info.name)) {
+    const onNode = { spec: { nodeName: c.info.name } };
+    return kubelets.send(c.call, onNode, 'stats', { container: '', path: stats });
+  }
   const target = proxyTarget(c, env);
   if ('code' in target) return target;
   const { pod, port } = target;

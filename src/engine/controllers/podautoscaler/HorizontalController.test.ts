@@ -6,6 +6,9 @@ import { MINUTE, SECOND } from '../../sim/time.ts';
 import type { Past } from './normalize.ts';
 import { stabilized, stabilizedBy, withinBehavior, withinRules } from './normalize.ts';
 import { parseSelector } from './parseSelector.ts';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseAllDocuments } from 'yaml';
 
 const APPS = '/apis/apps/v1/namespaces/default/deployments';
 const AUTOSCALERS = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';
@@ -19,9 +22,23 @@ function deploy(c: Cluster, replicas: number, use: string | undefined): void {
   c.kubectl.ask({ method: 'POST', path: APPS, body: { metadata: { name: 'web' }, spec } });
 }
 
+function installMetricsServer(c: Cluster): void {
+  const file = join(import.meta.dirname, '../../../scenarios/templates/metrics-server.yaml');
+  const paths = [
+    '/apis/apps/v1/namespaces/kube-system/deployments',
+    '/api/v1/namespaces/kube-system/services',
+    '/apis/apiregistration.k8s.io/v1/apiservices',
+  ];
+  for (const [i, document] of parseAllDocuments(readFileSync(file, 'utf8')).entries()) {
+    c.kubectl.ask({ method: 'POST', path: paths[i]!, body: document.toJS() });
+  }
+  c.sim.runUntil(c.sim.now + 10 * SECOND);
+}
+
 function scaled(seed: number, use: string | undefined, hpa: object): Cluster {
   const c = new Cluster({ seed, controlPlanes: 1, workers: 3 });
   c.boot();
+  if (use !== undefined) installMetricsServer(c);
   deploy(c, 2, use);
   const target = { type: 'Utilization', averageUtilization: 50 };
   const spec = {
@@ -98,7 +115,7 @@ describe('HorizontalPodAutoscaler', () => {
     const up = { policies: [{ type: 'Pods', value: 3, periodSeconds: 60 }] };
     expect(withinBehavior({ scaleUp: up } as never, none, w)).toMatchObject({
       replicas: 13,
-      verdict: { reason: 'ScaleUpLimit' },
+      limit: 'ScaleUpLimit',
     });
     const just = { ...none, ups: [{ replicas: 2, at: 590 * SECOND }] };
     expect(withinBehavior({ scaleUp: up } as never, just, w).replicas).toBe(11);

@@ -1,17 +1,30 @@
 import type {
-  HorizontalPodAutoscaler,
   HorizontalPodAutoscalerStatus,
   MetricSpec,
 } from '../../api/autoscaling/horizontalpodautoscaler/fields.ts';
+import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
+import type { MetricCalculation } from '../../api/metrics/ScalingDecision.ts';
 import { canonicalQuantity, milliValue } from '../../api/quantity.ts';
-import type { Proposal, Question, Tolerances } from './replicaCalculator.ts';
-import { replicasByUtilization, replicasByValue } from './replicaCalculator.ts';
+import type { ApiResponse } from '../../apiserver/Request.ts';
+import { resourceSamples, valueSamples } from './metricsClient.ts';
+import type { Samples } from './podMetrics.ts';
+import type { Proposal, Workload } from './replicaCalculator.ts';
+import {
+  replicasByAverage,
+  replicasByShare,
+  replicasByUtilization,
+  replicasByValue,
+} from './replicaCalculator.ts';
 
+/** An entry of `status.currentMetrics`. */
 export type MetricStatus = NonNullable<HorizontalPodAutoscalerStatus['currentMetrics']>[number];
+
+type Source<K extends keyof MetricSpec> = NonNullable<MetricSpec[K]>;
+type MetricTarget = NonNullable<Source<'resource'>['target']>;
 
 /** The result of one metric. */
 export interface Measured {
-  readonly replicas: number;
+  readonly calculation: MetricCalculation;
   /** Its name in a scaling reason: `cpu resource utilization (percentage of request)`. */
   readonly name: string;
   readonly status: MetricStatus;
@@ -19,114 +32,153 @@ export interface Measured {
 
 /** The failure of one metric. */
 export interface Unmeasured {
-  /** Reason of Event and condition. */
-  readonly reason: string;
   /** The message of its Event. */
   readonly message: string;
-  /** The error in the autoscaler's own Event. */
+  /** The error in the Event FailedComputeMetricsReplicas. */
   readonly error: string;
 }
 
-/** A use of 10 % more or less than the target is no reason for a change. */
-const TOLERANCE = 0.1;
+type Result = Measured | Unmeasured;
 
-/** Models: tolerancesForHpa */
-export function tolerancesOf(hpa: HorizontalPodAutoscaler): Tolerances {
-  const { scaleUp, scaleDown } = hpa.spec?.behavior ?? {};
-  const of = (q: string | undefined): number =>
-    q === undefined ? TOLERANCE : milliValue(q) / 1000;
-  return { up: of(scaleUp?.tolerance), down: of(scaleDown?.tolerance) };
+/** Returns a short name of a metric: `cpu`, `app/memory`, `queue_length`. */
+export function metricName({ resource, containerResource: own, ...other }: MetricSpec): string {
+  if (own) return `${own.container}/${own.name}`;
+  return resource?.name ?? (other.pods ?? other.object ?? other.external)?.metric?.name ?? '';
 }
 
 /** Formats thousandths as a quantity; memory in powers of 1024. Models: buildQuantity */
-function quantityOf(resource: string, milli: number): string {
+function quantityOf(milli: number, resource = ''): string {
   const bytes = milli / 1000;
   const binary = resource === 'memory' && bytes % 1024 === 0;
   return canonicalQuantity(binary ? `${bytes / 1024}Ki` : `${milli}m`) ?? '0';
 }
 
-function currentOf(resource: string, p: Proposal) {
-  const averageValue = quantityOf(resource, p.average);
-  if (p.utilization === undefined) return { averageValue };
-  return { averageValue, averageUtilization: p.utilization };
+function calculationOf(p: Proposal, target: MetricTarget, resource = ''): MetricCalculation {
+  const { milli, utilization, ...steps } = p;
+  if (utilization !== undefined) {
+    return { ...steps, value: `${utilization}%`, target: `${target.averageUtilization}%` };
+  }
+  const value = quantityOf(milli, resource);
+  return { ...steps, value, target: target.averageValue ?? target.value ?? '' };
 }
 
-type Source = NonNullable<MetricSpec['resource']> | NonNullable<MetricSpec['containerResource']>;
-
-function ofResource(q: Question, source: Source, kind: string): Proposal | string {
-  const { averageValue, averageUtilization } = source.target ?? {};
-  if (averageValue !== undefined) {
-    const p = replicasByValue(q, milliValue(averageValue));
-    return typeof p === 'string' ? `failed to get ${q.resource} usage: ${p}` : p;
-  }
-  if (averageUtilization === undefined) {
-    return `invalid ${kind} source: neither an average utilization target nor an average value (usage) target was set`;
-  }
-  const p = replicasByUtilization(q, averageUtilization);
-  return typeof p === 'string' ? `failed to get ${q.resource} utilization: ${p}` : p;
-}
-
-function nameOf(resource: string, source: Source, container: boolean): string {
-  if (source.target?.averageValue !== undefined) return `${resource} resource`;
-  const kind = container ? 'container resource' : 'resource';
-  return `${resource} ${kind} utilization (percentage of request)`;
+function failed(what: string, message: string, prefix = ''): Unmeasured {
+  return { message, error: `failed to get ${what} metric value: ${prefix}${message}` };
 }
 
 function measureResource(
-  q: Omit<Question, 'resource' | 'container'>,
-  source: Source,
-  container: string | undefined,
-): Measured | Unmeasured {
-  const resource = source.name ?? '';
-  const p = ofResource({ ...q, resource, container }, source, 'resource metric');
-  const own = container !== undefined;
+  source: Source<'containerResource'>,
+  response: ApiResponse,
+  w: Workload,
+): Result {
+  const { name: resource = '', container, target = {} } = source;
+  const isRaw = target.averageValue !== undefined;
+  const fail = (error: string): Unmeasured =>
+    failed(
+      container ? `${container} container` : `${resource} resource`,
+      `failed to get ${resource} ${isRaw ? 'usage' : 'utilization'}: ${error}`,
+    );
+  const samples = resourceSamples(response, resource, container);
+  if (typeof samples === 'string')
+    return fail(`unable to get metrics for resource ${resource}: ${samples}`);
+  const p = isRaw
+    ? replicasByAverage(w, { samples, resource, container }, milliValue(target.averageValue))
+    : replicasByUtilization(w, { samples, resource, container }, target.averageUtilization!);
+  if (typeof p === 'string') return fail(p);
+  const current = {
+    averageValue: quantityOf(p.milli, resource),
+    ...(p.utilization !== undefined && { averageUtilization: p.utilization }),
+  };
+  const kind = container ? 'container resource' : 'resource';
+  return {
+    calculation: calculationOf(p, target, resource),
+    name: isRaw
+      ? `${resource} resource`
+      : `${resource} ${kind} utilization (percentage of request)`,
+    status: container
+      ? { type: 'ContainerResource', containerResource: { name: resource, container, current } }
+      : { type: 'Resource', resource: { name: resource, current } },
+  };
+}
+
+function measurePods(
+  { metric = {}, target = {} }: Source<'pods'>,
+  response: ApiResponse,
+  w: Workload,
+): Result {
+  const samples = valueSamples(response, 'custom', 'pods');
+  if (typeof samples === 'string')
+    return failed('pods', `unable to get metric ${metric.name}: ${samples}`);
+  const values = { samples, resource: '', container: undefined };
+  const p = replicasByAverage(w, values, milliValue(target.averageValue));
+  if (typeof p === 'string') return failed('pods', p);
+  return {
+    calculation: calculationOf(p, target),
+    name: `pods metric ${metric.name}`,
+    status: { type: 'Pods', pods: { metric, current: { averageValue: quantityOf(p.milli) } } },
+  };
+}
+
+/** Formats a selector as Go prints it, without its expressions. */
+function selectorText(selector: LabelSelector | undefined): string {
+  if (!selector) return 'nil';
+  const labels = Object.entries(selector.matchLabels ?? {}).map(([k, v]) => `${k}: ${v},`);
+  return `&LabelSelector{MatchLabels:map[string]string{${labels.sort().join('')}},MatchExpressions:[]LabelSelectorRequirement{},}`;
+}
+
+function proposeForTotal(samples: Samples, target: MetricTarget, w: Workload): Proposal | string {
+  const total = [...samples.values()].reduce((sum, sample) => sum + sample.milli, 0);
+  return target.averageValue === undefined
+    ? replicasByValue(w, total, milliValue(target.value))
+    : replicasByShare(w, total, milliValue(target.averageValue));
+}
+
+/** Measures an Object or External metric. */
+function measureTotal(
+  spec: MetricSpec,
+  response: ApiResponse,
+  w: Workload,
+  namespace: string,
+): Result {
+  const { metric = {}, target = {} } = (spec.object ?? spec.external)!;
+  const { name = '' } = metric;
+  const describedObject = spec.object?.describedObject;
+  const isShared = target.averageValue !== undefined;
+  const selector = selectorText(metric.selector);
+  const samples = valueSamples(response, describedObject ? 'custom' : 'external', name);
+  const unable = describedObject
+    ? `unable to get metric ${name}: ${describedObject.kind} on ${namespace} ${describedObject.name}/`
+    : `unable to get external metric ${namespace}/${name}/${selector}: `;
+  const p = typeof samples === 'string' ? unable + samples : proposeForTotal(samples, target, w);
   if (typeof p === 'string') {
-    const reason = own ? 'FailedGetContainerResourceMetric' : 'FailedGetResourceMetric';
-    const what = own ? `${container} container` : `${resource} resource`;
-    return { reason, message: p, error: `failed to get ${what} metric value: ${p}` };
+    if (describedObject)
+      return failed('object', p, isShared ? `failed to get ${name} object metric: ` : '');
+    const what = isShared ? `${name} external metric` : `external metric ${name}`;
+    return failed(`${name} external`, p, `failed to get ${what}: `);
   }
-  const current = currentOf(resource, p);
-  const status = own
-    ? { type: 'ContainerResource', containerResource: { name: resource, container, current } }
-    : { type: 'Resource', resource: { name: resource, current } };
-  const name = nameOf(resource, source, own);
-  return { replicas: p.replicas, name, status: status as MetricStatus };
+  const current = { [isShared ? 'averageValue' : 'value']: quantityOf(p.milli) };
+  return {
+    calculation: calculationOf(p, target),
+    name:
+      describedObject && !isShared
+        ? `${describedObject.kind} metric ${name}`
+        : `external metric ${name}(${selector})`,
+    status: describedObject
+      ? { type: 'Object', object: { describedObject, metric, current } }
+      : { type: 'External', external: { metric, current } },
+  };
 }
 
-const NO_CUSTOM =
-  'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
-
-/** Metrics other than Pod resources need metrics APIs that a cluster lacks by default. */
-function measureForeign(spec: MetricSpec, namespace: string): Unmeasured {
-  const name = (spec.pods ?? spec.object ?? spec.external)?.metric?.name ?? '';
-  if (spec.type === 'Pods') {
-    const message = `unable to get metric ${name}: ${NO_CUSTOM}`;
-    const error = `failed to get pods metric value: ${message}`;
-    return { reason: 'FailedGetPodsMetric', message, error };
-  }
-  if (spec.type === 'Object') {
-    const { kind, name: of } = spec.object?.describedObject ?? {};
-    const message = `unable to get metric ${name}: ${kind} on ${namespace} ${of}/${NO_CUSTOM}`;
-    const error = `failed to get object metric value: ${message}`;
-    return { reason: 'FailedGetObjectMetric', message, error };
-  }
-  const selector = spec.external?.metric?.selector ? '&LabelSelector{}' : 'nil';
-  const message =
-    `unable to get external metric ${namespace}/${name}/${selector}: unable to fetch metrics from external metrics API: ` +
-    `the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`;
-  const error = `failed to get ${name} external metric value: ${message}`;
-  return { reason: 'FailedGetExternalMetric', message, error };
-}
-
-/** Models: horizontal.go computeReplicasForMetric */
+/** Evaluates the response for a metric. Models: horizontal.go computeReplicasForMetric */
 export function measure(
   spec: MetricSpec,
-  q: Omit<Question, 'resource' | 'container'>,
+  response: ApiResponse,
+  w: Workload,
   namespace: string,
-): Measured | Unmeasured {
-  if (spec.resource) return measureResource(q, spec.resource, undefined);
-  if (spec.containerResource) {
-    return measureResource(q, spec.containerResource, spec.containerResource.container ?? '');
-  }
-  return measureForeign(spec, namespace);
+): Result {
+  const resource = spec.resource ?? spec.containerResource;
+  if (resource) return measureResource(resource, response, w);
+  return spec.pods
+    ? measurePods(spec.pods, response, w)
+    : measureTotal(spec, response, w, namespace);
 }

@@ -9,7 +9,7 @@ import { MINUTE, SECOND } from '../../sim/time.ts';
 const DOWNSCALE_US = 5 * MINUTE;
 
 /** A number of replicas that was recommended or changed, and when. */
-export interface Stamped {
+interface Stamped {
   readonly replicas: number;
   readonly at: SimTime;
 }
@@ -21,32 +21,19 @@ export interface Past {
   readonly downs: readonly Stamped[];
 }
 
-/** A verdict for a condition. */
-export interface Verdict {
-  readonly limited: boolean;
-  readonly reason: string;
-  readonly message: string;
+/** A replica count, with the reason when a limit has changed it. */
+interface Limited {
+  readonly replicas: number;
+  readonly limit?: string;
 }
 
 /** The input of the scaling rules. */
-export interface Wish {
+interface Wish {
   readonly current: number;
   readonly desired: number;
   readonly min: number;
   readonly max: number;
   readonly now: SimTime;
-}
-
-const WITHIN: Verdict = {
-  limited: false,
-  reason: 'DesiredWithinRange',
-  message: 'the desired count is within the acceptable range',
-};
-
-const TOO_FAST = 'faster than the maximum scale rate';
-
-function limit(reason: string, message: string): Verdict {
-  return { limited: true, reason, message };
 }
 
 /** Models: horizontal.go stabilizeRecommendation */
@@ -59,28 +46,30 @@ export function stabilized(past: Past, w: Wish): number {
  * Limits a scale-up to twice the current replicas, or to four.
  * Models: convertDesiredReplicasWithRules
  */
-export function withinRules(w: Wish): { readonly replicas: number; readonly verdict: Verdict } {
-  const up = Math.max(2 * w.current, 4);
-  if (w.desired < w.min) {
-    const text = 'the desired replica count is less than the minimum replica count';
-    return { replicas: w.min, verdict: limit('TooFewReplicas', text) };
-  }
-  if (w.desired <= Math.min(w.max, up)) return { replicas: w.desired, verdict: WITHIN };
-  if (w.max > up) {
-    const text = `the desired replica count is increasing ${TOO_FAST}`;
-    return { replicas: up, verdict: limit('ScaleUpLimit', text) };
-  }
-  const text = 'the desired replica count is more than the maximum replica count';
-  return { replicas: w.max, verdict: limit('TooManyReplicas', text) };
+export function withinRules(w: Wish): Limited {
+  if (w.desired < w.min) return { replicas: w.min, limit: 'TooFewReplicas' };
+  return cappedAt(Math.max(2 * w.current, 4), w);
+}
+
+function cappedAt(rateLimit: number, { desired, max }: Wish): Limited {
+  if (desired <= Math.min(max, rateLimit)) return { replicas: desired };
+  return max > rateLimit
+    ? { replicas: rateLimit, limit: 'ScaleUpLimit' }
+    : { replicas: max, limit: 'TooManyReplicas' };
 }
 
 type Behavior = NonNullable<NonNullable<HorizontalPodAutoscaler['spec']>['behavior']>;
 
+function windowUs(b: Behavior | undefined, up: boolean): number {
+  const seconds = (up ? b?.scaleUp : b?.scaleDown)?.stabilizationWindowSeconds;
+  if (seconds !== undefined) return seconds * SECOND;
+  return up ? 0 : DOWNSCALE_US;
+}
+
 /** Models: stabilizeRecommendationWithBehaviors */
 export function stabilizedBy(b: Behavior, past: Past, w: Wish): number {
-  const upSince = w.now - (b.scaleUp?.stabilizationWindowSeconds ?? 0) * SECOND;
-  const down = b.scaleDown?.stabilizationWindowSeconds;
-  const downSince = w.now - (down === undefined ? DOWNSCALE_US : down * SECOND);
+  const upSince = w.now - windowUs(b, true);
+  const downSince = w.now - windowUs(b, false);
   let up = w.desired;
   let most = w.desired;
   for (const r of past.recommendations) {
@@ -116,38 +105,54 @@ function limitOf(rules: HPAScalingRules | undefined, past: Past, w: Wish, up: bo
 }
 
 /** Models: convertDesiredReplicasWithBehaviorRate */
-export function withinBehavior(
-  b: Behavior,
-  past: Past,
-  w: Wish,
-): { readonly replicas: number; readonly verdict: Verdict } {
-  if (w.desired > w.current) {
-    const up = Math.max(limitOf(b.scaleUp, past, w, true), w.current);
-    if (w.desired <= Math.min(up, w.max)) return { replicas: w.desired, verdict: WITHIN };
-    const fast = w.max > up;
-    const verdict = fast
-      ? limit('ScaleUpLimit', `the desired replica count is increasing ${TOO_FAST}`)
-      : limit(
-          'TooManyReplicas',
-          'the desired replica count is more than the maximum replica count',
-        );
-    return { replicas: Math.min(up, w.max), verdict };
-  }
-  if (w.desired === w.current) return { replicas: w.desired, verdict: WITHIN };
+export function withinBehavior(b: Behavior, past: Past, w: Wish): Limited {
+  if (w.desired === w.current) return { replicas: w.desired };
+  if (w.desired > w.current)
+    return cappedAt(Math.max(limitOf(b.scaleUp, past, w, true), w.current), w);
   const down = Math.min(limitOf(b.scaleDown, past, w, false), w.current);
-  if (w.desired >= Math.max(down, w.min)) return { replicas: w.desired, verdict: WITHIN };
-  const verdict =
-    w.min < down
-      ? limit('ScaleDownLimit', `the desired replica count is decreasing ${TOO_FAST}`)
-      : limit('TooFewReplicas', 'the desired replica count is less than the minimum replica count');
-  return { replicas: Math.max(down, w.min), verdict };
+  if (w.desired >= Math.max(down, w.min)) return { replicas: w.desired };
+  return w.min < down
+    ? { replicas: down, limit: 'ScaleDownLimit' }
+    : { replicas: w.min, limit: 'TooFewReplicas' };
 }
 
-/** Appends an entry and drops those that are too old for any rule. */
-export function remembered(
-  list: readonly Stamped[],
-  one: Stamped,
-  sinceUs: number,
-): readonly Stamped[] {
-  return [...list.filter((s) => s.at >= one.at - sinceUs), one];
+/** Returns the time at which the last recommendation that holds the count at `stable` expires. */
+export function heldUntil(
+  b: Behavior | undefined,
+  past: Past,
+  stable: number,
+  proposed: number,
+): SimTime {
+  const up = proposed > stable;
+  const holds = (r: Stamped): boolean => (up ? r.replicas <= stable : r.replicas >= stable);
+  return past.recommendations.findLast(holds)!.at + windowUs(b, up);
+}
+
+/** Adds a recommendation and drops those that are outside of both windows. */
+export function withRecommendation(past: Past, b: Behavior | undefined, w: Wish): Past {
+  const since = w.now - Math.max(windowUs(b, true), windowUs(b, false));
+  const recent = past.recommendations.filter((r) => r.at >= since);
+  return { ...past, recommendations: [...recent, { replicas: w.desired, at: w.now }] };
+}
+
+/**
+ * Records a change of replicas. It replaces one entry that is older than the periods of its own
+ * direction, although the other direction's policies may still count it. Models: storeScaleEvent
+ */
+export function withScaleEvent(
+  past: Past,
+  b: Behavior | undefined,
+  change: number,
+  at: SimTime,
+): Past {
+  if (!b) return past;
+  const [field, rules] =
+    change > 0 ? (['ups', b.scaleUp] as const) : (['downs', b.scaleDown] as const);
+  const seconds = Math.max(0, ...(rules?.policies ?? []).map((p) => p.periodSeconds ?? 0));
+  const outdated = past[field].findLastIndex((e) => e.at < at - seconds * SECOND);
+  const entry = { replicas: Math.abs(change), at };
+  return {
+    ...past,
+    [field]: outdated < 0 ? [...past[field], entry] : past[field].with(outdated, entry),
+  };
 }

@@ -8,42 +8,9 @@ import { podConditionOf } from '../common/podCondition.ts';
 /** A young Pod's CPU use counts once it is ready. Models: --horizontal-pod-autoscaler-… defaults */
 const CPU_INITIALIZATION_US = 5 * MINUTE;
 const INITIAL_READINESS_US = 30 * SECOND;
-/** The time window of a sample. Models: metrics-server --metric-resolution */
-const WINDOW_US = 15 * SECOND;
 
-/** Use by Pod name, in thousandths. */
-export type Metrics = Map<string, number>;
-
-/**
- * Returns the usage that running Pods declare (`fake/cpu.<container>: 150m`), or undefined when
- * none does. This replaces a metrics server.
- */
-export function declaredUse(
-  pods: readonly Pod[],
-  resource: string,
-  container: string | undefined,
-): Metrics | undefined {
-  const out: Metrics = new Map();
-  let declares = false;
-  for (const pod of pods) {
-    const uses = usesOf(pod, resource);
-    if (uses.size > 0) declares = true;
-    if (pod.status?.phase !== 'Running' || uses.size === 0) continue;
-    let sum = 0;
-    for (const [name, use] of uses) if (container === undefined || container === name) sum += use;
-    if (container === undefined || uses.has(container)) out.set(pod.metadata?.name ?? '', sum);
-  }
-  return declares ? out : undefined;
-}
-
-function usesOf(pod: Pod, resource: string): ReadonlyMap<string, number> {
-  const out = new Map<string, number>();
-  const prefix = `fake/${resource}.`;
-  for (const [key, value] of Object.entries(pod.metadata?.annotations ?? {})) {
-    if (key.startsWith(prefix)) out.set(key.slice(prefix.length), milliValue(value));
-  }
-  return out;
-}
+/** Values in thousandths by Pod name, each with the start of its window. */
+export type Samples = ReadonlyMap<string, { readonly milli: number; readonly since: SimTime }>;
 
 /** Pods grouped by whether their metrics are usable. */
 export interface Groups {
@@ -54,20 +21,20 @@ export interface Groups {
 }
 
 /** Whether a Pod's CPU sample is too early to count. */
-function isUnready(pod: Pod, now: SimTime): boolean {
+function isUnready(pod: Pod, sampledSince: SimTime, now: SimTime): boolean {
   const c = podConditionOf(pod, 'Ready');
   const started = parseRfc3339(pod.status?.startTime ?? '');
   if (!c || started === undefined) return true;
   const since = parseRfc3339(c.lastTransitionTime ?? '') ?? 0;
   const not = c.status === 'False';
-  if (started + CPU_INITIALIZATION_US > now) return not || now < since + WINDOW_US;
+  if (started + CPU_INITIALIZATION_US > now) return not || sampledSince < since;
   return not && started + INITIAL_READINESS_US > since;
 }
 
 /** Models: replica_calculator.go groupPods */
 export function groupPods(
   pods: readonly Pod[],
-  metrics: Metrics,
+  metrics: Samples,
   resource: string,
   now: SimTime,
 ): Groups {
@@ -81,7 +48,7 @@ export function groupPods(
     if (pod.metadata?.deletionTimestamp !== undefined || phase === 'Failed') ignored.add(name);
     else if (phase === 'Pending') unready.add(name);
     else if (!metrics.has(name)) missing.add(name);
-    else if (resource === 'cpu' && isUnready(pod, now)) unready.add(name);
+    else if (resource === 'cpu' && isUnready(pod, metrics.get(name)!.since, now)) unready.add(name);
     else ready++;
   }
   return { ready, unready, missing, ignored };

@@ -1,147 +1,141 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
+import type { MetricCalculation, ScalingDecision } from '../../api/metrics/ScalingDecision.ts';
 import type { SimTime } from '../../sim/time.ts';
-import type { Metrics } from './podMetrics.ts';
-import { declaredUse, groupPods, requestsOf } from './podMetrics.ts';
+import { podConditionOf } from '../common/podCondition.ts';
+import type { Samples } from './podMetrics.ts';
+import { groupPods, requestsOf } from './podMetrics.ts';
 
-/** By how much the ratio of use to target may differ from 1 without a change. */
-export interface Tolerances {
-  readonly down: number;
-  readonly up: number;
-}
-
-/** The input of a replica calculation for one resource. */
-export interface Question {
-  readonly resource: string;
-  /** The container to measure; the whole Pod when undefined. */
-  readonly container: string | undefined;
+/** The scaled workload. */
+export interface Workload {
   readonly pods: readonly Pod[];
+  /** Replicas in the spec and in the status of its Scale. */
   readonly current: number;
-  readonly tolerances: Tolerances;
+  readonly observed: number;
+  readonly tolerances: ScalingDecision['tolerances'];
   readonly now: SimTime;
 }
 
-/** A metric's proposed replica count and current value. */
-export interface Proposal {
-  readonly replicas: number;
-  /** Mean use of a Pod, thousandths. */
-  readonly average: number;
-  /** Percent of what is requested; of a utilisation target only. */
-  readonly utilization?: number;
+/** The values of a metric by Pod. */
+export interface PodSamples {
+  readonly samples: Samples;
+  /** '' for a custom metric. */
+  readonly resource: string;
+  /** Is undefined when the whole Pod is measured. */
+  readonly container: string | undefined;
 }
 
-/** How use compares with the target. */
 interface Ratio {
   readonly ratio: number;
-  readonly average: number;
+  /** The metric's value or its mean, in thousandths. */
+  readonly milli: number;
+  /** Percent of the request; only for a utilization target. */
   readonly utilization?: number;
 }
 
-type Measure = (metrics: Metrics) => Ratio | string;
+/** A metric's current value and proposed replica count. */
+export type Proposal = Ratio & Omit<MetricCalculation, 'value' | 'target'>;
 
-function isWithin(t: Tolerances, ratio: number): boolean {
-  return 1 - t.down <= ratio && ratio <= 1 + t.up;
+type Values = ReadonlyMap<string, number>;
+
+interface Target {
+  ratioOf(values: Values): Ratio | string;
+  /** Returns the assumed value of a Pod without metrics during a scale-down. */
+  fallback(pod: string): number;
 }
 
-/** Models: metrics/utilization.go GetResourceUtilizationRatio */
-function byUtilization(requests: ReadonlyMap<string, number>, target: number): Measure {
-  return (metrics) => {
-    let used = 0;
-    let requested = 0;
-    let n = 0;
-    for (const [name, use] of metrics) {
-      const request = requests.get(name);
-      if (request === undefined) continue;
-      used += use;
-      requested += request;
-      n++;
-    }
-    if (requested === 0) return 'no metrics returned matched known pods';
-    const utilization = Math.floor((used * 100) / requested);
-    return { ratio: utilization / target, average: Math.floor(used / n), utilization };
-  };
-}
+const NO_PODS = 'no pods returned by selector while calculating replica count';
+const ALL_COUNTED = { unready: 0, missing: 0 };
 
-/** Models: metrics/utilization.go GetMetricUsageRatio */
-function byValue(target: number): Measure {
-  return (metrics) => {
-    let used = 0;
-    for (const use of metrics.values()) used += use;
-    const average = Math.floor(used / metrics.size);
-    return { ratio: average / target, average };
-  };
+function isTolerated({ tolerances }: Workload, ratio: number): boolean {
+  return 1 - tolerances.down <= ratio && ratio <= 1 + tolerances.up;
 }
-
-/** Returns the assumed usage of a Pod without metrics during a scale-down. */
-type Fallback = (pod: string) => number;
 
 /**
  * Computes replicas from the ratio of usage to target. Pods without metrics count against the
  * change, so that it is never too large.
  * Models: replica_calculator.go GetResourceReplicas, calcPlainMetricReplicas
  */
-function calculate(
-  q: Question,
-  metrics: Metrics,
-  measure: Measure,
-  fallback: Fallback,
-): Proposal | string {
-  const { ready, unready, missing, ignored } = groupPods(q.pods, metrics, q.resource, q.now);
-  for (const name of [...ignored, ...unready]) metrics.delete(name);
-  if (metrics.size === 0) {
-    return 'did not receive metrics for targeted pods (pods might be unready)';
-  }
-  const first = measure(metrics);
+function calculate(w: Workload, m: PodSamples, target: Target | string): Proposal | string {
+  if (w.pods.length === 0) return NO_PODS;
+  const { ready, unready, missing, ignored } = groupPods(w.pods, m.samples, m.resource, w.now);
+  const values = new Map([...m.samples].map(([name, sample]) => [name, sample.milli]));
+  for (const name of [...ignored, ...unready]) values.delete(name);
+  if (values.size === 0) return 'did not receive metrics for targeted pods (pods might be unready)';
+  if (typeof target === 'string') return target;
+  const first = target.ratioOf(values);
   if (typeof first === 'string') return first;
-  const { ratio, ...told } = first;
+  const { ratio } = first;
+  const counts = { pods: ready, unready: unready.size, missing: missing.size };
+  const measured = { ...first, ...counts, replicas: w.current };
   const upWithUnready = unready.size > 0 && ratio > 1;
-  const stay = { ...told, replicas: q.current };
   if (!upWithUnready && missing.size === 0) {
-    if (isWithin(q.tolerances, ratio)) return stay;
-    return { ...told, replicas: Math.ceil(ratio * ready) };
+    if (isTolerated(w, ratio)) return { ...measured, kept: 'tolerance' };
+    return { ...measured, replicas: Math.ceil(ratio * ready) };
   }
-  if (ratio !== 1) for (const p of missing) metrics.set(p, ratio < 1 ? fallback(p) : 0);
-  if (upWithUnready) for (const p of unready) metrics.set(p, 0);
-  const again = measure(metrics);
+  if (ratio !== 1) for (const p of missing) values.set(p, ratio < 1 ? target.fallback(p) : 0);
+  if (upWithUnready) for (const p of unready) values.set(p, 0);
+  const again = target.ratioOf(values);
   if (typeof again === 'string') return again;
-  const turns = (ratio < 1 && again.ratio > 1) || (ratio > 1 && again.ratio < 1);
-  if (isWithin(q.tolerances, again.ratio) || turns) return stay;
-  const replicas = Math.ceil(again.ratio * metrics.size);
-  const wrong = again.ratio < 1 ? replicas > q.current : replicas < q.current;
-  return wrong ? stay : { ...told, replicas };
+  const adjusted = { ...measured, adjustedRatio: again.ratio, pods: values.size };
+  if (isTolerated(w, again.ratio)) return { ...adjusted, kept: 'tolerance' };
+  const replicas = Math.ceil(again.ratio * values.size);
+  const isReversed =
+    again.ratio < 1 ? ratio > 1 || replicas > w.current : ratio < 1 || replicas < w.current;
+  return isReversed ? { ...adjusted, kept: 'reversed' } : { ...adjusted, replicas };
 }
 
-/** Returns the error for missing metrics: no metrics server, and no Pod declares its usage. */
-function unavailable(resource: string): string {
-  return (
-    `unable to get metrics for resource ${resource}: unable to fetch metrics from resource metrics API: ` +
-    'the server could not find the requested resource (get pods.metrics.k8s.io)'
+/** Computes replicas for a target in percent of the request. Models: GetResourceUtilizationRatio */
+export function replicasByUtilization(
+  w: Workload,
+  m: PodSamples,
+  percent: number,
+): Proposal | string {
+  const requests = requestsOf(w.pods, m.resource, m.container);
+  if (typeof requests === 'string') return calculate(w, m, requests);
+  return calculate(w, m, {
+    ratioOf(values) {
+      const known = [...values].filter(([name]) => requests.has(name));
+      const used = known.reduce((sum, [, milli]) => sum + milli, 0);
+      const requested = known.reduce((sum, [name]) => sum + requests.get(name)!, 0);
+      if (requested === 0) return 'no metrics returned matched known pods';
+      const utilization = Math.floor((used * 100) / requested);
+      return { ratio: utilization / percent, milli: Math.floor(used / known.length), utilization };
+    },
+    fallback: (pod) => Math.floor((requests.get(pod)! * Math.max(100, percent)) / 100),
+  });
+}
+
+/** Computes replicas for a target in thousandths per Pod. Models: GetMetricUsageRatio */
+export function replicasByAverage(w: Workload, m: PodSamples, target: number): Proposal | string {
+  return calculate(w, m, {
+    ratioOf(values) {
+      const milli = Math.floor([...values.values()].reduce((a, b) => a + b) / values.size);
+      return { ratio: milli / target, milli };
+    },
+    fallback: () => target,
+  });
+}
+
+/** Computes replicas for one value with a target. Models: getUsageRatioReplicaCount */
+export function replicasByValue(w: Workload, milli: number, target: number): Proposal | string {
+  const ratio = milli / target;
+  const ready = w.pods.filter(
+    (pod) => pod.status?.phase === 'Running' && podConditionOf(pod, 'Ready')?.status === 'True',
   );
+  const pods = w.current === 0 ? 1 : ready.length;
+  const proposal = { ...ALL_COUNTED, milli, ratio, pods, replicas: Math.ceil(ratio * pods) };
+  if (w.current === 0) return proposal;
+  if (isTolerated(w, ratio)) return { ...proposal, kept: 'tolerance', replicas: w.current };
+  return w.pods.length === 0 ? `unable to calculate ready pods: ${NO_PODS}` : proposal;
 }
 
-function metricsOf(q: Question): Metrics | string {
-  const metrics = declaredUse(q.pods, q.resource, q.container);
-  if (!metrics) return unavailable(q.resource);
-  if (metrics.size > 0) return metrics;
-  return `unable to get metrics for resource ${q.resource}: no metrics returned from resource metrics API`;
-}
-
-/** Returns the replicas for a target in percent of what is requested. */
-export function replicasByUtilization(q: Question, target: number): Proposal | string {
-  const metrics = metricsOf(q);
-  if (typeof metrics === 'string') return metrics;
-  const requests = requestsOf(q.pods, q.resource, q.container);
-  const groups = groupPods(q.pods, metrics, q.resource, q.now);
-  const counted = [...metrics.keys()].some((n) => !groups.ignored.has(n) && !groups.unready.has(n));
-  if (typeof requests === 'string' && counted) return requests;
-  const known = typeof requests === 'string' ? new Map<string, number>() : requests;
-  const percent = Math.max(100, target);
-  const fallback = (p: string): number => Math.floor(((known.get(p) ?? 0) * percent) / 100);
-  return calculate(q, metrics, byUtilization(known, target), fallback);
-}
-
-/** Replicas for a target in thousandths per Pod. */
-export function replicasByValue(q: Question, target: number): Proposal | string {
-  const metrics = metricsOf(q);
-  if (typeof metrics === 'string') return metrics;
-  return calculate(q, metrics, byValue(target), () => target);
+/** Computes replicas for one value that the Pods share. Models: GetExternalPerPodMetricReplicas */
+export function replicasByShare(w: Workload, total: number, target: number): Proposal {
+  // Upstream divides by zero here when no replica exists; the proposal is the same.
+  const pods = Math.max(1, w.observed);
+  const ratio = total / (target * pods);
+  const measured = { ...ALL_COUNTED, milli: Math.ceil(total / pods), ratio, pods };
+  return w.observed > 0 && isTolerated(w, ratio)
+    ? { ...measured, kept: 'tolerance', replicas: w.observed }
+    : { ...measured, replicas: Math.ceil(total / target) };
 }

@@ -11,7 +11,8 @@ import {
   versionOf,
 } from './common.ts';
 import { plainServer, socketsOf } from './plainServer.ts';
-import type { Model } from './Program.ts';
+import type { Command, Model, ProgramHost } from './Program.ts';
+import type { Socket } from '../images/Image.ts';
 
 /** The container of ingress-nginx. Requests to ports 80 and 443 go to `addons/ingress`. */
 const ingressController: Model = {
@@ -65,16 +66,28 @@ const certgen: Model = {
   },
 };
 
+function secureSockets(command: Command, host: ProgramHost): readonly Socket[] {
+  const secure = socketOf(flagOf(command.argv, 'secure-port'));
+  return socketsOf(command, host)
+    .filter((s) => s.protocol === 'tls' || s.port !== secure?.port)
+    .map((s) => (s.protocol === 'tls' ? { ...s, ...secure } : s));
+}
+
+/** The container of metrics-server. `usage/MetricsServer.ts` does its work. */
+const metricsServer: Model = {
+  start(command, host) {
+    const sockets = secureSockets(command, host);
+    const stderr = `Serving securely on [::]:${sockets[0]?.port}\n`;
+    return bind(host, { stderr, onTerm: GRACEFUL, server: { model: 'metrics-server', sockets } });
+  },
+};
+
 /** Returns a server that passes its probes and reports which work it does not do. */
 function idle(notModelled: string): Model {
   return {
     start(command, host) {
-      const secure = socketOf(flagOf(command.argv, 'secure-port'));
-      const sockets = socketsOf(command, host)
-        .filter((s) => s.protocol === 'tls' || s.port !== secure?.port)
-        .map((s) => (s.protocol === 'tls' ? { ...s, ...secure } : s));
-      const start = plainServer.start(command, { ...host, image: { ...host.image, sockets } });
-      return { notModelled, ...start };
+      const image = { ...host.image, sockets: secureSockets(command, host) };
+      return { notModelled, ...plainServer.start(command, { ...host, image }) };
     },
   };
 }
@@ -84,7 +97,7 @@ export const ADDON_MODELS: Readonly<Record<string, Model>> = {
   'nginx-ingress-controller': ingressController,
   'wait-shutdown': { start: () => ({ exit: 0 }) },
   'kube-webhook-certgen': certgen,
-  'metrics-server': idle('the metrics of metrics-server'),
+  'metrics-server': metricsServer,
   'cert-manager': idle(
     "cert-manager's controller: Issuers and Certificates are stored, and no certificate is issued",
   ),

@@ -1,7 +1,6 @@
 import type { Cni } from '../../network/cni/Cni.ts';
 import type { Actor, Handlers, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
-import { MS } from '../../sim/time.ts';
 import type {
   CriAnswer,
   CriAsked,
@@ -10,7 +9,7 @@ import type {
   NewContainer,
   Projection,
 } from './Cri.ts';
-import { durationUs, fakeOf, optionsOf } from './fakes.ts';
+import { optionsOf } from './fakes.ts';
 import { Listeners } from './Listeners.ts';
 import { Processes } from './Processes.ts';
 import type { RuntimeContainer, RuntimePod, Sandbox } from './RuntimePod.ts';
@@ -20,7 +19,6 @@ import type { Answer as ApiAnswer } from '../../client/ApiClient.ts';
 import type { Finished } from '../../network/client/NetClients.ts';
 import type { FileNode } from '../../shell/FileSystem.ts';
 import { ARGUMENT_MAX } from '../environment.ts';
-import { imageCode } from '../imageCode.ts';
 import { fullImageName } from '../images/imageName.ts';
 import { imageOf } from '../images/imageOf.ts';
 import type { Server, Written } from '../programs/Program.ts';
@@ -29,12 +27,15 @@ import { AREA } from './files/Disk.ts';
 import { MachineFiles } from './files/MachineFiles.ts';
 import { outputLines } from './containerLog.ts';
 import type { PodRequest } from './Programs.ts';
-import { Programs } from './Programs.ts';
-
-/** Times of the pretend runtime; inputs, not Kubernetes' own. */
-const SANDBOX_US = 200 * MS;
-const CREATE_US = 40 * MS;
-const START_US = 60 * MS;
+import { isSystemImage, Programs } from './Programs.ts';
+import { callDuration, pullError } from './callDuration.ts';
+import type { MetricsCall } from '../../apiserver/Request.ts';
+import type { Cgroup, UsageTrack } from '../usage/Cgroup.ts';
+import type { MachineSize } from '../usage/Cgroups.ts';
+import { Cgroups } from '../usage/Cgroups.ts';
+import type { Scrapes } from '../usage/MetricsServer.ts';
+import { MetricsServer } from '../usage/MetricsServer.ts';
+import type { NodeStats } from '../usage/nodeStats.ts';
 
 const START_FAILED =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ';
@@ -78,6 +79,14 @@ export class Containerd implements Part {
     disk: new PMap<string, FileNode | null>(),
     /** The running programs of images, by container. */
     servers: new PMap<string, readonly Server[]>(),
+    /** Usage of containers; see `UsageState`. */
+    cgroups: new PMap<string, Cgroup>(),
+    pastCgroups: new PMap<string, readonly Cgroup[]>(),
+    removedTracks: [] as readonly UsageTrack[],
+    untrackedUs: 0,
+    balanceAt: 0,
+    /** Samples of metrics-server, by container and node. */
+    scrapes: new PMap<string, Scrapes>(),
   };
   readonly handlers: Handlers = {
     cri: (a: CriAsked) => this.#begin(a),
@@ -86,6 +95,10 @@ export class Containerd implements Part {
     upstream: (d: Finished) => this.listeners.onUpstream(d),
     resolved: (d: Finished) => this.programs.onResolved(d),
     apiResponse: (a: ApiAnswer<PodRequest>) => this.programs.onApiResponse(a),
+    balance: () => this.cgroups.balance(),
+    scrape: (id: string) => this.#metricsServer().scrape(id),
+    scraped: (d: { id: string; stats: NodeStats }) => this.#metricsServer().store(d.id, d.stats),
+    metrics: (call: MetricsCall) => this.#metricsServer().respond(call),
     finish: (a: CriAsked) => this.#finish(a),
     /** The machine runs short of something, or no more (''). */
     starve: (d: { resource: string; available: string }) => this.#starve(d.resource, d.available),
@@ -101,9 +114,12 @@ export class Containerd implements Part {
   readonly #byId = new Map<string, RuntimeContainer>();
 
   readonly #cni: Cni;
+  readonly #size: MachineSize;
+  #cgroups: Cgroups | undefined;
 
   /** `machines` returns the files of all machines of the cluster. */
-  constructor(actor: Actor, cni: Cni, machines: () => readonly MachineFiles[]) {
+  constructor(actor: Actor, cni: Cni, machines: () => readonly MachineFiles[], size: MachineSize) {
+    this.#size = size;
     this.#actor = actor;
     this.#cni = cni;
     this.processes = new Processes(actor, this);
@@ -112,6 +128,24 @@ export class Containerd implements Part {
     const { disk: entries, specs } = this.state;
     const onChange = (id: string): void => this.processes.filesChanged(id);
     this.files = new MachineFiles(actor, { entries, specs, machines, onChange });
+  }
+
+  /** Is constructed at its first use, because a cluster boots without its code. */
+  get cgroups(): Cgroups {
+    return (this.#cgroups ??= new Cgroups(this.#actor, this, this.#size));
+  }
+
+  #metricsServer(): MetricsServer {
+    return new MetricsServer(this.#actor, this);
+  }
+
+  /** Ends containers as the kernel's OOM killer does. */
+  oomKill(ids: readonly string[]): void {
+    for (const id of ids) this.processes.end(id, 137, 'OOMKilled', '');
+  }
+
+  usageChanged(): void {
+    this.#sendToKubelet('eviction.changed', undefined);
   }
 
   /** CRI Status, NetworkReady. */
@@ -132,6 +166,12 @@ export class Containerd implements Part {
 
   #index(pod: RuntimePod): void {
     for (const c of pod.containers) this.#byId.set(c.id, c);
+  }
+
+  onStart(): void {
+    for (const id of this.state.servers.keys()) {
+      if (this.programs.modelOf(id) === 'metrics-server') this.#metricsServer().scrape(id);
+    }
   }
 
   onStop(how: StopKind): void {
@@ -185,6 +225,9 @@ export class Containerd implements Part {
     if (change.state === 'exited') this.programs.release(id);
     const containers = pod.containers.map((c) => (c.id === id ? { ...c, ...change } : c));
     this.#setPod({ ...pod, containers });
+    if (was?.state !== 'running') return;
+    if (change.resources) this.oomKill(this.cgroups.onResize(was));
+    else if (this.state.cgroups.has(id)) this.cgroups.onExit();
   }
 
   /** Records a NotModelled event for a container. */
@@ -213,7 +256,7 @@ export class Containerd implements Part {
   #starve(resource: string, available: string): void {
     if (available === '') this.state.available.delete(resource);
     else this.state.available.set(resource, available);
-    this.#sendToKubelet('eviction.changed', undefined);
+    this.usageChanged();
   }
 
   #tell(podUid: string): void {
@@ -230,37 +273,13 @@ export class Containerd implements Part {
     else if (r.call === 'connect') this.listeners.connect(a, r);
     else if (r.call === 'stopContainer') this.processes.stop(a, r);
     else {
-      const us = this.#takes(r);
+      const us = callDuration(r, 'id' in r ? this.state.specs.get(r.id) : undefined);
       if (r.call === 'pullImage') {
         const from = this.#actor.now;
         const bytes = pullError(r) ? 0 : imageOf(r.image).sizeBytes;
         this.state.pulls.set(r.podUid, { image: r.image, from, until: from + us, bytes });
       }
       this.#actor.after(us, 'containerd.finish', a);
-    }
-  }
-
-  #takes(r: CriCall): number {
-    switch (r.call) {
-      case 'runPodSandbox':
-        return fakeDelay(r.annotations['fake/sandbox'], SANDBOX_US);
-      case 'pullImage': {
-        const failed = pullError(r);
-        const own = failed
-          ? (failed.code === 'NotFound' ? 400 : 500) * MS
-          : imageOf(r.image).pullUs;
-        return fakeDelay(r.annotations['fake/pull'], own);
-      }
-      case 'createContainer':
-        return CREATE_US;
-      case 'startContainer': {
-        const c = this.container(r.id);
-        const spec = this.state.specs.get(r.id);
-        const fake = c && spec && fakeOf(spec.annotations, 'start', c.name, c.attempt);
-        return fakeDelay(fake, START_US);
-      }
-      default:
-        return 5 * MS;
     }
   }
 
@@ -375,6 +394,8 @@ export class Containerd implements Part {
   }
 
   #forget(id: string): void {
+    const c = this.container(id);
+    if (c?.startedAt) this.cgroups.onRemove(c);
     this.#byId.delete(id);
     this.programs.release(id);
     this.files.disk.removeAll(AREA.layer + id);
@@ -446,23 +467,16 @@ export class Containerd implements Part {
       return { error: message, errorCode: 'Unknown' };
     }
     this.change(id, { state: 'running', startedAt: this.#actor.now });
+    if (!isSystemImage(imageOf(spec.image))) this.oomKill(this.cgroups.onStart(id));
+    if (this.container(id)?.state !== 'running') return {};
     this.processes.start(id, spec);
     this.programs.onContainerStart(id, spec);
     return {};
   }
 }
 
-function pullError({ image, hasCredentials = false }: Extract<CriCall, { call: 'pullImage' }>) {
-  return imageCode().pullError(image, hasCredentials);
-}
-
 function sizeError(spec: NewContainer): string | undefined {
   const argv = argvOf(spec);
   const fits = [...argv, ...Object.values(spec.env)].every((text) => text.length < ARGUMENT_MAX);
   return fits ? undefined : `exec ${argv[0]!.slice(0, 255)}: argument list too long`;
-}
-
-function fakeDelay(text: string | undefined, usual: number): number {
-  const delay = text === undefined ? undefined : optionsOf(text)['delay'];
-  return delay === undefined ? usual : durationUs(delay);
 }

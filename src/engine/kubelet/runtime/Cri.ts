@@ -33,6 +33,10 @@ export interface NewContainer {
   readonly logAsMessage: boolean;
   readonly annotations: Annotations;
   readonly resources?: ContainerResources;
+  /** The Pod's labels. */
+  readonly labels?: Readonly<Record<string, string>>;
+  /** Its Pod is Guaranteed or node-critical, so the kernel's OOM killer chooses it last. */
+  readonly oomProtected?: true;
 }
 
 /**

@@ -109,9 +109,10 @@ export class Listeners implements PodServers {
     const line = { path, headers, ...(method && { method }), ...(body && { body }) };
     const request = { ...line, from, port: packet.dport };
     const reply = this.#serve(bound, { container, request, client: arrived });
+    const cpuUs = this.#runtime.cgroups.serve(container);
     if (!reply) return undefined;
     const by = arrived.to === 'host' ? '' : packet.dst;
-    return { delayUs: reply.delayUs ?? 0, response: { ...reply.response!, by } };
+    return { delayUs: (reply.delayUs ?? 0) + cpuUs, response: { ...reply.response!, by } };
   }
 
   /**

@@ -288,9 +288,13 @@ export class Processes implements Part {
     this.#running = id;
     try {
       const old = this.state.systems.get(id) ?? EMPTY_SYSTEM;
+      const { disk } = this.#runtime.state;
+      const { version } = disk;
       const { state, lines, next, exitCode } = runSystem(this.#parts, id, old, change);
       this.#append(id, lines);
       this.#store(id, state, exitCode === undefined ? next : undefined);
+      const { cgroups } = this.#runtime;
+      this.#runtime.oomKill(cgroups.update(id, state.system.processes, disk.version !== version));
       if (exitCode !== undefined) this.end(id, exitCode, '', '');
     } finally {
       this.#running = undefined;

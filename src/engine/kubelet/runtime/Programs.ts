@@ -221,6 +221,7 @@ export class Programs {
   #add(container: string, pid: number, server: NonNullable<Start['server']>): void {
     const added = { ...server, pid, startedAt: this.#actor.now };
     this.#runtime.state.servers.set(container, [...this.serversOf(container), added]);
+    if (server.model === 'metrics-server') this.#actor.after(0, 'containerd.scrape', container);
   }
 
   #continue(id: string, next: Start): void {

@@ -17,6 +17,12 @@ export interface RuntimeView {
   answer(asked: CriAsked, answer: Omit<CriAnswer, 'data'>): void;
   /** Adds a server's output to the container's log. */
   write(id: string, written: Written): void;
+  /** Makes the kubelet check its eviction thresholds. */
+  usageChanged(): void;
+  readonly cgroups: {
+    serve(container: string): number;
+    usageFiles(container: string): Readonly<Record<string, string>>;
+  };
   readonly processes: {
     signal(container: string, pid: number, name: 'TERM'): void;
     /** Passes a request to the `nc -l` that waits for it. */

@@ -9,6 +9,7 @@ import type {
 } from './fields.ts';
 import { checkMetrics } from './validateMetrics.ts';
 import { checkReference } from './validateReference.ts';
+import { hasScaleToZeroGate } from './scaleToZero.ts';
 
 const PERIOD_MAX = 1800;
 const WINDOW_MAX = 3600;
@@ -69,7 +70,6 @@ function checkSpec(
   old: HorizontalPodAutoscalerSpec | undefined,
   out: FieldError[],
 ): void {
-  checkReplicas(s, old?.minReplicas === 0 ? 0 : 1, out);
   const ref = s.scaleTargetRef;
   const was = old?.scaleTargetRef;
   const same = was && was.apiVersion === ref?.apiVersion && was.kind === ref?.kind;
@@ -92,6 +92,8 @@ export function validateAutoscaler(
   old?: HorizontalPodAutoscaler,
 ): readonly FieldError[] {
   const out: FieldError[] = [];
+  const allowsZero = hasScaleToZeroGate(o) || old?.spec?.minReplicas === 0;
+  checkReplicas(o.spec ?? {}, allowsZero ? 0 : 1, out);
   checkSpec(o.spec ?? {}, old?.spec, out);
   return out;
 }

@@ -43,6 +43,15 @@ export class Disk {
     return [...new Set(this.#below(key).map((k) => k.slice(key.length + 1).split('/', 1)[0]!))];
   }
 
+  /** Returns the size of all files below a key. */
+  bytesBelow(key: string): number {
+    let bytes = 0;
+    this.entries.range(`${key}/`, `${key}0`, (node) => {
+      if (node) bytes += node.text.length + (node.zeros ?? 0);
+    });
+    return bytes;
+  }
+
   /** Removes an entry and everything below it. */
   removeAll(key: string): void {
     for (const k of [key, ...this.#below(key)]) this.entries.delete(k);

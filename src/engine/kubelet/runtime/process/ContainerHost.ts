@@ -88,7 +88,11 @@ export class ContainerHost implements SystemHost, Container {
   }
 
   kernelFiles(): Readonly<Record<string, string>> {
-    return cgroupFiles(this.#parts.runtime.container(this.#id)?.resources);
+    const { runtime } = this.#parts;
+    return {
+      ...cgroupFiles(runtime.container(this.#id)?.resources),
+      ...runtime.cgroups.usageFiles(this.#id),
+    };
   }
 
   output(session: number, stream: Stream, text: string): void {

@@ -1,0 +1,45 @@
+import { MS } from '../../sim/time.ts';
+import { imageCode } from '../imageCode.ts';
+import { imageOf } from '../images/imageOf.ts';
+import type { CriCall, NewContainer } from './Cri.ts';
+import { durationUs, fakeOf, optionsOf } from './fakes.ts';
+
+/** Times of the simulated runtime; inputs, not Kubernetes' own. */
+const SANDBOX_US = 200 * MS;
+const CREATE_US = 40 * MS;
+const START_US = 60 * MS;
+
+/** Returns the registry's error for a pull, if there is one. */
+export function pullError({
+  image,
+  hasCredentials = false,
+}: Extract<CriCall, { call: 'pullImage' }>) {
+  return imageCode().pullError(image, hasCredentials);
+}
+
+function fakeDelay(text: string | undefined, usual: number): number {
+  const delay = text === undefined ? undefined : optionsOf(text)['delay'];
+  return delay === undefined ? usual : durationUs(delay);
+}
+
+/** Returns the µs that a call takes. `spec` is that of the call's container. */
+export function callDuration(r: CriCall, spec: NewContainer | undefined): number {
+  switch (r.call) {
+    case 'runPodSandbox':
+      return fakeDelay(r.annotations['fake/sandbox'], SANDBOX_US);
+    case 'pullImage': {
+      const failed = pullError(r);
+      const own = failed ? (failed.code === 'NotFound' ? 400 : 500) * MS : imageOf(r.image).pullUs;
+      return fakeDelay(r.annotations['fake/pull'], own);
+    }
+    case 'createContainer':
+      return CREATE_US;
+    case 'startContainer':
+      return fakeDelay(
+        spec && fakeOf(spec.annotations, 'start', spec.name, spec.attempt),
+        START_US,
+      );
+    default:
+      return 5 * MS;
+  }
+}
