@@ -6,6 +6,8 @@ import { MINUTE, SECOND } from '../sim/time.ts';
 import { bootstrapObjects } from './rbac/bootstrapObjects.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { HttpCall } from './overHttp.ts';
+import { apiRequestOf, httpResponseOf } from './overHttp.ts';
 
 /** Namespaces that every cluster has from the start. */
 const NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
@@ -35,7 +37,7 @@ const RENEW_US = 10 * SECOND;
 
 /**
  * An API server's requests to itself: creates the initial namespaces and PriorityClasses, and its
- * identity Lease in kube-system.
+ * identity Lease in kube-system. It also passes on the requests that arrive at port 6443.
  * Models: pkg/controlplane/controller/systemnamespaces, pkg/registry/scheduling/rest, apiserver
  * pkg/reconcilers; the hash of the lease's name is ours.
  */
@@ -45,11 +47,14 @@ export class Loopback implements Part {
     lease: undefined as Lease | undefined,
     /** Handlers that wait for an answer, by the request's id. */
     waiting: new PMap<number, string>(),
+    /** Requests that came over the simulated network, by id. */
+    fromNetwork: new PMap<number, HttpCall>(),
     /** True once the bootstrap policy was requested since the start. */
     policy: false,
   };
   readonly handlers: Handlers = {
     response: (d: ApiReply, e: SimEvent) => this.#onResponse(d, e),
+    https: (call: HttpCall) => this.#https(call),
     leased: (a: { response: ApiResponse }) => this.#leased(a.response),
     renew: () => this.#renew(),
     namespaces: () => this.#namespaces(),
@@ -72,6 +77,7 @@ export class Loopback implements Part {
     this.state.lease = undefined;
     this.state.policy = false;
     this.state.waiting.clear();
+    this.state.fromNetwork.clear();
     this.#actor.after(SECOND, 'api.namespaces', undefined);
     this.#actor.after(2 * SECOND, 'api.renew', undefined);
   }
@@ -87,6 +93,20 @@ export class Loopback implements Part {
     if (then !== undefined) this.state.waiting.set(id, then);
     const call = { id, client: this.#actor.id, request: { ...request, user: USER } };
     this.#actor.send(this.#actor, 'apiserver.request', call);
+  }
+
+  #https(call: HttpCall): void {
+    const request = apiRequestOf(call);
+    if ('code' in request) return this.#respond(call, request);
+    const id = this.state.next++;
+    this.state.fromNetwork.set(id, call);
+    this.#actor.send(this.#actor, 'apiserver.request', { id, client: this.#actor.id, request });
+  }
+
+  #respond(call: HttpCall, response: ApiResponse): void {
+    const { sim, machine, now } = this.#actor;
+    const answer = { ...call, response: httpResponseOf(response) };
+    sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', answer);
   }
 
   #namespaces(): void {
@@ -134,6 +154,11 @@ export class Loopback implements Part {
   }
 
   #onResponse({ id, response }: ApiReply, e: SimEvent): void {
+    const call = this.state.fromNetwork.get(id);
+    if (call) {
+      this.state.fromNetwork.delete(id);
+      return this.#respond(call, response);
+    }
     const then = this.state.waiting.get(id);
     if (then === undefined) return;
     this.state.waiting.delete(id);

@@ -18,6 +18,7 @@ import { EvictionManager } from './EvictionManager.ts';
 import { HookRunner } from './HookRunner.ts';
 import { ImageManager } from './ImageManager.ts';
 import type { MachineFacts } from './MachineFacts.ts';
+import { initialLabels } from './MachineFacts.ts';
 import { notModelled } from './notModelled.ts';
 import { Pleg } from './Pleg.ts';
 import { isTerminalPhase } from './podSpec.ts';
@@ -197,7 +198,7 @@ export class Kubelet implements Part {
     const { labels } = this.#facts;
     const own = node?.status?.allocatable ?? allocatableOf(this.#facts);
     const allocatable = own as OwnNode['allocatable'];
-    return { name, labels: node?.metadata?.labels ?? labels, allocatable };
+    return { name, labels: node?.metadata?.labels ?? initialLabels(name, labels), allocatable };
   }
 
   /** Models: rejectPod */

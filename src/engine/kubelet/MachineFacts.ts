@@ -20,3 +20,18 @@ export interface MachineFacts {
   /** The Pods in the kubelet's manifest folder. */
   readonly staticPods: readonly StaticPod[];
 }
+
+/** Returns the labels with which a kubelet registers its node. */
+export function initialLabels(
+  name: string,
+  labels: MachineFacts['labels'],
+): MachineFacts['labels'] {
+  return {
+    'kubernetes.io/hostname': name,
+    'kubernetes.io/os': 'linux',
+    'kubernetes.io/arch': 'amd64',
+    'beta.kubernetes.io/os': 'linux',
+    'beta.kubernetes.io/arch': 'amd64',
+    ...labels,
+  };
+}

@@ -11,6 +11,7 @@ import { conditionsChanged, nodeConditions } from './nodeConditions.ts';
 import type { Reporter } from './Reporter.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 import { equal } from './status/statusPatch.ts';
+import { initialLabels } from './MachineFacts.ts';
 
 const LOOK_US = 10 * SECOND;
 const REPORT_US = 5 * MINUTE;
@@ -157,14 +158,7 @@ export class NodeStatus implements Part {
     return {
       metadata: {
         name,
-        labels: {
-          'kubernetes.io/hostname': name,
-          'kubernetes.io/os': 'linux',
-          'kubernetes.io/arch': 'amd64',
-          'beta.kubernetes.io/os': 'linux',
-          'beta.kubernetes.io/arch': 'amd64',
-          ...labels,
-        },
+        labels: initialLabels(name, labels),
         annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
       },
       ...(taints ? { spec: { taints } } : {}),

@@ -131,15 +131,19 @@ export class VolumeManager implements Part {
   refresh(uid: string, pod: Pod): void {
     const m = pod.spec?.volumes?.some(followsChanges) ? this.state.pods.get(uid) : undefined;
     if (!m?.mounted) return;
-    const { now } = this.#actor;
+    const { now, sim } = this.#actor;
     const isEdited = m.pod !== pod && !equal(editableOf(m.pod), editableOf(pod));
     if (!isEdited && now - (m.readAt ?? 0) < FRESH_US) return;
     this.state.pods.set(uid, { ...m, pod, readAt: now });
     this.#project(uid);
+    // Periodic reads are background activity, and no part of the chain that created the Pod.
+    const { cause, root } = sim;
+    if (!isEdited) sim.because(cause, 0);
     for (const ref of pod.spec!.volumes!.filter(followsChanges).flatMap(volumeReferences)) {
       const { immutable } = (m.fetched[keyOf(ref)] ?? {}) as { readonly immutable?: boolean };
       if (!immutable) this.#get(pod, ref, 'volumes.reread');
     }
+    sim.because(cause, root);
   }
 
   #get({ metadata }: Pod, ref: Reference, then: string): void {

@@ -9,6 +9,9 @@ import { serverFiles } from './serverFiles.ts';
 const COMMON = '/etc /home /lib /usr /var/spool';
 const DISTRIBUTION = `${COMMON} /media /mnt /opt /run /srv /usr/lib /usr/local/bin /usr/share /usr/src /var/cache /var/lib /var/local /var/log`;
 
+/** The usual directories of applications, which commands for a stand-in may expect. */
+const APPLICATION = ['/app', '/code', '/data', '/opt/app', '/usr/src/app', '/workspace'];
+
 /** Accounts that images create for their servers, by main program. */
 const ACCOUNTS: Readonly<Record<string, readonly [name: string, uid: number]>> = {
   nginx: ['nginx', 101],
@@ -67,6 +70,8 @@ export const imageFiles = memoize((name): FileTree => {
   const owner = workingDir === '/' ? 0 : (user?.uid ?? ACCOUNTS[main]?.[1] ?? 0);
   return new FileTree({
     ...Object.fromEntries(directories.split(' ').map((path) => [path, directoryNode()])),
+    ...(image.base === 'unknown' &&
+      Object.fromEntries(APPLICATION.map((path) => [path, directoryNode(0o777)]))),
     [workingDir]: { ...directoryNode(), uid: owner, gid: owner },
     '/root': directoryNode(0o700),
     '/tmp': directoryNode(0o1777),

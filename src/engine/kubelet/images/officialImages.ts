@@ -71,7 +71,7 @@ mysql|233|rhel mysql mysqladmin mysqldump|~|mysqld|3306t|5.5..5.7.44 8..9 26..26
 nats|6.5|scratch|/nats-server|--config nats-server.conf|4222t 6222t 8222|0..2
 neo4j|360|debian wget|/startup/docker-entrypoint.sh|neo4j|7474 7687t|any
 nextcloud|480|php|/entrypoint.sh|apache2-foreground|80|10..35 production|as=server
-nginx|72.223946|debian curl|/docker-entrypoint.sh|nginx -g 'daemon off;'|80|1.6..1.31.15|pull=1200
+nginx|72.223946|debian curl nginx-debug|/docker-entrypoint.sh|nginx -g 'daemon off;'|80|1.6..1.31.15|pull=1200
 node|390|buildpack npm npx yarn|~|node||0..26|pull=1500
 odoo|640|ubuntu curl|/entrypoint.sh|odoo|8069|8..19|user=odoo:100
 open-liberty|440|ubuntu||/opt/ol/wlp/bin/server run|9080|any|user=1001
@@ -90,7 +90,7 @@ python|364|buildpack python pip pip3||python3||2.7..3.15.30|pull=1500
 r-base|360|debian||R||3..4
 rabbitmq|110|ubuntu rabbitmqctl rabbitmq-diagnostics|~|rabbitmq-server|5672t 15692|3..4
 rabbitmq:management|120|ubuntu rabbitmqctl rabbitmq-diagnostics|~|rabbitmq-server|5672t 15672 15692|3..4
-redis|46.3|debian redis-cli|~|redis-server|6379t|2.6..8.10.30|pull=1000 dir=/data
+redis|46.3|debian redis-cli redis-sentinel redis-benchmark|~|redis-server|6379t|2.6..8.10.30|pull=1000 dir=/data
 redmine|260|debian|/docker-entrypoint.sh|rails server -b 0.0.0.0|3000|2..7
 registry|18|alpine|/entrypoint.sh|registry serve /etc/distribution/config.yml|5000|2..3
 rethinkdb|48|debian||rethinkdb --bind all|8080 28015t|1..2

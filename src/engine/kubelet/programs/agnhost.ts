@@ -48,7 +48,7 @@ function netexec(request: ServerRequest, host: ProgramHost, uptimeUs: number): R
     case '/shell':
     case '/dial':
     case '/upload':
-      return { ...text(`NotModelled: ${path}\n`, 501), notModelled: `agnhost netexec ${path}` };
+      return { ...text(`not modelled: ${path}\n`, 501), notModelled: `agnhost netexec ${path}` };
     default: {
       const time = rfc3339Micro(host.now).slice(0, -1).replace('T', ' ');
       return text(`NOW: ${time} +0000 UTC m=+${(uptimeUs / SECOND).toFixed(9)}`);

@@ -41,7 +41,7 @@ export function failure(line: string, exit = 1): Start {
 
 /** Returns the start of a program that cannot be simulated. */
 export function unmodelled(feature: string): Start {
-  return { ...failure(`NotModelled: ${feature}`, 127), notModelled: feature };
+  return { ...failure(`not modelled: ${feature}`, 127), notModelled: feature };
 }
 
 /** Returns the start of a server, or its failure when one of its ports is in use. */

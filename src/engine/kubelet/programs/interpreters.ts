@@ -1,7 +1,26 @@
 import { absolutePath, baseName } from '../../shell/paths.ts';
 import { bind, failure, flagOf, socketOf, unmodelled, versionOf } from './common.ts';
-import type { Model } from './Program.ts';
+import type { Command, Model, ProgramHost, Start } from './Program.ts';
 import { fileServer } from './web/WebConfig.ts';
+
+/** The option that prints a version, the text around it, the newest one, and the images tagged with it. */
+const VERSIONS: readonly (readonly [line: RegExp, text: string, newest: string, images: RegExp])[] =
+  [
+    [/^node (-v|--version)$/, 'v%', '26.0.0', /\/node$/],
+    [/^python3? (-V|--version)$/, 'Python %', '3.14.7', /\/python$/],
+    [/^ruby (-v|--version)$/, 'ruby % [x86_64-linux]', '4.0.6', /\/ruby$/],
+    [/^php (-v|--version)$/, 'PHP % (cli)', '8.5.9', /\/php$/],
+    [/^perl (-v|--version)$/, 'This is perl 5 (v%)', '5.44.0', /\/perl$/],
+    [/^go version$/, 'go version go% linux/amd64', '1.27.0', /\/golang$/],
+    [/^java --?version$/, 'openjdk version "%"', '25.0.4', /\/(openjdk|eclipse-temurin)$/],
+  ];
+
+/** Returns the output of `node -v` and the like in the language's own image. */
+export function printVersion({ argv }: Command, host: ProgramHost): Start | undefined {
+  const line = argv.map(baseName).join(' ');
+  const found = VERSIONS.find((v) => v[0].test(line) && v[3].test(host.image.repository));
+  return found && { stdout: `${found[1].replace('%', versionOf(host, found[2]))}\n`, exit: 0 };
+}
 
 /** An interpreter. It runs no code; without any, it reads its input to the end. */
 export const interpreter: Model = {
@@ -13,13 +32,10 @@ export const interpreter: Model = {
   },
 };
 
-/** Python: `-m http.server` and `--version`. */
+/** Python: `-m http.server`. */
 export const python: Model = {
   start(command, host) {
     const { argv, cwd } = command;
-    if (/^(-V|--version)$/.test(argv[1] ?? '') && host.image.main === 'python3') {
-      return { stdout: `Python ${versionOf(host, '3.14.7')}\n`, exit: 0 };
-    }
     if (!/^(http\.server|SimpleHTTPServer)$/.test(flagOf(argv, 'm') ?? '')) {
       return interpreter.start(command, host);
     }

@@ -16,7 +16,7 @@ import { nginx } from './web/nginx.ts';
 const MODELS: Readonly<Record<string, Model>> = {
   'stand-in': standIn,
   server: plainServer,
-  'nginx hello-frontend': nginx,
+  'nginx nginx-debug hello-frontend': nginx,
   'httpd httpd-foreground apache2-foreground apachectl': httpd,
   'redis-server': redis,
   postgres,

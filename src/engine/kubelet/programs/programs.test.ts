@@ -12,6 +12,20 @@ describe('[KU60] ports belong to the process', () => {
   it.each([
     ['declared', 'image: nginx', 80, 'Welcome to nginx'],
     ['command', "image: nginx, command: [nginx, -g, 'daemon off;']", 80, 'Welcome to nginx'],
+    [
+      'script',
+      `image: nginx, command: [sh, -c, "echo hi > /usr/share/nginx/html/index.html; exec nginx -g 'daemon off;'"]`,
+      80,
+      'hi',
+    ],
+    ['daemon', "image: nginx, command: [sh, -c, 'nginx; sleep 1d']", 80, 'Welcome to nginx'],
+    [
+      'applet',
+      "image: busybox, args: [sh, -c, 'echo hi > index.html; httpd -f -p 8080']",
+      8080,
+      'hi',
+    ],
+    ['unlisted', 'image: grafana/grafana, command: [grafana, server]', 3000, 'grafana'],
     ['rootless', 'image: nginxinc/nginx-unprivileged', 8080, 'Welcome to nginx'],
     ['apache', 'image: httpd:2.4-alpine', 80, 'It works!'],
     ['python', 'image: python:3, args: [python, -m, http.server, "81"]', 81, 'Directory listing'],
@@ -144,13 +158,19 @@ describe('[KU62] programs of the catalogue', () => {
       'Running',
       'ready for connections',
     ],
-    ['py', "image: python, command: [python3, -c, 'print(1)']", 'Failed', 'NotModelled'],
+    [
+      'py',
+      "image: python, command: [python3, -c, 'print(1)']",
+      'Failed',
+      'not modelled: code for python3',
+    ],
     [
       'pi',
       "image: perl, command: [perl, -Mbignum=bpi, -wle, 'print bpi(2000)']",
       'Succeeded',
       /^3\.14159\d{1985}780275901$/,
     ],
+    ['version', 'image: node:22.11, args: [node, -v]', 'Succeeded', 'v22.11.0'],
     ['detached', 'image: nginx, command: [nginx]', 'Succeeded', 'start worker processes'],
     ['env', 'image: nginx, args: [env]', 'Succeeded', /^PATH=/],
     [
@@ -201,6 +221,16 @@ describe('[KU63] the environment', () => {
       `{ image: busybox, args: [echo, '$(A)|$(B)|$(C)|$(D)|$(LATER)'], env: [${env.join()}], ${resources} }`,
     );
     expect(await lab.kubectl('logs vars')).toBe('x $(a.b) $P $(LATER) 443|2|1250|67108864|8092');
+  });
+
+  it('has the qualified host name, and search domains by the version of BusyBox', async () => {
+    await lab.start('old', '{ image: busybox:1.28, args: [sleep, 1d] }', 'subdomain: web');
+    await lab.start('new', '{ image: busybox:1.36, args: [sleep, 1d] }');
+    expect(await lab.sh('old', 'hostname; hostname -f')).toBe(
+      'old\nold.web.default.svc.cluster.local',
+    );
+    expect(await lab.sh('old', 'nslookup kubernetes.default')).toMatch(/Address 1: 10.96.0.1\b/);
+    expect(await lab.sh('new', 'nslookup kubernetes.default')).toContain('NXDOMAIN');
   });
 
   it('refuses variables that double themselves', async () => {

@@ -3,10 +3,12 @@ import { baseName } from '../../shell/paths.ts';
 import { ToolError } from '../../shell/ToolError.ts';
 import type { Image } from '../images/Image.ts';
 import { failure, filesOf, unmodelled } from './common.ts';
+import { printVersion } from './interpreters.ts';
 import { modelNamed } from './models.ts';
 import { plainServer } from './plainServer.ts';
 import type { Command, Model, ProgramHost, Start } from './Program.ts';
 import { standIn } from './standIn.ts';
+import { standardTool } from '../../shell/tools/standardTools.ts';
 
 /** Programs that images list and the shell's tools implement. */
 const TOOLS = new Set(
@@ -23,12 +25,22 @@ function isWrapper({ entrypoint: [script], main }: Image, name: string): boolean
   return script !== undefined && name === baseName(script) && name !== main;
 }
 
+/**
+ * Returns whether a word is the container's `command` in an image of which only the ports are known.
+ * The catalogue does not list the programs of such an image, so it counts as the image's server.
+ */
+function isUnlistedServer(word: string, { image, spec }: ProgramHost): boolean {
+  if (word !== spec.command[0] || !image.sockets || standardTool(baseName(word))) return false;
+  return (modelNamed(image.model ?? image.main) ?? plainServer) === plainServer;
+}
+
 /** Returns whether a word names a program of the container's image. A mounted file hides it. */
 export function hasProgram(word: string, host: ProgramHost): boolean {
   const { image, spec } = host;
   const name = baseName(word);
   if (name === '' || TOOLS.has(name)) return false;
-  if (name !== image.main && !isWrapper(image, name) && !image.tools.includes(name)) return false;
+  const isListed = name === image.main || isWrapper(image, name) || image.tools.includes(name);
+  if (!isListed && !isUnlistedServer(word, host)) return false;
   if (name === word || (word.startsWith('/') && host.isPristine(word))) return true;
   return !filesOf(host, spec.workingDir).find(word);
 }
@@ -70,10 +82,13 @@ function start(command: Command, host: ProgramHost): Start {
     if (argv.length === 0) return { exit: 0 };
     return hasProgram(argv[0]!, host) ? start({ ...command, argv }, host) : { exec: argv };
   }
+  const version = command.argv.length === 2 && printVersion(command, host);
+  if (version) return version;
   const isUnknown = image.base === 'unknown';
   const isDescribed = standInText(spec.annotations, spec.name) !== undefined;
   if ((isUnknown || isDescribed) && isOwnProgram(name, host)) return standIn.start(command, host);
-  const model = isUnknown ? undefined : modelFor(command, image);
+  const fallback = !spec.isTask && isUnlistedServer(word, host) ? plainServer : undefined;
+  const model = isUnknown ? undefined : (modelFor(command, image) ?? fallback);
   if (!model) return unmodelled(`program ${name}`);
   const checksVariables = name === image.main && (model === plainServer || image.model);
   return (checksVariables && missingVariable(command, host)) || model.start(command, host);

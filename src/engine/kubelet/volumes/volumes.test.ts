@@ -134,4 +134,23 @@ describe('[KU65] projected files', () => {
       user: { username: 'system:serviceaccount:default:default' },
     });
   });
+
+  it('let a Pod call the API with the rights of that token, and with no others', async () => {
+    const curl = (options: string): Promise<string> =>
+      lab.sh(
+        'client',
+        `cd /var/run/secrets/kubernetes.io/serviceaccount
+        curl -sS ${options} https://kubernetes.default.svc/api/v1/namespaces/default/pods?limit=1`,
+      );
+    const withToken = '--cacert ca.crt -H "Authorization: Bearer $(cat token)"';
+    expect(await curl('')).toContain('(60) SSL certificate problem');
+    expect(await curl('-k')).toMatch(/system:anonymous.* cannot list/);
+    expect(await curl('-k -H "Authorization: Bearer wrong"')).toContain('Unauthorized');
+    expect(await curl(withToken)).toMatch(/default:default.* cannot list/);
+    await lab.kubectl(
+      'create rolebinding view --clusterrole=view --serviceaccount=default:default',
+    );
+    await lab.cluster.advance('1s');
+    expect(JSON.parse(await curl(withToken))).toMatchObject({ kind: 'PodList', items: [{}] });
+  });
 });

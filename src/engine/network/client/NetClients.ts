@@ -324,7 +324,7 @@ export class NetClients implements Part {
   #transmit(d: Transmission): void {
     const t = this.#current(d);
     if (!t || !('host' in t.request)) return;
-    const { path, headers, method, body } = d.line;
+    const { path, headers, method, body, tls } = d.line;
     const client = this.#ref(d.task, t);
     const packet = tcp(t, t.request.port);
     const verb = headers['Protocol'] ?? `${method ?? d.method} ${path}`;
@@ -335,6 +335,7 @@ export class NetClients implements Part {
       headers,
       ...(method && { method }),
       ...(body && { body }),
+      ...(tls && { tls }),
       ...(t.request.kind === 'dial' && t.request.keep ? { keep: true } : {}),
     }));
     if (hasArrived(f)) return;

@@ -12,6 +12,7 @@ export interface HttpRequest {
   /** Skips the query for IPv6 addresses. */
   readonly ipv4Only: boolean;
   readonly path: string;
+  readonly tls?: boolean;
   readonly method: string;
   readonly body?: string;
   /** Headers beside those that the program sends by itself; `Host` may be among them. */

@@ -17,7 +17,7 @@ export interface FetchCommand {
   };
 }
 
-type Url = Pick<HttpRequest, 'host' | 'port' | 'path'>;
+type Url = Pick<HttpRequest, 'host' | 'port' | 'path' | 'tls'>;
 
 /** Returns the content of a file that an option names. */
 type ReadFile = (name: string) => string;
@@ -30,6 +30,9 @@ const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|
 
 const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
   header= U|user-agent= post-data= post-file= t|tries= no-check-certificate no-verbose no-cache`;
+
+/** The Service `kubernetes`, the only address with HTTPS. */
+const API_SERVICE = /^(kubernetes(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.96\.0\.1)$/;
 
 const FORM = 'Content-Type: application/x-www-form-urlencoded';
 const TIMEOUT_MAX_SECONDS = 86_400 * 365;
@@ -48,9 +51,15 @@ export function parseUrl(tool: string, text: string): Url {
     if (tool === 'wget') throw new ToolError(`bad address '${text.replace(/^\w+:\/\//, '')}'`);
     throw new ToolError('(3) URL rejected: Malformed input to a URL function', 3);
   }
-  const [, scheme = 'http', host = '', port = 80, path = '/'] = m;
-  if (scheme.toLowerCase() !== 'http') throw new NotModelled(`${scheme}://`);
-  return { host, port: Number(port), path: path.replace(/^\?/, '/?') };
+  const [, scheme = 'http', host = '', port, path = '/'] = m;
+  const tls = scheme === 'https' && API_SERVICE.test(host);
+  if (!tls && scheme.toLowerCase() !== 'http') throw new NotModelled(`${scheme}://`);
+  return {
+    host,
+    port: Number(port ?? (tls ? 443 : 80)),
+    path: path.replace(/^\?/, '/?'),
+    ...(tls && { tls }),
+  };
 }
 
 /** Parses `Name: value` lines. A later line replaces an earlier one. */
@@ -105,6 +114,12 @@ function curl(args: readonly string[], read: ReadFile): FetchCommand {
       'curl',
       data === body ? text : `${text}${text.includes('?') ? '&' : '?'}${data}`,
     );
+    if (url.tls && !o.has('k') && !o.values('cacert').map(read).join().includes('CERTIFICATE')) {
+      throw new ToolError(
+        '(60) SSL certificate problem: unable to get local issuer certificate',
+        60,
+      );
+    }
     const resolved = o
       .values('resolve')
       .find((entry) => entry.startsWith(`${url.host}:${url.port}:`));

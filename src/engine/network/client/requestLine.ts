@@ -18,6 +18,7 @@ export function requestLine(r: HttpRequest): HttpRequestLine {
   return {
     path,
     headers,
+    ...(r.tls && { tls: true }),
     ...(method !== 'GET' && { method }),
     ...(body !== undefined && { body }),
   };

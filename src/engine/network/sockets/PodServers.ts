@@ -3,6 +3,8 @@ export interface HttpRequestLine {
   /** Is undefined for GET. */
   readonly method?: string;
   readonly body?: string;
+  /** It is sent as HTTPS, which only the API server accepts. */
+  readonly tls?: boolean;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
 }

@@ -131,7 +131,10 @@ export class Sockets implements Part {
       const served = servers.http(container, a);
       if (served) this.#after(served.delayUs + SERVE_US, { ...a, response: served.response });
     } else if (this.#listens(a.to, a.packet)) {
-      this.#after(SERVE_US, { ...a, response: PLAIN_HTTP });
+      const { sim, machine, now } = this.#actor;
+      const api = a.tls && a.packet.dport === 6443 && sim.find(`${machine}/kube-apiserver`);
+      if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
+      else this.#after(SERVE_US, { ...a, response: PLAIN_HTTP });
     } else this.#back(a, 'reset', 'RST', 'clients.failed', { why: 'refused' });
   }
 

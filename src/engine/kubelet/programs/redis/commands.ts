@@ -80,7 +80,7 @@ export const KEY_COMMANDS = new Map(
       arity: [2, MANY],
       writes: true,
       run(keys, key, [value, option]) {
-        if (option !== undefined) return { error: `NotModelled: SET with ${option}` };
+        if (option !== undefined) return { error: `not modelled: SET with ${option}` };
         keys.set(key, value!);
         return OK;
       },

@@ -88,7 +88,7 @@ function serverCommand(argv: readonly string[], state: RedisState, host: Program
       return { ...reply(OK), config: { ...state, settings: changed } };
     }
     default:
-      return reply({ error: `NotModelled: Redis command ${command.toUpperCase()}` });
+      return reply({ error: `not modelled: Redis command ${command.toUpperCase()}` });
   }
 }
 
@@ -127,7 +127,7 @@ function execute(request: ServerRequest, state: RedisState, host: ProgramHost): 
   }
   const result = reply(command.run(keys, key, args));
   if (!command.writes) return result;
-  if (keys.size > KEYS_MAX) return reply({ error: `NotModelled: more than ${KEYS_MAX} keys` });
+  if (keys.size > KEYS_MAX) return reply({ error: `not modelled: more than ${KEYS_MAX} keys` });
   const config = { ...state, entries: [...keys] };
   if (appendonly === 'yes') save(config, host);
   return { ...result, config };

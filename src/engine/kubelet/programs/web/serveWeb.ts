@@ -36,7 +36,7 @@ export function serverName(flavor: WebConfig['flavor'], host: ProgramHost): stri
 }
 
 function bodyOf({ status, body, notModelled }: Outcome, flavor: WebConfig['flavor']): string {
-  if (notModelled !== undefined) return `NotModelled: ${notModelled}\n`;
+  if (notModelled !== undefined) return `not modelled: ${notModelled}\n`;
   if (body !== undefined) return body;
   if (flavor === 'nginx') return nginxPage(status).body;
   const reason = reasonPhrase(status);

@@ -88,7 +88,7 @@ describe('[KU66] nginx', () => {
     ['/gone', '404 home'],
     ['/if?a=1', /^418/],
     ['/if', /^200$/],
-    ['/php', '501 NotModelled: fastcgi_pass'],
+    ['/php', '501 not modelled: fastcgi_pass'],
   ])('answers %s with %s', async (path, expected) => {
     expect(await lab.get('site', `:8080${path}`)).toMatch(expected);
   });
