@@ -146,7 +146,9 @@ export class Cluster {
           peers: () => etcds,
         }),
       );
-      apiServers.push(new ApiServerActor(this.sim, name, () => etcds[i]!, undefined, ip));
+      apiServers.push(
+        new ApiServerActor(this.sim, name, { member: () => etcds[i]!, tokens: undefined, ip }),
+      );
       managers.push(new ControllerManager(this.sim, name, () => [apiServers[i]!], this.#podCIDR));
       schedulers.push(new SchedulerActor(this.sim, name, () => [apiServers[i]!]));
     });

@@ -26,7 +26,7 @@ export class SchedulerCluster {
     const sim = this.#sim;
     const members: EtcdActor[] = [];
     members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
-    const server = new ApiServerActor(sim, 'cp-1', () => members[0]!);
+    const server = new ApiServerActor(sim, 'cp-1', { member: () => members[0]! });
     this.#actor = new SchedulerActor(sim, 'cp-1', () => [server]);
     this.#kubectl = new KubectlActor(sim, () => [server], false);
     this.#kubectl.listener = {

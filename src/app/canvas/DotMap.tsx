@@ -56,7 +56,7 @@ function paintTile(g: CanvasRenderingContext2D, t: DotTile, size: number): void 
     if (!pod) return;
     const x = t.x + 1 + (i % across) * step + step / 2;
     const y = t.y + head + 1 + Math.floor(i / across) * step + step / 2;
-    const draw = (): void => paintMark(g, podDot(pod), x, y, step * 2.2);
+    const draw = (): void => paintMark(g, podDot(pod), { x, y, size: step * 2.2 });
     if (pod.class === 'failed') late.push(draw);
     else draw();
   });

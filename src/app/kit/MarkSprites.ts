@@ -16,7 +16,7 @@ export class MarkSprites {
     let image = this.#images.get(key);
     if (!image) {
       image = new OffscreenCanvas(edge, edge);
-      paintMark(image.getContext('2d')!, mark, edge / 2, edge / 2, edge, angle);
+      paintMark(image.getContext('2d')!, mark, { x: edge / 2, y: edge / 2, size: edge, angle });
       this.#images.set(key, image);
     }
     return image;

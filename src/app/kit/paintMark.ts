@@ -58,15 +58,15 @@ function paintShape(g: Pen, s: Shape): void {
   }
 }
 
+interface MarkPlace {
+  readonly x: number;
+  readonly y: number;
+  readonly size?: number;
+  readonly angle?: number;
+}
+
 /** Draws a mark centred on a point, `size` wide, turned by an angle in radians. */
-export function paintMark(
-  g: Pen,
-  name: MarkName,
-  x: number,
-  y: number,
-  size = 16,
-  angle = 0,
-): void {
+export function paintMark(g: Pen, name: MarkName, { x, y, size = 16, angle = 0 }: MarkPlace): void {
   g.save();
   g.translate(x, y);
   if (angle !== 0) g.rotate(angle);

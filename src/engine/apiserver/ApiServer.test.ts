@@ -50,7 +50,7 @@ function scene(seed: number): Scene {
   const servers: ApiServerActor[] = [];
   for (let i = 1; i <= 3; i++) {
     members.push(new EtcdActor(sim, `cp-${i}`, { id: i, members: 3, peers: () => members }));
-    servers.push(new ApiServerActor(sim, `cp-${i}`, () => members[i - 1]!));
+    servers.push(new ApiServerActor(sim, `cp-${i}`, { member: () => members[i - 1]! }));
   }
   const client = new TestClient(sim);
   for (const a of sim.actors) sim.start(a);

@@ -350,7 +350,11 @@ export class ApiServer implements Part {
     if (accept === undefined || typeof r.body === 'string') return r;
     const media = negotiate(accept);
     const include = param(request, 'includeObject');
-    return render(r, kind, 'code' in media ? PLAIN : media, include, this.#actor.now);
+    return render(r, kind, {
+      media: 'code' in media ? PLAIN : media,
+      include,
+      now: this.#actor.now,
+    });
   }
 }
 

@@ -8,6 +8,12 @@ import type { EtcdClient } from './EtcdClient.ts';
 import { KubernetesService } from './KubernetesService.ts';
 import { Loopback } from './Loopback.ts';
 
+interface ApiServerOptions {
+  readonly member: () => Actor;
+  readonly tokens?: TokenFile | undefined;
+  readonly ip?: string | undefined;
+}
+
 /** The process `<machine>/kube-apiserver`. */
 export class ApiServerActor extends Actor {
   readonly apiServer: ApiServer;
@@ -18,13 +24,7 @@ export class ApiServerActor extends Actor {
    * `member` returns the etcd member on the same machine; `tokens` are a token file's users. When
    * `ip` is given, the server adds it to the endpoints of the Service `kubernetes`.
    */
-  constructor(
-    sim: Simulation,
-    machine: string,
-    member: () => Actor,
-    tokens?: TokenFile,
-    ip?: string,
-  ) {
+  constructor(sim: Simulation, machine: string, { member, tokens, ip }: ApiServerOptions) {
     super(sim, machine, 'kube-apiserver');
     this.apiServer = this.addPart('apiserver', new ApiServer(this, member, tokens));
     const etcd = this.parts.get('etcdClient') as EtcdClient;

@@ -258,10 +258,9 @@ export class Etcd implements Part, RaftHost {
   #deliver(messages: readonly Message[]): void {
     if (messages.length === 0) return;
     const peers = this.#peers();
-    const { sim } = this.#actor;
     for (const m of messages) {
       const options = { trace: traceOf(m), stream: streamOf(m) };
-      sim.send(this.#actor, peers[m.to - 1]!, 'etcd.raft', m, options);
+      this.#actor.send(peers[m.to - 1]!, 'etcd.raft', m, options);
     }
   }
 

@@ -101,7 +101,7 @@ export abstract class Actor {
 
   /** Sends a message over the Link between the two machines; returns the entry's sequence. */
   send(to: Actor, what: string, data: unknown, options?: SendOptions): number {
-    return this.sim.send(this, to, what, data, options);
+    return this.sim.send(this, to, { what, data }, options);
   }
 
   /** Calls a handler of this actor at once, within the present step. */

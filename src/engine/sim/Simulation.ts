@@ -184,7 +184,12 @@ export class Simulation {
    * Sends a message over the Link between two machines; returns the entry's sequence. Messages of
    * one connection arrive in their order; lost ones are retransmitted.
    */
-  send(from: Actor, to: Actor, what: string, data: unknown, o?: SendOptions): number {
+  send(
+    from: Actor,
+    to: Actor,
+    { what, data }: Pick<SimEvent, 'what' | 'data'>,
+    o?: SendOptions,
+  ): number {
     const leave = this.#now + (o?.delayUs ?? 0);
     const { perfect } = this.network;
     const e: SimEvent = {
@@ -394,7 +399,7 @@ export class Simulation {
     };
     this.trace.add(present, this.#now, this.#now, { kind: 'lost', verb: e.what, object: '' });
     if (e.bounce === undefined || !from.up) return;
-    this.send(actor, from, e.bounce, e.data);
+    actor.send(from, e.bounce, e.data);
   }
 
   /**

@@ -66,8 +66,9 @@ export function writeScalar(
   const max = width === 'key' ? Infinity : width;
   if (s.includes('\n') && a.block && width !== 'key') return literal(s, indent);
   if (s.includes('\n') || !resolvesToText(s)) return double(s, indent, column, max);
-  if (a.plain) return folded(s, indent, column, max, false);
-  if (a.single) return `'${folded(s.replaceAll("'", "''"), indent, column + 1, max, true)}'`;
+  if (a.plain) return folded(s, { indent, column, width: max, inner: false });
+  if (a.single)
+    return `'${folded(s.replaceAll("'", "''"), { indent, column: column + 1, width: max, inner: true })}'`;
   return double(s, indent, column, max);
 }
 
@@ -80,8 +81,15 @@ function literal(s: string, indent: number): string {
   return `|${hint}${chomp}\n${lines.join('\n')}`;
 }
 
+interface Folding {
+  readonly indent: number;
+  readonly column: number;
+  readonly width: number;
+  readonly inner: boolean;
+}
+
 /** Breaks at single spaces beyond column `width`. */
-function folded(s: string, indent: number, column: number, width: number, inner: boolean): string {
+function folded(s: string, { indent, column, width, inner }: Folding): string {
   let at = column;
   let spaces = false;
   let out = '';

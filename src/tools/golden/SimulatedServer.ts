@@ -91,7 +91,7 @@ export class SimulatedServer implements Transport {
     members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
     const etcd = members[0]!;
     this.sim = sim;
-    this.#server = new ApiServerActor(sim, 'cp-1', () => etcd);
+    this.#server = new ApiServerActor(sim, 'cp-1', { member: () => etcd });
     this.#asker = new Asker(sim);
     sim.start(etcd);
     sim.start(this.#asker);

@@ -117,7 +117,11 @@ class ReplayCluster {
     const sim = this.#sim;
     const members: EtcdActor[] = [];
     members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
-    this.#server = new ApiServerActor(sim, 'cp-1', () => members[0]!, USERS, ADDRESS);
+    this.#server = new ApiServerActor(sim, 'cp-1', {
+      member: () => members[0]!,
+      tokens: USERS,
+      ip: ADDRESS,
+    });
     this.#server.apiServer.serviceCIDR = '10.96.0.0/16';
     this.#client = new ReplayClient(sim);
     for (const a of sim.actors) sim.start(a);

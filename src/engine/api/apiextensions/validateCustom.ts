@@ -60,6 +60,6 @@ export function validateCustom(
   if (before.length === 0) checkListTypes(o, schema, '', out);
   if (!hasRules(schema)) return out;
   if (out.some((e) => BLOCKING.has(e.type))) return [...out, invalid(NOWHERE, null, UNCHECKED)];
-  validateRules(o, old, withMeta(schema), '', out);
+  validateRules(o, old, withMeta(schema), { path: '', out });
   return out;
 }

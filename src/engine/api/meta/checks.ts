@@ -30,16 +30,21 @@ function withoutEmpty(v: unknown): unknown {
 }
 
 /** Rejects a changed value. `s` is the struct used to print it. Models: ValidateImmutableField */
-export function checkImmutable(
+export function checkImmutable(v: unknown, old: unknown, field: string, out: FieldError[]): void {
+  checkImmutableStruct(v, old, { field, struct: undefined }, out);
+}
+
+/** Like `checkImmutable`; the error prints the value as Go prints its struct. */
+export function checkImmutableStruct(
   v: unknown,
   old: unknown,
-  field: string,
+  { field, struct }: { readonly field: string; readonly struct: Struct | undefined },
   out: FieldError[],
-  s?: Struct,
 ): void {
   if (semanticEqual(v, old)) return;
-  const told = s && typeof v === 'object' && v !== null ? goForm(s, v) : withoutEmpty(v);
-  out.push(invalid(field, told ?? null, IMMUTABLE));
+  const printed =
+    struct && typeof v === 'object' && v !== null ? goForm(struct, v) : withoutEmpty(v);
+  out.push(invalid(field, printed ?? null, IMMUTABLE));
 }
 
 /** Checks that a value is in a closed set. The error prints the set in the order of `listed`. */

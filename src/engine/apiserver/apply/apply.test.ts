@@ -23,7 +23,7 @@ const A = { name: 'a', image: 'a:1' };
 const B = { name: 'b', image: 'b:1' };
 
 function applied(live: object, config: object, managers: Managers, name: string, force = false) {
-  return applyConfig(live, config, managers, by(name, 'Apply'), force, OWNERSHIP);
+  return applyConfig(live, config, { managers, by: by(name, 'Apply'), force }, OWNERSHIP);
 }
 
 describe('server-side apply', () => {
@@ -66,8 +66,7 @@ describe('server-side apply', () => {
     const owners = updateOwners(
       deployment(2, A),
       deployment(5, A),
-      first.managers,
-      by('scaler', 'Update'),
+      { managers: first.managers, by: by('scaler', 'Update') },
       OWNERSHIP,
     );
     const entries = writeManagers(owners)!;

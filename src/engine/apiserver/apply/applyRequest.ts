@@ -138,7 +138,7 @@ function ownersBefore(c: RequestContext, live: KubeObject, now: SimTime): Manage
   const managers = readManagers(metaOf(live).managedFields) ?? new Map<string, Owned>();
   if (managers.size > 0) return managers;
   const by = { ...managerOf(c, 'Update'), name: BEFORE };
-  return updateOwners(zeroObject(c.kind), live, managers, by, ownershipOf(c, now));
+  return updateOwners(zeroObject(c.kind), live, { managers, by }, ownershipOf(c, now));
 }
 
 /**
@@ -175,7 +175,7 @@ function applyAs(
   const managers = live ? ownersBefore(c, live, now) : new Map<string, Owned>();
   const run = (force: boolean): Applied => {
     const by = managerOf(c, 'Apply');
-    return applyConfig(bare, config.data, managers, by, force, ownershipOf(c, now));
+    return applyConfig(bare, config.data, { managers, by, force }, ownershipOf(c, now));
   };
   let result = run(flag(c.request, 'force') === true);
   if ('conflicts' in result) {

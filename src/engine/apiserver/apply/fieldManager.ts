@@ -92,8 +92,7 @@ const SELF = 'current-operation';
 export function updateOwners(
   live: unknown,
   next: unknown,
-  managers: Managers,
-  by: Manager,
+  { managers, by }: { readonly managers: Managers; readonly by: Manager },
   o: Ownership,
 ): Managers {
   const c = filteredAll(compare(o.root, live, next), o.reset);
@@ -128,6 +127,12 @@ export type Applied =
   | { readonly object: unknown; readonly managers: Managers }
   | { readonly conflicts: readonly Conflict[] };
 
+interface ApplyOptions {
+  readonly managers: Managers;
+  readonly by: Manager;
+  readonly force: boolean;
+}
+
 /**
  * Merges a configuration into the live object; returns it with the new managers, or conflicts.
  * Models: structured-merge-diff Updater.Apply
@@ -135,9 +140,7 @@ export type Applied =
 export function applyConfig(
   live: unknown,
   config: unknown,
-  managers: Managers,
-  by: Manager,
-  force: boolean,
+  { managers, by, force }: ApplyOptions,
   o: Ownership,
 ): Applied {
   const id = identifier(by);

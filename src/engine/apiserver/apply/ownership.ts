@@ -127,7 +127,7 @@ export function tracked(
   const form = decode(c.kind.fields, next).value as KubeObject;
   const bare = withOwnersOf(form, undefined);
   const was = live ? withOwnersOf(live, undefined) : zeroObject(c.kind);
-  return withManagers(next, updateOwners(was, bare, before, by, ownershipOf(c, now)));
+  return withManagers(next, updateOwners(was, bare, { managers: before, by }, ownershipOf(c, now)));
 }
 
 /** Whether given managed fields are invalid, which disables tracking for a new object. */

@@ -72,10 +72,14 @@ function leaf(l: unknown, r: unknown, path: readonly PathElement[], c: Comparing
   else if (!equalJson(l, r)) c.modified.insert(path);
 }
 
+interface Sides {
+  readonly l: unknown;
+  readonly r: unknown;
+}
+
 function compareItems(
   a: ListAtom,
-  l: unknown,
-  r: unknown,
+  { l, r }: Sides,
   path: readonly PathElement[],
   c: Comparing,
 ): void {
@@ -84,37 +88,31 @@ function compareItems(
   for (const pe of new Set([...left.keys(), ...right.keys()])) {
     const at = [...path, pe];
     const [ls, rs] = [left.get(pe) ?? [], right.get(pe) ?? []];
-    if (ls.length <= 1 && rs.length <= 1) compareAt(a.of, ls[0], rs[0], at, c);
+    if (ls.length <= 1 && rs.length <= 1) compareAt(a.of, { l: ls[0], r: rs[0] }, at, c);
     else if (ls.length > 1 && rs.length > 1) {
       if (!equalJson(ls, rs)) c.modified.insert(at);
     } else if (ls.length > 1) {
-      if (rs.length > 0) compareAt(a.of, undefined, rs[0], at, c);
+      if (rs.length > 0) compareAt(a.of, { l: undefined, r: rs[0] }, at, c);
       c.removed.insert(at);
     } else {
-      if (ls.length > 0) compareAt(a.of, ls[0], undefined, at, c);
+      if (ls.length > 0) compareAt(a.of, { l: ls[0], r: undefined }, at, c);
       c.added.insert(at);
     }
   }
 }
 
-function compareAt(
-  f: Field,
-  l: unknown,
-  r: unknown,
-  path: readonly PathElement[],
-  c: Comparing,
-): void {
+function compareAt(f: Field, { l, r }: Sides, path: readonly PathElement[], c: Comparing): void {
   if (l === r) return;
   const a = atomOf(f, r ?? l);
   if (a.is === 'scalar' || a.atomic || (isNothing(l) && isNothing(r))) {
     return leaf(l, r, path, c);
   }
-  if (a.is === 'list') compareItems(a, l, r, path, c);
+  if (a.is === 'list') compareItems(a, { l, r }, path, c);
   else {
     const [lm, rm] = [isMap(l) ? l : {}, isMap(r) ? r : {}];
     for (const k of new Set([...Object.keys(lm), ...Object.keys(rm)])) {
       const own = fieldBelow(a, k);
-      if (own) compareAt(own, lm[k], rm[k], [...path, `f:${k}`], c);
+      if (own) compareAt(own, { l: lm[k], r: rm[k] }, [...path, `f:${k}`], c);
     }
   }
   if (l === undefined) c.added.insert(path);
@@ -128,7 +126,7 @@ export function compare(root: Field, l: unknown, r: unknown): Comparison {
     modified: new FieldSetBuilder(),
     removed: new FieldSetBuilder(),
   };
-  compareAt(root, l, r, [], c);
+  compareAt(root, { l, r }, [], c);
   return c;
 }
 

@@ -185,7 +185,7 @@ function change(task: Task<Updating>, old: KubeObject, env: Environment): Outcom
   if (stale) return answer(stale, warnings);
   const main = e.status !== true && !e.merge;
   const ready = main
-    ? allocated(c.kind, admitted.object!, old, env, task.dryRun)
+    ? allocated(c.kind, admitted.object!, { old, env, dryRun: task.dryRun })
     : admitted.object!;
   if ('code' in ready) return answer(ready, warnings);
   const strict = main && c.info.alternative?.validateUpdate;

@@ -78,6 +78,12 @@ function transformed(
   };
 }
 
+interface RenderOptions {
+  readonly media: OutputMedia;
+  readonly include: string;
+  readonly now: SimTime;
+}
+
 /**
  * Renders a response in the format of `Accept`. A Status is not converted.
  * Models: apiserver pkg/endpoints/handlers/response.go
@@ -85,9 +91,7 @@ function transformed(
 export function render(
   r: ApiResponse,
   kind: Kind | undefined,
-  media: OutputMedia,
-  include: string,
-  now: SimTime,
+  { media, include, now }: RenderOptions,
 ): ApiResponse {
   if (media.as === undefined && !media.yaml) return r;
   let out = r;

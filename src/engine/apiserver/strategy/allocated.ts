@@ -5,6 +5,12 @@ import { invalidObject, serverError } from '../status.ts';
 import type { Environment } from '../Task.ts';
 import { metaOf } from './metaOf.ts';
 
+interface AllocationContext {
+  readonly old: KubeObject | undefined;
+  readonly env: Environment;
+  readonly dryRun: boolean;
+}
+
 /**
  * Runs the kind's allocation (a Service's address and ports) before validation. Returns the object
  * or an error.
@@ -13,9 +19,7 @@ import { metaOf } from './metaOf.ts';
 export function allocated(
   kind: Kind,
   object: KubeObject,
-  old: KubeObject | undefined,
-  env: Environment,
-  dryRun: boolean,
+  { old, env, dryRun }: AllocationContext,
 ): KubeObject | ApiResponse {
   if (!kind.allocate) return object;
   const made = kind.allocate(object, old, {

@@ -25,6 +25,12 @@ interface Own {
   readonly wrote: PMap<string, number>;
 }
 
+interface EndpointsWrite {
+  readonly old: Endpoints | undefined;
+  readonly subsets: NonNullable<Endpoints['subsets']>;
+  readonly at: string | undefined;
+}
+
 /**
  * Writes a Service's addresses into the older kind Endpoints.
  * Models: pkg/controller/endpoint/endpoints_controller.go; more than 1,000 addresses are not cut
@@ -79,7 +85,7 @@ export class EndpointsController extends Controller<Own> {
     const pods = podsOfService(this.#pods, s);
     const { times, at } = triggerTime(this.state.times.get(key), s, pods);
     this.state.times.set(key, times);
-    this.#write(key, s, old, subsetsOf(s, pods), at);
+    this.#write(key, s, { old, subsets: subsetsOf(s, pods), at });
   }
 
   #serviceGone(key: string): void {
@@ -90,13 +96,7 @@ export class EndpointsController extends Controller<Own> {
     this.remove(key, `/api/v1/namespaces/${namespace}/endpoints/${name}`);
   }
 
-  #write(
-    key: string,
-    s: Service,
-    old: Endpoints | undefined,
-    subsets: NonNullable<Endpoints['subsets']>,
-    at: string | undefined,
-  ): void {
+  #write(key: string, s: Service, { old, subsets, at }: EndpointsWrite): void {
     const labels = labelsOf(s);
     const same = old && semanticEqual(old.subsets, subsets);
     if (same && semanticEqual(old.metadata?.labels, labels)) return;

@@ -222,8 +222,15 @@ const made = new WeakMap<IptablesKernel, Netfilter>();
 /** The kernel's verdicts by the tables that the iptables mode wrote. Models: linux/net/ipv4/netfilter/ip_tables.c ipt_do_table */
 export function iptablesNetfilter(kernel: IptablesKernel): Netfilter {
   let n = made.get(kernel);
-  if (!n) made.set(kernel, (n = { at: (hook, p, env) => judgeByIptables(kernel, hook, p, env) }));
+  if (!n)
+    made.set(kernel, (n = { at: (hook, p, env) => judgeByIptables(kernel, hook, p, { env }) }));
   return n;
+}
+
+interface JudgeOptions {
+  readonly env: HookEnv;
+  readonly ipvs?: IpvsLookups | undefined;
+  readonly tables?: readonly IptablesTable[] | undefined;
 }
 
 /** Evaluates a kernel's tables at a hook. */
@@ -231,9 +238,7 @@ export function judgeByIptables(
   k: IptablesKernel,
   hook: Hook,
   p: HookPacket,
-  env: HookEnv,
-  ipvs: IpvsLookups = NO_IPVS,
-  tables: readonly IptablesTable[] = TABLES[hook],
+  { env, ipvs = NO_IPVS, tables = TABLES[hook] }: JudgeOptions,
 ): HookResult {
   const w = new Walk(p, env, ipvs);
   let verdict: HookResult['verdict'] = 'ACCEPT';

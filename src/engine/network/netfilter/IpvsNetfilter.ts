@@ -45,6 +45,11 @@ function namesOf(f: IPFamily): ReadonlyMap<string, IpsetName> {
   return new Map(IPSET_NAMES.map((n) => [ipsetName(n, f), n]));
 }
 
+interface TableOptions {
+  readonly origin: Origin | undefined;
+  readonly only?: readonly IptablesTable[] | undefined;
+}
+
 /** Judges packets by the tables, sets and virtual servers of a kernel. */
 class IpvsJudge implements Netfilter {
   readonly #kernel: IpvsLookup;
@@ -64,7 +69,7 @@ class IpvsJudge implements Netfilter {
   at(hook: Hook, p: HookPacket, env: HookEnv): HookResult {
     const here: HookEnv = { ...env, isLocal: (ip) => env.isLocal(ip) || this.owns(ip) };
     if (hook === 'OUTPUT') return this.#output(p, here);
-    const result = this.#tables(hook, p, here, undefined);
+    const result = this.#tables(hook, p, here, { origin: undefined });
     if (hook !== 'INPUT' || result.verdict !== 'ACCEPT' || p.state !== 'NEW') return result;
     return this.#serve(p, here, result);
   }
@@ -75,28 +80,22 @@ class IpvsJudge implements Netfilter {
    */
   #output(p: HookPacket, env: HookEnv): HookResult {
     const sent = this.owns(p.dst) ? { ...p, src: p.dst } : p;
-    if (p.state !== 'NEW') return this.#tables('OUTPUT', sent, env, undefined);
-    const nat = this.#tables('OUTPUT', sent, env, undefined, ['nat']);
+    if (p.state !== 'NEW') return this.#tables('OUTPUT', sent, env, { origin: undefined });
+    const nat = this.#tables('OUTPUT', sent, env, { origin: undefined, only: ['nat'] });
     // After a DNAT, the lookup uses the new destination.
     const asked = nat.to ? { dst: nat.to.ip, dport: nat.to.port, dnat: true } : {};
     const served = this.#serve({ ...sent, ...asked, mark: nat.mark }, env, nat);
-    if (served === nat) return this.#tables('OUTPUT', sent, env, undefined);
+    if (served === nat) return this.#tables('OUTPUT', sent, env, { origin: undefined });
     // As recorded, the node's filter table applies first, even without a real server.
     const origin = { ip: p.dst, protocol: p.protocol, port: p.dport };
     const { ip, port } = served.to ?? origin;
     const moved: HookPacket = { ...sent, mark: served.mark, dst: ip, dport: port };
-    const filter = this.#tables('OUTPUT', { ...moved, state: 'ESTABLISHED' }, env, origin);
+    const filter = this.#tables('OUTPUT', { ...moved, state: 'ESTABLISHED' }, env, { origin });
     const verdict = filter.verdict === 'ACCEPT' ? served.verdict : filter.verdict;
     return { ...served, verdict, hits: [...served.hits, ...filter.hits] };
   }
 
-  #tables(
-    hook: Hook,
-    p: HookPacket,
-    env: HookEnv,
-    origin: Origin | undefined,
-    only?: readonly IptablesTable[],
-  ): HookResult {
+  #tables(hook: Hook, p: HookPacket, env: HookEnv, { origin, only }: TableOptions): HookResult {
     const lookups: IpvsLookups = {
       inSet: (name, of, packet) => {
         const set = this.#names.get(name);
@@ -105,7 +104,7 @@ class IpvsJudge implements Netfilter {
       cameThrough: (ip, protocol, port) =>
         origin?.ip === ip && origin.protocol === protocol && origin.port === port,
     };
-    return judgeByIptables(this.#kernel.tables, hook, p, env, lookups, only);
+    return judgeByIptables(this.#kernel.tables, hook, p, { env, ipvs: lookups, tables: only });
   }
 
   /** Sends a packet that meets a virtual server to a real one; refuses it when there is none. */

@@ -203,7 +203,13 @@ class Walk {
   }
 }
 
-function judge(t: NftLookup, f: IPFamily, hook: Hook, p: HookPacket, env: HookEnv): HookResult {
+interface HookCall {
+  readonly hook: Hook;
+  readonly p: HookPacket;
+  readonly env: HookEnv;
+}
+
+function judge(t: NftLookup, f: IPFamily, { hook, p, env }: HookCall): HookResult {
   const w = new Walk(t, f, p, env);
   let verdict: HookResult['verdict'] = 'ACCEPT';
   for (const base of CHAINS[hook]) {
@@ -229,5 +235,5 @@ function judge(t: NftLookup, f: IPFamily, hook: Hook, p: HookPacket, env: HookEn
  * nothing count as walked, as the others do. Models: linux/net/netfilter/nf_tables_core.c
  */
 export function nftablesNetfilter(table: NftLookup, family: IPFamily): Netfilter {
-  return { at: (hook, p, env) => judge(table, family, hook, p, env) };
+  return { at: (hook, p, env) => judge(table, family, { hook, p, env }) };
 }

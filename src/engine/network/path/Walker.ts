@@ -55,6 +55,19 @@ function stateAfter(flag: Flag, t: Tracked, now: number): ConnState {
   return t.reply || t.connection.state !== 'SYN_SENT' ? 'ESTABLISHED' : 'SYN_SENT';
 }
 
+interface KnownPassage {
+  readonly inInterface: string;
+  readonly flag: Flag;
+  readonly known: Tracked;
+  readonly hops: HopList;
+}
+
+interface Passage {
+  readonly inInterface: string;
+  readonly flag: Flag;
+  readonly hops: HopList;
+}
+
 /** Moves packets through the kernels on their path, using the kernels' current state. */
 export class Walker {
   readonly #fabric: Fabric;
@@ -87,7 +100,7 @@ export class Walker {
       hops.veth(m.name, packet, 'out');
     }
     for (let n = 0; n < MACHINES_MAX; n++) {
-      const passed = this.#pass(m, packet, inInterface, flag, hops);
+      const passed = this.#pass(m, packet, { inInterface, flag, hops });
       packet = passed.packet;
       const end = this.#arrived(m, passed, hops);
       if (end) return hops.end(end, packet);
@@ -142,11 +155,11 @@ export class Walker {
   /**
    * Passes a packet through one kernel: a known connection by its entry, a new one by the rules.
    */
-  #pass(m: NetMachine, p: Tuple, inInterface: string, flag: Flag, hops: HopList): Passed {
+  #pass(m: NetMachine, p: Tuple, { inInterface, flag, hops }: Passage): Passed {
     m.kernel.touched();
     const known = m.kernel.conntrack.find(p, this.#now);
     if (known && !(flag === 'open' && m.kernel.conntrack.reopened(known))) {
-      return this.#passKnown(m, p, inInterface, flag, known, hops);
+      return this.#passKnown(m, p, { inInterface, flag, known, hops });
     }
     const state = flag === 'open' ? 'NEW' : 'INVALID';
     const judged = this.#judge(m, p, inInterface, state);
@@ -176,14 +189,7 @@ export class Walker {
     return verdicts.some((v) => v.allowedBy === undefined);
   }
 
-  #passKnown(
-    m: NetMachine,
-    p: Tuple,
-    inInterface: string,
-    flag: Flag,
-    known: Tracked,
-    hops: HopList,
-  ): Passed {
+  #passKnown(m: NetMachine, p: Tuple, { inInterface, flag, known, hops }: KnownPassage): Passed {
     const c: Connection = known.connection;
     const out = reversed(known.reply ? c.original : c.reply);
     const state = stateAfter(flag, known, this.#now);

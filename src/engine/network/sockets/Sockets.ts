@@ -43,6 +43,12 @@ interface Back {
 /** Messages that TCP retransmits. After a lost SYN-ACK or reset, the client retries. */
 const RESENT = new Set(['clients.response', 'clients.closed']);
 
+interface ReplyPacket {
+  readonly flag: Flag;
+  readonly verb: string;
+  readonly what: string;
+}
+
 /**
  * The server sockets of a machine: those of its Pods and of its own programs. An incoming packet
  * goes to the listening process or is refused. A process that listens by itself (`Kernel.listen`)
@@ -107,16 +113,16 @@ export class Sockets implements Part {
 
   #syn(a: Arrived): void {
     if (a.packet.protocol === 'icmp') {
-      this.#back(a, 'answer', 'echo reply', 'clients.opened', {});
+      this.#back(a, { flag: 'answer', verb: 'echo reply', what: 'clients.opened' }, {});
       return;
     }
     if (this.#handed(a, 'ports.accepted')) {
-      this.#back(a, 'answer', 'SYN-ACK', 'clients.opened', {});
+      this.#back(a, { flag: 'answer', verb: 'SYN-ACK', what: 'clients.opened' }, {});
       return;
     }
     const open = this.#listens(a.to, a.packet);
-    if (open) this.#back(a, 'answer', 'SYN-ACK', 'clients.opened', {});
-    else this.#back(a, 'reset', 'RST', 'clients.failed', { why: 'refused' });
+    if (open) this.#back(a, { flag: 'answer', verb: 'SYN-ACK', what: 'clients.opened' }, {});
+    else this.#back(a, { flag: 'reset', verb: 'RST', what: 'clients.failed' }, { why: 'refused' });
   }
 
   #http(a: HttpArrived): void {
@@ -135,7 +141,8 @@ export class Sockets implements Part {
       const api = a.tls && a.packet.dport === 6443 && sim.find(`${machine}/kube-apiserver`);
       if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
       else this.#after(SERVE_US, { ...a, response: PLAIN_HTTP });
-    } else this.#back(a, 'reset', 'RST', 'clients.failed', { why: 'refused' });
+    } else
+      this.#back(a, { flag: 'reset', verb: 'RST', what: 'clients.failed' }, { why: 'refused' });
   }
 
   /** Returns the process of an Ingress controller, which forwards requests to backends. */
@@ -159,9 +166,13 @@ export class Sockets implements Part {
     }
     if (a.keep && a.to !== 'host') this.state.kept.set(keyOf(a), a);
     else this.state.kept.delete(keyOf(a));
-    this.#back(a, a.keep ? 'answer' : 'close', `${response.status}`, 'clients.response', {
-      response,
-    });
+    this.#back(
+      a,
+      { flag: a.keep ? 'answer' : 'close', verb: `${response.status}`, what: 'clients.response' },
+      {
+        response,
+      },
+    );
   }
 
   #udp(a: DnsArrived): void {
@@ -172,13 +183,22 @@ export class Sockets implements Part {
     const server = this.#actor.sim.find(`${this.#actor.machine}/${program}`);
     if (program === 'coredns' && server?.up) {
       this.#actor.sim.schedule(server, this.#actor.now + SERVE_US, 'dns.query', a);
-    } else this.#back(a, 'answer', 'ICMP port unreachable', 'clients.failed', { why: 'refused' });
+    } else
+      this.#back(
+        a,
+        { flag: 'answer', verb: 'ICMP port unreachable', what: 'clients.failed' },
+        { why: 'refused' },
+      );
   }
 
   #resolved(a: Answering): void {
     const { question, answer } = a;
     if (!question || !answer) return;
-    this.#back(a, 'answer', answer.rcode, 'clients.answered', { question, answer });
+    this.#back(
+      a,
+      { flag: 'answer', verb: answer.rcode, what: 'clients.answered' },
+      { question, answer },
+    );
   }
 
   /** Handles a close by the client. */
@@ -189,11 +209,12 @@ export class Sockets implements Part {
 
   #hungUp(a: HungUp): void {
     this.state.kept.delete(keyOf(a));
-    if (a.reset) this.#back(a, 'reset', 'RST', 'clients.failed', { why: 'refused' });
-    else this.#back(a, 'close', 'FIN', 'clients.closed', {});
+    if (a.reset)
+      this.#back(a, { flag: 'reset', verb: 'RST', what: 'clients.failed' }, { why: 'refused' });
+    else this.#back(a, { flag: 'close', verb: 'FIN', what: 'clients.closed' }, {});
   }
 
-  #back(a: Arrived, flag: Flag, verb: string, what: string, more: Partial<Returned>): void {
+  #back(a: Arrived, { flag, verb, what }: ReplyPacket, more: Partial<Returned>): void {
     this.#send({ a, flag, verb, what, more, tries: 0 });
   }
 

@@ -86,6 +86,12 @@ function claim(claims: AllClaims, by: string, p: IpvsServicePort, wanted: boolea
   for (const ip of p.addresses) put(claims.addresses, ip, true);
 }
 
+interface RealServerSync {
+  readonly wanted: Map<string, RealServer>;
+  readonly connections: ConnectionCount;
+  readonly calls: IpvsCall[] | undefined;
+}
+
 /**
  * The ipvs proxier of one family. Upstream computes everything at each sync; like ours, it makes
  * calls only for the changes.
@@ -303,7 +309,7 @@ export class IpvsProxier {
     const wanted = new Map(want.realServers.map((r) => [addressOf(r), r]));
     const kept: RealServer[] = [];
     for (const r of have.realServers) {
-      const stays = this.#keep(key, spec, r, wanted, connections, calls);
+      const stays = this.#keep(key, spec, r, { wanted, connections, calls });
       if (stays) kept.push(stays);
     }
     for (const real of wanted.values()) {
@@ -318,9 +324,7 @@ export class IpvsProxier {
     key: string,
     server: VirtualServerSpec,
     real: RealServer,
-    wanted: Map<string, RealServer>,
-    connections: ConnectionCount,
-    calls: IpvsCall[] | undefined,
+    { wanted, connections, calls }: RealServerSync,
   ): RealServer | undefined {
     const address = addressOf(real);
     const leaving = `${key}/${address}`;

@@ -115,8 +115,7 @@ export function validateRules(
   v: unknown,
   old: unknown,
   s: SchemaProps,
-  path: string,
-  out: FieldError[],
+  { path, out }: { readonly path: string; readonly out: FieldError[] },
 ): void {
   if (v === null || v === undefined) return;
   const rules = s['x-kubernetes-validations'] ?? [];
@@ -127,12 +126,14 @@ export function validateRules(
   }
   const { items } = s;
   if (Array.isArray(v) && items) {
-    v.forEach((x, i) => validateRules(x, oldItem(x, old, s), items, `${path}[${i}]`, out));
+    v.forEach((x, i) =>
+      validateRules(x, oldItem(x, old, s), items, { path: `${path}[${i}]`, out }),
+    );
   } else if (isMap(v)) {
     for (const [k, x] of Object.entries(v)) {
       const below = propertySchema(s, k);
       const was = isMap(old) ? old[k] : undefined;
-      if (below) validateRules(x, was, below, path === '' ? k : `${path}.${k}`, out);
+      if (below) validateRules(x, was, below, { path: path === '' ? k : `${path}.${k}`, out });
     }
   }
 }

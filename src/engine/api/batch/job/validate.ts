@@ -3,7 +3,12 @@ import { POD_SPEC, POD_TEMPLATE_SPEC } from '../../core/pod/fields.ts';
 import { goForm } from '../../fields/goForm.ts';
 import { checkPodTemplate } from '../../core/pod/validatePodTemplate.ts';
 import { isUsable, NO_MATCH } from '../../apps/validateReplicas.ts';
-import { checkImmutable, checkNonnegative, IMMUTABLE } from '../../meta/checks.ts';
+import {
+  checkImmutable,
+  checkImmutableStruct,
+  checkNonnegative,
+  IMMUTABLE,
+} from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, invalidEach, notSupported, required, tooLong } from '../../meta/FieldError.ts';
 import { dns1123Label, dns1123Subdomain, regexError } from '../../meta/names.ts';
@@ -220,7 +225,7 @@ function checkTemplateUpdate(o: Job, old: Job, out: FieldError[]): void {
   const t = o.spec?.template ?? {};
   const was = old.spec?.template ?? {};
   if (!mayChangeTemplate(old)) {
-    return checkImmutable(t, was, 'spec.template', out, POD_TEMPLATE_SPEC);
+    return checkImmutableStruct(t, was, { field: 'spec.template', struct: POD_TEMPLATE_SPEC }, out);
   }
   const expected = tolerant(t, was);
   if (semanticEqual(t.spec, expected.spec)) return;
@@ -257,7 +262,7 @@ export function validateJobUpdate(o: Job, old: Job): readonly FieldError[] {
   checkImmutable(s.selector ?? null, was.selector ?? null, 'spec.selector', out);
   checkTemplateUpdate(o, old, out);
   for (const k of Object.keys(FIXED) as (keyof typeof FIXED)[]) {
-    checkImmutable(s[k], was[k], `spec.${k}`, out, FIXED[k]);
+    checkImmutableStruct(s[k], was[k], { field: `spec.${k}`, struct: FIXED[k] }, out);
   }
   return out;
 }

@@ -1,5 +1,5 @@
 import { checkDriverName } from '../../core/pod/validateVolume.ts';
-import { checkImmutable, checkNonnegative } from '../../meta/checks.ts';
+import { checkImmutableStruct, checkNonnegative } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate, invalid, invalidEach, required } from '../../meta/FieldError.ts';
 import { byteLength, qualifiedName } from '../../meta/names.ts';
@@ -52,7 +52,12 @@ export function validateCsiNodeUpdate(o: CSINode, old: CSINode): readonly FieldE
   for (const was of old.spec?.drivers ?? []) {
     for (const d of o.spec?.drivers ?? []) {
       if (d.name !== was.name) continue;
-      checkImmutable(fixed(d), fixed(was), 'spec.drivers', out, CSI_NODE_DRIVER);
+      checkImmutableStruct(
+        fixed(d),
+        fixed(was),
+        { field: 'spec.drivers', struct: CSI_NODE_DRIVER },
+        out,
+      );
     }
   }
   return out;

@@ -1,6 +1,6 @@
 import { checkVolumeSpec } from '../../core/persistentvolume/validate.ts';
 import { checkDriverName } from '../../core/pod/validateVolume.ts';
-import { checkImmutable } from '../../meta/checks.ts';
+import { checkImmutableStruct } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { forbidden, invalid, invalidEach, required, tooLong } from '../../meta/FieldError.ts';
 import { byteLength, dns1123Subdomain } from '../../meta/names.ts';
@@ -60,6 +60,6 @@ export function validateVolumeAttachmentUpdate(
   old: VolumeAttachment,
 ): readonly FieldError[] {
   const out: FieldError[] = [...validateVolumeAttachment(o)];
-  checkImmutable(o.spec, old.spec, 'spec', out, VOLUME_ATTACHMENT_SPEC);
+  checkImmutableStruct(o.spec, old.spec, { field: 'spec', struct: VOLUME_ATTACHMENT_SPEC }, out);
   return out;
 }

@@ -42,8 +42,7 @@ export function readAmount(
   out: { -readonly [K in keyof Allocation]: number },
   pod: PodInfo,
   n: NodeInfo,
-  name: string,
-  real: boolean,
+  { name, real }: { readonly name: string; readonly real: boolean },
 ): void {
   const asked = podAmount(pod, name, real);
   const absent = asked === 0 && isScalarResource(name);
@@ -61,7 +60,7 @@ export function requestedOf(
 ): readonly Allocation[] {
   return resources.map((name) => {
     const out = { allocatable: 0, allocated: 0, requested: 0 };
-    readAmount(out, pod, n, name, real);
+    readAmount(out, pod, n, { name, real });
     return out;
   });
 }
@@ -90,7 +89,7 @@ function weightedMean(strategy: ScoringStrategy, of: (a: Allocation) => number):
     let weight = 0;
     for (let i = 0; i < resources.length; i++) {
       const r = resources[i]!;
-      readAmount(amount, pod, node, r.name, false);
+      readAmount(amount, pod, node, { name: r.name, real: false });
       if (amount.allocatable === 0) continue;
       sum += of(amount) * r.weight;
       weight += r.weight;
@@ -126,7 +125,7 @@ function ratio(strategy: ScoringStrategy): Scorer {
     let sum = 0;
     let weight = 0;
     for (const r of strategy.resources) {
-      readAmount(amount, pod, node, r.name, false);
+      readAmount(amount, pod, node, { name: r.name, real: false });
       const { requested, allocatable } = amount;
       if (allocatable === 0) continue;
       const used = requested > allocatable ? 100 : Math.trunc((requested * 100) / allocatable);

@@ -40,7 +40,7 @@ export function balancedAllocation(_: Handle, args: BalancedAllocationArgs): Plu
       if (asksNothing(pod, resources)) return 0;
       let n = 0;
       for (const name of resources) {
-        readAmount(amount, pod, node, name, true);
+        readAmount(amount, pod, node, { name, real: true });
         const { allocatable, allocated, requested } = amount;
         if (allocatable === 0) continue;
         before[n] = Math.min(1, allocated / allocatable);
