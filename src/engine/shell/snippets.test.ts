@@ -44,7 +44,7 @@ function realResult(shell: string, script: string): string {
   return resultText(run.stdout, run.stderr, run.status);
 }
 
-describe.each(TABLES)('snippets/%s.txt gives the results of a real %s', (name, shell) => {
+describe.each(TABLES)('[SH1] [SH2] [SH3] snippets/%s.txt gives the results of a real %s', (name, shell) => {
   const path = join(import.meta.dirname, 'snippets', `${name}.txt`);
   if (process.env['RECORD_SHELL'] === shell) {
     writeFileSync(
