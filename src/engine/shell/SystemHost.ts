@@ -22,6 +22,8 @@ export interface SystemHost {
   readonly hostname: string;
   /** `sh` is BusyBox's ash instead of dash, and tools use BusyBox's messages. */
   readonly busybox: boolean;
+  /** `sh` is bash, as on Red Hat's systems. */
+  readonly shIsBash?: boolean;
   /** Time is virtual, so processes that compute without end are slowed down. */
   readonly virtualTime: boolean;
   /** Returns µs since 1970. */

@@ -30,12 +30,18 @@ describe('the limits of the shell', () => {
     expect(host.stdout).toHaveLength(2000);
   });
 
+  it('[SH5] paces a loop of very short waits after 200 iterations', () => {
+    expect(bash('while sleep 0; do echo -n .; done').advance(2.2 * SECOND).stdout).toHaveLength(
+      400,
+    );
+  });
+
   it.each([
     ['s=x; while :; do s=$s$s; done', '8 MiB'],
     ['x=$(yes)', '8 MiB'],
     ['yes > f', '8 MiB'],
     ['printf %999999999s x', '8 MiB'],
-    ['echo x | sed ":a;s/.*/&&/;ba"', 'not modelled'],
+    ['echo x | sed ":a;h;G;ba"', '8 MiB'],
     ['echo x | sed ":a;ba"', 'takes this long'],
     ['echo {1..999999999}', '100000 items'],
     ['echo {1..999}{1..999}', '100000 items'],

@@ -44,19 +44,22 @@ function realResult(shell: string, script: string): string {
   return resultText(run.stdout, run.stderr, run.status);
 }
 
-describe.each(TABLES)('[SH1] [SH2] [SH3] snippets/%s.txt gives the results of a real %s', (name, shell) => {
-  const path = join(import.meta.dirname, 'snippets', `${name}.txt`);
-  if (process.env['RECORD_SHELL'] === shell) {
-    writeFileSync(
-      path,
-      readTable(path)
-        .map((e) => e.source + realResult(shell, e.script))
-        .join('\n'),
-    );
-  }
+describe.each(TABLES)(
+  '[SH1] [SH2] [SH3] snippets/%s.txt gives the results of a real %s',
+  (name, shell) => {
+    const path = join(import.meta.dirname, 'snippets', `${name}.txt`);
+    if (process.env['RECORD_SHELL'] === shell) {
+      writeFileSync(
+        path,
+        readTable(path)
+          .map((e) => e.source + realResult(shell, e.script))
+          .join('\n'),
+      );
+    }
 
-  it.each(readTable(path).map((e) => [e.script, e.result]))('%s', (script, result) => {
-    const { stdout, stderr, exitCode } = new ShellTestHost([shell, '-c', script]).advance();
-    expect(resultText(stdout, stderr, exitCode)).toBe(result);
-  });
-});
+    it.each(readTable(path).map((e) => [e.script, e.result]))('%s', (script, result) => {
+      const { stdout, stderr, exitCode } = new ShellTestHost([shell, '-c', script]).advance();
+      expect(resultText(stdout, stderr, exitCode)).toBe(result);
+    });
+  },
+);

@@ -14,7 +14,8 @@ function open(bytes: Uint8Array = gunzipSync(readFileSync(FILE))) {
   const snapshot = decodeSnapshot(bytes);
   const { cluster } = new Run(snapshot.config, snapshot);
   const ask = (method: ApiRequest['method'], path: string, more: Partial<ApiRequest> = {}) =>
-    cluster.kubectl.ask({ method, path: `/api/v1/namespaces/default/pods/${path}`, ...more }).response;
+    cluster.kubectl.ask({ method, path: `/api/v1/namespaces/default/pods/${path}`, ...more })
+      .response;
   const run = (seconds: number): void => {
     cluster.sim.runUntil(cluster.sim.now + seconds * SECOND);
     expect(cluster.sim.faults).toEqual([]);
@@ -26,8 +27,14 @@ describe('a snapshot with running scripts', () => {
   it('[WO19] continues loops, conditions, requests and hooks of the first release', () => {
     const { ask, run } = open();
     run(50);
-    expect(['loop', 'branch', 'ticker', 'request'].map((pod) => ask('GET', `${pod}/log`).body)).toEqual([
-      'woke 1\nwoke 2\nwoke 3\n3\n', 'then\nend\n', 'tick\ntick\ntick\n', 'wget: download timed out\nfailed\n']);
+    expect(
+      ['loop', 'branch', 'ticker', 'request'].map((pod) => ask('GET', `${pod}/log`).body),
+    ).toEqual([
+      'woke 1\nwoke 2\nwoke 3\n3\n',
+      'then\nend\n',
+      'tick\ntick\ntick\n',
+      'wget: download timed out\nfailed\n',
+    ]);
     const query = { command: ['cat', '/tmp/hook'], stdout: 'true' };
     const headers = { upgrade: 'websocket', connection: 'Upgrade' };
     expect(ask('POST', 'hook/exec', { query, headers }).body).toMatchObject({ stdout: 'done\n' });
@@ -46,7 +53,9 @@ describe('a snapshot with running scripts', () => {
     const first = open();
     first.run(15);
     const { cluster } = first;
-    const second = open(encodeSnapshot({ config: cluster.config, commands: [], cluster: cluster.save() }));
+    const second = open(
+      encodeSnapshot({ config: cluster.config, commands: [], cluster: cluster.save() }),
+    );
     for (const { run } of [first, second]) run(60);
     expect(second.cluster.sim.hash()).toBe(cluster.sim.hash());
   });

@@ -144,6 +144,17 @@ describe('scripts in containers', () => {
     expect(stateOf('q').terminated?.message).toContain('exec: "/v/run": permission denied');
   });
 
+  it('shows and checks capabilities', () => {
+    const securityContext = { capabilities: { add: ['NET_ADMIN', 'SYS_TIME'], drop: ['CHOWN'] } };
+    start(
+      'p',
+      script('grep CapEff /proc/1/status; chown 1 /tmp; cat /proc/vmstat', { securityContext }),
+    );
+    expect(logOf('p')).toBe(
+      'CapEff:\t00000000aa0435fa\nchown: /tmp: Operation not permitted\ncat: not modelled: the file /proc/vmstat\n',
+    );
+  });
+
   it('has the tools of its image, and those that a package adds', () => {
     start('p', script('sleep 3600', { image: 'debian' }));
     expect(sh('p', 'which bash ps ping curl')).toBe('/usr/bin/bash\n');
@@ -255,6 +266,16 @@ describe('network tools', () => {
     run(3);
     expect(sh('p', ping)).toContain('100% packet loss');
     expect(sh('p', 'wget -T2 -O- web')).toBe("wget: bad address 'web'\n");
+  });
+
+  it('tests ports through /dev/tcp, sends a number of requests, and names the missing internet', () => {
+    start('web', { name: 'c', image: 'nginx' }, {}, 80);
+    start('p', script('wget -q example.com; sleep 3600', { image: 'nicolaka/netshoot' }));
+    expect(events()).toContain('not modelled: the internet (example.com)');
+    expect(sh('p', 'bash -c "echo > /dev/tcp/web/80 && echo open; < /dev/tcp/localhost/1"')).toBe(
+      'open\nbash: line 1: /dev/tcp/localhost/1: Connection refused\n',
+    );
+    expect(sh('p', 'fortio load -n 7 http://web')).toContain('Code 200 : 7 ');
   });
 
   it('talks to Redis', () => {

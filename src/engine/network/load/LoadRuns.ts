@@ -39,6 +39,8 @@ interface Run extends LoadOrder {
 interface Turn {
   readonly run: number;
   readonly thread: number;
+  /** Requests that the thread has completed. */
+  readonly sent?: number;
   /** When its request was due. */
   readonly at: number;
 }
@@ -141,7 +143,11 @@ export class LoadRuns implements Part {
     this.#kernel.touched();
     const r = this.state.runs.get(t.run);
     if (!r) return;
-    if (this.#actor.now >= r.startedAt + r.request.durationUs) return this.#leave(t, r);
+    const { calls, connections, durationUs } = r.request;
+    const isOver = calls
+      ? (t.sent ?? 0) * connections + t.thread >= calls
+      : this.#actor.now >= r.startedAt + durationUs;
+    if (isOver) return this.#leave(t, r);
     const then = (what: string): Then => ({ actor: this.#actor.id, what, data: t });
     const { host: _, ...target } = { ...r.request, host: r.ip };
     const kept = this.state.kept.get(key(t.run, t.thread));
@@ -198,7 +204,7 @@ export class LoadRuns implements Part {
     this.#note(r.source.ip, t, finding);
     const every = r.request.qps === 0 ? 0 : (r.request.connections * SECOND) / r.request.qps;
     const at = Math.max(this.#actor.now, Math.round(t.at + every));
-    this.#actor.at(at, 'loads.turn', { ...t, at } satisfies Turn);
+    this.#actor.at(at, 'loads.turn', { ...t, at, sent: (t.sent ?? 0) + 1 } satisfies Turn);
     return undefined;
   }
 

@@ -35,8 +35,8 @@ export function fortioOutput(
   const qps = (calls.length * 1e6) / Math.max(1, tookUs);
   const goal = r.qps === 0 ? 'max' : String(r.qps);
   const lines = [
-    `Fortio ${VERSION} running at ${r.qps} queries per second, 2->2 procs, for ${seconds(r.durationUs)}s: ${r.url}`,
-    `Starting at ${goal} qps with ${r.connections} thread(s) [gomax 2] for ${seconds(r.durationUs)}s`,
+    `Fortio ${VERSION} running at ${r.qps} queries per second, 2->2 procs, for ${r.calls ? `${r.calls} calls` : `${seconds(r.durationUs)}s`}: ${r.url}`,
+    `Starting at ${goal} qps with ${r.connections} thread(s) [gomax 2] for ${r.calls ? `${r.calls} calls` : `${seconds(r.durationUs)}s`}`,
     `Ended after ${seconds(tookUs)}s : ${calls.length} calls. qps=${qps.toFixed(2)}`,
     `Aggregated Function Time : count ${calls.length} avg ${seconds(avg)} min ${seconds(us[0] ?? 0)} max ${seconds(us.at(-1) ?? 0)} sum ${seconds(sum)}`,
     ...[50, 75, 90, 99].map((p) => `# target ${p}% ${seconds(rank(us, p))}`),

@@ -10,6 +10,8 @@ export interface LoadRequest {
   readonly qps: number;
   readonly connections: number;
   readonly durationUs: number;
+  /** `-n`: the number of requests, which replaces the duration. */
+  readonly calls?: number;
   readonly keepAlive: boolean;
 }
 
@@ -21,6 +23,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
   qps: '8',
   c: '4',
   t: '5s',
+  n: '0',
   keepalive: 'true',
   quiet: 'false',
   loglevel: 'info',
@@ -54,6 +57,7 @@ export function parseFortio(argv: readonly string[]): LoadRequest | BadCommand {
     qps: Math.max(0, Number(flags['qps']) || 0),
     connections: Math.max(1, Math.round(Number(flags['c'])) || 1),
     durationUs: Math.round(Number(t[1]) * UNITS[t[2]!]!),
+    ...(Number(flags['n']) > 0 && { calls: Number(flags['n']) }),
     keepAlive: flags['keepalive'] === 'true',
   };
 }

@@ -6,6 +6,7 @@ import { expandParameter } from './parameters.ts';
 import type { Shell } from './Shell.ts';
 import type { Substituted } from './ShellState.ts';
 import type { Assignment, Parameter, Part, Redirect, Word } from './syntax.ts';
+import { textPart } from './WordConverter.ts';
 
 /** Interrupts an expansion at a substitution whose command has not run yet. */
 export class PendingSubstitution {
@@ -109,7 +110,20 @@ export class Expander {
 
   /** Expands the targets of redirections. */
   redirects(all: readonly Redirect[]): readonly Redirect<string>[] {
-    return all.map((r) => ({ ...r, target: this.text(r.target) }));
+    return all.map((r) => {
+      const [target, ...more] =
+        r.source && this.#sh.isBash ? this.fields(r.target) : [this.text(r.target)];
+      if (target === undefined || more.length > 0)
+        return { ...r, target: r.source!, failure: 'ambiguous redirect' };
+      const peer = /^\/dev\/tcp\/([^/]+)\/(\d+)$/.exec(target)?.slice(1);
+      if (!peer || !this.#sh.isBash || !/^[<>]$/.test(r.operator) || !this.#sh.c.which('/dev/tcp'))
+        return { ...r, target };
+      // The host's tool of this name tests the connection, and prints why it has failed.
+      const words = ['/dev/tcp', ...peer].map((text) => [textPart(text, true)]);
+      const body = { kind: 'simple', line: 0, assignments: [], words, redirects: [] } as const;
+      const failure = this.#value({ kind: 'command', quoted: true, body });
+      return failure === '' ? { ...r, target: '/dev/null' } : { ...r, target, failure };
+    });
   }
 
   #paths(field: readonly Piece[]): readonly string[] {
@@ -125,7 +139,7 @@ export class Expander {
 
   #piece(text: string, kind: Piece['kind']): Piece {
     checkLength((this.#length += text.length));
-    this.#sh.c.spend(text.length >> 9);
+    this.#sh.c.spend(text.length >> 7);
     return { text, kind };
   }
 
@@ -154,6 +168,7 @@ export class Expander {
     const done = this.#done[this.#used++];
     if (!done) throw new PendingSubstitution(part);
     this.status = done.status;
+    if (this.#sh.isBash && part.kind === 'command') this.#sh.state.status = done.status;
     return done.text;
   }
 

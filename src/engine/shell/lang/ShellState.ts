@@ -27,7 +27,7 @@ export type Frame =
   /** Starts a command. Its expansion is repeated after each substitution, with those `done`. */
   | { readonly kind: 'start'; readonly command: Command; readonly done?: readonly Substituted[] }
   | { readonly kind: 'substitution'; readonly pid: number; readonly fd: number }
-  | { readonly kind: 'list'; readonly items: readonly Command[]; readonly next: number }
+  | (CommandOf<'list'> & { readonly next: number })
   | { readonly kind: 'logical'; readonly command: CommandOf<'logical'>; readonly next: number }
   | { readonly kind: 'if'; readonly command: CommandOf<'if'> }
   | { readonly kind: 'not' }
@@ -36,6 +36,9 @@ export type Frame =
       readonly kind: 'while';
       readonly command: CommandOf<'while'>;
       readonly testing: boolean;
+      /** The number of iterations so far, and when the present one began. */
+      readonly count: number;
+      readonly since: number;
       readonly status: number;
     }
   | {

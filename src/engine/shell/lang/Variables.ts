@@ -4,7 +4,7 @@ import type { ProcessContext } from '../system/ProcessContext.ts';
 import type { Environment } from '../Tool.ts';
 import { ToolError } from '../ToolError.ts';
 import type { ArithmeticScope } from './arithmetic.ts';
-import { evaluateArithmetic } from './arithmetic.ts';
+import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
 import type { Elements, ShellState, Variable, VariableTable } from './ShellState.ts';
 import { lookUp, without } from './ShellState.ts';
 import type { Assignment } from './syntax.ts';
@@ -149,8 +149,7 @@ export class Variables implements ArithmeticScope {
     try {
       return evaluateArithmetic(text, this);
     } catch (error) {
-      const isSyntax = error instanceof ToolError && error.message.includes('(error token');
-      if (!isSyntax || this.#state.dialect !== 'ash') throw error;
+      if (!(error instanceof ArithmeticError) || this.#state.dialect !== 'ash') throw error;
       throw new ToolError(
         error.message.includes('by 0') ? 'divide by zero' : 'arithmetic syntax error',
       );

@@ -6,6 +6,9 @@ export interface ArithmeticScope {
   setNumber(name: string, index: string | undefined, value: bigint): void;
 }
 
+/** An invalid expression. bash skips the rest of the line; other shells exit. */
+export class ArithmeticError extends ToolError {}
+
 const TOKEN =
   /\d[\w#]*|\w+(?:\[(?:[^[\]]|\[[^\]]*\])*\])?|\+\+|--|\*\*|&&|\|\||(?:<<|>>|[^\s"])=?/g;
 const LEVELS = ['||', '&&', '|', '^', '&', '== !=', '< <= > >=', '<< >>', '+ -', '* / %', '**'];
@@ -68,7 +71,7 @@ class Evaluator {
 
   #fail(why: string, at = this.#at - 1): never {
     const rest = this.#tokens.slice(Math.min(at, this.#tokens.length - 1)).join('');
-    throw new ToolError(`${this.#text.trim()}: ${why} (error token is "${rest}")`);
+    throw new ArithmeticError(`${this.#text.trim()}: ${why} (error token is "${rest}")`);
   }
 
   #take(token: string): boolean {

@@ -1,4 +1,4 @@
-import { MINUTE, SECOND } from '../../sim/time.ts';
+import { MINUTE, MS, SECOND } from '../../sim/time.ts';
 import { hasInput } from '../system/ProcessTable.ts';
 import { shellWord } from '../text/escapes.ts';
 import { readCommands } from './readCommands.ts';
@@ -7,6 +7,10 @@ import type { Frame, FrameOf } from './ShellState.ts';
 import { runBuiltin, trace } from './simpleCommand.ts';
 import { startCommand } from './startCommand.ts';
 import { textPart } from './WordConverter.ts';
+
+/** A loop that only waits for quick requests would otherwise send thousands in a second. */
+const UNPACED_ITERATIONS = 200;
+const ITERATION_MIN_US = 10 * MS;
 
 function continueLogical(sh: Shell, frame: FrameOf<'logical'>): void {
   const { items, operators } = frame.command;
@@ -23,9 +27,18 @@ function continueWhile(sh: Shell, frame: FrameOf<'while'>): void {
     sh.state.status = frame.status;
     return;
   }
-  sh.push({ kind: 'while', command, testing: !frame.testing, status });
-  sh.start(frame.testing ? command.body : command.test);
-  if (frame.testing) return;
+  if (frame.testing) {
+    sh.push({ ...frame, testing: false });
+    sh.start(command.body);
+    return;
+  }
+  const { c } = sh;
+  const isPaced =
+    frame.count >= UNPACED_ITERATIONS && c.now > frame.since && c.table.host.virtualTime;
+  const since = isPaced ? Math.max(c.now, frame.since + ITERATION_MIN_US) : c.now;
+  if (since > c.now) sh.wait = { until: since };
+  sh.push({ ...frame, testing: true, status, count: frame.count + 1, since });
+  sh.start(command.test);
   if (command.update) sh.start(command.update);
   // An iteration that changed nothing repeats until a file changes or a signal arrives.
   const now = [command, frames.length, status, variables, sh.effects + sh.variables.volatileReads];

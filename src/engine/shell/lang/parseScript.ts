@@ -62,7 +62,7 @@ class ScriptConverter {
       return new ScriptConverter(script.source, this.#depth + 1).script(script);
     }
     const error = script.errors?.[0];
-    if (!error) return this.#list(script);
+    if (!error) return this.#depth === 0 ? this.#lines(script) : this.#list(script);
     const lineStart = (at: number): number => source.lastIndexOf('\n', at - 1) + 1;
     const last = isAtEnd(error, source) ? script.commands.at(-1)?.pos : undefined;
     const end = lineStart(Math.min(error.pos, last ?? Infinity));
@@ -94,6 +94,16 @@ class ScriptConverter {
 
   #list(list: { readonly commands: readonly bash.Statement[] } | undefined): Command {
     return listOf((list?.commands ?? []).map((s) => this.#statement(s)));
+  }
+
+  #lines({ commands }: bash.ParsedScript): Command {
+    const lines: Command[][] = [];
+    for (const [i, s] of commands.entries()) {
+      if (i === 0 || this.#source.slice(commands[i - 1]!.end, s.pos).includes('\n')) lines.push([]);
+      lines.at(-1)!.push(this.#statement(s));
+    }
+    const items = lines.map(listOf);
+    return items.length > 1 ? { kind: 'list', items, lines: true } : listOf(items);
   }
 
   #statement({ command, background }: bash.Statement): Command {
@@ -204,7 +214,8 @@ class ScriptConverter {
       return { fd, operator: '<<', target: this.#words.hereDocument(r) };
     }
     const target = this.#words.word(r.target);
-    if (r.type === 'Redirect') return { fd, operator: r.operator, target };
+    if (r.type === 'Redirect')
+      return { fd, operator: r.operator, target, source: r.target?.text ?? '' };
     return { fd, operator: '<<', target: [...target, textPart('\n', true)] };
   }
 

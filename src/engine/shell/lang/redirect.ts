@@ -14,6 +14,7 @@ function open(sh: Shell, r: Redirect<string>): Descriptor | undefined {
   const { c } = sh;
   const { operator, target } = r;
   if (r.fd > FD_MAX) throw new ToolError(`${r.fd}: Bad file descriptor`);
+  if (r.failure) throw new FileError(target, r.failure);
   if (operator === '<<') return c.textReader(target);
   if (duplicates(r)) {
     const d = c.process.fds[Number(target)];
@@ -21,7 +22,7 @@ function open(sh: Shell, r: Redirect<string>): Descriptor | undefined {
     return d;
   }
   if (sh.isBash && /^\/dev\/(tcp|udp)\//.test(target)) {
-    throw new NotModelled(`redirection to ${target.slice(0, 8)}; use nc`);
+    throw new NotModelled(`exchanging data through ${target.slice(0, 8)}; use nc`);
   }
   if (operator === '<>') throw new NotModelled('the redirection <>');
   if (operator.startsWith('<')) return c.files.openReader(target);

@@ -3,6 +3,7 @@ import type { ProcessContext } from '../system/ProcessContext.ts';
 import { signalCode } from '../system/signals.ts';
 import type { Environment, Tool } from '../Tool.ts';
 import { FileError, ToolError } from '../ToolError.ts';
+import { ArithmeticError } from './arithmetic.ts';
 import { resetSignals } from './builtins/traps.ts';
 import { continueFrame } from './continueFrame.ts';
 import { parseScript } from './parseScript.ts';
@@ -51,7 +52,8 @@ function newShell(c: ProcessContext): Shell {
     source
   ];
   const frames = [firstFrame(c, source, rest[0])];
-  const dialect = c.name === 'bash' ? 'bash' : c.name === 'ash' || c.busybox ? 'ash' : 'dash';
+  const isBash = c.name === 'bash' || (c.name === 'sh' && c.table.host.shIsBash);
+  const dialect = isBash ? 'bash' : c.name === 'ash' || c.busybox ? 'ash' : 'dash';
   const level: Environment =
     dialect === 'dash' ? {} : { SHLVL: String((Number(c.env['SHLVL']) || 0) + 1) };
   c.process.env = { ...c.env, ...level, PWD: c.cwd };
@@ -124,7 +126,11 @@ export const shellTool: Tool = (context) => {
       }
     } catch (error) {
       const code = sh.report(error);
-      sh.abort(code === 1 && !sh.isBash ? 2 : code);
+      const script = state.frames.findLastIndex((f) => f.kind === 'list' && f.lines);
+      if (error instanceof ArithmeticError && sh.isBash && script >= 0) {
+        sh.unwind(script + 1);
+        sh.finish(code);
+      } else sh.abort(code === 1 && !sh.isBash ? 2 : code);
     }
   }
   return sh.wait;

@@ -73,7 +73,8 @@ function startProgram(sh: Shell, argv: readonly string[], replaces: boolean): vo
     const bashText = word.includes('/') ? NO_SUCH_FILE : 'command not found';
     const missing = sh.isBash && !replaces ? bashText : 'not found';
     const denied = sh.isBash && c.files.find(`${word}/`) ? 'Is a directory' : 'Permission denied';
-    sh.warn(`${replaces ? 'exec: ' : ''}${word}: ${found === 'denied' ? denied : missing}`);
+    const shown = sh.isBash && word.includes('\r') ? `$'${word.replaceAll('\r', '\\r')}'` : word;
+    sh.warn(`${replaces ? 'exec: ' : ''}${shown}: ${found === 'denied' ? denied : missing}`);
     const status = found === 'denied' ? 126 : 127;
     return replaces ? sh.abort(status) : sh.finish(status);
   }

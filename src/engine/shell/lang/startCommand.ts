@@ -114,7 +114,7 @@ function start(sh: Shell, command: Command, x: Expander): void {
       return startSimple(sh, command, x);
     case 'list':
       if (command.items.length === 0) return sh.finish(0);
-      return sh.push({ kind: 'list', items: command.items, next: 0 });
+      return sh.push({ ...command, next: 0 });
     case 'pipeline':
       return startPipeline(sh, command.items);
     case 'logical':
@@ -135,7 +135,7 @@ function start(sh: Shell, command: Command, x: Expander): void {
       return sh.start(command.test);
     case 'while':
       sh.lastIteration = [];
-      sh.push({ kind: 'while', command, testing: true, status: 0 });
+      sh.push({ kind: 'while', command, testing: true, status: 0, count: 0, since: sh.c.now });
       return sh.start(command.test);
     case 'for':
       return startFor(sh, command, x);
@@ -195,13 +195,13 @@ export function startCommand(sh: Shell, frame: FrameOf<'start'>): void {
   const { command, done = [] } = frame;
   const isChecked = command.kind === 'list' || command.kind === 'syntaxError';
   if (sh.has('noexec') && !sh.state.interactive && !isChecked) return;
-  const { variables } = sh.state;
+  const { variables, status } = sh.state;
   try {
     start(sh, command, new Expander(sh, done));
   } catch (error) {
     if (!(error instanceof PendingSubstitution)) throw error;
     sh.c.spend(done.length);
     startSubstitution(sh, frame, error);
-    sh.state.variables = variables;
+    Object.assign(sh.state, { variables, status });
   }
 }

@@ -40,6 +40,10 @@ export interface Redirect<T = Word> {
   readonly fd: number;
   readonly operator: string;
   readonly target: T;
+  /** The target as it was written, if it names a file. */
+  readonly source?: string;
+  /** An error that its expansion has found. */
+  readonly failure?: string;
 }
 
 /** An expression inside `[[ ]]`. */
@@ -64,7 +68,8 @@ export type Command =
       readonly words: readonly (Word | Assignment)[];
       readonly redirects: readonly Redirect[];
     }
-  | { readonly kind: 'list'; readonly items: readonly Command[] }
+  /** With `lines` it is a whole script, and each item is one of its lines. */
+  | { readonly kind: 'list'; readonly items: readonly Command[]; readonly lines?: true }
   | { readonly kind: 'pipeline'; readonly items: readonly Command[] }
   | {
       readonly kind: 'logical';

@@ -32,6 +32,12 @@ export function isDevice(path: string): boolean {
   return DEVICE.test(path);
 }
 
+/** Returns a UUID of version 4. */
+export function randomUuid(source: { random(): number }): string {
+  const digit = (): string => Math.floor(source.random() * 16).toString(16);
+  return 'xxxxxxxx-xxxx-4xxx-axxx-xxxxxxxxxxxx'.replace(/x/g, digit);
+}
+
 const isGenerated = (path: string): boolean => /^\/(proc|sys)(\/|$)/.test(path);
 const holdsPrograms = (path: string): boolean => path === '/bin' || path === '/usr/bin';
 

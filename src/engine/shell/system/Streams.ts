@@ -1,8 +1,10 @@
 import { Files, NO_SUCH_FILE } from '../Files.ts';
+import type { FileNode } from '../FileSystem.ts';
 import { checkLength } from '../limits.ts';
+import { absolutePath } from '../paths.ts';
 import { fromBytes } from '../text/bytes.ts';
 import { FileError, NotModelled, ToolError } from '../ToolError.ts';
-import { isDevice, KernelFiles } from './KernelFiles.ts';
+import { isDevice, KernelFiles, randomUuid } from './KernelFiles.ts';
 import type { ProcessTable } from './ProcessTable.ts';
 import { hasInput, PIPE_CAPACITY } from './ProcessTable.ts';
 import type { Descriptor, Pipe, Process } from './SystemState.ts';
@@ -48,8 +50,19 @@ export class Streams extends Files {
     this.#spend = spend;
   }
 
+  override open(name: string): FileNode {
+    const path = absolutePath(this.#process.cwd, name);
+    const pid = /^\/proc\/(\d+)/.exec(path)?.[1];
+    const isReal = pid ? this.#table.processes.has(Number(pid)) : /^\/(proc|sys)\//.test(path);
+    if (path === '/proc/sys/kernel/random/uuid') {
+      return { ...super.open('/proc/version'), text: `${randomUuid(this.#table.host)}\n` };
+    }
+    if (isReal && !this.find(path)) throw new NotModelled(`the file ${path}`);
+    return super.open(name);
+  }
+
   override read(name: string): string {
-    const path = this.realPath(name);
+    const path = this.find(name) ? this.realPath(name) : '';
     if (ownDescriptor(path) >= 0) return this.readAll(ownDescriptor(path));
     if (isDevice(path) && path !== '/dev/null') throw new NotModelled(`reading all of ${path}`);
     const text = super.read(name);
@@ -65,7 +78,7 @@ export class Streams extends Files {
 
   /** Opens a file or device for reading. */
   openReader(name: string): Descriptor {
-    const path = this.realPath(name);
+    const path = this.find(name) ? this.realPath(name) : '';
     const device = /^\/dev\/u?(zero|random)$/.exec(path)?.[1] as Pipe['device'];
     if (device) return { kind: 'reader', pipe: this.#table.addPipe({ device }) };
     if (isDevice(path)) return this.#device(path, 0);

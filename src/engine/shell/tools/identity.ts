@@ -1,4 +1,4 @@
-import { KERNEL_RELEASE } from '../system/KernelFiles.ts';
+import { KERNEL_RELEASE, randomUuid } from '../system/KernelFiles.ts';
 import type { Tool, ToolContext } from '../Tool.ts';
 import { NotModelled, ToolError } from '../ToolError.ts';
 import { account, accountName, nameOrId } from './accounts.ts';
@@ -81,11 +81,7 @@ export const IDENTITY_TOOLS: Readonly<Record<string, Tool>> = {
     if (!count) throw new NotModelled('the processors of this machine');
     return String(count);
   }),
-  uuidgen: printing((c) =>
-    'xxxxxxxx-xxxx-4xxx-axxx-xxxxxxxxxxxx'.replace(/x/g, () =>
-      Math.floor(c.random() * 16).toString(16),
-    ),
-  ),
+  uuidgen: printing(randomUuid),
   tty: (c) => {
     if (!parseOptions(c.args, 's').has('s'))
       c.out(c.isTerminal(0) ? '/dev/pts/0\n' : 'not a tty\n');

@@ -1,6 +1,7 @@
 import { shellTool } from '../lang/shellTool.ts';
 import type { Tool } from '../Tool.ts';
 import { awk } from './awk/awk.ts';
+import { bc } from './bc.ts';
 import { date } from './date.ts';
 import { expr } from './expr.ts';
 import { dd } from './files/dd.ts';
@@ -25,6 +26,7 @@ import { PRINTING_TOOLS } from './printing.ts';
 import { SIGNAL_TOOLS } from './process/kill.ts';
 import { ps } from './process/ps.ts';
 import { RUNNING_TOOLS } from './process/running.ts';
+import { top } from './process/top.ts';
 import { xargs } from './process/xargs.ts';
 import { sed } from './sed/sed.ts';
 import { runTest } from './testTool.ts';
@@ -53,6 +55,7 @@ const TOOLS = new Map<string, Tool>(
     test,
     '[': test,
     awk,
+    bc,
     chgrp: chown,
     chmod,
     chown,
@@ -75,6 +78,7 @@ const TOOLS = new Map<string, Tool>(
     stat,
     tail,
     tar,
+    top,
     xargs,
     zcat: gzip,
   }),

@@ -12,6 +12,8 @@ export interface Container extends NetAccess {
   hasProgram(word: string): boolean;
   /** Starts a program of the image. */
   launch(pid: number, command: Command): Launch;
+  /** Reports a feature that a process has used and that is not modelled. */
+  report(pid: number, feature: string): void;
   /** Starts a load test. The process is resumed with its `Finding`. */
   startLoad(pid: number, request: LoadRequest): void;
   /** Returns the servers of all containers of the Pod. */

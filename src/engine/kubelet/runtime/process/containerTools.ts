@@ -1,5 +1,6 @@
 import type { Finding } from '../../../network/client/NetTask.ts';
 import { lookupTool, oldNslookup } from '../../../network/client/tools/lookupTools.ts';
+import { internetTarget } from '../../../network/client/tools/NetAccess.ts';
 import { NET_TOOLS } from '../../../network/client/tools/netTools.ts';
 import { parseFortio } from '../../../network/load/parseFortio.ts';
 import { baseName } from '../../../shell/paths.ts';
@@ -7,6 +8,7 @@ import type { Tool } from '../../../shell/Tool.ts';
 import { NotModelled } from '../../../shell/ToolError.ts';
 import { parseOptions } from '../../../shell/tools/options.ts';
 import { STANDARD_TOOL_NAMES, standardTool } from '../../../shell/tools/standardTools.ts';
+import { withCapabilityCheck } from './capabilities.ts';
 import type { Container } from './Container.ts';
 import { imageHasTool, UNMODELLED_TOOLS } from './imageTools.ts';
 import { ifconfig, ip, netstat } from './interfaceTools.ts';
@@ -56,6 +58,19 @@ const FACTORIES = new Map<string, ToolFactory>([
   ['stress-ng', () => stress],
 ]);
 
+/** Adds the reason to a failure that a cluster with access to the internet would not have. */
+function withInternetNote(container: Container, tool: Tool): Tool {
+  return (c) => {
+    const finding = c.result as Finding | undefined;
+    const target = finding?.outcome && internetTarget(finding);
+    if (target) {
+      c.err(`${c.name}: not modelled: the internet (${target})\n`);
+      container.report(c.pid, `the internet (${target})`);
+    }
+    return tool(c);
+  };
+}
+
 /** The files of a stand-in are unknown: a script that is missing counts as its program. */
 function standInShell(shell: Tool): Tool {
   return (c) => {
@@ -68,10 +83,12 @@ function standInShell(shell: Tool): Tool {
 /** Returns the program that a word names in a container. */
 export function containerTool(container: Container, word: string): Tool | undefined {
   if (word === MAIN_PROCESS) return mainProcess(container);
-  const { image } = container.facts;
+  const { image, spec } = container.facts;
   const name = word === (image.entrypoint[0] ?? image.cmd[0]) ? baseName(word) : word;
   if (container.hasProgram(word)) return programTool(container);
-  const tool = standardTool(name) ?? FACTORIES.get(name)?.(container);
+  const plain = standardTool(name) ?? FACTORIES.get(name)?.(container);
+  const checked = plain && withCapabilityCheck(spec, name, plain);
+  const tool = checked && NET_TOOLS.has(name) ? withInternetNote(container, checked) : checked;
   if (image.base !== 'unknown')
     return tool && imageHasTool(image, name, container.installed) ? tool : undefined;
   if (!tool) return programTool(container);
@@ -80,7 +97,7 @@ export function containerTool(container: Container, word: string): Tool | undefi
 
 /** Returns the names of a container's tools. */
 export function containerToolNames(container: Container): readonly string[] {
-  return [...STANDARD_TOOL_NAMES, ...FACTORIES.keys()].filter((name) =>
-    containerTool(container, name),
+  return [...STANDARD_TOOL_NAMES, ...FACTORIES.keys()].filter(
+    (name) => !name.includes('/') && containerTool(container, name),
   );
 }

@@ -33,7 +33,7 @@ const OF_BASES = new Map<string, readonly Image['base'][]>([
   ['apk', ['alpine']],
   ['getent', ['alpine', 'debian', 'ubuntu', 'rhel']],
   ...['yum', 'dnf', 'microdnf', 'rpm'].map((name) => [name, ['rhel']] as const),
-  ...['apt', 'apt-get', 'apt-cache', 'dpkg', 'dash'].map(
+  ...['apt', 'apt-get', 'apt-cache', 'dpkg', 'dash', 'service'].map(
     (name) => [name, ['debian', 'ubuntu']] as const,
   ),
   ...['useradd', 'groupadd', 'lscpu', 'lsblk', 'findmnt'].map(
@@ -43,7 +43,7 @@ const OF_BASES = new Map<string, readonly Image['base'][]>([
 
 /** Programs that real images have and that are not modelled. */
 export const UNMODELLED_TOOLS =
-  names(`top free uptime sysctl vmstat route arp traceroute vi vim bc hexdump
+  names(`service free uptime sysctl vmstat route arp traceroute vi vim hexdump
   strings unzip crond crontab lsof pstree tree time adduser addgroup useradd groupadd tcpdump iperf iperf3
   nmap iptables socat rpm dpkg apt-cache lscpu lsblk findmnt od split expand factor cksum install mkfifo
   mknod chroot nsenter unshare umount su passwd flock setsid renice dmesg logger stty who shred`);

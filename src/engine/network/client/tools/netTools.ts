@@ -2,7 +2,7 @@ import type { Tool } from '../../../shell/Tool.ts';
 import { fetchTool } from './fetchTool.ts';
 import { getent, hostTool, lookupTool } from './lookupTools.ts';
 import type { NetAccess } from './NetAccess.ts';
-import { netcat } from './netcat.ts';
+import { netcat, tcpDevice } from './netcat.ts';
 import { ping } from './ping.ts';
 import { redisCli } from './redisCli.ts';
 import { sqlClient } from './sqlClients.ts';
@@ -18,6 +18,7 @@ export const NET_TOOLS: ReadonlyMap<string, (net: NetAccess) => Tool> = new Map(
     getent,
     nc: netcat,
     telnet: netcat,
+    '/dev/tcp': tcpDevice,
     ping,
     'redis-cli': redisCli,
     psql: sqlClient,

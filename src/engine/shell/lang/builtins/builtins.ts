@@ -35,6 +35,8 @@ const leave: Builtin = (sh, { name, args }) => {
   } catch (error) {
     state.status = sh.report(error, `${name}: `);
   }
+  // bash's EXIT trap still sees the local variables.
+  if (call < 0 && sh.isBash) state.frames = state.frames.filter((f) => f.kind !== 'call');
   sh.unwind(call + 1);
   return undefined;
 };

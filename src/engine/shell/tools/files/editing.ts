@@ -42,12 +42,18 @@ const rm: Tool = (c) => {
     if (!o.has('r') || !c.files.find(root, false)) return root;
     return walk(c, root, { entriesFirst: true }).map((e) => e.path);
   });
-  return forOperands(c, paths, "cannot remove '%'", (path) => {
+  let skipped = 0;
+  const code = forOperands(c, paths, "cannot remove '%'", (path) => {
     const isDirectory = c.files.stat(path, false).kind === 'directory';
-    if (isDirectory && !o.has('r') && !o.has('d')) throw new FileError(path, 'Is a directory');
+    if (isDirectory && !o.has('r') && !o.has('d')) {
+      if (!c.busybox) throw new FileError(path, 'Is a directory');
+      skipped++;
+      return c.err(`rm: '${path}' is a directory\n`);
+    }
     c.files.remove(path);
     if (o.has('v')) c.out(`removed ${isDirectory ? 'directory ' : ''}'${path}'\n`);
   });
+  return skipped > 0 ? 1 : code;
 };
 
 const touch: Tool = (c) => {
@@ -93,7 +99,12 @@ function copyTree(c: ToolContext, o: Options, from: string, to: string): boolean
   const moves = c.name === 'mv';
   const isDeep = moves || o.has('r') || o.has('a');
   const followsLinks = o.has('L') || !(isDeep || o.has('P'));
-  if (!attempt(c, `cannot stat '${from}'`, () => files.stat(from, followsLinks))) return false;
+  if (
+    !attempt(c, `cannot ${moves && c.busybox ? 'rename' : 'stat'} '${from}'`, () =>
+      files.stat(from, followsLinks),
+    )
+  )
+    return false;
   const entries = walk(c, from, { followsLinks });
   if (!isDeep && entries[0]!.node.kind === 'directory') {
     c.err(`cp: ${c.busybox ? '' : '-r not specified; '}omitting directory '${from}'\n`);
@@ -110,7 +121,8 @@ function copyTree(c: ToolContext, o: Options, from: string, to: string): boolean
       return false;
     const kind = node.kind === 'directory' ? 'directory ' : c.busybox ? '' : 'regular file ';
     return attempt(c, `cannot create ${kind}'${copy}'`, () => {
-      if (node.kind === 'file' && copy.endsWith('/')) throw new FileError(copy, 'Not a directory');
+      if (node.kind === 'file' && copy.endsWith('/'))
+        throw new FileError(copy, `${c.busybox ? 'Is' : 'Not'} a directory`);
       const source = isDevice(path) ? { ...node, text: files.read(path) } : node;
       createNode(c, { path: copy, node: source }, moves || o.has('p') || o.has('a'));
     });
