@@ -66,7 +66,12 @@ export type Frame =
   | { readonly kind: 'alias'; readonly name: string }
   | { readonly kind: 'trap'; readonly status: number }
   /** Reads commands from standard input. `text` is the incomplete command so far. */
-  | { readonly kind: 'input'; readonly text: string; readonly prompted: boolean };
+  | {
+      readonly kind: 'input';
+      readonly text: string;
+      readonly prompted: boolean;
+      readonly delimiter?: string | undefined;
+    };
 
 /** The frame of one kind. */
 export type FrameOf<K extends Frame['kind']> = Extract<Frame, { kind: K }>;

@@ -9,6 +9,8 @@ export interface Script {
   readonly body: Command;
   /** More lines could complete it. */
   readonly incomplete: boolean;
+  /** The delimiter of the first here-document that is not closed. */
+  readonly delimiter: string | undefined;
 }
 
 const SOURCE_MAX = 1024 * 1024;
@@ -42,7 +44,7 @@ function errorText(error: bash.ParseError, source: string): string {
 }
 
 class ScriptConverter {
-  hasOpenHereDocument = false;
+  openDelimiter: string | undefined;
   readonly #source: string;
   readonly #words: WordConverter = new WordConverter(this);
   #depth: number;
@@ -78,8 +80,9 @@ class ScriptConverter {
     return command.kind === 'simple' ? command.redirects[0]!.target : [textPart(text, true)];
   }
 
-  #checkDepth(): void {
-    if (this.#depth > DEPTH_MAX) throw new NotModelled('commands that are nested this deeply');
+  #checkDepth(more = 0): void {
+    if (this.#depth + more > DEPTH_MAX)
+      throw new NotModelled('commands that are nested this deeply');
   }
 
   #lineAt(position: number): number {
@@ -135,6 +138,7 @@ class ScriptConverter {
         return { kind: 'redirected', body: this.#command(n.command), redirects };
       }
       case 'If':
+        this.#checkDepth(n.elif.length);
         return [n, ...n.elif].reduceRight<Command>((other, { clause, then }) => {
           return { kind: 'if', test: this.#list(clause), body: this.#list(then), other };
         }, this.#list(n.else));
@@ -186,6 +190,7 @@ class ScriptConverter {
       if (n.operators[i] !== '|&') return body;
       return { kind: 'redirected', body, redirects: [ERRORS_TO_OUTPUT] };
     });
+    this.#checkDepth(n.prefixes.length);
     return n.prefixes.reduceRight<Command>(
       (body, prefix) => ({ kind: prefix.type === 'Time' ? 'time' : 'not', body }),
       items.length > 1 ? { kind: 'pipeline', items } : listOf(items),
@@ -210,7 +215,7 @@ class ScriptConverter {
     }
     const fd = r.descriptor?.value ?? (r.operator.startsWith('<') ? 0 : 1);
     if (r.type === 'HereDoc') {
-      this.hasOpenHereDocument ||= !r.closing;
+      if (!r.closing) this.openDelimiter ??= r.delimiter?.value;
       return { fd, operator: '<<', target: this.#words.hereDocument(r) };
     }
     const target = this.#words.word(r.target);
@@ -245,12 +250,13 @@ export function parseScript(source: string): Script {
   const converter = new ScriptConverter(source, 0);
   const body = converter.script(tree);
   const error = tree.errors?.find((e) => !e.message.startsWith('expected command in'));
+  const delimiter = converter.openDelimiter;
   const incomplete = error
     ? isAtEnd(error, source)
-    : converter.hasOpenHereDocument || endsInContinuation(source, tree);
+    : delimiter !== undefined || endsInContinuation(source, tree);
   if (scripts.size >= 200) scripts.clear();
-  if (source.length < 20_000) scripts.set(source, { body, incomplete });
-  return { body, incomplete };
+  if (source.length < 20_000) scripts.set(source, { body, incomplete, delimiter });
+  return { body, incomplete, delimiter };
 }
 
 function endsInContinuation(source: string, tree: bash.ParsedScript): boolean {

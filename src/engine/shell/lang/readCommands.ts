@@ -1,3 +1,4 @@
+import { checkLength } from '../limits.ts';
 import { baseName, isWithin } from '../paths.ts';
 import { expandEscapes } from '../text/escapes.ts';
 import { accountName } from '../tools/accounts.ts';
@@ -40,9 +41,15 @@ export function readCommands(sh: Shell, frame: FrameOf<'input'>): void {
   }
   const text = frame.text + line;
   if (text === '') return;
+  checkLength(text.length);
+  // The lines of a here-document are collected without parsing each time.
+  if (line.endsWith('\n') && !line.includes(frame.delimiter ?? '')) {
+    sh.push({ ...frame, text, prompted: false });
+    return;
+  }
   c.spend(text.length >> 7);
-  const { body, incomplete } = parseScript(text);
+  const { body, incomplete, delimiter } = parseScript(text);
   const continues = incomplete && line.endsWith('\n');
-  sh.push({ kind: 'input', text: continues ? text : '', prompted: false });
+  sh.push({ kind: 'input', text: '', prompted: false, ...(continues && { text, delimiter }) });
   if (!continues && !(body.kind === 'list' && body.items.length === 0)) sh.start(body);
 }

@@ -35,7 +35,9 @@ export class ProcessTable {
   save(): Omit<SystemState, 'debt' | 'debtAt'> {
     return {
       processes: Array.from(this.processes.values(), (p) => ({ ...p })),
-      pipes: Array.from(this.pipes.values(), (p) => ({ ...p })),
+      pipes: [...this.pipes.values()]
+        .filter((p) => p.readers + p.writers > 0)
+        .map((p) => ({ ...p })),
       lastPid: this.#lastPid,
       lastPipe: this.#lastPipe,
     };

@@ -17,8 +17,9 @@ export function joinLines(lines: readonly string[]): string {
 }
 
 /** Takes the available text, and returns whether the input ends after it. */
-function available(c: ToolContext): readonly [text: string, ended: boolean] {
+function available(c: ToolContext, needsOneLine = false): readonly [text: string, ended: boolean] {
   const text = c.read();
+  if (needsOneLine && text?.includes('\n')) return [text, false];
   const more = text === undefined ? undefined : c.read();
   checkLength(text?.length ?? 0);
   return [(text ?? '') + (more ?? ''), more === undefined];
@@ -26,7 +27,7 @@ function available(c: ToolContext): readonly [text: string, ended: boolean] {
 
 /** Takes a line with its newline; '' at the end of input. Is undefined while it is incomplete. */
 export function readLine(c: ToolContext): string | undefined {
-  const [text, ended] = available(c);
+  const [text, ended] = available(c, true);
   const length = text.indexOf('\n') + 1;
   if (length === 0 && ended) return text;
   c.unread(text.slice(length));
