@@ -88,6 +88,7 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     ...((c.stdin || c.tty) && { input: true }),
     ...(c.stdinOnce && { inputOnce: true }),
     ...(c.tty && { tty: true }),
+    ...(c.securityContext && { security: c.securityContext }),
     ...(isTask(c, pod) && { isTask: true }),
     ports: declaredPorts(c),
     terminationMessagePath: absolutePath('/', c.terminationMessagePath ?? '/dev/termination-log'),

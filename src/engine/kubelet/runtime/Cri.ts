@@ -1,3 +1,4 @@
+import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { SessionInput, SessionOutput } from '../../apiserver/Request.ts';
 import type { Annotations } from './fakes.ts';
 import type { ContainerResources } from './RuntimePod.ts';
@@ -29,6 +30,7 @@ export interface NewContainer {
   /** Its standard input ends with the first attachment. */
   readonly inputOnce?: true;
   readonly tty?: true;
+  readonly security?: Container['securityContext'];
   readonly terminationMessagePath: string;
   readonly logAsMessage: boolean;
   readonly annotations: Annotations;

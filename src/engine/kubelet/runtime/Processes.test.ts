@@ -171,6 +171,19 @@ describe('scripts in containers', () => {
     );
   });
 
+  it('names that static Pods run no commands', () => {
+    run(10);
+    const path = '/api/v1/namespaces/kube-system/pods/etcd-cp-1/exec';
+    const query = { command: ['etcdctl'], stdout: 'true' };
+    const { body } = c.kubectl.ask({
+      method: 'POST',
+      path,
+      query,
+      headers: { upgrade: 'websocket', connection: 'Upgrade' },
+    }).response;
+    expect(JSON.stringify(body)).toContain('not modelled: commands in the static Pods');
+  });
+
   it('ends a command whose output has no end', () => {
     start('p', script('sleep 3600'));
     const { exitCode, stderr } = stream('p/exec', { command: ['yes'] });

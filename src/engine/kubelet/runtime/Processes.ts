@@ -245,6 +245,10 @@ export class Processes implements Part {
     }
     const c = this.#runtime.container(id);
     const spec = this.#runtime.state.specs.get(id);
+    // Only the containers of mirror Pods have a status and are not in the runtime.
+    if (!c && id !== '' && client && this.#runtime.pod(client.podUid).sandboxes.length === 0) {
+      return this.#refuse(asked, 'not modelled: commands in the static Pods of the control plane');
+    }
     if (c && client?.attach) return this.#attach(asked, c, client.input?.replay ?? false);
     if (c?.state !== 'running' || !spec)
       return this.#refuse(asked, 'container is in CONTAINER_EXITED state');

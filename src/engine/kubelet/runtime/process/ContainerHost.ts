@@ -15,6 +15,7 @@ import type { ExecCall } from '../Cri.ts';
 import type { Programs } from '../Programs.ts';
 import type { RuntimeView } from '../RuntimeView.ts';
 import { cgroupFiles } from './cgroupFiles.ts';
+import { privilegeLines } from './capabilities.ts';
 import type { Container } from './Container.ts';
 import type { ContainerSystemState } from './ContainerSystemState.ts';
 import { containerTool, containerToolNames } from './containerTools.ts';
@@ -70,6 +71,10 @@ export class ContainerHost implements SystemHost, Container {
     return this.state.installed;
   }
 
+  get shIsBash(): boolean {
+    return ['rhel', 'unknown'].includes(this.facts.image.base);
+  }
+
   now(): number {
     return this.#parts.actor.now;
   }
@@ -92,6 +97,7 @@ export class ContainerHost implements SystemHost, Container {
     return {
       ...cgroupFiles(runtime.container(this.#id)?.resources),
       ...runtime.cgroups.usageFiles(this.#id),
+      '/proc/self/status': privilegeLines(this.facts.spec),
     };
   }
 
@@ -138,6 +144,10 @@ export class ContainerHost implements SystemHost, Container {
     runtime.write(this.#id, { notModelled: feature });
   }
 
+  report(pid: number, feature: string): void {
+    this.notModelled(feature, this.system.process(pid)!.session);
+  }
+
   install(tools: readonly string[]): void {
     this.state = { ...this.state, installed: [...new Set([...this.installed, ...tools])] };
     this.#tools.clear();
@@ -149,7 +159,7 @@ export class ContainerHost implements SystemHost, Container {
 
   launch(pid: number, command: Command): Launch {
     const launch = this.#parts.runtime.programs.launch({ ...command, container: this.#id, pid });
-    if (launch.notModelled) this.notModelled(launch.notModelled, this.system.process(pid)!.session);
+    if (launch.notModelled) this.report(pid, launch.notModelled);
     return launch;
   }
 
