@@ -9,6 +9,7 @@ import { suggestions } from './cli/suggestions.ts';
 import { klogWarning } from './client/klogWarning.ts';
 import { learnKinds } from './resources/customKinds.ts';
 import { VERBS } from './verbs/verbs.ts';
+import { loggingTransport } from './client/loggingTransport.ts';
 
 /** Exit code of a command that was cancelled: 128 + SIGINT. */
 const CANCELLED = 130;
@@ -179,7 +180,7 @@ async function invocation(
     beforeDash,
     flags,
     env,
-    client: new Client(env.transport, warn, env.signal, headers),
+    client: new Client(loggingTransport(env, flags.int('v')), warn, env.signal, headers),
     namespace: given === '' ? namespace : given,
     again: false,
     enforceNamespace: given !== '',

@@ -34,8 +34,14 @@ const PROFILE =
  */
 const TICK_US = 100_000;
 
+/** Without a live clock a long computation takes cluster time, so that timeouts can end it. */
+const FREE_SLICES = 20;
+const SLICE_US = 10e6;
+
 /** The terminal of a `Bash`. */
 export interface BashTerminal extends Keyboard {
+  /** The clock runs by itself. */
+  readonly live: boolean;
   output(stream: Stream, text: string): void;
   /** Is called whenever all processes wait. */
   settled(): void;
@@ -59,6 +65,7 @@ export class Bash {
   /** The end of the last sleep; a transport may report its time late. */
   #reached = 0;
   #reported = 0;
+  #busySlices = 0;
 
   constructor(w: Workstation, terminal: BashTerminal) {
     this.#workstation = w;
@@ -71,7 +78,7 @@ export class Bash {
       status: 0,
       cwd: w.files.directory,
       env: ENVIRONMENT,
-      aliases: {},
+      aliases: { ll: 'ls -al' },
     };
     this.system = new System({
       fs: w.files,
@@ -122,6 +129,7 @@ export class Bash {
   /** Runs the processes until all wait, and plans the next run. */
   run(): void {
     const next = this.system.run();
+    if (next === undefined) this.#busySlices = 0;
     this.last = this.prompt ?? this.last;
     this.#terminal.settled();
     if (next !== undefined && this.#timer && this.#timer.at <= next && this.#terminal.usesClock())
@@ -133,7 +141,9 @@ export class Bash {
 
   async #runAt(next: number): Promise<void> {
     const now = this.#now();
-    const us = Math.ceil(Math.min(next - now, this.#programs.anyRunning ? TICK_US : Infinity));
+    this.#busySlices = next > now || this.#terminal.live ? 0 : this.#busySlices + 1;
+    const wanted = this.#busySlices > FREE_SLICES ? SLICE_US : next - now;
+    const us = Math.ceil(Math.min(wanted, this.#programs.anyRunning ? TICK_US : Infinity));
     const { stop, at } = (this.#timer = { at: now + us, stop: new AbortController() });
     try {
       await (us > 0

@@ -87,6 +87,7 @@ export class Shell {
       this.#workstation.files.provide(`/etc/${name}`, text);
     this.#bash = new Bash(this.#workstation, {
       output: (stream, text) => this.#output(stream, text),
+      live: around.live === true,
       settled: () => this.#feed(),
       usesClock: () => around.live === true || this.#foreground !== undefined,
       isForeground: (pid) => this.#bash.system.process(pid)?.job === this.#bash.session,

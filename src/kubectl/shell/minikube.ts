@@ -144,6 +144,7 @@ const ssh: Verb = async ({ flags, args }, env) => {
   const said = onNode(words, kernel);
   if (said === undefined) {
     env.err(`not modelled: ${words.join(' ') || 'a session'} on a node (try minikube help)\n`);
+    env.err(`Its files are below /host in: kubectl debug node/${node} -it --image=busybox\n`);
     return 1;
   }
   env.out(said);

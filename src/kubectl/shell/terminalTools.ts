@@ -9,6 +9,7 @@ import { NODE_TOOLS } from './nodeTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { FROM_A_POD, networkTools, NODE_VARIABLE } from './networkTools.ts';
 import { openssl, sshKeygen } from './keyTools.ts';
+import { yq } from './yq.ts';
 
 /** Clears a terminal's screen. */
 const CLEAR = '\x1b[H\x1b[2J';
@@ -36,7 +37,6 @@ const MISSING: Readonly<Record<string, string>> = {
   'systemctl journalctl crictl ctr': 'the map shows, stops and starts the processes of a node',
   'apt apt-get yum dnf brew snap git': 'the page reaches no network; drop files on it instead',
   'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
-  yq: 'use -o json and jq',
   'python python3 node perl go': 'only shell scripts run',
 };
 
@@ -87,10 +87,13 @@ const prefix: Tool = (c) => {
 function delegated(c: ToolContext): Wait | undefined {
   const [verb, ...rest] = c.args;
   if (verb === 'kubectl') return c.exec([verb, ...rest.slice(rest[0] === '--' ? 1 : 0)]);
-  const at = rest.findIndex((word) => /^(?:curl|wget|nc|ping)(?: |$)/.test(word));
-  if (verb !== 'ssh' || at < 0) return undefined;
-  const node = /(?:-n|--node)[= ](\S+)/.exec(rest.slice(0, at).join(' '))?.[1] ?? 'cp-1';
-  return c.exec(['sh', '-c', rest.slice(at).join(' ')], { ...c.env, [NODE_VARIABLE]: node });
+  if (verb !== 'ssh') return undefined;
+  const line = rest.join(' ');
+  const [, node = 'cp-1', client] =
+    /^(?:(?:-n|--node)[= ](\S+) )?(?:-- )?((?:curl|wget|nc|ping) .*)?/.exec(line)!;
+  if (client) return c.exec(['sh', '-c', client], { ...c.env, [NODE_VARIABLE]: node });
+  // The filters after a node's tool run here.
+  return /^[\w =-]+\|/.test(line) ? c.exec(['sh', '-c', `minikube ssh ${line}`]) : undefined;
 }
 
 /** Returns the programs that the terminal has in addition to those of a container. */
@@ -121,15 +124,19 @@ export function terminalTools(
       return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);
     },
     wait,
+    yq,
     openssl,
     'ssh-keygen': sshKeygen,
     // Completion of kubectl and its aliases is built in.
     complete: printing(() => ''),
     clear: printing(() => CLEAR),
     help: printing(() => HELP),
-    history: printing(() =>
-      w.history.map((line, i) => `${String(i + 1).padStart(5)}  ${line}\n`).join(''),
-    ),
+    history(c) {
+      if (!/^\d*$/.test(c.args[0] ?? '')) throw new NotModelled(`option ${c.args[0]}`);
+      const lines = w.history.map((line, i) => `${String(i + 1).padStart(5)}  ${line}\n`);
+      c.out(lines.slice(-Number(c.args[0] ?? 0)).join(''));
+      return 0;
+    },
   };
   for (const [names, advice] of Object.entries(MISSING))
     tools[names] = failing((name) => new NotModelled(`${name} (${advice})`));

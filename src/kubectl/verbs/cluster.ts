@@ -2,7 +2,7 @@ import type { Command } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
 import { goYaml } from '../print/goYaml.ts';
 import { indentedJson } from '../print/indentedJson.ts';
-import { textAt } from '../print/read.ts';
+import { labelsAt, listAt, textAt } from '../print/read.ts';
 
 /** The release whose verbs these are. */
 const CLIENT = { major: '1', minor: '36', gitVersion: 'v1.36.3' };
@@ -36,11 +36,22 @@ export const VERSION: Command = {
 /** `kubectl cluster-info`. Models: kubectl pkg/cmd/clusterinfo */
 export const CLUSTER_INFO: Command = {
   flags: {},
-  run: (c) => {
+  run: async (c) => {
     if (c.args[0] === 'dump') throw new KubectlError('not modelled: kubectl cluster-info dump');
+    const [{ server }, path] = [c.env.config, '/api/v1/namespaces/kube-system/services'];
+    const query = { labelSelector: 'kubernetes.io/cluster-service=true' };
+    const list = await c.client.ask({ method: 'GET', path, query });
+    c.env.out(`Kubernetes control plane is running at ${server}\n`);
+    for (const service of listAt(list, 'items')) {
+      const [name, port] = [
+        textAt(service, 'metadata.name'),
+        textAt(listAt(service, 'spec.ports')[0], 'name'),
+      ];
+      const title = labelsAt(service, 'metadata.labels')['kubernetes.io/name'] ?? name;
+      c.env.out(`${title} is running at ${server}${path}/${name}${port && `:${port}`}/proxy\n`);
+    }
     c.env.out(
-      `Kubernetes control plane is running at ${c.env.config.server}\n\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n`,
+      "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
     );
-    return Promise.resolve();
   },
 };

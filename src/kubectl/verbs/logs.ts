@@ -18,6 +18,7 @@ export const LOGS: Command = {
     'ignore-errors': { type: 'bool' },
     'limit-bytes': { type: 'int' },
     'max-log-requests': { type: 'int', initial: '5' },
+    'pod-running-timeout': { type: 'duration', initial: '20s' },
     prefix: { type: 'bool' },
     previous: { type: 'bool', short: 'p' },
     selector: { type: 'string', short: 'l' },

@@ -29,7 +29,12 @@ export const SET_ENV: Command = {
 
 async function run(c: Invocation): Promise<void> {
   const { resources, pairs } = splitPairs(c.args);
-  const own = [...pairs, ...c.flags.list('env')];
+  const own = [
+    ...pairs,
+    ...c.flags
+      .list('env')
+      .flatMap((e) => (e === '-' ? (c.env.stdin.match(/^[^#\n]+=.*/gm) ?? []) : e)),
+  ];
   if (c.flags.bool('list') && own.length === 0) {
     await forEachObject(c, targetsOf(c, resources, {}), (f) => listEnv(c, f));
     return;
