@@ -5,13 +5,18 @@ import type { Change, TerminalSession } from './TerminalSession.ts';
 /** Where a view writes: xterm, or a recorder in tests. */
 export interface Screen {
   readonly cols: number;
-  write(data: string): void;
+  write(data: string, onDrawn: () => void): void;
 }
 
 const RED = '\x1b[31m';
+const YELLOW = '\x1b[33m';
 const DIM = '\x1b[2m';
 const RESET = '\x1b[0m';
 const CLEAR = '\x1b[H\x1b[2J\x1b[3J';
+
+/** When output comes faster than the screen draws it, its oldest part is dropped. In characters. */
+const UNDRAWN_MAX = 20_000;
+const BACKLOG_MAX = 200_000;
 
 const move = (count: number, direction: 'A' | 'C'): string =>
   count > 0 ? `\x1b[${count}${direction}` : '';
@@ -24,13 +29,14 @@ function commonPrefix(words: readonly string[]): string {
 
 /** Shows a session on a grid of characters and edits its next line. */
 export class ScreenView {
-  /** Detaches the view; the session continues. */
-  readonly close: () => void;
+  readonly #unsubscribe: () => void;
   readonly #session: TerminalSession;
   readonly #screen: Screen;
   #editor: LineEditor;
   /** The cursor's row within the drawn line; undefined while no line is drawn. */
   #row: number | undefined;
+  #undrawn = 0;
+  #backlog = '';
   /** Keys wait for the completion before them. */
   #typing = Promise.resolve();
 
@@ -40,11 +46,17 @@ export class ScreenView {
     this.#editor = new LineEditor(session.history);
     for (const entry of session.entries) this.#show(entry);
     this.#draw();
-    this.close = session.subscribe((change) => {
+    this.#unsubscribe = session.subscribe((change) => {
       this.#show(change);
       if (change === 'prompt' && this.#editor.text === '') this.#take();
       this.#draw();
     });
+  }
+
+  /** Detaches the view; the session continues. */
+  close(): void {
+    this.#unsubscribe();
+    this.#backlog = '';
   }
 
   /** Takes a key or a pasted text. */
@@ -102,14 +114,31 @@ export class ScreenView {
     if (change === 'clear') this.#write(CLEAR);
     if (typeof change === 'string') return;
     const { by, text, prompt } = change;
-    this.#write(by === 'err' ? RED + text + RESET : (prompt && `\r${DIM}${prompt}${RESET}`) + text);
+    this.#write(
+      by === 'err'
+        ? (text.startsWith('hint: ') ? YELLOW : RED) + text + RESET
+        : (prompt && `\r${DIM}${prompt}${RESET}`) + text,
+    );
   }
 
   /** Writes text in place of the drawn line. */
   #write(text: string): void {
     const erase = this.#row === undefined ? '' : `${move(this.#row, 'A')}\r\x1b[J`;
     this.#row = undefined;
-    this.#screen.write(erase + text.replaceAll('\n', '\r\n'));
+    this.#backlog += erase + text.replaceAll('\n', '\r\n');
+    if (this.#backlog.length > 2 * BACKLOG_MAX) this.#backlog = this.#backlog.slice(-BACKLOG_MAX);
+    this.#flush();
+  }
+
+  #flush(): void {
+    const data = this.#backlog;
+    if (data === '' || this.#undrawn > UNDRAWN_MAX) return;
+    this.#backlog = '';
+    this.#undrawn += data.length;
+    this.#screen.write(data, () => {
+      this.#undrawn -= data.length;
+      this.#flush();
+    });
   }
 
   /** Returns the position of the cursor after a text. */

@@ -7,6 +7,7 @@ import { TerminalChoice } from './TerminalChoice.tsx';
 import { PlainTerminal } from './PlainTerminal.tsx';
 import { late } from '../kit/late.tsx';
 import { storage } from '../kit/storage.ts';
+import { useView } from '../stores/viewStore.ts';
 
 function Loading() {
   const { t } = useTranslation('terminal');
@@ -28,6 +29,8 @@ export function Terminal() {
   const waits = useWaiting() > 0 && !running;
   const session = useTerminals((s) => s.shown);
   const editing = useSyncExternalStore(session.subscribe, () => session.isEditing);
+  const busy = useSyncExternalStore(session.subscribe, () => session.prompt === undefined);
+  const slow = useView((s) => s.pace === 'story') && running && busy;
   const choose = (value: boolean): void => {
     storage.write(REMEMBERED, value ? '1' : '0');
     setPlain(value);
@@ -35,7 +38,7 @@ export function Terminal() {
   return (
     <div className="terminal">
       <div className="bar">
-        <output>{t(editing ? 'editing' : waits ? 'standing' : 'hint')}</output>
+        <output>{t(editing ? 'editing' : waits ? 'standing' : slow ? 'story' : 'hint')}</output>
         <TerminalChoice />
         <label>
           <input type="checkbox" checked={plain} onChange={(e) => choose(e.target.checked)} />

@@ -19,8 +19,8 @@ interface Question {
   readonly answer: (line?: string) => void;
 }
 
-const ENTRIES_MAX = 2000;
-const ENTRY_LENGTH_MAX = 500_000;
+const ENTRIES_MAX = 1000;
+const LENGTH_MAX = 300_000;
 const EDITING = 'Press Enter to continue: ';
 const ENDS_WITH_EDITOR = /\b(?:vim?|nano|edit)\b[^;&|\n]*$/;
 
@@ -39,6 +39,8 @@ export class TerminalSession {
   #running: AbortController | undefined;
   #question: Question | undefined;
   #interrupted = false;
+  /** Characters since the transcript was last trimmed. */
+  #added = 0;
 
   constructor(shell: Shell) {
     this.shell = shell;
@@ -132,9 +134,17 @@ export class TerminalSession {
 
   #add(by: Entry['by'], given: string, prompt = ''): void {
     const end = this.prompt === undefined || given.endsWith('\n') ? '' : '\n';
-    const entry = { id: this.version, by, text: given.slice(-ENTRY_LENGTH_MAX) + end, prompt };
-    if (this.entries.push(entry) > ENTRIES_MAX) this.entries.splice(0, ENTRIES_MAX / 4);
+    const entry = { id: this.version, by, text: given.slice(-LENGTH_MAX) + end, prompt };
+    this.#added += entry.text.length;
+    if (this.entries.push(entry) > 2 * ENTRIES_MAX || this.#added > LENGTH_MAX) this.#trim();
     this.#changed(entry);
+  }
+
+  #trim(): void {
+    let length = 0;
+    const oldest = this.entries.findLastIndex((e) => (length += e.text.length) > LENGTH_MAX);
+    this.entries.splice(0, Math.max(oldest, this.entries.length - ENTRIES_MAX));
+    this.#added = 0;
   }
 
   #work(): void {

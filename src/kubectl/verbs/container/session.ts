@@ -102,6 +102,6 @@ export async function runSession(
     }
   } finally {
     env.onInterrupt?.(undefined);
-    if (open) client.notify(request({ ...open, close: true }));
+    if (open && env.signal.aborted) client.notify(request({ ...open, close: true }));
   }
 }
