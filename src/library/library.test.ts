@@ -100,7 +100,9 @@ describe('the library', () => {
   it('interrupts a command without an end, also under fake timers', async () => {
     vi.useFakeTimers();
     try {
-      const result = await (await small()).kubectl('get nodes -w', { timeout: '10s' });
+      const result = await (
+        await small()
+      ).kubectl('get nodes -w | grep worker', { timeout: '10s' });
       expect(result.exitCode).toBe(124);
       expect(result.stdout).toContain('worker-1');
     } finally {

@@ -39,6 +39,12 @@ async function main(args: readonly string[]): Promise<number> {
   }
 }
 
+// A reader such as `head` may close the pipe early. 141 is the exit code after SIGPIPE.
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (error.code !== 'EPIPE') throw error;
+  process.exit(141);
+});
+
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {

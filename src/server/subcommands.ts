@@ -22,6 +22,11 @@ export const SUBCOMMANDS: readonly Entry[] = [
     load: () => import('./run/run.ts'),
   },
   {
+    name: 'shell',
+    summary: "Use the page's terminal here, or run a script in it",
+    load: () => import('./shell/shell.ts'),
+  },
+  {
     name: 'serve',
     summary: 'Serve a cluster to your own kubectl, Helm and client libraries',
     load: () => import('./serve/serve.ts'),

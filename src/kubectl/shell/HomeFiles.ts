@@ -19,7 +19,7 @@ export interface ShellFiles {
   /** Without it, `rm` hides a file from this shell only. */
   readonly remove?: (name: string) => void;
   /** Writes a file and shows it in an editor. */
-  readonly open: (name: string, text: string) => void;
+  readonly open?: (name: string, text: string) => void;
 }
 
 /** The home directory of the terminal's user. */
@@ -100,11 +100,12 @@ export class HomeFiles implements FileSystem {
     if (!this.get(dirName(path)) && this.get(path)) this.#keepParents(path);
   }
 
-  /** Shows a file in the host's editor; returns false when there is no host. */
+  /** Shows a file in the host's editor; returns false when it has none. */
   open(path: string, text: string): boolean {
-    this.#host?.open(this.#nameOf(path), text);
-    if (this.#host) this.#private.delete(path);
-    return this.#host !== undefined;
+    if (!this.#host?.open) return false;
+    this.#host.open(this.#nameOf(path), text);
+    this.#private.delete(path);
+    return true;
   }
 
   #keepParents(path: string): void {

@@ -1,9 +1,8 @@
 import { createReadStream, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { decodeManifest, MANIFEST_MAX } from '../../kubectl/manifest/decodeManifest.ts';
 import { UsageError } from '../Subcommand.ts';
-
-const BYTES_MAX = 10_000_000;
 
 /** The text of a manifest and its name in messages. */
 export interface ManifestFile {
@@ -16,10 +15,14 @@ async function read(name: string, stream: Readable): Promise<ManifestFile> {
   let bytes = 0;
   for await (const chunk of stream as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > BYTES_MAX) throw new UsageError(`${name} is larger than 10 MB`);
+    if (bytes > MANIFEST_MAX) throw new UsageError(`${name} is larger than 10 MB`);
     chunks.push(chunk);
   }
-  return { name, text: new TextDecoder().decode(Buffer.concat(chunks)) };
+  const decoded = decodeManifest(Buffer.concat(chunks));
+  if ('text' in decoded) return { name, text: decoded.text };
+  throw new UsageError(
+    `${name}:${'line' in decoded ? decoded.line : 1}: not a text in UTF-8 or UTF-16`,
+  );
 }
 
 function filesAt(path: string): readonly string[] {

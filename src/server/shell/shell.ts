@@ -1,0 +1,62 @@
+import { createReadStream, statSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
+import { bootDriver } from '../../library/bootDriver.ts';
+import { createShell } from '../../library/createShell.ts';
+import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterOptions, durationFlag } from '../clusterFlags.ts';
+import { parseFlags, UsageError } from '../Subcommand.ts';
+import { folderFiles } from './folderFiles.ts';
+import { runInteractive } from './runInteractive.ts';
+import { runScript } from './runScript.ts';
+
+/** The text of `--help`. */
+export const USAGE = `Usage: kubarium shell [FILE | -c COMMANDS] [--seed N] [--nodes N]
+
+Opens the page's terminal on a new simulated cluster. Reads commands from FILE, a pipe or the
+keyboard, and exits with the code of the last one. "wait 30s" runs the cluster's clock.
+
+  -c, --command TEXT   Commands to run
+  --timeout DURATION   Cluster time after which a command of a script is interrupted (default: 1h)
+${CLUSTER_USAGE}`;
+
+function openInput(files: readonly string[], command: string | undefined): Readable {
+  if (files.length > (command === undefined ? 1 : 0))
+    throw new UsageError('Name one file, or use -c');
+  if (command !== undefined) return Readable.from([command]);
+  const [file = '-'] = files;
+  if (file === '-') return process.stdin;
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (!stats || stats.isDirectory()) throw new UsageError(`${file}: no such file`);
+  return createReadStream(file);
+}
+
+/** Runs a shell until its input ends. */
+export async function main(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseFlags({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      ...CLUSTER_FLAGS,
+      command: { type: 'string', short: 'c' },
+      timeout: { type: 'string', default: '1h' },
+    },
+  });
+  const timeoutUs = durationFlag('--timeout', values.timeout);
+  const input = openInput(positionals, values.command);
+  const driver = bootDriver(clusterOptions(values));
+  const shell = createShell(driver, folderFiles(process.cwd()));
+  const io = {
+    out: (text: string) => void process.stdout.write(text),
+    err: (text: string) => void process.stderr.write(text),
+    clear: () => console.clear(),
+  };
+  try {
+    if (input === process.stdin && process.stdin.isTTY)
+      return await runInteractive({ driver, shell, io });
+    const lines = createInterface({ input, crlfDelay: Infinity })[Symbol.asyncIterator]();
+    return await runScript({ driver, shell, io }, lines, timeoutUs);
+  } finally {
+    shell.close();
+    input.destroy();
+  }
+}
