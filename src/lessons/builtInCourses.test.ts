@@ -170,7 +170,32 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (id, le
 });
 
 describe('the built-in courses', () => {
-  it('have lessons with distinct ids', () => {
+  it.each([
+    [
+      'proxy',
+      0,
+      'kubectl expose deploy web --port 80; sleep 2; echo "curl web" | kubectl exec -i client -- sh',
+    ],
+    ['wrong-selector', 0, 'kubectl label pods -l app=web app=website --overwrite'],
+    ['lost-node', 0, 'kubectl delete node worker-2 --wait=false'],
+    [
+      'service-account',
+      1,
+      'kubectl create rolebinding v --clusterrole view --serviceaccount default:monitor',
+    ],
+    ['drain', 0, 'kubectl create pdb web --selector app=web --max-unavailable 1'],
+  ])('accept another solution in %s', async (id, task, line) => {
+    const world = new LessonWorld();
+    const attempt = await world.open(
+      LESSONS.find((l) => l.id === id)!,
+      task,
+    );
+    expect(await world.run(line)).toMatchObject({ ok: true });
+    expect((await attempt.fastForward()).phase).toBe('done');
+  });
+
+  it('have 50 lessons with distinct ids', () => {
+    expect(BUILT_IN_COURSES.map((c) => c.lessons.length)).toEqual([10, 12, 10, 10, 8]);
     expect(new Set(LESSONS.map((l) => l.id)).size).toBe(LESSONS.length);
   });
 

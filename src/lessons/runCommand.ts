@@ -18,6 +18,11 @@ export async function runCommand(
   let output = '';
   const write = (text: string): void => void (output = (output + text).slice(0, OUTPUT_MAX));
   const io = { out: write, err: write, clear: () => undefined };
-  const code = await new Shell(transport).run(line, io, signal);
-  return { ok: code === 0, output: output.trim() };
+  const shell = new Shell(transport);
+  try {
+    const code = await shell.run(line, io, signal);
+    return { ok: code === 0, output: output.trim() };
+  } finally {
+    shell.close();
+  }
 }

@@ -1,4 +1,5 @@
 import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
+import type { SessionInput } from '../engine/apiserver/Request.ts';
 import type { ComponentRow } from '../protocol/rows.ts';
 import { newestMember } from './newestMember.ts';
 import type { Typed } from './preview/stored.ts';
@@ -23,7 +24,8 @@ function lineOf(c: ClusterCommand): string {
   if (c.do === 'traffic') return c.command.join(' ');
   if (c.do === 'fault') return `${c.fault.kind} ${c.fault.target}`;
   if (c.do !== 'request') return c.do;
-  return [c.method, c.path, ...Object.values(c.query ?? {}).flat()].join(' ');
+  const typed = (c.body as SessionInput | undefined)?.stdin ?? [];
+  return [c.method, c.path, ...Object.values(c.query ?? {}), typed].flat().join(' ');
 }
 
 /** Answers `scene`. Reads the store directly, so it also works without an API server. */

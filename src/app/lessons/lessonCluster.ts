@@ -13,6 +13,7 @@ import { usePlayback } from '../stores/playback.ts';
 import { templateText } from '../stores/templateText.ts';
 import { useView } from '../stores/viewStore.ts';
 import { closeWhy } from '../stores/whyStore.ts';
+import { useTerminals } from '../terminal/pageShell.ts';
 import { usePlayer } from './playerStore.ts';
 
 /** The page's connection to the cluster of a lesson. */
@@ -31,7 +32,9 @@ export function inLessonCluster(): boolean {
   return useContextOf.getState().profile === LESSON_PROFILE;
 }
 
+/** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
 function clearView(): void {
+  for (const terminal of useTerminals.getState().all) terminal.stop();
   useView.setState({ selected: '', namespace: '' });
   useEditor.setState({ verdicts: {} });
   closeWhy();

@@ -11,6 +11,7 @@ lessons:
   - bad-image.yaml
   - missing-configmap.yaml
   - failing-probe.yaml
+  - out-of-memory.yaml
   - unschedulable.yaml
   - taint.yaml
   - quota.yaml

@@ -41,6 +41,7 @@ tasks:
     check:
       - ready: pod/queue-0
         cel: object.spec.nodeName != 'worker-2'
+    within: 90s
     solution:
       - run: kubectl delete pod queue-0 --force --grace-period=0
     wrong:

@@ -12,4 +12,5 @@ lessons:
   - jobs.yaml
   - daemon-sets.yaml
   - stateful-sets.yaml
+  - autoscaling.yaml
   - drain.yaml

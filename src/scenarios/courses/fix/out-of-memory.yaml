@@ -1,0 +1,69 @@
+id: out-of-memory
+title:
+  en: Exit code 137
+  ko: 종료 코드 137
+minutes: 3
+domains: [cka/troubleshooting, ckad/configuration]
+about:
+  en: A Pod is killed at its limit again and again, on a node with free memory.
+  ko: 노드에 메모리가 남아 있는데도 Pod가 limit에 걸려 계속 종료됩니다.
+start:
+  steps:
+    - apply: cache
+    - wait: 10s
+tasks:
+  - id: fix
+    text:
+      en: The Pod of `cache` keeps restarting. Make it stay up for 10 s, with the same command and a memory limit of at most 512Mi.
+      ko: '`cache`의 Pod가 계속 재시작됩니다. 명령은 그대로 두고, 메모리 limit은 512Mi 이하로 하여 10초 동안 정상 실행되게 하세요.'
+    exam: true
+    panel: terminal
+    open: cache
+    hints:
+      - en: Read Last State in `kubectl describe pods -l app=cache`.
+        ko: '`kubectl describe pods -l app=cache`에서 Last State를 확인하세요.'
+      - en: Compare what the command allocates with `limits.memory`.
+        ko: 명령이 할당하는 메모리와 `limits.memory`를 비교하세요.
+    check:
+      - ready: deployment/cache
+        cel: object.spec.template.spec.containers.all(c, '200M' in c.args && !quantity(c.resources.limits.memory).isGreaterThan(quantity('512Mi')))
+    for: 10s
+    solution:
+      - run: kubectl set resources deployment cache --limits=memory=256Mi
+    wrong:
+      - run: kubectl set resources deployment cache --requests=memory=100Mi
+    after:
+      en: 'The process needs 200 MB and its limit was 100Mi, so the kernel killed it: OOMKilled. A request reserves room for scheduling; the limit is enforced even when the node has memory to spare.'
+      ko: 프로세스는 200MB가 필요한데 limit이 100Mi여서 커널이 강제 종료했습니다(OOMKilled). request는 스케줄링할 때 자리를 예약하는 값이고, limit은 노드에 메모리가 남아도 적용됩니다.
+files:
+  cache: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: cache
+    spec:
+      selector:
+        matchLabels:
+          app: cache
+      template:
+        metadata:
+          labels:
+            app: cache
+        spec:
+          containers:
+            - name: cache
+              image: polinux/stress
+              command:
+                - stress
+              args:
+                - --vm
+                - "1"
+                - --vm-bytes
+                - 200M
+                - --vm-hang
+                - "0"
+              resources:
+                requests:
+                  memory: 50Mi
+                limits:
+                  memory: 100Mi

@@ -1,0 +1,115 @@
+id: autoscaling
+title:
+  en: Scaling with load
+  ko: 부하에 따른 오토스케일링
+minutes: 6
+domains: [cka/workloads, ckad/observability]
+about:
+  en: Pods multiply under load and go five minutes after it ends.
+  ko: 부하가 걸리면 Pod가 늘고, 부하가 끝나고 5분 뒤에 줄어듭니다.
+start:
+  steps:
+    - apply: metrics-server
+    - apply: web
+    - run: kubectl expose deployment web --port=80
+    - wait: 40s
+tasks:
+  - id: autoscaler
+    text:
+      en: Create a HorizontalPodAutoscaler `web` that keeps the Deployment `web` at 50% CPU, with 1 to 4 Pods.
+      ko: Deployment `web`의 CPU 사용률을 50%로 유지하도록 Pod를 1~4개로 조절하는 HorizontalPodAutoscaler `web`을 만드세요.
+    exam: true
+    panel: terminal
+    open: web
+    select: HorizontalPodAutoscaler/default/web
+    hints:
+      - en: Use `kubectl autoscale deployment` with `--cpu`, `--min` and `--max`. The first measurement takes up to 15 s.
+        ko: '`kubectl autoscale deployment`에 `--cpu`, `--min`, `--max`를 지정하세요. 첫 측정까지 최대 15초가 걸립니다.'
+    check:
+      - get: hpa/web
+        jsonpath: '{.spec.minReplicas} {.spec.maxReplicas} {.spec.metrics[0].resource.target.averageUtilization}'
+        equals: 1 4 50
+      - get: hpa/web
+        jsonpath: '{.status.conditions[?(@.type=="ScalingActive")].status}'
+        equals: 'True'
+    solution:
+      - run: kubectl autoscale deployment web --cpu=50% --min=1 --max=4
+    wrong:
+      - run: kubectl autoscale deployment web --min=1 --max=4
+    after:
+      en: The 50% refer to the Pod's request, `200m`, not to the node. The controller reads the usage from metrics-server every 15 s, as `kubectl top pods` does.
+      ko: 50%의 기준은 노드가 아니라 Pod의 request인 `200m`입니다. 컨트롤러는 `kubectl top pods`처럼 metrics-server에서 15초마다 사용량을 읽습니다.
+
+  - id: up
+    text:
+      en: Apply the Pod `load` in the editor, which sends requests in a loop. Wait until the autoscaler has reached its maximum.
+      ko: 요청을 계속 보내는 편집기의 Pod `load`를 적용하고, 오토스케일러가 최대 개수에 이를 때까지 기다리세요.
+    open: load
+    check:
+      - get: hpa/web
+        cel: object.status.desiredReplicas == 4 && object.status.currentMetrics[0].resource.current.averageUtilization > 50
+      - ready: deployment/web
+        cel: object.spec.replicas == 4
+    within: 2m
+    solution:
+      - apply: load
+    wrong:
+      - run: kubectl scale deployment web --replicas=4
+    after:
+      en: The new number is the current one × usage ÷ target, rounded up and limited by `maxReplicas`. Select the autoscaler on the map to see its figures.
+      ko: 새 개수는 현재 개수 × 사용률 ÷ 목표를 올림한 값이며 `maxReplicas`를 넘지 않습니다. 지도에서 오토스케일러를 선택하면 수치를 볼 수 있습니다.
+
+  - id: down
+    text:
+      en: End the load with `kubectl delete pod load`. Then press **Fast-forward** until 1 Pod is left.
+      ko: '`kubectl delete pod load`로 부하를 끝내세요. 그다음 Pod가 1개 남을 때까지 **빨리 감기**를 누르세요.'
+    check:
+      - get: pod/load
+        fails: true
+      - get: hpa/web
+        cel: object.status.desiredReplicas == 1
+      - ready: deployment/web
+        cel: object.spec.replicas == 1
+    within: 7m
+    solution:
+      - run: kubectl delete pod load --wait=false
+    after:
+      en: 'Scaling down took over 5 minutes: the autoscaler uses its highest recommendation of the last 300 s, so that a short lull removes no Pods.'
+      ko: 줄어드는 데 5분 넘게 걸렸습니다. 부하가 잠깐 줄었다고 Pod를 없애지 않도록, 오토스케일러는 최근 300초의 권장 개수 중 가장 큰 값을 씁니다.
+files:
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+          annotations:
+            kubarium/cpu-per-request: 400ms
+        spec:
+          containers:
+            - name: web
+              image: registry.k8s.io/hpa-example
+              resources:
+                requests:
+                  cpu: 200m
+  load: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: load
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: load
+          image: busybox:1.36
+          command:
+            - sh
+            - -c
+            - while sleep 0.3; do wget -qO- web; done
