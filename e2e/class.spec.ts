@@ -106,3 +106,45 @@ test('a group of hops has one caption and opens on demand', async ({ page }) => 
   await last.click();
   await expect(page.locator('.caption .hop')).toHaveText(n);
 });
+
+/** Returns the size on the screen of the smallest visible text of the map, px. */
+function smallestText(page: Page): Promise<number> {
+  return page.locator('.react-flow__viewport').evaluate((map) => {
+    const zoom = new DOMMatrix(getComputedStyle(map).transform).a;
+    const texts = [...map.querySelectorAll('*')].filter(
+      (el) =>
+        el.checkVisibility() &&
+        [...el.childNodes].some((n) => n instanceof Text && n.data.trim() !== ''),
+    );
+    return zoom * Math.min(...texts.map((el) => Number.parseFloat(getComputedStyle(el).fontSize)));
+  });
+}
+
+test('in a lesson at 1280 × 720 the map is whole and legible, and a node is powered off by left clicks', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/?lang=ko&lesson=raft');
+  await expect(byId(page, 'caption')).toContainText('과제');
+  const node = byId(page, 'Node/worker-3');
+  await expect(node).toHaveAccessibleName(/Ready/);
+  for (const tab of ['', 'timeline', 'terminal']) {
+    if (tab !== '') await byId(page, `tab/${tab}`).click();
+    await expect(node).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => smallestText(page)).toBeGreaterThanOrEqual(11);
+    await shot(page, `lesson-${tab}`);
+  }
+  await node.getByRole('button').first().click();
+  await page.getByRole('button', { name: '전원 끄기', exact: true }).click();
+  await expect(node).toContainText('전원 꺼짐');
+});
+
+test('the lines of a deleted Pod disappear with it', async ({ page, cluster }) => {
+  await page.goto('/?lang=en&seed=1&pace=10');
+  await expect(cluster.node('worker-1')).toHaveAccessibleName(/Ready/);
+  await page.evaluate(() => window.kubarium.kubectl('kubectl create deployment web --image=nginx'));
+  await cluster.pod('default/web-.*', 'Running').click();
+  await expect(page.locator('.kinlines')).toHaveCount(1);
+  await page.getByRole('button', { name: /^Delete/ }).click();
+  await expect(page.locator('.kinlines')).toHaveCount(0);
+});

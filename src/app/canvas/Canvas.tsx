@@ -1,6 +1,7 @@
 import { Maximize, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLessonOpen } from '../stores/lessonStore.ts';
 import { isPlain, useMotion } from '../stores/motion.ts';
 import './canvas.css';
 import './brief.css';
@@ -67,7 +68,9 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const { width, height } = useSize(section);
   const low = height > 0 && height < LOW_PX;
   const l = useLayout(machines, level, roomIn(width, height - (low ? 0 : LEGEND_PX)));
-  const camera = useCamera(l, look, forget);
+  // In a lesson the print keeps its size; what does not fit is reached by dragging.
+  const lesson = useLessonOpen() && width >= WIDTH_PX && level === 'card';
+  const camera = useCamera(l, look, forget, lesson ? 1 : undefined);
   const { setBox } = camera;
   const keys = useSpatialKeys();
   const menu = useThingMenu(section);

@@ -19,10 +19,12 @@ function ignore(): void {
 /** The map as the class sees it: close to the lit hop, what has no part in it pale. */
 export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spot: boolean }) {
   const { t } = useTranslation('canvas');
-  const l = useLayout(machines, 'card');
+
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(box);
   const hop = usePlayback(litHop);
+  // Without a spotlight the whole map must fit at a readable size.
+  const l = useLayout(machines, 'card', (spot && hop) || height === 0 ? Infinity : height);
   const flow = useRef<ReactFlowInstance>(undefined);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;

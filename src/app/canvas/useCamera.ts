@@ -47,7 +47,7 @@ export interface Camera {
  * Keeps the whole diagram in view while its panel changes size, until the visitor moves the camera;
  * `fit` gives it back. The camera moves only on request.
  */
-export function useCamera(l: Layout, look: Look, forget: () => void): Camera {
+export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?: number): Camera {
   const [box, setElement] = useState<HTMLDivElement | null>(null);
   const [start, setStart] = useState<Viewport>();
   const setBox = useCallback(
@@ -62,9 +62,11 @@ export function useCamera(l: Layout, look: Look, forget: () => void): Camera {
   const apply = useCallback(
     (duration: number): void => {
       if (!box || box.clientWidth === 0) return;
-      void flow.current?.setViewport(fitted(l, box.clientWidth, box.clientHeight), { duration });
+      void flow.current?.setViewport(fitted(l, box.clientWidth, box.clientHeight, leastZoom), {
+        duration,
+      });
     },
-    [l, box],
+    [l, box, leastZoom],
   );
   useEffect(() => {
     if (!box) return;

@@ -5,6 +5,7 @@ import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { plainText } from '../kit/RichText.tsx';
 import { useCluster } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
+import { useLessonOpen } from '../stores/lessonStore.ts';
 import { usePlayback } from '../stores/playback.ts';
 import type { Reading } from '../stores/reading.ts';
 import { READING_SPEEDS, useReading } from '../stores/reading.ts';
@@ -63,12 +64,13 @@ function ReadingMenu() {
 /** What just happened, in one sentence, with its steps, its cause and the reading speed. */
 export function Caption() {
   const { t } = useTranslation('story');
+  const lesson = useLessonOpen();
   const about = useCaptionHop();
   const hop = about === 'now' ? undefined : about;
   const back = useCluster((s) => s.past?.inPast === true);
   return (
     <footer className="caption">
-      <CaptionText hop={about} idle={t('idle')} />
+      <CaptionText hop={about} idle={t(lesson ? 'idle.lesson' : 'idle')} />
       <Way />
       {back && <span className="back">{t('lookingBack')}</span>}
       {hop && <Steps head={hop.n} />}

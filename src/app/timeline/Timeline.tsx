@@ -7,6 +7,7 @@ import { plainText } from '../kit/RichText.tsx';
 import { afterPaint } from '../session/afterPaint.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
+import { useLessonOpen } from '../stores/lessonStore.ts';
 import { litHop, usePlayback } from '../stores/playback.ts';
 import { keyOfSelection } from '../stores/selectedKey.ts';
 import { useSay } from '../stores/useSay.ts';
@@ -208,6 +209,7 @@ export function Timeline() {
   const shown = usePlayback((p) => p.shown);
   const lit = usePlayback((p) => p.lit);
   const selected = useView((s) => s.selected);
+  const lesson = useLessonOpen();
   const [zoom, setZoom] = useState(1);
   const setOpened = useView((s) => s.setMessageOpen);
   const { ref, width, height } = useBox();
@@ -259,7 +261,9 @@ export function Timeline() {
               />
             ))}
           </div>
-          {track.spots.length === 0 && <p className="empty">{t('empty')}</p>}
+          {track.spots.length === 0 && (
+            <p className="empty">{t(lesson ? 'empty.lesson' : 'empty')}</p>
+          )}
         </div>
         <Zoom at={zoom} set={setZoom} />
       </div>
