@@ -124,7 +124,7 @@ test('in a lesson at 1280 × 720 the map is whole and legible, and a node is pow
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('/?lang=ko&lesson=raft');
+  await page.goto('/?lang=ko&lesson=node');
   await expect(byId(page, 'caption')).toContainText('과제');
   const node = byId(page, 'Node/worker-3');
   await expect(node).toHaveAccessibleName(/Ready/);

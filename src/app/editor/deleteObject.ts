@@ -4,19 +4,21 @@ import { manifestObjects } from '../../kubectl/manifest/manifestObjects.ts';
 import { transport } from '../session/transport.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
+import { usePlayback } from '../stores/playback.ts';
 import { selectionOfKey } from '../stores/selectedKey.ts';
 
-/** Resolves to true when the object has left the map; to false after Undo or another seek. */
+/** Resolves to true when the object has left the map and the caption was read; to false after a seek. */
 function gone(uid: string, epoch: number): Promise<boolean> {
   return new Promise((resolve) => {
     const check = (): void => {
       const now = useCluster.getState();
       const left = now.epoch !== epoch;
-      if (!left && (now.pods.get(uid) ?? now.objects[uid])) return;
-      stop();
+      if (!left && (now.pods.get(uid) ?? now.objects[uid] ?? usePlayback.getState().reading))
+        return;
+      for (const stop of stops) stop();
       resolve(!left);
     };
-    const stop = useCluster.subscribe(check);
+    const stops = [useCluster.subscribe(check), usePlayback.subscribe(check)];
     check();
   });
 }

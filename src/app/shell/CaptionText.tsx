@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { late } from '../kit/late.tsx';
 import { RichText } from '../kit/RichText.tsx';
 import { HopText } from '../sequence/HopText.tsx';
@@ -29,6 +30,19 @@ export function useCaptionHop(): Hop | 'now' | undefined {
   return outdated ? 'now' : hop;
 }
 
+/** Keeps the sentence as it first appeared; equal hops that join while it is read are only counted. */
+function SteadyText({ hop, grouped }: { hop: Hop; grouped: boolean }) {
+  const [first] = useState(hop);
+  return (
+    <>
+      <HopText hop={first} grouped={grouped} />
+      {hop.count > first.count && !hop.failed && (
+        <span className="joined" aria-hidden data-count={hop.count} />
+      )}
+    </>
+  );
+}
+
 /** The number and the sentence of the caption, as a polite live region; `idle` before any story. */
 export function CaptionText({ hop, idle }: { hop: Hop | 'now' | undefined; idle: string }) {
   const grouped = usePlayback((p) => p.grouped);
@@ -40,7 +54,9 @@ export function CaptionText({ hop, idle }: { hop: Hop | 'now' | undefined; idle:
       <output className="grow" aria-live="polite" data-id="caption">
         {hop === undefined && <RichText text={idle} />}
         {hop === 'now' && <NowText />}
-        {typeof hop === 'object' && <HopText hop={hop} grouped={grouped} />}
+        {typeof hop === 'object' && (
+          <SteadyText key={`${hop.id} ${hop.code} ${hop.object}`} hop={hop} grouped={grouped} />
+        )}
       </output>
     </>
   );
