@@ -102,7 +102,7 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
           className="panel"
           panelRef={dock}
           defaultSize={size.dock}
-          minSize={120}
+          minSize={160}
           maxSize="75%"
           collapsible
           collapsedSize={36}
