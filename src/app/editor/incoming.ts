@@ -2,6 +2,7 @@ import type { ClipboardEvent } from 'react';
 import { create } from 'zustand';
 import { MANIFEST_MAX } from '../../kubectl/manifest/decodeManifest.ts';
 import { fetchClicked } from '../kit/fetchLate.ts';
+import { session } from '../session/session.ts';
 import { showEditor } from '../stores/editorStore.ts';
 import type { Refused } from './openDropped.ts';
 
@@ -25,6 +26,8 @@ async function open(data: DataTransfer): Promise<void> {
   });
   const code = await fetchClicked(() => import('./openDropped.ts'));
   if (!code) return;
+  // Until then, the files of an earlier visit may still replace those of the editor.
+  await session.started;
   useRefused.setState(await code.openDropped(dropped), true);
   showEditor();
 }

@@ -50,6 +50,7 @@ async function connectLive(token: string): Promise<void> {
 async function begin(settings: Settings): Promise<void> {
   const { scenario: name, seed, paused, pace, embed } = forNewCluster(settings);
   const shared = codeInAddress(window.location.hash) !== undefined;
+  if (embed === '') acceptDrops();
   if (settings.live !== '') await connectLive(settings.live);
   const begun = settings.live !== '' || (embed === '' && (await beginVisit(settings, shared)));
   if (!begun && !(await openCode())) {
@@ -59,7 +60,6 @@ async function begin(settings: Settings): Promise<void> {
   session.send({ type: 'traffic', background: true });
   linkSelection();
   if (embed === '') followApplied();
-  if (embed === '') acceptDrops();
   if (settings.embed === '') void session.started.then(fetchRest);
   window.addEventListener('hashchange', () => void openCode());
   await followLessonLink();

@@ -6,6 +6,7 @@ const HINTS: Readonly<Record<OddText['code'], string>> = {
   fence: 'the code fence belongs to Markdown; remove it',
   template: '{{ … }} is a placeholder of a template (Helm, Jinja); replace it with its value',
   command: 'this is a shell command around the manifest; remove it, or paste all into the terminal',
+  slashes: 'comments begin with # here, not with //',
   tabs: 'YAML allows only spaces in the indentation; replace the tabs',
   blanks: 'there are characters that only look like spaces; replace them with spaces',
   dashes: 'the list mark is a long dash; replace it with a hyphen',

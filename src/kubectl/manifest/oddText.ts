@@ -31,6 +31,7 @@ const MENDS = {
   fence: (line) => line.replace(/^ *(?:```|~~~).*/, ''),
   // The first and the last line of a here-document.
   command: (line) => line.replace(/^(?:\$ )?(?:cat|kubectl|k|tee) .*<<.*|^EOF\s*$/, ''),
+  slashes: (line) => line.replace(/^( *)\/\//, '$1#'),
   tabs: (line) => line.replace(/^[ \t]+/, (lead) => lead.replaceAll('\t', '  ')),
   blanks: (line) =>
     line.replace(HEAD, (head) => head.replace(ODD_BLANK, ' ').replace(NO_WIDTH, '')),

@@ -80,3 +80,11 @@ test.each([
   expect(mistake(text)).toBe(`error converting YAML to JSON: ${message}`);
   expect(copyHints(text, 'a.yaml').join('')).toContain(hint);
 });
+
+test.each([
+  ['// a note\n{"a": 1}', 'comments begin with #'],
+  ['cat <<EOF | kubectl apply -f -\na: 1\nEOF', 'a shell command'],
+])('names what is not YAML in %j', (text, hint) => {
+  expect(mistake(text)).toBeDefined();
+  expect(copyHints(text, 'a.yaml')).toEqual([expect.stringContaining(hint)]);
+});
