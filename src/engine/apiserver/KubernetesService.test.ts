@@ -41,6 +41,12 @@ describe('the Service kubernetes', () => {
     expect(c.sim.faults).toEqual([]);
   });
 
+  it('[AS24] exists for the first Pod of a new cluster', () => {
+    const c = new Cluster({ seed: 1, controlPlanes: 1, workers: 3, addons: true });
+    c.boot();
+    expect(addresses(c)).toEqual([ALL[0]]);
+  });
+
   it('[AS25] loses the address of a server that died within 25 s, and takes it back', () => {
     const c = booted(2);
     c.sim.stop(c.apiServers[1]!, 'kill');

@@ -124,7 +124,7 @@ export class KubernetesService implements Part {
   }
 
   #wait(): void {
-    if (this.#loopback.ready) this.#round();
+    if (this.#loopback.ready && this.#cache.get('namespaces', '', NAMESPACE)) this.#round();
     else this.#actor.after(POLL_US, 'kubernetes.wait', undefined);
   }
 

@@ -7,6 +7,9 @@ type Nodes = Record<string, FileNode>;
 const page = (title: string): string =>
   `<!DOCTYPE html>\n<html>\n<head>\n<title>${title}</title>\n</head>\n<body>\n<h1>${title}</h1>\n</body>\n</html>\n`;
 
+/** nginx's `index.html`. */
+export const WELCOME_PAGE = page('Welcome to nginx!');
+
 const nginxConf = (
   isRoot: boolean,
 ): string => `${isRoot ? 'user  nginx;\n' : ''}worker_processes  auto;
@@ -69,7 +72,7 @@ function nginxFiles({ user, model }: Image): Nodes {
     '/etc/nginx/mime.types': fileNode('types {\n    text/html html htm;\n}\n'),
     '/etc/nginx/fastcgi_params': fileNode(''),
     '/etc/nginx/uwsgi_params': fileNode(''),
-    '/usr/share/nginx/html/index.html': fileNode(page('Welcome to nginx!')),
+    '/usr/share/nginx/html/index.html': fileNode(WELCOME_PAGE),
     '/usr/share/nginx/html/50x.html': fileNode(page('An error occurred.')),
     '/var/cache/nginx': { ...directoryNode(), uid },
     '/var/log/nginx/access.log': linkNode('/dev/stdout'),

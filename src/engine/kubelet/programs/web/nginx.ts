@@ -8,7 +8,7 @@ import { checkNginx } from './checkNginx.ts';
 import { includedFiles } from './includedFiles.ts';
 import { parseNginx, systemCall } from './parseNginx.ts';
 import { socketsOfSite } from './routing.ts';
-import { ACCESS_LOG, serverName, serveWeb } from './serveWeb.ts';
+import { ACCESS_LOG, serverName, serveWeb, welcomeReply } from './serveWeb.ts';
 import type { Directive, WebConfig } from './WebConfig.ts';
 import { descendants, directoryConfig, named } from './WebConfig.ts';
 
@@ -162,5 +162,9 @@ export const nginx: Model<WebConfig> = {
       return failure(`nginx: [emerg] ${error.message}`);
     }
   },
-  respond: (request, { config = USUAL }, host) => serveWeb(request, config, host),
+  respond(request, { config }, host) {
+    const isHome = !config && request.path === '/' && !request.method;
+    const isWelcome = isHome && host.isPristine('/usr') && host.isPristine('/var/log');
+    return isWelcome ? welcomeReply(request, host) : serveWeb(request, config ?? USUAL, host);
+  },
 };

@@ -8,6 +8,8 @@ import type { ProgramHost, Reply, ServerRequest } from '../Program.ts';
 import type { WebConfig } from './WebConfig.ts';
 import type { Outcome } from './WebRequest.ts';
 import { WebRequest } from './WebRequest.ts';
+import type { HttpResponse } from '../../../network/sockets/PodServers.ts';
+import { WELCOME_PAGE } from '../../images/serverFiles.ts';
 
 /** nginx's default access log. In its image this is a link to the standard output. */
 export const ACCESS_LOG = '/var/log/nginx/access.log';
@@ -65,6 +67,30 @@ function writeLog(path: string, line: string, host: ProgramHost): string {
   return '';
 }
 
+function accessLine(
+  request: ServerRequest,
+  { status, body }: HttpResponse,
+  flavor: WebConfig['flavor'],
+): string {
+  const common = `${request.from} - - [${TIME_MARK}] "${requestLine(request)}" ${status} ${byteLength(body)}`;
+  const headers = ['referer', 'user-agent', 'x-forwarded-for'].map(
+    (n) => headerOf(request, n) ?? '-',
+  );
+  return flavor === 'nginx' ? `${common} "${headers.join('" "')}"` : common;
+}
+
+/** Returns the reply of an unchanged nginx to `GET /`, the most frequent request, without reading files. */
+export function welcomeReply(request: ServerRequest, host: ProgramHost): Reply {
+  const server = serverName('nginx', host);
+  const response = {
+    status: 200,
+    server,
+    body: WELCOME_PAGE,
+    headers: { 'Content-Type': 'text/html' },
+  };
+  return { response, stdout: `${accessLine(request, response, 'nginx')}\n`, cacheable: true };
+}
+
 function serve(request: ServerRequest, config: WebConfig, host: ProgramHost): Reply {
   const { flavor } = config;
   const web = new WebRequest(request, config, host);
@@ -78,16 +104,10 @@ function serve(request: ServerRequest, config: WebConfig, host: ProgramHost): Re
     ...(notModelled !== undefined && { notModelled }),
   };
   if (flavor === 'busybox') return { ...reply, cacheable: true };
-  const log = (name: string, usual: string, line: string): string =>
-    writeLog(web.setting(name)[0]?.args[0] ?? usual, `${line}\n`, host);
-  const common = `${request.from} - - [${TIME_MARK}] "${requestLine(request)}" ${status} ${byteLength(body)}`;
-  const headers = ['referer', 'user-agent', 'x-forwarded-for'].map(
-    (n) => headerOf(request, n) ?? '-',
-  );
-  const stdout =
-    flavor === 'nginx'
-      ? log('access_log', ACCESS_LOG, `${common} "${headers.join('" "')}"`)
-      : log('access_log', '/dev/stdout', common);
+  const log = (name: string, path: string, line: string): string =>
+    writeLog(web.setting(name)[0]?.args[0] ?? path, `${line}\n`, host);
+  const usual = flavor === 'nginx' ? ACCESS_LOG : '/dev/stdout';
+  const stdout = log('access_log', usual, accessLine(request, reply.response, flavor));
   if (flavor !== 'nginx' || !error) return { ...reply, stdout, cacheable: stdout !== '' };
   const line = `${logTime(host.now)} [error] 29#29: ${error}, client: ${request.from}, request: "${requestLine(request)}"`;
   return { ...reply, stdout, stderr: log('error_log', '/var/log/nginx/error.log', line) };

@@ -58,11 +58,12 @@ export class MachineFiles {
 
   /** Returns whether a container's directory is still as its image has it. */
   isPristine(id: string, directory: string): boolean {
-    const { mounts = [] } = this.#options.specs.get(id)!;
+    const { mounts = [], files } = this.#options.specs.get(id)!;
+    if (Object.keys(files).some((path) => isWithin(path, directory))) return false;
     const isMounted = mounts.some(
       (m) => isWithin(m.path, directory) || isWithin(directory, m.path),
     );
-    return !isMounted && !this.disk.hasBelow(AREA.layer + id + directory);
+    return !isMounted && !this.disk.get(AREA.layer + id + directory);
   }
 
   /** Creates the missing roots of a new container's volumes, and applies `fsGroup`. */

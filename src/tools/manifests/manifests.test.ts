@@ -1,0 +1,52 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import { createCluster } from '../../library/library.ts';
+
+/** The published manifests are not part of the repository. Without them only the table is checked. */
+const FOLDER =
+  process.env['KUBARIUM_MANIFESTS'] ?? join(import.meta.dirname, '../../../../shared/manifests');
+
+const ROWS = readFileSync(join(import.meta.dirname, 'outcomes.txt'), 'utf8')
+  .split('\n')
+  .filter((line) => /^\w/.test(line))
+  .map((line) => line.split(': ') as [file: string, outcome: string]);
+
+function outcomeOf({ spec, status }: Pod): string {
+  const { phase, containerStatuses: all = [], initContainerStatuses: init = [] } = status ?? {};
+  if (!spec?.nodeName) return 'Unscheduled';
+  if (phase === 'Succeeded' || phase === 'Failed') return phase;
+  if (init.some((c) => c.state?.running)) return 'Init';
+  const last = all.find((c) => c.restartCount)?.lastState?.terminated;
+  if (last) return `Restarting(${last.reason})`;
+  const waiting = all.find((c) => c.state?.waiting)?.state?.waiting?.reason;
+  if (waiting) return waiting.replace('ErrImagePull', 'ImagePullBackOff');
+  return all.every((c) => c.ready) ? 'Ready' : 'NotReady';
+}
+
+async function run(text: string): Promise<string> {
+  const cluster = await createCluster({ controlPlanes: 1 });
+  const { results } = await cluster.apply(text);
+  if (results.some((result) => result.verb === 'failed')) return 'refused';
+  if (text.includes('containers:')) await cluster.advance('90s');
+  const path = '/api/v1/pods?fieldSelector=metadata.namespace!=kube-system';
+  const { items } = (await cluster.request<{ items: Pod[] }>({ path })).body;
+  return items.length === 0
+    ? 'no Pods'
+    : `${items.length} ${[...new Set(items.map(outcomeOf))].join()}`;
+}
+
+describe('published manifests', () => {
+  it('have one row each', () => {
+    const names = ROWS.map(([file]) => file);
+    expect(new Set(names).size).toBe(124);
+    if (!existsSync(FOLDER)) return;
+    const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' });
+    expect(names).toEqual(files.filter((file) => file.endsWith('.yaml')).sort());
+  });
+
+  it.each(existsSync(FOLDER) ? ROWS : [])('%s: %s', async (file, outcome) => {
+    expect(await run(readFileSync(join(FOLDER, file), 'utf8'))).toBe(outcome);
+  });
+});
