@@ -11,6 +11,7 @@ import { director } from '../stores/Director.ts';
 import { LESSON_PROFILE, useLessonOpen } from '../stores/lessonStore.ts';
 import { readTime } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
+import { useTerminals } from '../terminal/pageShell.ts';
 import { arrangePage, closeLessonFiles } from './arrangePage.ts';
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, parametersOf, taskKeys } from './catalogue.ts';
@@ -62,7 +63,7 @@ async function refresh(attempt: Attempt): Promise<TaskStatus> {
   if (attempt !== current || !entry || JSON.stringify(status) === JSON.stringify(was))
     return status;
   const moved = status.index !== was?.index;
-  usePlayer.setState(moved ? { status, outcome: undefined } : { status });
+  usePlayer.setState(moved ? { status, outcome: undefined, solving: false } : { status });
   if (status.phase === 'done') recordDone(entry, status.index);
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
@@ -203,10 +204,12 @@ export function solveTask(): Promise<void> {
     if (readCluster().past?.inPast) await PORT.hurried.request({ method: 'GET', path: '/version' });
     director.play();
     const outcome = await attempt.solve();
-    usePlayer.setState((p) => ({
-      solving: false,
-      outcome: p.status?.index === index ? outcome : undefined,
-    }));
+    const { dockOpen, tab } = useView.getState();
+    const inTerminal = dockOpen && tab === 'terminal';
+    if (inTerminal && outcome.output) useTerminals.getState().shown.print(`${outcome.output}\n`);
+    if (usePlayer.getState().status?.index === index) {
+      usePlayer.setState({ solving: false, outcome: inTerminal ? undefined : outcome });
+    }
     await refresh(attempt);
   });
 }

@@ -33,7 +33,7 @@ interface Player extends Lasting {
   readonly error: string;
   readonly solving: boolean;
   readonly forwarding: boolean;
-  /** What the solution printed. */
+  /** What the solution printed, unless the terminal shows it. */
   readonly outcome: Outcome | undefined;
 }
 

@@ -1,6 +1,7 @@
 import type { RefObject } from 'react';
 import { useCallback, useEffect, useRef } from 'react';
 import type { PanelImperativeHandle } from 'react-resizable-panels';
+import { useLessonOpen } from '../stores/lessonStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
 
@@ -11,10 +12,13 @@ const TALL = 320;
 /** The map keeps the first height, as long as the dock gets the second. */
 const MAP_LEAST = 312;
 const DOCK_LEAST = 190;
+/** The task strip grows by so much when it shows hints. */
+const HINTS = 44;
 
 function tall(): number {
   const both = document.getElementById('frame')?.clientHeight ?? Infinity;
-  return Math.max(DOCK_LEAST, Math.min(TALL, both - MAP_LEAST));
+  const reserve = useLessonOpen.getState() ? HINTS : 0;
+  return Math.max(DOCK_LEAST, Math.min(TALL, both - MAP_LEAST - reserve));
 }
 
 function needsTall({ dockOpen, tab, messageOpen }: View): boolean {

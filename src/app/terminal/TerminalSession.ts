@@ -109,6 +109,11 @@ export class TerminalSession {
     this.#changed('clear');
   }
 
+  /** Adds the output of commands that ran in another shell to the transcript. */
+  print(text: string): void {
+    this.#add('out', text);
+  }
+
   /** Runs a command that was not typed, with its prompt and output in the transcript. It gets no input. */
   async runScripted(
     input: string,

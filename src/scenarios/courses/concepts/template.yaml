@@ -44,6 +44,13 @@ tasks:
     text:
       en: Watch the Pod `ubuntu` until it has been restarted twice.
       ko: Pod `ubuntu`가 두 번 재시작될 때까지 지켜보세요.
+    warnings:
+      - when:
+          get: pod/ubuntu
+          jsonpath: '{.spec.containers[0].command}'
+        text:
+          en: This Pod already has a `command`. To see what happens without one, choose **Reset this task** in the menu on the right.
+          ko: 이 Pod에는 이미 `command`가 있습니다. 없을 때 어떻게 되는지 보려면 오른쪽 메뉴에서 **과제 초기화**를 고르세요.
     check:
       - get: pod/ubuntu
         cel: object.status.containerStatuses[0].restartCount >= 2

@@ -5,8 +5,8 @@ title:
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
 about:
-  en: The CPU meters rise until the namespace's budget is used up.
-  ko: 네임스페이스의 한도에 이를 때까지 CPU 막대가 올라갑니다.
+  en: Pods appear until the namespace's budget is used up.
+  ko: 네임스페이스의 한도에 이를 때까지만 Pod가 생깁니다.
 tasks:
   - id: quota
     text:

@@ -5,8 +5,8 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, cka/networking, ckne/services]
 about:
-  en: CoreDNS returns to the nodes, and queries reach it again.
-  ko: CoreDNS가 노드에 돌아오고 질의가 다시 전달됩니다.
+  en: Queries end on the client's own node until the cause is fixed.
+  ko: 원인을 고치기 전에는 질의가 클라이언트의 노드를 벗어나지 못합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=2

@@ -5,8 +5,8 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, cka/workloads]
 about:
-  en: Pods wait beside empty nodes; after the fix the CPU meters rise.
-  ko: 빈 노드 옆에서 기다리던 Pod가 배치되면서 CPU 막대가 올라갑니다.
+  en: Pods wait beside empty nodes, then spread over them.
+  ko: 빈 노드 옆에서 기다리던 Pod가 노드마다 배치됩니다.
 start:
   steps:
     - apply: web
