@@ -9,12 +9,12 @@ export interface KubariumError {
   readonly message: string;
 }
 
-/** What became of one document. */
+/** The result of applying one document. */
 export interface ApplyResult {
   /** `Pod/default/web` */
   readonly key: string;
   readonly verb: 'created' | 'configured' | 'unchanged' | 'failed';
-  /** HTTP code of the last answer; 0 when kubectl refused. */
+  /** HTTP code of the last response; 0 when kubectl refused. */
   readonly status: number;
   /** As kubectl prints it. */
   readonly message: string;
@@ -34,7 +34,7 @@ export interface Kubarium {
     readonly stderr: string;
     readonly exitCode: number;
   }>;
-  /** `'10m'`, `'1h30m'`, `'500ms'` or milliseconds; answers now, ms since the Unix epoch. */
+  /** Takes `'10m'`, `'1h30m'`, `'500ms'` or ms. Returns the new time, ms since the Unix epoch. */
   advance(duration: string | number): Promise<number>;
   pause(): Promise<void>;
   play(pace?: Pace): Promise<void>;

@@ -1,7 +1,7 @@
 /**
- * How fast the cluster's clock runs: so many virtual seconds a second, `max` as fast as it can, or
- * `story`: after each step that made rows of a user's chain the clock stands until the page says
- * that it has shown them (`shown`); the gaps of such a chain pass quickly.
+ * The speed of the cluster's clock: virtual seconds per second, `max` for full speed, or `story`.
+ * At `story` the clock pauses after each step that produced rows of a user's chain until the page
+ * sends `shown`; gaps in such a chain pass quickly.
  */
 export type Pace = 'story' | 0.1 | 1 | 10 | 100 | 1000 | 'max';
 

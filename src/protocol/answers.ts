@@ -2,18 +2,18 @@ import type { Attempt, Decision } from '../engine/scheduler/Decision.ts';
 import type { QueuedPodView } from '../engine/scheduler/why/queueView.ts';
 import type { WhyTable } from '../engine/scheduler/why/whyTable.ts';
 
-/** A Pod that is there (`default/web`), or one that is not yet, with its defaults. */
+/** An existing Pod (`default/web`), or one that is not created yet, with its defaults. */
 export type WhySubject = { readonly key: string } | { readonly pod: unknown };
 
-/** Why a Pod is where it is. */
+/** The explanation of a Pod's placement. */
 export interface WhyAnswer {
-  /** The last attempt as it was; undefined before the first, and when it is forgotten. */
+  /** The last attempt. Is undefined before the first one and after its record is dropped. */
   readonly decision: Decision | undefined;
   /** Attempts of a Pod that was refused at least once, oldest first. */
   readonly attempts: readonly Attempt[];
-  /** All nodes × all plugins as things are now; undefined when no profile schedules the Pod. */
+  /** All nodes × all plugins for the current state; undefined when no profile schedules the Pod. */
   readonly table: WhyTable | undefined;
-  /** Where it waits; undefined when it does not. */
+  /** Its entry in the scheduling queue. Is undefined when it is not queued. */
   readonly waiting: QueuedPodView | undefined;
   /** Zones of the table's nodes, in their order; '' for none. */
   readonly zones: readonly string[];
@@ -29,14 +29,14 @@ export interface ObjectVersion {
   readonly object: unknown;
 }
 
-/** An object as etcd has it, and its kept past, newest first. */
+/** An object as stored in etcd, and its retained history, newest first. */
 export interface ObjectAnswer {
   readonly key: string;
   readonly object: unknown;
   readonly history: readonly ObjectVersion[];
 }
 
-/** Something that belongs to an object. */
+/** A related object. */
 export interface RelatedRow {
   readonly relation: 'owner' | 'owned' | 'selects' | 'selectedBy' | 'on';
   /** `ReplicaSet/default/web-5d9c` */

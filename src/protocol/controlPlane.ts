@@ -1,7 +1,7 @@
-/** What a member of etcd was from a moment on; `stopped` when it does not run. */
+/** The role of an etcd member; `stopped` when it is not running. */
 export type MemberRole = 'leader' | 'follower' | 'candidate' | 'stopped';
 
-/** A stretch of a member's life, µs of virtual time; it lasts until the next one. */
+/** A member's role from a virtual time (µs) until the next entry. */
 export interface RoleView {
   readonly from: number;
   readonly role: MemberRole;
@@ -11,9 +11,9 @@ export interface RoleView {
 /** An entry of a member's log as the picture shows it. */
 export interface EntryView {
   readonly index: number;
-  /** 0: this member does not have it. */
+  /** Is 0 when this member does not have the entry. */
   readonly term: number;
-  /** A majority has it, and this member knows. */
+  /** A majority has the entry, and this member's commit index includes it. */
   readonly committed: boolean;
   /** The leader has another entry in its place, or will write one there. */
   readonly doomed: boolean;
@@ -27,13 +27,13 @@ export interface MemberView {
   readonly role: MemberRole;
   readonly term: number;
   readonly commit: number;
-  /** Machine that it takes for the leader, and that it voted for in this term; or ''. */
+  /** The machine it considers the leader, and the one it voted for in this term; or ''. */
   readonly leader: string;
   readonly vote: string;
   /** Ticks of 100 ms without a sign of a leader, and after how many it campaigns. */
   readonly silentTicks: number;
   readonly timeoutTicks: number;
-  /** Nothing gets through between it and the others. */
+  /** The member is partitioned from the others. */
   readonly cutOff: boolean;
   /** One-way latency of its slowest Link to another member, ms. */
   readonly latencyMs: number;
@@ -43,7 +43,7 @@ export interface MemberView {
   readonly roles: readonly RoleView[];
 }
 
-/** A Lease of the API and how long it is still good. */
+/** A Lease and its remaining validity. */
 export interface LeaseView {
   readonly name: string;
   /** Machine or identity that holds it, or ''. */
@@ -53,7 +53,7 @@ export interface LeaseView {
   readonly renewedAt: number;
 }
 
-/** The control plane from inside: etcd's members and who holds which Lease. */
+/** The control plane's internal state: etcd's members and the holders of Leases. */
 export interface ControlPlaneView {
   readonly now: number;
   /** Members that make a majority. */

@@ -1,35 +1,35 @@
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import type { Pace } from './Pace.ts';
 
-/** What the page asks of the worker about clusters that the browser keeps for the next visit. */
+/** The page's orders about clusters that the browser stores for the next visit. */
 export type KeepOrder =
   /**
-   * Goes on with the clusters of a visit, or starts one where nothing is kept. From then on they are
-   * kept under `visit`.
+   * Resumes the clusters of a visit, or starts one if none is stored. From then on they are stored
+   * under `visit`.
    */
   | {
       readonly ask: 'resume';
       readonly visit: string;
-      /** The visit whose clusters are taken over; absent: none, a new cluster starts. */
+      /** The visit whose clusters are resumed. If absent, a new cluster starts. */
       readonly from?: string;
       /** Revision of the engine. */
       readonly engine: string;
-      /** Of the new cluster; absent: nothing starts where nothing is kept. */
+      /** Configures the new cluster. If absent and nothing is stored, no cluster starts. */
       readonly config?: ClusterConfig;
-      /** Absent: as it was; a new cluster runs at story pace. */
+      /** If absent, the stored setting applies; a new cluster runs at story pace. */
       readonly paused?: boolean;
       readonly pace?: Pace;
     }
-  /** Answered once the clusters stand at the moment at which the last visit ended. */
+  /** Completes once the clusters reach the moment at which the last visit ended. */
   | { readonly ask: 'arrive' }
-  /** Stores everything up to now. Answered once the next visit would find it. */
+  /** Stores everything up to now. Completes once the next visit would find it. */
   | { readonly ask: 'keep' }
-  /** Answered when storing fails for the first time. */
+  /** Completes when storing fails for the first time. */
   | { readonly ask: 'unkept' }
-  /** Deletes what is kept of visits. */
+  /** Deletes the stored data of visits. */
   | { readonly ask: 'forget'; readonly visits: readonly string[] };
 
-/** What a visit goes on with. */
+/** Describes the resumed clusters. */
 export interface Resumed {
   /** When it was written last, ms since the Unix epoch. */
   readonly written: number;
@@ -39,13 +39,13 @@ export interface Resumed {
   readonly open: string;
 }
 
-/** Answers to `KeepOrder`, by the word asked. */
+/** Results of `KeepOrder`, by `ask`. */
 export interface KeepResults {
-  /** Undefined: nothing was kept. */
+  /** Is undefined when nothing was stored. */
   readonly resume: Resumed | undefined;
   readonly arrive: undefined;
   readonly keep: undefined;
-  /** Name of the browser's error; `damaged`: what was kept cannot be read. */
+  /** Name of the browser's error, or `damaged` when the stored data is unreadable. */
   readonly unkept: string;
   readonly forget: undefined;
 }
@@ -58,7 +58,7 @@ const ORDERS: ReadonlySet<string> = new Set<KeepOrder['ask']>([
   'forget',
 ]);
 
-/** Tells these orders from those to a cluster. */
+/** Returns whether an order concerns storage rather than a cluster. */
 export function isKeepOrder(o: { readonly ask: string }): o is KeepOrder {
   return ORDERS.has(o.ask);
 }

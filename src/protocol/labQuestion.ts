@@ -4,14 +4,14 @@ import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
 /** A request that the traffic lab compares. */
 export interface LabQuestion extends LabSetting {
   readonly from: TrafficFrom;
-  /** A Service, `default/web`; its first TCP port is asked. */
+  /** A Service, `default/web`; its first TCP port is used. */
   readonly to: string;
-  /** By which of its addresses. */
+  /** Which of the Service's addresses is used. */
   readonly by: 'clusterIP' | 'nodePort' | 'loadBalancer';
   readonly nth: number;
 }
 
-/** Its way in each mode. */
+/** The request's path in each mode. */
 export interface LabAnswer {
   /** `10.96.41.7:80` */
   readonly address: string;

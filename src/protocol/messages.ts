@@ -11,14 +11,14 @@ import type {
   TraceRowView,
 } from './rows.ts';
 
-/** Version of what the two threads say to each other. */
+/** Version of the protocol between page and worker. */
 export const PROTOCOL_VERSION = 4;
 
 /**
- * What changed since the last frame; rows are whole. One frame is under way at a time: what changes
- * until the page has drawn it comes with the next one. With `base` it replaces everything the page
- * knows. `epoch` rises with each base, `version` by one a frame: after a gap the page asks for a
- * `base`.
+ * The changes since the last frame, as complete rows. One frame is in flight at a time; changes
+ * made until the page has drawn it go into the next. With `base` it replaces the page's whole
+ * state. `epoch` increases with each base and `version` with each frame; after a gap the page
+ * requests a `base`.
  */
 export interface Frame {
   readonly type: 'frame';
@@ -29,7 +29,7 @@ export interface Frame {
   readonly now: number;
   readonly running: boolean;
   readonly pace: Pace;
-  /** Virtual seconds a second that the clock reaches; present when the pace does not say it. */
+  /** Measured virtual seconds per second; present when it differs from the pace. */
   readonly reached?: number;
   readonly components: readonly ComponentRow[];
   readonly nodes: readonly NodeRow[];
@@ -37,7 +37,9 @@ export interface Frame {
   readonly objects: readonly ObjectRow[];
   readonly events: readonly KubeEventRow[];
   readonly gone: Gone;
-  /** Rows of users' chains, with `traffic` on also the background's: 400, fewer beside others. */
+  /**
+   * Rows of users' chains and, with `traffic`, background rows: up to 400, fewer in a full frame.
+   */
   readonly trace: readonly TraceRowView[];
   /** Rows of long chains that were left out of `trace` because the page was behind. */
   readonly omitted?: number;
@@ -49,11 +51,11 @@ export interface Frame {
 export type ToWorker =
   | { readonly type: 'pace'; readonly pace: Pace }
   | { readonly type: 'play'; readonly pace?: Pace }
-  /** Also ends an `advance`, `seek` or repeated run where it is. */
+  /** Also interrupts an `advance`, `seek` or replay. */
   | { readonly type: 'pause' }
   /** Story: rows up to this running number were shown. */
   | { readonly type: 'shown'; readonly n: number }
-  /** Frames tell of the background's messages too (heartbeats, leases, Raft), or no longer. */
+  /** Sets whether frames include background messages (heartbeats, leases, Raft). */
   | { readonly type: 'traffic'; readonly background: boolean }
   /** The page has lost a frame. */
   | { readonly type: 'base' }
@@ -61,9 +63,9 @@ export type ToWorker =
   | { readonly type: 'drawn' }
   | { readonly type: 'order'; readonly id: number; readonly order: Order }
   /**
-   * A request to the API as the administrator's kubectl. `run`: when the clock stands, it runs
-   * exactly until the answer. `hurry`: when it runs, it runs as fast as it can until the answer,
-   * and a chain is not told hop by hop.
+   * An API request from the administrator's kubectl. `run` advances a paused clock exactly until
+   * the response. `hurry` runs a running clock at full speed until the response, without showing
+   * the chain hop by hop.
    */
   | {
       readonly type: 'call';
@@ -83,19 +85,19 @@ export type ToWorker =
       readonly path: string;
       readonly query?: Readonly<Record<string, string | readonly string[]>>;
       readonly headers?: Readonly<Record<string, string>>;
-      /** While the clock stands it runs, from event to event, until the stream ends. */
+      /** Advances a paused clock from event to event until the stream ends. */
       readonly run?: boolean;
       /** Events arrive in batches, as `events`, instead of one `event` each. */
       readonly batch?: boolean;
     }
   /**
-   * The page has looked at the newest events of a stream: the next ones may come, and for a stream
-   * with `run` a clock that was stopped may go on.
+   * Acknowledges a stream's latest events, so that the next ones can be sent. For a stream with
+   * `run`, it also lets a paused clock advance.
    */
   | { readonly type: 'taken'; readonly id: number }
   | { readonly type: 'cancel'; readonly id: number };
 
-/** The answer to a `call`. Code 0: no API server answered; the body says why. */
+/** The response to a `call`. Code 0 means no API server responded; the body has the reason. */
 export interface Reply {
   readonly type: 'reply';
   readonly id: number;
@@ -108,7 +110,7 @@ export interface Reply {
   readonly at: number;
 }
 
-/** Something of an open stream. */
+/** A message of an open stream. */
 export interface Stream {
   readonly type: 'stream';
   readonly id: number;
@@ -116,7 +118,7 @@ export interface Stream {
   readonly at: number;
   readonly step:
     | { readonly step: 'opened'; readonly code: number; readonly body: unknown }
-    /** Everything since the page has looked at the last ones. */
+    /** All events since the page's last acknowledgement. */
     | {
         readonly step: 'events';
         readonly events: readonly { readonly change: string; readonly object: unknown }[];
@@ -125,16 +127,16 @@ export interface Stream {
     | { readonly step: 'closed'; readonly reason: string };
 }
 
-/** How far the way to another moment has come; sent when it takes longer than an instant. */
+/** Progress towards another moment; sent unless it is reached almost at once. */
 export interface Progress {
   readonly type: 'progress';
-  /** Virtual times, µs: where the clock is on its way from `from` to `until`. */
+  /** Virtual times in µs: the clock's position between `from` and `until`. */
   readonly from: number;
   readonly now: number;
   readonly until: number;
 }
 
-/** The worker's engine failed; it says where. `recover` goes back to the newest keyframe. */
+/** Reports that the engine failed, and where. `recover` loads the newest keyframe. */
 export interface Crash {
   readonly type: 'crash';
   readonly message: string;

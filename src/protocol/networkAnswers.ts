@@ -25,11 +25,11 @@ export interface SyncTold {
   readonly mode: string;
   /** Services that it was for. */
   readonly services: number;
-  /** Lines and bytes of text, and calls one by one. */
+  /** Lines and bytes of text, and the number of individual calls. */
   readonly wrote: { readonly lines: number; readonly bytes: number; readonly calls: number };
 }
 
-/** Lines that a sync took away and put there: the first of them, and how many there are. */
+/** The first lines that a sync removed and added, and their total counts. */
 export interface RulesChange {
   readonly removed: readonly string[];
   readonly added: readonly string[];
@@ -37,9 +37,9 @@ export interface RulesChange {
   readonly addedCount: number;
 }
 
-/** A new connection and the lines that it met. */
+/** A new connection and the lines that it matched. */
 export interface JudgedRow {
-  /** `10.244.1.2:40000 > 10.96.0.10:53` as it came, and as it went on. */
+  /** `10.244.1.2:40000 > 10.96.0.10:53` before and after the rules were applied. */
   readonly asked: string;
   readonly sent: string;
   readonly end: string;
@@ -52,19 +52,19 @@ export interface JudgedRow {
 export interface ConnectionRow {
   readonly protocol: string;
   readonly state: string;
-  /** `namespace/name:port` of the Service that was asked; '' for none. */
+  /** `namespace/name:port` of the target Service; '' for none. */
   readonly service: string;
-  /** `10.244.1.2:40000 > 10.96.0.10:53` as it was asked for, and as the answers come. */
+  /** `10.244.1.2:40000 > 10.96.0.10:53` in the original and the reply direction. */
   readonly original: string;
   readonly reply: string;
-  /** Until it is forgotten. */
+  /** Time until the entry expires. */
   readonly seconds: number;
 }
 
 /** The connection table of a node's kernel. */
 export interface ConnectionsAnswer {
   readonly rows: readonly ConnectionRow[];
-  /** Entries that are there; the rows are the first of them. */
+  /** Total number of entries; the rows are the first of them. */
   readonly count: number;
   /** `nf_conntrack_max`, and connections that were dropped because the table was full. */
   readonly max: number;
@@ -73,7 +73,7 @@ export interface ConnectionsAnswer {
   readonly text: string;
 }
 
-/** What came of a client program. Its packets are the trace rows of its root. */
+/** The result of a client program. Its packets are the trace rows of its root. */
 export interface TrafficAnswer {
   readonly stdout: string;
   readonly stderr: string;
@@ -87,7 +87,7 @@ export interface TrafficAnswer {
   readonly totalUs: number;
 }
 
-/** What a rule does, in plain words: a text of `rules.json` and what is put into it. */
+/** A rule's explanation: a text of `rules.json` and its parameters. */
 export interface SaidOfRule {
   readonly id: string;
   readonly params: Readonly<Record<string, string | number>>;
@@ -105,13 +105,13 @@ export interface ExplainedGroup {
   }[];
 }
 
-/** What the load generator of a Pod met in the last seconds of the cluster's time. */
+/** The results of a Pod's load generator over the last seconds of virtual time. */
 export interface LoadRow {
   /** Address of the Pod. */
   readonly ip: string;
   /** The mode whose rules were in force on its node; of ipvs with its scheduler: `ipvs rr`. */
   readonly mode: string;
-  /** Requests a second that ended. */
+  /** Completed requests per second. */
   readonly rate: number;
   readonly calls: number;
   /** µs. */
@@ -120,6 +120,6 @@ export interface LoadRow {
   readonly p99: number;
   /** Requests by how they ended: `ok`, `refused` … */
   readonly outcomes: Readonly<Record<string, number>>;
-  /** Requests by the IP of the Pod that was asked. */
+  /** Requests by the IP of the target Pod. */
   readonly endpoints: Readonly<Record<string, { readonly ok: number; readonly failed: number }>>;
 }

@@ -6,38 +6,38 @@ import type { ProfileOrder, ProfileResults } from './profiles.ts';
 import type { Answers, Ask } from './questions.ts';
 import type { RunInput } from './RunInput.ts';
 
-/** What the page asks the worker to do and waits for: answered by `done` or `failed`. */
+/** A request from the page to the worker, which responds with `done` or `failed`. */
 export type Order =
   | Ask
   | ProfileOrder
   | KeepOrder
-  /** A new cluster. With commands: run to `until`, then stand there. */
+  /** Starts a new cluster. With commands, it runs to `until` and pauses. */
   | {
       readonly ask: 'start';
       readonly config: ClusterConfig;
       readonly paused?: boolean;
       readonly pace?: Pace;
       readonly input?: RunInput;
-      /** Another revision of the engine recorded the input: commands come at their times. */
+      /** Another revision of the engine recorded the input: commands are replayed by time. */
       readonly byTime?: boolean;
     }
-  /** Lets the clock run so many µs as fast as it can, then as it was. Answers now, ms. */
+  /** Advances by `us` at full speed, then restores the pace. Returns the new time, ms. */
   | { readonly ask: 'advance'; readonly us: number }
-  /** The clock stands; takes so many steps: entries of the queue, or of users' chains. */
+  /** Pauses the clock and runs `n` steps: queue entries, or hops of users' chains. */
   | { readonly ask: 'step'; readonly n: number; readonly of?: 'event' | 'hop' }
-  /** A fault, a machine more or less. Answers its root. `run`: see `call`. */
+  /** Injects a fault, or adds or removes a machine. Returns its root. For `run`, see `call`. */
   | { readonly ask: 'command'; readonly command: ClusterCommand; readonly run?: boolean }
   | { readonly ask: 'restore'; readonly bytes: Uint8Array }
-  /** The cluster as it was at a time; the clock stands. */
+  /** Restores the cluster as it was at a time and pauses the clock. */
   | { readonly ask: 'seek'; readonly at: number; readonly branch?: number }
   /** Makes the present moment the earliest one that a seek or Undo reaches. Commands stay recorded. */
   | { readonly ask: 'dropPast' }
-  /** After a crash: the newest keyframe before it. */
+  /** Loads the newest keyframe before a crash. */
   | { readonly ask: 'recover' };
 
-/** Answers to `Order`, by the word asked. */
+/** Results of `Order`, by `ask`. */
 export interface Results extends Answers, ProfileResults, KeepResults {
-  /** Where a repeated run first went otherwise than the recorded one, µs; -1: nowhere. */
+  /** The time at which a replay first diverged from the recording in µs, or -1. */
   readonly start: { readonly divergedAt: number };
   readonly advance: number;
   readonly step: undefined;

@@ -1,10 +1,10 @@
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 
-/** A minikube profile: a cluster of its own. Only the open one runs, the others stand still. */
+/** A minikube profile: a cluster of its own. Only the open one runs, the others are paused. */
 export interface ProfileRow {
   readonly name: string;
   readonly open: boolean;
-  /** Machines that are there. */
+  /** Numbers of existing machines. */
   readonly controlPlanes: number;
   readonly workers: number;
   /** Its virtual time, µs. */
@@ -13,17 +13,17 @@ export interface ProfileRow {
   readonly namespaces: readonly { readonly name: string; readonly pods: number }[];
 }
 
-/** What the page asks of profiles. */
+/** The page's orders about profiles. */
 export type ProfileOrder =
   | { readonly ask: 'profiles' }
-  /** Goes on with another profile where it was left. */
+  /** Resumes another profile where it was left. */
   | { readonly ask: 'openProfile'; readonly name: string }
-  /** A new cluster beside those that there are; it is the open one then. */
+  /** Starts an additional cluster and opens it. */
   | { readonly ask: 'startProfile'; readonly name: string; readonly config: ClusterConfig }
-  /** Forgets a profile that is not open. */
+  /** Deletes a profile that is not open. */
   | { readonly ask: 'deleteProfile'; readonly name: string };
 
-/** Answers to `ProfileOrder`, by the word asked. */
+/** Results of `ProfileOrder`, by `ask`. */
 export interface ProfileResults {
   /** By name. */
   readonly profiles: readonly ProfileRow[];

@@ -9,10 +9,10 @@ type Parameter<F> = F extends (run: never, question: infer Q) => unknown
     : Q
   : never;
 
-/** A question about the cluster, answered by `done` with the same id. It changes nothing. */
+/** A read-only query about the cluster. The response is a `done` with the same id. */
 export type Ask = {
   [K in keyof Questions]: { readonly ask: K } & Parameter<Questions[K]>;
 }[keyof Questions];
 
-/** Answers to `Ask`, by the name of the question. */
+/** Results of `Ask`, by the name of the question. */
 export type Answers = { readonly [K in keyof Questions]: ReturnType<Questions[K]> };

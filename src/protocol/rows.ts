@@ -5,7 +5,7 @@ export interface ComponentRow {
   readonly machine: string;
   readonly binary: string;
   readonly state: 'leader' | 'standby' | 'follower' | 'candidate' | 'running' | 'down';
-  /** Term, commit index, number of watches: what stands in small print. */
+  /** Secondary text: term, commit index, number of watches. */
   readonly detail: string;
   /** etcd only. */
   readonly raft?: RaftRow;
@@ -42,7 +42,7 @@ export interface NodeRow {
   /** Allocatable: thousandths of a CPU, and bytes. */
   readonly milliCPU: number;
   readonly memory: number;
-  /** Conditions that tell of pressure: `MemoryPressure`. */
+  /** Pressure conditions, such as `MemoryPressure`. */
   readonly pressure: readonly string[];
 }
 
@@ -56,13 +56,13 @@ export type PodClass =
   | 'leaving'
   | 'unknown';
 
-/** What a Pod waits for that takes its time, in µs of virtual time. */
+/** A timed wait of a Pod, in µs of virtual time. */
 export interface PodWait {
   /** A pull that runs; the back-off before a restart or the next pull; the grace period left. */
   readonly what: 'pull' | 'restart' | 'retry' | 'grace';
   readonly from: number;
   readonly until: number;
-  /** The image that is pulled, and its size: 0 where nobody knows. */
+  /** The image being pulled, and its size (0 if unknown). */
   readonly image: string;
   readonly bytes: number;
 }
@@ -86,7 +86,7 @@ export interface PodRow {
   readonly memory: number;
   readonly labels: Readonly<Record<string, string>>;
   readonly wait: PodWait | null;
-  /** Small print beside the status: what keeps it Pending, an exit code, a limit; or ''. */
+  /** Secondary text beside the status: what keeps it Pending, an exit code, a limit; or ''. */
   readonly note: string;
 }
 
@@ -98,11 +98,11 @@ export interface ObjectRow {
   readonly name: string;
   /** uid of the object that controls it, or ''. */
   readonly owner: string;
-  /** Replicas, completions, nodes or endpoints wanted, there, and ready. */
+  /** Desired, current and ready counts of replicas, completions, nodes or endpoints. */
   readonly wanted: number;
   readonly current: number;
   readonly ready: number;
-  /** What the picture says in small print: a Service's type and address, a rollout's revision. */
+  /** Secondary text: a Service's type and address, a rollout's revision. */
   readonly detail: string;
   /** Labels of the Pods that it selects (a Service's selector, `matchLabels`); null: it has none. */
   readonly selector: Readonly<Record<string, string>> | null;
@@ -126,26 +126,26 @@ export interface KubeEventRow {
 export interface TraceRowView {
   /** Running number, one higher for each row; the same again in a replay. */
   readonly n: number;
-  /** The entry's sequence: causes refer to it. Work has the id of the entry that it was done in. */
+  /** The queue entry's sequence number, which causes refer to. Work has its entry's id. */
   readonly id: number;
   /** µs; when it left and arrived. Equal for work. */
   readonly at: number;
   readonly until: number;
   readonly cause: number;
-  /** The user's command that caused it in the end; 0: background. */
+  /** The user command that originally caused it, or 0 for background activity. */
   readonly root: number;
   readonly kind: 'request' | 'response' | 'watch' | 'raft' | 'lease' | 'packet' | 'work' | 'lost';
   readonly verb: string;
   readonly object: string;
   readonly num: number;
-  /** What it carried in a few words of Kubernetes: a node, an event's reason, a status; or ''. */
+  /** Payload summary in Kubernetes terms: a node, an event's reason, a status; or ''. */
   readonly note: string;
   /** `cp-1/etcd` */
   readonly from: string;
   readonly to: string;
 }
 
-/** A branch of the past: what was, from where it left its parent on. */
+/** A branch of the history, from the point where it left its parent. */
 export interface BranchRow {
   readonly id: number;
   /** -1 for the first. */
@@ -156,21 +156,21 @@ export interface BranchRow {
   readonly commands: number;
 }
 
-/** What can be sought. */
+/** The time range and branches available for seeking. */
 export interface PastRow {
   readonly branch: number;
   /** Virtual times, µs: the beginning, and how far this branch was run. */
   readonly from: number;
   readonly until: number;
-  /** The cluster stands before `until`: playing repeats what was, a command starts a branch. */
+  /** The clock is before `until`: playing replays the history, a command starts a branch. */
   readonly inPast: boolean;
-  /** Spans, µs, in which few moments are kept: going there takes longer. */
+  /** Spans in µs with few keyframes, where seeking takes longer. */
   readonly thin: readonly { readonly from: number; readonly until: number }[];
   /** The present branch and up to five others, oldest first. */
   readonly branches: readonly BranchRow[];
 }
 
-/** Keys of rows that are no more. */
+/** Keys of removed rows. */
 export interface Gone {
   readonly components?: readonly string[];
   readonly nodes?: readonly string[];

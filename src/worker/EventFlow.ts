@@ -3,10 +3,10 @@ import type { Stream } from '../protocol/messages.ts';
 type Step = Stream['step'];
 type StreamEvent = Extract<Step, { step: 'events' }>['events'][number];
 
-/** So many events wait one by one; beyond, a newer state of an object replaces the one that waits. */
+/** Queue length above which an object's newer event replaces its queued one. */
 const SINGLE_MAX = 100;
 
-/** A page that leaves so many waiting reads too slowly: the stream ends, as an API server ends it. */
+/** Queue length at which the stream is closed, as an API server does for a slow watcher. */
 const WAITING_MAX = 5_000;
 
 const TOO_SLOW: StreamEvent = {
@@ -26,10 +26,10 @@ function uidOf(object: unknown): string | undefined {
   return (object as { readonly metadata?: { readonly uid?: string } }).metadata?.uid;
 }
 
-/** Events of one stream on their way to the page: one message at a time, the next has all that came since. */
+/** Sends a stream's events to the page, one message at a time, batching those in between. */
 export class EventFlow {
   readonly #send: (s: Step) => void;
-  /** The page has not yet looked at the last message. */
+  /** The page has not yet acknowledged the last message. */
   #untaken = false;
   #waiting: StreamEvent[] = [];
   #lost = false;
@@ -42,7 +42,7 @@ export class EventFlow {
     return this.#untaken;
   }
 
-  /** The page read too slowly: the stream is to be ended, nothing more of it is sent. */
+  /** Is true when the page read too slowly. Nothing more is sent; the stream must be closed. */
   get lost(): boolean {
     return this.#lost;
   }
@@ -62,13 +62,13 @@ export class EventFlow {
     this.#lost = true;
   }
 
-  /** The page has looked at the last message. */
+  /** Handles the page's acknowledgement of the last message. */
   taken(): void {
     this.#untaken = false;
     this.flush();
   }
 
-  /** Sends what waits. */
+  /** Sends the queued events. */
   flush(): void {
     const events = this.#waiting;
     if (events.length === 0) return;

@@ -15,7 +15,7 @@ export class FrameSender {
   readonly #clock: () => number;
   readonly #reached = new ReachedPace();
   #observer: Observer | undefined;
-  /** Frames also carry messages of the background. */
+  /** Frames also carry background messages. */
   #traffic = false;
   #epoch = 0;
   #version = 0;
@@ -42,19 +42,19 @@ export class FrameSender {
     return this.#sentAt === undefined ? 0 : Math.max(this.#clock() - this.#sentAt, 1e-3);
   }
 
-  /** The page has drawn the last frame. */
+  /** Records that the page has drawn the last frame. */
   drawn(): void {
     this.#sentAt = undefined;
   }
 
-  /** Another cluster or moment: the next frame carries everything. */
+  /** Switches to another cluster or moment. The next frame carries the full state. */
   begin(cluster: Cluster): void {
     this.#observer = new Observer(cluster);
     this.#observer.traffic = this.#traffic;
     this.#base = true;
   }
 
-  /** The page has lost a frame: the next one carries everything. */
+  /** Makes the next frame carry the full state, after the page has lost a frame. */
   renew(): void {
     this.#base = true;
   }
@@ -64,7 +64,7 @@ export class FrameSender {
     this.#told = '';
   }
 
-  /** Sends how far the clock has come on its way to another moment. */
+  /** Sends the clock's progress towards a target time. */
   progress(from: number, now: number, until: number): void {
     this.#send({ type: 'progress', from, now, until });
   }

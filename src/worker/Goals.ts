@@ -1,22 +1,22 @@
 import type { ToPage } from '../protocol/messages.ts';
 import type { Run } from './Run.ts';
 
-/** Something the clock runs for as fast as it can, whatever the pace. */
+/** A target towards which the clock runs at full speed, regardless of the pace. */
 export interface Goal {
   readonly id: number;
   /** Virtual time to reach; Infinity: until `left` is 0. */
   readonly until: number;
-  /** Steps that are still to be taken, of the queue or of users' chains. */
+  /** Remaining steps: queue entries, or hops of users' chains. */
   left: number;
   readonly of: 'event' | 'hop' | 'time';
-  /** Returns the answer once the goal is reached; without it the answer is the time, ms. */
+  /** Computes the result once the goal is reached. The default result is the time in ms. */
   readonly answer?: () => unknown;
   /**
-   * The way to a moment that the visitor has chosen. `seek`: no frames are sent on the way and
-   * nothing is answered; `repeat`: a recorded run, of which the page draws all.
+   * Is set when going to a moment that the user chose. `seek` sends no frames or responses until it
+   * is reached; `repeat` replays a recorded run, all of which the page draws.
    */
   readonly way?: 'seek' | 'repeat';
-  /** When it was set, ms, and where the clock stood then, µs. */
+  /** Real time (ms) and virtual time (µs) at which the goal was set. */
   readonly since: number;
   readonly from: number;
 }
@@ -30,7 +30,7 @@ export class Goals {
     this.#post = post;
   }
 
-  /** The goal that the clock runs for now. */
+  /** The current goal. */
   get first(): Goal | undefined {
     return this.#goals[0];
   }
@@ -39,7 +39,7 @@ export class Goals {
     this.#goals.push(goal);
   }
 
-  /** After a step: ends the first goal if it is reached. `hop`: the step went on with a chain. */
+  /** Completes the first goal if a step reached it. `hop` means the step continued a chain. */
   progress(run: Run, stepped: boolean, hop: boolean): boolean {
     const [goal] = this.#goals;
     if (!goal) return false;
@@ -52,14 +52,14 @@ export class Goals {
     return true;
   }
 
-  /** Ends the ways to a moment where they are: long ones can be stopped. */
+  /** Completes all time goals at the current time, so that long ones can be interrupted. */
   stop(run: Run): void {
     const goals = this.#goals;
     this.#goals = goals.filter((g) => g.of !== 'time');
     for (const g of goals) if (g.of === 'time') this.#reached(run, g);
   }
 
-  /** Ends all goals unreached. */
+  /** Fails all pending goals. */
   fail(code: string, message: string): void {
     for (const { id } of this.#goals.splice(0)) this.#post({ type: 'failed', id, code, message });
   }

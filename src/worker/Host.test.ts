@@ -3,7 +3,7 @@ import type { Frame } from '../protocol/messages.ts';
 import type { Order } from '../protocol/orders.ts';
 import { HostPage, POD, PODS } from './HostPage.ts';
 
-/** What a page knows after frames. */
+/** Returns the page's state after applying frames. */
 function known(frames: readonly Frame[]) {
   const rows = new Map<string, unknown>();
   let next = -1;

@@ -20,10 +20,10 @@ import { Run } from './Run.ts';
 import { decodeSnapshot } from './snapshot.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
 
-/** Longest time the engine runs before the worker listens again, ms. */
+/** Longest time the engine runs before the worker handles messages again, ms. */
 const SLICE_MS = 4;
 
-/** Least time between two frames, ms, and while hurried requests follow each other. */
+/** Minimum time between two frames in ms: normally, and during hurried requests. */
 const FRAME_MS = 33;
 const HASTY_FRAME_MS = 200;
 
@@ -31,30 +31,30 @@ const HASTY_FRAME_MS = 200;
 const FAST_FRAME_MS = 100;
 
 /**
- * A page that draws a frame for so long needs the processor, ms: the worker rests between slices,
- * the longer the later the page is.
+ * Drawing time in ms above which the page needs the processor. The worker then pauses between
+ * slices, in proportion to the page's delay.
  */
 const LATE_MS = 50;
 const REST_SHARE = 1 / 25;
 const REST_MS = 20;
 
-/** A way to another moment that takes longer than this is told, ms. */
+/** Progress is reported when reaching another moment takes longer than this, ms. */
 const INSTANT_MS = 300;
 
-/** Steps between two looks at the clock. */
+/** Steps between two readings of the real clock. */
 const LOOK_STEPS = 64;
 
-/** A step to the next row of a chain gives up after so long: the chain may be at its end, µs. */
+/** Timeout in µs for stepping to a chain's next row, since the chain may have ended. */
 const HOP_REACH_US = 600e6;
 
 type Asked = Extract<ToWorker, { type: 'call' | 'open' | 'cancel' | 'order' }>;
 
-/** Orders that replace the cluster: they do not wait for a moment of the present one. */
+/** Orders that replace the cluster and so do not wait for a seek to finish. */
 const ANEW: ReadonlySet<Order['ask']> = new Set(['start', 'restore', 'recover', 'seek']);
 
 /**
- * Hosts one run: lets its clock go at the pace asked for, in slices of a few milliseconds so that
- * pause overtakes work, answers the page, and sends it frames of what changed.
+ * Hosts one run: advances its clock at the requested pace, in slices of a few milliseconds so that
+ * a pause takes effect at once, responds to the page, and sends it frames of changes.
  */
 export class Host {
   readonly #post: (m: ToPage) => void;
@@ -64,7 +64,7 @@ export class Host {
   readonly #requests: OpenRequests;
   readonly #frames: FrameSender;
   #profiles: Profiles = { open: 'lab', aside: new Map() };
-  /** What came while the clock was on its way to another moment, in order. */
+  /** Messages deferred until the clock reaches the chosen moment, in order. */
   #later: Asked[] = [];
   #run: Run | undefined;
   #running = true;
@@ -79,14 +79,14 @@ export class Host {
     this.#frames = new FrameSender(post, clock);
   }
 
-  /** The clusters as the browser keeps them; undefined while there is nothing to keep. */
+  /** The clusters to store in the browser. Is undefined while there is nothing to store. */
   get present(): Present | undefined {
     const run = this.#run;
     if (!run || this.#crashed || this.#goals.first?.way === 'seek') return undefined;
     return { run, profiles: this.#profiles, running: this.#running, pace: this.#pacer.pace };
   }
 
-  /** Goes on with clusters that were kept. */
+  /** Resumes stored clusters. */
   resume({ run, profiles, running, pace }: Present): void {
     this.#profiles = profiles;
     this.#running = running;
@@ -94,7 +94,7 @@ export class Host {
     this.#begin(run);
   }
 
-  /** Work waits: the next slice should come at once. */
+  /** Is true when work is pending and the next slice should run immediately. */
   get busy(): boolean {
     if (!this.#run || this.#crashed) return false;
     if (this.#hurried) return true;
@@ -102,8 +102,8 @@ export class Host {
   }
 
   /**
-   * Least time from one frame to the next, ms: the page that sends hundreds of requests one after
-   * the other shall not spend its time on drawing.
+   * Minimum time between frames, ms. It is longer while the page sends hundreds of requests in a
+   * row, so that the page does not spend its time drawing.
    */
   get frameApart(): number {
     const { hasty, hastyAt } = this.#requests;
@@ -111,20 +111,20 @@ export class Host {
     return this.#running && isFast(this.#pacer.pace) ? FAST_FRAME_MS : FRAME_MS;
   }
 
-  /** How long the worker shall rest before the next slice, ms: a late page gets the processor. */
+  /** Pause before the next slice in ms, which leaves the processor to a lagging page. */
   get rest(): number {
     const { underway } = this.#frames;
     return underway > LATE_MS ? Math.min(underway * REST_SHARE, REST_MS) : 0;
   }
 
-  /** The clock runs for a goal or a hurried request, or stands and runs for another one. */
+  /** Is true for a goal, a hurried request, or a request that advances a paused clock. */
   get #hurried(): boolean {
     if (!this.#running && this.#requests.untaken) return false;
     if (this.#goals.first) return true;
     return this.#running ? this.#requests.hasty : this.#requests.urgent;
   }
 
-  /** Takes a message of the page. */
+  /** Handles a message from the page. */
   receive(m: ToWorker): void {
     switch (m.type) {
       case 'pace':
@@ -162,8 +162,8 @@ export class Host {
   }
 
   /**
-   * Whether a message waits until the clock has reached the chosen moment: nothing is answered from
-   * one in between. While a recorded run is repeated, only what would change its course waits.
+   * Returns whether a message is deferred until the chosen moment, so that no response reflects an
+   * intermediate state. A replay defers only messages that would change it.
    */
   #waits(m: Asked): boolean {
     const way = this.#goals.first?.way;
@@ -173,12 +173,12 @@ export class Host {
     return way === 'seek' || m.order.ask === 'command';
   }
 
-  /** Does what has waited for the chosen moment. */
+  /** Handles the messages that were deferred until the chosen moment. */
   #arrive(): void {
     while (this.#later.length > 0 && !this.#waits(this.#later[0]!)) this.#ask(this.#later.shift()!);
   }
 
-  /** One slice of work. True when rows of a chain wait to be shown: a frame should leave at once. */
+  /** Runs one slice. Returns true when chain rows are pending and a frame is due at once. */
   slice(): boolean {
     const run = this.#run;
     if (!run || this.#crashed) return false;
@@ -191,7 +191,7 @@ export class Host {
     return !before && this.#pacer.telling;
   }
 
-  /** Sends the page what changed, if anything did. False when it still draws the last frame. */
+  /** Sends the page any changes. Returns false while it is still drawing the last frame. */
   frame(): boolean {
     if (this.#frames.underway > 0) return false;
     const run = this.#run;
@@ -208,7 +208,7 @@ export class Host {
     if (this.#run) this.#pacer.restart(this.#clock(), this.#run.cluster.sim);
   }
 
-  /** Another cluster or moment: everything is sent anew, and what was open in the old one ends. */
+  /** Switches to another cluster or moment: resends the full state and ends open requests. */
   #begin(run: Run): void {
     this.#run = run;
     this.#goals.fail('Left', LEFT);
@@ -218,7 +218,7 @@ export class Host {
     this.#restart();
   }
 
-  /** The cluster is replaced: what waited for a moment of it is answered as left. */
+  /** Fails the deferred messages with `Left` when the cluster is replaced. */
   #drop(): void {
     for (const m of this.#later.splice(0)) {
       if (m.type === 'order') this.#post({ type: 'failed', id: m.id, code: 'Left', message: LEFT });
@@ -331,7 +331,7 @@ export class Host {
     return root;
   }
 
-  /** At the pace of the visitor. */
+  /** Advances the clock at the user's pace. */
   #advance(run: Run, started: number): void {
     const { sim } = run.cluster;
     this.#pacer.look(started, sim);
@@ -347,7 +347,7 @@ export class Host {
     this.#pacer.ran(until, sim);
   }
 
-  /** As fast as possible, exactly until what is waited for has come. */
+  /** Advances the clock at full speed, exactly until the goal or response is reached. */
   #hurry(run: Run, started: number): void {
     const { sim } = run.cluster;
     let n = 0;
@@ -366,7 +366,7 @@ export class Host {
     this.#restart();
   }
 
-  /** No chain goes on: nothing is under way for one, and no request waits for what others began. */
+  /** Returns true when no chain has scheduled work and no request is pending. */
   #ended(run: Run): boolean {
     return run.cluster.sim.caused === 0 && !this.#requests.calling;
   }

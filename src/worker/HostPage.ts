@@ -13,11 +13,11 @@ export const POD = {
 };
 export const PODS = '/api/v1/namespaces/default/pods';
 
-/** A page for tests: a host with a clock of its own, of which each slice takes 10 ms. */
+/** A test double of the page. It drives a host with a fake clock, 10 ms per slice. */
 export class HostPage {
   readonly messages: ToPage[] = [];
   readonly host: Host;
-  /** How long it takes the engine from one look at the clock to the next, ms. */
+  /** Time that passes between two readings of the clock, ms. */
   lookMs = 0.001;
   #ms = 0;
   #id = 0;
@@ -69,7 +69,7 @@ export class HostPage {
     throw new Error(`no answer to ${method} ${path}`);
   }
 
-  /** Draws the frame that is under way, and takes the next one. */
+  /** Acknowledges the frame in flight and requests the next one. */
   frames(): Frame[] {
     this.send({ type: 'drawn' });
     this.host.frame();

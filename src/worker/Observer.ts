@@ -22,27 +22,27 @@ import { podRow } from './rows/podRow.ts';
 import { podWait } from './rows/podWait.ts';
 import { traceRowView } from './rows/traceRowView.ts';
 
-/** Trace rows in one frame; what has no room comes with the next frames. */
+/** Maximum trace rows per frame; the rest is sent with later frames. */
 const TRACE_MAX = 400;
 
-/** Of them so many of the background at a fast pace. */
+/** Maximum background rows among them at a fast pace. */
 const FAST_MAX = 100;
 
 /**
- * A page that is so many rows behind gets of each chain only the first ones: the story tells its
- * hops from them, and of what follows only what is new in kind.
+ * Backlog above which only the first rows of each chain are sent. The story takes its hops from
+ * those, and from later rows only new kinds of hops.
  */
 const BEHIND = 2 * TRACE_MAX;
 const CHAIN_MAX = 1_500;
 
-/** Chains of which the rows are counted. */
+/** Maximum number of chains whose rows are counted. */
 const CHAINS_MAX = 500;
 
-/** Rows of chains in a frame that is full of other rows, and how many give way to one of those. */
+/** Minimum chain rows in a full frame, and how many chain rows one other row displaces. */
 const CHAIN_MIN = 40;
 const GIVE_WAY = 10;
 
-/** How many rows of chains a frame has room for beside its other rows. */
+/** Returns how many rows of chains a frame has room for beside its other rows. */
 function room(out: RowChanges): number {
   const others = [out.components, out.nodes, out.pods, out.objects, out.events];
   const rows = others.reduce((n, list) => n + list.length, 0);
@@ -52,13 +52,13 @@ function room(out: RowChanges): number {
 const REGISTRY = '/registry/';
 const REGISTRY_END = '/registry0';
 
-/** What no row shows: heartbeats, of which components and nodes tell, and who serves. */
+/** Resources without rows: heartbeats (shown on components and nodes) and API server leases. */
 const SILENT = new Set(['leases', 'masterleases']);
 
 /** Reasons of events with which a wait of a Pod begins or ends. */
 const TIMED = new Set(['Pulling', 'Pulled', 'Failed', 'BackOff']);
 
-/** Rows that changed, and keys of rows that are no more. */
+/** Changed rows, and the keys of removed rows. */
 export interface RowChanges {
   readonly components: ComponentRow[];
   readonly nodes: NodeRow[];
@@ -81,7 +81,7 @@ function none(): RowChanges {
   return { components: [], nodes: [], pods: [], objects: [], events: [], gone: {}, trace: [] };
 }
 
-/** What a kubelet tells of a Pod's image or back-off shows at the Pod too. */
+/** Marks a Pod as changed when a kubelet's event concerns its image or back-off. */
 function noteTimed(e: KubeEvent | undefined, keys: Set<string>): void {
   const { kind, namespace, name } = e?.involvedObject ?? {};
   if (kind === 'Pod' && TIMED.has(e!.reason ?? '')) keys.add(`/registry/pods/${namespace}/${name}`);
@@ -92,14 +92,14 @@ function resourceOf(key: string): string {
 }
 
 /**
- * Looks into the cluster from outside and says what changed since it looked last: it follows the
- * store's history by revision, so that its work is what changed. It schedules nothing, draws no
- * random number and is not part of the state.
+ * Reads the cluster and returns the changes since the last call. It follows the store's history by
+ * revision, so that its cost is proportional to the changes. It schedules nothing, draws no random
+ * number and is not part of the state.
  */
 export class Observer {
-  /** Background messages too. */
+  /** Includes background messages. */
   traffic = false;
-  /** At a fast pace single background messages say nothing: a few show which lines are busy. */
+  /** At a fast pace only a few background messages are sent, to show which lines are busy. */
   fast = false;
   readonly #cluster: Cluster;
   #revision = 0;
@@ -113,7 +113,7 @@ export class Observer {
   readonly #nodes = new Map<string, NodeRow>();
   /** Id of the row that the page has for each key of the store: a uid, or the key of an Event. */
   readonly #ids = new Map<string, string>();
-  /** Index of each machine that is there. */
+  /** Index of each existing machine. */
   #index = new Map<string, number>();
 
   constructor(cluster: Cluster) {
@@ -121,7 +121,7 @@ export class Observer {
     this.#marks = cluster.sim.trace.marks();
   }
 
-  /** Everything, as after a start or a seek. */
+  /** Returns all rows, as needed after a start or a seek. */
   base(): RowChanges {
     const out = none();
     this.#components.clear();
@@ -161,7 +161,7 @@ export class Observer {
     this.#revision = state.revision;
   }
 
-  /** The last change of each key counts. */
+  /** Reads the store's new history, using only the last change of each key. */
   #follow(state: Etcd['state'], store: Etcd['store'], out: RowChanges): void {
     const last = new Map<string, number>();
     const from = store.firstChange(this.#revision + 1);
@@ -231,7 +231,7 @@ export class Observer {
     out.nodes.push(fresh);
   }
 
-  /** Components and machines: those of workers only when some process began or ended. */
+  /** Collects component and machine rows; for workers only if a process started or stopped. */
   #machines(out: RowChanges): void {
     const { sim } = this.#cluster;
     const rows = controlPlaneRows(this.#cluster);
@@ -260,7 +260,7 @@ export class Observer {
     }
   }
 
-  /** A kubelet that ended or began knows other waits of its Pods. */
+  /** Refreshes the Pods of a kubelet that started or stopped, since their waits change. */
   #podsOfChanged(out: RowChanges): void {
     const agents = out.components.filter(
       (c) => c.binary === 'kubelet' || c.binary === 'containerd',
@@ -298,7 +298,7 @@ export class Observer {
     out.trace = [...caused, ...other].map((r) => traceRowView(sim, r));
   }
 
-  /** The next rows of chains, in their order. */
+  /** Returns the next rows of chains, in their order. */
   #chains(max: number, end: number, out: RowChanges): readonly TraceRow[] {
     const { trace } = this.#cluster.sim;
     let n = this.#marks.caused;
@@ -325,7 +325,7 @@ export class Observer {
   }
 }
 
-/** Whether a flat row (its one level of records included) differs. */
+/** Returns whether a flat row (its one level of records included) differs. */
 function changed(old: object | undefined, fresh: object): boolean {
   if (!old) return true;
   const x = old as Record<string, unknown>;

@@ -5,7 +5,7 @@ import { EventFlow } from './EventFlow.ts';
 import { requestOf } from './requestOf.ts';
 import type { Run } from './Run.ts';
 
-/** What is said of requests whose moment was left. */
+/** Error text for requests that were open when the run switched to another moment. */
 export const LEFT = 'the clock went elsewhere';
 
 type Asking = Extract<ToWorker, { type: 'call' | 'open' }>;
@@ -14,15 +14,15 @@ type Asking = Extract<ToWorker, { type: 'call' | 'open' }>;
 interface Open {
   readonly id: number;
   readonly kind: 'call' | 'open';
-  /** The clock runs for it even when it stands. */
+  /** The request advances the clock even while it is paused. */
   readonly run: boolean;
-  /** The clock runs for it as fast as it can. */
+  /** The request makes the clock run at full speed. */
   readonly hurry: boolean;
-  /** Events of a stream on their way to the page. */
+  /** Stream events queued for the page. */
   readonly events: EventFlow;
 }
 
-/** Requests and streams of the page that are open in the cluster, and their answers. */
+/** Tracks the page's open requests and streams and delivers their responses. */
 export class OpenRequests {
   readonly #post: (m: ToPage) => void;
   readonly #clock: () => number;
@@ -38,12 +38,12 @@ export class OpenRequests {
     this.#clock = clock;
   }
 
-  /** Requests are open for which a clock that was stopped runs. */
+  /** Is true while an open request advances a paused clock. */
   get urgent(): boolean {
     return this.#urgent > 0;
   }
 
-  /** Requests are open for which the running clock hurries. */
+  /** Is true while an open request makes the running clock go at full speed. */
   get hasty(): boolean {
     return this.#hasty > 0;
   }
@@ -53,20 +53,20 @@ export class OpenRequests {
     return this.#hastyAt;
   }
 
-  /** A request waits for its answer. */
+  /** Is true while a request awaits its response. */
   get calling(): boolean {
     for (const o of this.#open.values()) if (o.kind === 'call') return true;
     return false;
   }
 
-  /** A stream for which the stopped clock runs has an event that the page has not looked at. */
+  /** Is true when a stream that advances the paused clock has an unacknowledged event. */
   get untaken(): boolean {
     if (this.#urgent === 0) return false;
     for (const o of this.#open.values()) if (o.run && o.events.untaken) return true;
     return false;
   }
 
-  /** Takes the answers of another cluster or moment; what is open in the old one ends. */
+  /** Switches to another cluster or moment and ends the requests open in the old one. */
   begin(run: Run): void {
     this.#leave();
     this.#run = run;
@@ -95,7 +95,7 @@ export class OpenRequests {
     if (hurry) this.#hasty++;
   }
 
-  /** The page has looked at the newest events of a stream. */
+  /** Handles the page's acknowledgement of a stream's latest events. */
   taken(id: number): void {
     for (const [ticket, o] of this.#open) {
       if (o.id !== id) continue;
@@ -110,7 +110,7 @@ export class OpenRequests {
     if (found) this.#end(found[0], 'cancelled');
   }
 
-  /** Answers a request that was never made: its moment was left. */
+  /** Fails a request that was never submitted because the run switched to another moment. */
   refuse({ id, type }: Asking): void {
     if (type === 'call') this.#reply(id, 0, { code: 0, body: LEFT });
     else this.#step(id, { step: 'closed', reason: LEFT });

@@ -4,15 +4,15 @@ import type { TraceRow } from '../engine/sim/Trace.ts';
 import type { Pace } from '../protocol/Pace.ts';
 
 /**
- * Story: how fast a gap in the user's chain passes, the faster the longer it lasts, so that a short
- * pull is seen too; and the plain time outside of a chain.
+ * Speeds at story pace. A gap in the user's chain starts slowly and accelerates, so that a short
+ * pull is visible too. Time outside of a chain has its own speed.
  */
 const GAP_SPEED_MIN = 2;
 const GAP_SPEED_MAX = 20;
 const GAP_US_PER_SPEED = 0.15 * SECOND;
 const CALM_SPEED = 1;
 
-/** A chain that was silent for so long (a long back-off) no longer hurries the clock. */
+/** A chain idle for this long (a long back-off) no longer speeds up the clock. */
 const SILENCE_US = 30 * SECOND;
 
 /**
@@ -22,10 +22,10 @@ const SILENCE_US = 30 * SECOND;
 const FAULT_US_PER_SPEED = 2 * SECOND;
 const DETECTION_US = 60 * SECOND;
 const EVICTION_US = 310 * SECOND;
-/** Without a page that says what it has shown: so long a step of the chain stands, ms. */
+/** Pause per chain step in ms, used when the page does not acknowledge shown rows. */
 const HOP_MS = 350;
 
-/** Virtual time owed at most, so that a slow machine falls behind instead of hanging. */
+/** Maximum virtual time to catch up, so that a slow machine falls behind instead of hanging. */
 const DEBT_US_MAX = 1e6;
 
 /** Whether a row can complete a hop. The clock does not wait for the page after the others. */
@@ -37,26 +37,26 @@ function mayBeHop(r: TraceRow, sim: Simulation): boolean {
 }
 
 /**
- * Says up to which virtual time the clock may run. At story pace it stands after each step that
- * made rows of a user's chain until they were shown, so that the moment is exact.
+ * Computes up to which virtual time the clock may run. At story pace it pauses after each step that
+ * produced rows of a user's chain until they were shown, so that the moment is exact.
  */
 export class Pacer {
   pace: Pace = 'story';
   #debtUs = 0;
   #last = 0;
-  /** Trace rows of chains that were made, and shown; when the last were made. */
+  /** Counts of chain rows produced and shown, and when the last ones were produced. */
   #made = 0;
   #shown = 0;
   #madeAtMs = 0;
   #madeAtUs = -Infinity;
-  /** The page says what it has shown. */
+  /** Is true once the page has acknowledged shown rows. */
   #acknowledged = false;
   /** Rows of chains that were examined. */
   #examined = 0;
   /** The newest fault that silenced a process, and the time of its chain's last row. */
   #fault = { root: 0, actor: 0, at: -Infinity };
 
-  /** The clock was standing, or the moment changed: nothing is owed. */
+  /** Clears the backlog of virtual time after a pause or a change of moment. */
   restart(nowMs: number, sim: Simulation): void {
     this.#last = nowMs;
     this.#debtUs = 0;
@@ -66,18 +66,18 @@ export class Pacer {
     this.#madeAtUs = -Infinity;
   }
 
-  /** Rows up to a running number were shown. */
+  /** Records that rows up to a running number were shown. */
   acknowledge(n: number): void {
     this.#acknowledged = true;
     this.#shown = Math.max(this.#shown, n + 1);
   }
 
-  /** Rows of a chain wait to be shown: the clock stands. */
+  /** Is true while the clock is paused for chain rows that are not shown yet. */
   get telling(): boolean {
     return this.pace === 'story' && this.#shown < this.#made;
   }
 
-  /** Up to when the clock may run, given the time of the visitor. */
+  /** Returns the virtual time up to which the clock may run, given the real time. */
   until(nowMs: number, sim: Simulation): number {
     const elapsedMs = Math.min(nowMs - this.#last, 100);
     this.#last = nowMs;
@@ -92,12 +92,12 @@ export class Pacer {
     return sim.now + Math.floor(this.#debtUs);
   }
 
-  /** The clock has come so far of what was allowed. */
+  /** Records how much of the allowed time was not used. */
   ran(until: number, sim: Simulation): void {
     if (until !== Infinity) this.#debtUs = Math.max(0, until - sim.now);
   }
 
-  /** After a step: whether it made rows that are to be shown before the next. */
+  /** Returns whether the last step produced rows that must be shown before the next. */
   look(nowMs: number, sim: Simulation): boolean {
     const made = sim.trace.marks().caused;
     const from = this.#examined;

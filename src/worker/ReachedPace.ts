@@ -1,6 +1,6 @@
 import type { Pace } from '../protocol/Pace.ts';
 
-/** The speed is measured over so long, ms. */
+/** Length of a measuring window, ms. */
 const WINDOW_MS = 1000;
 
 /** A clock that reaches less than this share of its pace is behind. */
@@ -9,7 +9,7 @@ const BEHIND = 0.8;
 /** A measured speed replaces the last one when it differs by this factor or more. */
 const APART = 1.25;
 
-/** So many windows in a row must say the same before another speed is told. */
+/** Number of consecutive windows that must agree before a new speed is reported. */
 const STEADY = 2;
 
 /** Returns a speed with one digit below 10, else as a whole number of two digits. */
@@ -17,17 +17,17 @@ function rounded(speed: number): number {
   return Number(speed.toPrecision(speed < 10 ? 1 : 2));
 }
 
-/** Measures how fast the clock really runs where that is not what the pace says. */
+/** Measures the clock's actual speed when it differs from the pace. */
 export class ReachedPace {
   /** Virtual seconds a second; undefined while the clock keeps its pace. */
   speed: number | undefined;
   #sinceMs = 0;
   #fromUs = 0;
   #pace: Pace | undefined;
-  /** Windows in a row that differ from what is told. */
+  /** Consecutive windows that differ from the reported speed. */
   #other = 0;
 
-  /** Takes the time of the visitor and of the cluster. `pace`: undefined while the clock stands. */
+  /** Records a sample of real and virtual time. `pace` is undefined while paused. */
   look(nowMs: number, nowUs: number, pace: Pace | undefined): void {
     if (pace !== this.#pace || nowUs < this.#fromUs) {
       this.#pace = pace;

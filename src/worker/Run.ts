@@ -10,8 +10,8 @@ import { branchOf, branchRecord } from './past/RunRecord.ts';
 import { GAP_STEPS, thinned, thinSpans } from './past/thinned.ts';
 
 /**
- * Steps from one keyframe to the next. Each process that takes a step meanwhile is copied once, so
- * that there are more steps where there are more processes.
+ * Returns the number of steps between keyframes. It grows with the number of processes, because
+ * each process that takes a step in between is copied once.
  */
 export function keyframeSteps(processes: number): number {
   return Math.min(GAP_STEPS, Math.max(20_000, 6 * processes));
@@ -27,20 +27,20 @@ export interface Origin {
 }
 
 /**
- * A cluster and its past: every command is recorded with its moment, keyframes are kept, a seek is
- * a keyframe and a replay. Within the past the cluster repeats what was; a command there begins a
- * branch, and the old future is kept.
+ * A cluster and its history. Records every command with its moment and stores keyframes; a seek
+ * loads a keyframe and replays from there. In the past the cluster replays the recording; a new
+ * command there starts a branch, and the old future is kept.
  */
 export class Run {
   readonly cluster: Cluster;
   #branch: Branch;
   #others: Branch[] = [];
   #ids = 0;
-  /** Index of the next recorded command; at the head: how many there are. */
+  /** Index of the next recorded command; equals their count at the head. */
   #next = 0;
   #keyframeAt = 0;
   #version = 0;
-  /** Commands are repeated at their times: their steps are those of another engine. */
+  /** Commands are replayed by time, because their step numbers are from another engine. */
   #byTime = false;
   #divergedAt = -1;
 
@@ -56,14 +56,14 @@ export class Run {
     this.keep();
   }
 
-  /** A run with its past, at the newest keyframe before its moment; `goTo` leads on to that. */
+  /** Restores a run at the newest keyframe before its moment; `goTo` replays the rest. */
   static from(r: RunRecord): Run {
     const branches = r.branches.map(branchOf);
     const open = branches.pop()!;
     const { commands } = r.moment;
     const isBefore = (k: KeyframeAt): boolean =>
       !before(r.moment, k.stamp) && k.commands <= commands;
-    // A copy: reading the cluster of a stored keyframe makes it.
+    // Copy it, because each read of a stored keyframe's cluster decodes it again.
     const frame = { ...(open.keyframes.findLast(isBefore) ?? open.keyframes[0]!) };
     const run = new Run(r.config, { cluster: frame.cluster, commands: [] });
     run.#branch = open;
@@ -74,13 +74,10 @@ export class Run {
     return run;
   }
 
-  /**
-   * This run with its past, as plain data. There is always a keyframe at its end; of the others
-   * those that are wanted.
-   */
+  /** Returns the run as plain data, with a keyframe at its end and the other `wanted` ones. */
   record(wanted: (k: KeyframeAt) => boolean): RunRecord {
     if (!this.inPast) this.keep();
-    // Keyframes are whole only when nothing of them is open.
+    // Saving completes the keyframes that are still open.
     this.cluster.save();
     const last = this.#branch.keyframes.at(-1);
     const branches = [...this.#others, this.#branch].map((b) =>
@@ -90,7 +87,7 @@ export class Run {
     return { config, ids: this.#ids, branches, moment: this.moment(), byTime: this.#byTime };
   }
 
-  /** Where the run stands in its branch. */
+  /** Returns the run's position in its branch. */
   moment(): Moment {
     return { ...this.stamp(), commands: this.#next };
   }
@@ -101,8 +98,8 @@ export class Run {
   }
 
   /**
-   * Repeats steps and commands until a later moment of this branch, exactly, or until there was
-   * enough. Returns whether it stands there.
+   * Replays steps and commands exactly up to a later moment of this branch, or until `enough`
+   * returns true. Returns whether the moment was reached.
    */
   goTo(m: Moment, enough: () => boolean): boolean {
     const { sim } = this.cluster;
@@ -133,7 +130,7 @@ export class Run {
     }
   }
 
-  /** Grows when branches change: the page is then told of the past. */
+  /** Increases when branches change, so that the history is sent to the page again. */
   get version(): number {
     return this.#version;
   }
@@ -143,20 +140,20 @@ export class Run {
     return this.#branch.commands.slice(0, this.#next);
   }
 
-  /** The exact moment. */
+  /** Returns the exact moment. */
   stamp(): Stamp {
     const { now, seq, steps } = this.cluster.sim;
     return { at: now, seq, step: steps };
   }
 
-  /** The cluster stands before the end of what this branch has seen. */
+  /** Is true when the current moment is before the end of this branch. */
   get inPast(): boolean {
     return before(this.stamp(), this.#branch.until);
   }
 
   /**
-   * Takes the next step up to a time, and the recorded commands on the way. False when there is
-   * none; the clock then stands at the last step.
+   * Runs the next step up to a time, including recorded commands that are due. Returns false when
+   * there is none; the clock then stays at the last step.
    */
   step(until: number): boolean {
     const { sim } = this.cluster;
@@ -167,12 +164,12 @@ export class Run {
     return true;
   }
 
-  /** Lets the clock stand at a time before which nothing happens. */
+  /** Advances the clock to a time before which nothing is scheduled. */
   idleUntil(until: number): void {
     this.cluster.sim.idleUntil(until);
   }
 
-  /** Does a command now. In the past this begins a branch. Answers its root. */
+  /** Executes a command and returns its root. In the past this starts a branch. */
   command(command: ClusterCommand): number {
     const stamp = this.stamp();
     if (this.inPast) this.#fork(stamp);
@@ -183,7 +180,7 @@ export class Run {
     return root;
   }
 
-  /** Notes that the run has come so far; call it before looking at `inPast` from outside. */
+  /** Extends the branch to the current moment. Call it before reading `inPast` from outside. */
   advanceHead(): void {
     const stamp = this.stamp();
     if (before(this.#branch.until, stamp)) this.#branch.until = stamp;
@@ -211,7 +208,7 @@ export class Run {
     this.#branch.keyframes = thinned(all);
   }
 
-  /** Goes to the newest keyframe at or before a time; stepping on repeats the rest. */
+  /** Loads the newest keyframe at or before a time; further steps replay the rest. */
   seek(at: number, branch: number | undefined): boolean {
     const to = this.#find(branch ?? this.#branch.id);
     const frame = to?.keyframes.findLast((k) => k.stamp.at <= at) ?? to?.keyframes[0];
@@ -222,7 +219,7 @@ export class Run {
     return true;
   }
 
-  /** Goes to the newest keyframe before now: after a fault. What came after it is dropped. */
+  /** Loads the newest keyframe after a fault and drops everything after it. */
   recover(): void {
     const frame = this.#branch.keyframes.at(-1)!;
     this.#branch.commands.length = frame.commands;
@@ -236,8 +233,8 @@ export class Run {
   }
 
   /**
-   * Takes a recorded run's commands; stepping repeats it. `byTime`: another revision of the engine
-   * recorded them, whose steps may not be ours.
+   * Loads a recorded run's commands, which stepping then replays. `byTime` means that another
+   * engine revision recorded them, so their step numbers may differ.
    */
   repeat(commands: readonly RecordedCommand[], until: Stamp, byTime = false): void {
     this.#branch.commands.push(...commands);
@@ -245,12 +242,12 @@ export class Run {
     this.#byTime = byTime;
   }
 
-  /** Virtual time of the first repeated command before which this run went otherwise; or -1. */
+  /** Virtual time of the first replayed command before which the run diverged, or -1. */
   get divergedAt(): number {
     return this.#divergedAt;
   }
 
-  /** What can be sought. */
+  /** Returns the time range and branches available for seeking. */
   past(): PastRow {
     const all = [...this.#others, this.#branch].sort((x, y) => x.id - y.id);
     const branches = all.map((b) => {
@@ -263,7 +260,7 @@ export class Run {
     return { branch: id, from, until: until.at, inPast: this.inPast, thin, branches };
   }
 
-  /** Does recorded commands whose moment has come; false when the next comes after `until`. */
+  /** Executes the recorded commands that are due. Returns false if the next is after `until`. */
   #repeat(until: number): boolean {
     const { commands } = this.#branch;
     for (let c = commands[this.#next]; c && this.#due(c); c = commands[this.#next]) {
@@ -273,7 +270,7 @@ export class Run {
     return true;
   }
 
-  /** Does the next recorded command. */
+  /** Executes the next recorded command. */
   #do(c: RecordedCommand): void {
     const { sim } = this.cluster;
     sim.idleUntil(c.at);

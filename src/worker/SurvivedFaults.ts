@@ -1,9 +1,9 @@
 import type { StepFault } from '../engine/sim/StepFault.ts';
 
-/** So many different faults are reported; a cluster with more of them has one cause. */
+/** Maximum number of distinct faults reported; more than that usually share one cause. */
 const REPORTED_MAX = 20;
 
-/** Reports faults after which the cluster runs on, each text once: the work is often tried again. */
+/** Reports non-fatal faults, each text only once, because failed work is often retried. */
 export class SurvivedFaults {
   readonly #report: (message: string) => void;
   readonly #reported = new Set<string>();

@@ -24,14 +24,14 @@ function roleOf(role: RoleSpan['role']): MemberRole {
   return role === 'preCandidate' ? 'candidate' : role;
 }
 
-/** A candidate that asks before it campaigns is one candidate. */
+/** Returns a member's roles, merging a pre-vote and its campaign into one candidacy. */
 function rolesOf(all: readonly RoleSpan[]): MemberView['roles'] {
   return all
     .map(({ at, role, term }) => ({ from: at, role: roleOf(role), term }))
     .filter((r, i, rows) => r.role !== rows[i - 1]?.role);
 }
 
-/** What an entry does to the store, in etcd's words. */
+/** Describes an entry's store operation in etcd's terms. */
 function whatOf(e: Entry | undefined): string {
   const request = (e?.data as Proposal | null | undefined)?.request;
   if (!request) return '';
@@ -39,7 +39,7 @@ function whatOf(e: Entry | undefined): string {
   return op ? `${op.op} ${op.key}` : request.type;
 }
 
-/** The member that leads the newest term. */
+/** Returns the member that leads the newest term. */
 function leaderOf(members: readonly EtcdActor[]): EtcdActor | undefined {
   return members
     .filter((m) => m.up && m.etcd.state.role === 'leader')
@@ -85,7 +85,7 @@ function memberView(c: Cluster, m: EtcdActor, last: number): MemberView {
   };
 }
 
-/** Who holds a Lease, without the random part of an elector's identity. */
+/** Returns a Lease's view, without the random part of the holder's identity. */
 function leaseView(value: unknown): LeaseView {
   const { metadata, spec } = value as Lease;
   return {
@@ -113,7 +113,7 @@ function waitingWrites(c: Cluster): ControlPlaneView['waiting'] {
   return { count: since.length, since: Math.min(c.sim.now, ...since) };
 }
 
-/** The control plane from inside, as it is now. */
+/** Returns the current internal state of the control plane. */
 export function controlPlaneView(c: Cluster): ControlPlaneView {
   const last = Math.max(...c.etcds.map((m) => m.etcd.state.log.end - 1));
   const ends = (l: LeaseView): number => l.renewedAt + l.seconds * 1e6;

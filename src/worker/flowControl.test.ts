@@ -5,7 +5,7 @@ import { HostPage, POD, PODS } from './HostPage.ts';
 
 const SECOND = 1_000_000;
 
-/** Answers to a request that was sent without waiting. */
+/** Returns the replies to a request that was sent without waiting. */
 function replies(page: HostPage, id: number): readonly Reply[] {
   return page.messages.filter((m): m is Reply => m.type === 'reply' && m.id === id);
 }

@@ -19,7 +19,7 @@ const lab = new ModeLab();
 
 const FIRST_PORT = 40_000;
 
-/** What kube-proxy of a node knows, and by which revisions. */
+/** Returns the Services and endpoints that a node's kube-proxy tracks, and their revisions. */
 function trackerOf(c: Cluster, node: string): readonly [ProxyTracker, string] {
   const tracker = new ProxyTracker('IPv4', node);
   const versions: number[] = [];
@@ -40,7 +40,7 @@ interface Seat {
   readonly client: LabClient;
 }
 
-/** A node's kube-proxy, and somebody whose packets come to the node's kernel. */
+/** Returns a node's kube-proxy with a client whose packets reach the node's kernel. */
 function seatOf(
   c: Cluster,
   node: string,
@@ -60,7 +60,7 @@ function seatOf(
   };
 }
 
-/** Who asks, where his packets meet the rules. Somebody outside comes in by the last worker. */
+/** Returns the client and the node whose rules apply. External clients use the last worker. */
 function askerOf(c: Cluster, { from, nth }: LabQuestion): Seat | undefined {
   const { machines } = c;
   if (from.at === 'outside') {
@@ -76,7 +76,7 @@ function askerOf(c: Cluster, { from, nth }: LabQuestion): Seat | undefined {
   return ip === '' ? undefined : seatOf(c, spec?.nodeName ?? '', { ip, inInterface: 'cni0' }, nth);
 }
 
-/** An address of a Service port as a client uses it; undefined: it has none of this kind. */
+/** Returns a Service port's address of the given kind, or undefined if it has none. */
 function addressOf(p: ServicePortInfo, by: LabQuestion['by'], nodeIP: string) {
   const [vip] = p.loadBalancerVIPs;
   if (by === 'loadBalancer') return vip === undefined ? undefined : { ip: vip, port: p.port };
@@ -84,7 +84,7 @@ function addressOf(p: ServicePortInfo, by: LabQuestion['by'], nodeIP: string) {
   return { ip: p.clusterIP, port: p.port };
 }
 
-/** One request of a client to a Service port, in all modes. */
+/** Traces one request of a client to a Service port, in all modes. */
 export function labWays(c: Cluster, q: LabQuestion): LabAnswer | undefined {
   const seat = askerOf(c, q);
   if (!seat) return undefined;
@@ -98,14 +98,14 @@ export function labWays(c: Cluster, q: LabQuestion): LabAnswer | undefined {
   return { address: `${by.ip}:${by.port}`, endpoints: asked.choice.cluster.length, modes };
 }
 
-/** How long first packets take in all modes, from any Pod of the cluster. */
+/** Returns how long first packets take in all modes, from any Pod of the cluster. */
 export function labLatencies(c: Cluster, s: LabSetting): readonly ModeLatency[] {
   const node = c.machines.at(-1)!.name;
   const seat = seatOf(c, node, { ip: '10.244.0.200', inInterface: 'cni0' }, 0);
   return seat ? lab.latencies(s, seat.config, seat.client) : [];
 }
 
-/** What kube-proxy of a node writes in each mode over so many Services, and how long it takes. */
+/** Returns the size and duration of kube-proxy's syncs per mode, for a number of Services. */
 export function labSyncs(c: Cluster, { model, services }: LabSetting): readonly SyncRow[] {
   return modeSyncs(model, services, c.proxies.at(-1)!.proxier.config);
 }

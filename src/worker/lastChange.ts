@@ -3,7 +3,7 @@ import type { Run } from './Run.ts';
 
 const READS = new Set(['GET', 'HEAD', 'OPTIONS']);
 
-/** Whether a command may have changed something. */
+/** Returns whether a command may have changed something. */
 function changes(c: ClusterCommand): boolean {
   if (c.do === 'request') return !READS.has(c.method) && c.query?.['dryRun'] === undefined;
   return c.do !== 'open' && c.do !== 'cancel';

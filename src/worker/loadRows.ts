@@ -5,7 +5,7 @@ import type { LoadRuns } from '../engine/network/load/LoadRuns.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import type { LoadRow } from '../protocol/networkAnswers.ts';
 
-/** How much of a mode's load is counted: its last seconds. */
+/** The recent time window over which a mode's load is counted. */
 const SPAN_US = 10 * SECOND;
 
 function rowOf(ip: string, mode: string, all: readonly LoadCall[]): LoadRow {
@@ -29,7 +29,7 @@ function clientsOf(l: LoadRuns): readonly string[] {
   return [...new Set([...l.state.calls.keys()].map((key) => key.slice(0, key.indexOf(' '))))];
 }
 
-/** What the load generators of a cluster met lately, one row a Pod and mode. */
+/** Returns the load generators' recent results, one row per Pod and mode. */
 export function loadRows(c: Cluster): readonly LoadRow[] {
   return c.kernels.flatMap(({ loads }) =>
     clientsOf(loads).flatMap((ip) => {

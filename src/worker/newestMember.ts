@@ -1,7 +1,7 @@
 import type { Cluster } from '../engine/Cluster.ts';
 import type { Etcd } from '../engine/etcd/Etcd.ts';
 
-/** The member that has applied the most. */
+/** Returns the etcd member with the highest applied revision. */
 export function newestMember(cluster: Cluster): Etcd {
   let best = cluster.etcds[0]!;
   for (const e of cluster.etcds) {

@@ -4,7 +4,7 @@ import type { KeyValue } from '../engine/etcd/EtcdApi.ts';
 import type { ObjectAnswer, ObjectVersion, RelatedRow } from '../protocol/answers.ts';
 import { newestMember } from './newestMember.ts';
 
-/** Versions of an object that are answered at most. */
+/** Maximum number of versions returned for an object. */
 const VERSIONS_MAX = 200;
 
 type Typed = KubeObject & {
@@ -34,7 +34,7 @@ function versionOf(kv: KeyValue): unknown {
   return { ...value, metadata };
 }
 
-/** An object as etcd has it, with its kept past; also of one that was deleted. */
+/** Returns an object from etcd with its retained history, even if it was deleted. */
 export function objectAnswer(cluster: Cluster, key: string): ObjectAnswer | undefined {
   const { history } = newestMember(cluster).state;
   const tail = key.slice(key.indexOf('/'));
@@ -53,7 +53,7 @@ export function objectAnswer(cluster: Cluster, key: string): ObjectAnswer | unde
   return { key, object: kv ? versionOf(kv) : versions[0]!.object, history: versions };
 }
 
-/** Simple selectors (Service) and `matchLabels`; expressions are the controllers' matter. */
+/** Matches simple selectors (Service) and `matchLabels`; ignores expressions. */
 function selects(o: Typed, labels: Readonly<Record<string, string>>): boolean {
   const selector = o.spec?.selector as Record<string, unknown> | undefined;
   if (!selector) return false;

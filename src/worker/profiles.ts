@@ -6,11 +6,11 @@ import { Run } from './Run.ts';
 export interface Profiles {
   /** The one that runs. */
   open: string;
-  /** The others stand still, each with its whole past. */
+  /** The others are paused, each with its whole history. */
   readonly aside: Map<string, Run>;
 }
 
-/** What an order about profiles comes to: a run to go on with, rows, or why not. */
+/** The result of a profile order: a run to switch to, rows, or a refusal. */
 export type ProfileResult =
   | { readonly run: Run }
   | { readonly rows: readonly ProfileRow[] }
@@ -47,7 +47,7 @@ function rowsOf(p: Profiles, run: Run): readonly ProfileRow[] {
   return [...all, rowOf(p.open, run, true)].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Does an order about profiles; the present run is put aside when another one goes on. */
+/** Executes a profile order. The current run is set aside when another one is opened. */
 export function profileOrder(p: Profiles, run: Run, o: ProfileOrder): ProfileResult {
   if (o.ask === 'profiles') return { rows: rowsOf(p, run) };
   const there = p.aside.get(o.name);

@@ -7,14 +7,14 @@ import type { ConnectionsAnswer, ExplainedGroup, RulesAnswer } from '../protocol
 import { rulesChange } from './rulesChange.ts';
 import { syncRows } from './syncRows.ts';
 
-/** Connections that are told at most. */
+/** Maximum number of connections returned. */
 const ROWS_MAX = 500;
 
 function wayOf(t: Tuple): string {
   return `${t.src}:${t.sport} > ${t.dst}:${t.dport}`;
 }
 
-/** What stands in a node's kernel; undefined: there is no such node. */
+/** Returns the rules in a node's kernel, or undefined if there is no such node. */
 export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   const i = c.machines.findIndex((m) => m.name === node);
   const kernel = c.kernels[i]?.kernel;
@@ -43,7 +43,7 @@ export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   };
 }
 
-/** The connections that a node's kernel tracks; undefined: there is no such node. */
+/** Returns a node's tracked connections, or undefined if there is no such node. */
 export function connectionsAnswer(c: Cluster, node: string): ConnectionsAnswer | undefined {
   const i = c.machines.findIndex((m) => m.name === node);
   const kernel = c.kernels[i]?.kernel;
@@ -69,7 +69,7 @@ export function connectionsAnswer(c: Cluster, node: string): ConnectionsAnswer |
   };
 }
 
-/** The rules in a node's kernel line by line, each with what it does. */
+/** Returns the rules in a node's kernel line by line, each with what it does. */
 export function explainedRules(c: Cluster, node: string): readonly ExplainedGroup[] {
   const i = c.machines.findIndex((m) => m.name === node);
   const rules = c.kernels[i]?.kernel.state.rules;

@@ -2,18 +2,18 @@ import type { NodeRules } from '../engine/network/kernel/NodeRules.ts';
 import { rulesTextOf } from '../engine/network/kernel/rulesText.ts';
 import type { RulesChange } from '../protocol/networkAnswers.ts';
 
-/** Lines that are told. */
+/** Maximum number of lines returned. */
 const LINES_MAX = 40;
 
 const NONE: RulesChange = { removed: [], added: [], removedCount: 0, addedCount: 0 };
 
-/** By the newer rules: they are compared once. */
+/** Caches each comparison, keyed by the newer rules. */
 const known = new WeakMap<
   NodeRules,
   { readonly old: NodeRules | null; readonly is: RulesChange }
 >();
 
-/** How often each line stands in rules, as their tool prints them. */
+/** Counts the occurrences of each line in the rules, as their tool prints them. */
 function linesOf(r: NodeRules | null): Map<string, number> {
   const lines = new Map<string, number>();
   const text = r ? rulesTextOf(r).map((t) => t.text) : [];
@@ -30,7 +30,7 @@ function without(all: Map<string, number>, others: Map<string, number>): readonl
   );
 }
 
-/** What is in new rules and was not in the old, and the other way round. */
+/** Returns the lines added and removed between two sets of rules. */
 export function rulesChange(old: NodeRules | null, now: NodeRules | null): RulesChange {
   if (!now || old === now) return NONE;
   const before = known.get(now);

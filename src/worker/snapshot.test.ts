@@ -37,7 +37,7 @@ function typeOf(v: unknown): string {
   return Array.isArray(v) ? 'list' : typeof v;
 }
 
-/** What the programs of a fresh cluster remember: a line for each part. */
+/** Describes the saved state of a fresh cluster's programs, one line per part. */
 function shape(): string {
   const lines = new Set<string>();
   for (const a of new Cluster(scenarioConfig('default', 1)).sim.actors) {

@@ -22,15 +22,15 @@ const FORMAT = 'kubarium-2';
 /** The first format: its root has no `state`, its end is not marked. */
 const FORMAT_1 = 'kubarium-1';
 
-/** Last line: how many rows stand before it. */
+/** Prefix of the last line, which holds the number of rows before it. */
 const END = 'end ';
 
-/** In a row: `undefined`. */
+/** Encodes `undefined` in a row. */
 const UNDEFINED = -1;
 
 /**
- * Bytes of a snapshot: a table of all strings, lists and records, each once however often it is
- * shared, so that what the members of a cluster share stays shared.
+ * Encodes a snapshot as a table of all strings, lists and records. Each is written once, so that
+ * data shared between a cluster's members stays shared.
  */
 export function encodeSnapshot({ config, commands, cluster }: Snapshot): Uint8Array {
   const table: unknown[] = [];
@@ -53,7 +53,7 @@ export function encodeSnapshot({ config, commands, cluster }: Snapshot): Uint8Ar
 
 type IdOf = (v: unknown) => number;
 
-/** A number stands as text, a reference as a number, `true`, `false` and `null` as themselves. */
+/** Encodes a number as text, a reference as a number, and `true`, `false`, `null` unchanged. */
 function tokenOf(v: unknown, idOf: IdOf): string {
   if (v === undefined) return String(UNDEFINED);
   if (typeof v === 'number') return `"${v}"`;
@@ -69,7 +69,7 @@ function lineOf(v: unknown, idOf: IdOf): string {
     .join()}}`;
 }
 
-/** The rows of a snapshot's text. Throws when it is none, or only a part of one. */
+/** Parses a snapshot's rows. Throws when the text is not a snapshot or is truncated. */
 function rowsOf(text: string): readonly unknown[] {
   const lines = text.split('\n');
   const format = lines.shift();
@@ -82,7 +82,7 @@ function rowsOf(text: string): readonly unknown[] {
   return lines.map((l) => JSON.parse(l) as unknown);
 }
 
-/** Records and lists of a table's rows, with what they refer to. */
+/** Builds records and lists from a table's rows and resolves their references. */
 function linked(rows: readonly unknown[]): readonly unknown[] {
   const made = rows.map((r) => {
     if (typeof r !== 'object' || r === null) return r;
@@ -113,7 +113,7 @@ function isStored(v: unknown): v is Stored {
   return Array.isArray(config?.controlPlanes) && Array.isArray(commands) && !!cluster?.sim?.actors;
 }
 
-/** Reads a snapshot of any format. Throws on bytes that are none. */
+/** Reads a snapshot of any format. Throws on invalid bytes. */
 export function decodeSnapshot(bytes: Uint8Array): Snapshot {
   const [root] = linked(rowsOf(new TextDecoder().decode(bytes)));
   if (!isStored(root)) throw new Error('the snapshot holds no cluster');

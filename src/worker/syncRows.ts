@@ -3,7 +3,7 @@ import type { ProxyConfig } from '../engine/proxy/model/ProxyConfig.ts';
 import { writtenBySync } from '../engine/proxy/written/writtenBySync.ts';
 import type { SyncTold } from '../protocol/networkAnswers.ts';
 
-/** Syncs are done again once to see what they wrote. */
+/** Caches what each sync wrote, which is found by running it again. */
 const known = new WeakMap<SyncNote, SyncTold>();
 
 function told(n: SyncNote, config: ProxyConfig): SyncTold {
@@ -12,7 +12,7 @@ function told(n: SyncNote, config: ProxyConfig): SyncTold {
   return { at, us, full, mode, services, wrote: writtenBySync(n, config) };
 }
 
-/** The last syncs of a kube-proxy, newest first, with how much each wrote. */
+/** Returns the last syncs of a kube-proxy, newest first, with how much each wrote. */
 export function syncRows(syncs: readonly SyncNote[], config: ProxyConfig): readonly SyncTold[] {
   return syncs.toReversed().map((n) => {
     let row = known.get(n);

@@ -12,7 +12,7 @@ export interface TraceQuestion {
   readonly kinds?: readonly TraceRowView['kind'][];
   /** Rows that no user's command caused. */
   readonly background?: boolean;
-  /** Returns the newest so many; 5,000 when missing. */
+  /** Maximum number of newest rows to return; the default is 5,000. */
   readonly limit?: number;
 }
 

@@ -19,7 +19,7 @@ function keyOf(pod: Pod): string {
   return `${pod.metadata?.namespace ?? 'default'}/${pod.metadata?.name ?? ''}`;
 }
 
-/** Answers `why`. */
+/** Handles `why`. */
 export function whyAnswer(cluster: Cluster, of: WhySubject): WhyAnswer | undefined {
   const scheduler = schedulerOf(cluster);
   const pod = podOf(cluster, of);
@@ -49,7 +49,7 @@ export interface CellQuestion {
   readonly point: 'filter' | 'score';
 }
 
-/** Answers `whyCell`. */
+/** Handles `whyCell`. */
 export function whyCell(
   cluster: Cluster,
   { of, node, plugin, point }: CellQuestion,
@@ -58,13 +58,13 @@ export function whyCell(
   return pod && schedulerOf(cluster)?.why.cell(pod, { node, plugin, point });
 }
 
-/** Answers `whatWouldHelp`. */
+/** Handles `whatWouldHelp`. */
 export function whatWouldHelp(cluster: Cluster, of: WhySubject): readonly Counterfactual[] {
   const pod = podOf(cluster, of);
   return (pod && schedulerOf(cluster)?.why.counterfactuals(pod)) ?? [];
 }
 
-/** Answers `schedulerConfiguration`: as its file would hold it. */
+/** Handles `schedulerConfiguration`: returns the configuration in its file format. */
 export function schedulerConfiguration(cluster: Cluster): unknown {
   const own = schedulerOf(cluster)?.state.configuration;
   return {
@@ -74,13 +74,13 @@ export function schedulerConfiguration(cluster: Cluster): unknown {
   };
 }
 
-/** Mistakes of a scheduler configuration, or what it would change. */
+/** Errors in a scheduler configuration, or what it would change. */
 interface MovesAnswer {
   readonly mistakes: readonly string[];
   readonly moves?: Moves;
 }
 
-/** Answers `whoWouldMove`. */
+/** Handles `whoWouldMove`. */
 export function movesUnder(cluster: Cluster, value: unknown): MovesAnswer {
   const { configuration, mistakes } = readConfiguration(value);
   const scheduler = schedulerOf(cluster);

@@ -8,7 +8,7 @@ import { Visits } from './keep/Visits.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-/** An idle worker looks so often whether time has passed, ms. */
+/** Polling interval of an idle worker, ms. */
 const IDLE_MS = 4;
 
 const post = (m: ToPage): void => self.postMessage(m);
@@ -23,10 +23,10 @@ function fail(error: unknown): void {
   self.postMessage({ type: 'crash', message, keyframe: -1 });
 }
 
-/** Slices follow each other through a channel, so that messages of the page come between them. */
+/** Schedules slices through a channel, so that page messages are handled between them. */
 const channel = new MessageChannel();
 
-/** An idle worker's next look. */
+/** Timer for an idle worker's next poll. */
 let idle: ReturnType<typeof setTimeout> | undefined;
 
 function take(m: ToWorker): void {

@@ -10,7 +10,7 @@ export interface ClusterRecord {
   readonly runs: readonly { readonly name: string; readonly run: RunRecord }[];
 }
 
-/** Where the rows of a visit begin, and who wrote them. */
+/** The root row of a visit and the versions that wrote it. */
 export interface RootRecord {
   readonly format: 1;
   /** Row of the `ClusterRecord`. */
@@ -28,11 +28,11 @@ export interface MomentRecord {
   readonly written: number;
   readonly running: boolean;
   readonly pace: Pace;
-  /** Where the open cluster stands. */
+  /** The open cluster's current moment. */
   readonly moment: Moment;
 }
 
-/** The record of a run that went on: later commands of its present branch, and where it stands. */
+/** Returns a run's record extended by later commands of its current branch and a new moment. */
 export function continued(
   run: RunRecord,
   later: readonly RecordedCommand[],
@@ -46,7 +46,7 @@ export function continued(
   return { ...run, branches, moment };
 }
 
-/** A record whose keyframes are made anew by `f` when they are needed. */
+/** Returns a record whose keyframes are lazily converted by `f`. */
 export function withKeyframes(run: RunRecord, f: (k: KeyframeAt) => KeyframeAt): RunRecord {
   return { ...run, branches: run.branches.map((b) => ({ ...b, keyframes: b.keyframes.map(f) })) };
 }

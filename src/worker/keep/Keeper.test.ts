@@ -86,7 +86,7 @@ class Visitor {
     }
   }
 
-  /** What the next visit finds. */
+  /** Returns what the next visit would load. */
   async found(engine = 'engine'): Promise<Kept> {
     return (await new VisitRows('a', engine).read(this.store, 'a'))!;
   }

@@ -6,7 +6,7 @@ import type { ClusterRecord, MomentRecord } from './ClusterRecord.ts';
 import type { Change, Store } from './Store.ts';
 import type { VisitRows } from './VisitRows.ts';
 
-/** The clusters that a host has, and how their clock goes. */
+/** A host's clusters and the state of their clock. */
 export interface Present {
   readonly run: Run;
   readonly profiles: Profiles;
@@ -14,13 +14,13 @@ export interface Present {
   readonly pace: Pace;
 }
 
-/** So often the keeper looks whether something has to be stored, ms. */
+/** Interval at which the keeper checks for changes to store, ms. */
 const LOOK_MS = 1000;
 
-/** After so many steps the rows are written anew: a reload repeats what came after them. */
+/** Steps after which new rows are written. A reload replays the steps after the rows. */
 const STEPS = 40_000;
 
-/** Writing rows takes about this share of the time at most; storing them as much again. */
+/** Approximate maximum share of time for encoding rows; storing takes as much again. */
 const SHARE = 0.005;
 
 /**
@@ -30,14 +30,14 @@ const SHARE = 0.005;
 const APART_MS = 4000;
 const SHARE_MAX = 0.05;
 
-/** After a failure nothing is tried for so long, ms. */
+/** Delay before retrying after a failure, ms. */
 const PAUSE_MS = 60_000;
 
-/** Time that it takes at once, ms, and its share of the time until the rows are written. */
+/** Length of a writing slice in ms, and the share of time used until the rows are written. */
 const SLICE_MS = 2;
 const BURST = 0.2;
 
-/** What the stored rows hold: when it changes otherwise than by steps, new ones are needed. */
+/** Describes the stored rows. Any change other than further steps requires new rows. */
 interface Written {
   readonly run: Run;
   readonly version: number;
@@ -62,7 +62,7 @@ interface Keeping {
   readonly store: Store;
   readonly rows: VisitRows;
   readonly clock: () => number;
-  /** Is called whenever the browser does not store something. */
+  /** Is called whenever the browser fails to store something. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -70,7 +70,7 @@ function namesOf(p: Profiles): string {
   return [p.open, ...p.aside.keys()].join();
 }
 
-/** All clusters as plain data. The open one stands last. */
+/** Returns all clusters as plain data, with the open one last. */
 function recordOf(p: Present, knows: Parameters<Run['record']>[0]): ClusterRecord {
   const aside = [...p.profiles.aside].map(([name, run]) => ({ name, run: run.record(knows) }));
   const { open } = p.profiles;
@@ -78,8 +78,8 @@ function recordOf(p: Present, knows: Parameters<Run['record']>[0]): ClusterRecor
 }
 
 /**
- * Stores the clusters while they go on, so that the next visit finds them: rows with what is new now
- * and then, in small pieces; later commands and the moment every second.
+ * Stores the running clusters for the next visit. Writes new rows periodically, in small slices,
+ * and later commands and the current moment every second.
  */
 export class Keeper {
   readonly #store: Store;
@@ -94,7 +94,7 @@ export class Keeper {
   #nextLook = 0;
   #restUntil = 0;
   #pausedUntil = 0;
-  /** Wait until everything up to now is stored. */
+  /** Callbacks to call once everything up to now is stored. */
   #waiting: ((stored: boolean) => void)[] = [];
 
   constructor({ visit, store, rows, clock, failed }: Keeping) {
@@ -127,7 +127,7 @@ export class Keeper {
     void this.#put({ put: this.#later(p, this.#written!) }, true);
   }
 
-  /** New rows are needed, or worth their time. */
+  /** Returns whether new rows are required or worth their cost. */
   #due({ run, profiles }: Present, now: number): boolean {
     const w = this.#written;
     if (w?.run !== run || w.version !== run.version || w.profiles !== namesOf(profiles))
@@ -169,9 +169,9 @@ export class Keeper {
     void this.#put({ remove, put: [...put, ...this.#later(p, w.written)] }, same);
   }
 
-  /** What came after the rows: commands, and where the cluster stands. */
+  /** Returns the commands since the rows were written and the current moment, for storing. */
   #later({ run, running, pace }: Present, w: Written): Change['put'] {
-    // The clock may have gone elsewhere since the rows were begun.
+    // The run may have switched to another moment since writing began.
     const same = run === w.run && run.version === w.version;
     const moment = same ? run.moment() : w.moment;
     const last: MomentRecord = { written: Date.now(), running, pace, moment };
@@ -184,7 +184,7 @@ export class Keeper {
     ];
   }
 
-  /** `all`: with this change everything up to now is stored. */
+  /** Stores a change. `all` means that it completes everything up to now. */
   async #put(change: Change, all: boolean): Promise<void> {
     this.#storing = true;
     const waiting = all ? this.#waiting.splice(0) : [];
@@ -199,7 +199,7 @@ export class Keeper {
     for (const resolve of waiting) resolve(stored);
   }
 
-  /** What was written may not be there: after a pause everything is written anew. */
+  /** Handles a failed write: data may be missing, so all is rewritten after a pause. */
   #fail(error: unknown): void {
     this.#rows.forget();
     this.#writing = undefined;

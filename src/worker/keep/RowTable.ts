@@ -1,12 +1,12 @@
 type Learn = (v: object | string, id: number) => void;
 
-/** A keyframe's cluster is large and seldom needed: it is made anew whenever it is read. */
+/** A keyframe's cluster is large and seldom needed, so it is decoded on each read. */
 const isKeyframe = (row: object): boolean => 'cluster' in row && 'marks' in row && 'stamp' in row;
 
-/** A table that a `RowWriter` wrote: only what is asked for is made. */
+/** Reads a table written by a `RowWriter`, decoding only the requested rows. */
 export class RowTable {
   readonly #lines: readonly string[];
-  /** Is called with every record and string that was made, and its row. */
+  /** Is called with every record and string that was decoded, and its row. */
   readonly #learn: Learn;
 
   /** `texts`: what `take` returned, in order. */
@@ -19,7 +19,7 @@ export class RowTable {
     return this.#lines.length;
   }
 
-  /** Makes a record with all that it refers to. Throws when rows are missing. */
+  /** Decodes a record with all that it refers to. Throws when rows are missing. */
   read(id: number): unknown {
     const made = new Map<number, unknown>();
     const open: { readonly into: object; readonly row: object }[] = [];

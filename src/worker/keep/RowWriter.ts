@@ -1,12 +1,12 @@
-/** In a row: `undefined`. */
+/** Encodes `undefined` in a row. */
 const UNDEFINED = '-1';
 
-/** Rows between two looks at the clock. */
+/** Rows between two checks of the time limit. */
 const LOOK_ROWS = 64;
 
 /**
- * Writes plain immutable data as a table of rows that only grows: what was written once is referred
- * to from then on. So a keyframe costs what is new in it.
+ * Writes plain immutable data to an append-only table. A value is written once and referenced
+ * afterwards, so a keyframe costs only its new data.
  */
 export class RowWriter {
   readonly #ids = new WeakMap<object, number>();
@@ -21,7 +21,7 @@ export class RowWriter {
   #length = 0;
   #next: number;
 
-  /** Continues a table that has so many rows. */
+  /** Continues a table that already has `rows` rows. */
   constructor(rows = 0) {
     this.#next = rows;
   }
@@ -36,7 +36,7 @@ export class RowWriter {
     return this.#ids.has(v);
   }
 
-  /** Notes that a row of the table holds this. */
+  /** Records that row `id` already holds this value. */
   learn(v: object | string, id: number): void {
     if (typeof v === 'string') this.#strings.set(v, id);
     else this.#ids.set(v, id);
@@ -53,7 +53,7 @@ export class RowWriter {
     return id;
   }
 
-  /** Writes rows until there was enough. Returns whether all are written. */
+  /** Writes rows until `enough` returns true. Returns whether all are written. */
   work(enough: () => boolean): boolean {
     while (this.#done < this.#queue.length) {
       const line = this.#line(this.#queue[this.#done++]!);

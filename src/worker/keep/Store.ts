@@ -11,19 +11,19 @@ function done<T>(request: IDBRequest<T>): Promise<T> {
   });
 }
 
-/** Keys: the visit, what it is, and numbers. */
+/** A key: the visit, the record type, and numbers. */
 export type Key = readonly [visit: string, of: string, ...number: number[]];
 
-/** What is written together: all of it or nothing. */
+/** An atomic write. */
 export interface Change {
-  /** Everything under these beginnings of keys goes first. */
+  /** Key prefixes whose entries are removed first. */
   readonly remove?: readonly (readonly [string, ...(string | number)[]])[];
   readonly put: readonly (readonly [Key, unknown])[];
 }
 
-/** Where clusters are kept. Its promises reject where the browser does not store something. */
+/** Storage for clusters. Its promises reject when the browser fails to store something. */
 export interface Store {
-  /** Everything under a beginning of keys, in their order. */
+  /** Returns all values under a key prefix, in key order. */
   all(...beginning: readonly string[]): Promise<readonly unknown[]>;
   get(key: Key): Promise<unknown>;
   write(change: Change): Promise<void>;
@@ -41,7 +41,7 @@ class Database implements Store {
 
   constructor(db: IDBDatabase) {
     this.#db = db;
-    // A newer version of the page wants to change the layout.
+    // A newer version of the page needs to change the layout.
     db.addEventListener('versionchange', () => db.close());
   }
 
@@ -71,7 +71,7 @@ class Database implements Store {
   }
 }
 
-/** Keys that begin so; a list sorts after all numbers and texts. */
+/** Returns the key range of a prefix. An array sorts after all numbers and strings. */
 function under(beginning: readonly (string | number)[]): IDBKeyRange {
   return IDBKeyRange.bound([...beginning], [...beginning, []]);
 }

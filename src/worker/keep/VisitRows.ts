@@ -10,15 +10,15 @@ import { presentState, STATE_VERSION } from './stateChanges.ts';
 import type { Change, Store } from './Store.ts';
 
 /**
- * So many characters are written before the table is begun anew without what is no longer needed:
- * at least this, and twice what the new table began with.
+ * Minimum size in characters at which the table is rewritten without unused rows. It must also have
+ * grown by twice its initial size.
  */
 const TEXT_MIN = 12_000_000;
 
-/** Clusters whose rows take more characters at once are not kept: the worker's memory is limited. */
+/** Maximum characters per write. Larger clusters are not stored, to limit worker memory. */
 const TEXT_MAX = 120_000_000;
 
-/** What was kept of a visit. */
+/** The stored data of a visit. */
 export interface Kept {
   readonly clusters: ClusterRecord;
   readonly last: MomentRecord;
@@ -32,7 +32,7 @@ export class VisitRows {
   #texts = 0;
   #length = 0;
   #firstLength = 0;
-  /** The table is begun anew with the next record. */
+  /** The next record starts a new table. */
   #fresh = true;
 
   constructor(visit: string, engine: string) {
@@ -40,7 +40,7 @@ export class VisitRows {
     this.#engine = engine;
   }
 
-  /** Reads what was kept; undefined when there is nothing. Throws when it is damaged. */
+  /** Returns the stored data, or undefined if there is none. Throws when it is damaged. */
   async read(store: Store, visit: string): Promise<Kept | undefined> {
     const root = (await store.get([visit, 'root'])) as RootRecord | undefined;
     const last = (await store.get([visit, 'moment'])) as MomentRecord | undefined;
@@ -68,7 +68,7 @@ export class VisitRows {
     return { clusters: { ...clusters, runs }, last };
   }
 
-  /** Begins to write the clusters; `work` does it. Returns the row where they begin. */
+  /** Queues the clusters for `work` to write. Returns their root row. */
   begin(record: (knows: (k: KeyframeAt) => boolean) => ClusterRecord): number {
     this.#fresh ||= this.#length > Math.max(TEXT_MIN, 3 * this.#firstLength);
     if (this.#fresh) this.#writer = new RowWriter();
@@ -76,7 +76,10 @@ export class VisitRows {
     return writer.add(record((k) => writer.knows(k)));
   }
 
-  /** Writes rows until there was enough. Returns whether all are written. Throws when they are too many. */
+  /**
+   * Writes rows until `enough` returns true. Returns whether all are written. Throws when there are
+   * too many.
+   */
   work(enough: () => boolean): boolean {
     const whole = this.#writer.work(enough);
     if (this.#writer.length > TEXT_MAX) {
@@ -85,7 +88,7 @@ export class VisitRows {
     return whole;
   }
 
-  /** What has to be stored once all rows are written. */
+  /** Returns the change to store once all rows are written. */
   finish(row: number): Change {
     const text = this.#writer.take();
     const fresh = this.#fresh;
@@ -105,15 +108,15 @@ export class VisitRows {
     };
   }
 
-  /** What was written may not have been stored: the next record begins anew. */
+  /** Makes the next record start a new table, since earlier writes may have been lost. */
   forget(): void {
     this.#fresh = true;
   }
 }
 
 /**
- * A run of another revision of the engine: its moments are brought to the present state. Between two
- * of them this engine may compute something else, so that only the last one of each branch stays.
+ * Migrates a run from another engine revision to the current state version. This engine may compute
+ * different states between two keyframes, so each branch keeps only its last one.
  */
 function ofAnotherEngine(run: RunRecord, state: number): RunRecord {
   const branches = run.branches.map((b) => {

@@ -12,21 +12,21 @@ import { VisitRows } from './VisitRows.ts';
 
 type Resume = Extract<KeepOrder, { ask: 'resume' }>;
 
-/** Steps are repeated for so long before the page gets its first picture, ms; then in slices. */
+/** Replay time before the page gets its first frame, ms. The rest is replayed in slices. */
 const FIRST_MS = 400;
 const SLICE_MS = 4;
 
 const NOT_KEPT = 'the browser does not store the clusters';
 
-/** What is needed of the host: its clusters. */
+/** The part of the host that gives access to its clusters. */
 interface Clusters {
   /** Undefined while there is nothing that should be stored. */
   readonly present: Present | undefined;
-  /** Goes on with other clusters. */
+  /** Switches to other clusters. */
   resume(p: Present): void;
 }
 
-/** The clock on its way to the moment at which the last visit ended. */
+/** A replay in progress, up to the moment at which the last visit ended. */
 interface Way {
   readonly run: Run;
   readonly version: number;
@@ -34,7 +34,7 @@ interface Way {
   readonly then: Present;
 }
 
-/** Does what the page asks about clusters that are kept from visit to visit. */
+/** Handles the page's orders about clusters that are stored between visits. */
 export class Visits {
   readonly #clusters: Clusters;
   readonly #post: (m: ToPage) => void;
@@ -42,9 +42,9 @@ export class Visits {
   #store: Promise<Store> | undefined;
   #keeper: Keeper | undefined;
   #way: Way | undefined;
-  /** Orders that wait until the clock has come there. */
+  /** Orders that wait for the replay to finish. */
   #arrivals: number[] = [];
-  /** The first failure to store something, and who waits for one. */
+  /** The first storage failure, and the orders that wait for one. */
   #failure = '';
   #unkept: number[] = [];
 
@@ -54,7 +54,7 @@ export class Visits {
     this.#clock = clock;
   }
 
-  /** Takes an order; the answer comes by itself. */
+  /** Handles an order and sends its result asynchronously. */
   async receive(id: number, o: KeepOrder): Promise<void> {
     switch (o.ask) {
       case 'resume':
@@ -136,7 +136,7 @@ export class Visits {
     return { written: last.written, running, pace, open };
   }
 
-  /** Goes on to the last moment, unless the visitor went elsewhere meanwhile. */
+  /** Continues the replay, unless the user has moved to another moment. */
   #goOn({ run, version, to, then }: Way): void {
     const p = this.#clusters.present;
     const left = p?.run !== run || run.version !== version || p.running;

@@ -1,6 +1,6 @@
 /**
  * Parts of each program in state version 1, whose snapshots do not name them, in their order.
- * `job+` stands for the four parts of the job controller, `job++` for these and its expectations.
+ * `job+` expands to the four parts of the job controller, `job++` to these and its expectations.
  */
 const PARTS: Readonly<Record<string, string>> = {
   etcd: 'etcd',

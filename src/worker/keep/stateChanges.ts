@@ -18,8 +18,8 @@ type StateChange = (
 ) => SavedState;
 
 /**
- * Changes of what the engine's processes remember, oldest first: the first one leads from version 1
- * to 2. A field or part that is new needs none: it begins with the value of a fresh process.
+ * Migrations of the processes' saved state, oldest first; the first converts version 1 to 2. A new
+ * field or part needs none, because it starts with the value of a fresh process.
  */
 const CHANGES: readonly StateChange[] = [addDiskAndServers, convertScripts];
 
@@ -40,7 +40,7 @@ function changed(
   return { ...saved, names, parts };
 }
 
-/** Brings a cluster's state of an earlier version to the present one. */
+/** Migrates a cluster's state of an earlier version to the present one. */
 export function presentState(
   k: ClusterKeyframe,
   from: number,

@@ -2,12 +2,12 @@ import type { RecordedCommand, Stamp } from '../../engine/api/ClusterCommand.ts'
 import type { ClusterKeyframe } from '../../engine/Cluster.ts';
 import type { TraceMarks } from '../../engine/sim/Trace.ts';
 
-/** A moment that can be gone back to. */
+/** A saved moment that can be restored. */
 export interface KeyframeAt {
   readonly stamp: Stamp;
   readonly cluster: ClusterKeyframe;
   readonly marks: TraceMarks;
-  /** Commands before it. */
+  /** Number of commands before it. */
   readonly commands: number;
 }
 

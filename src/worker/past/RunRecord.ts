@@ -2,14 +2,14 @@ import type { RecordedCommand, Stamp } from '../../engine/api/ClusterCommand.ts'
 import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
 import type { Branch, KeyframeAt } from './Branch.ts';
 
-/** Commands in one list of a record: a full list never changes, so it is written once. */
+/** Commands per chunk of a record. A full chunk never changes, so it is written once. */
 const CHUNK = 128;
 
 interface BranchRecord extends Omit<Branch, 'commands'> {
   readonly commands: readonly (readonly RecordedCommand[])[];
 }
 
-/** A moment of a run: the commands that were done before it count as well. */
+/** A moment of a run, including the number of commands executed before it. */
 export interface Moment extends Stamp {
   readonly commands: number;
 }
@@ -19,7 +19,7 @@ export interface RunRecord {
   readonly config: ClusterConfig;
   /** The greatest id of a branch. */
   readonly ids: number;
-  /** The present branch stands last. */
+  /** The current branch is last. */
   readonly branches: readonly BranchRecord[];
   readonly moment: Moment;
   readonly byTime: boolean;
@@ -27,7 +27,7 @@ export interface RunRecord {
 
 const chunks = new WeakMap<readonly RecordedCommand[], (readonly RecordedCommand[])[]>();
 
-/** Lists of commands; those that are full are the same ones again as long as they hold the same. */
+/** Splits commands into chunks, reusing full chunks whose content is unchanged. */
 function chunksOf(commands: readonly RecordedCommand[]): readonly (readonly RecordedCommand[])[] {
   const known = chunks.get(commands) ?? [];
   const all: (readonly RecordedCommand[])[] = [];
@@ -40,12 +40,12 @@ function chunksOf(commands: readonly RecordedCommand[]): readonly (readonly Reco
   return all;
 }
 
-/** A branch as plain data, with those keyframes that are wanted. */
+/** Returns a branch as plain data, with those keyframes that are wanted. */
 export function branchRecord(b: Branch, wanted: (k: KeyframeAt) => boolean): BranchRecord {
   return { ...b, commands: chunksOf(b.commands), keyframes: b.keyframes.filter(wanted) };
 }
 
-/** The branch of a record. */
+/** Returns the branch of a record. */
 export function branchOf(r: BranchRecord): Branch {
   return { ...r, commands: r.commands.flat() };
 }

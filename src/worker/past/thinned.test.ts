@@ -4,7 +4,7 @@ import { GAP_STEPS, thinned, thinSpans } from './thinned.ts';
 
 const MADE_EVERY = 20_000;
 
-/** Keyframes of a run of so many steps, thinned with each new one; a step takes 4 ms. */
+/** Returns the keyframes of `steps` steps, thinned with each new one; a step takes 4 ms. */
 function past(steps: number): readonly KeyframeAt[] {
   let kept: readonly KeyframeAt[] = [];
   for (let step = 0; step <= steps; step += MADE_EVERY) {

@@ -1,28 +1,25 @@
 import type { PastRow } from '../../protocol/rows.ts';
 import type { KeyframeAt } from './Branch.ts';
 
-/**
- * Steps from one keyframe to the next at most, within the last day: repeating so many takes about a
- * second.
- */
+/** Maximum steps between keyframes within the last day. Replaying them takes about a second. */
 export const GAP_STEPS = 80_000;
 
 /** The dense part of the past: one day, in µs, or these steps where a large cluster takes more. */
 const DAY_US = 86_400e6;
 const DAY_STEPS = 22_000_000;
 
-/** Keyframes that are kept of what is older. */
+/** Number of older keyframes that are kept. */
 const OLD_MAX = 8;
 
-/** The newest ones stay as close to each other as they were made: most seeks go there. */
+/** Number of newest keyframes that are never thinned, since most seeks go there. */
 const RECENT = 16;
 
 const gapOver = (k: readonly KeyframeAt[], i: number): number =>
   k[i + 1]!.stamp.step - k[i - 1]!.stamp.step;
 
 /**
- * Drops keyframes that are not needed: within the last day there is one every `GAP_STEPS`, of what
- * is older a few are left, evenly spread. The first and the newest stay.
+ * Drops unneeded keyframes. Keeps one every `GAP_STEPS` within the last day, a few evenly spread
+ * older ones, the first and the newest.
  */
 export function thinned(all: readonly KeyframeAt[]): readonly KeyframeAt[] {
   const k = [...all];

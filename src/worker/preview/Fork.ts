@@ -9,19 +9,19 @@ import { trafficAnswer } from '../trafficAnswer.ts';
 import type { Outlook } from './outlook.ts';
 import { outlook } from './outlook.ts';
 
-/** Longest time that a fork runs before the worker listens again, ms. */
+/** Longest time that a fork runs before the worker handles messages again, ms. */
 const SLICE_MS = 8;
 
-/** Steps between two looks at the worker's clock. */
+/** Steps between two readings of the worker's clock. */
 const LOOK_STEPS = 64;
 
-/** What one slice came to. */
+/** The result of one slice. */
 export interface ForkAnswer {
   /** Virtual time of the fork, µs. */
   readonly now: number;
   /** Names the request that was sent; 0 where none was. */
   readonly ticket: number;
-  /** The API server's answer to it, once there is one. */
+  /** The API server's response, once it has arrived. */
   readonly response?: ApiResponse;
   /** The result of a `traffic` command, once there is one. */
   readonly traffic?: TrafficAnswer;
@@ -29,7 +29,7 @@ export interface ForkAnswer {
   readonly fault?: string;
 }
 
-/** What a slice runs for: the answer to a request, or a virtual time, µs. */
+/** The goal of a slice: the response to a request, or a virtual time in µs. */
 export interface ForkGoal {
   readonly ticket?: number;
   readonly until?: number;
@@ -43,9 +43,9 @@ function textOf(error: unknown): string {
 }
 
 /**
- * A copy of a cluster that takes other requests than the cluster does. It shares what neither of
- * them has changed, and runs only in slices that the page requests one by one: the page stops a fork
- * by requesting no more.
+ * A copy of a cluster that receives its own requests. It shares unchanged data with the original,
+ * and runs only in slices that the page requests one by one: the page stops a fork by requesting no
+ * more.
  */
 export class Fork {
   readonly #cluster: Cluster;
@@ -70,7 +70,7 @@ export class Fork {
     return this.#cluster.sim.now;
   }
 
-  /** Sends a request and runs a slice towards its answer. */
+  /** Sends a request and runs a slice towards its response. */
   request(request: ForkRequest): ForkAnswer {
     const refusal = request.do === 'traffic' ? this.#cluster.refusal(request) : undefined;
     if (refusal !== undefined) throw new Refusal('BadArgument', refusal);
@@ -104,7 +104,7 @@ export class Fork {
     };
   }
 
-  /** What has become of objects, by their keys, since the fork began. */
+  /** Returns the outcome for the given object keys since the fork began. */
   outlook(keys: readonly string[]): Outlook {
     return outlook(this.#cluster, keys, { at: this.#began, revision: this.#revision });
   }

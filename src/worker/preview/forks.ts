@@ -19,7 +19,7 @@ function forkOf(run: Run, { fork: id }: OfFork): Fork {
   return found.fork;
 }
 
-/** Answers `fork`. */
+/** Handles `fork`. */
 export function beginFork(
   run: Run,
   { purpose = 'preview' }: { readonly purpose?: 'preview' | 'check' },
@@ -30,22 +30,22 @@ export function beginFork(
   return { fork: ids, now: fork.now };
 }
 
-/** Answers `forkRequest`. */
+/** Handles `forkRequest`. */
 export function forkRequest(run: Run, q: OfFork & { readonly request: ForkRequest }): ForkAnswer {
   return forkOf(run, q).request(q.request);
 }
 
-/** Answers `forkRun`. */
+/** Handles `forkRun`. */
 export function forkRun(run: Run, q: OfFork & ForkGoal): ForkAnswer {
   return forkOf(run, q).run(q);
 }
 
-/** Answers `forkOutlook`. */
+/** Handles `forkOutlook`. */
 export function forkOutlook(run: Run, q: OfFork & { readonly keys: readonly string[] }): Outlook {
   return forkOf(run, q).outlook(q.keys);
 }
 
-/** Answers `endFork`: gives the fork's memory back. */
+/** Handles `endFork`: releases the fork's memory. */
 export function endFork(run: Run, q: OfFork): void {
   forks.get(run)?.delete(q.fork);
 }

@@ -1,6 +1,6 @@
 import type { Stored, Typed } from './stored.ts';
 
-/** Whether an object does what it is for. */
+/** An object's progress towards its desired state. */
 export type ObjectState =
   /** A rollout, or a Job's completions. */
   | {
@@ -65,7 +65,7 @@ function claim(o: Typed, s: Stored): ObjectState {
   return { what: 'claim', done, by: spec?.volumeName ?? '', waits };
 }
 
-/** State of an object whose kind has one; what a rollout waits for as `kubectl rollout status` does. */
+/** Returns an object's state if its kind has one. Rollouts follow `kubectl rollout status`. */
 export function objectState(o: Typed, s: Stored): ObjectState | undefined {
   const { spec, status } = o as Loose;
   const replicas = spec?.replicas ?? 1;

@@ -13,7 +13,7 @@ import { keyOf, readStored } from './stored.ts';
 const PODS_MAX = 10;
 const WARNINGS_MAX = 5;
 
-/** Pods that need a look come first. */
+/** Pods that need attention come first. */
 const ORDER: readonly PodClass[] = ['failed', 'waiting', 'unknown', 'progress', 'leaving'];
 
 /** A Pod after the time that the fork ran. */
@@ -24,9 +24,9 @@ export interface PodOutlook {
   readonly status: string;
   readonly class: PodClass;
   readonly restarts: number;
-  /** Small print beside the status, or ''. */
+  /** Secondary text beside the status, or ''. */
   readonly note: string;
-  /** Seconds until it was ready; -1: it is not, or was before. */
+  /** Seconds until it became ready. Is -1 when it is not ready or already was. */
   readonly readyAfter: number;
 }
 
@@ -37,25 +37,25 @@ export interface WarningOutlook {
   readonly objects: number;
 }
 
-/** What became of one applied object and of everything that it owns. */
+/** The outcome for one applied object and for everything that it owns. */
 export interface ObjectOutlook {
   readonly key: string;
   readonly state?: ObjectState;
-  /** The first of its Pods, those that need a look before the others. */
+  /** Its first Pods, starting with those that need attention. */
   readonly pods: readonly PodOutlook[];
   readonly podCount: number;
   readonly podsGood: number;
   readonly warnings: readonly WarningOutlook[];
 }
 
-/** What a cluster has made of applied objects. */
+/** The outcome of applying objects to a cluster. */
 export interface Outlook {
   readonly objects: readonly ObjectOutlook[];
-  /** Pods of others that had to give way, with the event's message. */
+  /** Other Pods that were preempted, with the event's message. */
   readonly preempted: readonly { readonly key: string; readonly message: string }[];
 }
 
-/** An object and everything that it owns, directly or not. */
+/** Returns an object and everything that it owns, directly or not. */
 function family(root: Typed, owned: Stored['owned']): ReadonlySet<Typed> {
   const all = new Set([root]);
   for (const o of all) for (const child of owned.get(o.metadata?.uid ?? '') ?? []) all.add(child);
@@ -64,7 +64,7 @@ function family(root: Typed, owned: Stored['owned']): ReadonlySet<Typed> {
 
 function podOutlook(pod: Pod, since: Since): PodOutlook {
   const { node, status, class: c, restarts, note } = podRow(pod, null);
-  // A container that ends where it should run on is started again and again.
+  // A container that exits although it should keep running is restarted repeatedly.
   const ends = c === 'finished' && pod.status?.phase !== 'Succeeded';
   const ready = pod.status?.conditions?.find((x) => x.type === 'Ready' && x.status === 'True');
   const at = parseRfc3339(ready?.lastTransitionTime ?? '') ?? -1;
@@ -119,7 +119,7 @@ function objectOutlook(key: string, s: Stored, since: Since): ObjectOutlook {
   };
 }
 
-/** What a cluster has made of objects since a moment. */
+/** Returns the outcome for the given objects since a moment. */
 export function outlook(cluster: Cluster, keys: readonly string[], since: Since): Outlook {
   const stored = readStored(cluster, since);
   const preempted = stored.events

@@ -13,7 +13,7 @@ export interface Since {
 
 export type Typed = KubeObject & { readonly kind?: string };
 
-/** All that a cluster stores, as far as a preview reads it. */
+/** The stored objects that a preview reads. */
 export interface Stored {
   readonly byKey: ReadonlyMap<string, Typed>;
   /** Objects by the uid of an owner. */

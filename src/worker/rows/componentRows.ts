@@ -22,7 +22,7 @@ function proxyRow(a: KubeProxyActor): ComponentRow {
   return { ...row(a, 'running', mode), ...(mode === 'ipvs' ? { scheduler } : {}) };
 }
 
-/** The components whose state changes while they run: those of the control plane. */
+/** Returns rows for the control plane components, whose state changes while they run. */
 export function controlPlaneRows(c: Cluster): readonly ComponentRow[] {
   const rows = c.etcds.map((e) => memberRow(e, e.etcd));
   for (const a of c.apiServers) {
@@ -36,8 +36,8 @@ export function controlPlaneRows(c: Cluster): readonly ComponentRow[] {
 }
 
 /**
- * All others that are programs: they run or not. A kernel is its machine; what runs in containers
- * is there as long as one runs.
+ * Returns rows for all other programs, which are just running or stopped. A kernel is shown as its
+ * machine; a containerised program is listed only while a container runs it.
  */
 export function otherRows(c: Cluster, except: ReadonlySet<string>): readonly ComponentRow[] {
   return c.sim.actors

@@ -7,7 +7,7 @@ interface Series {
   readonly lastObservedTime?: string;
 }
 
-/** An Event of the API as the page lists it, under its key in etcd. */
+/** Returns the page's row for an Event, under its etcd key. */
 export function eventRow(key: string, e: KubeEvent): KubeEventRow {
   const { kind, namespace, name } = e.involvedObject ?? {};
   const series = e.series as Series | undefined;

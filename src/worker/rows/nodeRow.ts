@@ -12,7 +12,7 @@ function statusOf(node: Node | undefined): NodeRow['status'] {
   return ready === 'False' ? 'NotReady' : 'Unknown';
 }
 
-/** A machine, with the Node that the API has of it. */
+/** Returns the row for a machine and its Node object. */
 export function nodeRow(
   machine: MachineConfig,
   node: Node | undefined,

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { ObjectRow } from '../../protocol/rows.ts';
 
-/** Numbers and small print of a kind. */
+/** The counts and detail text of an object's row. */
 type Counts = Pick<ObjectRow, 'wanted' | 'current' | 'ready' | 'detail'>;
 
 /** The fields of the kinds that have counts; any of them may be absent. */
@@ -92,14 +92,14 @@ export function controllerOf(o: KubeObject): string {
   return o.metadata?.ownerReferences?.find((r) => r.controller === true)?.uid ?? '';
 }
 
-/** What a Service's map or `matchLabels` asks for; expressions are the controllers' matter. */
+/** Returns the labels of a Service's selector or of `matchLabels`; ignores expressions. */
 function selectorOf(o: Loose): Readonly<Record<string, string>> | null {
   const s = o.spec?.selector as Record<string, unknown> | undefined;
   const wanted = (s && 'matchLabels' in s ? s['matchLabels'] : s) as Record<string, string>;
   return wanted && !('matchExpressions' in wanted) ? wanted : null;
 }
 
-/** An object of any kind but Pod, Node and Event as the picture shows it. */
+/** Returns the row for an object of any kind but Pod, Node and Event. */
 export function objectRow(o: KubeObject & { readonly kind?: string }): ObjectRow {
   const { uid = '', namespace = '', name = '', annotations } = o.metadata ?? {};
   const revision = annotations?.[REVISION] ?? '';

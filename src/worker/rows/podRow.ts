@@ -5,7 +5,7 @@ import { controllerOf } from './objectRow.ts';
 
 type ContainerStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
-/** kubectl's STATUS column. Models: pkg/printers/internalversion printPod */
+/** Returns kubectl's STATUS column. Models: pkg/printers/internalversion printPod */
 function statusWord(pod: Pod): string {
   const s = pod.status ?? {};
   let word = s.reason ?? s.phase ?? 'Unknown';
@@ -44,7 +44,7 @@ function classOf(word: string, ready: boolean): PodClass {
 
 const NONE = {};
 
-/** What keeps a Pod without a node, in the scheduler's words, up to the reasons of single nodes. */
+/** Returns the scheduler's message for an unscheduled Pod, up to the per-node reasons. */
 function pendingNote(pod: Pod): string {
   const scheduled = pod.status?.conditions?.find((c) => c.type === 'PodScheduled');
   if (scheduled?.status !== 'False') return '';
@@ -61,7 +61,7 @@ function noteOf(pod: Pod, status: string): string {
   return container?.resources?.limits?.['memory'] ?? '';
 }
 
-/** A Pod as the picture draws it. */
+/** Returns the row for a Pod. */
 export function podRow(pod: Pod, wait: PodWait | null): PodRow {
   const statuses = pod.status?.containerStatuses ?? [];
   const containers = pod.spec?.containers?.length ?? 0;

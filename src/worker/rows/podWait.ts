@@ -5,7 +5,7 @@ import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { PodWait } from '../../protocol/rows.ts';
 
-/** Who works on a Pod: the kubelet of its node and the runtime there. */
+/** The kubelet and runtime of a Pod's node. */
 export interface Worksite {
   readonly kubelet: KubeletActor;
   readonly runtime: Containerd;
@@ -25,8 +25,8 @@ function ended(pod: Pod): boolean {
 }
 
 /**
- * What a Pod waits for now, with its two ends: the kubelet's back-offs and the runtime's pull are
- * read where they are kept, for no object tells of them. It may be over: the page looks at its clock.
+ * Returns a Pod's current wait with its start and end. Back-offs and pulls are read from the
+ * kubelet and runtime, since no API object has them. The page checks whether it has expired.
  */
 export function podWait(pod: Pod, site: Worksite | undefined): PodWait | null {
   if (pod.metadata?.deletionTimestamp !== undefined) return grace(pod);

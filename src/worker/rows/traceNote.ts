@@ -42,7 +42,7 @@ interface ContainerBody {
   };
 }
 
-/** Longer texts are left to whoever opens the message. */
+/** Longer texts are shown in full only when the message is opened. */
 const LONGEST = 280;
 const CONDITIONS_MAX = 2;
 const CHANGES = new Set(['PUT', 'PATCH']);
@@ -66,7 +66,7 @@ function conditionsNote(s: StatusBody): readonly string[] {
   return set.map((c) => `${c.type}=${c.status}`);
 }
 
-/** What a status says in a few of Kubernetes' own words. */
+/** Summarises a status in a few Kubernetes terms. */
 function statusNote(s: StatusBody, wanted = 0): string {
   const words = [...new Set((s.containerStatuses ?? []).map(containerWord))];
   const told = words.filter((w) => w !== '');
@@ -83,14 +83,14 @@ function statusNote(s: StatusBody, wanted = 0): string {
   return ready ?? set.slice(0, CONDITIONS_MAX).join(', ');
 }
 
-/** What a change of a spec asks for, where one number or list says it: replicas, taints. */
+/** Summarises a spec change that is a single number or list: replicas or taints. */
 function specNote(spec: NonNullable<Body['spec']>): string {
   const { replicas, taints } = spec;
   if (taints) return taints.map((t) => `${t.key ?? ''}:${t.effect ?? ''}`).join(', ');
   return replicas === undefined ? '' : `replicas ${replicas}`;
 }
 
-/** The way of a packet: who dropped it, when NetworkPolicies did. */
+/** Returns the NetworkPolicies that dropped a packet, if any did. */
 function droppedBy(hops: readonly HopBody[]): string {
   const last = hops.at(-1);
   if (last?.place !== 'NetworkPolicy' || last.what !== 'DROP') return '';
@@ -98,8 +98,8 @@ function droppedBy(hops: readonly HopBody[]): string {
 }
 
 /**
- * What a message carried, in a few words, for captions: the node of a binding, the reason of an
- * event, the state in a status. Names and words are Kubernetes' own, the same in each language.
+ * Summarises a message's payload for captions: the node of a binding, the reason of an event, the
+ * state in a status. Names and words are Kubernetes' own, the same in each language.
  */
 export function traceNote(r: TraceRow): string {
   if (typeof r.body === 'string') return shortened(r.body);

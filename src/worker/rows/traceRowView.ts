@@ -3,7 +3,7 @@ import type { TraceRow } from '../../engine/sim/Trace.ts';
 import type { TraceRowView } from '../../protocol/rows.ts';
 import { traceNote } from './traceNote.ts';
 
-/** A trace row with actors by name, and instead of what it carried a few words about it. */
+/** Returns a trace row with actor names and a short note in place of its payload. */
 export function traceRowView(sim: Simulation, row: TraceRow): TraceRowView {
   const { body: _, ...r } = row;
   return {

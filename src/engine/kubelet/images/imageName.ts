@@ -45,7 +45,10 @@ export const imageId = memoize((name) => {
 const NAME =
   /^(?:[a-zA-Z0-9][a-zA-Z0-9.-]*(?::\d+)?\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*(?::[\w][\w.-]{0,127})?(?:@[a-z0-9]+:[0-9a-f]{32,})?$/;
 
-/** Why a text cannot name an image; undefined: it can. Models: distribution/reference */
+/**
+ * Returns why an image name is invalid, or undefined if it is valid.
+ * Models: distribution/reference
+ */
 export function imageNameError(name: string): string | undefined {
   const first = name.split('/')[0]!;
   const registry = name.includes('/') && (/[.:]/.test(first) || first === 'localhost');

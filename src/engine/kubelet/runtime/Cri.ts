@@ -5,7 +5,7 @@ import type { ContainerResources } from './RuntimePod.ts';
 import type { User } from '../../shell/FileSystem.ts';
 import type { ContainerMount, ProjectedFiles } from './files/ContainerMount.ts';
 
-/** What a container is made of. */
+/** The spec from which a container is created. */
 export interface NewContainer {
   readonly podUid: string;
   readonly name: string;
@@ -25,7 +25,7 @@ export interface NewContainer {
   readonly isTask?: boolean;
   /** The TCP ports that its spec and probes declare. They open nothing. */
   readonly ports: readonly number[];
-  /** Its standard input stays open: whoever reads it waits. */
+  /** Standard input stays open, so reading it blocks. */
   readonly input?: true;
   /** Its standard input ends with the first attachment. */
   readonly inputOnce?: true;
@@ -43,7 +43,7 @@ export interface NewContainer {
 
 /**
  * A call of the kubelet over CRI, sent as `containerd.cri` {request, client, then, data}; the
- * answer comes to the client's handler `then` as a `CriAnswer`.
+ * response is sent to the client's handler `then` as a `CriAnswer`.
  * Models: k8s.io/cri-api/pkg/apis/runtime/v1
  */
 export type CriCall =
@@ -83,7 +83,7 @@ export type CriCall =
       readonly call: 'connect';
       readonly id: string;
       readonly port: number;
-      /** An HTTP request; undefined: only the connection. */
+      /** Path of an HTTP request. Is undefined for a plain connection. */
       readonly path?: string;
       readonly headers?: Readonly<Record<string, string>>;
       readonly timeoutUs: number;
@@ -94,7 +94,7 @@ export type CriCall =
       readonly resources: ContainerResources;
     };
 
-/** A call as it travels. */
+/** A CRI call with the address for its response. */
 export interface CriAsked {
   readonly request: CriCall;
   readonly client: number;
@@ -102,7 +102,7 @@ export interface CriAsked {
   readonly data: unknown;
 }
 
-/** The answer to a `CriCall`. */
+/** The response to a `CriCall`. */
 export interface CriAnswer<D = unknown> {
   readonly data: D;
   /** Text of the error, without gRPC's code. */
@@ -110,12 +110,12 @@ export interface CriAnswer<D = unknown> {
   /** gRPC's code: `Unknown`, `NotFound`, `DeadlineExceeded`. */
   readonly errorCode?: string;
   readonly id?: string;
-  /** Of `exec`. */
+  /** Is set for `exec`. */
   readonly exitCode?: number;
   readonly output?: string;
   /** Of `exec` with a client. */
   readonly streams?: SessionOutput;
-  /** Of `connect`: the HTTP status, 0 for a mere connection. */
+  /** Is set for `connect`: the HTTP status, or 0 for a plain connection. */
   readonly status?: number;
 }
 

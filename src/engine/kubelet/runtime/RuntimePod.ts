@@ -1,21 +1,21 @@
-/** A Pod's network namespace with what holds it open. */
+/** A Pod sandbox, which holds the Pod's network namespace open. */
 export interface Sandbox {
   readonly id: string;
   readonly podUid: string;
   readonly attempt: number;
   readonly ready: boolean;
-  /** '' with the node's network. */
+  /** Is '' for a Pod on the host network. */
   readonly ip: string;
   readonly createdAt: number;
 }
 
-/** A container as the runtime knows it. Times in µs of virtual time. */
+/** The runtime's record of a container. Times in µs of virtual time. */
 export interface RuntimeContainer {
   readonly id: string;
   readonly podUid: string;
   readonly name: string;
   readonly attempt: number;
-  /** As the Pod's spec wrote it. */
+  /** The image name as written in the Pod's spec. */
   readonly specImage: string;
   /** The annotation that described its program when it was created. */
   readonly standIn?: string | undefined;
@@ -35,7 +35,7 @@ export interface ContainerResources {
   readonly limits?: Readonly<Record<string, string>>;
 }
 
-/** All that the runtime has of a Pod. Immutable: another one after each change. */
+/** The runtime's record of a Pod. It is immutable: each change creates a new one. */
 export interface RuntimePod {
   readonly uid: string;
   /** `namespace/name`. */
@@ -46,15 +46,18 @@ export interface RuntimePod {
   readonly containers: readonly RuntimeContainer[];
 }
 
-/** Nothing of a Pod. */
+/** The empty record, for a Pod that the runtime does not have. */
 export const NO_POD: RuntimePod = { uid: '', key: '', sandboxes: [], containers: [] };
 
-/** The newest container of a name. Models: kubecontainer PodStatus.FindContainerStatusByName */
+/**
+ * Returns the newest container of a name.
+ * Models: kubecontainer PodStatus.FindContainerStatusByName
+ */
 export function newest(pod: RuntimePod, name: string): RuntimeContainer | undefined {
   return pod.containers.find((c) => c.name === name);
 }
 
-/** The newest sandbox if it is ready. */
+/** Returns the newest sandbox if it is ready. */
 export function readySandbox(pod: RuntimePod): Sandbox | undefined {
   const s = pod.sandboxes[0];
   return s?.ready ? s : undefined;

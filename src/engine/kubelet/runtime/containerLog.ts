@@ -33,7 +33,7 @@ export interface LogRun extends LogLine {
  */
 export const LINES_MAX = 500;
 
-/** A line may continue one of so many newest entries: several probes write by turns. */
+/** Number of recent entries that a line may extend, since several probes write in turn. */
 const OPEN = 4;
 
 /** Is replaced by a line's time when it is read, so that the lines of an access log stay equal. */
@@ -49,7 +49,7 @@ function lastAt(r: LogRun): number {
   return r.at + (r.times - 1) * r.everyUs;
 }
 
-/** The entry that a line continues: equal, and in time; -1 for none. */
+/** Returns the index of the entry whose text and interval a line repeats, or -1. */
 function continued(log: readonly LogRun[], line: LogLine): number {
   for (let i = log.length - 1; i >= Math.max(0, log.length - OPEN); i--) {
     const r = log[i]!;
@@ -62,7 +62,7 @@ function continued(log: readonly LogRun[], line: LogLine): number {
   return -1;
 }
 
-/** A log with one line more. */
+/** Returns the log with a line appended. */
 export function withLine(log: readonly LogRun[], line: LogLine): readonly LogRun[] {
   const i = continued(log, line);
   if (i < 0) {
@@ -74,12 +74,12 @@ export function withLine(log: readonly LogRun[], line: LogLine): readonly LogRun
   return log.with(i, { ...r, times: r.times + 1, everyUs: line.at - lastAt(r) });
 }
 
-/** Whether a log had more lines than are kept. */
+/** Returns whether a log had more lines than are kept. */
 export function isCut(log: readonly LogRun[]): boolean {
   return log.reduce((sum, r) => sum + r.times, 0) > LINES_MAX;
 }
 
-/** The newest lines of a log, oldest first. */
+/** Returns the newest lines of a log, oldest first. */
 export function linesOf(log: readonly LogRun[]): readonly LogLine[] {
   const lines: LogLine[] = [];
   for (const { stream, text, at, times, everyUs } of log) {

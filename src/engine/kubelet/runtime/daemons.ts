@@ -5,17 +5,17 @@ import type { PMap } from '../../sim/PMap.ts';
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */
 const DAEMONS = new Set(['kube-proxy', 'coredns', 'overlay-cni', 'nginx-ingress-controller']);
 
-/** Whether an image's program is a process of the cluster. */
+/** Returns whether an image's program is a process of the cluster. */
 export function isDaemon(image: string): boolean {
   return DAEMONS.has(imageOf(image).main);
 }
 
-/** Whether a process runs by its container and not by its machine. */
+/** Returns whether a process is started by its container rather than by its machine. */
 export function runsInContainer(a: Actor): boolean {
   return DAEMONS.has(a.name.slice(a.machine.length + 1));
 }
 
-/** A container of a program has started: its process with it. `running`: process by container. */
+/** Starts the process of a container's program. `running` maps containers to processes. */
 export function startDaemon(
   host: Actor,
   running: PMap<string, string>,
@@ -28,7 +28,7 @@ export function startDaemon(
   host.sim.start(actor);
 }
 
-/** A container has ended; its process ends unless another container runs it too. */
+/** Stops the process of an ended container, unless another container runs it too. */
 export function stopDaemon(host: Actor, running: PMap<string, string>, container: string): void {
   const name = running.get(container);
   if (name === undefined) return;

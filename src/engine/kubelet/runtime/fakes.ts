@@ -1,13 +1,12 @@
 import { MS, SECOND } from '../../sim/time.ts';
 
 /**
- * Annotations of a Pod that say what its pretend processes do, `fake/run.<container>` and the like:
- * the way in which a scenario scripts behaviour that no image has. `<name>.<n>` counts for
- * restart n only.
+ * Pod annotations such as `fake/run.<container>`, with which a scenario scripts process behaviour
+ * that no image has. `<name>.<n>` applies to restart n only.
  */
 export type Annotations = Readonly<Record<string, string>>;
 
-/** `1.5s`, `300ms`, `2m` in µs; 0 for what is none. */
+/** Parses `1.5s`, `300ms` or `2m` into µs. Returns 0 for other text. */
 export function durationUs(text: string | undefined): number {
   let us = 0;
   for (const m of (text ?? '').matchAll(/(\d+(?:\.\d+)?)(ms|us|s|m|h)/g)) {
@@ -17,7 +16,7 @@ export function durationUs(text: string | undefined): number {
   return us;
 }
 
-/** `0.4s,fail=text,times=2`: the first word without `=` is `delay`. */
+/** Parses `0.4s,fail=text,times=2`: the first word without `=` is `delay`. */
 export function optionsOf(text: string): Readonly<Record<string, string>> {
   const out: Record<string, string> = {};
   text.split(',').forEach((part, i) => {
@@ -29,7 +28,7 @@ export function optionsOf(text: string): Readonly<Record<string, string>> {
   return out;
 }
 
-/** The annotation of a container, of this attempt if it has its own. */
+/** Returns a container's annotation, preferring the one for this attempt. */
 export function fakeOf(
   a: Annotations,
   what: string,
@@ -44,7 +43,7 @@ export function fakeOf(
 /** A schedule of one entry that is always in force. */
 const PLAIN = /^[^;\s]+$/;
 
-/** The entry of a schedule `200 for=20s; 500 delay=1s` that is in force after `us`. */
+/** Returns the entry of a schedule `200 for=20s; 500 delay=1s` that is in force after `us`. */
 export function phaseOf(
   schedule: string,
   us: number,
@@ -67,7 +66,7 @@ export function phaseOf(
   return { value, delayUs };
 }
 
-/** What `fake/run` says of one attempt. */
+/** The behaviour that `fake/run` specifies for one attempt. */
 export interface FakeRun {
   /** µs until it ends by itself; undefined: never. */
   readonly afterUs: number | undefined;
@@ -76,7 +75,7 @@ export interface FakeRun {
   /** What it writes to its termination log. */
   readonly message: string;
   readonly log: string;
-  /** At SIGTERM; undefined: ignores it. */
+  /** The reaction to SIGTERM. Is undefined when the process ignores it. */
   readonly onTerm: { readonly us: number; readonly code: number } | undefined;
 }
 

@@ -49,7 +49,7 @@ const KEYLESS = {
   verify: (text: string, signature: string): boolean => KEYLESS.sign(text) === signature,
 };
 
-/** A token in JWT's form. */
+/** Returns a token in JWT's form. */
 export function issueToken(claims: Claims, signer = KEYLESS): string {
   const payload = url(base64Encode(JSON.stringify(claims)));
   const text = `${HEADER}.${payload}`;
