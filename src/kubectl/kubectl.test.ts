@@ -34,7 +34,7 @@ const OBJECTS = [
 
 const server = new SimulatedServer(OBJECTS, timeOf('2026-02-03T04:05:06Z'));
 
-/** All that a command says, and its exit code unless it is 0. */
+/** Returns a command's whole output, and its exit code unless it is 0. */
 async function said(line: string): Promise<string> {
   let text = '';
   const add = (t: string): void => void (text += t);
@@ -45,7 +45,7 @@ async function said(line: string): Promise<string> {
   return code === 0 ? text : `${text}exit ${code}`;
 }
 
-/** Words of kubectl 1.36.3 at such commands. */
+/** Output of kubectl 1.36.3 for these commands. */
 const SAYS: readonly (readonly [string, string])[] = [
   ['get cm settings --template={{.metadata.name}}', 'settings'],
   ['get deploy web --server-print=false --no-headers', 'web   <unknown>\n'],

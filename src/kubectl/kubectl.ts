@@ -27,8 +27,8 @@ const CREATE_ALIASES = new Map(
 const BARE_DRY_RUN = '--dry-run is deprecated and can be replaced with --dry-run=client.';
 
 /**
- * Runs one kubectl command (its words after `kubectl`) and answers its exit code; what it says
- * goes to `env.out` and `env.err`. Never throws.
+ * Runs one kubectl command (its words after `kubectl`) and returns its exit code; its output goes
+ * to `env.out` and `env.err`. Never throws.
  */
 export async function kubectl(words: readonly string[], env: Env): Promise<number> {
   try {
@@ -70,7 +70,7 @@ async function run(words: readonly string[], env: Env): Promise<number> {
   return 0;
 }
 
-/** Runs a verb; where it meets an unknown type, once more with what the API server tells now. */
+/** Runs a verb. Refreshes discovery and retries once if a type is unknown. */
 async function begin(command: Command, c: Invocation): Promise<void> {
   try {
     await command.run(c);
@@ -91,7 +91,7 @@ function unknown(name: string): ExitError {
   );
 }
 
-/** A verb of verbs without one of them: its own help, or a refusal. */
+/** Handles a command group without a valid subcommand: prints its help or fails. */
 function runGroup(group: CommandGroup, verb: string, rest: readonly string[], env: Env): number {
   const word = rest.find((w) => !w.startsWith('-'));
   if (word === undefined) {
@@ -110,7 +110,7 @@ interface FoundCommand {
   readonly command: Command | CommandGroup | undefined;
 }
 
-/** Finds the verb among the words; flags may stand before it. */
+/** Finds the verb among the words; flags may precede it. */
 function findCommand(words: readonly string[]): FoundCommand {
   const path: string[] = [];
   const rest: string[] = [];
@@ -139,7 +139,7 @@ function findCommand(words: readonly string[]): FoundCommand {
   return { path, rest, command: path.length === 0 ? undefined : at };
 }
 
-/** Whether the next word belongs to this flag. */
+/** Returns whether the next word belongs to this flag. */
 function takesValue(w: string): boolean {
   if (w.includes('=')) return false;
   const spec = w.startsWith('--')

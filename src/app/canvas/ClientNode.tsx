@@ -7,7 +7,7 @@ const VisitDialog = late(async () => (await import('./visit/VisitDialog.tsx')).V
 
 const ICON = { className: 'ic', size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
-/** The browser opens what the cluster serves to the outside. */
+/** Renders the browser client, which opens the cluster's externally exposed addresses. */
 function Browser() {
   const { t } = useTranslation('canvas');
   const [open, setOpen] = useState(false);

@@ -7,7 +7,7 @@ import { writeText } from '../kit/writeText.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { onSeconds } from '../stores/onSeconds.ts';
 
-/** Words and, at odd places, the number that matters: `term 3 · commit `, `3 108`. */
+/** Returns text parts with the key number at odd indexes: `term 3 · commit `, `3 108`. */
 function partsOf(row: ComponentRow, t: TFunction<'canvas'>): readonly string[] {
   if (row.state === 'down') return [];
   if (row.raft) {
@@ -20,7 +20,10 @@ function partsOf(row: ComponentRow, t: TFunction<'canvas'>): readonly string[] {
   return ['rv ', formatNumber(Number(revision)), t('watches', { count, n: formatNumber(count) })];
 }
 
-/** Small print of a component (term, commit, revision). Written past React, at most with each second. */
+/**
+ * Renders a component's details (term, commit, revision). Updates the DOM directly, at most once
+ * per second.
+ */
 export function Detail({ id }: { id: string }) {
   const { t } = useTranslation('canvas');
   const span = useRef<HTMLSpanElement>(null);

@@ -16,13 +16,13 @@ const MARGIN = 16;
 const HEAD = 48;
 const NONE: readonly string[] = [];
 
-/** From this edge on, a square has the name of its machine. */
+/** Minimum edge length at which a square shows its machine's name. */
 const NAMED = 64;
 /** Distance between two dots, px. */
 const STEP_MIN = 5;
 const STEP_MAX = 14;
 
-/** The largest distance at which so many dots fit into a box, and how many are in a row of it. */
+/** Returns the largest spacing at which `count` dots fit into a box, and the dots per row. */
 function gridOf(count: number, width: number, height: number) {
   let step = STEP_MAX;
   const fits = (): boolean => Math.floor(width / step) * Math.floor(height / step) >= count;
@@ -73,7 +73,7 @@ function paintField(g: CanvasRenderingContext2D, f: DotField, ratio: number, noZ
   for (const t of f.tiles) paintTile(g, t, f.pitch - 4);
 }
 
-/** Keeps the canvas as large as its place, and draws it again when rows changed, once a frame. */
+/** Sizes the canvas to its container and redraws it when rows change, once per frame. */
 function useField(f: DotField, width: number, height: number) {
   const noZone = useTranslation('canvas').t('noZone');
   const ref = useRef<HTMLCanvasElement>(null);
@@ -110,7 +110,7 @@ function useField(f: DotField, width: number, height: number) {
   return ref;
 }
 
-/** The focused node's Pods, for who cannot see the dots. */
+/** Lists the focused node's Pods for screen readers. */
 function FocusedPods({ node }: { node: string }) {
   const { t } = useTranslation('canvas');
   const uids = useCluster((s) => s.podsOn[node] ?? NONE);
@@ -126,7 +126,10 @@ function FocusedPods({ node }: { node: string }) {
   );
 }
 
-/** Thousands of Pods: one canvas, a square a machine, a dot a Pod; arrow keys move between nodes. */
+/**
+ * Renders thousands of Pods on one canvas, with a square per machine and a dot per Pod. Arrow keys
+ * move between nodes.
+ */
 export function DotMap({ width, height }: { width: number; height: number }) {
   const { t } = useTranslation('canvas');
   const names = useCluster((s) => s.machines);

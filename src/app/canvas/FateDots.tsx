@@ -5,7 +5,7 @@ import { fateOf } from '../graph/walk.ts';
 import { colour } from '../kit/paintMark.ts';
 import { useWalk } from './useWalk.ts';
 
-/** Colour and strength in which a machine's square is covered. */
+/** Returns the colour and opacity of the overlay on a machine's square. */
 function cover(f: Fate): readonly [name: string, alpha: number] {
   if (f.state === 'leaves') return ['fail', 0.85];
   if (f.state === 'out') return ['canvas', 0.85];
@@ -18,7 +18,7 @@ interface Props {
   readonly height: number;
 }
 
-/** The scheduler's table on a map of thousands: one canvas, painted once a row. */
+/** Renders the scheduler's table on the dot map, repainting one canvas for each row. */
 export function FateDots({ field, width, height }: Props) {
   const { walk, row } = useWalk();
   const ref = useRef<HTMLCanvasElement>(null);

@@ -6,8 +6,8 @@ import './fate.css';
 import { useWalk } from './useWalk.ts';
 
 /**
- * The scheduler's table on the machines: they drop out filter by filter, then their points grow.
- * Its words are the walk's, beside the map.
+ * Renders the scheduler's table on the machines: they drop out filter by filter, then their scores
+ * grow. The walk beside the map provides the text.
  */
 export function FateLayer({ l }: { l: Layout }) {
   const { walk, row } = useWalk();

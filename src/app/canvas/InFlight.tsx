@@ -19,7 +19,7 @@ function shortened(object: string): string {
   return shortName(object.split('/').slice(-2).join('/'), 28);
 }
 
-/** While time stands: the messages that are on their way, as a list to open them from. */
+/** Lists the messages in flight while the clock is paused, so that they can be opened. */
 export function InFlight() {
   const { t } = useTranslation('canvas');
   const count = useSyncExternalStore(listen, () => (traffic.frozen ? traffic.flights.length : 0));

@@ -11,7 +11,7 @@ import { useView } from '../stores/viewStore.ts';
 interface Drawn {
   readonly line: KinLine;
   readonly d: string;
-  /** Where its way along the API line begins; undefined when it takes another. */
+  /** Start of the path along the API line. Is undefined when the path runs elsewhere. */
   readonly label: readonly [x: number, y: number] | undefined;
 }
 
@@ -29,11 +29,14 @@ function scrolledAway(row: Element): boolean {
   return list !== undefined && (top + 4 > list.bottom || bottom - 4 < list.top);
 }
 
-/** How far below the API line the way to other cards runs, and left of a card the way down. */
+/** Offsets of a path: below the API line, and to the left of a card. */
 const BELOW = 10;
 const BESIDE = 5;
 
-/** Within the shelf down its left edge; to a Pod along the API line and down the gap at its card. */
+/**
+ * Returns a line's path: within the shelf, down its left edge; to a Pod, along the API line and
+ * down the gap beside its card.
+ */
 function wayOf(l: Layout, a: DOMRect, b: DOMRect, card: string): Pick<Drawn, 'd' | 'label'> {
   const ay = a.y + a.height / 2;
   const by = b.y + b.height / 2;
@@ -73,7 +76,7 @@ function measure(l: Layout, root: Element, lines: readonly KinLine[]): readonly 
   return lines.length === 0 ? NONE : drawn;
 }
 
-/** As words, so that lines that say the same are not drawn again. */
+/** Returns a line's string key, so that equal lines are not redrawn. */
 function keyOf({ why, from, to }: KinLine): string {
   return `${why} ${from} ${to}`;
 }
@@ -117,7 +120,7 @@ function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn
   return { lines, drawn: drawn.filter((x) => lines.includes(x.line)) };
 }
 
-/** Who owns and who selects whom, as dotted lines, only while something is chosen or pointed at. */
+/** Renders dotted owner and selector lines while something is selected or hovered. */
 export function KinLines({ l }: { l: Layout }) {
   const { t } = useTranslation('canvas');
   const { lines, drawn } = useLines(l);

@@ -31,7 +31,7 @@ function Entry({ kind, mark }: { kind: MessageKind; mark: MarkName }) {
   );
 }
 
-/** What travels, below the map: each entry shows or hides its kind of message. */
+/** Renders the legend below the map: each entry shows or hides its kind of message. */
 export const Legend = memo(function Legend() {
   const { t } = useTranslation('canvas');
   return (

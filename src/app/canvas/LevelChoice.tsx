@@ -8,7 +8,7 @@ interface Props {
   readonly choose: (level: Level | undefined) => void;
 }
 
-/** How much is drawn of each machine in a large cluster: of itself, or as chosen. */
+/** Renders the level-of-detail switch for large clusters: automatic or fixed. */
 export function LevelChoice({ chosen, choose }: Props) {
   const { t } = useTranslation('canvas');
   return (

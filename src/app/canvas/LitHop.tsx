@@ -18,7 +18,7 @@ interface LitWay {
   readonly flag: FlagPlace;
 }
 
-/** The lit hop: its line under a halo, its ends, its flag. */
+/** Renders the highlighted hop: its line with a halo, its ends and its flag. */
 export function LitHop({ l }: { l: Layout }) {
   const hop = usePlayback(litHop);
   const travels = usePlayback((p) => p.travels);

@@ -10,7 +10,7 @@ import { StationBox } from './StationBox.tsx';
 import { TileBody } from './TileBody.tsx';
 import { ApiPorts, WorkerFacts } from './WorkerFacts.tsx';
 
-/** What of a worker's card is not for Pods: its head above, its CNI port below. */
+/** Height of a worker's card that is not available for Pods: its header and its CNI port. */
 const NOT_PODS_PX = 66 + 18;
 const BRIEF_NOT_PODS_PX = 33 + 11;
 

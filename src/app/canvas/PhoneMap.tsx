@@ -85,7 +85,7 @@ function Worker({ name }: { name: string }) {
   );
 }
 
-/** Nodes with Pods of the visitor's first: a phone shows few at once. */
+/** Sorts nodes with the user's Pods first, since a phone shows few at once. */
 function ordered(workers: readonly string[], lit: string): readonly string[] {
   const { podsOn } = readCluster();
   const weight = (n: string): number => (n === lit ? 1e6 : 0) + (podsOn[n]?.length ?? 0);
@@ -121,7 +121,10 @@ function Trunk({ masters, flag, lit }: { masters: readonly string[]; flag: strin
   );
 }
 
-/** The cluster in one column: the control plane, the API line, node by node, then the objects. */
+/**
+ * Renders the cluster in one column: the control plane, the API line, node by node, then the
+ * objects.
+ */
 export function PhoneMap({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('canvas');
   const names = useCluster((s) => s.machines);

@@ -6,7 +6,7 @@ import { raftY } from '../graph/lines.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { quorumOf } from '../graph/componentMark.ts';
 
-/** How many members run, and how many a write needs. */
+/** Renders how many members run, and how many a write needs. */
 function Quorum({ left, top }: { left: number; top: number }) {
   const { t } = useTranslation('canvas');
   const { up, members, quorum } = useCluster(useShallow((s) => quorumOf(s.components)));
@@ -20,7 +20,7 @@ function Quorum({ left, top }: { left: number; top: number }) {
   );
 }
 
-/** The names of the three lines, written at the lines. */
+/** Renders the labels of the three lines. */
 export const Plates = memo(function Plates({ l }: { l: Layout }) {
   const { t } = useTranslation('canvas');
   const first = [...l.places.values()].find((p) => p.controlPlane);

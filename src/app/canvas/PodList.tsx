@@ -14,12 +14,12 @@ import { usePods } from './usePods.ts';
 const NONE: readonly PodRow[] = [];
 const FOLDED_PX = 22;
 
-/** The cluster's own Pods are folded while nothing is wrong with them and there is no room. */
+/** Returns whether a Pod may be collapsed when space is short: a system Pod without problems. */
 function folds(p: PodRow, own: string): boolean {
   return isSystem(p.namespace) && (p.class === 'good' || p.class === 'unknown') && p.uid !== own;
 }
 
-/** The Pods of a node, trouble first, as many as fit. */
+/** Renders as many of a node's Pods as fit, those with problems first. */
 export function PodList({
   node,
   height,

@@ -16,7 +16,7 @@ function ignore(): void {
   // The presenter's camera follows the story alone.
 }
 
-/** The map as the class sees it: close to the lit hop, what has no part in it pale. */
+/** Renders the presentation map, zoomed to the highlighted hop, with everything else dimmed. */
 export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spot: boolean }) {
   const { t } = useTranslation('canvas');
 

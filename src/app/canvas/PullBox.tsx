@@ -6,7 +6,7 @@ import { shareOf } from './WaitMark.tsx';
 
 const MB = 1_000_000;
 
-/** The image that a Pod's node pulls now: how much of it is there. A node pulls one at a time. */
+/** Renders the progress of the image pull for a Pod. A node pulls one image at a time. */
 export function PullBox({ wait }: { wait: PodWait }) {
   const { t } = useTranslation('canvas');
   const percent = useRef<HTMLElement>(null);

@@ -20,7 +20,7 @@ const LISTED_MAX = 300;
 const ROW_PX = 24;
 const TITLE_PX = 22;
 
-/** Kinds of which the ready part of the wanted is said. */
+/** Kinds that show a ready/desired count. */
 const COUNTED = new Set([
   'Deployment',
   'ReplicaSet',
@@ -100,7 +100,10 @@ function useEntries(): () => readonly MenuEntry[] {
   };
 }
 
-/** Objects that are on no machine: workloads, Services, configuration. Their lines show on choice. */
+/**
+ * Lists objects that are on no machine: workloads, Services, configuration. Their lines appear on
+ * selection.
+ */
 export const ObjectList = memo(function ObjectList({ fit = SHOWN_MAX }: { fit?: number }) {
   const { t } = useTranslation('canvas');
   const objects = useCluster((s) => s.objects);

@@ -47,11 +47,11 @@ function useNodes(l: Layout): Node[] {
 interface Props {
   readonly l: Layout;
   readonly camera: Camera;
-  /** Without the shelf: for a class. */
+  /** Omits the shelf, for presentations. */
   readonly bare?: boolean;
 }
 
-/** The diagram itself: cards, lines, what is lit, and what travels. */
+/** Renders the diagram: cards, lines, highlights and moving messages. */
 export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
   const nodes = useNodes(l);
   const { start, onMoveStart, onMoveEnd, setFlow } = camera;

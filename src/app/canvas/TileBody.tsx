@@ -11,7 +11,7 @@ interface TileProps {
   readonly say: ReturnType<typeof usePodName>;
 }
 
-/** A Pod's place in a small rack. Its name is written past React, its mark is on `TileMarks`. */
+/** Renders a Pod's slot in a small rack. Its name is set outside React; `TileMarks` draws it. */
 const PodTile = memo(function PodTile({ uid, say }: TileProps) {
   const selected = useView((s) => s.selected === uid);
   const item = useRef<HTMLLIElement>(null);
@@ -47,7 +47,7 @@ function uidsShown(node: string): readonly string[] {
   return tilesOn(node).map((p) => p.uid);
 }
 
-/** The Pods of a small rack: a mark each, those that fit. */
+/** Renders one mark for each Pod that fits into a small rack. */
 export function TileBody({ node }: { node: string }) {
   const { t } = useTranslation('canvas');
   const say = usePodName();

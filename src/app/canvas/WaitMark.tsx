@@ -13,7 +13,7 @@ const HUE: Readonly<Record<PodWait['what'], string>> = {
   grace: 'line-3',
 };
 
-/** How much of a wait is over, 0 … 1. */
+/** Returns the elapsed share of a wait, 0 … 1. */
 export function shareOf(w: PodWait, now: number): number {
   const span = w.until - w.from;
   return span <= 0 ? 1 : Math.min(Math.max((now - w.from) / span, 0), 1);

@@ -12,7 +12,7 @@ function textOf(wait: PodWait, now: number): string {
   return ` · ${wholeSeconds(Math.ceil((wait.until - now) / 1e6))}`;
 }
 
-/** What is left of a wait, running with the clock. */
+/** Renders the remainder of a wait, updated with the clock. */
 export function WaitText({ wait }: { wait: PodWait }) {
   const span = useRef<HTMLSpanElement>(null);
   const write = useCallback(

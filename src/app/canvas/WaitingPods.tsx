@@ -4,7 +4,7 @@ import { PodItem } from './PodItem.tsx';
 
 const SHOWN = 2;
 
-/** Pods that no node has taken yet: they stand at the edge of the map until they are bound. */
+/** Renders unscheduled Pods at the edge of the map until they are bound. */
 export function WaitingPods() {
   const { t } = useTranslation('canvas');
   const pods = usePods('');

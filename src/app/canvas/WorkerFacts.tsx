@@ -61,7 +61,7 @@ export function ApiPorts({ name }: { name: string }) {
   );
 }
 
-/** What stands on a worker's edges: the ports to the two networks; and on a card its meters. */
+/** Renders a worker's ports to the two networks and, on a full card, its meters. */
 export function WorkerFacts({ name, level }: { name: string; level: Level }) {
   const cidr = useCluster((s) => s.nodes[name]?.podCIDR ?? '');
   return (

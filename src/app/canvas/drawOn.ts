@@ -1,15 +1,15 @@
 import { forgetColours } from '../kit/paintMark.ts';
 
-/** A canvas that is drawn when there is reason to. */
+/** A canvas that is redrawn on demand. */
 export interface Drawing {
-  /** Draws with the next frame of the screen. */
+  /** Requests a redraw with the next animation frame. */
   readonly ask: () => void;
-  /** The same, from nothing. */
+  /** Requests a redraw from scratch. */
   readonly renew: () => void;
   readonly end: () => void;
 }
 
-/** Calls when a canvas has another size, and when it is in another theme. Answers how to end it. */
+/** Calls back when a canvas is resized or the theme changes. Returns a cleanup function. */
 export function watchLook(el: Element, resize: () => void, recolour: () => void): () => void {
   const resized = new ResizeObserver(resize);
   resized.observe(el);
@@ -25,9 +25,9 @@ export function watchLook(el: Element, resize: () => void, recolour: () => void)
 }
 
 /**
- * Keeps a canvas as sharp and as large as its place, and has it drawn when asked, resized, or in
- * another theme. `draw` is told when nothing of before is there, and answers whether it wants to go
- * on with the next frame.
+ * Matches a canvas to its container's size and pixel ratio, and redraws it on request, resize or
+ * theme change. `draw` gets `fresh` when the canvas is blank, and returns whether it needs another
+ * frame.
  */
 export function drawOn(
   el: HTMLCanvasElement,

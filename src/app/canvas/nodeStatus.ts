@@ -9,12 +9,12 @@ export function nodeMark(n: NodeRow): MarkName {
   return n.schedulable ? 'n-ready' : 'n-cordon';
 }
 
-/** What `CPU 26 %` says: how much of a node's allocatable its Pods request. */
+/** Returns the percentage of a node's allocatable that its Pods request, as in `CPU 26 %`. */
 export function percentOf(requested: number, allocatable: number): number {
   return allocatable === 0 ? 0 : Math.round((requested / allocatable) * 100);
 }
 
-/** The words of `kubectl get nodes` for a node's state. */
+/** Returns a node's status as `kubectl get nodes` prints it. */
 export function nodeStatus(n: NodeRow): string {
   const ready = n.status === 'Ready' ? 'Ready' : 'NotReady';
   return n.schedulable ? ready : `${ready},SchedulingDisabled`;

@@ -8,7 +8,7 @@ const PULSE = [
 ];
 const PULSE_MS = 300;
 
-/** The edge of a card pulses once when what it shows has become something else. */
+/** Pulses a card's border once when its state changes. */
 export function useChangePulse(card: RefObject<HTMLElement | null>, state: string): void {
   const before = useRef(state);
   useEffect(() => {

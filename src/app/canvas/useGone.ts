@@ -6,7 +6,9 @@ const NONE: readonly PodRow[] = [];
 /** Half of it fades the row, half closes the list: as long as `leave` in canvas.css. */
 const LEAVES_MS = 400;
 
-/** Pods that were on a list and have just been deleted: they are still drawn for a moment. */
+/**
+ * Returns Pods that were on a list and have just been deleted: they are still drawn for a moment.
+ */
 export function useGone(pods: readonly PodRow[]): readonly PodRow[] {
   const { epoch } = readCluster();
   const [seen, see] = useState({ pods, epoch, gone: NONE });

@@ -3,7 +3,7 @@ import type { Layout, Level, MachineInput } from '../graph/layout.ts';
 import { layout } from '../graph/layout.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 
-/** Machines that a cluster of this size will have: its frame is drawn before the worker answers. */
+/** The expected machines, used to draw the cluster's outline before the worker responds. */
 export interface ExpectedMachines {
   readonly controlPlanes: number;
   readonly workers: number;

@@ -11,7 +11,7 @@ interface Window {
   readonly height: number;
 }
 
-/** Machines and Pods that a window of the diagram shows. */
+/** Counts machines and Pods that a window of the diagram shows. */
 function thingsIn(l: Layout, w: Window): number {
   const { podsOn } = readCluster();
   const left = -w.x / w.zoom;
@@ -27,8 +27,8 @@ function thingsIn(l: Layout, w: Window): number {
 }
 
 /**
- * How much is drawn of a machine. Of itself by what there is in all, or in the window once the
- * visitor has zoomed; or as the visitor chose.
+ * Returns the level of detail: the user's choice, or one derived from the number of things in the
+ * cluster or, after zooming, in the viewport.
  */
 export function useLevel() {
   const total = useCluster((s) => s.machines.length + Math.round(s.pods.size / 10) * 10);

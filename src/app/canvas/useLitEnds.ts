@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { litHop, usePlayback } from '../stores/playback.ts';
 
-/** Lights both ends of the lit hop on the cards: a class set from outside of React. */
+/** Highlights both ends of the current hop by setting a class outside React. */
 export function useLitEnds(): void {
   const hop = usePlayback(litHop);
   const key = hop ? hop.pairs.flatMap((p) => [p.from, p.to]).join(' ') : '';

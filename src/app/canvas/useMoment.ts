@@ -2,12 +2,12 @@ import { useEffect } from 'react';
 import { useTime } from '../stores/timeStore.ts';
 
 const STILL = '(prefers-reduced-motion: reduce)';
-/** With reduced motion what runs with the clock moves once a second, ms. */
+/** Update interval of clock-driven elements under reduced motion, ms. */
 const STEP_MS = 1000;
 
 /**
- * Calls `write` with the cluster's clock, now and whenever it moves: for what changes all the time
- * and is written past React.
+ * Calls `write` with the cluster's time, now and on each change. Use it for frequent DOM updates
+ * that bypass React.
  */
 export function useMoment(write: (now: number) => void): void {
   useEffect(() => {

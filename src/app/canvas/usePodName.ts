@@ -11,7 +11,7 @@ const WORDS = {
   node: '{node}',
 };
 
-/** A sentence cut at the words that are filled in: every second piece is one of them. */
+/** A sentence split at its placeholders; every second piece is a placeholder. */
 type Pieces = readonly string[];
 
 function fill(pieces: Pieces, words: PodRow): string {
@@ -28,8 +28,8 @@ function podNameIn(t: TFunction<'canvas'>): (p: PodRow) => string {
 const byLanguage = new Map<string, (p: PodRow) => string>();
 
 /**
- * A Pod as the map's items are called: namespace, name, STATUS, how many ready, on which node. The
- * sentences are looked up once, for hundreds of names are written at a time.
+ * Returns a function that builds a Pod's accessible name: namespace, name, STATUS, ready count and
+ * node. Texts are looked up once, because hundreds of names are written at a time.
  */
 export function usePodName(): (p: PodRow) => string {
   const { t, i18n } = useTranslation('canvas');

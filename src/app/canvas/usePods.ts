@@ -8,7 +8,7 @@ import { rowListeners } from '../stores/rowListeners.ts';
 
 const NONE: readonly string[] = [];
 
-/** Pods of a node as they came; those that no node has taken yet are on ''. */
+/** Returns a node's Pods in order of arrival; unscheduled Pods are under ''. */
 export function podsOn(node: string): readonly PodRow[] {
   const { podsOn: uids, pods } = readCluster();
   return (uids[node] ?? NONE).map((uid) => pods.get(uid)!);
@@ -17,7 +17,7 @@ export function podsOn(node: string): readonly PodRow[] {
 let looked: PodTable | undefined;
 const tiles = new Map<string, readonly PodRow[]>();
 
-/** Pods that a small rack shows: its card and the marks on it ask after the same change. */
+/** Returns a small rack's Pods, cached because both its card and its marks read them. */
 export function tilesOn(node: string): readonly PodRow[] {
   const { pods } = readCluster();
   if (looked !== pods) tiles.clear();
@@ -45,8 +45,8 @@ function watched<T>(node: string, read: Read<T>) {
 }
 
 /**
- * What `read` makes of a node's Pods: looked at only when one of them changed, and a new list only
- * when it says something else. `read` is the same function each time.
+ * Returns `read`'s result for a node's Pods. Recomputes it only when one of them changes, and keeps
+ * the old list if it is equal. `read` must be a stable function.
  */
 export function useOfPods<T>(node: string, read: Read<T>): readonly T[] {
   const { listen, value } = useMemo(() => watched(node, read), [node, read]);

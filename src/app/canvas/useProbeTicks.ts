@@ -3,7 +3,7 @@ import { isPlain } from '../stores/motion.ts';
 import { traffic } from '../stores/traffic.ts';
 
 const SHOWN_MS = 900;
-/** Longer for what went wrong. */
+/** A failed probe is shown longer. */
 const FAILED_MS = 2_000;
 const SEEN = [
   { opacity: 0 },
@@ -19,7 +19,7 @@ function tick(root: HTMLElement, uid: string, success: boolean): void {
   item?.animate(SEEN, { pseudoElement, duration: success ? SHOWN_MS : FAILED_MS });
 }
 
-/** A small tick at a Pod whenever its kubelet has probed it: a check, or a cross. */
+/** Flashes a check or a cross at a Pod whenever its kubelet has probed it. */
 export function useProbeTicks(root: HTMLElement | null): void {
   useEffect(() => {
     if (!root) return;

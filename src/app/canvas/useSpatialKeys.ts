@@ -18,7 +18,7 @@ function items(root: HTMLElement): HTMLElement[] {
   return [...root.querySelectorAll<HTMLElement>('[data-id] > button')];
 }
 
-/** The nearest button in a direction: what lies straight ahead counts more than what lies aside. */
+/** Returns the nearest button in a direction, preferring those straight ahead. */
 function nearest(from: DOMRect, all: readonly HTMLElement[], dx: number, dy: number) {
   let best: HTMLElement | undefined;
   let distance = Infinity;

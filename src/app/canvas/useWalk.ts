@@ -3,7 +3,7 @@ import type { Walk } from '../graph/walk.ts';
 import { walkOf } from '../graph/walk.ts';
 import { useWhy } from '../stores/whyStore.ts';
 
-/** The scheduler's table that is played on the map, and the row at which it stands. */
+/** Returns the scheduler's table being played on the map, and its current row. */
 export function useWalk(): { readonly walk: Walk | undefined; readonly row: number } {
   const { answer, time, view, row } = useWhy();
   const walk = useMemo(

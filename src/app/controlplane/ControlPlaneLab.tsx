@@ -12,10 +12,10 @@ import { Quorum } from './Quorum.tsx';
 import { WhoLed } from './WhoLed.tsx';
 import './controlplane.css';
 
-/** The picture is asked for again after so much virtual time, µs. */
+/** Refresh interval of the view in virtual time, µs. */
 const STEP_US = 50_000;
 
-/** The control plane from inside, as new as the page's clock. */
+/** Returns the control plane's internal state, refreshed with the page's clock. */
 function useControlPlane(): ControlPlaneView | undefined {
   const step = useTime((s) => Math.floor(s.now / STEP_US));
   const components = useCluster((s) => s.components);

@@ -20,7 +20,7 @@ interface RingProps {
   readonly children: ReactNode;
 }
 
-/** How much of a Lease is left before somebody else may take it. */
+/** Renders the time left on a Lease before another candidate may acquire it. */
 function Ring({ lease, now, title, children }: RingProps) {
   const { t } = useTranslation('controlplane');
   const left = Math.max(0, secondsLeft(lease, now));
@@ -47,7 +47,7 @@ function Ring({ lease, now, title, children }: RingProps) {
   );
 }
 
-/** What becomes of a leader's Lease. */
+/** Describes the state of a leader's Lease. */
 function holding(l: LeaseView, view: ControlPlaneView, t: TFunction<'controlplane'>): string {
   const { members, now } = view;
   const stuck = !hasMajority(view);
@@ -57,7 +57,7 @@ function holding(l: LeaseView, view: ControlPlaneView, t: TFunction<'controlplan
   return t(stuck ? `lease.${state}.stuck` : `lease.${state}`, { holder: l.holder });
 }
 
-/** The leaders' Leases and the nodes' heartbeats, each with the time that it is still good. */
+/** Renders the leaders' Leases and the nodes' heartbeats with their remaining validity. */
 export function Leases({ view }: { readonly view: ControlPlaneView }) {
   const { t } = useTranslation('controlplane');
   const { leaders, nodes, now } = view;

@@ -16,7 +16,7 @@ interface Props {
   readonly view: ControlPlaneView;
 }
 
-/** What can be done to a member's machine; what was done can be undone. */
+/** Renders the actions on a member's machine, each of which can be undone. */
 function Doings({ member, alone }: { readonly member: MemberView; readonly alone: boolean }) {
   const { t } = useTranslation('controlplane');
   const { machine, role, cutOff: cut, latencyMs } = member;
@@ -48,7 +48,7 @@ function Doings({ member, alone }: { readonly member: MemberView; readonly alone
   );
 }
 
-/** A member of etcd: its role, the end of its log, and what it is about. */
+/** Renders an etcd member: its role, the end of its log, and its current activity. */
 export function MemberCard({ member, view }: Props) {
   const { t } = useTranslation('controlplane');
   const { machine, role, term, commit, cutOff: cut, latencyMs } = member;

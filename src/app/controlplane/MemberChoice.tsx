@@ -10,14 +10,14 @@ interface Props {
   readonly quorum: number;
 }
 
-/** Opens a cluster with so many members: one that there is, or a new one in a profile of its own. */
+/** Opens a cluster with `count` members: an existing one, or a new one in its own profile. */
 async function openWith(count: number): Promise<void> {
   const there = (await clusters.list()).find((p) => p.controlPlanes === count);
   if (there) await clusters.open(there.name);
   else await clusters.start(`members-${count}`, { controlPlanes: count, workers: WORKERS });
 }
 
-/** How many members there are, and what that number is worth. */
+/** Renders the choice of member count and the fault tolerance it gives. */
 export function MemberChoice({ count, quorum }: Props) {
   const { t } = useTranslation('controlplane');
   const [opening, setOpening] = useState(0);

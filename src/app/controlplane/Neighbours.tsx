@@ -13,8 +13,8 @@ interface Props {
 }
 
 /**
- * What runs beside a member: every API server serves whose etcd has a majority, of the others one
- * leads.
+ * Renders the components beside a member. Every API server whose etcd has a majority serves; of
+ * each other component, one instance leads.
  */
 export function Neighbours({ member, view }: Props) {
   const { t } = useTranslation('controlplane');

@@ -6,7 +6,7 @@ import { Mark } from '../kit/Mark.tsx';
 import { RichText } from '../kit/RichText.tsx';
 import { isReached } from './isReached.ts';
 
-/** Whether a majority is there, and what would happen at the next loss. */
+/** Renders whether there is a majority, and the effect of losing another member. */
 export function Quorum({ view }: { readonly view: ControlPlaneView }) {
   const { t } = useTranslation('controlplane');
   const { members, quorum, waiting, now } = view;

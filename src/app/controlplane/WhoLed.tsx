@@ -43,7 +43,7 @@ function Track({ member, start, now }: TrackProps) {
   );
 }
 
-/** Who led, and when; how long nobody did. */
+/** Renders the leaders over time and the length of periods without one. */
 export function WhoLed({ view }: Props) {
   const { t } = useTranslation('controlplane');
   const { members, now } = view;

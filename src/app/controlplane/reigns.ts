@@ -1,6 +1,6 @@
 import type { ControlPlaneView, MemberView } from '../../protocol/controlPlane.ts';
 
-/** A leader's time, µs; `until` is undefined while it lasts. */
+/** A period of leadership, µs; `until` is undefined while it lasts. */
 export interface Reign {
   readonly machine: string;
   readonly term: number;
@@ -8,7 +8,7 @@ export interface Reign {
   readonly until: number | undefined;
 }
 
-/** What is known of the leaders: newest last. */
+/** Returns the recorded periods of leadership, newest last. */
 export function reignsOf(members: readonly MemberView[]): readonly Reign[] {
   return members
     .flatMap(({ machine, roles }) =>
@@ -23,7 +23,7 @@ export type Change =
   | { readonly is: 'since'; readonly machine: string; readonly at: number }
   | { readonly is: 'none' | 'gap' | 'two'; readonly us: number };
 
-/** What is to be said of the leaders; undefined before the first one. */
+/** Summarises the last change of leader. Returns undefined before the first leader. */
 export function changeOf({ members, now }: ControlPlaneView): Change | undefined {
   const [old, last] = reignsOf(members).slice(-2);
   const newest = last ?? old;
@@ -41,14 +41,14 @@ const SHORTEST = 6_000_000;
 const LONGEST = 300_000_000;
 const BEFORE = 2_000_000;
 
-/** Where the chart begins: a little before the last change of any member's role. */
+/** Returns where the chart begins: a little before the last change of any member's role. */
 export function chartStart({ members, now }: ControlPlaneView): number {
   const known = Math.min(...members.map((m) => m.roles[0]?.from ?? now));
   const changes = members.flatMap((m) => m.roles.slice(1).map((r) => r.from));
   const lately = changes.filter((at) => at > now - LONGEST).sort((a, b) => a - b);
   const newest = lately.at(-1);
   if (newest === undefined) return Math.max(known, now - SHORTEST);
-  // What belongs together is shown together: a stop, the candidates, the new leader.
+  // Show related changes together: a stop, the candidates, the new leader.
   const first = lately.find((at) => at > newest - SHORTEST)!;
   return Math.max(known, Math.min(first - BEFORE, now - SHORTEST));
 }

@@ -2,7 +2,7 @@ import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView, MemberView } from '../../protocol/controlPlane.ts';
 
-/** A follower that has missed so many heartbeats in a row hears nobody. */
+/** Consecutive missed heartbeats after which a follower counts as out of contact. */
 const SILENT_TICKS = 3;
 const TICKS_A_SECOND = 10;
 
@@ -21,7 +21,7 @@ function isWhat(m: MemberView, view: ControlPlaneView, t: TFunction<'controlplan
   return vote === '' ? t('is.follower.new', { leader }) : t('is.follower', { leader, vote });
 }
 
-/** What a member is about now, in a sentence or two. */
+/** Describes a member's current activity in a sentence or two. */
 export function useMemberWords(m: MemberView, view: ControlPlaneView): string {
   const { t } = useTranslation('controlplane');
   const doomed = m.log.filter((e) => e.doomed).length;
@@ -29,7 +29,7 @@ export function useMemberWords(m: MemberView, view: ControlPlaneView): string {
   const behind = newest - m.commit;
   const more = [
     doomed > 0 ? t('is.doomed', { count: doomed }) : '',
-    // One heartbeat carries the commit index: a few entries are no delay.
+    // One heartbeat carries the commit index, so a few entries do not count as lag.
     behind > m.log.length ? t('is.behind', { count: behind }) : '',
   ];
   return [isWhat(m, view, t), ...more].filter((s) => s !== '').join(' ');

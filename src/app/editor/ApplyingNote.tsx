@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Applying } from './useApply.ts';
 
-/** How far an Apply of many documents has come, with a way to stop it. */
+/** Renders the progress of an Apply of many documents, with a stop button. */
 export function ApplyingNote({ applying, onStop }: { applying: Applying; onStop: () => void }) {
   const { t } = useTranslation('editor');
   const { stopped, done, documents } = applying;

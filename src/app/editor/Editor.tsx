@@ -31,8 +31,8 @@ const NONE: readonly Verdict[] = [];
 type MonacoPane = (typeof import('./monaco/MonacoPane.tsx'))['MonacoPane'];
 
 /**
- * Monaco is fetched when the page is idle; until then the plain field works. They change places at
- * once, so that no key falls between them.
+ * Loads Monaco when the page is idle; the plain field is used until then. They are swapped in one
+ * step, so that no keystroke is lost.
  */
 function useMonaco(): { Pane: MonacoPane | undefined; from: Handover | undefined } {
   const [loaded, setLoaded] = useState<{ Pane: MonacoPane; from: Handover | undefined }>();
@@ -55,7 +55,7 @@ function useMonaco(): { Pane: MonacoPane | undefined; from: Handover | undefined
   return loaded ?? { Pane: undefined, from: undefined };
 }
 
-/** Manifests: files, the YAML, Apply and what the API server said of it. */
+/** Renders the manifest editor: files, YAML, Apply and the API server's results. */
 export function Editor() {
   const { t } = useTranslation('editor');
   const file = useEditor(activeFile);

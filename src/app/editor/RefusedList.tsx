@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { MANIFEST_MAX } from '../../kubectl/manifest/decodeManifest.ts';
 import { useRefused } from './incoming.ts';
 
-/** Files and texts that the editor did not take, each with its reason. What was open is unchanged. */
+/** Lists rejected files and texts, each with its reason. Open files are unchanged. */
 export function RefusedList() {
   const { t } = useTranslation('editor');
   const refused = useRefused();

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { director } from '../stores/Director.ts';
 import { useTime } from '../stores/timeStore.ts';
 
-/** Shown while an Apply waits for a clock that stands: says so, and offers both ways on. */
+/** Renders a note while an Apply waits for a paused clock, with both ways to continue. */
 export function StandingClock() {
   const { t } = useTranslation('editor');
   const stands = useTime((s) => !s.running);

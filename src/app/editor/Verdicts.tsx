@@ -7,7 +7,7 @@ import { revealLine } from '../stores/editorStore.ts';
 
 const Recreate = late(async () => (await import('./Recreate.tsx')).Recreate);
 
-/** What Apply said, each answer at its line. */
+/** Renders the results of Apply, each with its line. */
 export function Verdicts({
   verdicts,
   onApply,

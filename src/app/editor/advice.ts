@@ -17,7 +17,10 @@ function indentOf(line: string): number {
   return line.length - line.trimStart().length;
 }
 
-/** Whether the mapping that a line belongs to has one of the keys; `column` is where its keys begin. */
+/**
+ * Returns whether the mapping that a line belongs to has one of the keys; `column` is where its
+ * keys begin.
+ */
 function siblingsHave(lines: readonly string[], at: number, column: number, keys: RegExp): boolean {
   const belongs = (l: string): boolean => l.trim() === '' || indentOf(l) >= column;
   const own = (l: string): boolean => indentOf(l) === column && keys.test(l.trimStart());
@@ -44,7 +47,7 @@ function shellAdvice(lines: readonly string[], i: number): Advice | undefined {
   return { code: 'shell', line: i + 1, params: { image: m[3]! }, fixed };
 }
 
-/** Notes where a learner meets them; found by lines, so that they also come while YAML is broken. */
+/** Returns advice for a manifest. Works on lines, so it also handles invalid YAML. */
 export function adviceFor(text: string): readonly Advice[] {
   const lines = text.split('\n');
   const found: Advice[] = [...oddText(lines)];

@@ -15,7 +15,7 @@ function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
   if (r.verb !== 'failed') return [...warnings, { ok: true, line: r.line, message: r.message }];
   const [first, ...more] = r.problems;
   const place = first ?? { line: r.line, column: 1, message: r.message };
-  // kubectl lists several causes below its sentence: here each stands at its own line.
+  // kubectl lists several causes below its message; here each is shown at its own line.
   const [sentence, ...causes] = r.message.split('\n* ');
   const message = causes.length > 1 && more.length > 0 ? `${sentence}${place.message}` : r.message;
   const whole = { ok: false, line: place.line, column: place.column, message };
@@ -25,36 +25,36 @@ function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
   return [...warnings, fixed ? { ...whole, recreate: { object: r.key, text } } : whole, ...others];
 }
 
-/** kubectl's words for a text without a document. */
+/** kubectl's message for a text without a document. */
 const NOTHING: Verdict = { ok: false, line: 1, message: 'error: no objects passed to apply' };
 
-/** More documents are not told hop by hop at Story pace. */
+/** More documents are not shown hop by hop at Story pace. */
 const TOLD_MAX = 8;
 
 function countDocuments(text: string): number {
   return text.split(/^---/m).filter((part) => part.trim() !== '').length;
 }
 
-/** Answers are shown so far apart, ms: a list of hundreds is not drawn anew for each. */
+/** Interval between result updates in ms, so that a long list is not redrawn for each. */
 const SHOWN_APART_MS = 100;
 
-/** How an Apply goes on: what was answered so far, of how many documents. */
+/** The progress of an Apply: the results so far and the number of documents. */
 export interface ApplyProgress {
   readonly verdicts: readonly Verdict[];
   readonly done: number;
   readonly documents: number;
 }
 
-/** What became of a whole manifest. */
+/** The result of applying a whole manifest. */
 interface Applied {
   readonly verdicts: readonly Verdict[];
-  /** Key of the object that it is about; '' when none was taken. */
+  /** Key of the manifest's main object; '' when none was accepted. */
   readonly subject: string;
 }
 
 /**
- * `kubectl apply` of the whole text; every answer at its line, told as it comes. A signal stops
- * it: what was applied stays.
+ * Runs `kubectl apply` on the text and reports each result with its line as it arrives. The signal
+ * stops it; objects already applied remain.
  */
 export async function applyManifest(
   text: string,

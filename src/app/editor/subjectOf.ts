@@ -1,7 +1,7 @@
-/** Kinds that a manifest is about when it has them, first of all a Pod. */
+/** Kinds that can be a manifest's main object, in order of priority. */
 const SUBJECTS = ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob'];
 
-/** Of the objects of one manifest, by key, the one that it is about; '' of none. */
+/** Returns the key of a manifest's main object, or '' if there are no objects. */
 export function subjectOf(keys: readonly string[]): string {
   for (const kind of SUBJECTS) {
     const key = keys.find((k) => k.startsWith(`${kind}/`));

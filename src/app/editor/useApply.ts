@@ -4,15 +4,15 @@ import { activeFile, setApplied, setVerdicts, useEditor } from '../stores/editor
 import { usePlayback } from '../stores/playback.ts';
 import type { ApplyProgress } from './applyManifest.ts';
 
-/** Answers are shown so often at most, ms. */
+/** Minimum interval between result updates, ms. */
 const SHOW_MS = 100;
 
-/** How far an Apply of many documents has come, or had come when it was stopped. */
+/** The progress of a running or stopped Apply of many documents. */
 export type Applying = Pick<ApplyProgress, 'done' | 'documents'> & { readonly stopped: boolean };
 
-/** Applies the active file; while many documents are on their way, says how far, and can stop. */
+/** Applies the active file. For many documents it reports progress and can be stopped. */
 export function useApply(): {
-  /** An answer is still to come. */
+  /** A response is outstanding. */
   readonly pending: boolean;
   readonly applying: Applying | undefined;
   apply(): void;

@@ -1,6 +1,6 @@
 import type { PodRow } from '../../protocol/rows.ts';
 
-/** Trouble first: a Pod's place in a card that cannot show all. */
+/** Sort order of Pods in a card that cannot show all, with problems first. */
 const RANK: Readonly<Record<PodRow['class'], number>> = {
   failed: 0,
   waiting: 1,
@@ -10,11 +10,11 @@ const RANK: Readonly<Record<PodRow['class'], number>> = {
   good: 5,
   finished: 6,
 };
-/** The cluster's own Pods come after the visitor's, while nothing is wrong with them. */
+/** Healthy system Pods come after the user's. */
 const SYSTEM_LAST = 7;
 const ROW = 28;
 const TWO_ROWS = 40;
-/** With the image that is pulled. */
+/** Height of a row that shows an image pull. */
 const PULLS = 90;
 const SPACE = 5;
 const MORE = 18;
@@ -36,7 +36,7 @@ function heightOf(p: PodRow, rows: PodRows): number {
   return p.class === 'good' || p.class === 'finished' ? ROW : TWO_ROWS;
 }
 
-/** What fits into a card of some height: Pods in order, and how many are left out. */
+/** Returns the sorted Pods that fit into a card's height, and how many are left out. */
 export function choosePods(
   pods: readonly PodRow[],
   selected: string,

@@ -40,13 +40,13 @@ function countMembers(components: Components): Quorum {
   return { up, members, quorum };
 }
 
-/** Whether too few members of etcd run to commit anything. */
+/** Returns whether too few members of etcd run to commit anything. */
 export function withoutQuorum(components: Components): boolean {
   const { up, quorum } = quorumOf(components);
   return up < quorum;
 }
 
-/** The mark that a component's state is drawn with. */
+/** Returns the mark that a component's state is drawn with. */
 export function componentMark(binary: string, state: ComponentRow['state']): MarkName {
   return (binary === 'etcd' ? ETCD[state] : OTHER[state]) ?? 'c-stand';
 }

@@ -2,12 +2,12 @@ import type { MessageLook } from './messageMark.ts';
 import type { Route } from './route.ts';
 import { along } from './route.ts';
 
-/** A message on its way as it is drawn. Times in ms on the clock of what travels. */
+/** A moving message as it is drawn. Times are in ms on the animation clock. */
 export interface Course {
   readonly look: MessageLook;
   readonly start: number;
   readonly ms: number;
-  /** Until when it is to be seen. */
+  /** The time until which it is visible. */
   readonly until: number;
   readonly lit: boolean;
   readonly lost: boolean;
@@ -16,19 +16,19 @@ export interface Course {
 /** At which share of its way a lost message stops. */
 const LOST_AT = 0.55;
 
-/** `--e-go`: slow out, quick over, slow in. */
+/** The `--e-go` easing: slow at the start and end, fast in between. */
 function eased(t: number): number {
   return t < 0.5 ? 4 * t * t * t : 1 - (-2 * t + 2) ** 3 / 2;
 }
 
-/** How far it has come, 0 … 1. `still`: with reduced motion a mark stands at mid-line. */
+/** Returns the progress, 0 … 1. With `still` (reduced motion) a mark stays at mid-line. */
 export function shareOf(c: Course, now: number, still: boolean): number {
   const t = still ? 0.5 : Math.min((now - c.start) / c.ms, 1);
   const even = c.look.line === 'data' && !c.lit;
   return (even ? t : eased(t)) * (c.lost ? LOST_AT : 1);
 }
 
-/** Whether its mark stands so close to a point of the diagram, px. */
+/** Returns whether a mark is within `reach` px of a point of the diagram. */
 export function isNear(
   r: Route,
   share: number,

@@ -5,14 +5,14 @@ export interface DotTile {
   readonly y: number;
 }
 
-/** A zone: its title and where it stands. */
+/** A zone's title and position. */
 export interface DotZone {
   readonly zone: string;
   readonly x: number;
   readonly count: number;
 }
 
-/** A field of small squares, one a machine, grouped by zone. */
+/** A field of small squares, one per machine, grouped by zone. */
 export interface DotField {
   readonly tiles: readonly DotTile[];
   readonly zones: readonly DotZone[];

@@ -10,11 +10,11 @@ export interface Focus {
   readonly zoom: number;
 }
 
-/** Larger than this nothing is shown, however small it is. */
+/** Maximum zoom, even for a small target. */
 const ZOOM_MAX = 2;
-/** What stays free around what is looked at, in the diagram's pixels. */
+/** Margin around the focused area, in diagram pixels. */
 const MARGIN = 60;
-/** Below a worker's kubelet so much belongs to it: the first of its Pods. */
+/** Height included below a worker's kubelet, to show its first Pods. */
 const PODS = 130;
 
 /** Centres the diagram in a panel; shows its top left where it does not fit at the zoom `least`. */
@@ -36,7 +36,7 @@ function offset(point: number, diagram: number, panel: number): number {
   return Math.min(MARGIN / 2, Math.max(panel - diagram - MARGIN / 2, panel / 2 - point));
 }
 
-/** The viewport that brings the ways between some processes close; without any, the whole. */
+/** Returns the viewport that frames the routes between processes, or else the whole diagram. */
 export function focusOn(
   l: Layout,
   pairs: readonly { readonly from: string; readonly to: string }[],

@@ -10,7 +10,7 @@ export interface KinLine {
   readonly to: string;
 }
 
-/** Kinds whose selector is a relation by itself; a workload's is told by ownership. */
+/** Kinds whose selector is a relation by itself; a workload's is shown as ownership. */
 const SELECTORS = new Set(['Service', 'NetworkPolicy', 'PodDisruptionBudget']);
 
 const NONE: readonly KinLine[] = [];
@@ -61,7 +61,7 @@ function ofObject(
   return lines;
 }
 
-/** Who belongs to whom, seen from one thing: owners above it, what it owns and what it selects. */
+/** Returns a thing's relations: its owners, what it owns and what it selects. */
 export function kinOf(
   uid: string,
   objects: Readonly<Record<string, ObjectRow>>,

@@ -15,7 +15,7 @@ export interface Box {
   readonly h: number;
 }
 
-/** Where a machine stands. `row` is the row of its workers, -1 for the control plane. */
+/** A machine's position. `row` is the row of its workers, -1 for the control plane. */
 export interface Place extends Box {
   readonly name: string;
   readonly controlPlane: boolean;
@@ -39,7 +39,7 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly places: ReadonlyMap<string, Place>;
-  /** Left end of the trunks, where the clients stand. */
+  /** Left end of the trunks, where the clients are. */
   readonly trunkX0: number;
   readonly trunkX1: number;
   readonly apiY: number;
@@ -56,7 +56,7 @@ const TOP = 6;
 const CLIENT_W = 88;
 const CARD_W = 202;
 const CARD_H = 272;
-/** Cards are lower where workers stand in several rows. */
+/** Reduced card height for several rows of workers. */
 const LOW_H = 208;
 const COMPACT_W = 148;
 /** From this width on a control-plane card has room for names in full. */

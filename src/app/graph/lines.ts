@@ -124,7 +124,7 @@ function trunks(l: Layout): Line[] {
   return lines;
 }
 
-/** Every line of the picture. Nothing is drawn that no Link stands for. */
+/** Returns all lines of the picture. Each represents a Link. */
 export function wires(l: Layout, has: Has): Wires {
   const out = { under: trunks(l), over: raftWires(l), stops: [] as Stop[] };
   for (const p of l.places.values()) {

@@ -49,7 +49,7 @@ function look(
   return { mark, line, ms, trail, turns: false, filter };
 }
 
-/** The look of a message by what the trace says of it. */
+/** Returns a message's style from its trace row. */
 export function messageLook(r: Pick<TraceRowView, 'kind' | 'verb' | 'object'>): MessageLook {
   if (r.kind === 'packet' || r.object.includes(' > ')) return PACKET;
   if (r.kind === 'lease' || r.object.includes('/leases')) return BEAT;

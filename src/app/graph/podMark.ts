@@ -19,7 +19,7 @@ const BY_CLASS: Readonly<Record<PodRow['class'], MarkName>> = {
   unknown: 'unknown',
 };
 
-/** The mark that a Pod's state is drawn with. */
+/** Returns the mark that a Pod's state is drawn with. */
 export function podMark(p: PodRow): MarkName {
   if (p.class === 'waiting' && p.status === 'Running') return 'notready';
   const word = p.status.replace(/^Init:/, '');
@@ -37,7 +37,7 @@ const DOT: Readonly<Record<PodRow['class'], MarkName>> = {
   unknown: 'd-unk',
 };
 
-/** The dot of 6 px that stands for a Pod in a large cluster. */
+/** Returns the 6 px dot for a Pod in a large cluster. */
 export function podDot(p: PodRow): MarkName {
   return DOT[p.class];
 }

@@ -7,7 +7,7 @@ import { stationOf } from './stations.ts';
 /** A point in the diagram's pixels. */
 export type Point = readonly [x: number, y: number];
 
-/** The way of a message over the lines of the picture. */
+/** The path of a message over the lines of the picture. */
 export interface Route {
   readonly kind: LineKind;
   readonly points: readonly Point[];
@@ -29,7 +29,9 @@ function made(kind: LineKind, points: readonly Point[]): Route {
   return { kind, points, reached, length };
 }
 
-/** From a station to the API trunk: its own spur, then its branch and the riser. */
+/**
+ * Returns the path from a station to the API trunk: its own spur, then its branch and the riser.
+ */
 function toTrunk(l: Layout, s: Station): readonly Point[] {
   const place = l.places.get(s.machine);
   if (!place) return [[s.x + s.w, l.apiY]];
@@ -49,7 +51,7 @@ function toTrunk(l: Layout, s: Station): readonly Point[] {
   return [...start, [l.risers.api, y], [l.risers.api, l.apiY]];
 }
 
-/** Within a control-plane card, between kube-apiserver and a neighbour. */
+/** Returns the path within a control-plane card, between kube-apiserver and a neighbour. */
 function within(from: Station, to: Station): readonly Point[] {
   const upper = from.y < to.y ? from : to;
   const lower = upper === from ? to : from;
@@ -90,8 +92,8 @@ function dataEnd(l: Layout, s: Station): readonly Point[] {
 }
 
 /**
- * The way between two components, or undefined when one of them is not drawn. Work within one
- * component (`from` = `to`) has a route of length 0 at its station.
+ * Returns the route between two components, or undefined when one of them is not drawn. Work within
+ * one component (`from` = `to`) has a route of length 0 at its station.
  */
 export function route(l: Layout, from: string, to: string, kind?: LineKind): Route | undefined {
   const a = stationOf(l, from);
@@ -105,7 +107,7 @@ export function route(l: Layout, from: string, to: string, kind?: LineKind): Rou
   return made('api', overTrunk(l, a, b));
 }
 
-/** The point at a share (0 … 1) of a route, and the direction there in radians. */
+/** Returns the point at a share (0 … 1) of a route, and the direction there in radians. */
 export function along(r: Route, share: number): readonly [x: number, y: number, angle: number] {
   const { points, reached, length } = r;
   const way = Math.min(Math.max(share, 0), 1) * length;

@@ -1,6 +1,6 @@
 import type { ObjectRow, PodRow } from '../../protocol/rows.ts';
 
-/** Kinds that the machinery makes for itself: their owner or their use is what is looked at. */
+/** Internal kinds, for which the owner or the use is shown instead. */
 const MACHINERY = new Set([
   'APIService',
   'ClusterRole',
@@ -16,7 +16,7 @@ const MACHINERY = new Set([
   'ServiceCIDR',
 ]);
 
-/** Objects that every cluster or namespace has of itself, as `Kind/name`. */
+/** Objects that every cluster or namespace has by default, as `Kind/name`. */
 const BUILT_IN = new Set([
   'ConfigMap/kube-root-ca.crt',
   'Namespace/default',
@@ -52,7 +52,7 @@ const ORDER = [
 /** Pods by uid. */
 export type Pods = Pick<ReadonlyMap<string, PodRow>, 'get' | 'values'>;
 
-/** What the shelf is asked to show. */
+/** The shelf's filter. */
 export interface ShelfFilter {
   /** Only this namespace; '' for all. */
   readonly namespace: string;
@@ -63,7 +63,7 @@ export interface ShelfFilter {
   readonly selected: string;
 }
 
-/** A place on the shelf; what an object owns stands one step in. */
+/** A row of the shelf; owned objects are indented by one level. */
 export interface ShelfRow {
   readonly uid: string;
   readonly depth: 0 | 1;
@@ -86,7 +86,7 @@ function shown(o: ObjectRow, f: ShelfFilter): boolean {
   return !f.isSystem(o.namespace) && !BUILT_IN.has(`${o.kind}/${o.name}`);
 }
 
-/** The objects above a thing: its controller, and that one's. */
+/** Returns a thing's chain of controllers. */
 export function ownersOf(
   owner: string,
   objects: Readonly<Record<string, ObjectRow>>,
@@ -97,8 +97,8 @@ export function ownersOf(
 }
 
 /**
- * Objects without a place on a machine, in order: those that nobody owns, and below the one that is
- * looked at what it owns (a Deployment's ReplicaSets; those that still have Pods first).
+ * Returns the objects that are on no machine, in order: those without an owner and, below the
+ * selected one, what it owns (a Deployment's ReplicaSets; those that still have Pods first).
  */
 export function shelf(
   objects: Readonly<Record<string, ObjectRow>>,

@@ -1,6 +1,6 @@
 import type { Box, Layout, Place } from './layout.ts';
 
-/** Where a component stands in the picture. */
+/** A component's position in the picture. */
 export interface Station extends Box {
   /** `cp-1/etcd`, `client/kubectl` */
   readonly id: string;
@@ -68,9 +68,9 @@ export function stationsOf(p: Place, level: Layout['level']): readonly Station[]
 }
 
 /**
- * Finds a component's station. Packets go from kernel to kernel by their machines' CNI; one that
- * has no station of its own (containerd) stands at its machine's kubelet; a client that is not
- * drawn stands at kubectl.
+ * Finds a component's station. Packets go from kernel to kernel by their machines' CNI; a component
+ * that has no station of its own (containerd) uses its machine's kubelet; a client that is not
+ * drawn uses kubectl.
  */
 export function stationOf(l: Layout, actor: string): Station | undefined {
   const slash = actor.indexOf('/');

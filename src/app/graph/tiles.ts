@@ -4,7 +4,7 @@ import type { Place } from './layout.ts';
 /** Marks across a small rack, and those that fit in all: four rows. */
 const ACROSS = 6;
 const FIT = 24;
-/** Edge of a mark's place, and where the first stands within the card, px. */
+/** Edge length of a mark's slot, and the first slot's offset in the card, px. */
 export const TILE_PX = 22;
 const LEFT = 8.5;
 const TOP = 29.5;
@@ -14,8 +14,8 @@ function troubled(p: PodRow): boolean {
 }
 
 /**
- * Pods whose marks a small rack has room for, as they came; where not all fit, what is wrong is
- * never left out.
+ * Returns the Pods that fit into a small rack, in order of arrival. If not all fit, Pods with
+ * problems have priority.
  */
 export function tilesOf(pods: readonly PodRow[]): readonly PodRow[] {
   if (pods.length <= FIT) return pods;

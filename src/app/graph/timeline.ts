@@ -7,7 +7,7 @@ export interface Axis {
   readonly width: number;
 }
 
-/** Least and most that two neighbours stand apart, px. */
+/** Minimum and maximum distance between neighbours, px. */
 const STEP_MIN = 26;
 const STEP_MAX = 84;
 /** A gap this much longer than the typical one is folded. */
@@ -49,7 +49,7 @@ export function spread(moments: readonly number[], x0: number, x1: number, zoom 
   return { at, breaks, width: x };
 }
 
-/** Pixels of any time on an axis, between its moments in proportion; undefined outside of it. */
+/** Interpolates a time's pixel position on an axis. Returns undefined outside of it. */
 export function placeOn(axis: Axis, moments: readonly number[], time: number): number | undefined {
   const last = moments.length - 1;
   if (last < 0 || time < moments[0]! || time > moments[last]!) return undefined;

@@ -9,7 +9,7 @@ export interface WalkRow {
   readonly reasons: readonly string[];
   /** Machines that are left after it. */
   readonly left: number;
-  /** Sums of points up to this row, by machine; empty until somebody scores. */
+  /** Sums of points up to this row, by machine; empty until a plugin scores. */
   readonly points: ReadonlyMap<string, number>;
 }
 
@@ -22,7 +22,7 @@ export interface Walk {
   readonly chosen: string;
 }
 
-/** What a row says of one machine. */
+/** One machine's state at a row. */
 export interface Fate {
   readonly state: 'in' | 'leaves' | 'out' | 'best';
   /** The filter that refused it. */
@@ -96,7 +96,7 @@ function scoreRows({ scores, feasible }: Told): WalkRow[] {
   });
 }
 
-/** The way through a Pod's table, as it was decided or as things are now. */
+/** Returns the walk through a Pod's table, at decision time or for the current state. */
 export function walkOf(a: WhyAnswer, time: 'then' | 'now'): Walk | undefined {
   const told = (time === 'then' ? toldThen(a) : undefined) ?? toldNow(a);
   if (!told) return undefined;
@@ -111,7 +111,7 @@ export function walkOf(a: WhyAnswer, time: 'then' | 'now'): Walk | undefined {
   return { rows: [all, ...middle, total], most: Math.max(1, ...points.values()), best, chosen };
 }
 
-/** What the walk says of a machine when it stands at a row. */
+/** Returns a machine's state at a row of the walk. */
 export function fateOf(w: Walk, row: number, machine: string): Fate {
   const at = Math.min(row, w.rows.length - 1);
   const { point, points } = w.rows[at]!;

@@ -1,4 +1,4 @@
-/** Namespaces that the first picture needs. All others are loaded by the first component that asks. */
+/** Namespaces that the first picture needs. All others are loaded on first use. */
 export const FIRST_TEXTS = [
   'faults',
   'shell',

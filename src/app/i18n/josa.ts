@@ -2,7 +2,7 @@
 const DIGITS = new Set(['0', '1', '3', '6', '7', '8']);
 /** Latin letters after which a Korean reader hears a final consonant. */
 const LETTERS = /(?:[lmnpkb]|let|set|et|ot|at|ng)$/i;
-/** Endings that sound open although their letter says otherwise. */
+/** Endings pronounced without a final consonant, despite their spelling. */
 const OPEN = /(?:ube)$/i;
 
 function endsInRieul(word: string): boolean {

@@ -47,7 +47,9 @@ export async function startI18n(lang: Language): Promise<void> {
   void import('../kit/hangul.css').catch(() => undefined);
 }
 
-/** Switches the language of the page, with all texts loaded so far; rejects when they do not come. */
+/**
+ * Switches the language of the page, with all texts loaded so far; rejects when they fail to load.
+ */
 export async function switchLanguage(lang: Language): Promise<void> {
   const { data } = i18next.services.resourceStore;
   await loadTexts(lang, Object.keys(data[i18next.language] ?? {}));

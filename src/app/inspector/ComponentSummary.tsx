@@ -14,7 +14,7 @@ const KNOWN = new Set([
   'containerd',
 ]);
 
-/** What a component does, whom it talks to, and its present numbers. */
+/** Renders a component's purpose, its peers and its current figures. */
 export function ComponentSummary({ row }: { row: ComponentRow }) {
   const { t } = useTranslation('inspector');
   const known = KNOWN.has(row.binary);

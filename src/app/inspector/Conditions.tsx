@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { Explanation } from '../kit/Explanation.tsx';
 import type { Condition } from './looseObject.ts';
 
-/** Conditions for which False is the good answer. */
+/** Conditions for which False is the healthy value. */
 const GOOD_WHEN_FALSE = /Pressure$|^ReplicaFailure$|^NetworkUnavailable$|^Failed$|Failure$/;
 
 function isGood(c: Condition): boolean {
@@ -30,7 +30,7 @@ function Row({ condition: c }: { condition: Condition }) {
   );
 }
 
-/** `status.conditions`, verbatim, with what is not as it should be marked by a word. */
+/** Renders `status.conditions` verbatim and labels the unhealthy ones. */
 export function Conditions({ conditions }: { conditions: readonly Condition[] }) {
   const { t } = useTranslation('inspector');
   if (conditions.length === 0) return null;

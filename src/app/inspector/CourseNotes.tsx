@@ -2,10 +2,10 @@ import { Lightbulb } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useView } from '../stores/viewStore.ts';
 
-/** What learners most often have wrong about the picture beside it. */
+/** Notes on learners' most common misconceptions about the picture. */
 const NOTES = ['managers', 'leases', 'apply', 'services', 'cni'] as const;
 
-/** Short notes for who has not selected anything yet. */
+/** Renders short notes while nothing is selected. */
 export function CourseNotes() {
   const { t } = useTranslation('inspector');
   const openTab = useView((s) => s.openTab);

@@ -1,7 +1,7 @@
 /** A name, its value, and whether the value is verbatim text. */
 export type Fact = readonly [name: string, value: string | number, type?: 'mono'];
 
-/** Names and values, one a line. */
+/** Renders names and values, one per line. */
 export function Facts({ facts }: { facts: readonly Fact[] }) {
   return (
     <dl className="facts">

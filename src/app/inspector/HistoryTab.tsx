@@ -8,7 +8,7 @@ import { Verbatim } from '../kit/Verbatim.tsx';
 
 const SIGN = { same: ' ', added: '+', removed: '−', folded: '⋯' } as const;
 
-/** Versions whose changes are worked out. */
+/** Maximum number of versions for which diffs are computed. */
 const SHOWN_MAX = 40;
 
 function text(v: ObjectVersion | undefined): string {
@@ -23,7 +23,7 @@ function changes(v: ObjectVersion, before: ObjectVersion | undefined): readonly 
   return lineDiff(text(before), text(v)).filter((l) => l.kind !== 'same');
 }
 
-/** What was written of the object, newest first, each with what it changed. */
+/** Renders the object's versions, newest first, each with its diff. */
 export function HistoryTab({ answer, asking }: { answer?: ObjectAnswer; asking: boolean }) {
   const { t } = useTranslation('inspector');
   const rows = useMemo(() => {

@@ -75,7 +75,7 @@ function Containers({
   );
 }
 
-/** A Pod's way so far, its containers, and what decides about its life. */
+/** Renders a Pod's progress, its containers and its lifecycle settings. */
 export function PodSummary({ row, object }: { row: PodRow; object: Loose | undefined }) {
   const { t } = useTranslation('inspector');
   const { spec, status } = object ?? {};

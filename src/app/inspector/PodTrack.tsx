@@ -3,7 +3,7 @@ import type { PodRow } from '../../protocol/rows.ts';
 import type { Loose } from './looseObject.ts';
 import { podStages } from './podStages.ts';
 
-/** A Pod's way as a line with stations; the present one is named. */
+/** Renders a Pod's stages as a line with stations and names the current one. */
 export function PodTrack({ row, object }: { row: PodRow; object: Loose | undefined }) {
   const { t } = useTranslation('inspector');
   return (

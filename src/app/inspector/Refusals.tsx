@@ -14,7 +14,7 @@ function byReason(refused: Refused): Refused {
   return [...groups.values()];
 }
 
-/** Who refused which nodes, and why; or the Pod before any node was looked at. */
+/** Renders which plugins rejected which nodes, or the Pod before filtering, and why. */
 export function Refusals({ d }: { d: NonNullable<Answers['decision']> }) {
   return (
     <ul className="event-list">

@@ -8,12 +8,12 @@ const ORDER: readonly RelatedRow['relation'][] = ['owner', 'owned', 'selects', '
 /** Rows shown of one relation. */
 const SHOWN_MAX = 12;
 
-/** How the selection names a row. */
+/** Returns a row's selection id. */
 function selectionOf(r: RelatedRow): string {
   return r.key.startsWith('Node/') ? r.key : r.uid;
 }
 
-/** Who made it, what it made, whom it selects, who selects it, and where. */
+/** Renders owners, owned, selected and selecting objects, and placement. */
 export function Related({ of, version }: { of: string; version: unknown }) {
   const { t } = useTranslation('inspector');
   const select = useView((s) => s.select);

@@ -7,7 +7,7 @@ interface Props {
   readonly max: number;
 }
 
-/** Nodes that would do, best first, each with its total as a bar. */
+/** Renders feasible nodes, best first, each with its total as a bar. */
 export function Scores({ d, chosen, max }: Props) {
   const { t } = useTranslation('inspector');
   const rows = d.feasible

@@ -9,7 +9,7 @@ import { late } from '../kit/late.tsx';
 
 const WhySide = late(withTexts(['why'], async () => (await import('./why/WhySide.tsx')).WhySide));
 
-/** Why this node, or why none; beside the whole table what belongs to it. */
+/** Explains a Pod's placement. While the full table is open, renders its side pane. */
 export function WhyTab({ pod, object }: { pod: PodRow; object: unknown }) {
   const open = useWhy((s) => s.subject !== undefined && s.name === `${pod.namespace}/${pod.name}`);
   if (!open) return <Short pod={pod} />;

@@ -1,6 +1,6 @@
 import type { Fact } from './Facts.tsx';
 
-/** Fields that say most of an object of a kind, beside its numbers. */
+/** The most informative fields of each kind, apart from its counts. */
 const TELLING: Readonly<Record<string, readonly string[]>> = {
   CronJob: ['spec.schedule', 'spec.suspend', 'status.lastScheduleTime'],
   Deployment: ['spec.strategy.type'],
@@ -37,7 +37,7 @@ function valueAt(o: unknown, path: string): unknown {
   return path.split('.').reduce((v, name) => (v as Record<string, unknown> | null)?.[name], o);
 }
 
-/** What is told of an object by its own fields, under their names without `spec` and `status`; what is not set is left out. */
+/** Returns an object's key fields, named without `spec` and `status`. Omits unset ones. */
 export function kindFacts(kind: string, object: unknown): readonly Fact[] {
   return (TELLING[kind] ?? []).flatMap((path): readonly Fact[] => {
     const value = valueAt(object, path);

@@ -7,7 +7,7 @@ export interface PodStage {
   readonly state: 'done' | 'now' | 'ahead';
 }
 
-/** How far a Pod has come, read from its status alone. */
+/** Returns a Pod's stages, derived from its status alone. */
 export function podStages(row: PodRow, object: Loose | undefined): readonly PodStage[] {
   const is = (type: string): boolean =>
     object?.status?.conditions?.some((c) => c.type === type && c.status === 'True') ?? false;

@@ -11,7 +11,7 @@ export type Selected =
   | { readonly type: 'object'; readonly key: string; readonly row: ObjectRow }
   | { readonly type: 'component'; readonly row: ComponentRow };
 
-/** What is selected; undefined when nothing is, or when it is no more. */
+/** Returns the selection, or undefined when there is none or it no longer exists. */
 export function useSelected(): Selected | undefined {
   // The map paints the selection first; the inspector renders after it and can be interrupted.
   const id = useDeferredValue(useView((s) => s.selected));

@@ -8,7 +8,7 @@ import { annotated, LAST_APPLIED, lastApplied } from './lastApplied.ts';
 import { fieldsOfStruct, threeWayPatch } from './threeWayPatch.ts';
 import { EDIT_HEADER, editable } from '../resources/editableText.ts';
 
-/** How to apply. */
+/** Options of `kubectl apply`. */
 export interface ApplyOptions {
   readonly dryRun: 'none' | 'client' | 'server';
   readonly fieldManager: string;
@@ -17,7 +17,7 @@ export interface ApplyOptions {
   readonly forceConflicts: boolean;
 }
 
-/** What `kubectl apply` does when nothing else is asked for. */
+/** The default options of `kubectl apply`. */
 export const APPLY_DEFAULTS: ApplyOptions = {
   dryRun: 'none',
   fieldManager: 'kubectl-client-side-apply',
@@ -26,7 +26,7 @@ export const APPLY_DEFAULTS: ApplyOptions = {
   forceConflicts: false,
 };
 
-/** What became of an object. */
+/** The result of applying an object. */
 export interface Applied {
   readonly verb: 'created' | 'configured' | 'unchanged' | 'serverside-applied';
   readonly object: KubeObject;
@@ -41,8 +41,8 @@ const BACK_OFF_US = 1_000_000;
 export type Sleep = (us: number) => Promise<void>;
 
 /**
- * `kubectl apply` of one object: read it, then create it or send the difference.
- * Throws a StatusError or KubectlError that says what was being done.
+ * Applies one object: reads it, then creates it or sends the difference. Throws a StatusError or
+ * KubectlError that names the failed operation.
  * Models: kubectl pkg/cmd/apply applyOneObject, patcher.go
  */
 export async function applyObject(
@@ -76,7 +76,7 @@ function missingAnnotation(i: Info): string {
   return `resource ${i.kind.resource}/${i.name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`;
 }
 
-/** Query of a write. */
+/** Returns the query parameters of a write. */
 export function writeQuery(
   o: Pick<ApplyOptions, 'dryRun' | 'fieldManager' | 'validate'>,
 ): Readonly<Record<string, string>> {
@@ -116,7 +116,7 @@ async function create(
   }
 }
 
-/** Drops what is null in maps, also in maps in lists. */
+/** Removes null values from maps, including maps in lists. */
 function withoutNulls<T>(v: T): T {
   if (Array.isArray(v)) return v.map(withoutNulls) as T;
   if (typeof v !== 'object' || v === null) return v;
@@ -201,7 +201,7 @@ are the ways you can resolve this warning:
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
 }
 
-/** The object of a result, `pod/ubuntu`, `deployment.apps/web`, and what happened to it. */
+/** Formats a result line: the object (`pod/ubuntu`, `deployment.apps/web`) and the verb. */
 export function resultLine(info: Info, verb: string, dryRun: ApplyOptions['dryRun']): string {
   const kind = info.kind.kind.toLowerCase();
   const named = info.kind.group === '' ? kind : `${kind}.${info.kind.group}`;

@@ -16,12 +16,12 @@ import { learnKinds } from '../resources/customKinds.ts';
 import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from './applyObject.ts';
 import { fieldsOf } from './fieldsOf.ts';
 
-/** A mistake at its place in the text. */
+/** An error and its position in the text. */
 export interface Problem extends Position {
   readonly message: string;
 }
 
-/** What became of one object of the text. */
+/** The result of applying one object of the text. */
 export interface AppliedObject {
   /** `Pod/default/ubuntu`; '' when the document names no object. */
   readonly key: string;
@@ -39,10 +39,10 @@ export interface AppliedObject {
   readonly after?: KubeObject;
 }
 
-/** How the page applies. */
+/** Options for applying from the page. */
 export interface ApplyTextOptions {
   readonly namespace: string;
-  /** Ask the API server what would happen, and change nothing. */
+  /** Uses a server-side dry run, which changes nothing. */
   readonly dryRun?: boolean;
   readonly signal?: AbortSignal;
   /** Called with each result as it comes. */
@@ -50,8 +50,8 @@ export interface ApplyTextOptions {
 }
 
 /**
- * `kubectl apply -f -` of a text, object by object, with every mistake at its line.
- * Nothing is thrown but a cancellation.
+ * Runs `kubectl apply -f -` on a text, object by object, and reports each error at its line. Throws
+ * only on cancellation.
  */
 export async function applyText(
   text: string,
@@ -70,7 +70,7 @@ export async function applyText(
   return results.sort((a, b) => a.line - b.line);
 }
 
-/** The text's objects; of unknown types once more with what the API server tells now. */
+/** Returns the text's objects. Refreshes discovery and retries once if a type is unknown. */
 async function objectsOf(
   text: string,
   transport: Transport,
@@ -130,7 +130,7 @@ function lineOfInfo(info: Info): number {
   return positionOf(info.doc!, info.prefix.slice(0, -1)).line;
 }
 
-/** One problem for every field that the refusal names; else one for the whole object. */
+/** Returns one problem for every field that the refusal names; else one for the whole object. */
 function problemsOf(info: Info, e: unknown, message: string): readonly Problem[] {
   const doc: ManifestDocument = info.doc!;
   const fields = e instanceof StatusError ? fieldsOf(e.status) : [];

@@ -11,7 +11,7 @@ export interface RefusedField {
 const anything = (): boolean => true;
 
 /**
- * The fields that a Status names: its causes, or the paths that strict decoding and JSON
+ * Returns the fields that a Status names: its causes, or the paths that strict decoding and JSON
  * unmarshalling write into the message.
  */
 export function fieldsOf(s: StatusBody): readonly RefusedField[] {

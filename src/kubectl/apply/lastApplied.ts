@@ -4,27 +4,27 @@ import { goJson } from '../manifest/goJson.ts';
 /** Annotation in which `kubectl apply` keeps the manifest that it applied last. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** A manifest without the annotation. */
+/** Returns a manifest without the annotation. */
 export function withoutLastApplied<T extends KubeObject>(manifest: T): T {
   if (manifest.metadata?.annotations === undefined) return manifest;
   const { [LAST_APPLIED]: _, ...annotations } = manifest.metadata.annotations;
   return { ...manifest, metadata: { ...manifest.metadata, annotations } };
 }
 
-/** A manifest as the annotation has it: with `annotations`, if only empty ones. */
+/** Returns a manifest as the annotation stores it: with `annotations`, even if empty. */
 export function asApplied<T extends KubeObject>(manifest: T): T {
   const { [LAST_APPLIED]: _, ...annotations } = manifest.metadata?.annotations ?? {};
   return { ...manifest, metadata: { ...manifest.metadata, annotations } };
 }
 
-/** A manifest with its own text in the annotation. Models: kubectl pkg/util/apply.go */
+/** Returns a manifest with its own text in the annotation. Models: kubectl pkg/util/apply.go */
 export function annotated<T extends KubeObject>(manifest: T): T {
   const bare = asApplied(manifest);
   const annotations = { ...bare.metadata?.annotations, [LAST_APPLIED]: `${goJson(bare)}\n` };
   return { ...bare, metadata: { ...bare.metadata, annotations } };
 }
 
-/** The manifest applied last; an empty one when there is none. */
+/** Returns the manifest applied last; an empty one when there is none. */
 export function lastApplied(live: KubeObject): Readonly<Record<string, unknown>> {
   const text = live.metadata?.annotations?.[LAST_APPLIED];
   return text === undefined || text === '' ? {} : (JSON.parse(text) as Record<string, unknown>);

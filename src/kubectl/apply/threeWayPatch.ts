@@ -4,15 +4,15 @@ type Json = Readonly<Record<string, unknown>>;
 
 const EMPTY: Json = {};
 
-/** What is known of a field; nothing of an unknown one, which is then replaced as a whole. */
+/** Looks up a field's schema. Returns undefined for an unknown field, which is replaced whole. */
 export type FieldOf = (key: string) => Field | undefined;
 
 /**
- * The strategic merge patch that takes the live object to the manifest: what the manifest adds or
- * changes, and what the last applied manifest had and this one lacks. Empty when nothing is to do.
- * Throws an Error for a list element without its merge key.
- * Models: apimachinery pkg/util/strategicpatch CreateThreeWayMergePatch; both differences are
- * taken in one walk.
+ * Returns the strategic merge patch that takes the live object to the manifest: what the manifest
+ * adds or changes, and what the last applied manifest had and this one lacks. Empty when nothing is
+ * to do. Throws an Error for a list element without its merge key.
+ * Models: apimachinery pkg/util/strategicpatch CreateThreeWayMergePatch; both differences are taken
+ * in one walk.
  */
 export function threeWayPatch(
   original: Json,
@@ -39,7 +39,7 @@ export function threeWayPatch(
   return patch;
 }
 
-/** Keys that only the live object has make the others be named as the ones to keep. */
+/** Returns whether `$retainKeys` is needed, as when the live object has extra keys. */
 function retains(patch: Json, modified: Json, current: Json): boolean {
   if (Object.values(modified).every((v) => v === null)) return false;
   const more = Object.keys(current).some((k) => current[k] !== null && modified[k] === undefined);
@@ -173,7 +173,7 @@ function isMap(v: unknown): v is Json {
   return typeof v === 'object' && v !== null && !Array.isArray(v);
 }
 
-/** Whether two JSON values are equal; absent and undefined are the same. */
+/** Returns whether two JSON values are equal; absent and undefined are the same. */
 export function sameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a)) {

@@ -4,14 +4,14 @@ import type { Flags, FlagTable } from './flags.ts';
 import type { ConfigFile } from './ConfigFile.ts';
 import type { LocalPorts } from '../client/LocalPorts.ts';
 
-/** Where kubectl runs: who it is, what it talks to, where its words go. */
+/** kubectl's environment: its identity, transport and output streams. */
 export interface Env {
   readonly transport: Transport;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
   /** What `-f -` reads. */
   readonly stdin: string;
-  /** Ends a running command; it then answers with exit code 130. */
+  /** Cancels a running command, which then exits with code 130. */
   readonly signal: AbortSignal;
   readonly config: KubeConfig;
   /** What `-f name` reads; undefined when there is no such file. */
@@ -35,38 +35,38 @@ export interface Env {
   readonly ports?: LocalPorts;
 }
 
-/** The contexts beside the present one. */
+/** The contexts other than the current one. */
 export interface OtherContexts {
   /** Names of all contexts, the present one's too, sorted. */
   names(): Promise<readonly string[]>;
   use(name: string): Promise<void>;
 }
 
-/** What a kubeconfig says of its present context; `namespace` may be set by the user. */
+/** A kubeconfig's current context; `namespace` may be set by the user. */
 export interface KubeConfig {
   readonly context: string;
   readonly cluster: string;
   readonly user: string;
   readonly server: string;
   namespace: string;
-  /** Absent: there are none. */
+  /** Is absent when there are no other contexts. */
   readonly others?: OtherContexts;
   /** Entries that `kubectl config` has added; `current` is '' while a profile's context is used. */
   added?: ConfigFile;
 }
 
-/** A verb at work. */
+/** One execution of a verb. */
 export interface Invocation {
   /** Full name: `rollout status`. */
   readonly verb: string;
   readonly args: readonly string[];
-  /** How many of `args` stand before `--`. */
+  /** How many of `args` come before `--`. */
   readonly beforeDash: number;
   readonly flags: Flags;
   readonly env: Env;
   readonly client: Client;
   readonly namespace: string;
-  /** Begun anew, after the API server was asked which types there are. */
+  /** Is true for the retry after discovery was refreshed. */
   readonly again: boolean;
   /** `--namespace` was given. */
   readonly enforceNamespace: boolean;
@@ -75,16 +75,16 @@ export interface Invocation {
 /** A verb: its flags and what it does. Failures are thrown; see `errorText`. */
 export interface Command {
   readonly flags: FlagTable;
-  /** Flags without which the verb refuses to begin. */
+  /** Required flags. */
   readonly required?: readonly string[];
-  /** Its words are not read: whatever they are, the answer is the same. */
+  /** The arguments are not parsed, because they do not affect the result. */
   readonly deaf?: boolean;
   readonly run: (c: Invocation) => Promise<void>;
 }
 
-/** Verbs below a verb: `rollout` has `status`, `undo` … */
+/** A verb with subcommands: `rollout` has `status`, `undo` … */
 export interface CommandGroup {
-  /** What the verb does without one of them. */
+  /** The command that runs when no subcommand is given. */
   readonly own?: Command;
   readonly verbs: Readonly<Record<string, Command | CommandGroup>>;
 }

@@ -22,7 +22,7 @@ async function said(line: string): Promise<string> {
   return `${text}${code}`;
 }
 
-/** Answers of kubectl 1.36.3, but for what is not modelled. */
+/** Output of kubectl 1.36.3, except for what is not modelled. */
 const SAYS: readonly (readonly [string, string])[] = [
   [
     'get pods --context=nope',

@@ -7,7 +7,7 @@ import { configPath, loadConfig } from './kubeconfig.ts';
 /** Verbs that need no API server and no context. */
 const LOCAL = /^(?:config|completion|options|kustomize|help|plugin)\b/;
 
-/** Verbs that read the context's namespace first, and refuse in other words. */
+/** Verbs that read the context's namespace first and so fail with a different message. */
 const NAMESPACE_FIRST =
   /^(?:get|describe|delete|edit|label|annotate|patch|scale|rollout|attach|exec|logs|port-forward|cp|top pods?|taint|events|debug|create token|set (?:image|resources)|apply (?:view|set)-last-applied)\b/;
 

@@ -1,10 +1,13 @@
 import { KubectlError } from '../client/errors.ts';
 import type { Flags } from './flags.ts';
 
-/** Whether a write is only tried. */
+/** The dry-run strategy of a write. */
 export type DryRun = 'none' | 'client' | 'server';
 
-/** What `--dry-run` asks for; without a value it is what it was of old. Models: kubectl pkg/cmd/util GetDryRunStrategy */
+/**
+ * Parses `--dry-run`. Without a value it has its legacy meaning.
+ * Models: kubectl pkg/cmd/util GetDryRunStrategy
+ */
 export function dryRunOf(flags: Flags): DryRun {
   const given = flags.bool('local') ? 'client' : flags.text('dry-run');
   switch (given) {
@@ -26,12 +29,12 @@ export function dryRunOf(flags: Flags): DryRun {
   }
 }
 
-/** What a result line ends with. */
+/** Returns the dry-run suffix of a result line. */
 export function dryRunSuffix(d: DryRun): string {
   return { none: '', client: ' (dry run)', server: ' (server dry run)' }[d];
 }
 
-/** What `--validate` asks the API server for. */
+/** Returns the field validation level that `--validate` selects. */
 export function validateOf(flags: Flags): 'Strict' | 'Warn' | 'Ignore' {
   const given = flags.text('validate');
   switch (given) {
@@ -51,7 +54,7 @@ export function validateOf(flags: Flags): 'Strict' | 'Warn' | 'Ignore' {
   }
 }
 
-/** Query of a write by the flags of the command line. */
+/** Returns a write's query parameters from the command line's flags. */
 export function writeQueryOf(flags: Flags, manager: string): Readonly<Record<string, string>> {
   const own = flags.text('field-manager');
   return {

@@ -1,7 +1,7 @@
 import { ExitError } from '../client/errors.ts';
 import { goDuration } from './goDuration.ts';
 
-/** What a flag takes. `list` splits at commas, `array` does not. */
+/** A flag's definition. `list` splits at commas, `array` does not. */
 export interface FlagSpec {
   readonly type: 'bool' | 'string' | 'int' | 'duration' | 'list' | 'array';
   readonly short?: string;
@@ -15,7 +15,7 @@ export interface FlagSpec {
 /** Flags by long name. */
 export type FlagTable = Readonly<Record<string, FlagSpec>>;
 
-/** A command line, understood. Models: github.com/spf13/pflag */
+/** The parsed flags of a command line. Models: github.com/spf13/pflag */
 export class Flags {
   readonly #table: FlagTable;
   readonly #given = new Map<string, string[]>();
@@ -33,7 +33,7 @@ export class Flags {
     this.#given.set(name, values);
   }
 
-  /** Whether the flag stands in the line. */
+  /** Returns whether the flag was given. */
   has(name: string): boolean {
     return this.#given.has(name);
   }
@@ -60,17 +60,17 @@ export class Flags {
     return Number(this.text(name) || '0');
   }
 
-  /** µs. */
+  /** Returns a duration flag in µs. */
   duration(name: string): number {
     return goDuration(this.text(name)) ?? 0;
   }
 }
 
-/** What stands in a command line. */
+/** A parsed command line. */
 export interface ParsedLine {
   readonly flags: Flags;
   readonly args: readonly string[];
-  /** How many of the arguments stand before `--`; all of them without it. */
+  /** How many of the arguments come before `--`; all of them without it. */
   readonly beforeDash: number;
 }
 
@@ -93,7 +93,10 @@ export const GLOBAL_FLAGS: FlagTable = {
   'cache-dir': { type: 'string', hidden: true },
 };
 
-/** Understands a verb's words. `verb` is its full name, for messages; `common`: what all verbs take. */
+/**
+ * Parses a verb's arguments. `verb` is its full name, for messages; `common` holds the flags of all
+ * verbs.
+ */
 export function parseFlags(
   words: readonly string[],
   own: FlagTable,

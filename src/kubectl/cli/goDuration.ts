@@ -8,7 +8,7 @@ const UNITS_US: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 };
 
-/** µs of a duration as Go writes it, `1h30m`, `500ms`; undefined when it is none. */
+/** Parses a Go duration (`1h30m`, `500ms`) into µs. Returns undefined if it is invalid. */
 export function goDuration(s: string): number | undefined {
   const m = /^([-+]?)(.*)$/.exec(s)!;
   const rest = m[2]!;
@@ -24,7 +24,10 @@ export function goDuration(s: string): number | undefined {
   return sign * Math.round(us);
 }
 
-/** A duration of whole µs as Go prints it, `1m30s`, `500ms`. Models: time.Duration String */
+/**
+ * Formats a duration of whole µs as Go prints it, `1m30s`, `500ms`.
+ * Models: time.Duration String
+ */
 export function durationText(us: number): string {
   if (us === 0) return '0s';
   const sign = us < 0 ? '-' : '';

@@ -1,4 +1,4 @@
-/** Verbs with what kubectl says of each, in its groups and its order. Models: kubectl pkg/cmd/cmd.go */
+/** Verbs with their descriptions, in kubectl's groups and order. Models: kubectl pkg/cmd/cmd.go */
 const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Basic Commands (Beginner)': {
     create: 'Create a resource from a file or from stdin',
@@ -69,7 +69,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 /** Names of the verbs in that order: suggestions keep it. */
 export const VERB_NAMES: readonly string[] = Object.values(GROUPS).flatMap((g) => Object.keys(g));
 
-/** What `kubectl` alone prints. */
+/** Returns the output of `kubectl` without arguments. */
 export function overview(): string {
   const groups = Object.entries(GROUPS).map(([title, verbs]) => {
     const lines = Object.entries(verbs).map(([name, text]) => `  ${name.padEnd(16)}${text}\n`);

@@ -1,8 +1,8 @@
 import { KubectlError } from '../client/errors.ts';
 
 /**
- * A command line's words as a shell splits them: quotes, backslashes, `$'…'`, comments. Pipes,
- * redirections, substitutions and several commands are a shell's work and are refused by name.
+ * Splits a command line as a shell does: quotes, backslashes, `$'…'`, comments. Pipes,
+ * redirections, substitutions and several commands need a real shell and are refused by name.
  */
 export function splitLine(line: string): readonly string[] {
   const words: string[] = [];
@@ -62,7 +62,7 @@ const SHELL: Readonly<Record<string, string>> = {
 function refuseShell(line: string, i: number, word: string | undefined): void {
   const c = line[i]!;
   if (c === '$' && line[i + 1] === '(') notHere('command substitution');
-  // `<` and `>` inside a word, as in `a>b`, are a shell's too.
+  // `<` and `>` inside a word, as in `a>b`, are shell operators too.
   const what = SHELL[c];
   if (what !== undefined && !(c === '&' && word !== undefined)) notHere(what);
 }

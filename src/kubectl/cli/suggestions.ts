@@ -1,4 +1,4 @@
-/** Verbs that a mistyped one may mean. Models: github.com/spf13/cobra SuggestionsFor */
+/** Returns verbs that a mistyped one may mean. Models: github.com/spf13/cobra SuggestionsFor */
 export function suggestions(typed: string, names: readonly string[]): readonly string[] {
   return names.filter(
     (n) => distance(typed.toLowerCase(), n.toLowerCase()) <= 2 || n.startsWith(typed),

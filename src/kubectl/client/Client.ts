@@ -8,11 +8,11 @@ import { untilAborted } from './untilAborted.ts';
 
 type Query = Readonly<Record<string, string>>;
 
-/** Address that all the API servers stand behind. */
+/** The shared address of all API servers. */
 const SERVER = '10.0.0.10:6443';
 
 /**
- * Requests by kind, with the API server's refusals as errors and its warnings passed on.
+ * Sends requests by kind, throws the API server's errors and forwards its warnings.
  * Models: k8s.io/cli-runtime pkg/resource Helper
  */
 export class Client {
@@ -20,7 +20,7 @@ export class Client {
   readonly #warn: (message: string) => void;
   readonly #signal: AbortSignal;
   readonly #headers: Readonly<Record<string, string>>;
-  /** Warnings that were passed on: each is told once. */
+  /** Warnings already forwarded, so that each is printed once. */
   readonly #warned = new Set<string>();
 
   /** `headers` go with every request. */
@@ -59,7 +59,7 @@ export class Client {
     this.transport.request(this.#signed(r)).catch(() => undefined);
   }
 
-  /** Deletes, and answers what the API server said. */
+  /** Deletes an object and returns the API server's response. */
   delete(k: Kind, namespace: string, name: string, body: unknown, query: Query): Promise<unknown> {
     const path = pathOf(k, namespace, name);
     return this.ask({ method: 'DELETE', path, query, headers: JSON_TYPE, body });
@@ -77,8 +77,8 @@ export class Client {
   }
 
   /**
-   * Follows changes until `onEvent` answers true, the watch is closed or `signal` ends it.
-   * Throws the refusal of a watch that is not opened.
+   * Follows changes until `onEvent` returns true, the watch is closed or `signal` ends it. Throws
+   * if the watch is refused.
    */
   async watch(
     r: KubeRequest,
@@ -142,7 +142,7 @@ export class Client {
 
 const JSON_TYPE = { 'content-type': 'application/json', accept: 'application/json' };
 
-/** The refusal in an answer. Models: client-go rest transformResponse */
+/** Converts a failed response into an error. Models: client-go rest transformResponse */
 export function failureOf(answer: KubeResponse): Error {
   if (answer.code === 0) {
     return new KubectlError(

@@ -1,4 +1,4 @@
-/** A request to the API server, as its entrance takes it; who asks is known by the connection. */
+/** A request to the API server. The connection determines the user. */
 export interface KubeRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** Path without the query, `/api/v1/namespaces/default/pods`. */
@@ -9,7 +9,7 @@ export interface KubeRequest {
   readonly body?: unknown;
 }
 
-/** The API server's answer. `code` 0: nobody answered. */
+/** The API server's response. `code` is 0 when no server responded. */
 export interface KubeResponse {
   readonly code: number;
   readonly headers?: Readonly<Record<string, string | readonly string[]>>;

@@ -1,4 +1,4 @@
-/** What the API server says of a failure. Models: meta/v1 Status */
+/** The API server's description of a failure. Models: meta/v1 Status */
 export interface StatusBody {
   readonly kind?: string;
   readonly message?: string;
@@ -13,14 +13,14 @@ export interface StatusBody {
   };
 }
 
-/** One mistake of a refused object. */
+/** One validation error of a rejected object. */
 export interface StatusCause {
   readonly reason?: string;
   readonly message?: string;
   readonly field?: string;
 }
 
-/** The API server refused. Its message may carry what kubectl was doing. */
+/** An error from the API server. Its message may name kubectl's operation. */
 export class StatusError extends Error {
   readonly status: StatusBody;
 
@@ -30,13 +30,13 @@ export class StatusError extends Error {
   }
 }
 
-/** kubectl itself refuses. The message is printed after `error: `. */
+/** An error from kubectl itself. The message is printed after `error: `. */
 export class KubectlError extends Error {}
 
-/** A type that kubectl does not know: it asks the API server once more what there is. */
+/** An unknown resource type. kubectl refreshes discovery and retries. */
 export class UnknownTypeError extends KubectlError {}
 
-/** A command's last word is said already; only its exit code is left. */
+/** Ends a command with an exit code; its message needs no further formatting. */
 export class ExitError extends Error {
   readonly code: number;
 
@@ -66,24 +66,24 @@ export function quoted(s: string): string {
   return JSON.stringify(s);
 }
 
-/** Several messages as Go's aggregate prints them. */
+/** Formats several messages as Go's aggregate prints them. */
 function aggregated(errors: readonly Error[]): string {
   if (errors.length === 1) return errors[0]!.message;
   return `[${[...new Set(errors.map((e) => e.message))].join(', ')}]`;
 }
 
-/** One failure, or several as one. Undefined when there is none. */
+/** Returns a single error, an aggregate of several, or undefined for none. */
 export function oneOrMany(errors: readonly Error[]): Error | undefined {
   return errors.length < 2 ? errors[0] : new AggregateFailure(errors);
 }
 
-/** Whether the API server's reason is this one. */
+/** Returns whether an error is a Status with this reason. */
 export function hasReason(e: unknown, reason: string): boolean {
   return e instanceof StatusError && e.status.reason === reason;
 }
 
 /**
- * Says what was being done with which source when a request failed.
+ * Adds the operation and the source to a failed request's error.
  * Models: kubectl pkg/cmd/util AddSourceToErr
  */
 export function withSource(doing: string, source: string, e: unknown): Error {
@@ -96,7 +96,7 @@ export function withSource(doing: string, source: string, e: unknown): Error {
 }
 
 /**
- * The text that kubectl prints of a failure before it ends with exit code 1.
+ * Returns the text that kubectl prints of a failure before it ends with exit code 1.
  * Models: kubectl pkg/cmd/util checkErr
  */
 export function errorText(e: unknown): string {
@@ -112,10 +112,10 @@ export function errorText(e: unknown): string {
   return prefixed.endsWith('\n') ? prefixed : `${prefixed}\n`;
 }
 
-/** Signs that are shown of a value that a text repeats. */
+/** Number of characters shown of a long value quoted in a message. */
 const SHOWN = 200;
 
-/** A text in which values that are too long to read are cut; kubectl prints them whole. */
+/** Truncates very long values in a text; real kubectl prints them whole. */
 export function shortened(text: string): string {
   if (text.length < 5 * SHOWN) return text;
   return text.replace(/\S{1000,}/g, (value) => {

@@ -15,9 +15,10 @@ export interface ObjectPlace {
 }
 
 /**
- * Follows an object until `done` says so of its present state (undefined: it is gone), or until
- * `timeoutUs` of the cluster's time have passed; answers whether it was done. Reads the object
- * first, then watches from there. Models: client-go tools/watch UntilWithSync
+ * Watches an object until `done` returns true for its state (undefined once it is gone) or
+ * `timeoutUs` of virtual time pass. Returns whether it was done. Reads the object first, then
+ * watches from there.
+ * Models: client-go tools/watch UntilWithSync
  */
 export async function follow(
   c: Invocation,
@@ -44,12 +45,12 @@ export async function follow(
   }
 }
 
-/** The API server ends the watch: its clock is the cluster's. */
+/** Returns the query that makes the API server end the watch, in virtual time. */
 function endsAfter(us: number): Readonly<Record<string, string>> {
   return us === Infinity ? {} : { timeoutSeconds: String(Math.ceil(us / SECOND_US)) };
 }
 
-/** Objects of a list do not say what they are. */
+/** Adds `apiVersion` and `kind`, which list items lack. */
 function typed(k: Kind, o: KubeObject): KubeObject {
   const apiVersion = k.group === '' ? k.version : `${k.group}/${k.version}`;
   return { apiVersion, kind: k.kind, ...o };

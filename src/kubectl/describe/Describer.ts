@@ -3,7 +3,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
 import type { Writer } from './Writer.ts';
 
-/** What a describer works with. */
+/** The context passed to a describer. */
 export interface Describing {
   readonly c: Invocation;
   readonly w: Writer;
@@ -11,5 +11,5 @@ export interface Describing {
   readonly showEvents: boolean;
 }
 
-/** Describes an object; most kinds say what is known of them, then their events. */
+/** Describes an object: for most kinds its fields, then its events. */
 export type Describer = (d: Describing, o: KubeObject) => Promise<void>;

@@ -11,24 +11,24 @@ export class Writer {
     this.#base = base;
   }
 
-  /** `text` after the level's two spaces each; line ends are the caller's. */
+  /** Writes `text`, indented by two spaces per level. The caller adds line ends. */
   write(level: number, text: string): void {
     const line = '  '.repeat(this.#base + level) + text;
     this.#raw += line;
     this.#w.write(line);
   }
 
-  /** A line `title:<tab>value`. */
+  /** Writes a line `title:<tab>value`. */
   field(level: number, title: string, value: string | number | boolean): void {
     this.write(level, `${title}:\t${String(value)}\n`);
   }
 
-  /** What follows has columns of its own. */
+  /** Lays out the pending text, so that later lines get their own columns. */
   flush(): void {
     this.#out += this.#w.flush();
   }
 
-  /** The text with its tabs, as it stands where nothing lays it out. */
+  /** Returns the raw text with its tabs, without column layout. */
   plain(): string {
     return this.#raw;
   }

@@ -6,13 +6,13 @@ import type { Writer } from './Writer.ts';
 
 const ANNOTATION_MAX = 140;
 
-/** A timestamp as descriptions show it: `Mon, 23 Nov 2026 21:22:20 +0000`. */
+/** Formats a timestamp as descriptions show it: `Mon, 23 Nov 2026 21:22:20 +0000`. */
 export function longTime(timestamp: string): string {
   if (timestamp === '') return 'Mon, 01 Jan 0001 00:00:00 +0000';
   return new Date(timestamp).toUTCString().replace('GMT', '+0000');
 }
 
-/** Labels or the like, one a line, sorted. `indent` stands before the title and further lines. */
+/** Writes labels or similar pairs, sorted, one per line. `indent` prefixes every line. */
 export function writeLabels(
   w: Writer,
   title: string,
@@ -28,13 +28,13 @@ export function writeLabels(
   );
 }
 
-/** A title and a value a line, or `<none>`. */
+/** Writes a title and one value per line, or `<none>`. */
 export function writeLines(w: Writer, title: string, values: readonly string[], indent = ''): void {
   const lines = values.length === 0 ? ['<none>'] : values;
   w.write(0, `${indent}${title}:\t${lines.join(`\n${indent}\t`)}\n`);
 }
 
-/** Annotations without the last applied manifest; long ones on lines of their own. */
+/** Writes annotations without the last applied manifest; long ones on lines of their own. */
 export function writeAnnotations(
   w: Writer,
   title: string,
@@ -62,13 +62,13 @@ function shortened(s: string): string {
   return s.length > max ? `${s.slice(0, max)}...` : s;
 }
 
-/** Labels and annotations, as most descriptions have them. */
+/** Writes labels and annotations, as most descriptions have them. */
 export function writeLabelsAndAnnotations(w: Writer, o: KubeObject): void {
   writeLabels(w, 'Labels', labelsAt(o, 'metadata.labels'));
   writeAnnotations(w, 'Annotations', labelsAt(o, 'metadata.annotations'));
 }
 
-/** `ReplicaSet/web-6d…` of the owner that controls it; '' without one. */
+/** Returns the controlling owner as `ReplicaSet/web-6d…`, or '' without one. */
 export function controllerOf(o: KubeObject): string {
   const owner = listAt(o, 'metadata.ownerReferences').find((r) => r['controller'] === true);
   return owner ? `${textAt(owner, 'kind')}/${textAt(owner, 'name')}` : '';
@@ -121,7 +121,7 @@ export function goList(values: readonly string[]): string {
   return `[${values.join(' ')}]`;
 }
 
-/** `ReadWriteOnce` as `RWO`. Models: kubectl pkg/util/storage GetAccessModesAsString */
+/** Abbreviates `ReadWriteOnce` as `RWO`. Models: kubectl pkg/util/storage GetAccessModesAsString */
 export function accessModes(modes: readonly string[]): string {
   const short: Readonly<Record<string, string>> = {
     ReadWriteOnce: 'RWO',

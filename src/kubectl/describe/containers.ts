@@ -21,7 +21,7 @@ interface WriteContainersInput {
   readonly space: string;
 }
 
-/** The containers of a Pod (with their states), or of a template (`pod` undefined). */
+/** Writes the containers of a Pod (with their states), or of a template (`pod` undefined). */
 export function writeContainers(
   w: Writer,
   label: string,
@@ -208,7 +208,7 @@ function writeMounts(w: Writer, c: Json): void {
   }
 }
 
-/** Objects by a text of theirs. */
+/** Sorts objects by the string at a path. */
 export function byText(list: readonly Json[], path: string): readonly Json[] {
   return [...list].sort((a, b) => {
     const [x, y] = [textAt(a, path), textAt(b, path)];

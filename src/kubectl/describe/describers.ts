@@ -60,7 +60,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   'storage.k8s.io/StorageClass': describeStorageClass,
 };
 
-/** How a kind is described; kinds without a describer of their own field by field. */
+/** Returns a kind's describer, or the generic one that prints field by field. */
 export function describerOf(k: Kind): Describer {
   return DESCRIBERS[`${k.group}/${k.kind}`] ?? describeGeneric;
 }

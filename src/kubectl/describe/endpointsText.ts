@@ -20,7 +20,8 @@ export async function slicesOf(
 }
 
 /**
- * The ready endpoints of a port, the first three by name; a slice without ports shows addresses.
+ * Returns the ready endpoints of a port, the first three by name; a slice without ports shows
+ * addresses.
  * Models: kubectl pkg/describe formatEndpointSlices
  */
 export function endpointsText(slices: readonly KubeObject[], port: string): string {

@@ -26,7 +26,7 @@ function mapText(m: Readonly<Record<string, string>>): string {
   return keys.map((k) => `${k}=${JSON.stringify(m[k])}`).join('\n');
 }
 
-/** What a container's resource comes to in units of the divisor. */
+/** Returns a container's resource value in units of the divisor. */
 export function resourceFieldValue(ref: Json, container: Json): string {
   const resource = textAt(ref, 'resource');
   const [of, name = ''] = resource.split('.', 2) as [string, string?];

@@ -6,7 +6,7 @@ import { numberAt, textAt, valueAt } from '../print/read.ts';
 import { listObjects } from '../resources/targets.ts';
 import type { Describing } from './Describer.ts';
 
-/** The events about an object; `kind` '' asks for any kind of that uid. */
+/** Lists an object's events; an empty `kind` matches any kind with that uid. */
 export async function eventsOf(
   d: Describing,
   about: { name: string; namespace: string; kind: string; uid: string },
@@ -28,7 +28,7 @@ export async function eventsOf(
   }
 }
 
-/** Who an object's events are about. */
+/** Returns the reference by which events identify an object. */
 export function referenceTo(o: KubeObject): {
   name: string;
   namespace: string;
@@ -71,7 +71,7 @@ export function writeEvents(d: Describing, events: readonly KubeObject[]): void 
   }
 }
 
-/** `11s (x4 over 50s)`, `50s`. */
+/** Formats an event's age: `11s (x4 over 50s)`, `50s`. */
 export function intervalOf(e: KubeObject, now: number): string {
   const eventTime = textAt(e, 'eventTime');
   const first = ageOf(eventTime === '' ? textAt(e, 'firstTimestamp') : eventTime, now);

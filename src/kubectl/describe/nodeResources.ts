@@ -8,7 +8,10 @@ import { podResources } from './podResources.ts';
 
 const STANDARD = ['cpu', 'memory', 'ephemeral-storage'];
 
-/** What the Pods of a node ask for. Models: kubectl pkg/describe describeNodeResource */
+/**
+ * Writes the resource requests and limits of a node's Pods.
+ * Models: kubectl pkg/describe describeNodeResource
+ */
 export function writeNodeResources(
   { w, c }: Describing,
   node: KubeObject,
@@ -51,7 +54,7 @@ export function writeNodeResources(
   for (const r of own.sort()) w.write(1, `${r}\t${requests[r] ?? '0'}\t${limits[r] ?? '0'}\n`);
 }
 
-/** `250m (12%)`. */
+/** Formats an amount with its share: `250m (12%)`. */
 function share(of: Amounts, all: Amounts, resource: string): string {
   const amount = of[resource] ?? '0';
   const value = resource === 'cpu' ? milliValue : quantityValue;

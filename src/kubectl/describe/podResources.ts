@@ -7,7 +7,7 @@ import { labelsAt, listAt, textAt } from '../print/read.ts';
 export type Amounts = Readonly<Record<string, string>>;
 
 /**
- * What a Pod asks for or may use: the sum of its containers and sidecars, or more while an init
+ * Returns a Pod's requests or limits: the sum of its containers and sidecars, or more while an init
  * container needs it. `actual` takes the containers' status into account.
  * Models: component-helpers resource PodRequests, PodLimits
  */
@@ -43,7 +43,7 @@ export function podResources(
   return overhead(whole, labelsAt(pod, 'spec.overhead'), what);
 }
 
-/** Overhead counts on top; for limits only where there is one. */
+/** Adds the Pod overhead; to limits only for resources that have a limit. */
 function overhead(whole: Amounts, extra: Amounts, what: string): Amounts {
   const counted = Object.entries(extra).filter(([r]) => what === 'requests' || r in whole);
   return plus(whole, Object.fromEntries(counted));

@@ -5,7 +5,7 @@ import { byText, writeContainers } from './containers.ts';
 import { writeVolumes } from './volumes.ts';
 import type { Writer } from './Writer.ts';
 
-/** The template of a workload. Models: kubectl pkg/describe DescribePodTemplate */
+/** Writes the template of a workload. Models: kubectl pkg/describe DescribePodTemplate */
 export function writePodTemplate(w: Writer, template: Json | undefined): void {
   w.write(0, 'Pod Template:\n');
   if (!template) {
@@ -34,7 +34,7 @@ export function writePodTemplate(w: Writer, template: Json | undefined): void {
   writeTolerations(w, '  Tolerations', listAt(spec, 'tolerations'));
 }
 
-/** How Pods are to be spread. */
+/** Writes topology spread constraints. */
 export function writeSpread(w: Writer, constraints: readonly Json[], space: string): void {
   if (constraints.length === 0) return;
   const lines = byText(constraints, 'topologyKey').map((c) => {

@@ -1,7 +1,7 @@
 import type { Json } from '../print/read.ts';
 import { textsAt } from '../print/read.ts';
 
-/** What may be done with one resource, or with one path. */
+/** The verbs allowed on one resource or path. */
 export interface CompactRule {
   /** `deployments.apps/scale`; '' for paths. */
   readonly resource: string;
@@ -19,7 +19,7 @@ interface Part {
 }
 
 /**
- * Rules taken apart by resource and name, and put together by verb, sorted.
+ * Splits rules by resource and name, merges their verbs, and sorts them.
  * Models: kubectl pkg/util/rbac BreakdownRule, CompactRules
  */
 export function compactRules(rules: readonly Json[]): readonly CompactRule[] {
@@ -62,7 +62,7 @@ function add(
   } else if (!part.verbs.includes(verb)) part.verbs.push(verb);
 }
 
-/** A rule as Go prints it, by which they are sorted. */
+/** Returns a rule's sort key, which is its Go string form. */
 function sortKey(p: Part): string {
   const groups = p.urls.length > 0 ? '' : p.group;
   return `Verbs:[${p.verbs.join(' ')}],APIGroups:[${groups}],Resources:[${p.resource}],ResourceNames:[${p.names.join(' ')}],NonResourceURLs:[${p.urls.join(' ')}]`;

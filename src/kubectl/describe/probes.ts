@@ -2,7 +2,7 @@ import type { Json } from '../print/read.ts';
 import { maybeMap, numberAt, textAt, textsAt } from '../print/read.ts';
 import { goList } from './common.ts';
 
-/** A probe in one line. Models: kubectl pkg/describe DescribeProbe */
+/** Formats a probe in one line. Models: kubectl pkg/describe DescribeProbe */
 export function describeProbe(p: Json): string {
   const n = (field: string): number => numberAt(p, field) ?? 0;
   const attributes = `delay=${n('initialDelaySeconds')}s timeout=${n('timeoutSeconds')}s period=${n('periodSeconds')}s #success=${n('successThreshold')} #failure=${n('failureThreshold')}`;

@@ -16,7 +16,7 @@ import type { Writer } from './Writer.ts';
 /** A line of a volume: title and value. */
 type Line = readonly [title: string, value: string | number | boolean];
 
-/** What is said of each kind of volume, by its field; the first line is its type. */
+/** The lines printed for each kind of volume, by its field; the first line is its type. */
 const SOURCES: Readonly<Record<string, (s: Json) => readonly Line[]>> = {
   hostPath: (s) => [
     ['Type', 'HostPath (bare host directory volume)'],
@@ -101,7 +101,7 @@ function projectedLines(s: Json): readonly Line[] {
   return out;
 }
 
-/** The volumes of a Pod or of a template. Models: kubectl pkg/describe describeVolumes */
+/** Writes the volumes of a Pod or of a template. Models: kubectl pkg/describe describeVolumes */
 export function writeVolumes(w: Writer, volumes: readonly Json[], space: string): void {
   w.write(0, `${space}Volumes:${volumes.length === 0 ? '\t<none>' : ''}\n`);
   for (const v of volumes) {
@@ -110,7 +110,7 @@ export function writeVolumes(w: Writer, volumes: readonly Json[], space: string)
   }
 }
 
-/** The source of a volume, or of a persistent volume's spec. */
+/** Writes the source of a volume, or of a persistent volume's spec. */
 export function writeVolumeSource(w: Writer, v: Json): void {
   const field = Object.keys(SOURCES).find((f) => maybeMap(v, f));
   if (field !== undefined) {

@@ -5,7 +5,7 @@ import type { Reference, StructReference } from './Reference.ts';
 import { typeName } from './typeName.ts';
 import { wordWrap } from './wordWrap.ts';
 
-/** Values shown in a list of fields, and what stands for the others. */
+/** Maximum values shown in a list of fields, and the placeholder for the rest. */
 const VALUES_MAX = 4;
 const MORE = ', ....';
 
@@ -16,7 +16,7 @@ const MORE = ', ....';
 export class Explainer {
   readonly #texts: ReadonlyMap<Struct, StructReference>;
   readonly #types: Reference['types'];
-  /** Fields of fields are listed too, and no texts. */
+  /** Lists nested fields too, without descriptions. */
   readonly #recursive: boolean;
 
   constructor({ structs, types }: Reference, recursive: boolean) {
@@ -25,12 +25,12 @@ export class Explainer {
     this.#recursive = recursive;
   }
 
-  /** A kind as a whole. */
+  /** Explains a kind as a whole. */
   kind(s: Struct): string {
     return described(`${this.#textOf(s)}\n`) + this.#fieldsOf(s);
   }
 
-  /** A field by its path, or undefined when there is none. */
+  /** Explains the field at a path. Returns undefined if it does not exist. */
   field(s: Struct, path: readonly string[]): string | undefined {
     const [name = '', ...rest] = path;
     const f = Object.hasOwn(s.fields, name) ? s.fields[name]! : undefined;
@@ -50,7 +50,7 @@ export class Explainer {
     return this.#texts.get(s)?.text ?? '';
   }
 
-  /** What the documents say of a field's type. */
+  /** Returns the API reference's description of a field's type. */
   #typeText(f: Field): string | undefined {
     const { type, struct } = innermost(f);
     return type === 'struct' ? this.#textOf(struct!()) : this.#types[type as ScalarType];
@@ -87,7 +87,7 @@ export class Explainer {
   }
 }
 
-/** The values that the documents list for a field. */
+/** Returns the enum values that the API reference lists for a field. */
 function valuesOf(f: Field, text = ''): readonly string[] {
   if (f.type !== 'string') return [];
   const [, list = ''] = text.split('Possible enum values:');

@@ -1,6 +1,6 @@
 import type { ScalarType } from '../../engine/api/fields/Field.ts';
 
-/** What the API's documents say of a struct. */
+/** The API reference's descriptions of a struct. */
 export interface StructReference {
   readonly text: string;
   /** Texts by field; '' where there is none. */
@@ -8,7 +8,7 @@ export interface StructReference {
   readonly required: readonly string[];
 }
 
-/** What the API's documents say. */
+/** The API reference's descriptions. */
 export interface Reference {
   /** In the order of `EXPLAINED_STRUCTS`. */
   readonly structs: readonly StructReference[];

@@ -1,4 +1,4 @@
-/** Text in lines of at most so many characters, as far as its words allow. Models: go-wordwrap */
+/** Wraps text at `width` characters without breaking words. Models: go-wordwrap */
 export function wordWrap(text: string, width: number): string {
   return text
     .split('\n')

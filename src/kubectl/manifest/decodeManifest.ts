@@ -1,13 +1,13 @@
-/** A manifest may be so large, in bytes of a file or characters of a text. */
+/** Maximum manifest size, in bytes of a file or characters of a text. */
 export const MANIFEST_MAX = 10_000_000;
 
-/** Text of a file, or why it is none; `line` is the first that cannot be read. */
+/** A file's text, or the reason for rejecting it; `line` is the first unreadable line. */
 export type Decoded =
   | { readonly text: string }
   | { readonly refused: 'tooLarge' | 'binary' }
   | { readonly refused: 'encoding'; readonly line: number };
 
-/** Bytes that are looked at for the zeros that UTF-16 has in every other place. */
+/** Number of bytes checked for the alternating zeros of UTF-16. */
 const LOOK = 64;
 
 function utf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
@@ -20,12 +20,12 @@ function utf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   return zeros(0) ? 'utf-16be' : undefined;
 }
 
-/** Old programs of the Mac end lines by a carriage return alone. */
+/** Converts classic Mac line ends (a lone carriage return) to line feeds. */
 function withLineEnds(text: string): string {
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
 }
 
-/** Reads the bytes of a file as editors save them: UTF-8 or UTF-16, with or without a mark. */
+/** Reads the bytes of a file as editors save them: UTF-8 or UTF-16, with or without a BOM. */
 export function decodeManifest(bytes: Uint8Array): Decoded {
   if (bytes.length > MANIFEST_MAX) return { refused: 'tooLarge' };
   const wide = utf16(bytes);

@@ -10,8 +10,8 @@ export interface YamlMistake {
 }
 
 /**
- * What kubectl's YAML parser says of a mistake that ours has found. That parser counts lines from
- * 0 in errors of grammar and from 1 in errors of tokens; a document's first line is not named.
+ * Translates our YAML parser's error into the message of kubectl's parser. That parser counts lines
+ * from 0 in errors of grammar and from 1 in errors of tokens; a document's first line is not named.
  * Models: go.yaml.in/yaml/v2 parserc.go, scannerc.go, decode.go fail
  */
 export function goYamlError(e: YAMLError, lines: LineCounter, text: string): YamlMistake {
@@ -25,7 +25,7 @@ export function goYamlError(e: YAMLError, lines: LineCounter, text: string): Yam
 
 interface Problem {
   readonly problem: string;
-  /** An error of grammar; else one of tokens. */
+  /** Is true for a parser error and false for a scanner error. */
   readonly grammar: boolean;
 }
 

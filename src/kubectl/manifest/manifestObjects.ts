@@ -34,7 +34,7 @@ export interface Unusable {
 /** Where objects without a namespace go. */
 export interface NamespaceRule {
   readonly namespace: string;
-  /** The namespace was asked for: objects of another one are refused. */
+  /** The namespace was given explicitly, so objects of another one are refused. */
   readonly enforce: boolean;
 }
 
@@ -45,8 +45,8 @@ export interface ManifestObjects {
 }
 
 /**
- * The objects of a manifest. kubectl reads up to the first document that does not parse or has no
- * kind; a kind that is not served does not stop it.
+ * Returns the objects of a manifest. kubectl reads up to the first document that does not parse or
+ * has no kind; a kind that is not served does not stop it.
  * Models: k8s.io/cli-runtime pkg/resource StreamVisitor, mapper.go, SetNamespace
  */
 export function manifestObjects(
@@ -108,7 +108,7 @@ function kindMistakes(value: unknown): readonly string[] {
   return out;
 }
 
-/** The objects of a list, however deep; anything else is itself. */
+/** Flattens nested lists into their objects. Any other object is returned as it is. */
 function flattened(o: KubeObject, prefix = ''): readonly { object: KubeObject; prefix: string }[] {
   const { items } = o as { items?: unknown };
   if (!o.kind!.endsWith('List') || !Array.isArray(items)) return [{ object: o, prefix }];

@@ -1,6 +1,6 @@
 import { resolvesToText } from '../print/yamlScalar.ts';
 
-/** What YAML reads otherwise than it looks, and the text without it. */
+/** A problem where YAML reads a text differently than it looks, and the fixed text. */
 export interface OddText {
   readonly code: keyof typeof MENDS | 'utf16' | 'template' | 'notText';
   /** The first line that has it, from 1. */
@@ -23,7 +23,7 @@ const SINGLE = /[‘’‚‛]/g;
 /** Typographic quotes where a text in quotes begins. */
 const QUOTED = /(^|[:[{,]\s*|-\s+)[“”„‟‘’‚‛]/;
 
-/** A mistake that comes with copying: mends one line, and returns an equal line where there is none. */
+/** Fixes a copy-and-paste error in one line. Returns the line unchanged if it has none. */
 type Mend = (line: string) => string;
 
 const MENDS = {
@@ -42,7 +42,7 @@ const MENDS = {
 /** `{{` where a key or a value begins, or one of Helm's objects anywhere before a comment. */
 const TEMPLATE = /^\s*(?:- +)?(?:[\w./-]+: +)?\{[{%]|^[^#]*\{\{-? *\.(?:Values|Release|Chart)\b/;
 
-/** Which lines lie in a block scalar (`|` or `>`): they are a text, whatever they hold. */
+/** Marks the lines inside block scalars (`|` or `>`), which are always literal text. */
 function blocks(lines: readonly string[]): readonly boolean[] {
   let parent = -1;
   return lines.map((line) => {
@@ -53,16 +53,16 @@ function blocks(lines: readonly string[]): readonly boolean[] {
   });
 }
 
-/** A comment is left as it is, unless what stands before it is no blank. */
+/** Fixes a line, skipping block scalars and comments preceded only by ordinary blanks. */
 function mended(line: string, inBlock: boolean, mend: Mend): string {
   return inBlock || /^[ \t]*#/.test(line) ? line : mend(line);
 }
 
-/** Maps of texts: what stands below these keys must be a text. */
+/** Keys of maps whose values must be strings. */
 const TEXTS = /^(\s*)(?:- )?(labels|annotations|matchLabels|nodeSelector|data|stringData):\s*$/;
 const ENTRY = /^(\s*)([\w./-]+):\s+([^\s"'#[{|>&*!][^#]*?)\s*$/;
 
-/** Lines below such keys, and values of environment variables, that YAML does not read as a text. */
+/** Finds values below such keys, and of environment variables, that are not YAML strings. */
 function notTexts(
   lines: readonly string[],
   inBlock: readonly boolean[],
@@ -82,7 +82,10 @@ function notTexts(
   return found;
 }
 
-/** Characters that slides, web pages and word processors put into a manifest; one note for each kind. */
+/**
+ * Finds characters that slides, web pages and word processors put into a manifest; one note for
+ * each kind.
+ */
 export function oddText(lines: readonly string[]): readonly OddText[] {
   if (lines.slice(0, 2).join('').slice(0, 16).split('\0').length > 3) {
     return [{ code: 'utf16', line: 1, params: {} }];

@@ -27,9 +27,9 @@ function stepsOf(path: string): readonly Step[] {
 }
 
 /**
- * Where a field stands in its document: the key of the deepest step that is there, so that a
- * missing field points at what lacks it. Steps through lists may be left out, as in Go's JSON
- * errors (`spec.containers.ports.containerPort`): then `wrong` picks the element.
+ * Returns a field's position in its document: the key of the deepest step that exists, so that a
+ * missing field points at its parent. Steps through lists may be left out, as in Go's JSON errors
+ * (`spec.containers.ports.containerPort`): then `wrong` picks the element.
  */
 export function positionOf(
   doc: ManifestDocument,
@@ -76,7 +76,7 @@ function descend(
   return tries.find((t) => t.whole) ?? tries[0] ?? { node: undefined, whole: false };
 }
 
-/** The path's end: the value itself, or in a map of values the one that is wrong. */
+/** Resolves the path's end: the value itself or, in a map of values, the invalid one. */
 function last(at: Node | null | undefined, wrong: (value: unknown) => boolean): Found {
   const valueOf = (n: unknown): unknown => (isScalar(n) ? n.value : undefined);
   if (wrong(valueOf(at))) return { node: undefined, whole: true };

@@ -18,10 +18,10 @@ export interface ManifestDocument {
   readonly tree?: Document;
   readonly text: string;
   readonly mistake?: {
-    /** Of the whole text, 1-based. */
+    /** 1-based line in the whole text. */
     readonly line: number;
     readonly column: number;
-    /** As kubectl says it: after `error parsing STDIN: `. */
+    /** kubectl's message, after `error parsing STDIN: `. */
     readonly message: string;
   };
 }

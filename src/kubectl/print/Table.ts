@@ -15,7 +15,7 @@ export interface Row {
   readonly object?: KubeObject;
 }
 
-/** The API server's answer to `Accept: application/json;as=Table`. Models: meta/v1 Table */
+/** The API server's response to `Accept: application/json;as=Table`. Models: meta/v1 Table */
 export interface Table {
   readonly kind: 'Table';
   readonly metadata?: { readonly resourceVersion?: string; readonly continue?: string };

@@ -8,7 +8,7 @@ interface Column {
 }
 
 /**
- * A path as users write it, with or without braces and leading dot, in braces.
+ * Returns a path as users write it, with or without braces and leading dot, in braces.
  * Models: kubectl pkg/cmd/get RelaxedJSONPathExpression
  */
 export function relaxedPath(s: string): string {
@@ -41,7 +41,7 @@ export function parseCustomColumns(spec: string): readonly Column[] {
   });
 }
 
-/** Commas inside of brackets do not part columns. */
+/** Splits a column spec at commas outside of brackets. */
 function splitColumns(spec: string): readonly string[] {
   const out: string[] = [''];
   let depth = 0;

@@ -11,9 +11,10 @@ type Lines = readonly string[];
 const CONTEXT = 3;
 
 /**
- * Hunks of `diff -u` between two texts that end with a line feed, without the file names; '' when
- * they are equal. The shortest way is taken, and what was only added or only removed stands as far
- * down as it can. Models: GNU diffutils, with the plain form of Myers' algorithm
+ * Returns the hunks of `diff -u` between two texts that end with a line feed, without the file
+ * names; '' when they are equal. Uses the shortest edit script and shifts pure insertions and
+ * deletions as far down as possible.
+ * Models: GNU diffutils, with the plain form of Myers' algorithm
  */
 export function gnuDiff(old: string, now: string): string {
   const [a, b] = [old, now].map((t) => (t === '' ? [] : t.replace(/\n$/, '').split('\n')));
@@ -64,7 +65,7 @@ function changesOf(a: Lines, b: Lines): Change[] {
   return out;
 }
 
-/** Moves what was only added or only removed down over equal lines; what meets becomes one. */
+/** Shifts pure insertions and deletions down over equal lines and merges those that touch. */
 function shifted(changes: readonly Change[], a: Lines, b: Lines): readonly Change[] {
   const out: Change[] = [];
   for (const later of changes.toReversed()) {
@@ -86,7 +87,7 @@ function shifted(changes: readonly Change[], a: Lines, b: Lines): readonly Chang
   return out;
 }
 
-/** Changes whose context touches stand in one hunk. */
+/** Groups changes whose context touches into one hunk. */
 function hunksOf(changes: readonly Change[]): readonly (readonly Change[])[] {
   const out: Change[][] = [];
   for (const c of changes) {

@@ -1,7 +1,8 @@
 /**
- * Sorts as Go's `sort.Sort` does, which keeps no order among equals but always leaves them in the
- * same one: kubectl's lists show it. Pattern-defeating quicksort with Go's parameters
- * (arxiv.org/abs/2106.05123). Answers a new list. Models: Go src/sort/zsortinterface.go
+ * Sorts as Go's `sort.Sort` does, which is unstable but deterministic; its order of equal elements
+ * is visible in kubectl's lists. Pattern-defeating quicksort with Go's parameters
+ * (arxiv.org/abs/2106.05123). Returns a new list.
+ * Models: Go src/sort/zsortinterface.go
  */
 export function goSort<T>(list: readonly T[], less: (a: T, b: T) => boolean): T[] {
   const data = list.slice();
@@ -30,7 +31,7 @@ class PatternDefeatingSort<T> {
     this.#lessThan = less;
   }
 
-  /** Sorts [from, to); after `bad` unbalanced pivots a heap does it. */
+  /** Sorts [from, to); falls back to heapsort after `bad` unbalanced pivots. */
   sort(from: number, to: number, bad: number): void {
     let a = from;
     let b = to;
@@ -106,7 +107,7 @@ class PatternDefeatingSort<T> {
     }
   }
 
-  /** Elements below the pivot to its left, the others to its right. */
+  /** Moves elements below the pivot to its left, the others to its right. */
   #partition(a: number, b: number, pivot: number): { middle: number; already: boolean } {
     this.#swap(a, pivot);
     let i = a + 1;
@@ -122,7 +123,7 @@ class PatternDefeatingSort<T> {
     }
   }
 
-  /** Elements equal to the pivot to the left; none is below it. */
+  /** Moves elements equal to the pivot to the left; none is below it. */
   #partitionEqual(a: number, b: number, pivot: number): number {
     this.#swap(a, pivot);
     let i = a + 1;
@@ -135,7 +136,7 @@ class PatternDefeatingSort<T> {
     }
   }
 
-  /** Mends a few elements out of order; whether it is sorted then. */
+  /** Moves a few misplaced elements and returns whether the range is then sorted. */
   #fewShifts(a: number, b: number): boolean {
     let i = a + 1;
     for (let n = 0; n < SHIFTS_MAX; n++) {

@@ -3,8 +3,9 @@ import { BEST_WIDTH, resolvesToText, writeScalar } from './yamlScalar.ts';
 type Json = Readonly<Record<string, unknown>>;
 
 /**
- * YAML as kubectl prints it: keys in natural order, lists not indented below their key, plain
- * texts folded after column `width`. Models: sigs.k8s.io/yaml, go.yaml.in/yaml/v2 emitterc.go
+ * Returns YAML as kubectl prints it: keys in natural order, lists not indented below their key,
+ * plain texts folded after column `width`.
+ * Models: sigs.k8s.io/yaml, go.yaml.in/yaml/v2 emitterc.go
  */
 export function goYaml(value: unknown, width = BEST_WIDTH): string {
   if (isMap(value)) return mapLines(value, 0, '', width).join('');
@@ -12,7 +13,7 @@ export function goYaml(value: unknown, width = BEST_WIDTH): string {
   return `${scalar(value, 0, 0, width)}\n`;
 }
 
-/** Lines of a mapping; `lead` is what stands before its first key, as `- ` in a list. */
+/** Lines of a mapping; `lead` precedes its first key, as `- ` in a list. */
 function mapLines(m: Json, indent: number, lead: string, width: number): string[] {
   const out: string[] = [];
   let first = lead;
@@ -27,7 +28,7 @@ function mapLines(m: Json, indent: number, lead: string, width: number): string[
   return out;
 }
 
-/** What follows a key and its colon. */
+/** Writes the value after a key and its colon. */
 function entry(out: string[], v: unknown, indent: number, width: number): void {
   const column = out.at(-1)!.length;
   if (isMap(v)) out.push('\n', ...mapLines(v, indent + 2, '', width));

@@ -1,6 +1,6 @@
 import type { Field, Struct } from '../../engine/api/fields/Field.ts';
 
-/** JSON as kubectl prints an object that it does not look into: with sorted keys. */
+/** Formats JSON as kubectl prints an unstructured object, with sorted keys. */
 export function indentedJson(value: unknown): string {
   return jsonText(sorted(value));
 }

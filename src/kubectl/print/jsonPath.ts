@@ -5,7 +5,7 @@ import type { Json } from './read.ts';
 
 /**
  * kubectl's JSONPath: a template with `{range}` and `{end}`, filters, slices, recursive descent.
- * Missing keys give nothing. Errors are kubectl's words.
+ * Missing keys give nothing. Errors match kubectl's.
  * Models: client-go util/jsonpath
  */
 export class JsonPath {
@@ -15,12 +15,12 @@ export class JsonPath {
     this.#segments = parseTemplate(template);
   }
 
-  /** The template filled in. */
+  /** Executes the template. */
   text(data: unknown): string {
     return this.#run(data, 0, this.#segments.length).map(resultsText).join('');
   }
 
-  /** What the first action finds. */
+  /** Returns the results of the first action. */
   find(data: unknown): readonly unknown[] {
     const first = this.#segments.find((s) => 'steps' in s);
     return first && 'steps' in first ? walk([data], first.steps) : [];
@@ -187,7 +187,7 @@ function compare(a: unknown, operator: string, b: unknown): boolean {
   }
 }
 
-/** Results as they are printed: apart by spaces, maps and lists as JSON. */
+/** Formats results, separated by spaces, with maps and lists as JSON. */
 function resultsText(results: readonly unknown[]): string {
   return results.map(valueText).join(' ');
 }

@@ -19,8 +19,9 @@ export type Step =
 export type Segment = { readonly text: string } | { readonly steps: readonly Step[] };
 
 /**
- * Reads a template of kubectl's dialect: text with `{actions}`. Throws an Error with kubectl's
- * words. Models: client-go util/jsonpath parser.go
+ * Parses a template of kubectl's dialect: text with `{actions}`. Throws an Error with kubectl's
+ * message.
+ * Models: client-go util/jsonpath parser.go
  */
 export function parseTemplate(template: string): readonly Segment[] {
   const out: Segment[] = [];

@@ -27,7 +27,7 @@ export function nameOf(o: KubeObject): string {
 }
 
 /**
- * The printer of `-o`; undefined for tables. Throws kubectl's refusal of a format.
+ * Returns the printer of `-o`; undefined for tables. Throws kubectl's refusal of a format.
  * Models: k8s.io/cli-runtime pkg/genericclioptions PrintFlags
  */
 export function objectPrinter(flags: Flags): ObjectPrinter | undefined {

@@ -53,7 +53,7 @@ describe('YAML that the page writes', () => {
   });
 });
 
-/** Requests to a cluster that runs until each answer. */
+/** Returns a transport that runs the cluster until each response. */
 function transportTo(cluster: Cluster): Transport {
   return {
     request: async (r) => cluster.kubectl.ask({ ...r, headers: r.headers ?? {} }).response,

@@ -8,7 +8,7 @@ export function itemsOf(o: KubeObject): readonly KubeObject[] | undefined {
   return o.kind?.endsWith('List') === true && Array.isArray(items) ? items : undefined;
 }
 
-/** An object or a list as kubectl shows it unless `--show-managed-fields` is given. */
+/** Returns an object or a list as kubectl shows it unless `--show-managed-fields` is given. */
 export function withoutManagedFields(o: KubeObject): KubeObject {
   const items = itemsOf(o);
   if (items) return { ...o, items: items.map(withoutManagedFields) } as KubeObject;

@@ -5,12 +5,12 @@ import { goSort } from './goSort.ts';
 import { JsonPath } from './jsonPath.ts';
 import type { Table } from './Table.ts';
 
-/** Objects by `--sort-by`; as they are without it. */
+/** Sorts objects by `--sort-by`; keeps their order without it. */
 export function sortObjects<T>(objects: readonly T[], path: string): readonly T[] {
   return path === '' ? objects : sortedBy(objects, path, (o) => o);
 }
 
-/** The rows of each table by `--sort-by`. Models: kubectl pkg/cmd/get sorter.go */
+/** Sorts the rows of each table by `--sort-by`. Models: kubectl pkg/cmd/get sorter.go */
 export function sortTables<T extends { readonly table: Table }>(
   tables: readonly T[],
   path: string,

@@ -2,7 +2,7 @@
 export interface TabOptions {
   readonly minWidth: number;
   readonly padding: number;
-  /** Widths of earlier flushes are kept, so that rows of a watch stand below their headers. */
+  /** Widths of earlier flushes are kept, so that rows of a watch align with their headers. */
   readonly remember?: boolean;
 }
 
@@ -34,7 +34,7 @@ export class TabWriter {
     this.#maxWidths = [];
   }
 
-  /** What was written since the last flush, laid out. */
+  /** Lays out and returns the text written since the last flush. */
   flush(): string {
     if (this.#text === '') return '';
     const ended = this.#text.endsWith('\n');
@@ -86,7 +86,7 @@ export class TabWriter {
   }
 }
 
-/** Characters, not UTF-16 units. */
+/** Counts characters, not UTF-16 units. */
 function widthOf(cell: string): number {
   return /[\ud800-\udfff]/.test(cell) ? Array.from(cell).length : cell.length;
 }

@@ -14,7 +14,7 @@ const BASE60 = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const TIMESTAMP =
   /^\d{4}-\d{1,2}-\d{1,2}([Tt ]\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[-+]\d\d:\d\d)?)?$/;
 
-/** Whether a text without quotes is read as a text. Models: go.yaml.in/yaml/v2 resolve.go */
+/** Returns whether unquoted text resolves to a string. Models: go.yaml.in/yaml/v2 resolve.go */
 export function resolvesToText(s: string): boolean {
   if (s === '' || WORDS.has(s)) return false;
   if (!/^[-+.0-9]/.test(s)) return true;
@@ -23,7 +23,7 @@ export function resolvesToText(s: string): boolean {
   return !(INTEGER.test(plain) || FLOAT.test(plain) || BASE60.test(s) || TIMESTAMP.test(s));
 }
 
-/** What the characters of a text allow. */
+/** The scalar styles that a text's characters allow. */
 interface Analysis {
   readonly plain: boolean;
   readonly single: boolean;

@@ -8,15 +8,18 @@ import type { Json } from '../print/read.ts';
 
 const EVERYTHING = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/** What discovery told last of resources that are not ours, custom ones above all: kubectl keeps it on disk between commands. */
+/**
+ * The last discovery result for resources that are not built in, mainly custom ones. Real kubectl
+ * caches it on disk between commands.
+ */
 let learned: readonly Kind[] = [];
 
-/** Every kind that kubectl knows of. */
+/** Returns all built-in and discovered kinds. */
 export function everyKind(): readonly Kind[] {
   return [...KINDS, ...learned];
 }
 
-/** The kind that an object names, custom ones included. */
+/** Returns the kind that an object names, custom ones included. */
 export function knownKind(apiVersion: string, name: string): Kind | undefined {
   const own = kindOfObject(apiVersion, name);
   return own ?? learned.find((k) => k.kind === name && apiVersionOf(k) === apiVersion);
@@ -44,7 +47,7 @@ function kindFrom(r: Json, group: string, version: string): Kind {
   });
 }
 
-/** Asks the API server which resources there are. Models: client-go RESTMapper Reset */
+/** Refreshes discovery from the API server. Models: client-go RESTMapper Reset */
 export async function learnKinds(client: Client): Promise<void> {
   const found: Kind[] = [];
   for (const path of ['/api', '/apis'] as const) {

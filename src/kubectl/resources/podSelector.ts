@@ -1,7 +1,7 @@
 import { selectorText } from '../describe/common.ts';
 import { labelsAt, maybeMap } from '../print/read.ts';
 
-/** By which labels an object (a Deployment, a Service …) finds its Pods; '' when it has none. */
+/** Returns the Pod selector of an object (a Deployment, a Service …), or '' if it has none. */
 export function podSelector(object: unknown): string {
   const selector = selectorText(maybeMap(object, 'spec.selector'));
   if (selector !== '') return selector;

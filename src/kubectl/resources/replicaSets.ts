@@ -17,7 +17,7 @@ export interface ReplicaSets {
 }
 
 /**
- * The ReplicaSets that a Deployment controls; the newest has its template.
+ * Returns the ReplicaSets that a Deployment controls; the newest has its template.
  * Models: kubectl pkg/util/deployment GetAllReplicaSets
  */
 export async function replicaSetsOf(c: Invocation, deployment: KubeObject): Promise<ReplicaSets> {
@@ -42,7 +42,7 @@ function olderFirst(a: KubeObject, b: KubeObject): number {
   return (a.metadata?.name ?? '') < (b.metadata?.name ?? '') ? -1 : 1;
 }
 
-/** Equal up to the hash that the controller puts into the labels. */
+/** Compares templates, ignoring the hash label that the controller adds. */
 function sameTemplate(set: KubeObject, deployment: KubeObject): boolean {
   return sameJson(withoutHash(set), withoutHash(deployment));
 }

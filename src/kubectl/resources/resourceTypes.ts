@@ -17,7 +17,7 @@ const ALL = [
   'jobs.batch',
 ];
 
-/** The kinds that `all` stands for. */
+/** Returns the kinds that `all` expands to. */
 export function allKinds(): readonly Kind[] {
   return ALL.flatMap((name) => findKind(name) ?? []);
 }
@@ -28,7 +28,7 @@ export function noSuchType(name: string): KubectlError {
   return new UnknownTypeError(`the server doesn't have a resource type ${quoted(resource)}`);
 }
 
-/** The kind that a user names, or kubectl's refusal. */
+/** Returns the kind that a user names, or throws kubectl's error. */
 export function kindNamed(name: string): Kind {
   const kind = findKind(name);
   if (!kind) throw noSuchType(name);
@@ -36,7 +36,7 @@ export function kindNamed(name: string): Kind {
 }
 
 /**
- * The kind behind `pods`, `pod`, `po`, `Pod`, `deployments.apps`, `deployments.v1.apps`.
+ * Resolves names such as `pods`, `pod`, `po`, `Pod`, `deployments.apps`, `deployments.v1.apps`.
  * Models: apimachinery pkg/api/meta RESTMapper, client-go restmapper shortcut expansion
  */
 export function findKind(name: string): Kind | undefined {

@@ -20,12 +20,15 @@ export interface Revision {
   readonly object: KubeObject;
 }
 
-/** Whether a kind has a history of revisions. */
+/** Returns whether a kind has a history of revisions. */
 export function hasHistory(k: Kind): boolean {
   return k.group === 'apps' && ['Deployment', 'DaemonSet', 'StatefulSet'].includes(k.kind);
 }
 
-/** The revisions of a workload, lowest first. Models: kubectl pkg/polymorphichelpers history.go */
+/**
+ * Returns the revisions of a workload, lowest first.
+ * Models: kubectl pkg/polymorphichelpers history.go
+ */
 export async function revisionsOf(
   c: Invocation,
   kind: Kind,

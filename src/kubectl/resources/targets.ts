@@ -7,7 +7,7 @@ import type { Info, Unusable } from '../manifest/manifestObjects.ts';
 import { allKinds, findKind, kindNamed, noSuchType } from './resourceTypes.ts';
 import { namesFiles, readFiles } from './readFiles.ts';
 
-/** What a command line asks for: one object, or all of a kind that a selector matches. */
+/** A command's target: one object, or all of a kind that a selector matches. */
 export interface Target {
   readonly kind: Kind;
   /** '' means all namespaces, or a kind without any. */
@@ -28,7 +28,7 @@ export interface TargetRules {
   readonly noSelectors?: boolean;
 }
 
-/** Everything that a command line asks for, and the failures met on the way. */
+/** All targets of a command line, and the errors from resolving them. */
 export interface Targets {
   readonly targets: readonly Target[];
   readonly errors: readonly Error[];
@@ -39,7 +39,7 @@ export interface Targets {
 const NO_NAME = 'resource(s) were provided, but no name was specified';
 
 /**
- * What the arguments `TYPE NAME…`, `TYPE/NAME…`, `TYPE,TYPE` or the manifests of `-f` name.
+ * Resolves the arguments `TYPE NAME…`, `TYPE/NAME…`, `TYPE,TYPE` or the manifests of `-f`.
  * Models: k8s.io/cli-runtime pkg/resource Builder
  */
 export function targetsOf(c: Invocation, args: readonly string[], rules: TargetRules): Targets {
@@ -121,7 +121,7 @@ function slashed(args: readonly string[]): Named['pairs'] {
   });
 }
 
-/** `pods,svc`, `all`. */
+/** Resolves a type list such as `pods,svc` or `all`. */
 function kindsOf(types: string): readonly Kind[] {
   const out: Kind[] = [];
   for (const t of types.split(',')) {
@@ -164,13 +164,13 @@ export interface Found {
   readonly object: KubeObject;
 }
 
-/** What was read, and the failures met on the way. */
+/** The objects that were read, and the errors from reading them. */
 export interface FoundAll {
   readonly found: readonly Found[];
   readonly errors: readonly Error[];
 }
 
-/** Query of a read by the selectors of the command line. */
+/** Returns a read's query parameters from the command line's selectors. */
 export function selectorQuery(c: Invocation): Readonly<Record<string, string>> {
   const labels = c.flags.text('selector');
   const fields = c.flags.text('field-selector');
@@ -217,7 +217,10 @@ export async function blameNamespace(c: Invocation, t: Target, error: unknown): 
   throw hasReason(other, 'NotFound') ? other : error;
 }
 
-/** What a failed list says of its selectors. Models: cli-runtime pkg/resource/selector.go Visit */
+/**
+ * Adds the selectors to the error of a failed list.
+ * Models: cli-runtime pkg/resource/selector.go Visit
+ */
 export function selected(
   e: unknown,
   kind: Kind,
@@ -232,7 +235,7 @@ export function selected(
   return new StatusError({ ...status, message: `Unable to ${what}: ${status.message ?? ''}` });
 }
 
-/** All objects of a kind that the selectors match, each with its type. */
+/** Returns all objects of a kind that the selectors match, each with its type. */
 export async function listObjects(
   c: Invocation,
   kind: Kind,

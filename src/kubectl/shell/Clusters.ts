@@ -1,22 +1,22 @@
 import type { ProfileRow } from '../../protocol/profiles.ts';
 import type { NodeKernel } from './nodeTools.ts';
 
-/** What a new profile is made of. */
+/** The size of a new profile. */
 export interface ProfileSize {
   readonly controlPlanes: number;
   readonly workers: number;
 }
 
-/** The clusters of whoever sits at the shell: minikube's profiles, kubectl's contexts. */
+/** The shell user's clusters: minikube's profiles, kubectl's contexts. */
 export interface Clusters {
-  /** By name. */
+  /** Lists the profiles, sorted by name. */
   list(): Promise<readonly ProfileRow[]>;
-  /** Goes on with another one. Rejects when there is none of that name. */
+  /** Switches to another profile. Rejects when there is none of that name. */
   open(name: string): Promise<void>;
-  /** Makes one and opens it. Rejects, with the reason, what cannot be. */
+  /** Creates a profile and opens it. Rejects with the reason if that is not possible. */
   start(name: string, size: ProfileSize): Promise<void>;
-  /** Forgets one that is not open. */
+  /** Deletes a profile that is not open. */
   remove(name: string): Promise<void>;
-  /** What a node of the open one has in its kernel; undefined: there is no such node. */
+  /** Returns a node's kernel state in the open profile, or undefined for an unknown node. */
   kernel(node: string): Promise<NodeKernel | undefined>;
 }

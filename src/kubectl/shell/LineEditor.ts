@@ -1,4 +1,4 @@
-/** What a key made of the line. */
+/** The result of a key press. */
 export type EditResult =
   | { readonly did: 'edit' }
   | { readonly did: 'nothing' }
@@ -16,7 +16,7 @@ export class LineEditor {
   readonly #history: readonly string[];
   #chars: string[] = [];
   #cursor = 0;
-  /** Place in the history; its length is the line being typed. */
+  /** Index in the history; equals its length for the line being typed. */
   #place: number;
   #draft = '';
   #search: string | undefined;
@@ -30,7 +30,7 @@ export class LineEditor {
     return this.#chars.join('');
   }
 
-  /** What stands before the cursor. */
+  /** The text before the cursor. */
   get before(): string {
     return this.#chars.slice(0, this.#cursor).join('');
   }
@@ -40,7 +40,7 @@ export class LineEditor {
     return this.#search;
   }
 
-  /** Takes one key: a character or what a terminal sends for a key. */
+  /** Handles one key: a character or what a terminal sends for a key. */
   key(key: string): EditResult {
     if (this.#search !== undefined) {
       const found = this.#searchKey(key);
@@ -168,7 +168,7 @@ export class LineEditor {
     this.#cursor = this.#chars.length;
   }
 
-  /** A key while searching; undefined: it ends the search and means what it always does. */
+  /** Handles a key during a search. Returns undefined if it ends the search and acts normally. */
   #searchKey(key: string): EditResult | undefined {
     const search = this.#search!;
     if (key === '\x12') return this.#find(search, this.#place - 1);
@@ -196,7 +196,7 @@ export class LineEditor {
   }
 }
 
-/** Keys of what a terminal sends at once: characters and escape sequences. */
+/** Splits a chunk of terminal input into characters and escape sequences. */
 export function keysOf(data: string): readonly string[] {
   // oxlint-disable-next-line no-control-regex -- keys are control characters
   return data.match(/\x1b\[[0-9;]*[A-Za-z~]|\x1bO[A-Z]|\x1b[bf]|\r\n|[^]/gu) ?? [];

@@ -7,9 +7,9 @@ import type { Transport } from '../client/Transport.ts';
 import { findKind } from '../resources/resourceTypes.ts';
 import { VERBS } from '../verbs/verbs.ts';
 
-/** What may stand where the cursor is. */
+/** The completions at the cursor. */
 export interface Completions {
-  /** The beginning that is there already. */
+  /** The prefix that is already typed. */
   readonly typed: string;
   /** Whole words, sorted. */
   readonly words: readonly string[];
@@ -142,7 +142,7 @@ async function argumentsOf(
   return names.filter((n) => !args.includes(n));
 }
 
-/** Names of objects, asked of the API server. */
+/** Fetches object names from the API server. */
 class Names {
   readonly #transport: Transport;
   readonly #namespace: string;

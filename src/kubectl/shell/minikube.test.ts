@@ -5,7 +5,7 @@ import { minikube } from './minikube.ts';
 import { pageConfig } from './pageConfig.ts';
 import { SimulatedServer } from '../../tools/golden/SimulatedServer.ts';
 
-/** Profiles that are but rows. */
+/** Fake profiles that consist only of rows. */
 class Rows implements Clusters {
   rows: ProfileRow[] = [{ name: 'lab', open: true, ...size(3, 3) }];
   list = () => Promise.resolve(this.rows);

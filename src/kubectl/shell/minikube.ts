@@ -14,7 +14,7 @@ interface ProfileEnv extends ClusterEnv {
 
 type Verb = (line: ParsedLine, env: ProfileEnv) => Promise<number>;
 
-/** What every verb takes. */
+/** Flags of every verb. */
 const PROFILE: FlagTable = { profile: { type: 'string', short: 'p' } };
 
 /** Flags of `start` that describe a real machine. */
@@ -49,7 +49,7 @@ minikube addons list|enable|disable [NAME]     ingress and metrics-server
 minikube ssh [-n NODE] -- COMMAND              looks into a node's kernel: ${NODE_TOOLS.join(', ')}
 `;
 
-/** What minikube has and this page does not. */
+/** minikube commands that are not modelled. */
 const NOT_MODELLED =
   'cache config cp dashboard docker-env image logs mount node pause podman-env stop unpause'.split(
     ' ',
@@ -110,7 +110,7 @@ const start: Verb = async ({ flags }, env) => {
   return 0;
 };
 
-/** The page is never without a cluster: of the last one only its objects can be deleted. */
+/** The page always needs a cluster, so only the objects of the last one can be deleted. */
 const remove: Verb = async ({ flags }, env) => {
   const all = await env.clusters.list();
   const open = all.find((p) => p.open)!.name;
@@ -130,7 +130,7 @@ const remove: Verb = async ({ flags }, env) => {
   return 0;
 };
 
-/** Reduced: one command a call, of those that look into the kernel. */
+/** Reduced: runs one command per call, and only commands that inspect the kernel. */
 const ssh: Verb = async ({ flags, args }, env) => {
   const node = flags.text('node') || 'cp-1';
   const kernel = await env.clusters.kernel(node);
@@ -180,7 +180,7 @@ export async function minikube(
   }
 }
 
-/** What is wrong with the line, without kubectl's advice. */
+/** Returns a usage error's message without kubectl's hint. */
 function wordOf(e: ExitError): string {
   return e.message.split('\n', 1)[0]!.replace(/^error: /, '');
 }

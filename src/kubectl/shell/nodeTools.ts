@@ -15,13 +15,13 @@ function texts(k: NodeKernel, tables: readonly string[]): string {
     .join('');
 }
 
-/** The one after `-t`, else all. */
+/** Returns the table named by `-t`, or all tables. */
 function saved(args: readonly string[], k: NodeKernel): string {
   const i = args.indexOf('-t');
   return texts(k, i < 0 ? ['nat', 'filter'] : [args[i + 1] ?? '']);
 }
 
-/** By the whole beginning of a command line. */
+/** Tools by command-line prefix. */
 const TOOLS: Readonly<Record<string, Tool>> = {
   'iptables-save': saved,
   'nft list ruleset': (_, k) => texts(k, ['kube-proxy']),
@@ -34,7 +34,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
 /** Tools that a node has, as one types them. */
 export const NODE_TOOLS = Object.keys(TOOLS);
 
-/** What a command says on a node; undefined: it is not modelled. */
+/** Returns a command's output on a node, or undefined if it is not modelled. */
 export function onNode(words: readonly string[], k: NodeKernel): string | undefined {
   const own = words[0] === 'sudo' ? words.slice(1) : words;
   const line = own.join(' ');

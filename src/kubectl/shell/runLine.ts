@@ -1,6 +1,6 @@
 import type { Shell } from './Shell.ts';
 
-/** What a command line said and how it ended. */
+/** A command line's output and exit code. */
 export interface LineResult {
   readonly stdout: string;
   readonly stderr: string;

@@ -20,8 +20,9 @@ export function textWidth(text: string): number {
 }
 
 /**
- * The same count for xterm, whose own takes an emoji for one column. Properties of a character are
- * a number: its columns from the second bit on, and in the first whether it joins the one before.
+ * The same widths for xterm, which by default gives an emoji one column. A character's properties
+ * are a number: the lowest bit is set if it joins the previous character, and the higher bits hold
+ * its width.
  */
 export const UNICODE_WIDTHS = {
   version: 'kubarium',

@@ -32,7 +32,7 @@ const RESOURCE_VERBS = new Set(
 );
 const PATH_VERBS = new Set('get put post head options delete patch *'.split(' '));
 
-/** What RBAC knows and discovery does not. */
+/** Resources that exist in RBAC but not in discovery. */
 const UNDISCOVERED = new Set(['users', 'groups']);
 
 interface Asked {
@@ -41,7 +41,7 @@ interface Asked {
   readonly namespaced: boolean;
 }
 
-/** Posts a question that the API server answers and does not store. */
+/** Posts a review, which the API server evaluates but does not store. */
 function ask(c: Invocation, group: string, kind: string, spec?: object): Promise<unknown> {
   const path = `/apis/${group}/v1/${kind.toLowerCase()}s`;
   const headers = { 'content-type': 'application/json', accept: 'application/json' };
@@ -49,7 +49,7 @@ function ask(c: Invocation, group: string, kind: string, spec?: object): Promise
   return c.client.ask({ method: 'POST', path, headers, body });
 }
 
-/** Its texts end with a line feed of their own. */
+/** Prints a warning with the extra line feed that these messages have. */
 function warn(c: Invocation, message: string): void {
   c.env.err(`Warning: ${message}\n\n`);
 }

@@ -12,7 +12,7 @@ import { readTargets } from '../resources/targets.ts';
 import { withChangeCause } from '../cli/changeCause.ts';
 import { patchLocally } from '../resources/patchLocally.ts';
 
-/** Does something to every object asked for, going on after failures, which are thrown at the end. */
+/** Runs `act` on every target. Continues after failures and throws them at the end. */
 export async function forEachObject(
   c: Invocation,
   targets: Targets,
@@ -50,7 +50,7 @@ export function printResult(c: Invocation, o: KubeObject, operation: string, kin
   c.env.out(printer ? printer.print(o) : `${nameOf(o)} ${operation}${suffix}\n`);
 }
 
-/** The version that `--resource-version` asks an object to have. */
+/** Returns the precondition from `--resource-version`. */
 export function lockedBy(c: Invocation): { resourceVersion?: string } {
   const resourceVersion = c.flags.text('resource-version');
   return resourceVersion === '' ? {} : { resourceVersion };
@@ -81,8 +81,9 @@ export async function patchObject(
 }
 
 /**
- * Sends the difference between an object and its changed form as a strategic merge patch; answers
- * undefined when there is none. Models: apimachinery strategicpatch CreateTwoWayMergePatch
+ * Sends the difference between an object and its changed form as a strategic merge patch; returns
+ * undefined when there is none.
+ * Models: apimachinery strategicpatch CreateTwoWayMergePatch
  */
 export async function sendChange(
   c: Invocation,

@@ -4,7 +4,7 @@ import { goYaml } from '../print/goYaml.ts';
 import { indentedJson } from '../print/indentedJson.ts';
 import { labelsAt, listAt, textAt } from '../print/read.ts';
 
-/** The release whose verbs these are. */
+/** The kubectl release that is modelled. */
 const CLIENT = { major: '1', minor: '36', gitVersion: 'v1.36.3' };
 const KUSTOMIZE = 'v5.8.1';
 

@@ -27,7 +27,7 @@ export const DELETE: Command = {
   run,
 };
 
-/** How long a deletion is waited for when nothing else is asked: a week. */
+/** Default time to wait for a deletion: a week. */
 const WEEK_US = 168 * 3_600_000_000;
 
 interface Deletion {
@@ -108,7 +108,7 @@ function optionsOf(c: Invocation): Deletion {
 const IMMEDIATE =
   'Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.';
 
-/** Collections by their objects. */
+/** Expands collections into their objects. */
 async function expanded(
   c: Invocation,
   targets: readonly Target[],
@@ -133,7 +133,7 @@ async function expanded(
   return out;
 }
 
-/** Answers the uid of what is being deleted. */
+/** Deletes one object and returns its uid. */
 async function deleteOne(c: Invocation, t: Target, o: Deletion): Promise<string> {
   let uid = '';
   if (o.dryRun !== 'client') {

@@ -66,7 +66,7 @@ async function describeOne(
   return w.text();
 }
 
-/** A name that is not there may be the beginning of names. */
+/** Describes the objects whose names start with a name that was not found. */
 async function describeByPrefix(c: Invocation, missing: Error, events: boolean): Promise<void> {
   const kind = kindNamed(c.args[0]!);
   const all = await listObjects(c, kind, kind.namespaced ? c.namespace : '');

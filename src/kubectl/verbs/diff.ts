@@ -12,9 +12,10 @@ import { labelsAt } from '../print/read.ts';
 import { namesFiles, readFiles } from '../resources/readFiles.ts';
 
 /**
- * `kubectl diff`: what `apply` would change, as the API server answers a dry run. Exit code 1 says
+ * `kubectl diff`: what `apply` would change, according to a server-side dry run. Exit code 1 means
  * that there are differences, 2 and above that it failed. Names of the temporary directories come
- * from the cluster's time. Models: kubectl pkg/cmd/diff
+ * from the cluster's time.
+ * Models: kubectl pkg/cmd/diff
  */
 export const DIFF: Command = {
   flags: {
@@ -41,10 +42,10 @@ export const DIFF: Command = {
   },
 };
 
-/** Tries before the difference is asked for without a lock. */
+/** Attempts before the diff is requested without a lock. */
 const TRIES = 4;
 
-/** An object as it is, and as it would be; their texts. */
+/** The texts of an object's live and merged versions. */
 interface Versions {
   readonly file: string;
   readonly live: string;
@@ -117,7 +118,7 @@ async function liveObject(c: Invocation, info: Info): Promise<KubeObject | undef
   }
 }
 
-/** The object as the API server would store it. */
+/** Returns the object as the API server would store it. */
 async function mergedObject(
   c: Invocation,
   info: Info,

@@ -4,7 +4,7 @@ import { textAt, textsAt, isTrue, listAt } from '../print/read.ts';
 import type { Json } from '../print/read.ts';
 import { TABLE_TABS, tabbed } from '../print/tabWriter.ts';
 
-/** A resource as discovery tells it. */
+/** A resource as discovery lists it. */
 interface ApiResource {
   readonly groupVersion: string;
   readonly group: string;
@@ -26,7 +26,7 @@ async function groupVersions(c: Invocation, preferred: boolean): Promise<readonl
   return ['v1', ...found];
 }
 
-/** Everything that discovery tells of, without subresources. */
+/** Returns all discovered resources, without subresources. */
 export async function discovered(c: Invocation): Promise<readonly ApiResource[]> {
   const out: ApiResource[] = [];
   for (const groupVersion of await groupVersions(c, true)) {

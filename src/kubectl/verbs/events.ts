@@ -57,7 +57,7 @@ async function run(c: Invocation): Promise<void> {
   printer.print(goSort(events, (a, b) => timeOf(a) < timeOf(b)));
 }
 
-/** What stands in `--for pod/web`. */
+/** Returns the query for `--for pod/web`. */
 function aboutQuery(c: Invocation): Readonly<Record<string, string>> {
   const about = c.flags.text('for');
   if (about === '') return {};
@@ -70,7 +70,7 @@ function aboutQuery(c: Invocation): Readonly<Record<string, string>> {
   };
 }
 
-/** µs are kept: events of the new kind have them. */
+/** Returns an event's time, keeping the µs that events of the newer API have. */
 function timeOf(e: KubeObject): number {
   const text = valueAt(e, 'series')
     ? textAt(e, 'series.lastObservedTime')

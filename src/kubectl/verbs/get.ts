@@ -24,7 +24,7 @@ import { getWatch } from './getWatch.ts';
 import { TABLE_ACCEPT, tableOptions } from './tableOptions.ts';
 import { namesFiles } from '../resources/readFiles.ts';
 
-/** Objects chunk by chunk, as the real one asks for them. */
+/** Page size of list requests, as in real kubectl. */
 const CHUNK = '500';
 
 /** `kubectl get`. Models: kubectl pkg/cmd/get */
@@ -69,7 +69,7 @@ async function run(c: Invocation): Promise<void> {
   return printTables(c, targets);
 }
 
-/** Objects whole, several of them as a list. */
+/** Prints whole objects; several are printed as a list. */
 async function printObjects(c: Invocation, t: Targets, printer: ObjectPrinter): Promise<void> {
   const { found, errors } = await readTargets(c, t);
   const failures = withoutIgnored(c, errors);
@@ -129,7 +129,7 @@ function noneFound(c: Invocation, t: Targets): void {
   );
 }
 
-/** Groups of a kind apart by an empty line. Answers whether anything was written. */
+/** Writes tables with a blank line between kinds. Returns whether anything was written. */
 function writeTables(c: Invocation, tables: readonly FoundTable[]): boolean {
   const several = new Set(tables.map((t) => t.kind)).size > 1;
   const w = new TabWriter(TABLE_TABS);
@@ -190,7 +190,7 @@ async function readTable(c: Invocation, t: Target): Promise<readonly Table[]> {
   return tables;
 }
 
-/** Objects instead of a table: their name and age is shown. */
+/** Converts a response that is not a table into one with names and ages. */
 function asTable(answer: Table | KubeObject, now: number): Table {
   if (answer.kind === 'Table') return answer as Table;
   const { items } = answer as { items?: readonly KubeObject[] };

@@ -15,7 +15,7 @@ import { TABLE_ACCEPT, tableOptions } from './tableOptions.ts';
 /** Prints one watched object, or the rows of a table. */
 type Show = (object: unknown, eventType: string) => void;
 
-/** `kubectl get -w`: what is there, then every change until cancelled. */
+/** `kubectl get -w`: prints the existing objects, then every change until cancelled. */
 export async function getWatch(
   c: Invocation,
   t: Targets,
@@ -43,7 +43,7 @@ export async function getWatch(
   await c.client.watch({ ...r, query: watching }, (e) => onEvent(e, show));
 }
 
-/** A table is one thing to show; of a list each item is. */
+/** Returns the things to print: a table as a whole, or a list's items. */
 function objectsIn(o: KubeObject): readonly unknown[] {
   const { items } = o as { items?: readonly unknown[] };
   return o.kind !== 'Table' && Array.isArray(items) ? items : [o];

@@ -77,7 +77,7 @@ function checkWords({ args, flags }: Invocation): void {
   }
 }
 
-/** The Pods whose logs are asked for. */
+/** Returns the Pods whose logs are requested. */
 async function podsOf(c: Invocation): Promise<readonly KubeObject[]> {
   const pod = kindOfObject('v1', 'Pod')!;
   const labelSelector = c.flags.text('selector');
@@ -125,7 +125,7 @@ async function read(
   }
 }
 
-/** The most active Pod first. Models: client-go controller ByLogging */
+/** Sorts the most active Pod first. Models: client-go controller ByLogging */
 function byReadiness(a: KubeObject, b: KubeObject): number {
   const rank = (p: KubeObject): string => {
     const assigned = textAt(p, 'spec.nodeName') === '' ? '1' : '0';
@@ -167,7 +167,7 @@ function sourcesOf(c: Invocation, pod: KubeObject, asked: string, all: boolean):
 }
 
 interface Reading {
-  /** Passes over what limits a log to its end. */
+  /** Ignores the options that limit a log to its tail. */
   readonly whole: boolean;
   readonly stamps: boolean;
 }
@@ -201,7 +201,7 @@ function writeLog(c: Invocation, s: Source, text: string): void {
   c.env.out(lines.map((l) => `${prefix}${l}\n`).join(''));
 }
 
-/** The last line that was shown: its time, and how many lines of that time were. */
+/** The last line shown: its timestamp, and how many lines with that timestamp were shown. */
 interface Place {
   readonly stamp: string;
   readonly count: number;
@@ -219,8 +219,8 @@ export function linesAfter(lines: readonly string[], { stamp, count }: Place): r
 }
 
 /**
- * Asks again each second of the cluster's time and shows what is new, until the Pod has ended. What
- * is new is known by its time: old lines leave the log.
+ * Polls every virtual second and prints new lines until the Pod ends. New lines are identified by
+ * timestamp, because old lines drop out of the log.
  */
 async function followLog(c: Invocation, s: Source): Promise<void> {
   const { name = '', namespace = '' } = s.pod.metadata ?? {};

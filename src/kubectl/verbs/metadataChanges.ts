@@ -1,6 +1,6 @@
 import { KubectlError } from '../client/errors.ts';
 
-/** What the words of `label` and `annotate` ask for. */
+/** The parsed arguments of `label` and `annotate`. */
 export interface MetadataChanges {
   readonly resources: readonly string[];
   readonly set: Readonly<Record<string, string>>;
@@ -8,7 +8,7 @@ export interface MetadataChanges {
 }
 
 /**
- * Parts resources from changes: `KEY=VALUE` sets, `KEY-` removes.
+ * Separates resources from changes: `KEY=VALUE` sets, `KEY-` removes.
  * Models: kubectl pkg/cmd/util GetResourcesAndPairs, ParsePairs
  */
 export function metadataChanges(args: readonly string[], what: string): MetadataChanges {

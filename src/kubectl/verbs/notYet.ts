@@ -1,7 +1,7 @@
 import type { Command } from '../cli/Command.ts';
 import { ExitError } from '../client/errors.ts';
 
-/** A verb that real kubectl has and this one has not: it says so and fails. */
+/** Returns a command that fails with "not modelled", for a verb only real kubectl has. */
 export function notYet(name: string): Command {
   return {
     flags: {},

@@ -3,7 +3,7 @@ import type { Invocation } from '../cli/Command.ts';
 import type { TableOptions } from '../print/Table.ts';
 import { kindName } from '../resources/resourceTypes.ts';
 
-/** What asks the API server for a table. */
+/** The Accept header that requests a table. */
 export const TABLE_ACCEPT =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json';
 

@@ -47,7 +47,7 @@ async function run(c: Invocation): Promise<void> {
   await forEachObject(c, targets, (f) => taintOne(c, f, taints));
 }
 
-/** A mistake in the words comes with a hint. */
+/** Adds a usage hint to parse errors. */
 function usage(parse: () => Taints): Taints {
   try {
     return parse();
@@ -68,7 +68,7 @@ function parseTaints(specs: readonly string[]): Taints {
   return { set, remove };
 }
 
-/** `KEY=VALUE:EFFECT`, `KEY:EFFECT`, `KEY`. */
+/** Parses `KEY=VALUE:EFFECT`, `KEY:EFFECT`, `KEY`. */
 function parseTaint(spec: string, needsEffect: boolean): Taint {
   const [left = '', effect, ...more] = spec.split(':');
   const [key = '', value, ...values] = left.split('=');

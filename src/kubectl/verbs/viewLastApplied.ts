@@ -6,7 +6,10 @@ import { goYaml } from '../print/goYaml.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';
 
-/** `kubectl apply view-last-applied`; it has no word for objects without one. Models: kubectl pkg/cmd/apply/apply_view_last_applied.go */
+/**
+ * `kubectl apply view-last-applied`; it prints no message for objects without one.
+ * Models: kubectl pkg/cmd/apply/apply_view_last_applied.go
+ */
 export const VIEW_LAST_APPLIED: Command = {
   flags: {
     ...SELECT_FLAGS,

@@ -25,7 +25,7 @@ export const WAIT: Command = {
 const WEEK_US = 168 * 3_600_000_000;
 const POLL_US = 500_000;
 
-/** Whether an object is as it is waited for; undefined: it is gone. */
+/** Returns whether an object meets the awaited condition. Gets undefined once it is gone. */
 type Condition = (o: KubeObject | undefined) => boolean;
 
 async function run(c: Invocation): Promise<void> {
@@ -58,7 +58,7 @@ async function run(c: Invocation): Promise<void> {
   if (count === 0 && !forDelete) throw new KubectlError('no matching resources found');
 }
 
-/** The objects behind a target; one that is not there yet is waited for until `until`. */
+/** Resolves a target into objects, waiting until `until` for one that does not exist yet. */
 async function expand(c: Invocation, t: Target, until: number): Promise<readonly Target[]> {
   for (;;) {
     try {
@@ -125,7 +125,7 @@ function conditionOf(text: string): Condition {
   throw new KubectlError(`unrecognized condition: ${quoted(text)}`);
 }
 
-/** Waiting for a state of what is gone is over. */
+/** Returns the object, or throws NotFound to end the wait when it is gone. */
 function present(o: KubeObject | undefined): KubeObject {
   if (o) return o;
   throw new StatusError({ reason: 'NotFound', code: 404, message: 'the object has been deleted' });

@@ -11,14 +11,14 @@ export interface NumberedCourse extends Course {
   readonly mark: MarkName;
 }
 
-/** How the diagram stands in its panel, and how marks look. Sizes in px of the panel. */
+/** The diagram's viewport and the style of marks. Sizes are in panel pixels. */
 export interface Sight {
   readonly x: number;
   readonly y: number;
   readonly zoom: number;
   readonly width: number;
   readonly height: number;
-  /** Device pixels to one of the panel. */
+  /** Device pixels per panel pixel. */
   readonly ratio: number;
   readonly still: boolean;
   /** The page lacks processor time, so fewer frames are drawn. */
@@ -26,20 +26,20 @@ export interface Sight {
   readonly hidden: Readonly<Partial<Record<MessageKind, boolean>>>;
 }
 
-/** What the page tells the worker that draws what travels. */
+/** Messages from the page to the worker that draws moving messages. */
 export type ToPainter =
   | { readonly say: 'canvas'; readonly canvas: OffscreenCanvas }
   | { readonly say: 'sight'; readonly sight: Sight }
   | { readonly say: 'colours'; readonly colours: Readonly<Record<string, string>> }
-  /** Another layout: nothing of before is there. */
+  /** Clears everything after a layout change. */
   | { readonly say: 'clear' }
   | {
       readonly say: 'change';
       readonly clock: Traffic['clock'];
-      /** Routes that were not told before, numbered on. */
+      /** Routes not sent before; their numbers continue the sequence. */
       readonly ways: readonly Route[];
       readonly gone: readonly number[];
       readonly more: readonly NumberedCourse[];
-      /** Messages by route, where single ones say nothing. */
+      /** Message counts by route, used when single messages are too many to follow. */
       readonly flow: readonly (readonly [way: number, count: number])[];
     };

@@ -8,7 +8,7 @@ import { watchLook } from '../drawOn.ts';
 import type { Sight } from './ToPainter.ts';
 import { TrafficScreen } from './TrafficScreen.ts';
 
-/** While time stands, a click on a mark opens its message. Answers how to end it. */
+/** Opens a mark's message on click while the clock is paused. Returns a cleanup function. */
 function choosing(el: HTMLCanvasElement, screen: TrafficScreen, look: () => Sight): () => void {
   const stage = el.parentElement!;
   const under = (e: MouseEvent) => {
@@ -33,7 +33,7 @@ function choosing(el: HTMLCanvasElement, screen: TrafficScreen, look: () => Sigh
   };
 }
 
-/** What travels, on one canvas above the cards that a worker draws on. */
+/** Renders moving messages on one canvas above the cards, drawn by a worker. */
 export function TrafficLayer({ l }: { l: Layout }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const screen = useRef<TrafficScreen>(undefined);

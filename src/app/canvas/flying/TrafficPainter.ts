@@ -23,7 +23,7 @@ const FLOW_MS = 150;
 /** A line's rate falls to 1/e in this time, ms. */
 const FADE_MS = 250;
 
-/** Draws what travels, in its own worker: it knows routes, marks and times, nothing of the page. */
+/** Draws moving messages in its own worker, from routes, marks and times only. */
 export class TrafficPainter {
   #g: OffscreenCanvasRenderingContext2D | undefined;
   #sight: Sight | undefined;
@@ -78,7 +78,7 @@ export class TrafficPainter {
     return this.#clock.stands ?? performance.timeOrigin + performance.now() - this.#clock.zero;
   }
 
-  /** Draws with the next frame of the screen, and goes on while something moves. */
+  /** Requests an animation frame, and further ones while something moves. */
   #ask(): void {
     if (this.#asked) return;
     this.#asked = true;
@@ -88,7 +88,7 @@ export class TrafficPainter {
     });
   }
 
-  /** Answers whether something goes on moving. */
+  /** Paints a frame. Returns whether something is still moving. */
   #paint(g: Pen, w: Sight): boolean {
     const now = this.#now();
     for (const c of this.#courses.values()) if (now > c.until) this.#courses.delete(c.n);
@@ -112,7 +112,7 @@ export class TrafficPainter {
     return moves;
   }
 
-  /** Packets under load: one colour, set once. */
+  /** Draws packets under load in one colour, which is set once. */
   #crowd(g: Pen, courses: readonly NumberedCourse[], now: number, w: Sight): void {
     const k = w.zoom * w.ratio;
     const edge = Math.max(2, Math.round(DENSE_PX * k));

@@ -12,26 +12,26 @@ import type { Flight } from '../../stores/traffic.ts';
 import { traffic } from '../../stores/traffic.ts';
 import type { Sight, ToPainter } from './ToPainter.ts';
 
-/** So close to a mark a click means it, px of the diagram. */
+/** Maximum distance at which a click hits a mark, in diagram pixels. */
 const REACH_PX = 14;
 
-/** A packet wears the sign of the mode that its rules are made in. */
+/** Returns a message's mark; a packet's mark shows the kube-proxy mode. */
 function markOf(look: MessageLook, mode: string): MarkName {
   return look.mark === 'p-ipt' ? proxyMark(mode) : look.mark;
 }
 
 /**
- * The page's side of what travels: it tells the worker that draws only what changed, so that the
- * page itself has nothing to paint, and finds the mark at a point.
+ * The page's side of the message animation. Sends only changes to the drawing worker, so that the
+ * page paints nothing itself, and finds the mark at a point.
  */
 export class TrafficScreen {
   readonly #worker = new Worker(new URL('./trafficWorker.ts', import.meta.url), { type: 'module' });
   #l: Layout;
   #told: readonly Flight[] = [];
   #flow = traffic.flow;
-  /** Routes by `from>to`, with the number that the worker knows each by. */
+  /** Routes by `from>to`, each with its number in the worker. */
   #ways = new Map<string, { readonly n: number; readonly route: Route } | undefined>();
-  /** Routes that the worker has not been told, and how many it has. */
+  /** Routes not yet sent to the worker, and the route count. */
   #fresh: Route[] = [];
   #count = 0;
 
@@ -49,12 +49,12 @@ export class TrafficScreen {
     this.#tell({ say: 'sight', sight });
   }
 
-  /** Another theme. */
+  /** Sends the colours of a new theme. */
   recolour(): void {
     this.#tell({ say: 'colours', colours: allColours() });
   }
 
-  /** Things stand elsewhere: all routes are others. */
+  /** Sets a new layout, which invalidates all routes. */
   layOut(l: Layout): void {
     if (l === this.#l) return;
     this.#l = l;
@@ -66,7 +66,7 @@ export class TrafficScreen {
     this.change();
   }
 
-  /** Tells what has begun or ended to travel. */
+  /** Sends the flights that have started or ended. */
   change(): void {
     const { flights, clock, flow } = traffic;
     let kept = 0;
@@ -94,7 +94,7 @@ export class TrafficScreen {
     this.#tell({ say: 'change', clock, ways, gone, more, flow: flowing });
   }
 
-  /** The flight whose mark stands at a point of the panel; the newest of several. */
+  /** Returns the newest flight whose mark is at a point of the panel. */
   at(px: number, py: number, s: Sight): Flight | undefined {
     const now = traffic.now();
     const [x, y] = [(px - s.x) / s.zoom, (py - s.y) / s.zoom];

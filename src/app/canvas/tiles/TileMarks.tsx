@@ -4,7 +4,7 @@ import type { Layout } from '../../graph/layout.ts';
 import { rowListeners } from '../../stores/rowListeners.ts';
 import { TileScreen } from './TileScreen.ts';
 
-/** The marks of hundreds of Pods, on a canvas: their items on the cards have names, no looks. */
+/** Draws the marks of hundreds of Pods on a canvas. Their DOM items are named but invisible. */
 export function TileMarks({ l }: { l: Layout }) {
   const box = useRef<HTMLDivElement>(null);
   const flow = useStoreApi();

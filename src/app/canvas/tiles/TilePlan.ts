@@ -11,18 +11,18 @@ const NONE: readonly PodRow[] = [];
 
 const markOf = (p: PodRow | undefined): MarkName | undefined => p && podMark(p);
 
-/** How the diagram stands in its panel. */
+/** The diagram's viewport in its panel. */
 export interface View {
   readonly x: number;
   readonly y: number;
   readonly zoom: number;
 }
 
-/** Says which marks stand where on small racks; of a rack that changed only those that are new. */
+/** Computes the marks on small racks and their positions; for a changed rack, only new ones. */
 export class TilePlan {
   readonly #l: Layout;
   #view: View = { x: 0, y: 0, zoom: 0 };
-  /** Device pixels to one of the diagram. */
+  /** Device pixels per diagram pixel. */
   #k = 1;
   #width = 0;
   #height = 0;
@@ -32,7 +32,7 @@ export class TilePlan {
     this.#l = l;
   }
 
-  /** Everything, at another place or size. */
+  /** Returns all marks for a new viewport or size. */
   all(v: View, ratio: number, width: number, height: number): Sheet {
     this.#view = { x: v.x * ratio, y: v.y * ratio, zoom: v.zoom };
     this.#k = v.zoom * ratio;
@@ -44,7 +44,7 @@ export class TilePlan {
     return { width, height, edge, size: MARK_PX * this.#k, stamps };
   }
 
-  /** The marks of one machine that say something else than before. */
+  /** Returns the marks of one machine that changed. */
   machine(name: string): readonly Stamp[] {
     const p = this.#l.places.get(name);
     if (!p || p.controlPlane || !this.#inSight(p)) return [];

@@ -7,12 +7,12 @@ import type { View } from './TilePlan.ts';
 import { TilePlan } from './TilePlan.ts';
 import type { Stamp, ToStamper } from './ToStamper.ts';
 
-/** So long after its last movement the picture stands, ms. */
+/** Time after the last movement at which the picture counts as still, ms. */
 const REST_MS = 250;
 
 /**
- * Marks on two canvases, of which one is seen. While the picture moves the page draws all of them
- * with it; once it stands a worker does, and what changes costs the page next to nothing.
+ * Draws marks on two canvases, one of them visible. While the picture moves, the page draws all
+ * marks; once it is still, a worker draws, so that changes cost the page almost nothing.
  */
 export class TileScreen {
   readonly #near: HTMLCanvasElement;
@@ -24,7 +24,7 @@ export class TileScreen {
   readonly #changed = new Set<string>();
   #worker: Worker | undefined;
   #timer = 0;
-  /** Sheets that the worker was given; 0: what it has is of another view. */
+  /** Number of sheets sent to the worker; 0 when its sheet is for another view. */
   #sheet = 0;
   #count = 0;
 
@@ -49,12 +49,12 @@ export class TileScreen {
     this.#worker?.terminate();
   }
 
-  /** The picture has moved. */
+  /** Redraws after the picture has moved. */
   move(): void {
     this.#drawing.renew();
   }
 
-  /** The Pods of a machine have changed. */
+  /** Schedules a redraw of a machine whose Pods have changed. */
   change(name: string): void {
     if (this.#changed.size === 0) queueMicrotask(() => this.#write());
     this.#changed.add(name);

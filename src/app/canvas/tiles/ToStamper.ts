@@ -1,13 +1,13 @@
 import type { MarkName } from '../../kit/marks.ts';
 
-/** A mark at its place, or none there any more. Device pixels of the canvas. */
+/** A mark to draw or erase at a position, in device pixels of the canvas. */
 export interface Stamp {
   readonly x: number;
   readonly y: number;
   readonly mark: MarkName | undefined;
 }
 
-/** A canvas from nothing: its size, that of a mark's place and of the mark itself. Device pixels. */
+/** A full redraw: the sizes of the canvas, a slot and a mark, in device pixels. */
 export interface Sheet {
   readonly width: number;
   readonly height: number;
@@ -16,13 +16,13 @@ export interface Sheet {
   readonly stamps: readonly Stamp[];
 }
 
-/** What the page tells the worker that draws the marks while the picture stands. */
+/** Messages from the page to the worker that draws the marks while the picture is still. */
 export type ToStamper =
   | {
       readonly say: 'canvas';
       readonly canvas: OffscreenCanvas;
     }
-  /** It answers with `n` when that is drawn. */
+  /** The worker responds with `n` once the sheet is drawn. */
   | {
       readonly say: 'sheet';
       readonly n: number;

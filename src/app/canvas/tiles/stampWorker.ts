@@ -13,7 +13,7 @@ self.onmessage = ({ data: m }: MessageEvent<ToStamper>) => {
     g.canvas.width = m.sheet.width;
     g.canvas.height = m.sheet.height;
     stamper.begin(g, m.sheet);
-    // The screen has it with the frame after the one that it is drawn for.
+    // The drawing reaches the screen one frame after the one it is drawn for.
     requestAnimationFrame(() => requestAnimationFrame(() => self.postMessage(m.n)));
   }
 };

@@ -13,10 +13,10 @@ import '../../kit/fields.css';
 import './visit.css';
 import { Verbatim } from '../../kit/Verbatim.tsx';
 
-/** Seconds of the cluster's time that a visitor waits. */
+/** Request timeout in virtual seconds. */
 const PATIENCE = '30';
 
-/** All addresses that are open to the outside now. */
+/** Returns all addresses that are currently exposed outside the cluster. */
 async function findAddresses(): Promise<readonly Visitable[]> {
   const { objects, nodes } = readCluster();
   const node = Object.values(nodes).find((n) => !n.controlPlane) ?? Object.values(nodes)[0];
@@ -31,7 +31,7 @@ async function findAddresses(): Promise<readonly Visitable[]> {
   return all.flat();
 }
 
-/** A page as its words: a visitor reads those, whatever its server says in its tags. */
+/** Renders a page's text content, ignoring its tags. */
 function Page({ text }: { text: string }) {
   const [head = '', ...rest] = text.replaceAll('\r', '').split('\n\n');
   const body = rest.join('\n\n');
@@ -72,7 +72,7 @@ function useVisit() {
   return { followed, loading, open };
 }
 
-/** A browser outside of the cluster: what a visitor sees of what is open to him. */
+/** Renders a browser outside the cluster that opens the exposed addresses. */
 export function VisitDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('canvas');
   const [all, setAll] = useState<readonly Visitable[]>();

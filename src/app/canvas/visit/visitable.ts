@@ -1,9 +1,9 @@
-/** An address that somebody outside of the cluster can open. */
+/** An address that a client outside of the cluster can open. */
 export interface Visitable {
   readonly url: string;
   /** `Service default/web`, `Ingress default/site` */
   readonly by: string;
-  /** Where the name of the address leads: `site.example:80:203.0.113.10` for curl; '' for an IP. */
+  /** The host name's resolution: `site.example:80:203.0.113.10` for curl; '' for an IP. */
   readonly resolve: string;
 }
 
@@ -31,7 +31,9 @@ function http(host: string, port: number, path = '/'): string {
   return `http://${host}${port === 80 ? '' : `:${port}`}${path}`;
 }
 
-/** The addresses by which an object is open to the outside; `nodeIP` is that of any node. */
+/**
+ * Returns the addresses by which an object is open to the outside; `nodeIP` is that of any node.
+ */
 export function visitable(o: Exposed, nodeIP: string): readonly Visitable[] {
   const by = `${o.kind} ${o.metadata?.namespace}/${o.metadata?.name}`;
   const ip = o.status?.loadBalancer?.ingress?.[0]?.ip;

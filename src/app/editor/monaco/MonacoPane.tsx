@@ -9,14 +9,14 @@ import { startMonaco } from './startMonaco.ts';
 interface Props {
   readonly file: EditorFile;
   readonly verdicts: readonly Verdict[];
-  /** What the plain field knew when Monaco took over. */
+  /** The plain field's state when Monaco took over. */
   readonly from: Handover | undefined;
   readonly onApply: () => void;
 }
 
 type Instance = monaco.editor.IStandaloneCodeEditor;
 
-/** One model a file, so that undo and caret are kept while another file is shown. */
+/** Returns one model per file, so that undo and caret are kept while another file is shown. */
 function modelOf(file: EditorFile): monaco.editor.ITextModel {
   const language = /\.(?:ya?ml|json)$/i.test(file.name) ? 'yaml' : 'plaintext';
   const uri = monaco.Uri.parse(`file:///manifests/${file.id}.${language}`);
@@ -49,7 +49,7 @@ function create(host: HTMLElement, label: string): Instance {
   });
 }
 
-/** Tab indents; after Escape it leaves, until somebody types or comes back. */
+/** Makes Tab move the focus after Escape instead of indenting, until typing or refocusing. */
 function letTabLeave(editor: Instance): void {
   const leaves = (tabFocusMode: boolean): void => editor.updateOptions({ tabFocusMode });
   const closes =
@@ -60,7 +60,7 @@ function letTabLeave(editor: Instance): void {
   editor.onDidChangeModelContent(() => leaves(false));
 }
 
-/** Whether the editor has the focus and got it by a key: a mouse needs no way out. */
+/** Returns whether the editor was focused by keyboard; mouse users need no exit hint. */
 function useFocusByKey(editor: React.RefObject<Instance | undefined>): boolean {
   const [byKey, setByKey] = useState(false);
   useEffect(() => {
@@ -108,7 +108,7 @@ function markers(verdicts: readonly Verdict[], model: monaco.editor.ITextModel):
   monaco.editor.setModelMarkers(model, 'kube-apiserver', found);
 }
 
-/** Marks the lines that something elsewhere is about, and brings the first into view. */
+/** Highlights the lines that another panel refers to, and scrolls the first into view. */
 function useLitLines(editor: React.RefObject<Instance | undefined>): void {
   const lit = useEditor((s) => s.lit);
   useEffect(() => {

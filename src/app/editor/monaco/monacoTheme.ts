@@ -1,6 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
 
-/** A colour of the visual language as Monaco takes it: `#rrggbb`, also where CSS was shortened. */
+/** Returns a design token's colour as `#rrggbb` for Monaco, expanding shortened CSS. */
 function token(name: string): string {
   const value = getComputedStyle(document.documentElement).getPropertyValue(name).trim();
   return value.length === 4 ? value.replace(/[^#]/g, '$&$&') : value;
@@ -10,7 +10,7 @@ function bare(name: string): string {
   return token(name).replace('#', '');
 }
 
-/** Makes Monaco's colours from the page's tokens; again after the theme was switched. */
+/** Builds Monaco's theme from the page's tokens. Call it again after a theme switch. */
 export function applyMonacoTheme(): void {
   const dark = document.documentElement.dataset['theme'] === 'dark';
   monaco.editor.defineTheme('kubarium', {

@@ -8,8 +8,8 @@ interface WorkerOptions {
 }
 
 /**
- * Monaco 0.57 wants a live worker where monaco-yaml 5.5 still gives a module's name: the worker is
- * started here and handed over.
+ * Monaco 0.57 requires a live worker where monaco-yaml 5.5 still gives a module's name: the worker
+ * is started here and handed over.
  */
 export function withYamlWorker(): typeof monaco {
   const createWebWorker = (o: WorkerOptions): unknown => {

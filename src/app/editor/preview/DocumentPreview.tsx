@@ -40,7 +40,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** One document: what would change, and what would become of it. */
+/** Renders one document's diff and predicted outcome. */
 export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: Props) {
   const { t } = useTranslation('preview');
   const [chosen, choose] = useState<boolean>();

@@ -11,11 +11,11 @@ import { outcomeOf } from './outcomeOf.ts';
 import { Progress } from './Progress.tsx';
 import { Summary } from './Summary.tsx';
 
-/** Up to so many documents are shown open, and from so many on they can be filtered. */
+/** Document counts up to which all are expanded, and from which a filter is offered. */
 const OPEN_MAX = 2;
 const FILTER_MIN = 6;
 
-/** Looks ahead for as long as the dialog is there. */
+/** Runs the preview while the dialog is open. */
 function useLookAhead(text: string): { readonly seen: LookAhead; stop(): void } {
   const [seen, setSeen] = useState(NOTHING_YET);
   const running = useRef<AbortController>(undefined);
@@ -37,7 +37,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** What Apply would change, and what the cluster would make of it: tried on a copy. */
+/** Renders the changes and outcome of an Apply, tried on a copy of the cluster. */
 export function Preview({ text, onApply, onClose }: Props) {
   const { t } = useTranslation('preview');
   const { seen, stop } = useLookAhead(text);

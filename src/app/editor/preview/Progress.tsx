@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { LookAhead } from './lookAhead.ts';
 import { AHEAD_S } from './lookAhead.ts';
 
-/** How far the preview has come while it runs, and why it ended early. */
+/** Renders the preview's progress, or the reason why it ended early. */
 export function Progress({ seen, onStop }: { seen: LookAhead; onStop: () => void }) {
   const { t } = useTranslation('preview');
   const { phase, diffs, seconds, fault } = seen;

@@ -3,10 +3,10 @@ import type { LookAhead } from './lookAhead.ts';
 
 const KINDS = ['created', 'configured', 'unchanged', 'failed'] as const;
 
-/** Pods listed by name that would have to give way. */
+/** Maximum number of preempted Pods listed by name. */
 const PREEMPTED_MAX = 5;
 
-/** The whole preview in one line, and which Pods of others would have to give way. */
+/** Renders a one-line summary of the preview, and the Pods that would be preempted. */
 export function Summary({ seen }: { seen: LookAhead }) {
   const { t } = useTranslation('preview');
   const { diffs, outlook, phase } = seen;

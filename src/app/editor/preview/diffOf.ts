@@ -11,7 +11,7 @@ export interface DocumentDiff {
   /** Line of the manifest where it begins. */
   readonly line: number;
   readonly kind: AppliedObject['verb'];
-  /** The refusal, in the words of who refused; '' for none. */
+  /** The original error message; '' for none. */
   readonly message: string;
   readonly warnings: readonly string[];
   readonly lines: readonly DiffLine[];
@@ -51,7 +51,7 @@ function changes(r: AppliedObject): readonly DiffLine[] {
   return lines.every((l) => l.kind === 'same') ? [] : folded(lines);
 }
 
-/** What the answer to one document says of it. */
+/** Converts one document's apply result into a diff. */
 export function diffOf(r: AppliedObject): DocumentDiff {
   const failed = r.verb === 'failed';
   return {

@@ -7,13 +7,13 @@ import { namespaceOf, useContextOf } from '../../stores/contextStore.ts';
 import type { DocumentDiff } from './diffOf.ts';
 import { diffOf } from './diffOf.ts';
 
-/** How far a preview looks, in the cluster's time. */
+/** Length of a preview in virtual time. */
 export const AHEAD_S = 60;
 
-/** Progress is shown so often at most, ms. */
+/** Minimum interval between progress updates, ms. */
 const SHOWN_APART_MS = 100;
 
-/** What a preview knows so far. */
+/** A preview's results so far. */
 export interface LookAhead {
   readonly phase: 'applying' | 'running' | 'done' | 'stopped' | 'failed';
   /** One for each document, in their order. */
@@ -68,7 +68,7 @@ async function tryOut(
 
 /**
  * Applies a text to a copy of the cluster, and lets the copy run for a minute. The cluster and its
- * clock are not concerned. The signal stops it: what is known by then is shown.
+ * clock are not affected. The signal stops it, and the results so far are shown.
  */
 export async function lookAhead(
   text: string,

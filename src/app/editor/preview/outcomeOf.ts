@@ -2,7 +2,7 @@ import type { Answers } from '../../../protocol/questions.ts';
 
 export type ObjectOutlook = Answers['forkOutlook']['objects'][number];
 
-/** How an object does after a while, in few words: a text of `preview.json` and its parameters. */
+/** A short summary of an object's outcome: a text of `preview.json` and its parameters. */
 export interface Outcome {
   readonly tone: 'good' | 'wait' | 'bad';
   readonly text: string;
@@ -19,7 +19,7 @@ const TONES = {
   leaving: 'wait',
 } as const;
 
-/** What became of an object; undefined where its kind has nothing that could go well or badly. */
+/** Returns an object's outcome, or undefined for kinds that cannot succeed or fail. */
 export function outcomeOf(o: ObjectOutlook): Outcome | undefined {
   const { state, pods } = o;
   const [pod] = pods;

@@ -10,7 +10,7 @@ import './scheduler.css';
 
 type Moves = NonNullable<Answers['whoWouldMove']['moves']>;
 
-/** What was said of the text: mistakes, who would move, or that it is taken. */
+/** The result for the text: errors, the Pods that would move, or that it was applied. */
 interface Said {
   readonly mistakes: readonly string[];
   readonly moves?: Moves | undefined;
@@ -120,7 +120,7 @@ function Answer({ said }: { said: Said }) {
   );
 }
 
-/** KubeSchedulerConfiguration, edited live: mistakes, who would move, and taking it. */
+/** Renders the live KubeSchedulerConfiguration editor: errors, Pods that would move, apply. */
 export function ConfigurationDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('inspector');
   const [text, setText] = useText();

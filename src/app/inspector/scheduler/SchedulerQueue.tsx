@@ -9,7 +9,7 @@ import { useBackoff } from './useBackoff.ts';
 
 type Waiting = Answers['schedulerQueue'][number];
 
-/** Pods of one place that are listed; the rest is counted. */
+/** Maximum Pods listed per queue; the rest is counted. */
 const SHOWN_MAX = 30;
 const PLACES = ['activeQ', 'backoffQ', 'unschedulablePods'] as const;
 
@@ -31,7 +31,7 @@ function Line({ w }: { w: Waiting }) {
   );
 }
 
-/** What waits for the scheduler, and where. */
+/** Renders the Pods in each of the scheduler's queues. */
 export function SchedulerQueue() {
   const { t } = useTranslation('inspector');
   const second = useTime((s) => Math.floor(s.now / 1e6));

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { WhyAnswer } from '../../../protocol/answers.ts';
 import { clockParts } from '../../kit/clock.ts';
 
-/** Every attempt of a Pod that was refused, with what brought it there. */
+/** Renders each attempt of a rejected Pod, with its trigger. */
 export function Attempts({ attempts }: { attempts: WhyAnswer['attempts'] }) {
   const { t } = useTranslation('why');
   if (attempts.length === 0) return null;

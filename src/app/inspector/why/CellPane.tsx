@@ -13,7 +13,7 @@ type Fact = WhyCell['facts'][number];
 
 const NO_FACTS: readonly Fact[] = [];
 
-/** Lines of the editor's file that the Pod's facts stand in, by fact; 0: not from there. */
+/** Returns each Pod fact's line in the editor's file, or 0 if it is not from that file. */
 function useLines(facts: readonly Fact[]): readonly number[] {
   const name = useWhy((s) => s.name);
   const text = useEditor((s) => activeFile(s).text);
@@ -109,7 +109,7 @@ function Head({ cell }: { cell: WhyCell }) {
   );
 }
 
-/** What the plugin gave when the Pod was scheduled, if it would give something else now. */
+/** Renders the plugin's result at scheduling time, if it differs from the current one. */
 function Then({ cell }: { cell: WhyCell }) {
   const { t } = useTranslation('why');
   const d = useWhy((s) => (s.time === 'then' ? s.answer?.decision : undefined));

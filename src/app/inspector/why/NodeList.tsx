@@ -84,7 +84,7 @@ export function NodeList({ answer }: { answer: WhyAnswer }) {
         >
           {lines.slice(from, from + DRAWN).map((line, i) => {
             const index = from + i;
-            // A line that leaves the sight lends its place to one that comes.
+            // A line that scrolls out of view is reused for one that scrolls in.
             const place = { index, all: lines.length, title };
             return <Line key={index % DRAWN} line={line} {...place} />;
           })}

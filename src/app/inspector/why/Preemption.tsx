@@ -5,7 +5,7 @@ import { usePodRow } from './usePodRow.ts';
 
 type Preempted = NonNullable<WhyAnswer['attempts'][number]['preemption']>;
 
-/** A Pod that had to go: gone, or until when it may still end in peace. */
+/** Renders a preempted Pod: deleted, or with the end of its grace period. */
 function Victim({ name }: { name: string }) {
   const { t } = useTranslation('why');
   const pod = usePodRow(name);
@@ -18,7 +18,7 @@ function Victim({ name }: { name: string }) {
   );
 }
 
-/** The story of a preemption: whom it weighed, what decided, who goes, and what is waited for. */
+/** Renders a preemption: candidates, deciding rule, victims, and what it is waiting for. */
 export function Preemption({ of }: { of: Preempted }) {
   const { t } = useTranslation('why');
   const rule = t(`rule.${of.decidedBy}`, { defaultValue: of.decidedBy });

@@ -5,7 +5,7 @@ import { useBackoff } from '../scheduler/useBackoff.ts';
 /** Between the kind and what happens to it, in `StorageClassAdd|Update`. */
 const ACTION = /(?<=[a-z])(?=Add|Update|Delete|\*)/;
 
-/** Where the Pod waits, and what would wake it. */
+/** Renders the Pod's queue and the events that would requeue it. */
 export function Queue({ waiting }: { waiting: NonNullable<WhyAnswer['waiting']> }) {
   const { t } = useTranslation('why');
   const { place, attempts, wakes, gatedBy } = waiting;

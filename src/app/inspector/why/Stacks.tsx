@@ -4,7 +4,7 @@ import type { WhyModel } from './whyModel.ts';
 /** Narrower parts of a bar carry no words. */
 const WORDS_MIN = 12;
 
-/** What each total is made of, as stacked bars. The table above says the same. */
+/** Renders the parts of each total as stacked bars. The table above has the same data. */
 export function Stacks({ m }: { m: WhyModel }) {
   const { t } = useTranslation('why');
   const columns = m.columns.map((c, i) => ({ ...c, i })).filter((c) => c.total !== undefined);

@@ -14,7 +14,7 @@ function go(walk: Walk, to: number): void {
   useWhy.setState({ row: Math.max(0, Math.min(to, walk.rows.length - 1)) });
 }
 
-/** Goes on by itself until the last row, or until somebody freezes it. */
+/** Advances automatically until the last row, or until the user pauses. */
 function usePlaying(walk: Walk): readonly [boolean, (on: boolean) => void] {
   const [on, play] = useState(true);
   const row = useWhy((s) => s.row);

@@ -192,7 +192,7 @@ function Reasons({ m }: { m: WhyModel }) {
   );
 }
 
-/** Nodes × plugins: who refuses, and what each plugin gives; every cell opens. */
+/** Renders nodes × plugins with rejections and scores; every cell can be opened. */
 export function WhyGrid({ m }: { m: WhyModel }) {
   const { t } = useTranslation('why');
   const grid = useRef<HTMLTableElement>(null);

@@ -84,7 +84,7 @@ function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
   );
 }
 
-/** Who wins by how much, how a tie was broken, or why nobody fits. */
+/** Renders the winner and its margin, how a tie was broken, or why no node fits. */
 function Outcome({ m }: { m: WhyModel }) {
   const { t } = useTranslation('why');
   const [first, second] = m.columns.filter((c) => c.total !== undefined);

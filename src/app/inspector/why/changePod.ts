@@ -15,7 +15,7 @@ interface Loose {
   };
 }
 
-/** What is written at a path; undefined takes it away. */
+/** A value to write at a path; undefined removes it. */
 interface Edit {
   readonly path: readonly (string | number)[];
   readonly value: unknown;
@@ -44,7 +44,7 @@ function editOf(change: Helpful, now: Loose): Edit | undefined {
   return { path, value: request(wanted, at) };
 }
 
-/** The number or key that a change is told by: `220m`, `dedicated=gpu`. */
+/** Returns the number or key that labels a change: `220m`, `dedicated=gpu`. */
 export function changedValue(change: Helpful, now: unknown): string {
   const edit = editOf(change, now as Loose);
   if (!edit) return '';
@@ -56,8 +56,8 @@ export function changedValue(change: Helpful, now: unknown): string {
 }
 
 /**
- * A manifest with the change made in the document of the Pod, or in the template that made it.
- * Undefined when the text holds neither.
+ * Returns a manifest with the change made in the document of the Pod, or in the template that made
+ * it. Undefined when the text holds neither.
  */
 export function changedText(
   text: string,

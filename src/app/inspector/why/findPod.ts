@@ -15,7 +15,7 @@ interface Loose {
   readonly spec?: { readonly template?: unknown };
 }
 
-/** The document of a text that is the Pod, or whose template made it. */
+/** Returns the document of a text that is the Pod, or whose template made it. */
 export function madeBy(text: string, pod: string): MadeBy | undefined {
   for (const doc of readManifest(text)) {
     const o = doc.value as Loose | undefined;

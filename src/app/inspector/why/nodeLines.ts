@@ -1,6 +1,6 @@
 import type { WhyAnswer } from '../../../protocol/answers.ts';
 
-/** A node with what a table says of it in one line. */
+/** A node with its one-line result from the table. */
 export interface NodeLine {
   readonly node: string;
   readonly zone: string;
@@ -26,7 +26,7 @@ function reasonsOf(a: WhyAnswer, time: 'then' | 'now'): ReadonlyMap<string, stri
   return new Map(t?.first.map((s, i) => [t.nodes[i]!, s?.reasons.join(', ') ?? '']));
 }
 
-/** All nodes: those that fit by their totals, then those that are refused. */
+/** Returns all nodes: those that fit by their totals, then those that are refused. */
 export function nodeLines(a: WhyAnswer, time: 'then' | 'now'): readonly NodeLine[] {
   const totals = totalsOf(a, time);
   const reasons = reasonsOf(a, time);

@@ -4,7 +4,7 @@ import { pathOf } from '../../../kubectl/client/paths.ts';
 import { editableText } from '../../../kubectl/resources/editableText.ts';
 import { session } from '../../session/session.ts';
 
-/** The object whose template made a Pod, as far as it can be read; else the Pod itself. */
+/** Returns the object whose template made a Pod, as far as it can be read; else the Pod itself. */
 async function makerOf(pod: KubeObject): Promise<KubeObject> {
   const namespace = pod.metadata?.namespace ?? '';
   let found = pod;
@@ -22,7 +22,7 @@ async function makerOf(pod: KubeObject): Promise<KubeObject> {
   }
 }
 
-/** The manifest that a Pod comes from, read from the cluster, and a name for it. */
+/** Returns the manifest that a Pod comes from, read from the cluster, and a name for it. */
 export async function ownManifest(pod: KubeObject): Promise<{ name: string; text: string }> {
   const maker = await makerOf(pod);
   return { name: maker.metadata?.name ?? 'pod', text: editableText(maker) };

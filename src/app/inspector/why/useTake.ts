@@ -8,13 +8,13 @@ import { changedText } from './changePod.ts';
 import { madeBy } from './findPod.ts';
 import { ownManifest } from './ownManifest.ts';
 
-/** What came of a click: a text's key, or the words of a command. */
+/** The result of a click: a text key, or a command's output. */
 interface Said {
   readonly key?: 'took.node' | 'took.pod' | 'took.template' | 'took.failed';
   readonly words?: string;
 }
 
-/** What is left to do with a manifest: a Pod's own spec cannot be changed in place. */
+/** Returns the hint for the next step, since a Pod's own spec cannot be changed in place. */
 function next(text: string, podName: string): Said {
   return { key: madeBy(text, podName)?.prefix === '' ? 'took.pod' : 'took.template' };
 }
@@ -51,7 +51,7 @@ async function doIt(change: Helpful, pod: KubeObject): Promise<Said> {
   return { key: 'took.node' };
 }
 
-/** Does what would help, and what is to be said of it. */
+/** Applies a suggested change and provides its result message. */
 export function useTake(pod: KubeObject): { said: Said; take: (c: Helpful) => void } {
   const [said, say] = useState<Said>({});
   const take = (c: Helpful): void => {

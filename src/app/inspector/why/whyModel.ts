@@ -3,7 +3,7 @@ import type { WhyAnswer } from '../../../protocol/answers.ts';
 type Decision = NonNullable<WhyAnswer['decision']>;
 type Table = NonNullable<WhyAnswer['table']>;
 
-/** Nodes that stand in one column: a feasible one by itself, refused ones by their verdicts. */
+/** The nodes of one column: a single feasible one, or rejected ones with equal verdicts. */
 export interface WhyColumn {
   readonly id: string;
   readonly nodes: readonly string[];
@@ -15,7 +15,7 @@ export interface WhyColumn {
   readonly total: number | undefined;
 }
 
-/** What a filter says of a column: passes, refuses, was not asked after a refusal. */
+/** A filter's result for a column: passed, rejected, or skipped after a rejection. */
 export type Verdict = 'pass' | 'refused' | 'unasked';
 
 /** A filter with its verdict by column. */
@@ -24,14 +24,14 @@ export interface FilterRow {
   readonly verdicts: readonly Verdict[];
 }
 
-/** What a plugin gave a column's node. */
+/** A plugin's score for a column's node. */
 export interface Points {
   readonly raw: number;
   readonly normalized: number;
   readonly weighted: number;
 }
 
-/** A scoring plugin with its points by column; undefined where nobody scored. */
+/** A scoring plugin with its points by column; undefined for unscored columns. */
 export interface ScoreRow {
   readonly plugin: string;
   readonly weight: number;
@@ -64,7 +64,7 @@ interface Feasible {
   readonly total: number | undefined;
 }
 
-/** The best of those that fit, and those the visitor chose. */
+/** Returns the best feasible nodes and those that the user pinned. */
 function topOf(
   all: readonly Feasible[],
   chosen: string,
@@ -87,7 +87,7 @@ function zonesOf(nodes: readonly string[], zones: Zones): readonly string[] {
 interface Group {
   readonly nodes: readonly string[];
   readonly reason: string;
-  /** Plugins that refuse, of this group. */
+  /** Plugins that reject this group. */
   readonly refusing: readonly string[];
 }
 
@@ -118,7 +118,7 @@ function columnsOf(
   return [...single, ...refused];
 }
 
-/** Nodes that the visitor chose leave their groups. */
+/** Moves pinned nodes out of their groups. */
 function apart(groups: readonly Group[], pinned: readonly string[]): readonly Group[] {
   if (pinned.length === 0) return groups;
   return groups.flatMap((g) => {
@@ -128,7 +128,7 @@ function apart(groups: readonly Group[], pinned: readonly string[]): readonly Gr
   });
 }
 
-/** Large groups first; what is too much becomes one column. */
+/** Sorts large groups first and merges the excess into one column. */
 function atMost(groups: readonly Group[]): readonly Group[] {
   const sorted = groups.toSorted((a, b) => b.nodes.length - a.nodes.length);
   if (sorted.length <= GROUPS_MAX) return sorted;
@@ -151,7 +151,7 @@ function scoreRows(scores: Table['scores'], columns: readonly WhyColumn[], feasi
   }));
 }
 
-/** Filters in the order in which they are asked: the plugins of the table that is there now. */
+/** Returns the filters in execution order, taken from the current table. */
 function filterNames(a: WhyAnswer, refusing: readonly string[]): readonly string[] {
   const names = a.table?.filters.map((f) => f.plugin) ?? [];
   return [...names, ...refusing.filter((p) => !names.includes(p))];
@@ -163,7 +163,7 @@ function verdictThen(column: WhyColumn, plugin: string, group: Group | undefined
   return order < 0 ? ('pass' as const) : ('unasked' as const);
 }
 
-/** Refused nodes by their first refusal; a PreFilter that refuses speaks for all. */
+/** Groups nodes by their first rejection; a PreFilter rejection applies to all. */
 function groupsThen(a: WhyAnswer, d: Decision): readonly Group[] {
   const groups = d.refused.map(({ status, nodes }) => ({
     nodes,
@@ -176,7 +176,7 @@ function groupsThen(a: WhyAnswer, d: Decision): readonly Group[] {
   return [{ nodes, reason: otherwise.reasons.join(', '), refusing: [otherwise.plugin] }];
 }
 
-/** The table as it was decided: a node's first refusal ends its column. */
+/** Returns the table as it was decided: a node's first refusal ends its column. */
 function thenModel(a: WhyAnswer, d: Decision, pinned: readonly string[]): WhyModel {
   const zones = new Map(a.table?.nodes.map((n, i) => [n, a.zones[i] ?? '']));
   const chosen = d.node ?? '';

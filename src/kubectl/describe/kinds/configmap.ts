@@ -4,7 +4,7 @@ import { writeLabelsAndAnnotations } from '../common.ts';
 import type { Describing } from '../Describer.ts';
 import { describeEvents } from '../events.ts';
 
-/** Bytes behind base64 text. */
+/** Returns the decoded length of base64 text. */
 function byteCount(base64: string): number {
   const padding = base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0;
   return (base64.length / 4) * 3 - padding;
@@ -26,7 +26,10 @@ export async function describeConfigMap(d: Describing, o: KubeObject): Promise<v
   await describeEvents(d, o);
 }
 
-/** Says how long the secrets are, never what they are. Models: kubectl pkg/describe describeSecret */
+/**
+ * Prints the sizes of a Secret's values instead of the values.
+ * Models: kubectl pkg/describe describeSecret
+ */
 export async function describeSecret({ w }: Describing, o: KubeObject): Promise<void> {
   const type = textAt(o, 'type');
   w.field(0, 'Name', textAt(o, 'metadata.name'));

@@ -15,7 +15,7 @@ const SKIPPED = new Set([
   '.metadata.annotations',
 ]);
 
-/** Any kind, field by field. Models: kubectl pkg/describe genericDescriber */
+/** Describes any kind, field by field. Models: kubectl pkg/describe genericDescriber */
 export async function describeGeneric(d: Describing, o: KubeObject): Promise<void> {
   d.w.field(0, 'Name', textAt(o, 'metadata.name'));
   d.w.field(0, 'Namespace', textAt(o, 'metadata.namespace'));
@@ -46,7 +46,7 @@ function writeItem(w: Writer, level: number, item: unknown, path: string): void 
 
 const ACRONYMS = new Set(['API', 'URL', 'UID', 'GUID']);
 
-/** `holderIdentity` as `Holder Identity`. Models: kubectl pkg/describe smartLabelFor */
+/** Formats `holderIdentity` as `Holder Identity`. Models: kubectl pkg/describe smartLabelFor */
 function titleOf(field: string): string {
   if (/[^\p{L}-]/u.test(field)) return field;
   const words = field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-+/g) ?? [field];

@@ -99,7 +99,7 @@ function writePeer(w: Writer, p: Json, title: string): void {
   w.write(2, `${INDENT}Except: ${textsAt(block, 'except').join(', ')}\n`);
 }
 
-/** `2026-11-23 21:22:18 +0000 UTC`. */
+/** Formats a timestamp as `2026-11-23 21:22:18 +0000 UTC`. */
 function plainTime(timestamp: string): string {
   return timestamp.replace('T', ' ').replace('Z', ' +0000 UTC');
 }

@@ -5,7 +5,7 @@ import type { Describing } from '../Describer.ts';
 import { describeEvents } from '../events.ts';
 import { compactRules } from '../policyRules.ts';
 
-/** Of Roles and ClusterRoles. Models: kubectl pkg/describe RoleDescriber */
+/** Describes Roles and ClusterRoles. Models: kubectl pkg/describe RoleDescriber */
 export async function describeRole({ w }: Describing, o: KubeObject): Promise<void> {
   w.field(0, 'Name', textAt(o, 'metadata.name'));
   writeLabelsAndAnnotations(w, o);
@@ -19,7 +19,10 @@ export async function describeRole({ w }: Describing, o: KubeObject): Promise<vo
   return Promise.resolve();
 }
 
-/** Of RoleBindings and ClusterRoleBindings. Models: kubectl pkg/describe RoleBindingDescriber */
+/**
+ * Describes RoleBindings and ClusterRoleBindings.
+ * Models: kubectl pkg/describe RoleBindingDescriber
+ */
 export async function describeRoleBinding({ w }: Describing, o: KubeObject): Promise<void> {
   w.field(0, 'Name', textAt(o, 'metadata.name'));
   writeLabelsAndAnnotations(w, o);

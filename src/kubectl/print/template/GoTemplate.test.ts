@@ -11,7 +11,7 @@ const DATA = {
   s: 'héllo',
 };
 
-/** Templates and what Go's text/template 1.26 makes of them. */
+/** Templates and their output in Go's text/template 1.26. */
 const FILLED: readonly (readonly [string, string])[] = [
   ['{{.metadata.name}} {{.spec.replicas}}', 'web 3'],
   ['{{.missing}}|{{.missing.deep}}', '<no value>|<no value>'],
@@ -66,7 +66,7 @@ const FILLED: readonly (readonly [string, string])[] = [
   ['{{range $i := .items}}{{$i.n}}{{end}}', 'abc'],
 ];
 
-/** Templates that Go refuses, and its words after `template: output:`. */
+/** Templates that Go refuses, and its message after `template: output:`. */
 const REFUSED: readonly (readonly [string, string])[] = [
   [
     '{{.metadata.none.x}}',
@@ -154,7 +154,7 @@ const REFUSED: readonly (readonly [string, string])[] = [
   ],
 ];
 
-/** The same of templates that must not name what is missing. */
+/** The same for templates in which missing keys are errors. */
 const STRICT: readonly (readonly [string, string])[] = [
   [
     '{{.missing}}|{{.missing.deep}}',

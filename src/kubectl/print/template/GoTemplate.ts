@@ -14,7 +14,7 @@ export class GoTemplate {
   readonly #source: string;
   readonly #parts: readonly Part[];
 
-  /** Throws what is wrong with the template. */
+  /** Throws if the template is invalid. */
   constructor(source: string) {
     this.#source = source;
     try {
@@ -25,7 +25,7 @@ export class GoTemplate {
     }
   }
 
-  /** The template filled in. Throws when it cannot be, or names a missing key that it must not. */
+  /** Executes the template. Throws on failure, including a missing key unless `mayMiss`. */
   text(data: unknown, mayMiss: boolean): string {
     try {
       return new Run(data, mayMiss).all(this.#parts);
@@ -64,7 +64,7 @@ interface Variable {
   value: unknown;
 }
 
-/** One filling in of a template. */
+/** One execution of a template. */
 class Run {
   readonly #mayMiss: boolean;
   #dot: unknown;
@@ -82,7 +82,7 @@ class Run {
     return this.#out;
   }
 
-  /** Answers what ended it before its end. */
+  /** Executes parts. Returns `break` or `continue` if one ended them early. */
   #parts(parts: readonly Part[]): 'break' | 'continue' | undefined {
     for (const p of parts) {
       if (p.type === 'text') this.#out += p.text;
@@ -110,7 +110,7 @@ class Run {
     });
   }
 
-  /** Variables and the dot are afterwards what they were. */
+  /** Runs `act`, then restores the variables and the dot. */
   #scoped<T>(dot: unknown, act: () => T): T {
     const before = this.#dot;
     const depth = this.#variables.length;

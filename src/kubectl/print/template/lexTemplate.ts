@@ -1,11 +1,11 @@
-/** A word of an action. */
+/** A token of an action. */
 export interface Token {
   readonly type: 'field' | 'word' | 'variable' | 'number' | 'string' | 'dot' | 'sign';
-  /** As it is written; of a string its value. */
+  /** The source text; for a string, its value. */
   readonly text: string;
   /** Where it begins in the template. */
   readonly pos: number;
-  /** Nothing stands between it and the token before. */
+  /** Is true when it directly follows the previous token. */
   readonly joined: boolean;
 }
 
@@ -14,7 +14,7 @@ export type Piece =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'action'; readonly pos: number; readonly tokens: readonly Token[] };
 
-/** A mistake in a template and where it stands. */
+/** An error in a template and its position. */
 export class TemplateMistake extends Error {
   readonly pos: number;
 
@@ -27,7 +27,7 @@ export class TemplateMistake extends Error {
 const WORD =
   /(?<space>\s+)|(?<field>\.[\p{L}_][\p{L}\p{N}_]*)|(?<variable>\$[\p{L}\p{N}_]*)|(?<number>[+-]?(?:\d[\d_]*(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)|(?<string>"(?:[^"\\\n]|\\.)*"|`[^`]*`)|(?<word>[\p{L}_][\p{L}\p{N}_]*)|(?<dot>\.)|(?<sign>:=|[=(),|])/uy;
 
-/** Takes a template apart. Models: text/template/parse lex.go */
+/** Splits a template into text and actions. Models: text/template/parse lex.go */
 export function lexTemplate(source: string): readonly Piece[] {
   const out: Piece[] = [];
   let at = 0;
@@ -57,7 +57,7 @@ export function lexTemplate(source: string): readonly Piece[] {
 interface LexedAction {
   readonly tokens: readonly Token[];
   readonly end: number;
-  /** Spaces after it go. */
+  /** Whitespace after it is trimmed. */
   readonly trims: boolean;
 }
 
@@ -81,7 +81,7 @@ function lexAction(source: string, start: number): LexedAction {
   }
 }
 
-/** `before`: the token that the mistake follows at once. */
+/** `before` is the token directly before the error. */
 function mistakeAt(source: string, at: number, before: Token | undefined | false): TemplateMistake {
   if (at >= source.length) return new TemplateMistake('unclosed action', at);
   const c = source[at]!;

@@ -36,7 +36,7 @@ export type Part =
   | { readonly type: 'break' | 'continue' }
   | Control;
 
-/** Understands a template. Models: text/template/parse parse.go */
+/** Parses a template. Models: text/template/parse parse.go */
 export function parseTemplate(source: string, functions: ReadonlySet<string>): readonly Part[] {
   return new Parser(lexTemplate(source), source.length, functions).all();
 }
@@ -44,7 +44,7 @@ export function parseTemplate(source: string, functions: ReadonlySet<string>): r
 /** What ended a list of parts. */
 interface Ending {
   readonly word: 'end' | 'else' | 'eof';
-  /** What stands after the word. */
+  /** The tokens after the keyword. */
   readonly rest: readonly Token[];
   readonly pos: number;
 }
@@ -130,7 +130,7 @@ class Parser {
     throw new TemplateMistake(what, last.pos);
   }
 
-  /** The pipe that fills an action. */
+  /** Parses a pipeline that must span the whole action. */
   #whole(words: readonly Token[], pos: number, context: string): Pipe {
     const t = new Tokens(words, pos);
     const pipe = this.#pipe(t, context);
@@ -245,7 +245,7 @@ function shown(w: Token): string {
   return `<${w.text}>`;
 }
 
-/** Words of an action, one after the other. */
+/** A cursor over an action's tokens. */
 class Tokens {
   readonly #words: readonly Token[];
   /** Where the action begins. */
@@ -272,7 +272,7 @@ class Tokens {
     return true;
   }
 
-  /** The sign that gives what follows to one or two variables. */
+  /** Returns the operator if the next tokens assign to one or two variables. */
   assignment(): ':=' | '=' | undefined {
     const [a, b, c, d] = this.#words.slice(this.#at, this.#at + 4);
     if (a?.type !== 'variable') return undefined;

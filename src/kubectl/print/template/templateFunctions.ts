@@ -27,7 +27,7 @@ const several = (least: number, call: (args: readonly unknown[]) => unknown): Te
 });
 
 /**
- * Functions of templates; `and` and `or` are not here, they look at no more than they need.
+ * Template functions, except `and` and `or`, which short-circuit.
  * Models: text/template funcs.go, k8s.io/cli-runtime pkg/printers template.go
  */
 export const TEMPLATE_FUNCTIONS: Readonly<Record<string, TemplateFunction>> = {
@@ -80,7 +80,7 @@ function equalsAny(first: unknown, rest: readonly unknown[]): boolean {
   });
 }
 
-/** What may be compared with each other. */
+/** Returns a value's kind; values of the same kind are comparable. */
 function kindOf(v: unknown): string {
   return isInteger(v) ? 'integer' : typeof v;
 }
@@ -109,7 +109,7 @@ function lengthOf(v: unknown): bigint {
   throw new Error(`len of type ${typeName(v)}`);
 }
 
-/** What stands at an index or key; undefined when a map has no such key. */
+/** Returns the value at an index or key; undefined when a map has no such key. */
 function indexed(v: unknown, index: unknown): unknown {
   if (v === undefined || v === null) throw new Error('index of untyped nil');
   if (Array.isArray(v)) {
@@ -143,7 +143,7 @@ function sliced(v: unknown, indexes: readonly unknown[]): unknown {
   return v.slice(from, to);
 }
 
-/** Whether something stands at the end of a path. */
+/** Returns whether a value exists at a path. */
 function exists(v: unknown, indexes: readonly unknown[]): boolean {
   let at = v;
   for (const i of indexes) {

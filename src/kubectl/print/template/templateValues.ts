@@ -1,6 +1,6 @@
 /**
- * Values of a template: what JSON knows, where whole numbers are Go's int64 and others float64;
- * `bigint` for Go's int; undefined for what is missing.
+ * A template value: any JSON value, where whole numbers are Go's int64 and others float64; `bigint`
+ * for Go's int; undefined for a missing value.
  */
 type Value = unknown;
 
@@ -75,7 +75,7 @@ export function printedText(v: Value): string {
   return v === null || v === undefined ? '<no value>' : plainText(v);
 }
 
-/** Texts beside each other, a space between those that are no texts. Models: fmt.Sprint */
+/** Concatenates values, with a space between two that are not strings. Models: fmt.Sprint */
 export function sprint(values: readonly Value[]): string {
   let out = '';
   values.forEach((v, i) => {

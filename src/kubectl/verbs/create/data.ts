@@ -138,7 +138,7 @@ export const CREATE_SECRET_DOCKER: Command = generator({
   },
 });
 
-/** Models: kubectl pkg/cmd/create/create_secret_tls.go; the pair is not looked into. */
+/** Models: kubectl pkg/cmd/create/create_secret_tls.go; the pair is not validated. */
 export const CREATE_SECRET_TLS: Command = generator({
   flags: { cert: { type: 'string' }, key: { type: 'string' } },
   failure: 'failed to create secret',

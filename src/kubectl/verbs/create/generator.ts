@@ -8,22 +8,22 @@ import type { FlagTable } from '../../cli/flags.ts';
 import { ExitError, KubectlError } from '../../client/errors.ts';
 import { printResult } from '../changing.ts';
 
-/** What a generator of `kubectl create` is made of. */
+/** The definition of a `kubectl create` generator. */
 interface Generator {
   readonly flags: FlagTable;
   readonly required?: readonly string[];
-  /** The object; `command` is what stands after `--`. */
+  /** Builds the object; `command` holds the arguments after `--`. */
   readonly make: (
     c: Invocation,
     name: string,
     command: readonly string[],
   ) => KubeObject | Promise<KubeObject>;
-  /** What stands before the API server's refusal; undefined passes it on as it is. */
+  /** Prefix for the API server's error; if undefined, the error is passed on unchanged. */
   readonly failure?: string;
   readonly manager?: string;
 }
 
-/** A verb below `create` that makes one object of its arguments. */
+/** Returns a `create` subcommand that builds one object from its arguments. */
 export function generator(g: Generator): Command {
   return {
     flags: { ...PRINT_FLAGS, ...WRITE_FLAGS, ...g.flags },
@@ -40,7 +40,7 @@ export function generator(g: Generator): Command {
   };
 }
 
-/** The one name, or kubectl's refusal. */
+/** Returns the single name argument, or throws kubectl's error. */
 function nameOf(c: Invocation): string {
   const given = c.args.slice(0, c.beforeDash);
   if (given.length === 1) return given[0]!;
@@ -50,7 +50,7 @@ function nameOf(c: Invocation): string {
   );
 }
 
-/** Sends a new object (unless it is only tried here) and says what became of it. */
+/** Creates an object (except in a client dry run) and prints the result. */
 export async function createAndPrint(
   c: Invocation,
   made: KubeObject,
@@ -77,7 +77,7 @@ export async function createAndPrint(
   printResult(c, answer, said, kind);
 }
 
-/** An object of a group version with the order of fields that does not matter. */
+/** Builds an object of a group version. The order of its fields does not matter. */
 export function objectOf(
   apiVersion: string,
   kind: string,
@@ -87,7 +87,7 @@ export function objectOf(
   return { apiVersion, kind, metadata, ...rest };
 }
 
-/** `a=1` of a flag that may be given often; `refusal` stands before what is none. */
+/** Parses `a=1` from a repeatable flag; `refusal` prefixes the error for invalid text. */
 export function pairOf(text: string, refusal: string): readonly [string, string] {
   const eq = text.indexOf('=');
   if (eq <= 0) throw new KubectlError(`${refusal}: ${text}`);

@@ -39,7 +39,7 @@ const RULES = {
   'resource-name': { type: 'array' },
 } as const;
 
-/** The refusal of an unknown type stands alone here, without `error: `. */
+/** Resolves a type. Here the error for an unknown one is printed without `error: `. */
 function ruledKind(c: Invocation, type: string): Kind {
   try {
     return kindNamed(type);
@@ -49,7 +49,7 @@ function ruledKind(c: Invocation, type: string): Kind {
   }
 }
 
-/** One rule a group, in the order of the command line. */
+/** Returns one rule per group, in the order of the command line. */
 function rulesOf(c: Invocation): readonly object[] {
   const all = c.flags.list('verb');
   if (all.length === 0) throw new KubectlError('at least one verb must be specified');

@@ -5,7 +5,7 @@ import { hasReason, KubectlError } from '../../client/errors.ts';
 import { listAt, textAt } from '../../print/read.ts';
 import { listObjects } from '../../resources/targets.ts';
 
-/** Which Pods of a node have to go, and what is to be said of the others. */
+/** The Pods to remove from a node, with warnings and errors. */
 export interface ChosenPods {
   readonly pods: readonly KubeObject[];
   /** One text for all warnings; '' when there is none. */
@@ -14,7 +14,7 @@ export interface ChosenPods {
   readonly errors: readonly Error[];
 }
 
-/** What a filter says of a Pod. Undefined: nothing against its deletion. */
+/** A filter's result for a Pod. Is undefined when the filter allows the deletion. */
 type Verdict =
   | { readonly says: 'skip' }
   | { readonly says: 'warning'; readonly deletes: boolean; readonly message: string }
@@ -23,7 +23,7 @@ type Verdict =
 
 type Filter = (c: Invocation, pod: KubeObject) => Verdict | Promise<Verdict>;
 
-/** In this order; what the last one says of a Pod that goes is kept. */
+/** Filters in order. For a Pod that is removed, the last filter's result is kept. */
 const FILTERS: readonly Filter[] = [
   longDeleted,
   ofDaemonSet,
@@ -34,7 +34,7 @@ const FILTERS: readonly Filter[] = [
 
 const MIRROR = 'kubernetes.io/config.mirror';
 
-/** Reads the Pods of a node and chooses. Models: kubectl pkg/drain GetPodsForDeletion */
+/** Lists a node's Pods and selects those to remove. Models: kubectl pkg/drain GetPodsForDeletion */
 export async function chosenPods(c: Invocation, node: string): Promise<ChosenPods> {
   const pod = kindOfObject('v1', 'Pod')!;
   const labelSelector = c.flags.text('pod-selector');
@@ -77,7 +77,7 @@ function ended(pod: KubeObject): boolean {
   return phase === 'Succeeded' || phase === 'Failed';
 }
 
-/** Whether a Pod's deletion is so old that it is no longer waited for. */
+/** Returns whether a Pod's deletion is so old that it is no longer waited for. */
 export function isLongDeleted(c: Invocation, pod: KubeObject): boolean {
   const limit = c.flags.int('skip-wait-for-delete-timeout');
   const deleted = pod.metadata?.deletionTimestamp;

@@ -7,7 +7,7 @@ import type { Found } from '../../resources/targets.ts';
 import { readTargets, targetsOf } from '../../resources/targets.ts';
 import { printResult, sendChange } from '../changing.ts';
 
-/** Flags by which `cordon`, `uncordon` and `drain` choose nodes and are only tried. */
+/** Node selection and dry-run flags of `cordon`, `uncordon` and `drain`. */
 export const NODE_FLAGS: FlagTable = {
   selector: { type: 'string', short: 'l' },
   'dry-run': WRITE_FLAGS['dry-run']!,
@@ -25,7 +25,9 @@ export const UNCORDON: Command = {
   run: async (c) => cordonNodes(c, await nodesOf(c), false),
 };
 
-/** The nodes named; one that cannot be read stops the command before anything is changed. */
+/**
+ * Returns the nodes named; one that cannot be read stops the command before anything is changed.
+ */
 export async function nodesOf(c: Invocation): Promise<readonly Found[]> {
   const usage = (message: string): never => {
     throw new KubectlError(`${message}\nSee 'kubectl ${c.verb} -h' for help and examples`);
@@ -50,8 +52,9 @@ export async function nodesOf(c: Invocation): Promise<readonly Found[]> {
 }
 
 /**
- * Marks nodes unschedulable, or schedulable again; a node that refuses is told of, and the next
- * ones follow. Models: kubectl pkg/cmd/drain RunCordonOrUncordon
+ * Marks nodes unschedulable, or schedulable again. Reports a failure and continues with the next
+ * node.
+ * Models: kubectl pkg/cmd/drain RunCordonOrUncordon
  */
 export async function cordonNodes(
   c: Invocation,

@@ -65,7 +65,7 @@ async function drainNode(c: Invocation, node: string): Promise<void> {
   throw error;
 }
 
-/** Which Pods are still to go after a failure. */
+/** Prints the Pods that are still to be removed after a failure. */
 async function tellPending(c: Invocation, node: string, error: Error): Promise<void> {
   const { pods, errors } = await chosenPods(c, node);
   if (pods.length > 0) {

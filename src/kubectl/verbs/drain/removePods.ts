@@ -9,14 +9,14 @@ import { pathOf } from '../../client/paths.ts';
 import { printResult } from '../changing.ts';
 import { isLongDeleted } from './chosenPods.ts';
 
-/** How long after a refused eviction it is asked for again, µs. */
+/** Delay before retrying a refused eviction, µs. */
 const RETRY_US = 5_000_000;
-/** How often a Pod that goes is looked for, µs. */
+/** Polling interval for a terminating Pod, µs. */
 const POLL_US = 1_000_000;
 
 /**
  * Evicts Pods, all at the same time, or deletes them one after the other when there are no
- * evictions, and waits until they are gone; answers the failures.
+ * evictions, and waits until they are gone. Returns the failures.
  * Models: kubectl pkg/drain DeleteOrEvictPods
  */
 export async function removePods(
@@ -75,7 +75,7 @@ async function deleted(
   }
 }
 
-/** Evicts one Pod and waits until it is gone; answers the failure. */
+/** Evicts one Pod and waits until it is gone. Returns the error, if any. */
 async function evicted(c: Invocation, pod: KubeObject, until: number): Promise<Error | undefined> {
   const { name, namespace } = placeOf(pod);
   const doing = `error when evicting pods/${quoted(name)} -n ${quoted(namespace)}`;
@@ -135,7 +135,7 @@ function inTerminatingNamespace(e: Error): boolean {
   return e.status.details?.causes?.some((x) => x.reason === 'NamespaceTerminating') ?? false;
 }
 
-/** The Pod as it is now, or as it was when it cannot be read. */
+/** Returns the Pod as it is now, or as it was when it cannot be read. */
 async function fresh(c: Invocation, pod: KubeObject): Promise<KubeObject> {
   const { name, namespace } = placeOf(pod);
   try {
@@ -146,7 +146,7 @@ async function fresh(c: Invocation, pod: KubeObject): Promise<KubeObject> {
   }
 }
 
-/** Looks for Pods every second until all are gone. Models: kubectl pkg/drain waitForDelete */
+/** Polls Pods every second until all are gone. Models: kubectl pkg/drain waitForDelete */
 async function waitGone(
   c: Invocation,
   pods: readonly KubeObject[],
@@ -166,7 +166,7 @@ async function waitGone(
   }
 }
 
-/** Whether a Pod is gone, or no longer waited for; says what became of it. */
+/** Returns whether a Pod is gone or no longer waited for, and prints the result. */
 async function isGone(c: Invocation, pod: KubeObject, evicting: boolean): Promise<boolean> {
   const { name, namespace } = placeOf(pod);
   let now: KubeObject | undefined;

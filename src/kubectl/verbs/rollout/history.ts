@@ -50,7 +50,7 @@ function tableOf(revisions: readonly Revision[]): string {
   return tabbed(`REVISION\tCHANGE-CAUSE\n${lines.join('')}`, { minWidth: 0, padding: 2 });
 }
 
-/** A template as it is shown outside of descriptions: nothing lays its tabs out. */
+/** Formats a template for use outside of descriptions, with its tabs not laid out. */
 export function templateText(template: Json | undefined): string {
   const w = new Writer();
   writePodTemplate(w, template);

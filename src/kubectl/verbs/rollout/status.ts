@@ -28,7 +28,7 @@ export const ROLLOUT_STATUS: Command = {
   },
 };
 
-/** What is to be said of a rollout, and whether it is over. */
+/** A rollout's status message, and whether it is complete. */
 interface RolloutState {
   readonly said: string;
   readonly done: boolean;

@@ -70,7 +70,7 @@ async function undo(c: Invocation, f: Found, to: number): Promise<void> {
   printResult(c, f.object, 'rolled back');
 }
 
-/** The revision asked for, or the one before the newest. */
+/** Returns the requested revision, or the one before the newest. */
 function chosen(all: readonly Revision[], to: number, f: Found): Revision {
   if (to !== 0) {
     const found = all.find((r) => r.number === to);

@@ -3,7 +3,7 @@ import { KubectlError } from '../../client/errors.ts';
 import { labelsAt } from '../../print/read.ts';
 import { readTargets, targetsOf } from '../../resources/targets.ts';
 
-/** An environment variable as it is to be, or the name of one that goes. */
+/** An environment variable to set or to remove. */
 export interface EnvChange {
   readonly name: string;
   readonly value?: string;
@@ -16,7 +16,7 @@ const REFERENCES: Readonly<Record<string, string>> = {
   Secret: 'secretKeyRef',
 };
 
-/** A variable for every key of the ConfigMap or Secret of `--from`. */
+/** Returns a variable for every key of the ConfigMap or Secret of `--from`. */
 export async function envFrom(c: Invocation): Promise<readonly EnvChange[]> {
   const { found, errors } = await readTargets(c, targetsOf(c, [c.flags.text('from')], {}));
   if (errors[0]) throw errors[0];

@@ -38,7 +38,7 @@ interface ChangeAllInput {
   readonly always?: boolean | undefined;
 }
 
-/** Changes objects and says so; of those that stay as they are only `always`. */
+/** Changes objects and prints the results; unchanged ones are printed only with `always`. */
 export async function changeAll(
   c: Invocation,
   resources: readonly string[],

@@ -48,7 +48,7 @@ export const SET_RESOURCES: Command = {
 const NO_QUANTITY =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
-/** `cpu=100m,memory=64Mi`. */
+/** Parses `cpu=100m,memory=64Mi`. */
 export function amounts(text: string): Readonly<Record<string, string>> {
   const out: Record<string, string> = {};
   for (const pair of text === '' ? [] : text.split(',')) {

@@ -3,7 +3,10 @@ import { KubectlError } from '../../client/errors.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, mapAt, maybeMap, textAt } from '../../print/read.ts';
 
-/** Where the Pod spec of a kind lies. Models: kubectl pkg/polymorphichelpers updatepodspec.go */
+/**
+ * Returns the path of a kind's Pod spec.
+ * Models: kubectl pkg/polymorphichelpers updatepodspec.go
+ */
 function pathOf(o: KubeObject): readonly string[] {
   switch (o.kind) {
     case 'Pod':
@@ -24,12 +27,12 @@ function pathOf(o: KubeObject): readonly string[] {
   }
 }
 
-/** The Pod spec of an object or of its template. */
+/** Returns the Pod spec of an object or of its template. */
 export function podSpecOf(o: KubeObject): Json {
   return mapAt(o, pathOf(o).join('.'));
 }
 
-/** The object with its Pod spec changed. */
+/** Returns the object with its Pod spec changed. */
 export function withPodSpec(o: KubeObject, change: (spec: Json) => Json): KubeObject {
   return changed(o as Json, pathOf(o), change) as KubeObject;
 }
@@ -41,8 +44,8 @@ function changed(o: Json, path: readonly string[], change: (spec: Json) => Json)
 }
 
 /**
- * The Pod spec with its containers changed, init containers too; `pattern` is a name with `*`.
- * Answers how many were met.
+ * Changes the containers and init containers whose names match `pattern` (with `*`). Returns the
+ * new Pod spec and the number of matches.
  */
 export function changeContainers(
   spec: Json,
