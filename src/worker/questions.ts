@@ -23,6 +23,7 @@ import { trafficAnswer } from './trafficAnswer.ts';
 import { whoCan } from './whoCan.ts';
 import type { CellQuestion } from './why.ts';
 import { movesUnder, schedulerConfiguration, whatWouldHelp, whyAnswer, whyCell } from './why.ts';
+import { currentUsage, loadHistory, scalingDecisions, usageHistory } from './usageAnswers.ts';
 
 /** A question about one node. */
 interface OfNode {
@@ -86,6 +87,13 @@ export const QUESTIONS = {
     labSources(q.model),
   /** What load generators in Pods have measured lately. */
   loads: ({ cluster }: Run) => loadRows(cluster),
+  /** The load on a Service over time, with the replicas and the CPU of its Pods. */
+  loadHistory: ({ cluster }: Run, q: OfObject) => loadHistory(cluster, q.key),
+  /** The latest CPU and memory of all nodes and Pods. */
+  usage: ({ cluster }: Run) => currentUsage(cluster),
+  usageHistory: ({ cluster }: Run, q: OfObject) => usageHistory(cluster, q.key),
+  /** The decisions of a HorizontalPodAutoscaler, newest first. */
+  scaling: ({ cluster }: Run, q: OfObject) => scalingDecisions(cluster, q.key),
   /** Members of etcd with logs and roles, and the control plane's Leases. */
   controlPlane: ({ cluster }: Run) => controlPlaneView(cluster),
   /** The result of a `traffic` command, by its root; undefined while it runs. */

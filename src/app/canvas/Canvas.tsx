@@ -19,6 +19,11 @@ import { useProbeTicks } from './useProbeTicks.ts';
 import { useSize } from './useSize.ts';
 import { useThingMenu } from './useThingMenu.tsx';
 import { useSpatialKeys } from './useSpatialKeys.ts';
+import { late } from '../kit/late.tsx';
+import { useCluster } from '../stores/clusterStore.ts';
+import { isSystem } from '../stores/isSystem.ts';
+
+const UsageLines = late(async () => (await import('./UsageLines.tsx')).UsageLines);
 
 /** A map lower than this has no legend. */
 const LOW_PX = 400;
@@ -75,6 +80,9 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const keys = useSpatialKeys();
   const menu = useThingMenu(section);
   const plain = useMotion(isPlain);
+  const showsUsage = useCluster(
+    (s) => level === 'card' && [...s.pods.values()].some((pod) => !isSystem(pod.namespace)),
+  );
   useProbeTicks(section);
   return (
     <section
@@ -99,6 +107,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
       {level !== 'dot' && <Tools camera={camera} />}
       {(large || chosen !== undefined) && <LevelChoice chosen={chosen} choose={choose} />}
       {level !== 'dot' && <InFlight />}
+      {showsUsage && section && <UsageLines map={section} />}
       {menu}
     </section>
   );

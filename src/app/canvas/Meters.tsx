@@ -53,7 +53,7 @@ export function Meters({ node }: { node: string }) {
   const r = useRequests(node);
   const mib = (n: number): string => `${Math.round(n / MIB)}Mi`;
   return (
-    <div className="meters">
+    <div className="meters" data-usage={node}>
       <Meter
         label="CPU"
         title={t('requested', { used: `${r.cpu}m`, all: `${r.milliCPU}m` })}

@@ -58,6 +58,7 @@ export const PodItem = memo(function PodItem({ uid, lost }: { uid: string; lost:
       <button
         type="button"
         className="nopan"
+        data-usage={uid}
         tabIndex={-1}
         title={`${namespace}/${name}`}
         onClick={() => select(uid)}

@@ -12,7 +12,10 @@ function Loading() {
   return <p className="inspector-pad dim">{t('loading')}</p>;
 }
 
-const load = withTexts(['kinds', 'images'], async () => (await import('./Subject.tsx')).Subject);
+const load = withTexts(
+  ['kinds', 'images', 'usage'],
+  async () => (await import('./Subject.tsx')).Subject,
+);
 const Subject = late(load, Loading);
 
 /** The selected thing; without one, where to begin. */

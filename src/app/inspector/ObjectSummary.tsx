@@ -8,6 +8,8 @@ import { PodSummary } from './PodSummary.tsx';
 import { Related } from './Related.tsx';
 import type { Loose } from './looseObject.ts';
 import type { Selected } from './useSelected.ts';
+import { ScalingSection } from './ScalingSection.tsx';
+import { UsageSection } from './UsageSection.tsx';
 
 /** The first tab: what matters most of a kind, its relations, labels and conditions. */
 export function ObjectSummary({
@@ -25,6 +27,7 @@ export function ObjectSummary({
       {selected.type === 'pod' && <PodSummary row={selected.row} object={o} />}
       {selected.type === 'node' && <NodeSummary row={selected.row} object={o} />}
       {selected.type === 'object' && <KindSummary row={selected.row} object={object} />}
+      {selected.type !== 'object' && <UsageSection of={selected.key} />}
       <Related of={selected.key} version={selected.row} />
       {labels.length > 0 && (
         <section aria-label={t('labels')}>
@@ -50,6 +53,9 @@ function KindSummary({ row, object }: { row: ObjectRow; object: unknown }) {
   return (
     <>
       {kinds.i18n.exists(row.kind, { ns: 'kinds' }) && <p className="prose">{kinds.t(row.kind)}</p>}
+      {row.kind === 'HorizontalPodAutoscaler' && (
+        <ScalingSection of={`${row.namespace}/${row.name}`} />
+      )}
       {row.wanted + row.current + row.ready > 0 && (
         <Facts
           facts={[

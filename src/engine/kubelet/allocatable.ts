@@ -1,6 +1,7 @@
 import { addQuantities, canonicalQuantity, quantityValue } from '../api/quantity.ts';
 import type { MachineFacts } from './MachineFacts.ts';
 
+type Size = Pick<MachineFacts, 'cpu' | 'memory' | 'evictionHard'>;
 type Resources = Readonly<Record<string, string>>;
 
 /** Disk size of every machine. */
@@ -13,7 +14,7 @@ export const MEMORY_THRESHOLD = '100Mi';
 const DISK_PART = Math.fround(0.1);
 
 /** Returns a machine's capacity. */
-export function capacityOf({ cpu, memory }: MachineFacts): Resources {
+export function capacityOf({ cpu, memory }: Size): Resources {
   return { cpu, 'ephemeral-storage': DISK, memory, pods: '110' };
 }
 
@@ -21,7 +22,7 @@ export function capacityOf({ cpu, memory }: MachineFacts): Resources {
  * Returns the allocatable resources: capacity minus the eviction thresholds.
  * Models: pkg/kubelet/cm GetNodeAllocatableReservation, eviction/api GetThresholdQuantity
  */
-export function allocatableOf(m: MachineFacts): Resources {
+export function allocatableOf(m: Size): Resources {
   const capacity = capacityOf(m);
   if (m.evictionHard === false) return capacity;
   const memory = addQuantities(m.memory, `-${MEMORY_THRESHOLD}`);

@@ -7,6 +7,7 @@ import { KubectlError, quoted, UnknownTypeError } from '../client/errors.ts';
 import { kustomize } from '../kustomize/kustomize.ts';
 import type { ManifestObjects } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
+import { builtInManifest } from './builtInManifest.ts';
 
 /** Returns whether the command line has `-f` or `-k`. */
 export function namesFiles(c: Invocation): boolean {
@@ -35,6 +36,11 @@ function textsOf(
   path: string,
 ): readonly (readonly [source: string, text: string])[] {
   if (path === '-' || path === '/dev/stdin') return [['STDIN', c.env.stdin]];
+  const builtIn = builtInManifest(path);
+  if (builtIn !== undefined) {
+    c.env.err('Warning: nothing is downloaded; using a built-in equivalent of this file\n');
+    return [[path, builtIn]];
+  }
   if (/^https?:/.test(path)) throw noNetwork(c, path);
   const text = c.env.readFile?.(path);
   if (text !== undefined) return [[path, text]];

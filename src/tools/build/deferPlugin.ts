@@ -32,6 +32,7 @@ const DEFERRED = [
   'worker/labAnswer.ts',
   'worker/rulesAnswer.ts',
   'worker/sceneAnswer.ts',
+  'worker/usageAnswers.ts',
   'worker/why.ts',
 ].map((path) => normalizePath(join(import.meta.dirname, '../..', path)));
 

@@ -5,12 +5,24 @@ import type { SimEvent } from '../../engine/sim/SimEvent.ts';
 import type { ApiCall } from '../../engine/apiserver/Request.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { RecordedNode, RecordedStep, TraceRecording } from './tracesFormat.ts';
-import { parseCommand } from './tracesCommand.ts';
-import { playCommand } from './tracesKubectl.ts';
+import type { Fault } from '../../engine/api/ClusterCommand.ts';
+import { splitLine } from '../../kubectl/cli/splitLine.ts';
+import type { KubeRequest } from '../../kubectl/client/Transport.ts';
+import { kubectl } from '../../kubectl/kubectl.ts';
+import type { Runnable } from '../../library/Driver.ts';
+import { Driver } from '../../library/Driver.ts';
 import { RECORDED } from './tracesNames.ts';
-import type { Ask } from './tracesRequests.ts';
-import { checked, manifests, pathOf, kindOfManifest, post } from './tracesRequests.ts';
+import { contentTypeOf, hasStandby, isTermination, programOf, startSecond } from './tracesSteps.ts';
 import { TracesRecorder } from './TracesRecorder.ts';
+
+/** The usage that the recorded runtime reported for every container. */
+const RECORDED_USAGE = {
+  idleCores: 0,
+  idleBytes: 8 << 20,
+  neededBytes: 0,
+  startUs: 0,
+  requestUs: 0,
+};
 
 const HARD = 'node.kubernetes.io/';
 
@@ -60,19 +72,25 @@ export const SECOND_NAME = 'control-plane-2';
 
 /** Whether a recording has more candidates than one for a lease. */
 function needsSecond(r: TraceRecording): boolean {
-  return r.steps.some((s) => s.start !== undefined);
+  return r.steps.some((s) => (s.start ?? s.stop) !== undefined);
 }
 
 function secondControlPlane(r: TraceRecording): RecordedNode {
   return { ...r.nodes[0]!, name: SECOND_NAME };
 }
 
-/** A recording played on our cluster. */
+/** Plays a recording on a simulated cluster, with the product's own kubectl. */
 export class TracesWorld {
   readonly cluster: Cluster;
   readonly recorder: TracesRecorder;
   readonly #recording: TraceRecording;
   readonly #places = new Map<string, string[]>();
+  /** The finished steps, each with its error. */
+  readonly outcomes = new Map<RecordedStep, string | undefined>();
+  readonly #driver: Driver<Runnable>;
+  readonly #closing = new AbortController();
+  /** The first exception in a step of the engine. */
+  fault: string | undefined;
   #zero = 0;
 
   constructor(recording: TraceRecording, seed: number) {
@@ -85,10 +103,29 @@ export class TracesWorld {
     this.cluster = new Cluster({ seed, controlPlanes, workers });
     this.recorder = new TracesRecorder(this.cluster, (e) => this.#place(e));
     this.#learnPlaces();
-    const down = recording.nodes.filter((n) => n.taints.some((t) => t.key.endsWith('unreachable')));
+    for (const { containerd } of this.cluster.runtimes) {
+      containerd.cgroups.profileOf = () => RECORDED_USAGE;
+      // The recorded runtime had fixed times; how much its machine spread them varied.
+      containerd.spreadUs *= (seed - 1) % 3;
+    }
     this.cluster.boot(late.map((n) => n.name));
     if (second.length > 0) this.#standAlone();
-    this.#prepare(down);
+    this.#driver = new Driver<Runnable>({
+      cluster: this.cluster,
+      command: (command) => this.cluster.command(command),
+      idleUntil: (until) => this.cluster.sim.idleUntil(until),
+      step: (until) => this.#step(until),
+    });
+  }
+
+  #step(until: number): boolean {
+    const { sim } = this.cluster;
+    const stepped = sim.step(until);
+    this.recorder.drain();
+    for (const { event, error } of sim.faults.splice(0)) {
+      this.fault ??= `${event.what}: ${error instanceof Error ? error.stack : String(error)}`;
+    }
+    return stepped;
   }
 
   /** Node choice is not compared: a Pod is bound to the node that the recording gave it. */
@@ -116,22 +153,23 @@ export class TracesWorld {
     return { ...e, data: { ...call, request: { ...request, body: moved } } };
   }
 
-  /** What was there before the clock started. */
-  #prepare(down: readonly RecordedNode[]): void {
-    const { namespace, before } = this.#recording;
-    const home = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
-    const shown = this.#recording.timeline.some(
+  /** Creates what existed before the recording's clock started, and returns that moment. */
+  async prepare(): Promise<number> {
+    const { namespace, before, timeline, nodes } = this.#recording;
+    const down = nodes.filter((n) => n.taints.some((t) => t.key.endsWith('unreachable')));
+    const shown = timeline.some(
       (c) => c.kind === 'Namespace' && c.type === 'ADDED' && c.name === namespace,
     );
-    if (!shown) this.#create(home);
-    for (const o of manifests(before ?? '')) this.#create(o);
+    if (!shown) await this.#kubectl(`kubectl create namespace ${namespace}`);
+    if (before) await this.#kubectl('kubectl apply -f -', before);
     for (const n of down) this.#stop(`${n.name}/kubelet`);
-    const { sim } = this.cluster;
-    sim.runUntil(sim.now + (down.length > 0 ? 70 : 3) * SECOND);
-    sim.runUntil(Math.ceil(sim.now / SECOND) * SECOND);
-    this.#zero = sim.now;
+    const earliest = Math.ceil(this.cluster.sim.now / SECOND) + (down.length > 0 ? 70 : 3);
+    const second = startSecond(this.#recording) ?? earliest % 60;
+    this.#zero = (earliest + ((60 + second - (earliest % 60)) % 60)) * SECOND;
+    await this.runTo(0);
     this.recorder.begin();
-    if (shown) this.#create(home);
+    if (shown) await this.#kubectl(`kubectl create namespace ${namespace}`);
+    return this.#zero;
   }
 
   /** The second control plane is there for its two candidates, which start later. */
@@ -139,8 +177,9 @@ export class TracesWorld {
     const { cluster } = this;
     cluster.sim.runUntil(cluster.sim.now + 5 * SECOND);
     this.#stop(`${SECOND_NAME}/kubelet`);
-    this.#ask({ method: 'DELETE', path: `/api/v1/nodes/${SECOND_NAME}` });
-    for (const c of this.#candidates.values()) {
+    cluster.kubectl.ask({ method: 'DELETE', path: `/api/v1/nodes/${SECOND_NAME}` });
+    for (const [program, c] of this.#candidates) {
+      if (hasStandby(this.#recording, program)) continue;
       for (const a of c) if (!a.elector.leading) cluster.sim.stop(a, 'kill');
     }
   }
@@ -155,13 +194,15 @@ export class TracesWorld {
   }
 
   /** `stop` ends the one that leads, `start` starts those that do not run. */
-  #candidate(name: string, stops: boolean): void {
-    const list = this.#candidates.get(name.replace(/\d+$/, ''));
-    if (!list) throw new Error(`no process ${name}`);
+  #candidate(step: RecordedStep): void {
+    const program = programOf(step.start ?? step.stop)!;
+    const list = this.#candidates.get(program);
+    if (!list) throw new Error(`no process ${program}`);
     const { sim } = this.cluster;
     for (const a of list) {
-      if (!stops) sim.start(a);
-      else if (a.elector.leading) sim.stop(a, 'kill');
+      if (step.start) sim.start(a);
+      else if (a.elector.leading)
+        sim.stop(a, isTermination(this.#recording, step) ? 'term' : 'kill');
     }
   }
 
@@ -169,71 +210,100 @@ export class TracesWorld {
     this.cluster.sim.stop(this.cluster.sim.find(process)!, 'kill');
   }
 
-  #create(o: Readonly<Record<string, unknown>>): void {
-    checked(this.#ask(post(pathOf(kindOfManifest(o), this.#recording.namespace), o)));
+  /** Replaces a recorded name such as `web-<rs1>-<p2>` with that of the corresponding object. */
+  #withOwnNames(text: string): string {
+    const { changes, canon } = this.recorder;
+    return text.replace(/(?:[\w.-]+<(?:rs|p|x|rev|minute)\d+>)+/g, (name) => {
+      const pattern = RECORDED.text(name);
+      const index = this.#recording.timeline
+        .filter((c) => c.type === 'ADDED' && RECORDED.text(c.name) === pattern)
+        .findIndex((c) => c.name === name);
+      return (
+        changes.filter((c) => c.type === 'ADDED' && canon.text(c.name) === pattern)[index]?.name ??
+        name.replace(/<minute(\d)>/, '1000000$1')
+      );
+    });
   }
 
-  readonly #ask: Ask = (r) => this.cluster.kubectl.ask(r, () => this.recorder.drain()).response;
-
-  /** Lets the cluster run to a time of the recording's clock. */
-  runTo(t: number): void {
-    const { sim } = this.cluster;
-    const until = this.#zero + Math.round(t * SECOND);
-    while (sim.queue.peekAt() <= until) {
-      sim.step();
-      this.recorder.drain();
-    }
-    sim.idleUntil(until);
+  /** Runs a command line. Throws when it fails. */
+  async #kubectl(line: string, stdin = ''): Promise<void> {
+    const { namespace } = this.#recording;
+    let errors = '';
+    const code = await kubectl(splitLine(this.#withOwnNames(line)).slice(1), {
+      transport: this.#driver,
+      out: () => undefined,
+      err: (text) => void (errors += text),
+      stdin,
+      signal: this.#closing.signal,
+      config: {
+        context: 'replay',
+        cluster: 'replay',
+        user: 'admin',
+        server: 'https://replay',
+        namespace,
+      },
+    });
+    if (code !== 0) throw new Error(errors);
   }
 
-  /** Does what the user did; answers what went wrong. */
-  play(step: RecordedStep): string | undefined {
-    this.runTo(step.t);
-    try {
-      this.#play(step);
-    } catch (error) {
-      return error instanceof Error ? error.message : String(error);
-    }
-    return undefined;
+  /** Runs the cluster to a time of the recording's clock. */
+  runTo(t: number): Promise<void> {
+    return this.#driver.sleep(
+      Math.max(0, this.#zero + Math.round(t * SECOND) - this.cluster.sim.now),
+    );
   }
 
-  #play(step: RecordedStep): void {
-    const { cluster } = this;
-    if (step.command !== undefined) {
-      const { namespace } = this.#recording;
-      const pause = (us: number): void => this.runTo((cluster.sim.now - this.#zero + us) / SECOND);
-      const rest = { stdin: step.stdin ?? '', namespace, ask: this.#ask, pause };
-      playCommand(parseCommand(step.command, rest));
-    } else if (step.start) this.#candidate(step.start, false);
-    else if (step.stop) this.#candidate(step.stop, true);
+  /** Starts a step at its time. A command that waits continues beside later steps. */
+  async play(step: RecordedStep): Promise<void> {
+    await this.runTo(step.t);
+    this.#play(step).then(
+      () => this.outcomes.set(step, undefined),
+      (error: unknown) => this.outcomes.set(step, String(error)),
+    );
+  }
+
+  /** Ends the commands that still wait. */
+  close(): void {
+    this.#closing.abort();
+  }
+
+  async #play(step: RecordedStep): Promise<void> {
+    if (step.command !== undefined) await this.#kubectl(step.command, step.stdin);
+    else if (step.start ?? step.stop) this.#candidate(step);
     else if (step['stop-node']) this.#stop(`${step['stop-node']}/kubelet`);
-    else if (step['start-node']) cluster.startMachine(step['start-node']);
+    else if (step['start-node']) this.#fault({ kind: 'start', target: step['start-node'] });
+    else if (step.reboot) this.#reboot(step.reboot);
     else if (step.pressure) this.#press(step.pressure);
     else if (step.api) {
-      const [method, path, body] = step.api;
-      const { namespace } = this.#recording;
-      checked(this.#ask({ ...post(path.replace('{ns}', namespace), body), method }));
+      const [method, given, body] = step.api;
+      const path = this.#withOwnNames(given.replace('{ns}', this.#recording.namespace));
+      const headers = { 'content-type': contentTypeOf(step.api) };
+      const response = await this.#driver.request({ method, path, headers, body } as KubeRequest);
+      if (response.code < 200 || response.code > 299)
+        throw new Error(JSON.stringify(response.body));
     } else throw new Error(`not played: ${JSON.stringify(step)}`);
   }
 
-  /** `worker-4 memory`, `worker-4 none`: recordings leave 40 Mi of memory, or 1 Gi of disk. */
-  #press(text: string): void {
-    const [target = '', what] = text.split(' ');
-    const press = (resource: 'memory' | 'ephemeral-storage', available?: string): void => {
-      const left = available === undefined ? {} : { available };
-      this.cluster.command({ do: 'fault', fault: { kind: 'pressure', target, resource, ...left } });
-    };
-    if (what === 'memory') press('memory', '40Mi');
-    else if (what === 'disk') press('ephemeral-storage', '1Gi');
-    else {
-      press('memory');
-      press('ephemeral-storage');
+  #fault(fault: Fault): void {
+    this.cluster.command({ do: 'fault', fault });
+  }
+
+  /** The recorded runtime kills all containers and stops all sandboxes; the kubelet is unaffected. */
+  #reboot(node: string): void {
+    const runtime = this.cluster.runtimes.find((r) => r.machine === node)!;
+    const client = this.cluster.sim.find(`${node}/kubelet`)!.id;
+    for (const podUid of runtime.containerd.state.pods.keys()) {
+      const request = { call: 'stopPodSandbox', podUid };
+      runtime.after(0, 'containerd.cri', { request, client, then: 'kubelet.removed' });
     }
   }
 
-  /** Steps of ours that threw. */
-  get fault(): string | undefined {
-    const f = this.cluster.sim.faults[0];
-    return f && `${f.event.what}: ${f.error instanceof Error ? f.error.stack : String(f.error)}`;
+  /** `worker-4 memory`, `worker-4 none`: recordings leave 40 Mi of memory, or 6 Gi of disk. */
+  #press(text: string): void {
+    const [target = '', what = ''] = text.split(' ');
+    const press = (resource: 'memory' | 'ephemeral-storage', available: string | false): void =>
+      this.#fault({ kind: 'pressure', target, resource, ...(available && { available }) });
+    press('memory', what.includes('memory') && '40Mi');
+    press('ephemeral-storage', what.includes('disk') && '6Gi');
   }
 }

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { parseCommand } from './tracesCommand.ts';
+import {
+  contentTypeOf,
+  hasStandby,
+  isTermination,
+  playedSteps,
+  startSecond,
+} from './tracesSteps.ts';
+import { TracesWorld } from './TracesWorld.ts';
 import { recordedClock, timelineDifference } from './tracesCompare.ts';
 import { eventsDifference } from './tracesEvents.ts';
-import type { RecordedChange, RecordedEvent } from './tracesFormat.ts';
+import type { RecordedChange, RecordedEvent, TraceRecording } from './tracesFormat.ts';
 import { diffOf } from './tracesFormat.ts';
 import { RECORDED, ReplayCanon } from './tracesNames.ts';
 
@@ -90,15 +97,60 @@ describe('comparison of traces', () => {
     expect(compare([event('a', 1)], [])).toMatchObject({ got: 'not told' });
     expect(compare([], [event('a', 1)])).toMatchObject({ expected: 'no such event' });
   });
+});
 
-  it('takes command lines apart', () => {
-    const ask = () => ({ code: 200, body: {} });
-    const rest = { stdin: '', namespace: 'a', ask, pause: () => undefined };
-    const line = `kubectl patch pod web --type=merge -p '{"a": "b c"}' -- sleep 5`;
-    expect(parseCommand(line, rest)).toMatchObject({
-      words: ['patch', 'pod', 'web'],
-      flags: { type: ['merge'], p: ['{"a": "b c"}'] },
-      rest: ['sleep', '5'],
+function recording(parts: Partial<TraceRecording>): TraceRecording {
+  const node = { labels: {}, taints: [], allocatable: {}, images: [] };
+  const nodes = [
+    { ...node, name: 'control-plane', labels: { 'node-role.kubernetes.io/control-plane': '' } },
+    { ...node, name: 'worker-1' },
+  ];
+  return { name: 'a', namespace: 'a', nodes, steps: [], timeline: [], events: [], ...parts };
+}
+
+const holder = (t: number, name: string): RecordedChange => ({
+  ...write(t, { 'spec.holderIdentity': ['a', name] }),
+  name: 'kube-scheduler',
+});
+
+describe('replay of traces', () => {
+  it('derives times, signals and standbys from the recorded changes', () => {
+    const stop = { t: 9, stop: 'sched' };
+    const r = recording({
+      steps: [
+        { t: 0, command: 'kubectl get pods' },
+        { t: 1, command: 'kubectl delete pod web' },
+        stop,
+      ],
+      timeline: [
+        write(2.5, {}, 'kubectl'),
+        holder(9.1, ''),
+        holder(11, 'b'),
+        write(46, { 'status.lastScheduleTime': [null, 'T+46s'] }),
+      ],
     });
+    expect(playedSteps(r).map((step) => step.t)).toEqual([2.5, 9]);
+    expect(startSecond(r)).toBe(14);
+    expect([hasStandby(r, 'sched'), hasStandby(r, 'kcm')]).toEqual([true, false]);
+    expect([isTermination(r, stop), isTermination(recording({}), stop)]).toEqual([true, false]);
+    expect(contentTypeOf(['PATCH', '/', []])).toBe('application/json-patch+json');
+  });
+
+  it('plays commands and reboots', async () => {
+    const template = '{metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}';
+    const before = `apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: d}\nspec: {selector: {matchLabels: {a: b}}, template: ${template}}`;
+    const world = new TracesWorld(recording({ before }), 1);
+    await world.prepare();
+    const steps = [
+      { reboot: 'worker-1' },
+      { command: 'kubectl set env ds/d A=b' },
+      { command: 'kubectl rollout undo ds/d' },
+      { command: 'kubectl delete pods --field-selector spec.nodeName=worker-1' },
+      { command: 'kubectl drain worker-1 --ignore-daemonsets --disable-eviction --timeout=5s' },
+    ];
+    for (const [i, step] of steps.entries()) await world.play({ ...step, t: 10 * (i + 1) });
+    await world.runTo(60);
+    expect([...world.outcomes.values()]).toEqual(steps.map(() => undefined));
+    expect(world.recorder.events.map((e) => e.reason)).toContain('SandboxChanged');
   });
 });

@@ -7,6 +7,7 @@ import { eventsDifference } from './tracesEvents.ts';
 import type { RecordedChange, TraceRecording } from './tracesFormat.ts';
 import { RECORDED } from './tracesNames.ts';
 import { SECOND_NAME, TracesWorld } from './TracesWorld.ts';
+import { playedSteps } from './tracesSteps.ts';
 
 /** What Kubernetes draws by chance a replay draws anew: one of these seeds must agree. */
 const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
@@ -86,14 +87,12 @@ function corrected(recorded: readonly RecordedChange[]): readonly RecordedChange
   });
 }
 
-/** Plays the steps; answers the first whose outcome is another than recorded. */
-function playSteps(r: TraceRecording, world: TracesWorld): Found | undefined {
-  for (const [i, step] of r.steps.entries()) {
-    const error = world.play(step);
+/** Returns the first finished step whose outcome differs from the recorded one. */
+function stepDifference(world: TracesWorld): Found | undefined {
+  for (const [step, error] of world.outcomes) {
     const failed = (step.exitCode ?? 0) !== 0 || (step.result ?? 'ok') !== 'ok';
-    const reader = /^kubectl (get|describe|logs|rollout (status|history)|exec)/;
-    if ((error !== undefined) === failed || reader.test(step.command ?? '')) continue;
-    const path = `step ${i} at ${step.t}s: ${step.command ?? JSON.stringify(step)}`;
+    if ((error !== undefined) === failed || step.command?.startsWith('kubectl exec')) continue;
+    const path = `step at ${step.t}s: ${step.command ?? JSON.stringify(step)}`;
     return { equal: false, path, expected: failed ? 'it fails' : 'it works', got: error ?? 'ok' };
   }
   return undefined;
@@ -115,6 +114,7 @@ function compare(r: TraceRecording, world: TracesWorld, clock: Clock): Found | u
     return nodes.has(e.reason) && e.t <= lastT + NODE_LOOK_S;
   });
   return (
+    stepDifference(world) ??
     timelineDifference(
       {
         changes: corrected(r.timeline).filter((c) => isOwn(r, c) && !isDisturbed(c, disturbed)),
@@ -123,7 +123,8 @@ function compare(r: TraceRecording, world: TracesWorld, clock: Clock): Found | u
       },
       { changes: got, canon: recorder.canon, clock },
       lastT,
-    ) ?? eventsDifference(recorded, RECORDED, told, { gotCanon: recorder.canon, lastT })
+    ) ??
+    eventsDifference(recorded, RECORDED, told, { gotCanon: recorder.canon, lastT })
   );
 }
 
@@ -147,20 +148,18 @@ function lastOf(r: TraceRecording): number {
   );
 }
 
-function attempt(r: TraceRecording, seed: number): Found | undefined {
-  const world = new TracesWorld(r, seed);
-  const zero = world.cluster.sim.now;
+async function attempt(r: TraceRecording, world: TracesWorld): Promise<Found | undefined> {
+  const zero = await world.prepare();
   const clock: Clock = (s) => {
     const at = parseRfc3339(s);
     return at === undefined ? undefined : (at - zero) / SECOND;
   };
-  const failed = playSteps(r, world);
-  if (failed) return failed;
+  for (const step of playedSteps(r)) await world.play(step);
   const lastT = lastOf(r);
-  world.runTo(lastT + 3);
+  await world.runTo(lastT + 3);
   let found = compare(r, world, clock);
   if (found && !world.fault) {
-    world.runTo(lastT * 1.5 + 35);
+    await world.runTo(lastT * 1.5 + 35);
     found = compare(r, world, clock);
   }
   if (!world.fault) return found;
@@ -171,11 +170,12 @@ function attempt(r: TraceRecording, seed: number): Found | undefined {
 export const TRACES_GOLDEN: GoldenKind = {
   kind: 'traces',
   areaOf: (name) => name.split('-')[0]!,
-  runCase(_name, json): GoldenResult {
+  async runCase(_name, json): Promise<GoldenResult> {
     const r = json as TraceRecording;
     let first: Found | undefined;
     for (const seed of SEEDS) {
-      const found = attempt(r, seed);
+      const world = new TracesWorld(r, seed);
+      const found = await attempt(r, world).finally(() => world.close());
       if (!found) return { equal: true };
       first ??= found;
     }

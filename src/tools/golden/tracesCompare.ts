@@ -45,7 +45,7 @@ export const recordedClock: Clock = (s) => {
 
 /** What recordings leave out, or hold only here and there, or garble (who instantiated a Job). */
 const NOT_RECORDED =
-  /^status\..*\.(?:volumeMounts\b.*|imageID)$|restartedAt'\]$|\['cronjob.kubernetes.io\/instantiate'\]$|Ref\.resourceVersion$/;
+  /^status\..*\.(?:volumeMounts\b.*|imageID)$|restartedAt'\]$|\['cronjob.kubernetes.io\/instantiate'\]$|(?:Ref|active\[.*\])\.resourceVersion$|\.leaseTransitions$/;
 
 /**
  * Readiness changes carry whole seconds: whether two of one Pod fall into the same second, so that
@@ -191,7 +191,6 @@ function isTime(x: unknown): x is { at: number } {
 
 /** Several changes as one: first old value, last new one; what comes back is no change. */
 function composed(steps: readonly Step[]): ReadonlyMap<string, Leaf> {
-  if (steps.length === 1) return steps[0]!.paths;
   const out = new Map<string, Leaf>();
   for (const s of steps) {
     for (const [p, leaf] of s.paths) {
@@ -337,7 +336,7 @@ function describe(
   const g = got[at.g];
   const path = `change ${at.e}`;
   if (!e || !g || e.label !== g.label) return { path, expected: summary(e), got: summary(g) };
-  const d = pathDifference(e.paths, g.paths);
+  const d = pathDifference(composed([e]), composed([g]));
   if (!d) {
     const te = e.t - (expected[at.e - 1]?.t ?? starts.e);
     const tg = g.t - (got[at.g - 1]?.t ?? starts.g);

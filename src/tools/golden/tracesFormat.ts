@@ -40,7 +40,7 @@ export interface RecordedStep {
   readonly start?: string;
   readonly reboot?: string;
   readonly pressure?: string;
-  readonly api?: readonly [string, string, unknown?];
+  readonly api?: readonly [string, string, unknown?, string?];
   /** Of `api`: `ok`, or what was answered. */
   readonly result?: string;
 }
@@ -85,6 +85,7 @@ const LIST_KEYS: Readonly<Record<string, readonly string[]>> = {
   taints: ['key', 'effect'],
   tolerations: ['key', 'effect'],
   ports: ['name'],
+  env: ['name'],
   active: ['name'],
   schedulingGates: ['name'],
   currentMetrics: ['type'],

@@ -10,10 +10,12 @@ export interface Canon {
 const NODE = /\b(?:worker-\d+|control-plane)\b(?![./])/g;
 const ZONE = /\bzone-[a-z]\b/g;
 const DURATION = /\b\d+(?:\.\d+)?(?:ms|µs|s)\b/g;
+/** The generated name of a Pod whose creation was refused. */
+const NEVER_MADE = /((?:pods|Pod) "(?:[a-z0-9*]+-)+)[bcdfghjklmnpqrstvwxz2456789]{5}"/g;
 
 /** What node choice and measured durations put into texts. */
 function common(s: string): string {
-  const placed = s.replace(NODE, '<node>').replace(ZONE, '<zone>');
+  const placed = s.replace(NEVER_MADE, '$1*"').replace(NODE, '<node>').replace(ZONE, '<zone>');
   const addressed = placed
     .replace(/\b172\.\d+\.\d+\.\d+\b/g, '<node-ip>')
     .replace(/\b10\.\d+\.\d+\.\d+\b/g, '<ip>');
@@ -67,7 +69,6 @@ const UID = /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g;
 const CONTAINER = /containerd:\/\/\w+/g;
 const ORDINAL = 'apps.kubernetes.io/pod-index';
 const IDENTITY = /^apiserver-[\w-]+$/;
-const NEVER_MADE = /(pods "(?:[a-z0-9]+-)+)[bcdfghjklmnpqrstvwxz2456789]{5}"/g;
 
 /** Of a replay: knows the random parts that its objects were seen with. */
 export class ReplayCanon implements Canon {
@@ -104,8 +105,7 @@ export class ReplayCanon implements Canon {
       .replace(HOLDER, '<holder>')
       .replace(UID, '<uid>')
       .replace(CONTAINER, 'containerd://<container>')
-      .replace(IDENTITY, 'apiserver-*')
-      .replace(NEVER_MADE, '$1*"');
+      .replace(IDENTITY, 'apiserver-*');
     return common(this.#withoutRandom(plain));
   }
 

@@ -37,6 +37,20 @@ describe('the StatefulSet controller', () => {
 });
 
 describe('the kubelet', () => {
+  it('starts the Pods of a Deployment at different times', async () => {
+    const c = await testCluster();
+    await c.run('create deployment web --image=nginx:1.27');
+    await c.advance('10s');
+    await c.run('scale deployment web --replicas=20');
+    const counts = new Set<string>();
+    for (let i = 0; i < 30; i++) {
+      await c.advance(100);
+      counts.add(await c.run('get deployment web -o jsonpath={.status.readyReplicas}'));
+    }
+    expect(counts.size).toBeGreaterThan(3);
+    expect(counts).toContain('20');
+  });
+
   it('restarts a container only for a resize whose policy requires it', async () => {
     const c = await testCluster();
     await c.pod('web', {

@@ -11,6 +11,7 @@ import { LeavingScene } from './LeavingScene.tsx';
 import { ProxyChoice } from './ProxyChoice.tsx';
 import { RulesInForce } from './RulesInForce.tsx';
 import { applyObjects, deleteObjects } from './orders.ts';
+import { LoadChart } from './LoadChart.tsx';
 
 const RATES = [10, 50, 100, 200];
 const CONNECTIONS = [1, 4, 16];
@@ -154,6 +155,7 @@ export function LoadView({ head, tail }: LabFrame) {
   return (
     <div className="requests">
       <LoadForm head={head} tail={tail} targets={targets} target={target} onTarget={choose} />
+      <LoadChart service={target} />
       <fieldset className="scenes">
         <legend>{t('scenes')}</legend>
         {SCENES.map((s) => (

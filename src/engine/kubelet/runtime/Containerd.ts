@@ -36,6 +36,7 @@ import { Cgroups } from '../usage/Cgroups.ts';
 import type { Scrapes } from '../usage/MetricsServer.ts';
 import { MetricsServer } from '../usage/MetricsServer.ts';
 import type { NodeStats } from '../usage/nodeStats.ts';
+import { SECOND } from '../../sim/time.ts';
 
 const START_FAILED =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ';
@@ -105,6 +106,8 @@ export class Containerd implements Part {
     /** Something from outside ends a container. */
     exit: (d: { id: string; code: number }) => this.processes.end(d.id, d.code, '', ''),
   };
+  /** A sandbox takes up to this much longer, so that Pods do not start in lockstep. */
+  spreadUs = SECOND;
   readonly processes: Processes;
   readonly listeners: Listeners;
   readonly programs: Programs;
@@ -273,7 +276,7 @@ export class Containerd implements Part {
     else if (r.call === 'connect') this.listeners.connect(a, r);
     else if (r.call === 'stopContainer') this.processes.stop(a, r);
     else {
-      const us = callDuration(r, 'id' in r ? this.state.specs.get(r.id) : undefined);
+      const us = callDuration(r, 'id' in r ? this.state.specs.get(r.id) : undefined, this.spreadUs);
       if (r.call === 'pullImage') {
         const from = this.#actor.now;
         const bytes = pullError(r) ? 0 : imageOf(r.image).sizeBytes;

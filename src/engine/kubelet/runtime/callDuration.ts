@@ -3,6 +3,7 @@ import { imageCode } from '../imageCode.ts';
 import { imageOf } from '../images/imageOf.ts';
 import type { CriCall, NewContainer } from './Cri.ts';
 import { durationUs, fakeOf, optionsOf } from './fakes.ts';
+import { hashString } from '../../sim/hash.ts';
 
 /** Times of the simulated runtime; inputs, not Kubernetes' own. */
 const SANDBOX_US = 200 * MS;
@@ -22,11 +23,20 @@ function fakeDelay(text: string | undefined, usual: number): number {
   return delay === undefined ? usual : durationUs(delay);
 }
 
+/**
+ * Returns a Pod's part of the spread, which is mostly small: the median is an eighth. The Pods with
+ * which a cluster boots get none.
+ */
+function extraUs({ podUid, key }: { podUid: string; key: string }, spreadUs: number): number {
+  const draw = key.startsWith('kube-system/') ? 0 : ((hashString(podUid).a >>> 0) % 1000) / 1000;
+  return Math.round(draw * draw * draw * spreadUs);
+}
+
 /** Returns the µs that a call takes. `spec` is that of the call's container. */
-export function callDuration(r: CriCall, spec: NewContainer | undefined): number {
+export function callDuration(r: CriCall, spec: NewContainer | undefined, spreadUs: number): number {
   switch (r.call) {
     case 'runPodSandbox':
-      return fakeDelay(r.annotations['fake/sandbox'], SANDBOX_US);
+      return fakeDelay(r.annotations['fake/sandbox'], SANDBOX_US + extraUs(r, spreadUs));
     case 'pullImage': {
       const failed = pullError(r);
       const own = failed ? (failed.code === 'NotFound' ? 400 : 500) * MS : imageOf(r.image).pullUs;

@@ -1,7 +1,7 @@
 import { milliValue, quantityValue } from '../../api/quantity.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import type { PMap } from '../../sim/PMap.ts';
-import { MINUTE, MS, SECOND } from '../../sim/time.ts';
+import { MS, SECOND } from '../../sim/time.ts';
 import { MEMORY_THRESHOLD } from '../allocatable.ts';
 import { AREA } from '../runtime/files/Disk.ts';
 import type { RuntimeContainer } from '../runtime/RuntimePod.ts';
@@ -11,11 +11,7 @@ import { advanced, countersAt, memoryOf, withRequest } from './Cgroup.ts';
 import { divideCores } from './divideCores.ts';
 import { containerProfile } from './profiles.ts';
 import type { Process } from '../../shell/system/SystemState.ts';
-
-/** Past usage is exact at multiples of this interval, and is kept for `HISTORY_US`. */
-export const SAMPLE_US = 5 * SECOND;
-/** See `SAMPLE_US`. */
-export const HISTORY_US = 15 * MINUTE;
+import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
 
 /** Removed containers of a machine whose usage is kept. */
 const REMOVED_MAX = 100;

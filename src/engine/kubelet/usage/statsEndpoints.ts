@@ -3,7 +3,7 @@ import { rfc3339 } from '../../sim/rfc3339.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import type { Counters } from './Cgroup.ts';
 import { totalOf } from './Cgroup.ts';
-import { SAMPLE_US } from './Cgroups.ts';
+import { SAMPLE_US } from '../../sim/sampling.ts';
 import type { ContainerStats, NodeStats, StatsSources } from './nodeStats.ts';
 import { byPod, nodeStats } from './nodeStats.ts';
 

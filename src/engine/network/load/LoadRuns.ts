@@ -11,6 +11,7 @@ import { ipv4Number } from '../netfilter/ranges.ts';
 import type { LoadCall } from './LoadCall.ts';
 import { fortioOutput } from './fortioOutput.ts';
 import type { LoadRequest } from './parseFortio.ts';
+import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
 
 /** fortio gives up on a request after this. Models: fhttp HTTPReqTimeOutDefaultValue */
 const PATIENCE_US = 3 * SECOND;
@@ -34,6 +35,15 @@ interface Run extends LoadOrder {
   /** Threads that still send. */
   readonly threads: number;
   readonly sockets: number;
+}
+
+/** The calls to one address that ended in the sampling interval before `at`. */
+interface LoadSample {
+  readonly at: number;
+  readonly ip: string;
+  readonly calls: number;
+  readonly failed: number;
+  readonly totalUs: number;
 }
 
 interface Turn {
@@ -62,6 +72,8 @@ export class LoadRuns implements Part {
     /** The newest calls by the client's address and their number. */
     calls: new PMap<string, LoadCall>(),
     count: 0,
+    /** Recent totals by interval and target. */
+    samples: new PMap<string, LoadSample>(),
   };
   readonly handlers: Handlers = {
     found: (f: Finished) => this.#found(f),
@@ -218,6 +230,23 @@ export class LoadRuns implements Part {
     const call: LoadCall = { at: t.at, us, status, outcome: f.outcome, endpoint, mode };
     state.calls.set(key(ip, ++state.count), call);
     state.calls.delete(key(ip, state.count - KEPT));
+    this.#sample(state.runs.get(t.run)!.ip, call);
+  }
+
+  #sample(ip: string, { status, us }: LoadCall): void {
+    const { samples } = this.state;
+    const at = Math.ceil(this.#actor.now / SAMPLE_US) * SAMPLE_US;
+    const { calls = 0, failed = 0, totalUs = 0 } = samples.get(`${at} ${ip}`) ?? {};
+    const isFailure = status < 200 || status >= 400;
+    samples.set(`${at} ${ip}`, {
+      at,
+      ip,
+      calls: calls + 1,
+      failed: failed + Number(isFailure),
+      totalUs: totalUs + us,
+    });
+    const oldest = samples.firstKey()!;
+    if (samples.get(oldest)!.at < at - HISTORY_US - SAMPLE_US) samples.delete(oldest);
   }
 
   /** Ends a thread; the last one ends the program. */

@@ -1,0 +1,15 @@
+import { useEffect, useState } from 'react';
+import { readTime } from './timeStore.ts';
+
+/** The real time between two reads of the clock. */
+const POLL_MS = 400;
+
+/** Returns the cluster's time in units of `seconds`. It changes only a few times a real second. */
+export function useSampleTick(seconds = 5): number {
+  const [tick, setTick] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => setTick(Math.floor(readTime().now / 1e6 / seconds)), POLL_MS);
+    return () => clearInterval(timer);
+  }, [seconds]);
+  return tick;
+}

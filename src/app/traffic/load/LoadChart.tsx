@@ -1,0 +1,32 @@
+import { useTranslation } from 'react-i18next';
+import type { ObjectRow } from '../../../protocol/rows.ts';
+import { duration } from '../../kit/clock.ts';
+import { formatCpu } from '../../kit/formatUsage.ts';
+import type { Lane } from '../../kit/TimeLanes.tsx';
+import { TimeLanes } from '../../kit/TimeLanes.tsx';
+import { useAsked } from '../../session/useAsked.ts';
+import { useSampleTick } from '../../stores/useSampleTick.ts';
+import './loadChart.css';
+
+/** The load on a Service above the replicas and the CPU of its Pods, on one time axis. */
+export function LoadChart({ service }: { service: ObjectRow }) {
+  const { t } = useTranslation('usage');
+  const { value } = useAsked(
+    { ask: 'loadHistory', key: `${service.namespace}/${service.name}` },
+    useSampleTick(),
+  );
+  if (!value) return null;
+  const { values, ...marks } = value.cpu;
+  const lanes: readonly Lane[] = [
+    { name: t('rate'), values: value.rate, format: String, tone: 'data' },
+    { name: t('latency'), values: value.latencyUs, format: duration, tone: 'data', floor: 1000 },
+    { name: t('errors'), values: value.errors, format: String, tone: 'fail' },
+    { name: t('replicas'), values: value.replicas, format: String, tone: 'ok', stepped: true },
+    { name: t('cpuPerPod'), values, format: formatCpu, marks, floor: 10 },
+  ];
+  return (
+    <section className="load-chart" aria-label={t('overTime')}>
+      <TimeLanes times={value.times} lanes={lanes} />
+    </section>
+  );
+}
