@@ -15,7 +15,7 @@ metadata: { name: web, labels: { app: web } }
 spec: { containers: [{ name: web, image: "nginx:1.27" }] }
 `;
 
-/** Fails, and goes on, when axe finds something in what a selector names. */
+/** Records a soft failure when axe finds a violation within a selector. */
 async function expectNoBarrier(page: Page, place: string, selector = 'body'): Promise<void> {
   const axe = new AxeBuilder({ page }).options({ resultTypes: ['violations'] });
   const { violations } = await axe.withTags(STANDARD).include(selector).analyze();

@@ -12,7 +12,7 @@ test('a fault of the engine is told, costs no YAML, and the last keyframe goes o
   await page.goto('/?lang=en&seed=7&paused=1');
   await page.evaluate(() => window.kubarium.ready);
   await editor.paste(YAML);
-  // A saved state in which a disk has something to say that no etcd understands.
+  // A saved state in which a disk sends a message that etcd cannot handle.
   const said = await page.evaluate(async () => {
     const text = new TextDecoder().decode(await window.kubarium.snapshot());
     const broken = text.replace('\n"etcd.tick"\n', '\n"etcd.tock"\n');

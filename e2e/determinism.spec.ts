@@ -11,7 +11,7 @@ spec:
   containers: [{ name: ubuntu, image: "ubuntu:20.04" }]
 `;
 
-/** Repeats a recorded input in Node and answers the hash at its end. */
+/** Replays a recorded input in Node and returns the hash at its end. */
 function hashInNode(bytes: Uint8Array): string {
   const { config, commands, cluster } = decodeSnapshot(bytes);
   const { now, seq } = cluster.sim;

@@ -4,7 +4,7 @@ import './fixtures/kubarium.ts';
 import { ClusterPanel } from './fixtures/ClusterPanel.ts';
 import { EditorPanel } from './fixtures/EditorPanel.ts';
 
-/** Here something is meant to fail: the console may say so. */
+/** These tests cause failures on purpose, so console errors are allowed. */
 const test = base.extend<{ cluster: ClusterPanel; editor: EditorPanel }>({
   cluster: async ({ page }, use) => use(new ClusterPanel(page)),
   editor: async ({ page }, use) => use(new EditorPanel(page)),
@@ -116,7 +116,7 @@ test('a page that was opened once goes on whole without its server', async ({
   cluster,
   editor,
 }) => {
-  // Browsers note 250 files unless told otherwise.
+  // Browsers record only 250 resource timings by default.
   await page.addInitScript(() => performance.setResourceTimingBufferSize(2000));
   await page.goto('/?lang=en&seed=1');
   await page.waitForFunction(() => {

@@ -30,7 +30,7 @@ async function work(page: Page): Promise<string> {
   return hash(page);
 }
 
-/** A line for the terminal as plain text, and what it printed. */
+/** Enters a line in the plain-text terminal. */
 async function type(page: Page, line: string): Promise<void> {
   await page.getByRole('tab', { name: 'Terminal' }).click();
   await page.getByRole('checkbox', { name: 'Plain text' }).check();

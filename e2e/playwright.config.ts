@@ -12,7 +12,7 @@ export default defineConfig({
   workers: 1,
   fullyParallel: false,
   retries: 0,
-  // Patience for slow machines: nothing waits longer than what it waits for takes.
+  // Generous for slow machines; every wait ends as soon as its condition holds.
   timeout: 240_000,
   expect: { timeout: 30_000 },
   reporter: [['list'], ['json', { outputFile: '../test-results/e2e.json' }]],

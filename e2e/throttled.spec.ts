@@ -70,7 +70,7 @@ spec:
   )
   .join('---\n');
 
-/** Waits until the page has taken so many more frames. */
+/** Waits until the page has received `count` more frames. */
 async function frames(page: Page, count: number): Promise<void> {
   const from = await page.evaluate(() => window.flow.frames);
   await page.waitForFunction((n) => window.flow.frames >= n, from + count);

@@ -23,7 +23,7 @@ metadata: { name: shell }
 spec: { containers: [{ name: c, image: "nicolaka/netshoot", command: [sleep, 1d] }] }
 `;
 
-/** A Pod that asks `web` without an end. */
+/** A Pod that sends requests to `web` endlessly. */
 const LOAD = `apiVersion: v1
 kind: Pod
 metadata: { name: load }
@@ -40,7 +40,7 @@ function advance(page: Page, time: string): Promise<number> {
   return page.evaluate((t) => window.kubarium.advance(t), time);
 }
 
-/** A standing cluster in which `web` serves and `shell` can ask. */
+/** Opens a paused cluster with the server `web` and the client `shell`. */
 async function open(page: Page, lang: (typeof LANGUAGES)[number]): Promise<void> {
   await page.goto(`/?lang=${lang}&seed=1&paused=1`);
   await page.evaluate(async (yaml) => {
@@ -50,7 +50,7 @@ async function open(page: Page, lang: (typeof LANGUAGES)[number]): Promise<void>
   await advance(page, '40s');
 }
 
-/** All nodes take another mode, and write their rules. */
+/** Switches all nodes to another mode and lets them write their rules. */
 async function switchTo(page: Page, mode: string): Promise<void> {
   await page.locator('[data-id="button/proxy-mode"]').click();
   await page.locator(`[data-id="proxy/${mode}"]`).click();
@@ -210,8 +210,8 @@ for (const [scene, lang] of BROKEN) {
       await expect(page.locator('[data-id="region/rules"]')).toContainText(rule);
       await page.locator('[data-id="tab/traffic"]').click();
     }
-    // Who waits for an answer that never comes has not failed yet: calls are few, and their share
-    // is a matter of chance. That all of them spare one endpoint of four is none (1 in 400,000).
+    // A request that never gets a response has not failed yet, so calls are few and their share is
+    // random. That all of them miss one endpoint of four is negligible (1 in 400,000).
     if (scene === 'refuses') expect(failed['ipvs']).toBe(25);
     expect(failed['ipvs']).toBeGreaterThan(0);
     expect(failed['iptables']).toBeGreaterThan(0);
@@ -239,7 +239,7 @@ test('an endpoint that crash-loops fails its share while it counts as ready, and
   await expect(page.locator('[data-id="scene/crashes"]')).toHaveAttribute('aria-pressed', 'true');
   await advance(page, '8s');
   await expect(failed('ipvs')).toHaveText(/^(1\d|2[0-5]) %$/);
-  // Five runs later it waits for 80 s: nothing leads there meanwhile.
+  // After five runs it backs off for 80 s, and no rule leads to it meanwhile.
   await advance(page, '80s');
   await expect(failed('ipvs')).toHaveText('0 %');
   await switchTo(page, 'userspace');
@@ -253,7 +253,7 @@ test('an endpoint leaves while connections stand; ipvs spreads by its scheduler'
   await open(page, 'en');
   await page.locator('[data-id="tab/traffic"]').click();
   await page.locator('[data-id="lab/load"]').click();
-  // By turns every endpoint gets a connection; by chance one of them may get none.
+  // Round robin gives every endpoint a connection; random choice may leave one out.
   await page.locator('[data-id="lab/proxy"]').selectOption('ipvs rr');
   await advance(page, '5s');
   await page.getByRole('checkbox', { name: 'keep-alive' }).check();

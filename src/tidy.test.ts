@@ -119,7 +119,7 @@ const CIRCLES = [
   'engine/sim/Actor.ts engine/sim/ActorSaves.ts engine/sim/Simulation.ts',
 ];
 
-/** What the engine may take from npm: synchronous, pure, free of ambient time and chance. */
+/** npm packages that the engine may import: synchronous, pure, without real time or randomness. */
 const ENGINE_PACKAGES = new Set(['yaml', 'ipaddr.js', '@bufbuild/re2', '@noble/hashes', 'unbash']);
 
 /** Banned in the engine, each with what to use instead. */
@@ -132,7 +132,7 @@ const BANNED: readonly (readonly [RegExp, string])[] = [
   [/\bWeakRef\b|\bFinalizationRegistry\b/, 'state'],
 ];
 
-/** These names mean five things here: say which. */
+/** Ambiguous names, which need a qualifier. */
 const OVERLOADED = new Set(['Event']);
 
 /** More positional parameters than these make calls unreadable: the rest is an object. */
@@ -230,7 +230,7 @@ function badArrows(source: Source): readonly string[] {
     .map((to) => `${source.path} must not import ${to}`);
 }
 
-/** Groups of files that import each other, types included. Tarjan's algorithm. */
+/** Returns groups of files that import each other, types included. Tarjan's algorithm. */
 function circles(of: readonly Source[]): readonly string[] {
   const imports = new Map(
     of.map((s) => [s.path, s.imports.filter((i) => i.startsWith('.')).map((i) => targetOf(s, i))]),
@@ -293,7 +293,7 @@ function citedIds(): ReadonlySet<string> {
   return new Set(texts.flatMap((t) => [...t.matchAll(/\[([A-Z]{2}\d+)\]/g)].map((m) => m[1]!)));
 }
 
-/** Text with comments blanked and strings emptied, so that words are code. */
+/** Blanks comments and empties strings, so that only code remains. */
 function codeOf(text: string): string {
   return text
     .replace(/\/\*[\s\S]*?\*\//g, (c) => c.replace(/[^\n]/g, ' '))
@@ -325,7 +325,7 @@ function longFunctions(source: Source): readonly string[] {
   return found;
 }
 
-/** Functions with too many positional parameters, as `path name`. */
+/** Returns functions with too many positional parameters, as `path name`. */
 function longParameterLists(source: Source): readonly string[] {
   const found: string[] = [];
   const look = (node: unknown, name: string): void => {
@@ -363,7 +363,7 @@ function normal(name: string): string {
   return name.replace(/_/g, '').toLowerCase();
 }
 
-/** A file of a class or component is called as what it exports. */
+/** Returns whether the file of a class or component is not named after its export. */
 function misnamed(source: Source): boolean {
   const name = basename(source.path).replace(/\.tsx?$/, '');
   const needed = /^export (abstract )?class /m.test(source.text) || source.path.endsWith('.tsx');

@@ -1,4 +1,5 @@
-// Answer times of a slow page: `npm run bench -- answers`. Each figure is one line of JSON in $KUBARIUM_FIGURES.
+// Response times of a slow page: `npm run bench -- answers`. Each figure is one line of JSON in
+// $KUBARIUM_FIGURES.
 import type { CDPSession, Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure, median } from '../../src/tools/bench/Figure.ts';
@@ -14,7 +15,7 @@ const KEYS = 12;
 const PAUSES = 4;
 /** From one press to the next, ms. */
 const APART_MS = 700;
-/** A page that does not answer for so long is given up, ms. */
+/** Timeout for an unresponsive page, ms. */
 const PATIENCE_MS = 60_000;
 
 interface Case {
@@ -28,7 +29,7 @@ const CASES: readonly Case[] = [
   { id: '500 Pods on 24 workers', scenario: 'rack', replicas: 125 },
 ];
 
-/** What the page noted about its answers. */
+/** The response times that the page recorded. */
 interface Noted {
   /** From a press to the next picture, ms, by interaction. */
   readonly answers: Record<number, number>;

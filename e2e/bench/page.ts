@@ -11,7 +11,7 @@ import { report } from './shared.ts';
 
 const LOADS = 5;
 const MEASURE_MS = 5_000;
-/** A measurement is repeated: a machine that others share has its moments. */
+/** Repetitions of a measurement, since a shared machine is noisy. */
 const ROUNDS = 3;
 const FRAME_MS = 1000 / 30;
 const CHANGES = 20;
@@ -25,13 +25,13 @@ spec: { containers: [{ name: web, image: 'nginx:1.27' }] }
 /** Noted where each frame begins. */
 const FRAME_MARK = 'bench-frame';
 
-/** What the page's worker said last, and how to speak in its place. */
+/** The worker's last messages, and a function that injects messages as the worker. */
 interface Spied {
   base: Frame | undefined;
   epoch: number;
   version: number;
   say: (f: Frame) => void;
-  /** The scheduler's table that the page gets, whatever Pod it asks about. */
+  /** The scheduler's table that the page gets for any Pod. */
   table: WhyAnswer['table'];
 }
 
@@ -125,12 +125,12 @@ async function rounds(browser: Browser, page: Page): Promise<Rounds> {
   return all;
 }
 
-/** A percentile of the frames of a round, of the middle round. */
+/** Returns the median over rounds of a percentile of frame times. */
 function typical(all: Rounds, share: number): number {
   return median(all.map((frames) => percentile(frames, share)));
 }
 
-/** Runs in the page: a base in the worker's name, with so many Pods spread over its workers. */
+/** Runs in the page: injects a base frame with `count` Pods spread over the worker nodes. */
 function fill(count: number): void {
   const { spied } = window;
   const nodes = spied.base!.nodes.filter((n) => !n.controlPlane);
@@ -158,7 +158,7 @@ function fill(count: number): void {
   spied.say(spied.base);
 }
 
-/** Runs in the page: frames in the worker's name, each with some changed Pods. */
+/** Runs in the page: injects frames, each with some changed Pods. */
 function change({ changes, everyMs }: { changes: number; everyMs: number }): void {
   const { spied } = window;
   const pods = spied.base!.pods.filter((p) => p.node !== '');
@@ -221,7 +221,7 @@ test('frame', async ({ browser, page }) => {
   );
 });
 
-/** Runs in the page: frames in the worker's name, each with some packets between its workers. */
+/** Runs in the page: injects frames, each with some packets between worker nodes. */
 function fly({ packets, us, everyMs }: { packets: number; us: number; everyMs: number }): number {
   const { spied } = window;
   const nodes = spied.base!.nodes.filter((x) => !x.controlPlane).map((x) => x.name);
@@ -261,7 +261,7 @@ test('packets', async ({ browser, page }) => {
   await page.waitForTimeout(1_000);
   const running = await rounds(browser, page);
   await page.evaluate((timer) => window.clearInterval(timer), quiet);
-  // Packets of 7.2 ms cross the picture in a second: so many a frame keep a thousand in flight.
+  // Packets of 7.2 ms cross the picture in a second: this many per frame keep a thousand in flight.
   const packets = Math.round((IN_FLIGHT * FRAME_MS) / 1000);
   await page.evaluate(fly, { packets, us: 7_200, everyMs: FRAME_MS });
   await page.waitForTimeout(2_000);

@@ -25,7 +25,7 @@ if (asked.length === 0 || asked.some((id) => id === BUILT || PAGE.includes(id)))
 }
 const engine = asked.filter((id) => !PAGE.includes(id));
 const bench = join(ROOT, 'dist/node/bench.js');
-// 150,000 Pods do not fit into the heap that Node takes by itself.
+// 150,000 Pods do not fit into Node's default heap.
 const flags = ['--expose-gc', '--max-old-space-size=12000'];
 if (asked.length === 0 || engine.length > 0) {
   execFileSync(process.execPath, [...flags, bench, ...engine], { cwd: ROOT, stdio: 'inherit' });

@@ -51,7 +51,7 @@ class BiDi {
   }
 }
 
-/** What `script.evaluate` answers. */
+/** The result of `script.evaluate`. */
 interface Evaluated {
   readonly type: 'success' | 'exception';
   readonly result?: { readonly value?: string };

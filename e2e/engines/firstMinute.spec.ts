@@ -35,14 +35,14 @@ const ENGINES: readonly Engine[] = [
 
 const TABS = ['terminal', 'controlplane', 'traffic', 'rules', 'sequence', 'lessons', 'timeline'];
 
-/** Collects what scripts throw; faults that a panel shows are found by their looks. */
+/** Collects what scripts throw; faults that a panel shows are found by their markup. */
 const LISTEN = `(() => {
   window.wrong = [];
   addEventListener('error', (e) => window.wrong.push(String(e.message)));
   addEventListener('unhandledrejection', (e) => window.wrong.push(String(e.reason)));
 })()`;
 
-/** Patience for engines that run in software on a busy machine. */
+/** A long timeout for engines that run in software on a busy machine. */
 const PATIENT = { timeout: 60_000 };
 
 const there = (selector: string): string => `!!document.querySelector(${JSON.stringify(selector)})`;
@@ -82,7 +82,7 @@ for (const { name, programs, needs, start } of ENGINES) {
     try {
       await firstMinute(tab, baseURL!);
     } catch (error) {
-      // A browser that has crashed gives no picture; the error says so.
+      // A crashed browser returns no screenshot; the test's error reports the crash.
       const body = await tab.picture().catch(() => undefined);
       if (body) await info.attach('picture', { body, contentType: 'image/png' });
       throw error;

@@ -3,7 +3,7 @@ import type { Running } from './startProgram.ts';
 import { freePort, startProgram } from './startProgram.ts';
 import type { Tab } from './Tab.ts';
 
-/** Sends a command of the WebDriver protocol; rejects with the driver's words. */
+/** Sends a command of the WebDriver protocol; rejects with the driver's message. */
 async function send<T>(method: string, address: string, body?: object): Promise<T> {
   const answer = await fetch(address, { method, body: body ? JSON.stringify(body) : null });
   const { value } = (await answer.json()) as { value: T & { message?: string } };
@@ -11,7 +11,7 @@ async function send<T>(method: string, address: string, body?: object): Promise<
   return value;
 }
 
-/** A screen without a monitor, where there is no other. */
+/** Starts a virtual display, for machines without a real one. */
 function startScreen(): Promise<Running> {
   const args = ['-displayfd', '1', '-screen', '0', '1440x900x24', '-nolisten', 'tcp'];
   return startProgram('Xvfb', args, /^(\d+)\n/);

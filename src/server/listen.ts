@@ -1,7 +1,7 @@
 import type { AddressInfo, Server } from 'node:net';
 import { servePage } from './servePage.ts';
 
-/** Where the page is served when no port is asked for. */
+/** The default port. */
 export const USUAL_PORT = 4173;
 /** Ports tried after the usual one. */
 const TRIED = 20;

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 
 /** The program that opens an address in the visitor's browser, with its arguments. */
 export function openCommand(platform: string, address: string): readonly [string, ...string[]] {
-  // `start` is a word of cmd; its first quoted argument is the title of a window.
+  // `start` is a cmd builtin; its first quoted argument is the title of a window.
   if (platform === 'win32') return ['cmd', '/c', 'start', '""', address];
   return [platform === 'darwin' ? 'open' : 'xdg-open', address];
 }

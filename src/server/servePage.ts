@@ -33,7 +33,7 @@ function parseTarget(target: string): { path: string; query: URLSearchParams } |
   }
 }
 
-/** The file that a path names below a folder, or undefined when it leaves it or is none. */
+/** Returns the file at a path below a folder, or undefined if it is outside or not a file. */
 function findFile(folder: string, path: string): Found | undefined {
   const file = normalize(join(folder, path === '/' ? 'index.html' : path));
   if (!file.startsWith(folder + sep) || path.includes('\0')) return undefined;

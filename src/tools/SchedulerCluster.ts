@@ -9,7 +9,7 @@ import { SECOND } from '../engine/sim/time.ts';
 
 const JSON_HEADERS = { 'content-type': 'application/json' };
 
-/** Creates that may be under way at a time. */
+/** Maximum number of concurrent creates. */
 const BATCH = 200;
 
 /** Virtual time that a batch may take before it is a fault. */

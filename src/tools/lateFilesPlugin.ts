@@ -1,6 +1,6 @@
 import type { HtmlTagDescriptor, Plugin } from 'vite';
 
-/** What the page's bundle has under a name; only these fields are looked at. */
+/** The fields used of an entry in the page's bundle. */
 interface Output {
   readonly type: 'chunk' | 'asset';
   readonly fileName: string;

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite';
 
-/** A node of the syntax tree, as far as it is looked at. */
+/** The fields used of a syntax tree node. */
 interface Node {
   readonly type: string;
   readonly start: number;
@@ -30,7 +30,7 @@ function isPlain(m: Member): boolean {
   return m.kind === 'init' && m.key?.name !== '__proto__' && m.key?.value !== '__proto__';
 }
 
-/** What turns `{ ...a, b: 1 }` into `{ ...$empty, ...a, ...{ b: 1 } }`. */
+/** Returns the insertions that turn `{ ...a, b: 1 }` into `{ ...$empty, ...a, ...{ b: 1 } }`. */
 function insertionsOf(members: readonly Member[]): Insertion[] {
   const fields = members.filter((m) => !isSpread(m));
   if (!isSpread(members[0]) || members.length < 2 || !fields.every(isPlain)) return [];
@@ -54,10 +54,10 @@ function collect(node: object, out: Insertion[]): void {
 }
 
 /**
- * Writes copies with changed fields so that Node 20 is quick with them. Its V8 (11.3) asks the
- * runtime for each field that follows a spread once a place has seen objects of several forms, and
- * gives every such object a hidden class of its own, so that reading it is slow as well. Browsers
- * have a newer V8, for which the source is best as it is: this is for builds for Node only.
+ * Rewrites object spreads so that they are fast in Node 20. Its V8 (11.3) calls into the runtime
+ * for each field that follows a spread once a site has seen objects of several shapes, and gives
+ * every such object a hidden class of its own, so that reading it is slow as well. Browsers have a
+ * newer V8, for which the source is best as it is: this is for builds for Node only.
  */
 export function spreadPlugin(): Plugin {
   return {

@@ -36,9 +36,9 @@ interface OfObject {
 }
 
 /**
- * Every question that the page can send about a cluster: its parameters, its answer, and the
- * function that finds the answer. None of them changes the cluster. The page's types follow from
- * this table (`protocol/questions.ts`).
+ * Every question that the page can send about a cluster: its parameters, its result, and the
+ * function that computes it. None of them changes the cluster. The page's types follow from this
+ * table (`protocol/questions.ts`).
  */
 export const QUESTIONS = {
   /** An object as etcd has it, and its history. */
@@ -50,15 +50,15 @@ export const QUESTIONS = {
   /** The ports of a container, by its ID. */
   container: ({ cluster }: Run, q: { readonly id: string }) => containerView(cluster, q.id),
   trace: ({ cluster }: Run, q: TraceQuestion) => traceRows(cluster, q),
-  /** What a trace row carried; undefined when the row is forgotten or carried nothing. */
+  /** Returns a trace row's payload, or undefined if the row was dropped or has none. */
   body: ({ cluster }: Run, q: { readonly n: number; readonly background?: boolean }): unknown =>
     cluster.sim.trace.row(q.n, q.background === true)?.body,
   /** The scheduler's last attempt for a Pod (`default/web`). */
   decision: ({ cluster }: Run, q: OfObject): Decision | undefined =>
     schedulerOf(cluster)?.decision(q.key),
-  /** Why a Pod is where it is: at its last attempt, and as things are now. */
+  /** Explains a Pod's placement, at its last attempt and for the current state. */
   why: ({ cluster }: Run, q: { readonly of: WhySubject }) => whyAnswer(cluster, q.of),
-  /** One cell of that table as things are now. */
+  /** Returns one cell of that table for the current state. */
   whyCell: ({ cluster }: Run, q: CellQuestion) => whyCell(cluster, q),
   /** Small changes after which a Pod that fits nowhere would fit, each tried on a fork. */
   whatWouldHelp: ({ cluster }: Run, q: { readonly of: WhySubject }) => whatWouldHelp(cluster, q.of),
@@ -76,7 +76,7 @@ export const QUESTIONS = {
   rulesExplained: ({ cluster }: Run, q: OfNode) => explainedRules(cluster, q.node),
   /** The connections that a node's kernel tracks. */
   connections: ({ cluster }: Run, q: OfNode) => connectionsAnswer(cluster, q.node),
-  /** The way of one request to a Service in all modes of kube-proxy. */
+  /** The path of one request to a Service in all modes of kube-proxy. */
   labWays: ({ cluster }: Run, q: { readonly of: LabQuestion }) => labWays(cluster, q.of),
   /** How long first packets take in all modes. */
   labLatencies: ({ cluster }: Run, q: { readonly of: LabSetting }) => labLatencies(cluster, q.of),
@@ -106,9 +106,9 @@ export const QUESTIONS = {
   fork: beginFork,
   /** Sends a request to the copy and runs it for a slice. */
   forkRequest,
-  /** Runs the copy for a slice towards an answer or a virtual time. */
+  /** Runs the copy for a slice towards a response or a virtual time. */
   forkRun,
-  /** What became of applied objects in the copy. */
+  /** Returns the outcome for applied objects in the copy. */
   forkOutlook,
   endFork,
   /** State hash: 16 hexadecimal digits. */

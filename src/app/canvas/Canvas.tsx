@@ -64,7 +64,7 @@ function Tools({ camera }: { camera: Camera }) {
   );
 }
 
-/** The cluster as it lives: a map of machines, components, Pods and what travels between them. */
+/** Renders the live cluster: a map of machines, components, Pods and their messages. */
 export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('canvas');
   const { level, chosen, choose, look, forget, large } = useLevel();

@@ -7,7 +7,7 @@ import { usePods } from './usePods.ts';
 
 const MIB = 1024 * 1024;
 
-/** What the Pods of a node request: all that did not end, and of it what the selected one asks. */
+/** Returns the total requests of a node's unfinished Pods, and the selected Pod's share. */
 function useRequests(node: string) {
   const pods = usePods(node);
   const own = useView((s) => pods.find((p) => p.uid === s.selected));
@@ -47,7 +47,7 @@ function Meter({ label, title, used, own, all }: MeterProps) {
   );
 }
 
-/** CPU and memory that a node's Pods request, of what it can give: what the scheduler counts. */
+/** Renders a node's requested against allocatable CPU and memory, as the scheduler counts. */
 export function Meters({ node }: { node: string }) {
   const { t } = useTranslation('canvas');
   const r = useRequests(node);

@@ -18,11 +18,11 @@ const load = withTexts(
 );
 const Subject = late(load, Loading);
 
-/** The selected thing; without one, where to begin. */
+/** Renders the selected thing, or hints on where to begin. */
 export function Inspector() {
   const { t } = useTranslation('inspector');
   const selected = useSelected();
-  // What a story is about is soon looked at.
+  // A story's subject is likely to be inspected soon.
   const told = usePlayback((p) => p.story !== undefined);
   useEffect(() => {
     if (told) Subject.prefetch();

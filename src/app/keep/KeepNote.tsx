@@ -29,7 +29,7 @@ function useCloseByCommand(open: boolean): void {
   }, [open]);
 }
 
-/** Says that the clusters of the last visit are back, or that they are kept beside a new one. */
+/** Renders a note that the last visit's clusters were restored, or are kept beside a new one. */
 export function KeepNote() {
   const { t, i18n } = useTranslation('keep');
   const { restored, other, closed } = useVisit();

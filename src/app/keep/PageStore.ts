@@ -10,7 +10,7 @@ export interface VisitRow {
   readonly id: string;
   /** When it was written last, ms since the Unix epoch. */
   readonly at: number;
-  /** The visitor did something: others give way to it. */
+  /** The user changed something, so this visit has priority over untouched ones. */
   readonly touched: boolean;
   /** Address of what is selected, or ''. */
   readonly selected: string;
@@ -39,11 +39,11 @@ export class PageStore {
 
   private constructor(db: IDBDatabase) {
     this.#db = db;
-    // A newer version of the page wants to change the layout.
+    // A newer version of the page needs to change the layout.
     db.addEventListener('versionchange', () => db.close());
   }
 
-  /** Rejects where the browser forbids it. */
+  /** Opens the database. Rejects when the browser forbids it. */
   static async open(): Promise<PageStore> {
     const request = window.indexedDB.open(NAME, VERSION);
     request.addEventListener('upgradeneeded', () => {
@@ -61,7 +61,7 @@ export class PageStore {
     return done(this.#db.transaction('files').objectStore('files').get(visit));
   }
 
-  /** `files` only when they have changed: they may be large. */
+  /** Writes a visit. Pass `files` only when they have changed, since they may be large. */
   async write(visit: VisitRow, files?: FilesRow): Promise<void> {
     const t = this.#db.transaction(['visits', 'files'], 'readwrite');
     t.objectStore('visits').put(visit);

@@ -20,18 +20,18 @@ import { isReload, linkOf, newId, readTab, writeTab } from './tab.ts';
 /** Visits of closed tabs that are kept; the oldest go first. */
 const VISITS_MAX = 5;
 
-/** A visit, and the one whose clusters and files it goes on with. */
+/** A visit, and the one whose clusters and files it resumes. */
 interface Choice {
   readonly id: string;
   readonly from: string | undefined;
 }
 
-/** Newest first; those in which the visitor did nothing come last. */
+/** Sorts visits newest first; those in which the visitor did nothing come last. */
 function byWorth(x: VisitRow, y: VisitRow): number {
   return Number(y.touched) - Number(x.touched) || y.at - x.at;
 }
 
-/** The tab's own visit, else the newest one that a closed tab left, else a new one. */
+/** Returns the tab's own visit, else the newest one that a closed tab left, else a new one. */
 async function choose(free: readonly VisitRow[], shared: boolean): Promise<Choice> {
   const link = linkOf(window.location);
   const tab = readTab();
@@ -45,7 +45,7 @@ async function choose(free: readonly VisitRow[], shared: boolean): Promise<Choic
   return { id: newId(), from: undefined };
 }
 
-/** Goes on with the page's own things: files, lines of the terminal, namespaces, selection. */
+/** Restores the page's own state: files, terminal history, namespaces, selection. */
 async function restorePage(store: PageStore, row: VisitRow): Promise<void> {
   const files = await store.files(row.id);
   if (files) useEditor.setState({ ...files, broken: '' });
@@ -54,7 +54,7 @@ async function restorePage(store: PageStore, row: VisitRow): Promise<void> {
   if (readSelection(window.location.hash) === '') writeSelection(row.selected);
 }
 
-/** Forgets the oldest visits of closed tabs. */
+/** Deletes the oldest visits of closed tabs. */
 async function prune(store: PageStore, free: readonly VisitRow[]): Promise<void> {
   const visits = free.slice(VISITS_MAX).map((v) => v.id);
   if (visits.length === 0) return;
@@ -62,7 +62,7 @@ async function prune(store: PageStore, free: readonly VisitRow[]): Promise<void>
   await session.order({ ask: 'forget', visits });
 }
 
-/** Starts the cluster of the address, or goes on with that of an earlier visit. */
+/** Starts the cluster named in the URL, or resumes that of an earlier visit. */
 async function start(settings: Settings, { id, from }: Choice, shared: boolean): Promise<void> {
   const { scenario, seed, paused, pace } = settings;
   const asked = new URLSearchParams(window.location.search);
@@ -85,9 +85,9 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
 }
 
 /**
- * Begins a visit: with what the tab had before, or what a closed one left. An address that names a
- * cluster wins, and what was kept can be gone back to. `shared`: a shared run follows, so that no
- * cluster starts. Returns whether one did.
+ * Begins a visit, resuming this tab's data or that of a closed tab. A URL that names a cluster
+ * takes precedence; the stored visit remains available. With `shared` no cluster starts, because a
+ * shared run follows. Returns whether a cluster started.
  */
 export async function beginVisit(settings: Settings, shared: boolean): Promise<boolean> {
   let store: PageStore;
@@ -111,12 +111,12 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   await start(row ? settings : forNewCluster(settings), choice, shared);
   const others = free.filter((v) => v.id !== id && v.id !== from);
   if (useVisit.getState().restored === 0) {
-    // The page that left the other visit may still be going.
+    // The page that left the other visit may still be unloading.
     const left = rows.find((v) => v.id === tab?.other);
     useVisit.setState({ other: left ?? others.find((v) => v.touched) });
   }
   savePage(store, id, row?.touched ?? false);
-  // A worker that stops answers with its fault, which the page shows elsewhere.
+  // A stopped worker rejects with its fault, which the page shows elsewhere.
   void session
     .order({ ask: 'unkept' })
     .then((name) =>

@@ -11,7 +11,7 @@ import type { FilesRow, PageStore, VisitRow } from './PageStore.ts';
 /** Changes that follow each other faster are written together, ms. */
 const PAUSE_MS = 300;
 
-/** Keeps files, selection, namespaces and the terminal's lines of a visit from now on. */
+/** Starts persisting a visit's files, selection, namespaces and terminal history. */
 export function savePage(store: PageStore, id: string, touchedBefore: boolean): void {
   let touched = touchedBefore;
   let files: FilesRow | undefined;
@@ -52,7 +52,7 @@ export function savePage(store: PageStore, id: string, touchedBefore: boolean): 
     touched = true;
     soon();
   });
-  // The last chance before the page goes.
+  // The last chance before the page unloads.
   document.addEventListener('visibilitychange', () => document.hidden && void save());
   useVisit.setState({ save });
   soon();

@@ -3,20 +3,20 @@ import { encodeParameters, stepsOf } from '../link/address.ts';
 
 const KEY = 'kubarium.visit';
 
-/** What a tab remembers of itself when it is loaded anew. */
+/** A tab's state that survives a reload. */
 export interface Tab {
   /** Its visit. */
   readonly visit: string;
-  /** What its address named then: another one begins another visit. */
+  /** The cluster that its URL named; a different one begins a new visit. */
   readonly link: string;
   /** A visit that it left and can go back to. */
   readonly other?: string;
 }
 
-/** Words of an address that ask for a certain cluster. */
+/** URL parameters that select a specific cluster. */
 const NAMES = ['scenario', 'seed', 'lesson', 'course', 'exam'];
 
-/** What an address asks for; '' when it asks for nothing. */
+/** Returns the part of a URL that selects a cluster, or ''. */
 export function linkOf(address: Address): string {
   const q = new URLSearchParams(address.search);
   return (
@@ -38,7 +38,7 @@ export function readTab(): Tab | undefined {
   }
 }
 
-/** Without a memory of its own the tab begins a new visit each time. */
+/** Stores the tab's state. Without `sessionStorage`, each load begins a new visit. */
 export function writeTab(tab: Tab): void {
   try {
     window.sessionStorage.setItem(KEY, JSON.stringify(tab));
@@ -47,13 +47,13 @@ export function writeTab(tab: Tab): void {
   }
 }
 
-/** The address now names what the visitor chose in the page: the visit goes on. */
+/** Records a URL that the page itself changed, so that the visit continues. */
 export function followLink(): void {
   const tab = readTab();
   if (tab) writeTab({ ...tab, link: linkOf(window.location) });
 }
 
-/** The page was loaded anew by the browser, and not by a link or a typed address. */
+/** Returns whether the page was reloaded, rather than opened by a link or a typed URL. */
 export function isReload(): boolean {
   const [entry] = performance.getEntriesByType('navigation');
   return (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';

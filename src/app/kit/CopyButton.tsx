@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { copyText } from './copyText.ts';
 import './copyButton.css';
 
-/** The text, selected, with the keys that copy it: for browsers that let no script do so. */
+/** Shows the selected text and the copy shortcut, for browsers that block scripted copying. */
 function CopyByHand({ text, onClose }: { text: string; onClose: () => void }) {
   const { t } = useTranslation('faults');
   return (
@@ -38,7 +38,7 @@ interface Props {
   readonly children: (copied: boolean) => ReactNode;
 }
 
-/** A button that copies a text, and says so until the text is another one. */
+/** Renders a button that copies a text and shows a confirmation until the text changes. */
 export function CopyButton({ text, className, dataId, children }: Props) {
   const [copied, setCopied] = useState<string>();
   const [byHand, setByHand] = useState(false);

@@ -12,7 +12,7 @@ function textOf(error: unknown): string {
   return stack.includes(error.message) ? stack : `${String(error)}\n${stack}`;
 }
 
-/** What the browser said of code that did not come. */
+/** Returns the browser's error message for code that failed to load. */
 function reasonOf(error: unknown): string {
   const cause = error instanceof Error ? (error.cause ?? error) : error;
   return cause instanceof Error ? cause.message : String(cause);
@@ -25,7 +25,7 @@ interface Props {
   readonly onClose?: () => void;
 }
 
-/** Says that something failed, and what can be done: try again, reload, copy the error. */
+/** Renders a failure with its actions: try again, reload, copy the error. */
 export function Fault({ what, error, onAgain, onClose }: Props) {
   const { t } = useTranslation('faults');
   const words = what === 'strip' ? 'panel' : what;

@@ -5,7 +5,7 @@ import { Fault } from './Fault.tsx';
 
 interface Props {
   readonly what: Exclude<FaultOf, 'late'>;
-  /** What is shown inside: another one is drawn anew without a click. */
+  /** Identifies the content. When it changes, rendering is retried automatically. */
   readonly about?: string;
   readonly children: ReactNode;
 }
@@ -18,7 +18,7 @@ interface State {
 
 const WHOLE = { failed: false, error: undefined };
 
-/** Shows a fault in place of what throws while it is drawn; the rest of the page goes on. */
+/** An error boundary: shows a fault in place of children that throw while rendering. */
 export class Guard extends Component<Props, State> {
   override state: State = { ...WHOLE, about: this.props.about };
 

@@ -6,7 +6,7 @@ import { onPreloadError, rememberClick, rememberStyle, useLateFault } from './fe
 const WIDTH = 380;
 const MARGIN = 8;
 
-/** Below what was clicked, above it where the window ends; in the middle when nothing was. */
+/** Positions the notice below the clicked element, above it if there is no room, or centred. */
 function beside(clicked: Element | null): CSSProperties {
   const { innerWidth, innerHeight } = window;
   const r = clicked?.getBoundingClientRect();

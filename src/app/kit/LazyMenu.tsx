@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { late } from './late.tsx';
 
-/** One entry of a menu; `reason` says why a disabled one is. */
+/** One entry of a menu; `reason` explains why it is disabled. */
 export interface MenuEntry {
   readonly id: string;
   readonly label: string;

@@ -1,7 +1,7 @@
 import type { MarkName } from './marks.ts';
 import { paintMark } from './paintMark.ts';
 
-/** Marks drawn once for a size and a theme: a thousand of them are copied faster than drawn. */
+/** Caches marks as images per size and theme; copying a thousand is faster than drawing them. */
 export class MarkSprites {
   readonly #images = new Map<string, OffscreenCanvas>();
 

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import './packetHops.css';
 
-/** A station of a packet, as the engine tells it. */
+/** One hop of a packet, as the engine reports it. */
 export interface PacketHop {
   /** µs since it was sent. */
   readonly at: number;
@@ -11,12 +11,12 @@ export interface PacketHop {
   readonly what: string;
   /** Addresses after this hop. */
   readonly packet: Readonly<Record<'src' | 'dst', string> & Record<'sport' | 'dport', number>>;
-  /** Rules looked at. */
+  /** Number of rules evaluated. */
   readonly walked: number;
   readonly rules: readonly { readonly chain: string; readonly text: string }[];
 }
 
-/** The way of one packet: what was done with it where, by which rule, and what it cost. */
+/** Renders a packet's path: the action at each hop, its rule and its cost. */
 export function PacketHops({ hops }: { hops: readonly PacketHop[] }) {
   const { t } = useTranslation('lab');
   return (

@@ -23,7 +23,7 @@ function RichBold({ text }: { text: string }) {
   );
 }
 
-/** The same without its signs, for names and titles. */
+/** Strips the markup, for names and titles. */
 export function plainText(text: string): string {
   return text.replace(/\*\*|`/g, '');
 }

@@ -22,7 +22,7 @@ function ShapePath({ s }: { s: Shape }) {
   );
 }
 
-/** All marks as symbols, once a page; `Mark` refers to them. */
+/** Renders all marks as SVG symbols, once per page; `Mark` refers to them. */
 export const Sprite = memo(function Sprite() {
   return (
     <svg width="0" height="0" className="sprite" aria-hidden="true">

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import './storageNotice.css';
 import { useStorageProblems } from './storage.ts';
 
-/** Says once that the browser keeps nothing for the page, and what that means. */
+/** Shows a one-time notice that browser storage is unavailable, with the consequences. */
 export function StorageNotice() {
   const { t } = useTranslation('faults');
   const problems = useStorageProblems();

@@ -20,7 +20,7 @@ export function wholeSeconds(s: number): string {
     .join(' ');
 }
 
-/** A length of virtual time in words: `541 ms`, `2.1 s`, `5 m 20 s`. */
+/** Formats a virtual duration: `541 ms`, `2.1 s`, `5 m 20 s`. */
 export function duration(us: number): string {
   if (us < 1000) return `${Math.round(us)} µs`;
   if (us < 10_000) return `${(us / 1000).toFixed(1)} ms`;

@@ -11,7 +11,7 @@ function copySelected(text: string): boolean {
   range.selectNodeContents(mark);
   selection?.removeAllRanges();
   selection?.addRange(range);
-  // The text itself, whatever the browser would make of the selection.
+  // Copy the exact text, not the browser's serialisation of the selection.
   const write = (e: ClipboardEvent): void => {
     e.clipboardData?.setData('text/plain', text);
     e.preventDefault();
@@ -35,13 +35,13 @@ function copySelected(text: string): boolean {
 /** Copies a text; returns false when the browser lets no script do that. */
 export async function copyText(text: string): Promise<boolean> {
   try {
-    // Missing outside of secure contexts, whatever the types say.
+    // Missing outside of secure contexts, despite the types.
     if (typeof navigator.clipboard?.writeText === 'function') {
       await navigator.clipboard.writeText(text);
       return true;
     }
   } catch {
-    // Refused: the other way may still be open.
+    // The Clipboard API refused; copying a selection may still work.
   }
   return copySelected(text);
 }

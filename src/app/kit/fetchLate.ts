@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 
-/** Code that the server did not give: it has ended, has a newer version, or the network is gone. */
+/** A failed code download: the server stopped, has a newer version, or is unreachable. */
 export class LateError extends Error {
   readonly code = 'NotLoaded';
 }
@@ -22,12 +22,12 @@ let fetching = 0;
 
 const failedStyles = new Set<HTMLLinkElement>();
 
-/** Notes a stylesheet that did not come. */
+/** Records a stylesheet that failed to load. */
 export function rememberStyle({ target }: Event): void {
   if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') failedStyles.add(target);
 }
 
-/** Asks again for stylesheets that did not come: Vite asks for each only once. */
+/** Reloads failed stylesheets, since Vite requests each only once. */
 async function renewStyles(): Promise<void> {
   const links = [...failedStyles];
   failedStyles.clear();
@@ -43,7 +43,7 @@ async function renewStyles(): Promise<void> {
   );
 }
 
-/** Fetches code with a dynamic import; rejects with a `LateError` when it does not come. */
+/** Fetches code with a dynamic import; rejects with a `LateError` on failure. */
 export async function fetchLate<T>(load: () => Promise<T>): Promise<T> {
   fetching++;
   try {

@@ -41,7 +41,10 @@ type Press = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shi
   readonly code?: string;
 };
 
-/** A press as the table writes it. Shift counts only beside another such key: `?` needs it on most keyboards. */
+/**
+ * Formats a key press in the table's notation. Shift counts only with another modifier, because `?`
+ * needs it on most keyboards.
+ */
 function written(e: Press): string {
   const mod = e.ctrlKey || e.metaKey;
   // With a Korean layout a letter key reports a jamo.
@@ -50,7 +53,7 @@ function written(e: Press): string {
   return `${mod ? 'Mod+' : ''}${e.altKey ? 'Alt+' : ''}${mod && e.shiftKey ? 'Shift+' : ''}${key}`;
 }
 
-/** What a press means in a place; undefined when the place has no such key. */
+/** Returns a key press's action in a place, or undefined if it has none there. */
 export function keyIn<P extends KeyPlace>(
   place: P,
   e: Press,

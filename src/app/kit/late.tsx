@@ -20,9 +20,9 @@ type Late<P> = ComponentType<P> & {
 };
 
 /**
- * A component that is fetched with its first use. What React's own `lazy` has suspended is put off
- * for as long as anything else changes, and here the clock changes rows all the time.
- * Code that does not come is explained: beside the click for dialogs and menus, else in its place.
+ * Returns a component that is loaded on first use. React's `lazy` is unsuitable: it defers
+ * suspended content while anything else updates, and the clock updates rows constantly. A load
+ * failure is shown beside the click for dialogs and menus, and otherwise in place.
  */
 export function late<P extends object>(
   load: () => Promise<ComponentType<P>>,
@@ -43,7 +43,7 @@ export function late<P extends object>(
         found = c;
         setFound(() => c);
       }, setError);
-      // Only the first use fetches: `close` is another function with each drawing.
+      // Only the first use fetches; `close` is a new function on each render.
       // oxlint-disable-next-line react-hooks/exhaustive-deps
     }, [wanted]);
     if (Found) return <Found {...props} />;

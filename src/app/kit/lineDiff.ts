@@ -1,7 +1,7 @@
 /** A line of a comparison. */
 export interface DiffLine {
   readonly kind: 'same' | 'added' | 'removed' | 'folded';
-  /** The line; of `folded` how many lines were left out. */
+  /** The line or, for `folded`, the number of omitted lines. */
   readonly text: string;
 }
 

@@ -1,7 +1,7 @@
 import type { MarkName, Shape } from './marks.ts';
 import { MARKS } from './marks.ts';
 
-/** What draws on a canvas, in the page or in a worker. */
+/** A canvas context, in the page or in a worker. */
 export type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 const paths = new Map<string, Path2D>();
@@ -13,7 +13,7 @@ function pathOf(d: string): Path2D {
   return p;
 }
 
-/** The value of a colour token, read once a theme. */
+/** Returns a colour token's value, cached per theme. */
 export function colour(token: string): string {
   let c = colours.get(token);
   if (c === undefined) {
@@ -31,12 +31,12 @@ export function allColours(): Readonly<Record<string, string>> {
   return Object.fromEntries([...tokens].flatMap((x) => (x === undefined ? [] : [[x, colour(x)]])));
 }
 
-/** The colours in a worker, which has no page to read them from. */
+/** Sets the colours in a worker, which has no page to read them from. */
 export function setColours(all: Readonly<Record<string, string>>): void {
   colours = new Map(Object.entries(all));
 }
 
-/** Forgets the colours: the theme has changed. */
+/** Clears the cached colours after a theme change. */
 export function forgetColours(): void {
   colours = new Map();
 }

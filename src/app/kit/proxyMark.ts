@@ -6,7 +6,7 @@ const OF_MODE: Readonly<Record<string, MarkName>> = {
   nftables: 'p-nft',
 };
 
-/** The sign of a mode of kube-proxy. */
+/** Returns the mark of a kube-proxy mode. */
 export function proxyMark(mode: string): MarkName {
   return OF_MODE[mode] ?? 'p-ipt';
 }

@@ -1,4 +1,4 @@
-/** A Pod's name as a ReplicaSet of a Deployment makes it: the hash between tells nothing. */
+/** Matches the name of a Deployment's Pod, whose middle hash is not informative. */
 const MADE = /^(.+)-[a-z0-9]{6,10}-([a-z0-9]{5})$/;
 
 /**

@@ -18,7 +18,7 @@ export function reportStorage(problem: StorageProblem): void {
   useStorageProblems.setState((shown) => [...shown, problem], true);
 }
 
-/** The problem behind an error that `localStorage` or IndexedDB threw. */
+/** Returns the problem behind an error that `localStorage` or IndexedDB threw. */
 export function storageProblemOf(error: unknown): StorageProblem {
   const name = error instanceof Error ? error.name : '';
   return /Quota/.test(name) ? 'full' : 'forbidden';

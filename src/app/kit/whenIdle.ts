@@ -1,9 +1,9 @@
-/** How long after the call the work begins where the browser does not say when it is idle, ms. */
+/** Delay used in browsers without `requestIdleCallback`, ms. */
 const SOON_MS = 300;
 
 /**
  * Calls `work` when the page has nothing to do, after `timeout` ms at the latest. Safari has no
- * `requestIdleCallback`. Returns how to cancel.
+ * `requestIdleCallback`. Returns a cancel function.
  */
 export function whenIdle(work: () => void, timeout: number): () => void {
   if (typeof window.requestIdleCallback === 'function') {

@@ -10,7 +10,7 @@ export const PACES: readonly Pace[] = ['story', 0.1, 1, 10, 100, 1000, 'max'];
 /** Where the browser keeps the theme that was chosen last. */
 export const THEME_KEY = 'theme';
 
-/** What the page's address says. */
+/** The settings in the page's URL. */
 export interface Settings {
   readonly scenario: string;
   readonly seed: number;

@@ -3,7 +3,7 @@ import type { RunInput } from '../../protocol/RunInput.ts';
 type Stamp = RunInput['until'];
 type RecordedCommand = RunInput['commands'][number];
 
-/** A run that somebody else can open: its whole input, the moment, and what it should come to. */
+/** A shareable run: its whole input, the moment, and the expected result. */
 export interface SharedRun {
   readonly format: 1;
   /** Revision of the engine that ran it. */
@@ -25,7 +25,7 @@ export interface SharedRun {
 /** Why a code could not be read. */
 export type ShareProblem = 'damaged' | 'foreign' | 'format' | 'content' | 'size';
 
-/** A share code that cannot be opened; the message says more. */
+/** A share code that cannot be opened; the message has the details. */
 export class ShareError extends Error {
   readonly problem: ShareProblem;
   constructor(problem: ShareProblem, message: string) {
@@ -37,7 +37,7 @@ export class ShareError extends Error {
 const PREFIX = '#run=';
 const FORMAT = '1.';
 
-/** A code opens at most so much text: a small one could stand for gigabytes. */
+/** Maximum decompressed size, since a small code could expand to gigabytes. */
 const TEXT_MAX = 20_000_000;
 
 const DOES = new Set([
@@ -50,8 +50,8 @@ const DOES = new Set([
 ]);
 
 /**
- * The code in a text that holds it: a file, perhaps with a byte order mark, wrapped lines or the
- * whole link; what programs put after a link does not belong to it.
+ * Extracts the code from a text, which may have a byte order mark, wrapped lines or the whole link.
+ * Ignores anything that programs append to a link.
  */
 export function codeIn(text: string): string {
   const bare = text.replace(/[\s\uFEFF]/g, '');
@@ -60,12 +60,12 @@ export function codeIn(text: string): string {
   return /^\d+\.[\w-]+/.exec(code)?.[0] ?? code;
 }
 
-/** The code in the page's address, or undefined. */
+/** Returns the code in the page's address, or undefined. */
 export function codeInAddress(hash: string): string | undefined {
   return hash.startsWith(PREFIX) ? codeIn(hash) : undefined;
 }
 
-/** The address that opens a run. */
+/** Returns the address that opens a run. */
 export function addressOf(page: string, code: string): string {
   return `${page}${PREFIX}${code}`;
 }
@@ -103,7 +103,7 @@ async function readAll(stream: ReadableStream<Uint8Array>): Promise<Uint8Array<A
   return all;
 }
 
-/** A run as text that may stand in an address. */
+/** Encodes a run as URL-safe text. */
 export function encodeShare(run: SharedRun): Promise<string> {
   return encodeText(JSON.stringify(run));
 }
@@ -158,7 +158,7 @@ function problemOf(run: Partial<SharedRun>): string {
   return texts.find((k) => typeof run[k] !== 'string') ?? '';
 }
 
-/** Reads a code; rejects with a `ShareError`. Nothing in it is more than data. */
+/** Reads a code; rejects with a `ShareError`. Its content is treated only as data. */
 export async function decodeShare(code: string): Promise<SharedRun> {
   const [format] = /^\d{1,9}\./.exec(code) ?? [];
   if (format === undefined) throw new ShareError('foreign', '');

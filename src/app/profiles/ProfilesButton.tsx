@@ -11,7 +11,7 @@ const ProfilesDialog = late(
 
 const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
-/** Where kubectl acts: the profile's cluster and the namespace; opens the tree of all of them. */
+/** Shows kubectl's current profile and namespace, and opens the tree of all profiles. */
 export function ProfilesButton() {
   const { t } = useTranslation('shell');
   const [open, setOpen] = useState(false);

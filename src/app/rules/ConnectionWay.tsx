@@ -19,7 +19,7 @@ function wayText({ asked, sent }: Judged): string {
   return asked.endsWith(to) ? text : `${text} → ${to}`;
 }
 
-/** The lines that one new connection met, in their order, the one that decided lit. */
+/** Renders the rules that a new connection matched, in order, highlighting the deciding one. */
 export function ConnectionWay({ judged, groups, chosen, onChoose }: Props) {
   const { t } = useTranslation('kernel');
   const { t: say } = useTranslation('rules');

@@ -5,7 +5,7 @@ import { Verbatim } from '../kit/Verbatim.tsx';
 
 type Table = NonNullable<Answers['connections']>;
 
-/** Rows that hold a text anywhere. */
+/** Returns the rows that contain a text. */
 function withText(rows: Table['rows'], search: string): Table['rows'] {
   const wanted = search.trim().toLowerCase();
   if (wanted === '') return rows;

@@ -29,7 +29,7 @@ interface Props {
   readonly search: string;
 }
 
-/** What kube-proxy has left in a node's kernel, and the way of new connections through it. */
+/** Renders kube-proxy's rules in a node's kernel and the path of new connections. */
 export function NodeRules({ node, rules, search }: Props) {
   const { t } = useTranslation('lab');
   const [followed, follow] = useState(0);

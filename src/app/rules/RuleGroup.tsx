@@ -8,7 +8,7 @@ interface Props {
   readonly group: Group;
   /** New connections by line. */
   readonly matched: Readonly<Record<string, number>>;
-  /** Lines that the connection that is followed has met, and the one that decided. */
+  /** The lines that the followed connection matched, and the deciding one. */
   readonly lit: readonly string[];
   readonly decided: string;
 }

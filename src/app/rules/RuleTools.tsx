@@ -57,7 +57,7 @@ function Views({ view, onView }: Pick<Props, 'view' | 'onView'>) {
   );
 }
 
-/** Which node, in which mode, what of it, and a search. */
+/** Renders the toolbar: node, mode, view and search. */
 export function RuleTools(p: Props) {
   const { t } = useTranslation('lab');
   const { t: say } = useTranslation('kernel');

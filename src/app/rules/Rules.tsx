@@ -10,7 +10,7 @@ import '../kit/fields.css';
 import './rules.css';
 import { Syncs } from './Syncs.tsx';
 
-/** A node's kernel as packets meet it: the rules of kube-proxy, and the connections it tracks. */
+/** Renders a node's kernel state: kube-proxy's rules and the tracked connections. */
 export function Rules() {
   const machines = useCluster((s) => s.machines);
   const [chosen, choose] = useState('');

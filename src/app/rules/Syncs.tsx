@@ -4,7 +4,7 @@ import { clockParts, duration } from '../kit/clock.ts';
 
 type Rules = NonNullable<Answers['rules']>;
 
-/** Lines that the newest sync took away or put there. */
+/** Renders the lines that the newest sync removed or added. */
 function Change({ sign, lines, count }: { sign: string; lines: readonly string[]; count: number }) {
   const { t } = useTranslation('kernel');
   return (
@@ -25,7 +25,7 @@ function Change({ sign, lines, count }: { sign: string; lines: readonly string[]
   );
 }
 
-/** How much a sync wrote: text for a tool, and calls one by one. */
+/** Returns a formatter for a sync's output: text for a tool, and individual calls. */
 function useWritten(): (s: Rules['syncs'][number]) => string {
   const { t } = useTranslation('kernel');
   return ({ mode, wrote: { lines, bytes, calls } }) => {

@@ -7,7 +7,7 @@ export function lineCount(groups: readonly Group[]): number {
   return groups.reduce((n, g) => n + g.lines.length, 0);
 }
 
-/** Groups whose name, or lines, hold a text; at most so many lines. */
+/** Returns the groups whose name or lines contain a text, with at most `most` lines. */
 export function filterGroups(
   groups: readonly Group[],
   search: string,

@@ -3,7 +3,7 @@ import { Pictures } from './Pictures.ts';
 
 const SCREEN_MS = 16;
 
-/** A browser whose time passes by hand; `hidden`: it paints nothing. */
+/** Stubs a browser with fake timers. With `hidden` it never paints. */
 function browser(hidden: boolean): void {
   vi.useFakeTimers();
   vi.stubGlobal('window', globalThis);

@@ -9,8 +9,8 @@ const SCREEN_MS = 16;
 const REST_MS = 600;
 
 /**
- * Says when the next picture may come: after the last one was painted, and after as long a rest as
- * it took, so that a slow page has half of its time for clicks and keys.
+ * Throttles frames: allows the next one after the last was painted, plus a pause as long as that
+ * took, so that a slow page has half of its time for input.
  */
 export class Pictures {
   readonly #next: () => void;
@@ -20,13 +20,13 @@ export class Pictures {
     this.#next = next;
   }
 
-  /** Draws a picture: `draw` calls its argument once it could take the next one. */
+  /** Draws a picture: `draw` calls its argument once it is ready for the next one. */
   draw(draw: (taken: () => void) => void): void {
     const from = performance.now();
     draw(() => rowListeners.settle(() => afterPaint(() => this.#painted(from))));
   }
 
-  /** Ends a rest: the visitor waits for the next picture. */
+  /** Ends the pause early, because the user is waiting for the next picture. */
   hurry(): void {
     if (this.#resting === undefined) return;
     window.clearTimeout(this.#resting);

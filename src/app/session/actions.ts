@@ -13,7 +13,7 @@ function fault(f: Fault): void {
   command({ do: 'fault', fault: f });
 }
 
-/** Asks the API server to delete a Pod, with its own grace period. */
+/** Deletes a Pod through the API server, with the Pod's own grace period. */
 export function deletePod(namespace: string, name: string): void {
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
   void session.call({ method: 'DELETE', path });
@@ -24,13 +24,15 @@ export function killContainer(namespace: string, name: string): void {
   fault({ kind: 'kill-container', target: `${namespace}/${name}` });
 }
 
-/** Makes a node take new Pods, or no longer. */
+/** Cordons or uncordons a node. */
 export async function setSchedulable(node: string, on: boolean): Promise<void> {
   const body = { spec: { unschedulable: on ? null : true } };
   await session.call({ method: 'PATCH', path: `/api/v1/nodes/${node}`, headers: MERGE, body });
 }
 
-/** Pods that a drain evicts: all but those of a DaemonSet, which would come back at once. */
+/**
+ * Returns Pods that a drain evicts: all but those of a DaemonSet, which would come back at once.
+ */
 function evictable(node: string): readonly { namespace: string; name: string }[] {
   const { podsOn, pods, objects } = readCluster();
   return (podsOn[node] ?? [])
@@ -39,7 +41,7 @@ function evictable(node: string): readonly { namespace: string; name: string }[]
     .filter((p) => objects[p.owner]?.kind !== 'DaemonSet' && p.class !== 'finished');
 }
 
-/** `kubectl drain --ignore-daemonsets`: no new Pods, and an eviction for each that is there. */
+/** Cordons a node and evicts its Pods, like `kubectl drain --ignore-daemonsets`. */
 export async function drain(node: string): Promise<void> {
   await setSchedulable(node, false);
   await Promise.all(
@@ -53,7 +55,7 @@ export async function drain(node: string): Promise<void> {
   );
 }
 
-/** Takes the power from a machine, or ends one of its processes. */
+/** Powers a machine off, or kills one of its processes. */
 export function stop(target: string): void {
   fault({ kind: 'stop', target, how: target.includes('/') ? 'kill' : 'power' });
 }
@@ -73,12 +75,12 @@ export function cutOff(target: string): void {
   fault({ kind: 'partition', target });
 }
 
-/** Makes a machine's links slow, one way and the other. */
+/** Adds latency to a machine's links in both directions. */
 export function slow(target: string, latencyMs: number): void {
   fault({ kind: 'link', target, latencyMs });
 }
 
-/** Makes a machine's links whole again. */
+/** Restores a machine's links. */
 export function heal(target: string): void {
   fault({ kind: 'heal', target });
 }
@@ -88,7 +90,7 @@ export function setProxyMode(machine: string, mode: ClusterProxyMode): void {
   void session.order(proxyModeOrder(mode, { machine }));
 }
 
-/** One more worker, with the facts of the last one. */
+/** Adds a worker configured like the last one. */
 export function addWorker(): void {
   command({ do: 'addWorker' });
 }

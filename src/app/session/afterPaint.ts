@@ -1,7 +1,7 @@
-/** A page that paints nothing (a hidden tab, a frame out of sight) goes on after so long, ms. */
+/** Timeout for a page that does not paint (a hidden tab, an off-screen frame), ms. */
 const UNSEEN_MS = 1000;
 
-/** Calls back once the browser has painted what was just changed. Returns how to prevent it. */
+/** Calls back once the browser has painted what was just changed. Returns a cancel function. */
 export function afterPaint(f: () => void): () => void {
   let done = false;
   const once = (): void => {

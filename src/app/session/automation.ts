@@ -54,7 +54,7 @@ function advance(duration: string | number): Promise<number> {
   return session.order({ ask: 'advance', us: Math.round(ms * 1000) });
 }
 
-/** Settles when the worker has taken everything that was said before. */
+/** Resolves when the worker has processed all earlier messages. */
 async function settled(): Promise<void> {
   await session.order({ ask: 'now' });
 }

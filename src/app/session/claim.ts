@@ -1,9 +1,9 @@
-/** A page that dies gives its visit back within this time, ms; one that lives on answers earlier. */
+/** Time within which a closing page releases its visit, ms. A live page responds sooner. */
 const PATIENCE_MS = 2000;
 
 const nameOf = (visit: string): string => `kubarium.visit.${visit}`;
 
-/** Pages ask each other here whether one of them has a visit. */
+/** The channel on which a page checks whether another one holds a visit. */
 const channel =
   typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('kubarium.visits');
 
@@ -30,8 +30,8 @@ export async function claimFree(visit: string): Promise<boolean> {
 }
 
 /**
- * Takes the visit that this tab had before it was loaded anew: its page may still be going. False
- * when another tab has it: this one is a duplicate.
+ * Claims the visit that this tab had before a reload; the old page may still be unloading. Returns
+ * false when another tab holds it, which means this tab is a duplicate.
  */
 export async function claimOwn(visit: string): Promise<boolean> {
   if (!('locks' in navigator)) return true;
@@ -48,7 +48,7 @@ export async function claimOwn(visit: string): Promise<boolean> {
   return free;
 }
 
-/** Visits that open tabs have. */
+/** Returns visits that open tabs have. */
 export async function heldVisits(): Promise<ReadonlySet<string>> {
   if (!('locks' in navigator)) return new Set();
   const { held = [] } = await navigator.locks.query();

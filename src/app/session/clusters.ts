@@ -16,7 +16,7 @@ export const clusters: Clusters = profileClusters({
   onRemove: (name) => chooseNamespace('default', name),
 });
 
-/** The kubeconfig of whoever sits at the page: one context a profile. */
+/** The page user's kubeconfig, with one context per profile. */
 export const kubeconfig: KubeConfig = {
   ...pageConfig(),
   get context() {

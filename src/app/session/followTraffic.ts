@@ -5,10 +5,10 @@ import { session } from './session.ts';
 /** Virtual time that a request may take before it is given up here, µs. */
 const PATIENCE_US = 130_000_000;
 
-/** How far the standing clock runs between two looks, µs. */
+/** How far the paused clock advances between two polls, µs. */
 const LOOK_US = 20_000;
 
-/** What came of a client program, and the root of its chain. */
+/** The result of a client program, and the root of its chain. */
 export interface Followed {
   readonly root: number;
   readonly answer: NonNullable<Results['traffic']> | undefined;

@@ -21,10 +21,10 @@ export type Open = Omit<Message<'open'>, 'type' | 'id'>;
 /** Requests that follow each other faster belong to one action (an Apply of many documents), ms. */
 const PAUSE_MS = 120;
 
-/** Orders that replace the cluster, whatever moment the visitor is on the way to. */
+/** Orders that replace the cluster, even during a seek. */
 const ANEW: ReadonlySet<Order['ask']> = new Set(['start', 'restore', 'recover']);
 
-/** What a worker's `failed` becomes. */
+/** The error thrown for a worker's `failed` message. */
 export class SessionError extends Error {
   readonly code: string;
   constructor(code: string, message: string) {
@@ -59,9 +59,9 @@ class Session {
   #answeredAt = 0;
   /** The present action has sent a write. */
   #wrote = false;
-  /** Virtual time of the newest word of the worker, µs: a frame may still be on its way. */
+  /** Virtual time of the worker's latest message, µs. Its frame may not have arrived yet. */
   #now = 0;
-  /** The first cluster was ordered: questions before it would find none. */
+  /** The first cluster has been requested; earlier queries would find none. */
   #begun = false;
   /** Messages that wait for the first cluster, or for the end of a seek. */
   #held: ToWorker[] = [];
@@ -106,7 +106,7 @@ class Session {
     };
   }
 
-  /** Sends something that has no answer. */
+  /** Sends a message that has no response. */
   send(m: Exclude<ToWorker, { id: number }> | Message<'taken'>): void {
     if (this.#begun) this.startWorker().postMessage(m);
     else this.#held.push(m);
@@ -122,8 +122,8 @@ class Session {
   }
 
   /**
-   * Asks or orders something; rejects with a `SessionError`. `leads`: it belongs to the way to
-   * another moment, for which all else waits.
+   * Sends a query or order; rejects with a `SessionError`. `leads` means that it is part of moving
+   * to another moment, for which all other messages wait.
    */
   order<A extends Order['ask']>(
     order: Extract<Order, { ask: A }>,
@@ -142,7 +142,7 @@ class Session {
     return answer;
   }
 
-  /** A request to the API; the answer is the API server's. */
+  /** Sends an API request and returns the API server's response. */
   async call(request: Call): Promise<Reply> {
     if (!this.calling) {
       this.#wrote = false;
@@ -160,7 +160,10 @@ class Session {
     }
   }
 
-  /** A watch or followed log: `on` has looked at an event when it returns. Answers how to end it. */
+  /**
+   * Opens a watch or followed log. An event is acknowledged when `on` returns. Returns a function
+   * that closes the stream.
+   */
   open(request: Open, on: (s: Stream['step']) => void): () => void {
     const id = ++this.#id;
     this.#streams.set(id, on);
@@ -182,7 +185,7 @@ class Session {
     else this.#held.push(m);
   }
 
-  /** There is a cluster, at the moment that the visitor chose. */
+  /** Is true when a cluster exists and no seek is in progress. */
   get #open(): boolean {
     return this.#begun && usePlayback.getState().seeking === 0;
   }
@@ -226,7 +229,7 @@ class Session {
     }
   }
 
-  /** After a gap the page asks for everything anew. */
+  /** Handles a frame. Requests a new base after a version gap. */
   #frame(f: Frame, taken: () => void): void {
     this.#now = f.now;
     const next = f.base || (f.epoch === this.#epoch && f.version === this.#version + 1);

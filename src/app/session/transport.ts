@@ -8,21 +8,21 @@ import type {
 import { useTime } from '../stores/timeStore.ts';
 import { session } from './session.ts';
 
-/** How a transport treats a standing clock, and who learns of the commands it makes. */
+/** How a transport handles a paused clock, and the callback for its commands. */
 interface TransportOptions {
-  /** The standing clock runs exactly until each answer; else requests wait for it. */
+  /** Advances a paused clock exactly until each response; otherwise requests wait for Play. */
   readonly run: boolean;
-  /** The running clock hurries to each answer: many requests are not told hop by hop. */
+  /** Runs the clock at full speed to each response, so that bulk requests are not animated. */
   readonly hurry?: boolean;
   /**
-   * For somebody who sits before the page: what waits for the cluster (a watch, a pause between two
-   * looks) does not move a standing clock but waits for Play. It is told here, until it is over.
+   * For interactive use: a watch or a polling delay waits for Play instead of advancing a paused
+   * clock. This callback gets a promise that settles when that wait ends.
    */
   readonly onStanding?: (over: Promise<unknown>) => void;
   readonly onRoot?: (root: number) => void;
 }
 
-/** Waits until the page's clock has come so far, or the signal. */
+/** Waits until the page's clock reaches `until` or the signal aborts. */
 function clockAt(until: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const stop = useTime.subscribe((s) => {
@@ -61,7 +61,7 @@ function watch(
   });
 }
 
-/** kubectl's way to the cluster in the page: through the session with the worker. */
+/** Returns kubectl's transport in the page, which uses the session with the worker. */
 export function sessionTransport(options: TransportOptions): Transport {
   const { run, hurry = false, onRoot, onStanding } = options;
   const runs = run && !onStanding;
@@ -85,5 +85,5 @@ export function sessionTransport(options: TransportOptions): Transport {
   };
 }
 
-/** The transport of the page's own panels: while the clock stands, requests wait for it. */
+/** The transport of the page's own panels: while the clock is paused, requests wait for it. */
 export const transport: Transport = sessionTransport({ run: false });

@@ -2,25 +2,25 @@ import { useEffect, useRef, useState } from 'react';
 import type { Answers, Ask } from '../../protocol/questions.ts';
 import { session } from './session.ts';
 
-/** A question's answer; `asking` until the first one is there. */
+/** A query's result; `asking` is true until the first one arrives. */
 export interface Asked<T> {
   readonly asking: boolean;
   readonly value: T | undefined;
   readonly error: string;
 }
 
-/** A question that is asked again and again, one at a time. */
+/** Repeats a query, with at most one request in flight. */
 class Asking<T> {
   #under = false;
   #again: (() => Promise<T>) | undefined;
-  /** Called with each answer; undefined once nobody waits any more. */
+  /** Is called with each result. Is undefined once results are no longer needed. */
   #settle: ((s: Asked<T>) => void) | undefined;
 
   constructor(settle: (s: Asked<T>) => void) {
     this.#settle = settle;
   }
 
-  /** Asks; while an answer is on its way only the newest wish is kept. */
+  /** Sends the query. While one is in flight, only the latest further one is kept. */
   ask(question: () => Promise<T>): void {
     if (this.#under) {
       this.#again = question;
@@ -48,8 +48,8 @@ class Asking<T> {
 }
 
 /**
- * Asks the worker something now and again whenever `version` changes (a row of the picture): the
- * page keeps no objects of its own.
+ * Queries the worker now and whenever `version` (a row of the picture) changes, since the page
+ * stores no objects itself.
  */
 export function useAsked<A extends Ask>(
   question: A | undefined,

@@ -6,7 +6,7 @@ import type { ShareState } from './shareStore.ts';
 import { tellShare, useShare } from './shareStore.ts';
 import './share.css';
 
-/** Every run begins here: µs since the Unix epoch of its first frame are not told, but its clock is. */
+/** Formats a virtual time in µs as a time of day. */
 const time = (us: number): string => clockParts(us)[0];
 
 function Repeating({ until }: { until: number }) {
@@ -41,7 +41,7 @@ function useSentence(state: ShareState): string {
   }
 }
 
-/** Tells how a shared run is opened, and how it came out. */
+/** Renders the progress and result of opening a shared run. */
 export function ShareNote() {
   const { t } = useTranslation('share');
   const state = useShare((s) => s.state);

@@ -6,7 +6,7 @@ import { session } from '../session/session.ts';
 import { activeFile, useEditor } from '../stores/editorStore.ts';
 import { captionHop, usePlayback } from '../stores/playback.ts';
 
-/** Longer ones are cut by some mail and chat programs: they go into a file. */
+/** Maximum link length. Some mail and chat programs cut longer links, so those become files. */
 export const LINK_MAX = 8192;
 
 /** What the dialog offers. */
@@ -20,13 +20,13 @@ export interface Share {
   readonly hash: string;
 }
 
-/** The scenario that a run was started from. */
+/** Returns the scenario that a run was started from. */
 function scenarioOfRun(config: unknown, seed: number): string {
   const text = JSON.stringify(config);
   return ALL_SCENARIOS.find((s) => JSON.stringify(scenarioConfig(s.id, seed)) === text)?.id ?? '';
 }
 
-/** The page's public address, where one was given at build time, else where it is now. */
+/** Returns the page's public address, where one was given at build time, else where it is now. */
 export function pageAddress(): string {
   const { origin, pathname } = window.location;
   return (

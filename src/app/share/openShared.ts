@@ -41,7 +41,7 @@ function selectHop({ hop, until }: SharedRun): void {
   select();
 }
 
-/** Starts the run's cluster and repeats it up to its moment, where the clock stands. */
+/** Starts the run's cluster, replays it up to its moment and pauses. */
 async function repeat(run: SharedRun): Promise<void> {
   usePlayback.setState({ playing: false });
   tellShare({ is: 'repeating', until: run.until.at });
@@ -57,8 +57,8 @@ function broken(problem: ShareProblem | 'scenario', detail: string): void {
 }
 
 /**
- * Opens a share code in place of the present run. Answers false, and tells why, when it cannot be
- * read: nothing was changed then.
+ * Opens a share code in place of the current run. If it is unreadable, shows the reason, changes
+ * nothing and returns false.
  */
 export async function openShared(code: string): Promise<boolean> {
   let run: SharedRun;

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { ShareProblem } from '../link/shareCode.ts';
 
-/** What is told about a shared run: it cannot be opened, is on its way, or how it came out. */
+/** The status of a shared run: unreadable, replaying, or the replay's result. */
 export type ShareState =
   | { readonly is: 'none' }
   | {
@@ -16,7 +16,7 @@ export type ShareState =
   /** The same state hash as where it was shared. */
   | { readonly is: 'same'; readonly at: number }
   | { readonly is: 'stopped'; readonly at: number; readonly until: number }
-  /** It came out otherwise; `from`: where it first went otherwise, -1 when only the end shows it. */
+  /** The replay diverged. `from` is the first divergence, or -1 if only the end state differs. */
   | {
       readonly is: 'differs';
       readonly from: number;
@@ -26,7 +26,7 @@ export type ShareState =
 
 export const useShare = create<{ readonly state: ShareState }>(() => ({ state: { is: 'none' } }));
 
-/** Tells it. */
+/** Sets the shared run's status. */
 export function tellShare(state: ShareState): void {
   useShare.setState({ state });
 }

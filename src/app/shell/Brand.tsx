@@ -1,4 +1,4 @@
-/** The sign of the house: waters in a vessel, and what lives in them. */
+/** Renders the logo: a vessel of water with life in it. */
 export function Brand({ name }: { name: boolean }) {
   return (
     <h1 className="brand">

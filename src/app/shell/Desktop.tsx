@@ -25,7 +25,7 @@ function defaults() {
 
 const KEEP = 'preserve-pixel-size';
 
-/** A fault over one selected thing ends with the next selection. */
+/** Guards the inspector; a fault is cleared by the next selection. */
 function GuardedInspector() {
   const selected = useView((s) => s.selected);
   return (

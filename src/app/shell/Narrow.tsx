@@ -56,7 +56,7 @@ function TabBody({ tab, machines }: { tab: Tab; machines: ExpectedMachines }) {
   }
 }
 
-/** What the bar of a wide window has beside the clock. */
+/** Renders the settings that a wide window shows in the bar beside the clock. */
 function Settings() {
   const { t } = useTranslation('shell');
   return (
@@ -102,7 +102,7 @@ function Head() {
   );
 }
 
-/** The panels of the dock; it has the name of the one that is open. */
+/** Renders the menu of the dock's panels, labelled with the open one. */
 function MorePanels() {
   const { t, i18n } = useTranslation('shell');
   const open = useView((s) => (s.dockOpen ? s.tab : undefined));
@@ -128,7 +128,7 @@ function MorePanels() {
   );
 }
 
-/** Which tab is chosen. A selection opens the inspector, the table of a Pod's node the cluster. */
+/** Returns the active tab. A selection opens the inspector; a scheduling table, the cluster. */
 function useTab(): readonly [Tab, (tab: Tab) => void] {
   const [tab, setTab] = useState<Tab>('cluster');
   const setDockOpen = useView((s) => s.setDockOpen);

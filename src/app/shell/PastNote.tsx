@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useCluster } from '../stores/clusterStore.ts';
 import { backToNow } from './undo.ts';
 
-/** Says in the bar that the picture shows the past, and leads back to now. */
+/** Shows in the bar that the view is in the past, with a button to return to now. */
 export function PastNote() {
   const { t } = useTranslation('shell');
   const until = useCluster((s) => (s.past?.inPast ? s.past.until : 0));

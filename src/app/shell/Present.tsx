@@ -64,7 +64,7 @@ function PresentKeys() {
   );
 }
 
-/** The picture for a class: one sentence in large type, the lit hop close, keys of a clicker. */
+/** Renders presentation mode: a large caption, a close-up of the current hop, clicker keys. */
 export function Present({ machines }: { machines: ExpectedMachines }) {
   const { t } = useTranslation('shell');
   const hop = useCaptionHop();

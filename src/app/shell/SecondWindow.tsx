@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 
 const SIZE = 'popup,width=1100,height=720';
 
-/** The page's looks, for a document that has none. */
+/** Copies the page's styles into an unstyled document. */
 function dress(to: Document, title: string): void {
   to.title = title;
   const { lang, dataset } = document.documentElement;
@@ -17,7 +17,7 @@ function dress(to: Document, title: string): void {
   }
 }
 
-/** Opens an empty window in the page's looks; undefined when the browser forbids it. */
+/** Opens an empty window with the page's styles; undefined when the browser forbids it. */
 export function openWindow(name: string, title: string): Window | undefined {
   const opened = window.open('', name, SIZE);
   if (!opened) return undefined;
@@ -34,7 +34,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Draws into another window; it closes with its part of the page. */
+/** Renders into another window, which closes when this component unmounts. */
 export function SecondWindow({ where, onClosed, children }: Props) {
   useEffect(() => {
     where.addEventListener('pagehide', onClosed);

@@ -46,7 +46,7 @@ function Elapsed() {
   );
 }
 
-/** What to ask and to point at while a hop is lit; the most particular text that there is. */
+/** Returns the most specific speaker hint for a hop: a question and what to point at. */
 function useHint(hop: Hop | undefined): string {
   const { t, i18n } = useTranslation('notes');
   const codes = hop ? [hop.code, hop.code.split('.')[0]!] : ['idle'];

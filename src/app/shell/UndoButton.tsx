@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useCluster } from '../stores/clusterStore.ts';
 import { undo } from './undo.ts';
 
-/** Goes to before the last change; what came of it is kept as the future. */
+/** Renders Undo, which seeks to before the last change and keeps its effects as the future. */
 export function UndoButton() {
   const { t } = useTranslation('shell');
   const nothing = useCluster((s) => {

@@ -4,7 +4,7 @@ import { session } from '../session/session.ts';
 import { usePlayback } from '../stores/playback.ts';
 import './way.css';
 
-/** How far the clock has come on its way to another moment; Stop leaves it where it is. */
+/** Renders the progress towards another moment. Stop halts the clock where it is. */
 export function Way() {
   const { t } = useTranslation('shell');
   const progress = usePlayback((p) => p.progress);

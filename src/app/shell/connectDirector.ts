@@ -1,7 +1,7 @@
 import { session } from '../session/session.ts';
 import { director } from '../stores/Director.ts';
 
-/** Lets the director speak to the worker through the session. */
+/** Connects the director to the worker through the session. */
 export function connectDirector(): void {
   const ignore = (): void => undefined;
   director.connect({

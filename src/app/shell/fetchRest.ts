@@ -3,7 +3,7 @@ import { whenIdle } from '../kit/whenIdle.ts';
 /** How long a busy page puts the next file off at most, ms. */
 const PATIENCE_MS = 5000;
 
-/** Relations of a link that fetch a script without running it, and a stylesheet. */
+/** Returns a `<link>` that fetches a stylesheet, or a script without running it. */
 function linkTo(file: string): HTMLLinkElement {
   const link = document.createElement('link');
   link.rel = file.endsWith('.css') ? 'stylesheet' : 'modulepreload';
@@ -19,7 +19,7 @@ async function fillCache(file: string): Promise<boolean> {
   return answer?.ok === true;
 }
 
-/** Fetches a part so that its first use needs no server; resolves to whether it came. */
+/** Fetches a part so that its first use needs no server; resolves to whether it loaded. */
 async function fetchPart(file: string): Promise<boolean> {
   const link = linkTo(file);
   // Safari before 17 fetches no scripts ahead.
@@ -34,7 +34,7 @@ async function fetchPart(file: string): Promise<boolean> {
   });
 }
 
-/** Whether the visitor told the browser to fetch little; only Chromium says so. */
+/** Returns whether the user enabled data saving; only Chromium exposes this. */
 function savesData(): boolean {
   return (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
 }
@@ -46,7 +46,7 @@ function storeForOffline(): void {
 
 /**
  * Fetches what the first load left out, one file after the other whenever the page is idle. A page
- * that was opened once goes on whole without its server.
+ * that was opened once keeps working fully without its server.
  */
 export function fetchRest(): void {
   const list = document.getElementById('late-files')?.textContent;

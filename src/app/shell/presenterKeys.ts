@@ -19,7 +19,7 @@ const TIME = {
   play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
 } as const;
 
-/** A button does its own thing when Space or Enter is pressed on it, a field takes every key. */
+/** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
 function meantFor(target: EventTarget | null, key: string): boolean {
   const el = target as HTMLElement | null;
   if (el?.closest?.('[role=dialog], [role=menu]')) return true;

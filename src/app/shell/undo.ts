@@ -5,7 +5,7 @@ export function undo(): void {
   director.undo();
 }
 
-/** Goes to the end of what this branch has seen. */
+/** Seeks to the end of this branch. */
 export function backToNow(until: number): void {
   director.seek(until);
 }

@@ -7,7 +7,7 @@ import { rememberedSizes } from './rememberedSizes.ts';
 
 type View = ReturnType<typeof useView.getState>;
 
-/** What every panel but the timeline needs at least, and an opened message. */
+/** Minimum dock height for an opened message and for every panel but the timeline. */
 const TALL = 320;
 /** The map keeps the first height, as long as the dock gets the second. */
 const MAP_LEAST = 312;
@@ -26,8 +26,8 @@ function needsTall({ dockOpen, tab, messageOpen }: View): boolean {
 }
 
 /**
- * Makes a low dock higher while a panel needs it, and gives it its own height back afterwards. Returns what
- * remembers the heights that the visitor chose: the borrowed one is not.
+ * Enlarges a low dock while a panel needs it and restores its height afterwards. Returns a callback
+ * that stores heights chosen by the user, but not the temporary one.
  */
 export function useDockHeight(
   dock: RefObject<PanelImperativeHandle | null>,

@@ -5,7 +5,7 @@ import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { undo } from './undo.ts';
 
-/** Where every key writes. */
+/** Elements in which every key types text. */
 const WRITES =
   'input:not([type=radio], [type=checkbox], [type=range]), textarea, select, [contenteditable], .monaco-editor, .xterm';
 /** Widgets in which arrows and Space mean something else, and the diagram that they scroll. */

@@ -9,7 +9,7 @@ import { usePlayback } from './playback.ts';
 import { readTime } from './timeStore.ts';
 import { useView } from './viewStore.ts';
 
-/** A worker that remembers what it was asked. */
+/** A fake worker that records its calls. */
 class FakeWorker implements Worker {
   readonly said: string[] = [];
   rows: readonly TraceRowView[] = [];
@@ -29,7 +29,7 @@ class FakeWorker implements Worker {
 
 let n = 0;
 
-/** A call of a kubelet: each is told as one hop. */
+/** Returns a kubelet call, which becomes one hop. */
 function call(at: number, root = 1): TraceRowView {
   const ends = { from: 'worker-1/kubelet', to: 'worker-1/containerd' };
   const rest = { until: at, cause: 0, root, num: 0, object: 'default/a', note: '' };
@@ -37,7 +37,7 @@ function call(at: number, root = 1): TraceRowView {
   return { n: n++, id: 100 + n, at, kind: 'request', verb, ...ends, ...rest };
 }
 
-/** A Pod whose image is there at a moment. */
+/** Returns a Pod whose image pull ends at `until`. */
 function pulling(until: number): PodRow {
   const wait = { what: 'pull', from: 0, until, image: 'a', bytes: 1 };
   return { uid: 'a', namespace: 'default', name: 'a', node: 'worker-1', wait } as PodRow;
@@ -49,7 +49,7 @@ function past(until: number, inPast: boolean, branch = 0): PastRow {
   return { branch, from: 0, until, inPast, thin: [], branches: [] };
 }
 
-/** A page whose time passes by hand. */
+/** A page with a manually advanced clock. */
 class Page {
   readonly clock = new HandClock();
   readonly worker = new FakeWorker();

@@ -15,29 +15,29 @@ import { useLive } from './liveStore.ts';
 
 /** How long a hop travels at Story pace, ms of the viewer's time. */
 export const HOP_MS = 450;
-/** So many frames with hops wait: they are no longer shown hop by hop. */
+/** Number of queued frames with hops from which they are no longer shown hop by hop. */
 const BEHIND_MIN = 3;
-/** At plain paces the story is told anew so often, ms: its hops come with every frame. */
+/** Story refresh interval at paces other than Story, where every frame has hops, ms. */
 const CALM_MS = 400;
 /** How far a rehearsal runs beyond the last known hop, and in the story of a fault, µs. */
 const AHEAD_US = 30e6;
 const FAULT_AHEAD_US = 380e6;
-/** Steps taken at most to come to the next hop: most rows of a chain are none. */
+/** Maximum steps to reach the next hop, since most rows of a chain are not hops. */
 const TRIES_MAX = 400;
-/** How far a step back goes where no story tells a moment, µs. */
+/** Size of a step back when no story provides a moment, µs. */
 const BACK_US = 1_000_000;
 
-/** What the director asks of the worker. */
+/** The worker operations that the director uses. */
 export interface Worker {
   play(): void;
   pause(): void;
-  /** Lets the clock run to the next row of a user's chain, then stand. */
+  /** Runs the clock to the next row of a user's chain, then pauses. */
   stepHop(): void;
   /** Lets the clock run by one entry. */
   stepEvent(): void;
-  /** Rows up to this running number were shown. */
+  /** Reports that rows up to this running number were shown. */
   shown(n: number): void;
-  /** The cluster as it was at a time, µs, of this branch or another; then it stands. */
+  /** Seeks to a time in µs on this or another branch, then pauses. */
   seek(at: number, branch?: number): Promise<void>;
   /** When the visitor changed something last before now, µs; 0: never. */
   lastChange(): Promise<number>;
@@ -51,7 +51,7 @@ interface Clock {
 }
 
 interface Seek {
-  /** A moment, µs; `undo`: that before the last change, wherever the clock stands then. */
+  /** A moment in µs, or `undo` for the moment before the last change, resolved at execution. */
   readonly at: number | 'undo';
   readonly branch: number | undefined;
   /** Number of the hop to be lit there; 0: the last that has happened. */
@@ -60,7 +60,7 @@ interface Seek {
   readonly unseen?: boolean;
 }
 
-/** How many hops of a story lie at or before a moment. */
+/** Returns how many hops of a story lie at or before a moment. */
 function happened(hops: readonly Hop[], now: number): number {
   return hops.findLastIndex((h) => h.at <= now) + 1;
 }
@@ -83,18 +83,18 @@ export class Director {
   /** Timers of the hop that travels and of the caption that is being read. */
   #timer: number | undefined;
   #reading: number | undefined;
-  /** The next hop ends the stepping; tries left. */
+  /** Remaining attempts to step to the next hop. */
   #stepping = 0;
-  /** Since when time stands; Infinity: it runs. */
+  /** When the clock was paused; Infinity while it runs. */
   #stood = Infinity;
   #branch = 0;
-  /** The rows before a new epoch are on their way. */
+  /** The rows before a new epoch are being fetched. */
   #recalling = false;
   #sought: Seek | undefined;
   #next: readonly Seek[] = [];
   /** Called once the next frame can be taken. */
   #taken: () => void = () => undefined;
-  /** When the story was told last, ms, and whether rows were read since. */
+  /** When the story was last updated, ms, and whether rows were read since. */
   #toldAt = -Infinity;
   #untold = false;
 
@@ -103,12 +103,12 @@ export class Director {
     this.#captionMs = readingTime;
   }
 
-  /** Says who obeys; called once by the shell. */
+  /** Sets the worker; called once by the shell. */
   connect(worker: Worker): void {
     this.#worker = worker;
   }
 
-  /** Takes a frame of the worker; calls `taken` once it could take the next one. */
+  /** Handles a worker frame; calls `taken` when ready for the next one. */
   receive(f: Frame, taken: () => void = () => undefined): void {
     if (f.epoch !== this.#epoch()) this.#restart(f);
     this.#queue.push(f);
@@ -132,7 +132,7 @@ export class Director {
     if (this.#timer === undefined) traffic.freeze();
   }
 
-  /** To the next hop: one looked back from, one already known, or the next that happens. */
+  /** Steps to the next hop: one seen before going back, a queued one, or the next to happen. */
   step(): void {
     const p = usePlayback.getState();
     if (this.#target > 0) return this.look(this.#target + 1);
@@ -152,7 +152,7 @@ export class Director {
     if (this.#stepping > 0) this.#worker?.stepHop();
   }
 
-  /** The visitor does something: what comes of it is a story of its own. */
+  /** Marks a user action, whose effects form a separate story. */
   action(): void {
     this.#stories.separate();
     if (this.#reading === undefined) return;
@@ -160,7 +160,7 @@ export class Director {
     this.#pump();
   }
 
-  /** Back by one hop, to its moment; where none is told, by a second. */
+  /** Steps back to the previous hop's moment, or by a second if there is no hop. */
   stepBack(): void {
     const lit = this.#target || usePlayback.getState().lit;
     if (lit > 1) this.look(lit - 1);
@@ -168,7 +168,7 @@ export class Director {
       this.seek(Math.max(readTime().now - BACK_US, readCluster().past?.from ?? 0));
   }
 
-  /** Goes to the moment of a hop, in the past or known to come. */
+  /** Seeks to a hop's moment, in the past or the recorded future. */
   look(n: number): void {
     const hop = usePlayback.getState().story?.hops[n - 1];
     if (!hop) return;
@@ -197,7 +197,7 @@ export class Director {
   }
 
   /**
-   * Goes to a moment. While one seek is under way only the newest wish is kept, so that dragging
+   * Goes to a moment. While one seek is under way only the newest request is kept, so that dragging
    * never piles up work.
    */
   seek(at: number, options: { lit?: number; branch?: number } = {}): void {
@@ -205,13 +205,13 @@ export class Director {
     this.#request(at, [{ at, branch, lit }]);
   }
 
-  /** Goes to before the last change; several one after the other, each from where the last led. */
+  /** Seeks to before the last change. Repeated calls queue, each starting from the last result. */
   undo(): void {
     const seeking = usePlayback.getState().seeking || readTime().now;
     this.#request(seeking, [...this.#next, { at: 'undo', branch: undefined, lit: 0 }]);
   }
 
-  /** The pace has changed. */
+  /** Handles a change of pace. */
   paceChanged(pace: Pace): void {
     if (pace !== 'story') this.#clearTimer();
     if (pace === 'story' ? this.#tell() > 0 : this.#waiting > 0) this.#showAll();
@@ -250,11 +250,11 @@ export class Director {
       return;
     }
     const went = await this.#go(seek).catch(() => false);
-    // The frame of the new moment goes on with the next wish.
+    // After a successful seek, the new moment's frame starts the next queued seek.
     if (!went && this.#sought === seek) await this.#goOn();
   }
 
-  /** False when there is nothing to go to. */
+  /** Performs a seek. Returns false when there is no target. */
   async #go({ at, branch }: Seek): Promise<boolean> {
     const moment = at === 'undo' ? ((await this.#worker?.lastChange()) ?? 0) - 1 : at;
     if (moment < 0) return false;
@@ -262,7 +262,7 @@ export class Director {
     return true;
   }
 
-  /** A new epoch is another moment: what led to it is asked for before it is told. */
+  /** Handles a new epoch: fetches the rows that led to the new moment before showing its story. */
   #restart(f: Frame): void {
     this.#clearTimer();
     this.#stories.rewind();
@@ -288,13 +288,13 @@ export class Director {
     void this.#recall(roots.length === 1 ? roots[0] : undefined).then(done, () => done([]));
   }
 
-  /** Rows of the chain that was told, or of all when it has not begun. */
+  /** Fetches the rows of the displayed chain, or of all chains if it has not begun. */
   async #recall(root: number | undefined): Promise<readonly TraceRowView[]> {
     const rows = root === undefined ? [] : await this.#worker?.recall(root);
     return rows && rows.length > 0 ? rows : ((await this.#worker?.recall()) ?? []);
   }
 
-  /** The story of a moment: the newest that has begun, else the first that is to come. */
+  /** Selects a moment's story: the newest that has begun, or else the first future one. */
   #recalled(rows: readonly TraceRowView[], now: number): void {
     const old = usePlayback.getState().story;
     this.#stories.push(rows);
@@ -315,7 +315,7 @@ export class Director {
     void this.#goOn();
   }
 
-  /** Draws and tells until a hop has to stay for a while; then the next frame may come. */
+  /** Shows frames and hops until a hop must be held, then accepts the next frame. */
   #pump(): void {
     this.#show();
     if (this.#recalling) return;
@@ -339,7 +339,7 @@ export class Director {
     }
   }
 
-  /** The clock did not wait for what was told: a hurried request. */
+  /** Returns whether the clock ran ahead of the story, as after a hurried request. */
   #behind(): boolean {
     return (
       this.#stories.superseded || this.#queue.filter((f) => f.trace.length > 0).length >= BEHIND_MIN
@@ -371,8 +371,8 @@ export class Director {
   }
 
   /**
-   * Shows what is known at once: at plain paces, and when the standing clock was moved from
-   * elsewhere (a script, the terminal).
+   * Shows all received hops at once: at paces other than Story, and when a script or the terminal
+   * moved the paused clock.
    */
   #showAll(): void {
     this.#waiting = 0;
@@ -402,7 +402,7 @@ export class Director {
     this.#untold ||= f.trace.length > 0;
   }
 
-  /** Tells the newest story as far as it was read; answers how many hops wait to be shown. */
+  /** Publishes the newest story so far. Returns the number of hops not yet shown. */
   #tell(): number {
     const told = this.#stories.newest;
     if (!told || !this.#untold) return 0;
@@ -457,12 +457,12 @@ export class Director {
     usePlayback.setState({ reading: false });
   }
 
-  /** What runs with the clock is where the hop begins: a pull is over when its image is used. */
+  /** Advances the displayed time to a hop's start, so that a pull ends before its image is used. */
   #comeTo(hop: Hop | undefined): void {
     if (hop && hop.at > readTime().now) useTime.setState({ now: hop.at });
   }
 
-  /** The last hop of a frame has arrived: what the frame changed is drawn. */
+  /** Draws a frame's changes once its last hop has arrived. */
   #landed(): void {
     usePlayback.setState({ travels: false });
     if (!usePlayback.getState().playing) traffic.freeze();

@@ -18,7 +18,7 @@ function say(pods: readonly PodRow[], gone: readonly string[] = [], epoch = 1): 
   mirror({ ...head, ...time, ...nothing, pods, gone: { pods: gone } });
 }
 
-/** Who is told while something is done. */
+/** Returns the keys whose listeners are notified during `act`. */
 function told(keys: readonly string[], act: () => void): readonly string[] {
   const heard: string[] = [];
   const stops = keys.map((k) => rowListeners.listen(k, () => heard.push(k)));

@@ -1,15 +1,15 @@
 import type { PodRow } from '../../protocol/rows.ts';
 import { sameRow } from './patchRecord.ts';
 
-/** A Pod's row before and after a frame; undefined where it was not or is no more. */
+/** A Pod's row before and after a frame; undefined where it does not exist. */
 export interface PodChange {
   readonly was: PodRow | undefined;
   readonly is: PodRow | undefined;
 }
 
 /**
- * The Pods by uid. There may be thousands: a change costs what changed, not a copy of all. Each
- * change makes a new table, so that its identity tells of it, and uses up the old one.
+ * Pods by uid. There may be thousands, so a change does not copy them all. Each change returns a
+ * new table, whose identity signals the change, and invalidates the old one.
  */
 export class PodTable {
   #rows: Map<string, PodRow>;
@@ -30,7 +30,7 @@ export class PodTable {
     return this.#rows.values();
   }
 
-  /** The table after some rows were written and others taken away, and what is new in it. */
+  /** Writes and removes rows. Returns the new table and the changes. */
   patch(
     rows: readonly PodRow[],
     gone: readonly string[],

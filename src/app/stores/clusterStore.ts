@@ -31,7 +31,7 @@ export interface ClusterView {
   readonly crash: string;
   /** The newest fault of the simulation after which the cluster runs on, or ''. */
   readonly survived: string;
-  /** What can be sought; undefined before the first frame. */
+  /** The seekable history; undefined before the first frame. */
   readonly past: PastRow | undefined;
 }
 
@@ -58,7 +58,7 @@ export const readCluster = (): ClusterView => useCluster.getState();
 /** Returns the cluster's Events by key. */
 export const readEvents = (): ClusterView['events'] => readCluster().events;
 
-/** Pods by node after some of them changed: only the nodes concerned get new lists. */
+/** Returns Pods by node after some of them changed: only the nodes concerned get new lists. */
 function moved(old: ClusterView['podsOn'], changes: readonly PodChange[]): ClusterView['podsOn'] {
   let on: Record<string, readonly string[]> | undefined;
   for (const { was, is } of changes) {
@@ -70,7 +70,7 @@ function moved(old: ClusterView['podsOn'], changes: readonly PodChange[]): Clust
   return on ?? old;
 }
 
-/** Tells those who wait for one Pod, or for the Pods of one node. */
+/** Notifies the listeners of single Pods and of a node's Pods. */
 function tell(changes: readonly PodChange[]): void {
   const keys = new Set<string>();
   for (const row of changes.flatMap(({ was, is }) => [was, is])) {
@@ -79,7 +79,7 @@ function tell(changes: readonly PodChange[]): void {
   rowListeners.tell(keys);
 }
 
-/** Writes what is new; whoever looks at rows is not asked when none is. */
+/** Updates the store. Subscribers are not notified when nothing changed. */
 function write(next: Partial<ClusterView>): void {
   const old = readCluster();
   const keys = Object.keys(next) as (keyof ClusterView)[];

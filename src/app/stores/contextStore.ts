@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 
-/** kubectl's context: which profile's cluster it talks to, and where it acts there. */
+/** kubectl's context: the current profile and its namespace. */
 interface Context {
   /** The open profile. */
   readonly profile: string;
@@ -10,12 +10,12 @@ interface Context {
 
 export const useContextOf = create<Context>(() => ({ profile: 'lab', namespaces: {} }));
 
-/** The namespace in which kubectl and Apply act when nothing is said. */
+/** Returns the default namespace for kubectl and Apply. */
 export function namespaceOf({ profile, namespaces }: Context): string {
   return namespaces[profile] ?? 'default';
 }
 
-/** Chooses it for a profile: the open one unless another is named. */
+/** Sets the namespace of a profile, by default the open one. */
 export function chooseNamespace(namespace: string, of?: string): void {
   useContextOf.setState(({ profile, namespaces }) => ({
     namespaces: { ...namespaces, [of ?? profile]: namespace },

@@ -10,7 +10,7 @@ export interface EditorFile {
   readonly text: string;
 }
 
-/** What became of one document or problem: at its line, in the words of who found it. */
+/** The result for one document or problem, with its line and original message. */
 export interface Verdict {
   readonly ok: boolean;
   readonly line: number;
@@ -25,9 +25,9 @@ interface EditorState {
   readonly active: number;
   /** The file closed last, for undo. */
   readonly closed: EditorFile | undefined;
-  /** What the last Apply said, by file. */
+  /** The results of the last Apply, by file. */
   readonly verdicts: Readonly<Record<number, readonly Verdict[]>>;
-  /** Key of what the last Apply was about: `Pod/default/ubuntu`, or ''. */
+  /** Key of the last Apply's main object: `Pod/default/ubuntu`, or ''. */
   readonly applied: string;
   /** Why the saved files could not be read; '' when they could. */
   readonly broken: string;
@@ -87,7 +87,7 @@ export function filesAreKept(): void {
   kept = true;
 }
 
-/** Longer files are not for new visits. */
+/** Longer files are not carried over to new visits. */
 const SHARED_MAX = 1_000_000;
 
 let savesFiles = true;
@@ -110,7 +110,7 @@ export function activeFile(s: Pick<EditorState, 'files' | 'active'>): EditorFile
   return s.files.find((f) => f.id === s.active) ?? s.files[0]!;
 }
 
-/** Takes over what was typed. */
+/** Stores a file's edited text. */
 export function setText(id: number, text: string): void {
   useEditor.setState((s) => ({
     files: s.files.map((f) => (f.id === id && f.text !== text ? { ...f, text } : f)),
@@ -174,19 +174,19 @@ export function closeFile(id: number): void {
   });
 }
 
-/** Takes the last `closeFile` back. */
+/** Undoes the last `closeFile`. */
 export function reopenFile(): void {
   useEditor.setState((s) =>
     s.closed ? { files: [...s.files, s.closed], active: s.closed.id, closed: undefined } : s,
   );
 }
 
-/** Shows what Apply said of a file. */
+/** Stores a file's Apply results. */
 export function setVerdicts(id: number, verdicts: readonly Verdict[]): void {
   useEditor.setState((s) => ({ verdicts: { ...s.verdicts, [id]: verdicts } }));
 }
 
-/** Says what the last Apply was about. */
+/** Stores the key of the last Apply's main object. */
 export function setApplied(applied: string): void {
   useEditor.setState({ applied });
 }

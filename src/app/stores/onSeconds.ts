@@ -1,15 +1,15 @@
 import { readTime, useTime } from './timeStore.ts';
 
-/** However fast or slow the cluster's clock runs, calls are so far apart, ms. */
+/** Bounds on the interval between calls at any clock speed, ms. */
 const LEAST_MS = 400;
 const MOST_MS = 1500;
 
 const second = (): number => Math.floor(readTime().now / 1e6);
 
 /**
- * Calls back with the frame in which a second of the cluster's clock begins, and with every frame
- * while it stands: what may wait is written at once, and most frames give the browser nothing to do.
- * Answers its end.
+ * Calls `write` in the frame in which a virtual second begins, and in every frame while paused.
+ * This batches non-urgent updates, so that most frames cause no browser work. Returns an
+ * unsubscribe function.
  */
 export function onSeconds(write: () => void): () => void {
   let last = performance.now();

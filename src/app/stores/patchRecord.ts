@@ -1,4 +1,4 @@
-/** Whether two rows, or values in them, have the same fields with the same content. */
+/** Returns whether two rows, or values in them, have the same fields with the same content. */
 export function sameRow(x: object | undefined, y: object): boolean {
   if (!x) return false;
   const a = x as Record<string, unknown>;
@@ -18,8 +18,8 @@ export function sameRow(x: object | undefined, y: object): boolean {
 }
 
 /**
- * A record with some rows written and some taken away. Rows that say the same as before stay the
- * same object, and so does the record when nothing changed: selectors then find nothing to do.
+ * Returns a record with rows written and removed. Equal rows keep their identity, as does the
+ * record when nothing changed, so that selectors have nothing to do.
  */
 export function patchRecord<T extends object>(
   old: Readonly<Record<string, T>>,
@@ -42,7 +42,7 @@ export function patchRecord<T extends object>(
   return out ?? old;
 }
 
-/** The old list when the new one says the same. */
+/** Returns the old list when the new one is equal. */
 export function keepEqual<T>(old: readonly T[], fresh: readonly T[]): readonly T[] {
   return old.length === fresh.length && old.every((x, i) => x === fresh[i]) ? old : fresh;
 }

@@ -2,25 +2,25 @@ import { create } from 'zustand';
 import type { Progress } from '../../protocol/messages.ts';
 import type { Hop, Story } from '../story/Hop.ts';
 
-/** Where the telling stands. */
+/** The state of story playback. */
 export interface Playback {
-  /** The viewer lets time pass. */
+  /** Is true unless the user has paused. */
   readonly playing: boolean;
-  /** The chain that is told: that of the newest command. In the past also what is known to come. */
+  /** The displayed chain, that of the newest command. In the past it includes future hops. */
   readonly story: Story | undefined;
   /** Number of the lit hop, from 1; 0 for none. */
   readonly lit: number;
   /** Number of the newest hop that has happened; those after it are known from before a seek. */
   readonly shown: number;
-  /** The hop that just lit up travels; a hop looked at again stands. */
+  /** Is true while a new hop is animated; a revisited hop is static. */
   readonly travels: boolean;
   /** The caption is that of the lit hop's group. False after a step or a jump. */
   readonly grouped: boolean;
   /** The caption's reading time has not passed yet. */
   readonly reading: boolean;
-  /** The clock goes to this moment of the past, µs; 0: it does not. */
+  /** The target of the seek in progress in µs, or 0. */
   readonly seeking: number;
-  /** How far it has come, when that takes longer than an instant. */
+  /** The seek's progress, unless it finishes almost at once. */
   readonly progress: Progress | undefined;
 }
 
@@ -36,7 +36,7 @@ export const usePlayback = create<Playback>(() => ({
   progress: undefined,
 }));
 
-/** The hop that is lit, if any. */
+/** Returns the hop that is lit, if any. */
 export function litHop(p: Playback): Hop | undefined {
   return p.lit === 0 ? undefined : p.story?.hops[p.lit - 1];
 }

@@ -18,8 +18,8 @@ type Rows = Pick<ClusterView, 'components' | 'componentIds'>;
 let known: { readonly of: Rows['components']; readonly modes: string } = { of: {}, modes: '' };
 
 /**
- * Modes that the kube-proxies run in; one, unless nodes differ; '' while there are none. Every node
- * of the map asks: it is worked out once.
+ * Returns the kube-proxies' modes: one, unless nodes differ; '' while there are none. The result is
+ * cached, because every node of the map reads it.
  */
 export function proxyModes({ components, componentIds }: Rows): string {
   if (known.of === components) return known.modes;
@@ -29,7 +29,7 @@ export function proxyModes({ components, componentIds }: Rows): string {
   return modes;
 }
 
-/** The order by which kube-proxy takes another mode, on one machine or on all. */
+/** Returns the order that switches kube-proxy's mode, on one machine or on all. */
 export function proxyModeOrder(
   mode: ClusterProxyMode,
   more: { readonly machine?: string; readonly scheduler?: IpvsScheduler } = {},

@@ -7,7 +7,7 @@ export interface RecentRow {
   readonly from: string;
 }
 
-/** A process that began to lead: etcd's Raft, or who holds the Lease of its kind. */
+/** A process that became leader, in etcd's Raft or by acquiring its component's Lease. */
 export interface Leadership {
   readonly at: number;
   readonly id: string;
@@ -20,7 +20,7 @@ function quiet(r: TraceRowView): boolean {
   return r.verb.startsWith('MsgHeartbeat') || r.kind === 'response' || r.from === r.to;
 }
 
-/** What happened lately beside the story that is told, outside of React. */
+/** Stores recent activity that is not part of the displayed story, outside of React. */
 class Recent {
   rows: RecentRow[] = [];
   /** A new list with each change. */
@@ -29,7 +29,7 @@ class Recent {
   version = 0;
   #leading = new Set<string>();
 
-  /** Takes a frame that is drawn; another moment forgets what lies after it. */
+  /** Records a drawn frame. After a seek it drops everything later than the new moment. */
   take(f: Frame): void {
     if (f.base) this.#rewind(f);
     for (const r of f.trace) {

@@ -1,20 +1,20 @@
 type Listener = () => void;
 
-/** Things told in one task; between two tasks the page takes clicks and keys. */
+/** Keys notified per task; the page handles input between tasks. */
 const PORTION = 16;
 
 /**
- * Who waits for a change of one thing only: with thousands of rows on the page, a frame must not
- * ask each of them whether it is concerned.
+ * Listeners for changes of a single row. With thousands of rows on the page, a frame must not check
+ * each of them.
  */
 class RowListeners {
   readonly #byKey = new Map<string, Set<Listener>>();
-  /** Keys that wait to be told, in order. */
+  /** Keys awaiting notification, in order. */
   readonly #waiting = new Set<string>();
-  /** Called once all is told. */
+  /** Called once all notifications are delivered. */
   #settled: readonly Listener[] = [];
 
-  /** Calls `f` when the thing with this key has changed. Answers how to end it. */
+  /** Calls `f` when the thing with this key has changed. Returns an unsubscribe function. */
   listen(key: string, f: Listener): () => void {
     const all = this.#byKey.get(key) ?? new Set();
     this.#byKey.set(key, all.add(f));
@@ -24,14 +24,14 @@ class RowListeners {
     };
   }
 
-  /** Tells of changes: a few at once, many in portions. */
+  /** Notifies listeners: a few immediately, many in batches. */
   tell(keys: Iterable<string>): void {
     const runs = this.#waiting.size > 0;
     for (const key of keys) if (this.#byKey.has(key)) this.#waiting.add(key);
     if (!runs) this.#portion();
   }
 
-  /** Calls back once all that was told has reached its listeners. */
+  /** Calls back once all pending notifications are delivered. */
   settle(f: Listener): void {
     if (this.#waiting.size === 0) f();
     else this.#settled = [...this.#settled, f];

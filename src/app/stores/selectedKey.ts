@@ -1,7 +1,7 @@
 import { readCluster } from './clusterStore.ts';
 import { keyOfRow } from './keyOfRow.ts';
 
-/** What a selection names: `Pod/default/web`, `Node/worker-1`, `cp-1/etcd`; '' for nothing. */
+/** Returns a selection's key: `Pod/default/web`, `Node/worker-1`, `cp-1/etcd`; '' for nothing. */
 export function keyOfSelection(id: string): string {
   const { pods, objects } = readCluster();
   const pod = pods.get(id);
@@ -10,7 +10,7 @@ export function keyOfSelection(id: string): string {
   return object ? keyOfRow(object.kind, object) : id;
 }
 
-/** What the selection calls a thing with this key; '' while it is not there. */
+/** Returns the selection id for a key, or '' while the thing does not exist. */
 export function selectionOfKey(key: string): string {
   const { components, nodes, pods, objects } = readCluster();
   if (components[key]) return key;

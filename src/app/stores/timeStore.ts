@@ -5,7 +5,7 @@ export interface TimeView {
   /** Virtual time, µs. */
   readonly now: number;
   readonly running: boolean;
-  /** Virtual seconds a second that the clock reaches, where the pace does not say it. */
+  /** Measured virtual seconds per second, when that differs from the pace. */
   readonly reached: number | undefined;
 }
 

@@ -4,7 +4,7 @@ import type { TraceRowView } from '../../protocol/rows.ts';
 import type { Course } from '../graph/course.ts';
 import { messageLook } from '../graph/messageMark.ts';
 
-/** A message on its way over the picture. A lit hop is larger, and has no end of its own. */
+/** A message moving across the picture. A highlighted hop is larger and does not expire. */
 export interface Flight extends Course {
   /** Running number. */
   readonly n: number;
@@ -17,7 +17,7 @@ export interface Flight extends Course {
   readonly message: TraceRowView | undefined;
 }
 
-/** More are not drawn at once. */
+/** Maximum number of flights drawn at once. */
 const FLIGHTS_MAX = 1200;
 /** A line carries no more marks than these. */
 const LINE_MAX = 40;
@@ -25,15 +25,15 @@ const LINE_MAX = 40;
 /** How long a lost message's cross stays, ms. */
 const LOST_MS = 1200;
 
-/** While time stands a mark stands about half-way, ms after it left. */
+/** Flight time at which a mark is shown while paused, about half-way, ms. */
 const HALF_MS = 200;
 
-/** Travel of a packet that took 100 µs, what ten times as much adds, and the longest, ms. */
+/** Animation time in ms: for a 100 µs packet, added per factor of ten, and the maximum. */
 const PACKET_MS = 350;
 const TENFOLD_MS = 350;
 const SLOWEST_MS = 2400;
 
-/** A packet's speed tells its latency, on a scale that a tenth and a tenfold can be told apart on. */
+/** Returns a packet's animation time, which shows its latency on a logarithmic scale. */
 export function packetMs(us: number): number {
   const tenfolds = Math.log10(Math.max(us, 100) / 100);
   return Math.min(PACKET_MS + TENFOLD_MS * tenfolds, SLOWEST_MS);
@@ -43,33 +43,33 @@ function isPacket(r: TraceRowView): boolean {
   return r.from.endsWith('/kernel');
 }
 
-/** What travels now, outside of React: written by the director, drawn by the canvas layer. */
+/** The messages in flight, outside of React: written by the director, drawn by the canvas layer. */
 export class Traffic {
   /** Oldest first; those that have arrived are forgotten with the next change. */
   flights: readonly Flight[] = [];
-  /** Messages by `from>to` of the newest frame, at paces at which single ones say nothing. */
+  /** The newest frame's message counts by `from>to`, at paces too fast for single messages. */
   flow: ReadonlyMap<string, number> = new Map();
   /** Called when there is something new to draw, or time goes on. */
   readonly watchers = new Set<() => void>();
-  /** Called with each probe of a Pod that a frame tells of, while they can be told apart. */
+  /** Called for each Pod probe in a frame, at paces at which single probes are visible. */
   readonly onProbe = new Set<(uid: string, success: boolean) => void>();
 
   #frozenAt = 0;
   #lostMs = 0;
   #n = 0;
 
-  /** When that clock began, ms since the Unix epoch, and where it stands if it does. */
+  /** The animation clock's start in ms since the Unix epoch, and its value if it is paused. */
   get clock(): { readonly zero: number; readonly stands: number | undefined } {
     const zero = performance.timeOrigin + this.#lostMs;
     return { zero, stands: this.frozen ? this.now() : undefined };
   }
 
-  /** Clock of what travels: it stands while time stands, so that marks freeze on their way. */
+  /** Returns the animation time. It stops while paused, so that marks freeze in flight. */
   now(): number {
     return (this.#frozenAt || performance.now()) - this.#lostMs;
   }
 
-  /** Nothing moves: what is on its way stands. */
+  /** Is true while all flights are frozen. */
   get frozen(): boolean {
     return this.#frozenAt !== 0;
   }
@@ -88,11 +88,10 @@ export class Traffic {
   }
 
   /**
-   * Takes the rows of a frame. At Story pace the chain itself travels hop by hop instead; at fast
-   * paces rows only raise the flow of their lines, but for packets and what went wrong: of these
-   * each mark is one, as many as a line can carry. While time stands for the viewer and was `moved`
-   * from elsewhere, only what is on its way at the new moment is shown; what comes late of the time
-   * before disturbs nothing.
+   * Handles a frame's rows. At Story pace the chain itself is animated hop by hop instead. At fast
+   * paces rows only raise their line's flow, except packets and failures, which get one mark each
+   * up to the line's limit. If the paused clock was `moved` from elsewhere, only the messages in
+   * flight at the new moment are shown; late rows from before are ignored.
    */
   receive(rows: readonly TraceRowView[], pace: Pace, moved = true): void {
     if (rows.length === 0 || (this.frozen && !moved)) return;
@@ -138,7 +137,7 @@ export class Traffic {
     return { n: ++this.#n, from, to, line, row, message: row, ...course };
   }
 
-  /** A hop lights up: each of its ways carries a mark. */
+  /** Starts a mark on each route of a highlighted hop. */
   send(pairs: readonly { from: string; to: string }[], row: Flight['row']): void {
     const start = this.now();
     const look = messageLook(row);
@@ -151,7 +150,7 @@ export class Traffic {
     this.#changed();
   }
 
-  /** Another moment: nothing of this one travels any more. */
+  /** Removes all flights after a change of moment. */
   clear(): void {
     this.flights = [];
     this.flow = new Map();
@@ -165,7 +164,7 @@ export class Traffic {
     this.#changed();
   }
 
-  /** Forgets what has arrived. */
+  /** Removes flights that have arrived. */
   #land(): void {
     const now = this.now();
     if (this.flights.some((f) => now > f.until)) {

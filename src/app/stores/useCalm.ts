@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react';
 import { onSeconds } from './onSeconds.ts';
 
 /**
- * Returns what `read` returns, looked at again about once a second while the cluster's clock runs and
- * with every frame while it stands: for long lists that change with every frame. `read` is the same
- * function each time.
+ * Returns `read`'s result, refreshed about once per second while the clock runs and on every frame
+ * while it is paused. Use it for long lists that change with every frame. `read` must be a stable
+ * function.
  */
 export function useCalm<T>(read: () => T): T {
   const [value, setValue] = useState(read);

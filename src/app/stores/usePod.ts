@@ -3,7 +3,7 @@ import type { PodRow } from '../../protocol/rows.ts';
 import { readCluster } from './clusterStore.ts';
 import { rowListeners } from './rowListeners.ts';
 
-/** A Pod's row; only its own changes are looked at. */
+/** Returns a Pod's row, subscribing only to that Pod's changes. */
 export function usePod(uid: string): PodRow | undefined {
   const listen = useCallback((f: () => void) => rowListeners.listen(uid, f), [uid]);
   return useSyncExternalStore(listen, () => readCluster().pods.get(uid));

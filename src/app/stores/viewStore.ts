@@ -23,7 +23,7 @@ interface View {
   readonly namespace: string;
   /** The cluster's own namespaces are unfolded. */
   readonly system: boolean;
-  /** What the pointer is on: its kin is shown. */
+  /** The hovered thing, whose relations are shown. */
   readonly hovered: string;
   readonly select: (key: string) => void;
   readonly setNamespace: (namespace: string) => void;

@@ -1,8 +1,8 @@
 import { create } from 'zustand';
 
-/** What the page tells of the visit before this one. */
+/** The state of the note about the previous visit. */
 interface Visit {
-  /** This visit goes on with clusters that were written last then, ms; 0: with new ones. */
+  /** When the restored clusters were last written, ms; 0 for new clusters. */
   readonly restored: number;
   /** Clusters of another visit that can be gone back to, and when they were written last. */
   readonly other: { readonly id: string; readonly at: number } | undefined;

@@ -5,23 +5,23 @@ import type { Ask } from '../../protocol/questions.ts';
 /** Place of a cell in the table. */
 export type WhyPlace = Omit<Extract<Ask, { ask: 'whyCell' }>, 'ask' | 'of'>;
 
-/** Whose table is open, and how it is looked at. */
+/** The open scheduling table and its view settings. */
 interface WhyState {
   /** Undefined: the table is closed. */
   readonly subject: WhySubject | undefined;
   /** `default/web`, or the name of a Pod that is not there yet. */
   readonly name: string;
   readonly cell: WhyPlace | undefined;
-  /** What the scheduler said of the open table's Pod. */
+  /** The scheduler's result for the open table's Pod. */
   readonly answer: WhyAnswer | undefined;
   /** As it was decided, or as things are now. */
   readonly time: 'then' | 'now';
   readonly points: 'weighted' | 'raw';
   /** The table over the map, or the map with the table's rows played on it. */
   readonly view: 'table' | 'map';
-  /** Row at which the map stands. */
+  /** The row that the map currently shows. */
   readonly row: number;
-  /** What the open cell counts with of its node. */
+  /** The node facts that the open cell uses. */
   readonly lit: LitFacts | undefined;
   /** Nodes that have a column of their own because the visitor chose them. */
   readonly pinned: readonly string[];
@@ -50,7 +50,7 @@ export const useWhy = create<WhyState>(() => ({
   ...CLOSED,
 }));
 
-/** Opens the table of a Pod. One that is not there yet has no past. */
+/** Opens a Pod's table. A Pod that does not exist yet has no past decision. */
 export function openWhy(subject: WhySubject, name: string): void {
   const time = 'pod' in subject ? 'now' : 'then';
   useWhy.setState({ subject, name, time, ...CLOSED });

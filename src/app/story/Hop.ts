@@ -1,22 +1,22 @@
 import type { TraceRowView } from '../../protocol/rows.ts';
 
-/** What a caption may name. */
+/** The parameters of a caption. */
 export type HopParams = Readonly<Record<string, string | number>>;
 
-/** The way that a hop lights up: names of processes. Equal for work within one. */
+/** The process names at both ends of a hop; they are equal for work within one process. */
 export interface HopPair {
   readonly from: string;
   readonly to: string;
 }
 
 /**
- * One step of a story: a message, or what a component did, or equal ones at once. `code` is the
- * key of its caption; what it means is in the translations.
+ * One step of a story: a message, a component's action, or several equal ones at once. `code` is
+ * the key of its caption; what it means is in the translations.
  */
 export interface Hop {
   /** Number in its story, from 1. */
   readonly n: number;
-  /** Entry that it stands for, and the number of its row: what is shown when the hop is opened. */
+  /** The hop's queue entry and trace row number, which are shown when the hop is opened. */
   readonly id: number;
   readonly row: number;
   readonly root: number;
@@ -31,7 +31,7 @@ export interface Hop {
   readonly to: string;
   /** Equal siblings included, at most eight. */
   readonly pairs: readonly HopPair[];
-  /** How many equal siblings it stands for. */
+  /** How many equal siblings it represents. */
   readonly count: number;
   /** Virtual times, µs. */
   readonly at: number;
@@ -48,6 +48,6 @@ export interface Hop {
 export interface Story {
   readonly root: number;
   readonly hops: readonly Hop[];
-  /** Hops that are not told one by one, beyond the fortieth. */
+  /** Hops that are not shown individually, beyond the fortieth. */
   readonly more: number;
 }

@@ -1,4 +1,4 @@
-/** A map that forgets its oldest entries beyond a number. */
+/** A map that evicts its oldest entries above a size limit. */
 export class RecentMap<K, V> extends Map<K, V> {
   readonly #max: number;
 

@@ -125,7 +125,7 @@ function deployment(image: string): object {
   };
 }
 
-/** What is told of kinds, as `PATCH Node`. */
+/** Returns the hops' verbs and kinds, as `PATCH Node`. */
 function said(hops: readonly Hop[]): readonly string[] {
   return hops.map((h) => `${h.verb} ${h.params['kind']}`);
 }

@@ -7,17 +7,17 @@ import { fullName, kindOf, objectRef } from './objectKey.ts';
 import { RecentMap } from './RecentMap.ts';
 import { refusalStage } from './refusalStage.ts';
 
-/** Code of an answer that was a stream: `exec`. */
+/** Status code of a response that became a stream, as for `exec`. */
 const SWITCHED = 101;
 
-/** Beyond these, only the first hop of each kind is told. */
+/** Beyond these, only the first hop of each kind is shown. */
 const TOLD_MAX = 40;
 const PAIRS_MAX = 8;
 /** Equal siblings within this time are one hop, µs. */
 const TOGETHER_US = 20_000;
-/** How many hops back a sibling may stand. */
+/** Maximum distance back to a sibling, in hops. */
 const REACH = 14;
-/** Resources whose requests are noise of the machinery. */
+/** Resources whose requests are internal noise. */
 const NOISE = new Set(['leases', 'tokenreviews', 'subjectaccessreviews']);
 const READS = new Set(['GET', 'LIST', 'WATCH', 'HEAD', 'OPTIONS']);
 const WRITES = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
@@ -26,11 +26,11 @@ const STUCK = /BackOff|ErrImage|OOMKilled/;
 const STORES = new Set(['put', 'delete']);
 /** Resources that the API server writes on the way to another object. */
 const CHARGED = new Set(['resourcequotas', 'poddisruptionbudgets']);
-/** The end of a rollout is told, however many states were told before. */
+/** Matches the end of a rollout, which is shown however many states preceded it. */
 const ALL_READY = /^([1-9]\d*)\/\1 ready$/;
-/** A chain may go on for days (a container that crashes again and again): so many rows are remembered. */
+/** Maximum rows retained, since a chain may last for days (a container in a crash loop). */
 const ROWS_MAX = 4_000;
-/** How far a cause is followed over rows that are not told. */
+/** How far a cause is followed over rows that are not shown. */
 const CLIMB_MAX = 60;
 
 interface Pending {
@@ -51,10 +51,10 @@ interface Growing {
 }
 
 /**
- * Reads the rows of one root, in order, into hops: what a command caused, as far as it matters.
- * A request is told when what came of it is known, a watch event when its receiver acts because
- * of it; reads without effect, heartbeats, leases and the noise of Raft are left out. It knows
- * nothing of any object: every chain is told by the same rules.
+ * Converts the rows of one root, in order, into hops: the relevant effects of a command. A request
+ * becomes a hop once its result is known, and a watch event when its receiver acts on it. Reads
+ * without effect, heartbeats, leases and Raft noise are left out. The same rules apply to every
+ * chain, whatever its objects.
  */
 export class StoryReader {
   readonly root: number;
@@ -67,14 +67,14 @@ export class StoryReader {
   readonly #watchById = new RecentMap<number, Pending>(ROWS_MAX);
   readonly #watchByTarget = new RecentMap<string, Pending>(ROWS_MAX);
   readonly #hopOfRow = new RecentMap<number, Growing>(ROWS_MAX);
-  /** Cause of each row, told or not. */
+  /** Cause of each row, shown or not. */
   readonly #causes = new RecentMap<number, number>(ROWS_MAX);
   #more = 0;
   #hops: readonly Hop[] | undefined;
   #story: Story;
-  /** What kubelets ask of their runtime is in the trace: their events would say it again. */
+  /** The trace has the kubelets' CRI calls, which their events would duplicate. */
   #cri = false;
-  /** The one write whose way through Raft is told in full. */
+  /** The one write whose path through Raft is shown in full. */
   #write: { put: TraceRowView; index: number; ack?: TraceRowView; done: boolean } | undefined;
 
   constructor(root: number) {
@@ -97,7 +97,7 @@ export class StoryReader {
     this.#more += rows;
   }
 
-  /** Takes the next row; answers the hops that it completes, new ones only. */
+  /** Handles the next row and returns the new hops that it completes. */
   push(r: TraceRowView): readonly Hop[] {
     const before = this.#told.length;
     if (r.kind !== 'work') this.#causes.set(r.id, r.cause);
@@ -189,7 +189,7 @@ export class StoryReader {
     return open?.sent === false && open.row.to === put.from ? open : undefined;
   }
 
-  /** What a kubelet reports as an event is what it did; others' only when they warn. */
+  /** Shows a kubelet's events as its actions, and other components' events only if they warn. */
   #event(request: TraceRowView, put: TraceRowView): void {
     const [type = '', reason = '', ...words] = request.note.split(' ');
     const own = binaryOf(request.from) === 'kubelet' && !this.#cri;
@@ -273,7 +273,7 @@ export class StoryReader {
     if (WRITES.has(r.verb)) this.#tell(r, 'lost', { name: fullName(objectRef(r.object)) }, true);
   }
 
-  /** Tells the watch event because of which somebody acts, before what he does. */
+  /** Adds the watch event that triggered an action, before the action itself. */
   #effect(r: TraceRowView, put?: TraceRowView): void {
     const own = this.#watchById.get(r.cause);
     const name = fullName(objectRef(put?.object ?? r.object));
@@ -300,7 +300,7 @@ export class StoryReader {
     return 0;
   }
 
-  /** Joins an equal sibling, or becomes a hop, or is only counted. */
+  /** Merges a row into an equal sibling, adds it as a hop, or only counts it. */
   #tell(r: TraceRowView, code: string, params: HopParams, failed = false): void {
     const ref = objectRef(r.object);
     const kinds = `${binaryOf(r.from)} ${binaryOf(r.to)} ${r.verb}`;

@@ -2,7 +2,7 @@ import { binaryOf, isClient, machineOf } from './actors.ts';
 import { summaryOf } from './groups.ts';
 import type { Hop } from './Hop.ts';
 
-/** How a caption gets its words: the translations, handed in. */
+/** The injected translation functions that captions use. */
 export interface Words {
   readonly t: (key: string, params: Readonly<Record<string, string | number>>) => string;
   readonly exists: (key: string) => boolean;
@@ -24,7 +24,10 @@ function end(actors: readonly string[], one: string, w: Words): string {
   return several ? w.t('who.several', { binary: binaryOf(one) }) : who(one, w);
 }
 
-/** The caption's key: the hop's own, or that of its family when a code is not known by itself. */
+/**
+ * Returns the caption's key: the hop's own, or that of its family when a code is not known by
+ * itself.
+ */
 function keyOf(h: Hop, w: Words): string {
   const own = h.kind === 'request' && h.code.startsWith('call.') ? `${h.code}.${h.verb}` : h.code;
   for (const code of [own, h.code]) {
@@ -39,7 +42,7 @@ function keyOf(h: Hop, w: Words): string {
 
 const READY = /^(\d+\/\d+) ready$/;
 
-/** What a message carried is in Kubernetes' own words, but for a count. */
+/** Returns a hop's note. It keeps Kubernetes' wording; only a ready count is translated. */
 function noteOf(h: Hop, w: Words): string | number {
   const { note = '' } = h.params;
   const [, of] = READY.exec(String(note)) ?? [];

@@ -1,4 +1,4 @@
-/** What a path of the API or a key of the registry is about. */
+/** The object that an API path or a registry key refers to. */
 export interface ObjectRef {
   /** `pods`, `deployments` */
   readonly resource: string;
@@ -43,7 +43,7 @@ function ofRegistry(s: readonly string[]): ObjectRef {
   return { ...NOTHING, resource, namespace, name };
 }
 
-/** `default/ubuntu`, `worker-1`: an object's name as captions say it. */
+/** Returns an object's name for captions: `default/ubuntu`, `worker-1`. */
 export function fullName(o: ObjectRef): string {
   return o.namespace === '' || o.name === '' ? o.name : `${o.namespace}/${o.name}`;
 }

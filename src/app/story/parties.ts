@@ -14,12 +14,12 @@ const ORDER = [
   'containerd',
 ];
 
-/** The etcd member that led while the story was told, or '' when nothing says so. */
+/** Returns the etcd leader during the story, or '' when no hop shows it. */
 export function leaderOf(hops: readonly Hop[]): string {
   return hops.find((h) => h.verb === 'MsgApp')?.from ?? '';
 }
 
-/** The column of a process: its binary, whichever machine it is on; etcd by its role. */
+/** Returns the column of a process: its binary, whichever machine it is on; etcd by its role. */
 export function partyOf(actor: string, leader: string): string {
   if (isClient(actor)) return 'kubectl';
   const binary = binaryOf(actor);
@@ -27,7 +27,7 @@ export function partyOf(actor: string, leader: string): string {
   return actor === leader ? 'etcd leader' : 'etcd followers';
 }
 
-/** The parties of a story in the order in which they are drawn. */
+/** Returns the parties of a story in the order in which they are drawn. */
 export function partiesOf(hops: readonly Hop[]): readonly string[] {
   const leader = leaderOf(hops);
   const found = new Set(hops.flatMap((h) => [partyOf(h.from, leader), partyOf(h.to, leader)]));

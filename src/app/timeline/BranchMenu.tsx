@@ -6,7 +6,7 @@ import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { useCluster } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 
-/** The futures that are kept: of each, from where it left its parent and how far it went. */
+/** Renders the retained branches, each with its fork time and its end. */
 export function BranchMenu() {
   const { t } = useTranslation('timeline');
   const past = useCluster((s) => s.past);

@@ -16,7 +16,7 @@ const EVENTS_MAX = 60;
 
 const readLeaders = () => recent.leaders;
 
-/** Events of the cluster, and who began to lead, at their lanes. */
+/** Renders cluster events and leader changes on their lanes. */
 export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps) {
   const { t } = useTranslation('timeline');
   const events = useCalm(readEvents);

@@ -14,7 +14,7 @@ function HopLink({ n }: { n: number }) {
   );
 }
 
-/** Because of which hop one happened, and what it led to. */
+/** Renders a hop's cause and effects. */
 export function HopKin({ hop }: { hop: Hop }) {
   const { t } = useTranslation('timeline');
   const hops = usePlayback((p) => p.story?.hops ?? HOPS);

@@ -4,7 +4,7 @@ import { hopTitle } from '../story/hopTitle.ts';
 import { HopKin } from './HopKin.tsx';
 import { Message } from './Message.tsx';
 
-/** The message that a hop of the story stands for. */
+/** Renders the message behind a hop of the story. */
 export function HopMessage({ hop, onClose }: { hop: Hop; onClose: () => void }) {
   const { t } = useTranslation('story');
   const sign = <span className={`hop ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>;

@@ -16,7 +16,7 @@ interface Carried {
   readonly object?: Carried;
 }
 
-/** What a message carried: the way of a packet, or an object as YAML. */
+/** Renders a message's payload: a packet's path, or an object as YAML. */
 function Body({ row, background }: { row: number; background: boolean }) {
   const { t } = useTranslation('timeline');
   const { t: say } = useTranslation('lab');
@@ -50,7 +50,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A message opened: who sent it to whom, when, why, what came of it, and what it carried. */
+/** Renders an opened message: sender, receiver, time, cause, effects and payload. */
 export function Message({ message: m, row, sign, times = 1, kin, onClose }: Props) {
   const { t } = useTranslation('timeline');
   return (

@@ -5,7 +5,7 @@ import { useView } from '../stores/viewStore.ts';
 
 const ROWS: readonly TraceRowView[] = [];
 const SHOWN = 6;
-/** So far back among the rows of the background a cause is looked for. */
+/** Number of earlier background rows that are searched for a cause. */
 const REACH = 2000;
 
 function Rows({ title, rows }: { title: string; rows: readonly TraceRowView[] }) {
@@ -27,7 +27,7 @@ function Rows({ title, rows }: { title: string; rows: readonly TraceRowView[] })
   );
 }
 
-/** The message that caused one, and those that it caused, as far as the trace remembers. */
+/** Renders a message's cause and effects, as far as the trace retains them. */
 export function RowKin({ row }: { row: TraceRowView }) {
   const { t } = useTranslation('timeline');
   const { root, id, cause } = row;

@@ -18,7 +18,7 @@ export interface MarksProps {
   readonly hidden: ReadonlySet<Lane>;
 }
 
-/** A stroke for each place at which something travelled: what is new is added, nothing drawn anew. */
+/** Draws a stroke at each position with a message, appending new ones without redrawing. */
 class StrokeWriter {
   readonly #box: HTMLElement;
   readonly #svg: Element;
@@ -78,8 +78,8 @@ class StrokeWriter {
 }
 
 /**
- * What travelled beside the story: heartbeats, leases, watch events, as small strokes. Written past
- * React: they change all the time.
+ * Renders messages outside the story (heartbeats, leases, watch events) as small strokes. They
+ * change constantly, so the DOM is updated without React.
  */
 export function Strokes({ track, hidden }: MarksProps) {
   const svg = useRef<SVGSVGElement>(null);

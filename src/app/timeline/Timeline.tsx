@@ -43,13 +43,13 @@ function Opened() {
 
 const ZOOMS = [0.5, 1, 1.6, 2.5, 4];
 
-/** Room that a moment and the length of a break need beside each other, px. */
+/** Space needed between a time label and a break's label, px. */
 const BESIDE = 70;
 
-/** Half of a moment's text, px: that of the first station is not hidden by the lanes' names. */
+/** Half the width of a time label in px, so that lane names do not hide the first one. */
 const HALF = 36;
 
-/** Moments that are written below the axis: the lit one, and others where there is room. */
+/** Returns moments that are written below the axis: the lit one, and others where there is room. */
 function labelled(track: Track, lit: number): readonly Spot[] {
   const chosen = track.spots.filter((s) => s.hop.n === lit);
   for (const s of track.spots) {
@@ -152,7 +152,7 @@ function useHiddenLanes() {
   return { hidden, toggle };
 }
 
-/** Whether a hop is about what is selected. */
+/** Returns whether a hop is about what is selected. */
 function about(h: Hop, key: string): boolean {
   if (key === '') return false;
   const { kind = '', name = '' } = h.params;
@@ -164,7 +164,7 @@ function useFollow(box: React.RefObject<HTMLDivElement | null>, track: Track, li
   const x = track.spots[lit - 1]?.x;
   useEffect(() => {
     if (x === undefined) return;
-    // Before the browser has laid the page out, a look at its sizes would make it do so twice.
+    // Reading sizes before the browser's layout would force a second layout.
     return afterPaint(() => {
       const el = box.current;
       if (!el) return;

@@ -34,7 +34,7 @@ export function laneOf(actor: string): Lane {
   return isClient(actor) ? 'clients' : laneOfBinary(binaryOf(actor));
 }
 
-/** Where a hop's station stands: with the one who acts; an answer or a watch event with the one who gets it. */
+/** Returns a hop's lane: the sender's, or the receiver's for a response or watch event. */
 export function laneOfHop(h: Hop): Lane {
   return laneOf(h.kind === 'response' || h.kind === 'watch' ? h.to : h.from);
 }

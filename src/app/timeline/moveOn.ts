@@ -2,7 +2,7 @@ import { onSeconds } from '../stores/onSeconds.ts';
 import { readTime } from '../stores/timeStore.ts';
 import type { Track } from './useTrack.ts';
 
-/** What moves may be so far from its place, px, and so much of what it moves in a second. */
+/** Allowed drift of the moving layer: in px, and as a share of its movement per second. */
 const OFF_PX = 3;
 const OFF_SHARE = 0.05;
 
@@ -18,7 +18,7 @@ interface Run {
 /** How fast the cluster's clock ran lately, µs a millisecond. */
 let speed = 1000;
 
-/** Sets off from a place at the clock's speed; the browser moves it without the page. */
+/** Starts an animation at the clock's speed, which the browser runs without scripts. */
 function setOff(el: HTMLElement, px: number, us: number, track: Track): Run {
   const way = track.width;
   const pxPerMs = speed * track.pxPerUs;
@@ -29,8 +29,8 @@ function setOff(el: HTMLElement, px: number, us: number, track: Track): Run {
 }
 
 /**
- * Without a story the track shows the last while and moves on with the clock: what stands on it was
- * placed for the moment `since` and moves as a whole. Answers its end.
+ * Scrolls the track with the clock when there is no story. Its content was positioned for the
+ * moment `since` and moves as a whole. Returns a function that stops it.
  */
 export function moveOn(el: HTMLElement, track: Track, since: number): () => void {
   el.style.transform = '';

@@ -6,9 +6,9 @@ import type { Hop } from '../story/Hop.ts';
 import { BOTTOM, LABELS, LANES, laneOfHop, TOP } from './lanes.ts';
 
 const LANE_MIN = 17;
-/** Right of the newest moment, px: what is not known yet. */
+/** Space to the right of the newest moment, for the future, px. */
 const FUTURE = 56;
-/** Without a story the track shows the last of these, µs. */
+/** The recent time span that the track shows without a story, µs. */
 const WINDOW_US = 30e6;
 const NONE: readonly Hop[] = [];
 
@@ -26,7 +26,7 @@ export interface Track {
   readonly lane: number;
   readonly spots: readonly Spot[];
   readonly breaks: Axis['breaks'];
-  /** Without a story the track moves on with the clock by so much. */
+  /** Scroll speed of the track when there is no story. */
   readonly pxPerUs: number;
   /** Pixels of any time, or undefined when it is not on the track: without a story at the moment `since`. */
   readonly place: (time: number, since: number) => number | undefined;
@@ -50,13 +50,13 @@ export function useBox() {
   return { ref, ...size };
 }
 
-/** Moments in order: a hop that is told later may have begun a little before its neighbour. */
+/** Returns non-decreasing hop times, since a later hop may have begun before its neighbour. */
 function rising(hops: readonly Hop[]): readonly number[] {
   let last = 0;
   return hops.map((h) => (last = Math.max(last, h.at)));
 }
 
-/** Where hops, and any time, stand on the track: the story's own axis, or the last half minute. */
+/** Returns the positions of hops and times: on the story's axis, or in the last half minute. */
 export function useTrack(width: number, height: number, zoom: number): Track {
   const hops = usePlayback((p) => p.story?.hops ?? NONE);
   const lane = Math.max(LANE_MIN, (height - TOP - BOTTOM) / (LANES.length - 1));

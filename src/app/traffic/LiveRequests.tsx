@@ -120,7 +120,9 @@ function Form({ head, tail, busy, onSend, onStop }: FormProps) {
   );
 }
 
-/** Requests through the rules in force: their way, their time, and the modes side by side. */
+/**
+ * Renders requests through the rules in force: their path, their time, and the modes side by side.
+ */
 export function LiveRequests({ head, tail }: LabFrame) {
   const { t } = useTranslation('lab');
   const lab = useLab();

@@ -16,7 +16,7 @@ function Shares({ counts }: { counts: Readonly<Record<string, number>> }) {
   ));
 }
 
-/** What each mode came to in this run: times to connect, outcomes, and who answered. */
+/** Renders each mode's results in this run: connect times, outcomes and responding endpoints. */
 export function Samples({ samples, onClear }: { samples: readonly Sample[]; onClear: () => void }) {
   const { t } = useTranslation('lab');
   return (

@@ -2,13 +2,13 @@ import { session } from '../session/session.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { OUTSIDE } from './compare/parties.ts';
 
-/** Who sends: `outside`, a Pod `namespace/name`, or a machine. */
+/** A sender: `outside`, a Pod `namespace/name`, or a machine. */
 type Sender = string;
 
-/** Requests are sent so far apart, µs of the cluster's time. */
+/** Interval between requests in virtual time, µs. */
 const APART_US = 5_000;
 
-/** Who can send: running Pods, machines, and somebody outside. */
+/** Returns the possible senders: running Pods, machines, and an external client. */
 export function useSenders(): readonly Sender[] {
   const pods = useCluster((s) => s.pods);
   const machines = useCluster((s) => s.machines);

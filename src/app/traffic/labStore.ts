@@ -9,5 +9,5 @@ interface Lab {
   readonly whole: boolean;
 }
 
-/** What the lab looked like when another tab was opened. */
+/** The lab's view state, preserved while another tab is open. */
 export const useLab = create<Lab>(() => ({ view: 'compare', whole: true }));

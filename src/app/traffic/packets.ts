@@ -1,7 +1,7 @@
 import type { PacketHop } from '../kit/PacketHops.tsx';
 import { session } from '../session/session.ts';
 
-/** The way of one packet. */
+/** The path of one packet. */
 export interface PacketWay {
   readonly n: number;
   /** What it was: `SYN`, a query … */
@@ -11,7 +11,7 @@ export interface PacketWay {
   readonly end: string;
 }
 
-/** Packets of one request, and who answered: `10.244.1.2:80`, or ''. */
+/** Packets of one request, and the responding endpoint: `10.244.1.2:80`, or ''. */
 export interface Packets {
   readonly ways: readonly PacketWay[];
   readonly endpoint: string;
@@ -32,7 +32,7 @@ function endpointOf(flights: readonly Flight[]): string {
   return last ? `${last.dst}:${last.dport}` : '';
 }
 
-/** The packets of a request's chain, in order, out of the trace. */
+/** Returns the packets of a request's chain, in order, out of the trace. */
 export async function readPackets(root: number): Promise<Packets> {
   const kinds = ['packet', 'lost'] as const;
   const rows = await session.order({ ask: 'trace', root, kinds, limit: WAYS_MAX });

@@ -1,4 +1,4 @@
-/** What requests of one mode came to. Times are µs. */
+/** The results of one mode's requests. Times are in µs. */
 export interface Sample {
   readonly mode: string;
   readonly connectUs: readonly number[];
@@ -7,7 +7,7 @@ export interface Sample {
   readonly endpoints: Readonly<Record<string, number>>;
 }
 
-/** Nearest-rank percentile, 0 … 100; 0 of none. */
+/** Returns the nearest-rank percentile (0 … 100), or 0 for no values. */
 export function percentile(values: readonly number[], p: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil((p / 100) * sorted.length) - 1)] ?? 0;
@@ -28,7 +28,7 @@ export interface Result {
   readonly endpoint: string;
 }
 
-/** The samples with one more result; a mode's first one begins its sample. */
+/** Returns the samples with one more result; a mode's first one begins its sample. */
 export function withResult(samples: readonly Sample[], r: Result): readonly Sample[] {
   const none: Sample = { mode: r.mode, connectUs: [], outcomes: {}, endpoints: {} };
   const own = samples.find((s) => s.mode === r.mode) ?? none;

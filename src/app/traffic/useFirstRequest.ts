@@ -8,7 +8,10 @@ interface ServiceBody {
   };
 }
 
-/** A request to the first Service, the visitor's own before the cluster's: by name from a Pod, else by address. */
+/**
+ * Returns a request to the first Service, preferring the user's own. It uses the name from a Pod,
+ * and otherwise the address.
+ */
 export function useFirstRequest(sender: string): string {
   const [target = 'default/kubernetes'] = useTargets('', useHindrances());
   const { value } = useAsked({ ask: 'object', key: `Service/${target}` }, target);

@@ -4,12 +4,12 @@ export interface Figure {
   readonly what: string;
   readonly value: number;
   readonly unit: string;
-  /** `>= 2000`, `<= 1`; '' when it is only told. */
+  /** `>= 2000`, `<= 1`; '' when it is only reported. */
   readonly target: string;
   readonly holds: boolean;
 }
 
-/** Makes a figure; the target says on which side the value must lie. */
+/** Makes a figure; the target specifies on which side the value must lie. */
 export function figure(
   id: string,
   what: string,
@@ -54,7 +54,7 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? sorted[half]! : (sorted[half - 1]! + sorted[half]!) / 2;
 }
 
-/** Memory in use after collecting what is not needed any more. */
+/** Returns the heap in use after garbage collection. */
 export function heapMB(): number {
   globalThis.gc?.();
   return process.memoryUsage().heapUsed / 1e6;

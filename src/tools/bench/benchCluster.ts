@@ -6,7 +6,7 @@ import { SECOND } from '../../engine/sim/time.ts';
 
 const IMAGE = 'nginx:1.27';
 const PATH = '/api/v1/namespaces/default/pods';
-/** Pods that are asked for in one step of the clock. */
+/** Pods that are created in one step of the clock. */
 const BATCH = 50;
 
 /** Workers with room for what a bench puts on them, the image on disk. */
@@ -15,7 +15,7 @@ function worker(i: number): MachineConfig {
   return { ...workerMachine(i), cpu: '64', memory: '256Gi', images };
 }
 
-/** A cluster of three control-plane machines and so many workers, booted. */
+/** Boots a cluster of three control-plane machines and `nodes` workers. */
 export function benchCluster(nodes: number, seed = 1): Cluster {
   const workers = Array.from({ length: nodes }, (_, i) => worker(i));
   const c = new Cluster({ seed, controlPlanes: 3, workers });
@@ -27,13 +27,13 @@ type Annotations = Readonly<Record<string, string>>;
 
 let idle: { readonly nodes: number; readonly pods: number; readonly cluster: Cluster } | undefined;
 
-/** A cluster that has come to rest; the same one again for the next figure of its size. */
+/** Returns a settled cluster, reusing it for the next figure of the same size. */
 export function idleCluster(nodes: number, pods: number): Cluster {
   if (idle?.nodes !== nodes || idle.pods !== pods) {
     idle = undefined;
     const cluster = benchCluster(nodes);
     fill(cluster, pods);
-    // Until each Pod was looked at once more by its kubelet.
+    // Run until each kubelet has synced each of its Pods once more.
     cluster.sim.runUntil(cluster.sim.now + 90 * SECOND);
     idle = { nodes, pods, cluster };
   }

@@ -22,7 +22,7 @@ export const BRING_UPS = Object.keys(SIZES);
 
 const ROUNDS = 5;
 
-/** An engine in a process of its own, which brings Pods up whenever it is told. */
+/** An engine in a process of its own, which brings Pods up on request. */
 class Runner {
   readonly #child: ChildProcess;
   /** CPU seconds of each round. */
@@ -45,8 +45,9 @@ class Runner {
 }
 
 /**
- * CPU from apply to all available, images present, boot left out: three control-plane machines as
- * the page has them, one as the other simulator has it, and that one; by turns.
+ * Measures CPU time from apply until all Pods are available, with images present and boot excluded.
+ * Alternates between three control-plane machines (as in the page), one (as in the other
+ * simulator), and the other simulator.
  */
 export async function bringUp(id: string): Promise<void> {
   const size = SIZES[id]!;

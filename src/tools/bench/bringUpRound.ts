@@ -77,7 +77,7 @@ async function round(engine: string, nodes: number, pods: number): Promise<numbe
   return seconds;
 }
 
-/** A process that brings Pods up in a new cluster each time it is told, and says the CPU it took. */
+/** Brings Pods up in a new cluster on each message, and reports the CPU time. */
 export function bringUpRounds([engine = '', nodes, pods]: readonly string[]): void {
   process.on('message', () => {
     void round(engine, Number(nodes), Number(pods)).then((seconds) => process.send!(seconds));

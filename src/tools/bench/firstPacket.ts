@@ -59,7 +59,7 @@ function againstChart(): void {
   });
 }
 
-/** The same when every Service is asked as often: the chart's quantiles tell that it was otherwise. */
+/** The published model with uniform requests over Services; the chart's quantiles imply skew. */
 const EVENLY: LatencyModel = {
   ...PUBLISHED,
   positions: { ...PUBLISHED.positions, value: MEASURED.positions.value, source: 'evenly' },
@@ -91,7 +91,7 @@ function againstOwn(): void {
   }
 }
 
-/** Rules on connections that stand, and what is left of their cost with a hundred requests each. */
+/** Measures rules on established connections, and their cost over a hundred requests each. */
 function keptAlive(): void {
   for (const mode of MODES) {
     const [few, many] = [1, 30_000].map((n) => establishedRules(LAB_CONFIG, LAB_CLIENT, mode, n));
@@ -107,7 +107,7 @@ function keptAlive(): void {
   }
 }
 
-/** CPU of one request through the rules of four modes that stand, and of making these. */
+/** Measures the CPU time of building four modes' rules, and of one request through them. */
 function cost(client: LabClient): void {
   for (const n of [5000, 30_000]) {
     const before = heapMB();

@@ -9,7 +9,7 @@ const NODES = 1000;
 const PODS = 10_000;
 const ROUNDS = 9;
 
-/** Bytes in use after everything that nobody holds was given up. */
+/** Returns the bytes in use after garbage collection. */
 function heap(): number {
   (globalThis as { gc?: () => void }).gc?.();
   return process.memoryUsage().heapUsed;
@@ -19,7 +19,7 @@ function go(c: Cluster, steps: number): void {
   for (let i = 0; i < steps; i++) c.sim.step();
 }
 
-/** Bytes that a keyframe keeps when so many steps follow it. */
+/** Returns the bytes that a keyframe retains when `steps` steps follow it. */
 function bytesKept(c: Cluster, steps: number): number {
   const kept: unknown[] = [];
   for (let i = 0; i < ROUNDS; i++) {

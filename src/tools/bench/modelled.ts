@@ -9,7 +9,7 @@ import { LAB_CLIENT, LAB_CONFIG } from './labNode.ts';
 
 const met = new Map<string, ModeMet>();
 
-/** What first packets meet among so many Services: worked out once. */
+/** Returns what first packets traverse with `n` Services. The result is cached. */
 export function metOf(n: number, place: Place, m: LatencyModel): ModeMet {
   const key = `${n} ${place} ${m.positions.source}`;
   let known = met.get(key);

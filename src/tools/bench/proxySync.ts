@@ -20,7 +20,7 @@ const CHANGES = 5;
 /** A proxier under test. */
 interface Subject {
   sync(t: ProxyTracker): void;
-  /** Length of the text of the last sync, which is made only when somebody reads it. */
+  /** Length of the text of the last sync, which is generated lazily. */
   text?(): number;
 }
 

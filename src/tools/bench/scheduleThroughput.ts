@@ -2,7 +2,7 @@ import { SchedulerCluster } from '../SchedulerCluster.ts';
 import { figure, print } from './Figure.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 
-/** What the measured Pods ask for. Models: test/integration/scheduler_perf */
+/** The scheduling constraints of the measured Pods. Models: test/integration/scheduler_perf */
 type Workload = 'basic' | 'spread' | 'podaffinity';
 
 /** Size of a run. */
@@ -15,12 +15,12 @@ interface ThroughputOptions {
   readonly pods: number;
 }
 
-/** What a run came to. */
+/** The result of a run. */
 interface Throughput extends ThroughputOptions {
   /** CPU seconds from the first create to the last binding, all included. */
   readonly seconds: number;
   readonly podsPerSecond: number;
-  /** Pods that were bound; fewer than asked is a fault. */
+  /** Pods that were bound; fewer than requested is a fault. */
   readonly bound: number;
 }
 
@@ -46,7 +46,7 @@ export function throughputNode(i: number): object {
 
 function podSpec(workload: Workload, init: boolean): object {
   const requests = { cpu: '100m', memory: '500Mi' };
-  // Nobody here takes the taint away that admission gives a new node.
+  // No controller here removes the taint that admission adds to a new node.
   const tolerations = [{ key: 'node.kubernetes.io/not-ready', operator: 'Exists' }];
   const containers = [{ name: 'c', image: 'app:1', resources: { requests } }];
   const spec = { containers, tolerations };
@@ -74,7 +74,10 @@ export function throughputPod(workload: Workload, i: number, init: boolean): obj
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: podSpec(workload, init) };
 }
 
-/** Runs of the benchmark by id; the target is the real scheduler's figure on such a machine, twice it but for basic. */
+/**
+ * Runs of the benchmark by id; the target is the real scheduler's figure on such a machine, doubled
+ * except for basic.
+ */
 const RUNS: Readonly<Record<string, readonly [Workload, string]>> = {
   'schedule-basic': ['basic', '>= 380'],
   'schedule-spread': ['spread', '>= 188'],

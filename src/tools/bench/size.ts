@@ -14,7 +14,7 @@ function built(name: string): string {
   return readdirSync(ASSETS).find((f) => f.startsWith(`${name}-`) && f.endsWith('.js'))!;
 }
 
-/** Bytes, gzipped, of scripts with all that they import at once. */
+/** Returns the gzipped size of scripts and their static imports. */
 function fetched(entries: readonly string[]): number {
   const seen = new Set(entries);
   let bytes = 0;
@@ -27,7 +27,7 @@ function fetched(entries: readonly string[]): number {
   return bytes;
 }
 
-/** JavaScript that the built page fetches before its cluster lives; the rest comes when needed. */
+/** Measures the JavaScript fetched before the cluster runs; the rest is loaded on demand. */
 export function size(): void {
   if (!existsSync(ASSETS)) throw new Error('build the page first');
   const html = readFileSync('dist/page/index.html', 'utf8');

@@ -22,10 +22,10 @@ const SIZES: Readonly<Record<string, Size>> = {
 /** Ids of the steady figures. */
 export const STEADY = Object.keys(SIZES);
 
-/** Measurements; one more before them, until everything is compiled, does not count. */
+/** Number of measurements, after one warm-up round that does not count. */
 const ROUNDS = 5;
 
-/** Lets a cluster run with keyframes; answers the CPU seconds that it took. */
+/** Lets a cluster run with keyframes; returns the CPU seconds that it took. */
 function run(c: Cluster, seconds: number): number {
   return cpuSeconds(() => {
     const until = c.sim.now + seconds * SECOND;
@@ -40,7 +40,7 @@ function run(c: Cluster, seconds: number): number {
   });
 }
 
-/** Virtual seconds in a CPU second of a cluster in which nothing but heartbeats and probes goes on. */
+/** Measures virtual seconds per CPU second in a cluster with only heartbeats and probes. */
 export function steady(id: string): void {
   const { nodes, pods, seconds, target } = SIZES[id]!;
   const c = idleCluster(nodes, pods);

@@ -1,4 +1,4 @@
-/** What replaying one recorded case came to. */
+/** The result of replaying one recorded case. */
 export type GoldenResult =
   | { readonly equal: true }
   | {
@@ -17,7 +17,7 @@ export interface GoldenKind {
   isCase?(name: string): boolean;
   /** Area that a case of this name (`area/case`) is counted in. */
   areaOf(name: string): string;
-  /** `read` answers another recording of the same collection, whose `names` these are. */
+  /** Replays a case. `read` loads another recording of the collection, which `names` lists. */
   runCase(
     name: string,
     json: unknown,

@@ -10,7 +10,7 @@ import { ReplayIpvs } from './proxyIpvs.ts';
 import { ReplayIptables } from './proxyIptables.ts';
 import { ReplayNftables } from './proxyNftables.ts';
 
-/** A recorded answer; status 0: nobody listened. */
+/** A recorded response; status 0 means that nothing was listening. */
 export type RecordedAnswer = HealthAnswer | { readonly port: number; readonly status: 0 };
 
 /** Modes that were recorded. */
@@ -85,7 +85,7 @@ export class ProxyReplay {
     this.replay = makeReplay(mode, c.config, family);
   }
 
-  /** Hands over a step's changes and syncs once; answers what the recording keeps of it. */
+  /** Applies a step's changes and syncs once. Returns the state in the recording's format. */
   step(s: ProxyStep): Record<string, unknown> {
     for (const change of s.changes) applyChange(this.#tracker, change);
     const fails = s.changes.some((x) => x.op === 'failNextSync');

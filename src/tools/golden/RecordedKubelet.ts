@@ -23,8 +23,8 @@ function writtenBy(c: Container, startedAt: SimTime, now: SimTime): readonly Log
 }
 
 /**
- * The kubelet of a recorded Node, for the API server to ask for logs: it knows its Pods as they were
- * recorded, and the runtime has the last container of each name.
+ * A recorded Node's kubelet, which serves logs to the API server. It has its Pods as recorded, and
+ * the runtime has the last container of each name.
  */
 export class RecordedKubelet extends Actor {
   readonly server: KubeletServer;

@@ -41,7 +41,7 @@ interface Waiter {
   readonly closed?: () => void;
 }
 
-/** Sends requests and hands out what comes back. */
+/** Sends requests and delivers their responses. */
 class Asker extends Actor implements Part {
   readonly state = {};
   readonly waiters = new Map<number, Waiter>();
@@ -69,17 +69,17 @@ class Asker extends Actor implements Part {
 
 /**
  * One etcd and one API server that hold given objects, with their uids and resourceVersions, at a
- * given time, and the kubelets of ready Nodes to ask for logs; nothing else runs. A transport for
+ * given time, and the kubelets of ready Nodes to serve logs; nothing else runs. A transport for
  * kubectl: the clock moves only while it waits.
  */
 export class SimulatedServer implements Transport {
   readonly sim: Simulation;
-  /** Who asks. */
+  /** The requesting user. */
   user: UserInfo = ADMIN;
   readonly #server: ApiServerActor;
   readonly #asker: Asker;
   #timers: { readonly until: SimTime; readonly end: () => void }[] = [];
-  /** Who waits for the simulation to go on; the pump runs while there are any. */
+  /** Number of callers waiting on the simulation; the pump runs while there are any. */
   #waiting = 0;
   #pumping = false;
   #progress = false;
@@ -104,13 +104,13 @@ export class SimulatedServer implements Transport {
     this.#check();
   }
 
-  /** Lets the clock stand at a time, or later if it already does. */
+  /** Advances the clock to a time, unless it is already later. */
   moveTo(at: SimTime): void {
     this.sim.runUntil(at);
     this.#check();
   }
 
-  /** The state now; only while nobody waits. */
+  /** Returns the current state. Call it only while no caller is waiting. */
   save(): Keyframe {
     return this.sim.save();
   }
@@ -196,7 +196,7 @@ export class SimulatedServer implements Transport {
     });
   }
 
-  /** Takes steps until somebody has an answer, then lets the waiting code run. */
+  /** Runs steps until a response arrives, then lets the waiting code run. */
   async #pump(): Promise<void> {
     if (this.#pumping) return;
     this.#pumping = true;

@@ -5,7 +5,7 @@ export interface Difference {
   readonly got: unknown;
 }
 
-/** What a placeholder of a recording may stand for. */
+/** Patterns that a recording's placeholders match. */
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
   uid: '[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}',
   rv: '\\d+',
@@ -26,14 +26,15 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
 const TOKEN = /"<object>"|<([a-z-]+?)(-\d+)?>/g;
 
 /**
- * Compares answers with recordings in which values that no server can reproduce are placeholders.
- * A numbered placeholder stands for one value in a whole case, and two of them for two values.
+ * Compares responses with recordings in which values that no server can reproduce are placeholders.
+ * A numbered placeholder matches one value throughout a case, and different placeholders match
+ * different values.
  */
 export class TemplateMatcher {
   readonly #valueOf = new Map<string, string>();
   readonly #tokenOf = new Map<string, string>();
 
-  /** The first difference, or undefined. Absent and undefined fields are the same. */
+  /** Returns the first difference, or undefined. Absent and undefined fields are the same. */
   difference(expected: unknown, got: unknown, path: string): Difference | undefined {
     if (typeof expected === 'string') {
       return this.#text(expected, got) ? undefined : { path, expected, got };

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 
-/** A command of the real kubectl and what it said. */
+/** A command of the real kubectl and its output. */
 export interface RecordedCommand {
   readonly command: string;
   readonly stdin?: string;

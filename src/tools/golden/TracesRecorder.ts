@@ -24,7 +24,7 @@ const VERBS: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 };
 
-/** How long a deletion explains the end of what finalizers held, s. */
+/** Time in seconds for which a removal delayed by finalizers is attributed to the deletion. */
 const FRESH_S = 3.1;
 
 /** A controller acts by its service account. */
@@ -41,8 +41,8 @@ function didOf(r: ApiRequest): string {
 }
 
 /**
- * What an API server writes while it serves another's request, it asks of itself. Recordings know
- * of nobody behind an eviction's changes of its Pod.
+ * Attributes writes that the API server makes while serving a request to the server itself.
+ * Recordings have no actor for an eviction's changes to its Pod.
  */
 function ownDoing(kind: string, asked: Asked | undefined): Asked | undefined {
   if (kind === 'Pod' && asked?.did === 'create eviction') return undefined;
@@ -51,7 +51,7 @@ function ownDoing(kind: string, asked: Asked | undefined): Asked | undefined {
   return budget || quota ? { actor: 'apiserver', did: 'update status' } : asked;
 }
 
-/** What a recording leaves out of an object. */
+/** Removes the fields that recordings omit. */
 function trimmed(o: unknown): unknown {
   const { kind: _, apiVersion: __, ...rest } = o as Rec;
   const {
@@ -75,7 +75,7 @@ type Rec = Readonly<Record<string, unknown>>;
 const TOKEN_VOLUME = /^kube-api-access-/;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** Drops the token volume, the last-applied annotation and image ids, wherever they stand. */
+/** Drops the token volume, the last-applied annotation and image ids, wherever they occur. */
 function withoutNoise(o: unknown): unknown {
   if (Array.isArray(o)) return o.filter((x) => !isToken(x)).map(withoutNoise);
   if (typeof o !== 'object' || o === null) return o;
@@ -139,7 +139,7 @@ export class TracesRecorder {
     return { actor, did: didOf(request) };
   }
 
-  /** The clock of the recording starts now. */
+  /** Starts the recording's clock. */
   begin(): void {
     this.#zero = this.#cluster.sim.now;
     this.changes.length = 0;
@@ -147,7 +147,7 @@ export class TracesRecorder {
     this.#next = this.#cluster.etcds[0]!.etcd.state.history.end;
   }
 
-  /** Takes in what changed since; call it before the store compacts. */
+  /** Collects new changes; call it before the store compacts. */
   drain(): void {
     const { history } = this.#cluster.etcds[0]!.etcd.state;
     for (; this.#next < history.end; this.#next++) {
@@ -198,8 +198,8 @@ export class TracesRecorder {
   }
 
   /**
-   * An object that goes because a finalizer went is its deleter's doing while the deletion is
-   * fresh, later nobody's, as in the recordings.
+   * Attributes a change to a request. As in the recordings, a removal after the last finalizer
+   * belongs to the deleter while the deletion is recent, and to no actor later.
    */
   #blamed(c: Change): Asked | undefined {
     const asked = this.#requestOf(c.kv.cause);

@@ -58,13 +58,13 @@ function isControlPlane(m: MachineConfig): boolean {
   return m.labels['node-role.kubernetes.io/control-plane'] !== undefined;
 }
 
-/** A DaemonSet's Pod is for one node; nothing about its place is chance. */
+/** Returns whether a Pod belongs to a DaemonSet, so that its node is not random. */
 function isDaemon(pod: unknown): boolean {
   const { metadata } = pod as { metadata?: { ownerReferences?: readonly { kind: string }[] } };
   return metadata?.ownerReferences?.some((r) => r.kind === 'DaemonSet') ?? false;
 }
 
-/** A process that stands for a lease. */
+/** A candidate in a leader election. */
 type Candidate = Actor & { readonly elector: { readonly leading: boolean } };
 
 /** A machine of ours only: recordings have both candidates on one. */
@@ -184,7 +184,7 @@ export class TracesWorld {
     }
   }
 
-  /** By the names that recordings have for them. */
+  /** The candidates by their names in recordings. */
   get #candidates() {
     const { controllerManagers, schedulers } = this.cluster;
     return new Map<string, readonly Candidate[]>([

@@ -156,7 +156,7 @@ class ReplayCluster {
 
 let shared: ReplayCluster | undefined;
 
-/** Replays a request with the retries it asks for. */
+/** Replays a request with the retries it specifies. */
 function send(c: ReplayCluster, r: RecordedRequest, pause = 0, retry?: Retry): ApiResponse {
   if (pause > 0) c.pause(pause);
   const request = toRequest(r);
@@ -169,7 +169,7 @@ function send(c: ReplayCluster, r: RecordedRequest, pause = 0, retry?: Retry): A
   return answer;
 }
 
-/** Who recorded, as the server was told. */
+/** The name that the recorder sent to the server. */
 const RECORDER = 'recorder/1';
 
 function toRequest(r: RecordedRequest): ApiRequest {
@@ -193,7 +193,7 @@ function toRequest(r: RecordedRequest): ApiRequest {
   };
 }
 
-/** Puts values of earlier answers where `${step.0.metadata.uid}` stands. */
+/** Replaces references such as `${step.0.metadata.uid}` with values of earlier responses. */
 function substitute<T>(value: T, answers: Readonly<Record<string, readonly unknown[]>>): T {
   if (typeof value === 'string') {
     return value.replace(/\$\{(setup|step)\.(\d+)\.([^}]+)\}/g, (_, of, n, path) => {
@@ -323,7 +323,7 @@ function runCase(name: string, json: unknown): GoldenResult {
   return { equal: true };
 }
 
-/** Answers of a real kube-apiserver, replayed against one API server over one etcd. */
+/** Responses of a real kube-apiserver, replayed against one API server over one etcd. */
 export const API_GOLDEN: GoldenKind = {
   kind: 'api',
   areaOf: (name) => name.slice(0, name.indexOf('/')),

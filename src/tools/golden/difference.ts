@@ -1,6 +1,8 @@
 import type { GoldenResult } from './GoldenKind.ts';
 
-/** The first difference of two values, texts line by line; undefined when they are equal. */
+/**
+ * Returns the first difference of two values, texts line by line; undefined when they are equal.
+ */
 export function difference(want: unknown, got: unknown, path: string): GoldenResult | undefined {
   if (want === got) return undefined;
   if (typeof want === 'string' && typeof got === 'string') {

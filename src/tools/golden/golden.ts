@@ -82,7 +82,7 @@ function expectedCases(): Set<string> {
   }
 }
 
-/** Copies what agrees into the project and adds it to the list of what must agree. */
+/** Copies matching cases into the project and adds them to the list that must match. */
 function accept(kind: string, folder: string, outcomes: readonly Outcome[]): void {
   const listed = expectedCases();
   for (const { name, result } of outcomes) {
@@ -94,7 +94,7 @@ function accept(kind: string, folder: string, outcomes: readonly Outcome[]): voi
   writeFileSync(EXPECTED, `${[...listed].sort().join('\n')}\n`);
 }
 
-/** What breaks the list: a listed case that differs, an unlisted one that agrees. */
+/** Counts violations of the list: listed cases that differ, and unlisted ones that match. */
 function breaches(kind: string, outcomes: readonly Outcome[], listed: Set<string>): number {
   let bad = 0;
   for (const { name, result } of outcomes) {

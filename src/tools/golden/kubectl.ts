@@ -11,7 +11,7 @@ import type { Difference } from './TemplateMatcher.ts';
 import type { RecordedCommand, Topic } from './Topic.ts';
 import { worldOf } from './worldOf.ts';
 
-/** What a command said. */
+/** A command's output. */
 interface Said {
   readonly stdout: string;
   readonly stderr: string;
@@ -24,7 +24,7 @@ function userOf(name: string): UserInfo {
   return { username: name, uid: name, groups: [...groups, 'system:authenticated'] };
 }
 
-/** Exit code of the recordings' `timeout` where ours says that it was cancelled. */
+/** Exit code of the recordings' `timeout` where ours reports a cancellation. */
 const TIMEOUT = 124;
 
 const count = { equal: 0, all: 0 };
@@ -57,10 +57,10 @@ async function say(server: SimulatedServer, t: Topic, c: RecordedCommand): Promi
   return { stdout, stderr, exitCode: code === 130 ? TIMEOUT : code };
 }
 
-/** The recorded API server reaches its nodes through a proxy, which says in its own words why not. */
+/** The recorded API server reaches its nodes through a proxy with its own error text. */
 const UNREACHED = /proxy error from \S+ while dialing (\S+), code 502: 502 Bad Gateway/;
 
-/** What `diff` makes up: names of temporary directories, times, the uid of an object not made. */
+/** Normalises `diff`'s variable output: temporary directories, times, uids of dry-run objects. */
 function shape(c: RecordedCommand, text: string): string {
   if (!c.command.startsWith('kubectl diff')) {
     return text.replace(UNREACHED, 'dial tcp $1: connect: no route to host');
@@ -85,14 +85,14 @@ function difference(c: RecordedCommand, said: Said): Difference | undefined {
   return { path: 'exit code', expected: c.exitCode, got: said.exitCode };
 }
 
-/** Verbs that change nothing: they may be asked again. */
+/** Read-only verbs, which may be repeated. */
 const READING =
   /^kubectl (get|describe|events|top|logs|explain|api-|version|cluster-info|config|rollout (status|history)|auth)/;
 
 /** A reading command was answered at some moment of its run, or a little later. */
 const RUN_US = SECOND / 2;
 
-/** Runs a command until it says what was recorded; ages grow while the recorded one ran. */
+/** Repeats a command until its output matches, since ages grew while the recorded one ran. */
 async function compared(
   server: SimulatedServer,
   t: Topic,

@@ -29,7 +29,7 @@ function endpointsOf(s: Service, pods: readonly Pod[]): KubeObject {
   return { ...o, metadata, subsets: subsetsOf(s, behind) } as KubeObject;
 }
 
-/** The revision of a set whose Pods are all of one; of several, the state does not tell the order. */
+/** Returns a set's revision if all its Pods share one; the order of several is not recorded. */
 function revisionsOf(set: DaemonSet | StatefulSet, pods: readonly Pod[]): readonly KubeObject[] {
   const own = pods.filter((p) =>
     p.metadata?.ownerReferences?.some((r) => r.uid === set.metadata?.uid),

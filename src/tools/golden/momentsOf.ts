@@ -3,8 +3,8 @@ import type { SimTime } from '../../engine/sim/time.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 
 /**
- * One moment for every text that a command may have printed between two: ages grow with whole
- * seconds, and with the microseconds of times that objects hold.
+ * Returns one moment for each distinct output that a command may have between `from` and `to`. Ages
+ * change at whole seconds and at the microsecond offsets of the objects' times.
  */
 export function momentsOf(
   objects: readonly KubeObject[],

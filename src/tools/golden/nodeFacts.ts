@@ -5,23 +5,23 @@ import type { SimTime } from '../../engine/sim/time.ts';
 import { MS, SECOND } from '../../engine/sim/time.ts';
 import { goDuration } from '../../kubectl/cli/goDuration.ts';
 
-/** What `describe node` said, and when it had. */
+/** The output of `describe node`, and its time. */
 export interface Described {
   readonly node: string;
   readonly at: SimTime;
   readonly text: string;
 }
 
-/** A kubelet renews its Lease at least so often. */
+/** Maximum interval between a kubelet's Lease renewals. */
 const RENEWED_US = 12 * SECOND;
 
-/** The node controller waits so long for a renewal, and looks every 5 s. */
+/** Range of the node controller's wait for a renewal; it checks every 5 s. */
 const GRACE_US = [50 * SECOND, 60 * SECOND] as const;
 
-/** The node controller hears of a Node within this time. */
+/** The node controller observes a Node within this time. */
 const REGISTERED_US = 6 * SECOND;
 
-/** A moment that only the text tells, if it lies where Kubernetes may have had it; else the last. */
+/** Returns a time taken from the text if it is in the plausible range, or else the range's end. */
 function within(told: SimTime | undefined, from: SimTime, to: SimTime): SimTime {
   return told !== undefined && told >= from && told <= to ? told : to;
 }
@@ -77,9 +77,9 @@ function eventsOf(node: Node, d: Described): readonly KubeObject[] {
 }
 
 /**
- * The Lease and the events of every Node that is described: they lie in other namespaces, which
- * recordings leave out. When a Lease was renewed and a Node registered, within the seconds in which
- * it may be, is chance and taken from the text.
+ * Returns the Lease and events of each described Node, which are in namespaces that recordings
+ * omit. Renewal and registration times are random within a few seconds, so they are taken from the
+ * text.
  */
 export function nodeFacts(
   state: readonly KubeObject[],

@@ -24,7 +24,7 @@ class RuleReader {
   readonly #words: string[];
   #at = 0;
   #not = false;
-  /** What `-m recent` and `-m statistic` have said so far. */
+  /** The options of `-m recent` and `-m statistic` parsed so far. */
   #name = '';
 
   constructor(line: string) {
@@ -101,7 +101,7 @@ class RuleReader {
     }
   }
 
-  /** Names come before or after what is asked. */
+  /** Parses an option of `-m recent`. `--name` may come before or after the action. */
   #recent(w: string): void {
     if (w === '--name') this.#name = this.#next();
     else if (w === '--seconds') this.#seconds(Number(this.#next()));
@@ -156,7 +156,7 @@ class RuleReader {
   }
 }
 
-/** The rule of a line `-A …`. */
+/** Parses the rule of a line `-A …`. */
 export function parseRule(line: string): IptablesRule {
   const { chain, matches, target } = new RuleReader(line);
   return { chain, matches, target };
@@ -174,7 +174,7 @@ function parseTable(text: string): Chains {
   return chains;
 }
 
-/** The tables that `iptables-save` printed. */
+/** Parses the tables that `iptables-save` printed. */
 export function parseSave(save: Readonly<Record<'filter' | 'nat', string>>): IptablesKernel {
   return { filter: parseTable(save.filter), nat: parseTable(save.nat) };
 }

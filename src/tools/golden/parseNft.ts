@@ -77,7 +77,7 @@ const PARTS: readonly (readonly [RegExp, Read])[] = [
   ],
 ];
 
-/** A rule as kube-proxy writes it. */
+/** Parses a rule as kube-proxy writes it. */
 function parseRule(chain: string, body: string): NftRule {
   const parts: NftPart[] = [];
   let rest = body;
@@ -127,7 +127,7 @@ function parseElement(set: string, text: string): NftElement {
   };
 }
 
-/** One line of a transaction. */
+/** Parses one line of a transaction. */
 export function parseNftOp(line: string): NftOp {
   const [, verb, object, name = '', rest = ''] =
     /^(\w+) (\w+) ip6? kube-proxy(?: ([^ {]\S*))?(?: (.*))?$/.exec(line) ?? [];
@@ -158,7 +158,7 @@ export function parseNftOp(line: string): NftOp {
   }
 }
 
-/** A transaction. */
+/** Parses a transaction. */
 export function parseTransaction(text: string): readonly NftOp[] {
   return text
     .split('\n')

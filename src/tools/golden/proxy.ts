@@ -46,7 +46,7 @@ function sampled(want: unknown, got: unknown): unknown {
   return Object.fromEntries(Object.entries(want).map(([k, w]) => [k, sampled(w, g[k])]));
 }
 
-/** What one family's proxier makes of a step, held against the recording; undefined without one. */
+/** Compares one family's result for a step with the recording; undefined without a recording. */
 function compareStep(
   c: ProxyCase,
   mode: ProxyMode,
@@ -62,7 +62,7 @@ function compareStep(
   return difference(recorded, shown, `step ${i} ${mode} ${family}`) ?? { equal: true };
 }
 
-/** Replays a case in one mode; all states are compared, the first difference is told. */
+/** Replays a case in one mode; all states are compared, the first difference is reported. */
 function replayMode(c: ProxyCase, mode: ProxyMode): GoldenResult {
   const proxiers = new Map(c.config.ipFamilies.map((f) => [f, new ProxyReplay(c, mode, f)]));
   const tally = tallyOf(mode);

@@ -5,8 +5,9 @@ import { serviceHealth } from '../../engine/proxy/model/serviceHealth.ts';
 import type { ProxyCase, ProxyReplay, RecordedAnswer } from './ProxyReplay.ts';
 
 /**
- * The families in the order in which the recorder reached their proxiers: it asked every IPv4
- * address of the node first, then those of IPv6 but loopback, and what the last mode said was kept.
+ * The families in the order in which the recorder reached their proxiers: it queried every IPv4
+ * address of the node first, then those of IPv6 but loopback, and the last mode's response was
+ * kept.
  */
 function askedFamilies(c: ProxyCase): readonly IPFamily[] {
   const { config } = c;
@@ -18,7 +19,7 @@ function askedFamilies(c: ProxyCase): readonly IPFamily[] {
   });
 }
 
-/** What the proxiers of a node answer now for all Services that ask for a health check. */
+/** Returns a node's current health check responses for all Services that have a check. */
 export function healthAnswers(
   c: ProxyCase,
   proxiers: ReadonlyMap<IPFamily, ProxyReplay>,

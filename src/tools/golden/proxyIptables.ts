@@ -11,7 +11,7 @@ import type { ProxyConfig } from '../../engine/proxy/model/ProxyConfig.ts';
 import { servesLocalhost } from '../../engine/proxy/model/ProxyConfig.ts';
 import type { ProxyTracker } from '../../engine/proxy/model/ProxyTracker.ts';
 
-/** A cluster is large above so many endpoints. */
+/** Number of endpoints above which a cluster counts as large. */
 const LARGE = 1000;
 
 function group(chain: string): string {
@@ -43,7 +43,7 @@ export function givenSysctl(c: ProxyConfig): Readonly<Record<string, number>> {
   return c.conntrackTCPBeLiberal ? { 'net/netfilter/nf_conntrack_tcp_be_liberal': 1 } : {};
 }
 
-/** The iptables proxier of one family, as the recording drove it: one sync a step. */
+/** The iptables proxier of one family, as the recording drove it: one sync per step. */
 export class ReplayIptables {
   #kernel: IptablesKernel = FRESH_KERNEL;
   #full = true;
@@ -61,7 +61,7 @@ export class ReplayIptables {
     return iptablesNetfilter(this.#kernel);
   }
 
-  /** One sync; answers what the recording keeps of it. */
+  /** Runs one sync and returns the state in the recording's format. */
   sync(tracker: ProxyTracker, fails: boolean, forced: boolean): Record<string, unknown> {
     const full = this.#full || forced || tracker.state.moved;
     const { changed } = tracker.state;

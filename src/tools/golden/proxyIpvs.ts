@@ -28,7 +28,7 @@ import { givenSysctl } from './proxyIptables.ts';
 const PERSISTENT = 0x1;
 const SOURCE_HASH = 0x10;
 
-/** The recorder's kernel had no ip_vs: rules that ask it were not loaded. */
+/** The recorder's kernel had no ip_vs: rules that need it were not loaded. */
 const NOT_LOADED = 'not loaded: this kernel has no ip_vs, so rules with -m ipvs are refused';
 
 function byBytes(x: string, y: string): number {
@@ -111,7 +111,7 @@ export function sortDenied(state: Record<string, unknown>): Record<string, unkno
 
 const DENIED = '-A KUBE-IPVS-OUT-FILTER ';
 
-/** The ipvs proxier of one family, as the recording drove it: one sync a step. */
+/** The ipvs proxier of one family, as the recording drove it: one sync per step. */
 export class ReplayIpvs {
   readonly #proxier: IpvsProxier;
   readonly #config: ProxyConfig;
@@ -126,7 +126,7 @@ export class ReplayIpvs {
     this.#family = family;
   }
 
-  /** Judges by what a running cluster has in its kernels, unless the last sync was refused. */
+  /** Uses the same rules as a running cluster's kernels, unless the last sync was refused. */
   get netfilter(): Netfilter {
     const data = this.#proxier.state.needsFull
       ? this.#proxier.kernel.data()
@@ -134,7 +134,7 @@ export class ReplayIpvs {
     return ipvsNetfilter(ipvsLookup(data), this.#family);
   }
 
-  /** One sync; answers what the recording keeps of it. */
+  /** Runs one sync and returns the state in the recording's format. */
   sync(tracker: ProxyTracker, fails: boolean): Record<string, unknown> {
     this.#ports = tracker.ports();
     const made = this.#proxier.sync(tracker, undefined, fails);

@@ -56,7 +56,7 @@ function countsOf(t: NftData): Record<string, number> {
   return counts;
 }
 
-/** The nftables proxier of one family, as the recording drove it: one sync a step. */
+/** The nftables proxier of one family, as the recording drove it: one sync per step. */
 export class ReplayNftables {
   readonly #proxier: NftablesProxier;
   readonly #config: ProxyConfig;
@@ -70,7 +70,7 @@ export class ReplayNftables {
     this.#family = family;
   }
 
-  /** Judges by what a running cluster has in its kernels, unless the last sync was refused. */
+  /** Uses the same rules as a running cluster's kernels, unless the last sync was refused. */
   get netfilter(): Netfilter {
     const given = [this.#ports, this.#config, this.#family] as const;
     const lookup = this.#proxier.state.needsFull
@@ -79,7 +79,7 @@ export class ReplayNftables {
     return nftablesNetfilter(lookup, this.#family);
   }
 
-  /** One sync; answers what the recording keeps of it. */
+  /** Runs one sync and returns the state in the recording's format. */
   sync(tracker: ProxyTracker, fails: boolean, forced: boolean): Record<string, unknown> {
     this.#now += STEP_MICROS;
     this.#ports = tracker.ports();

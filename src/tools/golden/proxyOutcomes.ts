@@ -28,7 +28,7 @@ export interface OutcomeRow extends Readonly<Partial<Record<ProxyMode, Outcomes>
 
 type Outcomes = Readonly<Record<string, number>>;
 
-/** A row that came out otherwise. */
+/** A row whose outcome differs from the recording. */
 export interface WrongOutcome {
   readonly row: OutcomeRow;
   readonly got: Outcomes;
@@ -36,7 +36,7 @@ export interface WrongOutcome {
 
 const HOST = 'HOST (to a process on the node, not a Service)';
 
-/** As the recording says it; for ipvs it does not tell endpoints of the node's own address apart. */
+/** Formats an outcome as recorded. For ipvs, endpoints at the node's address are not distinct. */
 function textOf(j: NodeJudgement, mode: ProxyMode): string {
   if (j.end === 'REJECT' || j.end === 'DROP') return j.end;
   if (j.to && j.end === 'HOST' && mode !== 'ipvs') {
@@ -49,7 +49,7 @@ function textOf(j: NodeJudgement, mode: ProxyMode): string {
   return j.end === 'HOST' ? HOST : 'FORWARD (not a Service: routed on)';
 }
 
-/** All outcomes of a packet with their probabilities: every way in which chance may fall. */
+/** Returns all outcomes of a packet with probabilities, by enumerating the random choices. */
 function allOutcomes(
   n: Netfilter,
   p: HookPacket,
@@ -96,7 +96,7 @@ function agrees(want: Outcomes, got: Outcomes): boolean {
   return [...keys].every((k) => Math.abs((want[k] ?? 0) - (got[k] ?? 0)) < 0.000_1);
 }
 
-/** Whether an address is one of the node's, as far as its interfaces tell. */
+/** Returns a test for whether an address belongs to one of the node's interfaces. */
 function localOf(c: ProxyCase): (ip: string) => boolean {
   const own = new Set(
     c.config.interfaces.flatMap((i) => i.addresses).map((a) => a.replace(/\/.*$/, '')),
@@ -104,7 +104,7 @@ function localOf(c: ProxyCase): (ip: string) => boolean {
   return (ip) => isLoopback(ip) || own.has(ip);
 }
 
-/** Of the rows that a mode has, those that come out otherwise by these rules. */
+/** Returns the rows of a mode whose outcome differs under these rules. */
 export function wrongOutcomes(
   c: ProxyCase,
   rows: readonly OutcomeRow[],
@@ -123,8 +123,8 @@ export function wrongOutcomes(
 }
 
 /**
- * Sends the recorded probe packets of a case through what a mode programs, after each step.
- * Answers how many were compared and which came out otherwise.
+ * Sends the recorded probe packets of a case through what a mode programs, after each step. Returns
+ * how many were compared and which differed.
  */
 export function judgeOutcomes(
   c: ProxyCase,

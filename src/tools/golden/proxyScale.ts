@@ -6,7 +6,7 @@ import { ProxyReplay } from './ProxyReplay.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
-/** What a mode keeps and writes for so many Services. */
+/** What a mode keeps and writes for a given number of Services. */
 interface ScaleRow {
   readonly mode: ProxyMode;
   readonly services: number;
@@ -15,7 +15,7 @@ interface ScaleRow {
   readonly afterOneEndpointAdded: Counts;
 }
 
-/** The recorded names of Services are not known: their bytes may differ by so much. */
+/** Tolerance for byte counts, since the recorded Services' names are unknown. */
 const BYTES_TOLERANCE = 0.05;
 
 /** The counts that were recorded; bytes that are near enough are taken as equal. */

@@ -2,7 +2,7 @@ import type { GoldenKind, GoldenResult } from './GoldenKind.ts';
 import { SchedulerReplay } from './schedulerReplay.ts';
 import type { SchedulerCase } from './schedulerWorld.ts';
 
-/** The first difference of two JSON values; undefined when they are equal. */
+/** Returns the first difference of two JSON values; undefined when they are equal. */
 function difference(expected: unknown, got: unknown, path: string): GoldenResult | undefined {
   if (expected === got) return undefined;
   const differs = { equal: false as const, path, expected, got };

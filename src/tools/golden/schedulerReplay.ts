@@ -53,7 +53,7 @@ export class SchedulerReplay {
     this.#world = new SchedulerWorld(c);
   }
 
-  /** All that stands in `expected`. */
+  /** Returns everything that a recording has in `expected`. */
   run(): Json {
     const w = this.#world;
     const nodes = w.nodes;

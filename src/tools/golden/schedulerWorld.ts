@@ -191,7 +191,7 @@ export class SchedulerWorld {
     for (const p of this.pods) if (p.nominatedNodeName !== '') this.nominate(p);
   }
 
-  /** Takes the Pod's nomination as its status says. */
+  /** Records the nomination from the Pod's status. */
   nominate(p: PodInfo): void {
     this.forgetNomination(p);
     if (p.nominatedNodeName !== '') this.nominations.push({ node: p.nominatedNodeName, pod: p });

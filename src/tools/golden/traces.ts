@@ -9,17 +9,17 @@ import { RECORDED } from './tracesNames.ts';
 import { SECOND_NAME, TracesWorld } from './TracesWorld.ts';
 import { playedSteps } from './tracesSteps.ts';
 
-/** What Kubernetes draws by chance a replay draws anew: one of these seeds must agree. */
+/** A replay makes its own random choices, so at least one of these seeds must match. */
 const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 
-/** Kinds that every recording holds; others only where something of theirs stands in it. */
+/** Kinds that every recording covers; other kinds count only if they occur in it. */
 const ALWAYS = new Set(
   'Pod ReplicaSet Deployment StatefulSet DaemonSet Job CronJob ControllerRevision PodDisruptionBudget PersistentVolumeClaim ReplicationController HorizontalPodAutoscaler'.split(
     ' ',
   ),
 );
 
-/** A kubelet looks at its Node every 10 s: when in that time it tells something is chance. */
+/** A kubelet checks its Node every 10 s, so it reports at a random time in that period. */
 const NODE_LOOK_S = 11;
 
 /** Kinds of which a recording shows only the objects it is about. */
@@ -42,7 +42,7 @@ function relevant(
   });
 }
 
-/** Nodes that fell silent though no step stopped them: neighbours at the recording did. */
+/** Returns nodes that went silent because of scenarios recorded in parallel, not of a step. */
 function disturbedNodes(r: TraceRecording): ReadonlySet<string> {
   const lost = r.events
     .filter((e) => e.reason === 'NodeNotReady' && e.object.startsWith('Node/'))
@@ -57,7 +57,7 @@ function isDisturbed(c: RecordedChange, nodes: ReadonlySet<string>): boolean {
 
 const DELETION = new Set(['metadata.deletionTimestamp', 'metadata.deletionGracePeriodSeconds']);
 
-/** A kubelet deletes with grace 0 only: the audit log has the eviction of its Pod under no Pod. */
+/** Detects an eviction logged without its Pod: a kubelet deletes only with grace period 0. */
 function isEviction(c: RecordedChange): boolean {
   const grace = c.diff?.['metadata.deletionGracePeriodSeconds'];
   return (
@@ -66,8 +66,8 @@ function isEviction(c: RecordedChange): boolean {
 }
 
 /**
- * Who did what was read from an audit log. No patch sets a deletion's time: where one seems to, the
- * recording took the removal of the last finalizer for the deletion and the other way round.
+ * Corrects actors taken from the audit log. No patch sets a deletion timestamp; where one seems to,
+ * the recording swapped the deletion and the removal of the last finalizer.
  */
 function corrected(recorded: readonly RecordedChange[]): readonly RecordedChange[] {
   const timeline = recorded.map((c) => (isEviction(c) ? { ...c, actor: null, did: null } : c));
@@ -128,12 +128,12 @@ function compare(r: TraceRecording, world: TracesWorld, clock: Clock): Found | u
   );
 }
 
-/** A machine of the beginning was registered shortly before; when the controller says so is chance. */
+/** Returns whether an event registers an initial machine; its time is random. */
 function isBoot(r: TraceRecording, e: TraceRecording['events'][number]): boolean {
   return e.reason === 'RegisteredNode' && r.nodes.some((n) => e.object === `Node/${n.name}`);
 }
 
-/** Scenarios were recorded side by side: what users of others did to Nodes is not this one's. */
+/** Returns false for Node changes by users of other scenarios, recorded in parallel. */
 function isOwn(r: TraceRecording, c: RecordedChange): boolean {
   if (c.kind !== 'Node' || c.actor !== 'kubectl') return true;
   return r.steps.some((s) => s.command?.includes(c.name));

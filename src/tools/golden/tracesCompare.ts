@@ -48,12 +48,12 @@ const NOT_RECORDED =
   /^status\..*\.(?:volumeMounts\b.*|imageID)$|restartedAt'\]$|\['cronjob.kubernetes.io\/instantiate'\]$|(?:Ref|active\[.*\])\.resourceVersion$|\.leaseTransitions$/;
 
 /**
- * Readiness changes carry whole seconds: whether two of one Pod fall into the same second, so that
- * the second is no change of the trigger time, is chance.
+ * Readiness changes have whole seconds. Two of one Pod may randomly fall into the same second, in
+ * which case the later one does not change the trigger time.
  */
 const TRIGGER = /\['endpoints\.kubernetes\.io\/last-change-trigger-time'\]$/;
 
-/** What a Node says of the machine that it is: recordings leave it out. */
+/** A Node's machine details, which recordings omit. */
 const OF_MACHINE = /^status\.(nodeInfo|daemonEndpoints|images|runtimeHandlers|features)/;
 
 function leafOf(v: unknown, canon: Canon, clock: Clock): unknown {
@@ -86,7 +86,7 @@ function stepOf(c: RecordedChange, canon: Canon, clock: Clock, endpoints?: Endpo
 
 const WAITS = 'status.conditions[type=PodScheduled].message';
 
-/** What is no part of the comparison: signs of life, whose time is chance, and missing figures. */
+/** Returns whether a change is ignored: heartbeats, whose time is random, and missing figures. */
 function isLeftOut(c: RecordedChange, step: Step): boolean {
   if (isRenewal(c, step)) return true;
   const paths = [...step.paths.keys()];
@@ -94,13 +94,13 @@ function isLeftOut(c: RecordedChange, step: Step): boolean {
   if (paths.every((p) => p.endsWith('.lastHeartbeatTime'))) return true;
   // A worker whose cache is old sets a taint again.
   if (paths.every((p) => p.endsWith('.timeAdded') && optional(step.paths.get(p)))) return true;
-  // What a Pod waits for may be said anew whenever something in the cluster wakes it.
+  // A waiting Pod's message may be rewritten whenever a cluster event requeues it.
   if (paths.length === 1 && paths[0] === WAITS && step.paths.get(WAITS)!.old !== null) return true;
-  // A sandbox may be removed before a Pod that ends is looked at for the last time.
+  // A sandbox may be removed before a terminating Pod's last sync.
   return paths.every((p) => p.startsWith('status.podIP') && step.paths.get(p)!.now === null);
 }
 
-/** Sorts changes by object; an object that comes again under its name is another one. */
+/** Groups changes by object; an object recreated under the same name is a separate one. */
 function tracesOf(
   changes: readonly RecordedChange[],
   canon: Canon,
@@ -189,7 +189,7 @@ function isTime(x: unknown): x is { at: number } {
   return typeof x === 'object' && x !== null && 'at' in x;
 }
 
-/** Several changes as one: first old value, last new one; what comes back is no change. */
+/** Merges changes into one: first old value, last new value. A reverted value is no change. */
 function composed(steps: readonly Step[]): ReadonlyMap<string, Leaf> {
   const out = new Map<string, Leaf>();
   for (const s of steps) {
@@ -234,7 +234,7 @@ function pathDifference(
 
 /** Longest run of status writes that may be one write on the other side. */
 const MERGED_MAX = 4;
-/** In a burst any number may be: which Pod of several is ready a moment earlier decides it. */
+/** The limit in a burst, where merging depends on which Pod becomes ready slightly earlier. */
 const BURST_MAX = 10;
 const BURST_S = 0.6;
 
@@ -248,12 +248,12 @@ function mayMerge(steps: readonly Step[]): boolean {
 const NOISE_S = 1.7;
 
 /**
- * What waits in a back-off is looked at every 10 to 15, at most every 60 to 90 s: when its status
- * says so is chance. What follows is measured from what came before.
+ * A back-off is checked every 10 to 15 s, at most every 60 to 90 s, so the time of its status
+ * update is random. Later changes are measured from the preceding one.
  */
 const RETRY_S = 95;
 
-/** Controllers that look at everything only so often, s: when in that time they do is chance. */
+/** Periods of controllers that only resync periodically, in seconds. Their phase is random. */
 const PERIODS: Readonly<Record<string, number>> = { 'persistent-volume-binder': 15 };
 
 function isRetry(s: Step): boolean {
@@ -281,8 +281,8 @@ interface Alignment {
 }
 
 /**
- * Aligns two sequences of one actor on one object. Answers the first difference, or undefined.
- * What comes after the end of the recording is not looked at.
+ * Aligns two sequences of one actor on one object. Returns the first difference, or undefined.
+ * Ignores changes after the end of the recording.
  */
 function sequenceDifference(
   expected: readonly Step[],
@@ -411,7 +411,7 @@ export interface Side {
   readonly clock: Clock;
 }
 
-/** The first difference between two timelines, object by object. */
+/** Returns the first difference between two timelines, object by object. */
 export function timelineDifference(expected: Side, got: Side, lastT: number): Found | undefined {
   const rhythm = rhythmDifference(expected, got);
   if (rhythm) return rhythm;

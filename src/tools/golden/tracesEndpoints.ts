@@ -5,8 +5,8 @@ import type { Canon } from './tracesNames.ts';
 const ENDPOINT = /^endpoints\[(\d+)\]\.(.*)$/;
 
 /**
- * The endpoints of one slice as its changes make them, as a set: in which order a slice holds them
- * is chance upstream (a Go map's), and which of several Pods is ready first is chance too.
+ * Tracks a slice's endpoints as a set. Their order is random upstream (a Go map), and so is which
+ * of several Pods becomes ready first.
  */
 export class EndpointSet {
   readonly #leaves = new Map<string, unknown>();
@@ -21,7 +21,7 @@ export class EndpointSet {
     return ENDPOINT.test(path);
   }
 
-  /** Takes a change in; answers the set before and after it. */
+  /** Applies a change and returns the set before and after it. */
   take(c: RecordedChange): { readonly old: readonly string[]; readonly now: readonly string[] } {
     const old = this.#set();
     const changes: Iterable<readonly [string, unknown]> =

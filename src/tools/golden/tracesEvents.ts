@@ -9,11 +9,11 @@ interface Told {
 
 const COMBINED = '(combined from similar events)';
 
-/** What tells one Event object from another. On how many nodes an object was under its name is chance. */
+/** Returns a key that identifies an Event object. How many nodes a name ran on is random. */
 function ownKey(e: RecordedEvent, n: number): string {
   const who = `${e.object} ${e.from} ${e.reason}`;
   if (e.message.startsWith(COMBINED)) return `${who} ${COMBINED}`;
-  // A name that was never given stands for another one each time.
+  // A name that was never assigned is a different one each time.
   if (e.message.includes('<p?>') && e.change !== 'MODIFIED') return `${who} ${n} ${e.message}`;
   return `${who} ${e.message.replace(/\b(?:worker-\d+|control-plane)$/, '')}`;
 }
@@ -47,7 +47,7 @@ function near(expected: number, got: number): boolean {
   return Math.abs(expected - got) <= (expected < 3 ? 0 : Math.max(1, expected / 4));
 }
 
-/** The first difference between two sets of events: texts and counts. */
+/** Returns the first difference between two sets of events: texts and counts. */
 export function eventsDifference(
   expected: readonly RecordedEvent[],
   canon: Canon,
@@ -66,7 +66,7 @@ export function eventsDifference(
   }
   for (const [key, g] of gs) {
     if (es.has(key) || g.first > lastT - 1.7) continue;
-    // A node's taint is looked at every 5 s: whether a Pod comes before it goes is chance.
+    // Node taints are checked every 5 s, so a Pod may or may not arrive before their removal.
     if (key.includes('Cancelling deletion of Pod')) continue;
     const path = `event at ${g.first.toFixed(2)}s: ${key}`;
     return { equal: false, path, expected: 'no such event', got: g.count };
@@ -74,7 +74,7 @@ export function eventsDifference(
   return undefined;
 }
 
-/** What was said instead: an unexpected event about the same object. */
+/** Returns an unexpected event about the same object, to show what occurred instead. */
 function similar(
   key: string,
   got: ReadonlyMap<string, Told>,

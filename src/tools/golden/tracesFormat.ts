@@ -1,4 +1,4 @@
-/** A change of one object as a recording tells it. */
+/** A recorded change of one object. */
 export interface RecordedChange {
   readonly t: number;
   readonly actor: string | null;
@@ -41,7 +41,7 @@ export interface RecordedStep {
   readonly reboot?: string;
   readonly pressure?: string;
   readonly api?: readonly [string, string, unknown?, string?];
-  /** Of `api`: `ok`, or what was answered. */
+  /** For `api`: `ok`, or the response. */
   readonly result?: string;
 }
 
@@ -99,7 +99,9 @@ function elementKey(list: string, item: unknown, i: number): string {
   return `[${keys.map((k) => `${k}=${String(fields[k] ?? '')}`).join(',')}]`;
 }
 
-/** An object's leaves by path, as recordings write paths. Empty lists and maps are leaves. */
+/**
+ * Returns an object's leaves by path, as recordings write paths. Empty lists and maps are leaves.
+ */
 export function leavesOf(o: unknown): Map<string, unknown> {
   const out = new Map<string, unknown>();
   walk(o, '', '', out);
@@ -124,7 +126,7 @@ function walk(o: unknown, path: string, name: string, out: Map<string, unknown>)
 
 type Rec = Readonly<Record<string, unknown>>;
 
-/** What differs between two forms of an object, as recordings write it. */
+/** Returns what differs between two forms of an object, as recordings write it. */
 export function diffOf(old: unknown, now: unknown): Record<string, [unknown, unknown]> {
   const a = leavesOf(old);
   const b = leavesOf(now);

@@ -13,7 +13,7 @@ const DURATION = /\b\d+(?:\.\d+)?(?:ms|µs|s)\b/g;
 /** The generated name of a Pod whose creation was refused. */
 const NEVER_MADE = /((?:pods|Pod) "(?:[a-z0-9*]+-)+)[bcdfghjklmnpqrstvwxz2456789]{5}"/g;
 
-/** What node choice and measured durations put into texts. */
+/** Replaces text parts that depend on node choice and measured durations. */
 function common(s: string): string {
   const placed = s.replace(NEVER_MADE, '$1*"').replace(NODE, '<node>').replace(ZONE, '<zone>');
   const addressed = placed
@@ -24,7 +24,7 @@ function common(s: string): string {
     : addressed;
 }
 
-/** Who holds a lease: host and a UUID, or the recording's name for it. */
+/** A lease holder: host and a UUID, or the recording's name for it. */
 const HOLDER = /<[\w-]+ instance \d+>|\b[\w-]+_[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{22}\b/g;
 
 /** Index behind the `>` that closes the `<` at `from`. */
@@ -53,7 +53,7 @@ function withoutReferences(s: string): string {
   return out + s.slice(last);
 }
 
-/** Of a recording: `web-<rs1>-<p2>` → `web-*-*`. */
+/** Normalises a recording: `web-<rs1>-<p2>` → `web-*-*`. */
 export const RECORDED: Canon = {
   text: (s) => {
     if (!s.includes('<') && !/\d/.test(s) && !s.includes('-')) return s;
@@ -70,7 +70,7 @@ const CONTAINER = /containerd:\/\/\w+/g;
 const ORDINAL = 'apps.kubernetes.io/pod-index';
 const IDENTITY = /^apiserver-[\w-]+$/;
 
-/** Of a replay: knows the random parts that its objects were seen with. */
+/** Normalises a replay, using the random name parts collected from its objects. */
 export class ReplayCanon implements Canon {
   readonly #random = new Set<string>();
   #pattern: RegExp | undefined;

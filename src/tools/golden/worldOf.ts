@@ -9,8 +9,9 @@ import type { Topic } from './Topic.ts';
 const NEAR_US = 3 * MINUTE;
 
 /**
- * The objects that a topic's commands met: those recorded with it, and of the kinds that were not,
- * what the recording before it has, what controllers keep, what a real cluster always has.
+ * Returns the objects that a topic's commands ran against: those recorded with it and, for other
+ * kinds, those of the previous recording, those that controllers maintain, and those that every
+ * real cluster has.
  */
 export function worldOf(t: Topic, others: readonly Topic[]): readonly KubeObject[] {
   const state = [...t.state, ...borrowed(t, others)];
@@ -38,7 +39,7 @@ function borrowed(t: Topic, others: readonly Topic[]): readonly KubeObject[] {
   });
 }
 
-/** Namespaces that objects lie in are there, also where a recording leaves them out. */
+/** Returns the objects' namespaces where a recording omits them. */
 function namespacesOf(t: Topic, state: readonly KubeObject[]): readonly KubeObject[] {
   const named = new Set(state.flatMap((o) => o.metadata?.namespace ?? []));
   named.add(t.namespace);

@@ -35,7 +35,7 @@ export class Prober {
     this.#prng = new Prng(seed);
   }
 
-  /** Flies a packet through the cluster's kernels as they stand. */
+  /** Sends a packet through the cluster's kernels in their current state. */
   fly(origin: Origin, t: Tuple, flag: Flag): Flight {
     const { fabric, sim } = this.#world.cluster;
     return new Walker(fabric, sim.prng, sim.now, COSTS).fly(origin, t, flag);
@@ -52,7 +52,7 @@ export class Prober {
     return one(this.#prng, all);
   }
 
-  /** The next one; undefined when the draw is none: nobody outside knows a cluster IP. */
+  /** Returns the next probe, or undefined for an invalid draw (a cluster IP from outside). */
   next(): Probe | undefined {
     const { cluster: c, backends, services } = this.#world;
     const service = one(this.#prng, services);

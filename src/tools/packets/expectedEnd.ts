@@ -6,7 +6,7 @@ import type { Backend } from './randomServices.ts';
 export interface Attempt {
   readonly service: Service;
   readonly from: 'pod' | 'host' | 'outside';
-  /** Where it is sent: '' for outside. */
+  /** The sending machine; '' for outside. */
   readonly machine: string;
   /** `externalIP`: also that of a load balancer. */
   readonly to: 'clusterIP' | 'externalIP' | 'nodePort';
@@ -15,12 +15,12 @@ export interface Attempt {
   readonly mode: ClusterProxyMode;
 }
 
-/** Where the documentation of Services says that it may end. */
+/** The outcomes that the documentation of Services allows. */
 export interface ExpectedEnd {
   readonly end: 'pod' | 'host' | 'rejected' | 'dropped' | 'noRoute';
   /** IPs of the Pods that may get it. */
   readonly ips: readonly string[];
-  /** The answer finds back. */
+  /** The reply reaches the client. */
   readonly answered: boolean;
 }
 
@@ -34,7 +34,7 @@ function ended(end: ExpectedEnd['end']): ExpectedEnd {
 
 const zoneOf = (node: string): string => `zone-${'abc'[Number(node.at(-1)) - 1]}`;
 
-/** Ready ones, near ones if the Service prefers these and there are any; else those that leave. */
+/** Returns ready backends, nearby ones if preferred and present; otherwise terminating ones. */
 function anywhere(all: readonly Backend[], s: Service, judge: Attempt['judge']) {
   const ready = all.filter((b) => b.state === 'ready');
   if (ready.length === 0) return all.filter((b) => b.state === 'leaving');
@@ -52,8 +52,8 @@ function onNode(all: readonly Backend[], node: string): readonly Backend[] {
 }
 
 /**
- * What a connection attempt comes to, worked out from the Service and its Pods alone, as
- * kubernetes.io/docs/reference/networking/virtual-ips tells it.
+ * Derives a connection attempt's outcome from the Service and its Pods alone, following
+ * kubernetes.io/docs/reference/networking/virtual-ips.
  */
 export function expectedEnd(a: Attempt, backends: readonly Backend[]): ExpectedEnd {
   if (a.mode === 'userspace') return ended('host');
@@ -61,21 +61,22 @@ export function expectedEnd(a: Attempt, backends: readonly Backend[]): ExpectedE
   const all = backends.filter((b) => b.group === selector?.['group'] && b.state !== 'dead');
   const policy = a.to === 'clusterIP' ? internalTrafficPolicy : externalTrafficPolicy;
   const isOwn = a.machine === a.judge.name;
-  // Rules of the iptables mode refuse external addresses to who comes or passes, not to processes of the node.
+  // In iptables mode, external addresses are rejected for incoming and forwarded packets, but not
+  // for the node's own processes.
   const outward = a.mode === 'iptables' && a.from === 'host' && isOwn && a.to === 'externalIP';
   if (all.length === 0) return ended(outward ? 'noRoute' : 'rejected');
   const any = anywhere(all, a.service, a.judge);
   if (policy !== 'Local') return pods(any);
   const local = onNode(all, a.judge.name);
   if (a.mode === 'ipvs') return ipvsLocal(a, local, any, isOwn);
-  // Who is inside reaches an external address as if from a balancer: everywhere.
+  // An internal client reaches an external address as if via a balancer: any endpoint.
   if (a.to !== 'clusterIP' && isOwn) return pods(any);
   return local.length > 0 ? pods(local) : ended('dropped');
 }
 
 /**
- * ipvs has one virtual server for all who ask. Without a local endpoint it knows the others, whose
- * answers to somebody else than this node do not pass it: they bear a Pod's address, and are void.
+ * ipvs has one virtual server for all clients. Without a local endpoint it uses remote ones. Their
+ * replies to clients other than this node bypass it, keep the Pod's address and are invalid.
  */
 function ipvsLocal(
   a: Attempt,

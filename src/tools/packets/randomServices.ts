@@ -27,7 +27,7 @@ const NODES = ['worker-1', 'worker-2', 'worker-3'];
 const STATES = ['ready', 'ready', 'ready', 'dead', 'leaving'] as const;
 const PODS = '/api/v1/namespaces/default/pods';
 
-/** One of a list. */
+/** Picks a random element. */
 export function one<T>(prng: Prng, list: readonly T[]): T {
   return list[prng.int(list.length)]!;
 }
@@ -50,7 +50,7 @@ function serviceOf(prng: Prng, i: number): object {
   const isExternal = type !== 'ClusterIP' || externalIPs !== undefined;
   const spec = {
     type,
-    // Nobody is in the last group: a Service without endpoints.
+    // No Pod is in the last group: a Service without endpoints.
     selector: { group: one(prng, [...GROUPS, 'nobody']) },
     ports: [{ port: 80 + i, targetPort: 80, protocol: one(prng, ['TCP', 'TCP', 'UDP']) }],
     internalTrafficPolicy: policy(),

@@ -9,7 +9,7 @@ import type { PlainCluster, Standing } from './PlainCluster.ts';
 import type { RandomCase } from './randomCase.ts';
 import { plainTotals } from './scores.ts';
 
-/** What a path decides: who refuses each node, and the points of the others, by name. */
+/** A path's decision, by node name: the rejecting plugin, or the score. */
 export interface PathDecision {
   readonly refused: Readonly<Record<string, string>>;
   readonly totals: Readonly<Record<string, number>>;
@@ -22,7 +22,7 @@ function byName(nodes: readonly string[], of: readonly (string | number)[]): nev
 
 /**
  * A cluster on which the scheduler's own path and the plain one decide side by side: the plain one
- * asks every rule of every node and keeps no count between two Pods.
+ * evaluates every rule for every node and keeps no count between two Pods.
  */
 export class BothPaths {
   readonly #world: SchedulerWorld;
@@ -52,7 +52,7 @@ export class BothPaths {
     return { nodes: this.#nodes, standing: this.#standing, namespace };
   }
 
-  /** Decides by the scheduler's indices and counts; the answer tells what it came to. */
+  /** Decides by the scheduler's indices and counts; returns a getter for the decision. */
   fast(pod: PodInfo): () => PathDecision {
     const { framework: f, cache } = this.#world;
     const cycle = f.newCycle();
@@ -66,7 +66,7 @@ export class BothPaths {
     };
   }
 
-  /** Rule by rule over all objects. */
+  /** Decides rule by rule over all objects. */
   plain({ pod }: { readonly pod: Pod }): PathDecision {
     const c = this.#cluster;
     const feasible: Node[] = [];

@@ -3,13 +3,13 @@ import type { NodeSelectorTerm, Pod } from '../../engine/api/core/pod/fields.ts'
 import type { LabelSelector } from '../../engine/api/meta/ObjectMeta.ts';
 import { milliValue, quantityValue } from '../../engine/api/quantity.ts';
 
-/** A Pod and the node it stands on. */
+/** A Pod and its node. */
 export interface Standing {
   readonly pod: Pod;
   readonly node: Node;
 }
 
-/** What the plain rules look at: objects as the API has them, nothing counted before. */
+/** The plain rules' input: API objects, with nothing precomputed. */
 export interface PlainCluster {
   readonly nodes: readonly Node[];
   readonly standing: readonly Standing[];
@@ -35,7 +35,7 @@ function expressionHolds({ key = '', operator, values = [] }: Expression, labels
   return operator === 'Gt' ? Number(value) > Number(values[0]) : Number(value) < Number(values[0]);
 }
 
-/** Whether labels meet a selector; an absent one means nothing, an empty one everything. */
+/** Returns whether labels meet a selector; an absent one means nothing, an empty one everything. */
 export function selects(s: LabelSelector | undefined, labels: Labels | undefined): boolean {
   if (!s) return false;
   const own = labels ?? {};
@@ -45,13 +45,13 @@ export function selects(s: LabelSelector | undefined, labels: Labels | undefined
   );
 }
 
-/** Whether a node meets a term of node affinity. */
+/** Returns whether a node meets a term of node affinity. */
 export function nodeMeets(t: NodeSelectorTerm | undefined, n: Node): boolean {
   const wanted = t?.matchExpressions ?? [];
   return wanted.length > 0 && wanted.every((e) => expressionHolds(e, n.metadata?.labels ?? {}));
 }
 
-/** Whether a Pod's tolerations cover a taint. */
+/** Returns whether a Pod's tolerations cover a taint. */
 export function covers(pod: Pod, taint: Taint): boolean {
   return (pod.spec?.tolerations ?? []).some(
     (t) =>
@@ -69,9 +69,9 @@ export function amount(resource: string, text: string | undefined): number {
 }
 
 /**
- * What a Pod asks of a resource: its containers and sidecars together, or an init container with
- * the sidecars before it if that is more; and its overhead. `missing` stands for a request that is
- * not written.
+ * Returns a Pod's request for a resource: its containers and sidecars together, or an init
+ * container with the sidecars before it if that is more; and its overhead. `missing` replaces an
+ * unset request.
  */
 export function asks({ spec }: Pod, resource: string, missing = 0): number {
   const of = (c: Container) => {
@@ -88,7 +88,7 @@ export function asks({ spec }: Pod, resource: string, missing = 0): number {
   return Math.max(running, most) + amount(resource, spec?.overhead?.[resource]);
 }
 
-/** Pods that stand on a node. */
+/** Returns the Pods on a node. */
 export function podsOn(c: PlainCluster, node: Node): readonly Pod[] {
   return c.standing.filter((s) => s.node === node).map((s) => s.pod);
 }

@@ -30,7 +30,7 @@ function hostPorts({ spec }: Pod) {
   return (spec?.containers ?? []).flatMap((c) => (c.ports ?? []).filter((p) => p.hostPort));
 }
 
-/** Whether a host port that the Pod asks for is held by another Pod of the node. */
+/** Returns whether a host port that the Pod requests is held by another Pod of the node. */
 export function portTaken(c: PlainCluster, pod: Pod, node: Node): boolean {
   const taken = podsOn(c, node).flatMap(hostPorts);
   const any = (ip: string | undefined) => !ip || ip === '0.0.0.0';
@@ -94,7 +94,7 @@ function skewed(c: PlainCluster, pod: Pod, node: Node): boolean {
   });
 }
 
-/** Whether a Pod's term means another Pod. */
+/** Returns whether a Pod's term matches another Pod. */
 export function termMeans(c: PlainCluster, owner: Pod, t: PodTerm, other: Pod): boolean {
   const space = other.metadata?.namespace ?? '';
   const own = !t.namespaces?.length && !t.namespaceSelector;
@@ -105,7 +105,7 @@ export function termMeans(c: PlainCluster, owner: Pod, t: PodTerm, other: Pod): 
   return near && selects(t.labelSelector, other.metadata?.labels);
 }
 
-/** Required terms of a Pod, towards others or away from them. */
+/** Returns a Pod's required affinity or anti-affinity terms. */
 export function requiredTerms(pod: Pod, side: 'podAffinity' | 'podAntiAffinity') {
   return pod.spec?.affinity?.[side]?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
@@ -139,7 +139,7 @@ function repelled(c: PlainCluster, pod: Pod, node: Node): boolean {
 
 type Refuses = (c: PlainCluster, pod: Pod, node: Node) => boolean;
 
-/** Every filter in the default profile's order; true: the node will not do. */
+/** Every filter in the default profile's order; true means that it rejects the node. */
 export const PLAIN_FILTERS: readonly (readonly [plugin: string, refuses: Refuses])[] = [
   ['NodeUnschedulable', (_, p, n) => n.spec?.unschedulable === true && !covers(p, CORDON)],
   ['TaintToleration', (_, p, n) => tainted(p, n)],

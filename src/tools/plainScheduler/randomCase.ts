@@ -13,7 +13,7 @@ export interface RandomCase {
   readonly pods: readonly Pod[];
 }
 
-/** Draws what a cluster may look like, every feature of the default profile mixed. */
+/** Generates random cluster objects that mix all features of the default profile. */
 export class RandomObjects {
   readonly #r: Prng;
   readonly #byNamespace: number;
@@ -28,7 +28,7 @@ export class RandomObjects {
     return of[this.#r.int(of.length)]!;
   }
 
-  /** True in so many of a hundred draws. */
+  /** Returns true with a probability of `percent`. */
   often(percent: number): boolean {
     return this.#r.chance(percent, 100);
   }

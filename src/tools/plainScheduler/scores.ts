@@ -66,7 +66,7 @@ function liked(_: PlainCluster, pod: Pod, node: Node): number {
   return met.reduce((sum, w) => sum + (w.weight ?? 0), 0);
 }
 
-/** Sum of all wishes between the Pod and those that stand in the node's domains. */
+/** Sums the affinity weights between the Pod and the Pods in the node's domains. */
 function company(c: PlainCluster, pod: Pod, node: Node): number {
   let sum = 0;
   const add = (

@@ -6,7 +6,7 @@ import { RandomObjects } from './randomCase.ts';
 
 const MERGE = { 'content-type': 'application/merge-patch+json' };
 const NODES = '/api/v1/nodes';
-/** Nobody here takes the taint away that admission gives a new node. */
+/** No controller here removes the taint that admission adds to a new node. */
 const NOT_READY = { key: 'node.kubernetes.io/not-ready', operator: 'Exists' } as const;
 
 /** A cluster to which anything may happen, and an oracle that tries every waiting Pod anew. */
@@ -59,7 +59,7 @@ class ChangingCluster {
     this.#cluster.ask(method, path, body, method === 'PATCH' ? MERGE : undefined);
   }
 
-  /** Does one thing that may let a Pod in; answers its name. */
+  /** Makes one change that may make a Pod schedulable, and returns its name. */
   step(): string {
     const r = this.#random;
     const like = r.node(0) as KubeObject & { spec: object; status: { allocatable: object } };

@@ -66,7 +66,7 @@ function models(): ReadonlyMap<string, readonly ApiModel[]> {
   return (known = found);
 }
 
-/** A kind names its own version and kind without a word about the two fields. */
+/** Adds descriptions of `apiVersion` and `kind`, which a kind's own declaration lacks. */
 function withTypeMeta(m: ApiModel): ApiModel {
   const meta = models().get(TYPE_META.model)![0]!;
   const fields = new Map(m.fields);
@@ -77,8 +77,8 @@ function withTypeMeta(m: ApiModel): ApiModel {
 }
 
 /**
- * The document of a Go struct (`v1.PodSpec`), or undefined. `fields` choose among structs of one
- * name in several groups.
+ * Returns the document of a Go struct (`v1.PodSpec`), or undefined. `fields` choose among structs
+ * of one name in several groups.
  */
 export function modelOf(go: string, fields: readonly string[]): ApiModel | undefined {
   const found = models().get(go.replace('.', '/')) ?? [];

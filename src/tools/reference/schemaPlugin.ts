@@ -20,7 +20,7 @@ const describe: Describe = (go, field) => {
   return text ? cut(text) : undefined;
 };
 
-/** What the API's documents say of every struct and of the types that are more than scalars. */
+/** Returns the API's descriptions of every struct and of the non-scalar types. */
 function reference(): Reference {
   const structs = EXPLAINED_STRUCTS.map((s) => {
     const names = Object.keys(s.fields);
@@ -44,9 +44,9 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
 };
 
 /**
- * Serves what is made at build time of our fields and the API's own descriptions, and never
+ * Serves modules generated at build time from our fields and the API's own descriptions, and never
  * committed: `virtual:kubernetes-schema`, the editor's JSON schema, and
- * `virtual:kubernetes-reference`, what `kubectl explain` tells.
+ * `virtual:kubernetes-reference`, the texts of `kubectl explain`.
  */
 export function schemaPlugin(): Plugin {
   return {

@@ -209,7 +209,7 @@ function thenModel(a: WhyAnswer, d: Decision, pinned: readonly string[]): WhyMod
   };
 }
 
-/** Refused nodes by what refuses them: every filter gives its own verdict. */
+/** Groups rejected nodes by the filters that reject them; each filter is evaluated separately. */
 function groupsNow(t: Table): readonly Group[] {
   const refusing = t.nodes.map((): string[] => []);
   for (const { plugin, refused } of t.filters) {
@@ -257,8 +257,8 @@ function nowModel(a: WhyAnswer, t: Table, present: string, pinned: readonly stri
 }
 
 /**
- * The table of an answer; undefined when there is none of that time. `present`: the Pod's node;
- * `pinned`: nodes that have a column of their own.
+ * Returns the table for `time`, or undefined if there is none. `present` is the Pod's node;
+ * `pinned` nodes get their own column.
  */
 export function whyModel(
   a: WhyAnswer,

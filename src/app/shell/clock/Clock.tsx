@@ -10,7 +10,7 @@ import { Reached } from './Reached.tsx';
 import './clock.css';
 import { ClockFace } from './ClockFace.ts';
 
-/** Characters of what is smaller than a second: all, or milliseconds. */
+/** Characters shown of the fractional second: all, or milliseconds. */
 const FINE = 8;
 const SHORT = 4;
 
@@ -23,8 +23,8 @@ function shownTime(): number {
 }
 
 /**
- * The clock in virtual time. It changes with every frame, so it is written past the page; the text
- * for who does not see it is exact while time stands, and to the second while it runs.
+ * Renders the virtual clock. It changes every frame, so a worker draws it. The screen reader text
+ * is exact while paused and has whole seconds while running.
  */
 export function Clock({ short = false }: { short?: boolean }) {
   const { t } = useTranslation('shell');

@@ -3,8 +3,8 @@ import { colour } from '../../kit/paintMark.ts';
 import type { ToFace } from './ToFace.ts';
 
 /**
- * The page's side of the clock's text: a worker writes it, so that time which moves on gives the page
- * itself nothing to lay out or paint.
+ * The page's side of the clock's text. A worker draws it, so that passing time causes no layout or
+ * paint in the page.
  */
 export class ClockFace {
   readonly #worker = new Worker(new URL('./clockWorker.ts', import.meta.url), { type: 'module' });
@@ -14,7 +14,7 @@ export class ClockFace {
   #past = false;
   #us = -1;
 
-  /** Of what is smaller than a second so many characters are shown. */
+  /** `digits` is the number of characters shown of the fractional second. */
   constructor(el: HTMLCanvasElement, digits: number) {
     this.#el = el;
     this.#digits = digits;
@@ -34,7 +34,7 @@ export class ClockFace {
     this.#worker.terminate();
   }
 
-  /** Looks as the element's text would; a moment of the past has a colour of its own. */
+  /** Sends the element's text style to the worker; a past moment has its own colour. */
   look(past: boolean): void {
     this.#past = past;
     const { clientWidth: width, clientHeight: height } = this.#el;

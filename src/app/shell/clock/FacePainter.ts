@@ -15,7 +15,7 @@ export class FacePainter {
     else this.#draw();
   }
 
-  /** From nothing: in another size or colour, or when a font has come. */
+  /** Redraws from scratch after a change of size or colour, or after a font has loaded. */
   renew(): void {
     const g = this.#g;
     const look = this.#look;

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { useTime } from '../../stores/timeStore.ts';
 import { useView } from '../../stores/viewStore.ts';
 
-/** The speed that the clock really reaches, where the chosen pace does not say it. */
+/** Renders the clock's measured speed when it differs from the chosen pace. */
 export function Reached() {
   const { t } = useTranslation('shell');
   const pace = useView((s) => s.pace);

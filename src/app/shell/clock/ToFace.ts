@@ -1,19 +1,19 @@
-/** How the clock's text looks: as its element would write it. */
+/** The style of the clock's text, taken from its element. */
 export interface FaceLook {
   /** Size of the element, px of the page. */
   readonly width: number;
   readonly height: number;
-  /** Device pixels to one of the page. */
+  /** Device pixels per CSS pixel. */
   readonly ratio: number;
   readonly font: string;
   readonly letterSpacing: string;
-  /** Of hours, minutes and seconds, and of what is smaller. */
+  /** Colours of the whole seconds part and of the fraction. */
   readonly colours: readonly [seconds: string, fraction: string];
-  /** Characters of what is smaller. */
+  /** Number of characters of the fraction. */
   readonly digits: number;
 }
 
-/** What the page tells the worker that writes the clock. */
+/** Messages from the page to the worker that draws the clock. */
 export type ToFace =
   | { readonly say: 'canvas'; readonly canvas: OffscreenCanvas }
   | { readonly say: 'look'; readonly look: FaceLook }

@@ -6,7 +6,7 @@ const painter = new FacePainter();
 
 self.onmessage = ({ data }: MessageEvent<ToFace>) => painter.hear(data);
 
-// A worker does not know the page's fonts.
+// A worker has no access to the page's fonts.
 const font = new FontFace('Kubarium Mono', `url(${mono})`);
 (self as unknown as { readonly fonts: FontFaceSet }).fonts.add(font);
 void font.load().then(() => painter.renew());

@@ -19,7 +19,7 @@ import { SpreadChart } from './SpreadChart.tsx';
 import { SyncTable } from './SyncTable.tsx';
 import { useGrowth } from './useGrowth.ts';
 
-/** What stands in the form's row at both ends: the choice of a view, and of the lab's size. */
+/** The controls at both ends of the form's row: the view choice and the lab's size. */
 export interface LabFrame {
   readonly head: ReactNode;
   readonly tail: ReactNode;
@@ -42,7 +42,7 @@ function useKept<T>(value: T | undefined): T | undefined {
   return value ?? kept;
 }
 
-/** What the comparison comes to, in a sentence. */
+/** Renders the comparison's conclusion in a sentence. */
 function Sentence({ ways, services }: { ways: readonly Way[]; services: number }) {
   const { t } = useTranslation('lab');
   const list = ways.find((w) => w.mode === 'iptables')?.hops.find((h) => h.said.id === 'list');
@@ -58,7 +58,7 @@ function Sentence({ ways, services }: { ways: readonly Way[]; services: number }
   );
 }
 
-/** The newest answer with the name of who asked: it stays while another is awaited. */
+/** The newest result with its client's name. It stays visible while the next one loads. */
 interface Shown {
   readonly ways: LabAnswer;
   readonly from: string;
@@ -81,7 +81,7 @@ function useComparison(c: Choice, hindrance: Hindrance | undefined) {
     cannot,
     latencies: useKept(latencies.value),
     syncs: useKept(syncs.value),
-    /** What is seen is of the question before. */
+    /** The visible data is from the previous query. */
     asking: latencies.asking || syncs.asking,
   };
 }

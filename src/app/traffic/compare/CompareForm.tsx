@@ -10,7 +10,7 @@ export interface Choice extends Setting {
   readonly from: string;
   readonly to: string;
   readonly nth: number;
-  /** Requests on a connection that stands, instead of new connections. */
+  /** Requests on an established connection instead of new connections. */
   readonly alive: boolean;
 }
 
@@ -48,7 +48,7 @@ interface Props {
   readonly onChange: (c: Partial<Choice>) => void;
 }
 
-/** Who asks whom, over which connection, by which figures. */
+/** Renders the choice of client, Service, connection type and latency model. */
 export function CompareForm({ head, tail, choice, senders, services, onChange }: Props) {
   const { t } = useTranslation('lab');
   return (

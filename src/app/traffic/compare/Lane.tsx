@@ -105,7 +105,7 @@ interface NumbersProps {
   readonly alive: boolean;
 }
 
-/** The published or measured figure beside the modelled one. */
+/** Renders the published or measured figure beside the modelled one. */
 function Held({ latency, share }: { latency: Latency; share: number }) {
   const { t } = useTranslation('lab');
   const figure = latency.figures.find((f) => f.share === share);
@@ -156,7 +156,7 @@ interface Props {
   readonly alive: boolean;
 }
 
-/** One mode: how long first packets take, the way of this one, and the rule that decided. */
+/** Renders one mode: first-packet latency, this packet's path, and the deciding rule. */
 export function Lane({ way, latency, syncs, from, live, alive }: Props) {
   const { t } = useTranslation('lab');
   const { mode } = latency;

@@ -6,7 +6,7 @@ import 'uplot/dist/uPlot.min.css';
 export type Ink = (token: string) => string;
 
 interface Props {
-  /** What it shows, for those who do not see it. */
+  /** The chart's accessible name. */
   readonly name: string;
   readonly options: (ink: Ink) => Omit<uPlot.Options, 'width' | 'height'>;
   readonly data: uPlot.AlignedData;
@@ -17,7 +17,7 @@ function inkOf(): Ink {
   return (token) => style.getPropertyValue(token).trim();
 }
 
-/** The theme's colours; others when it changes: a canvas is painted anew. */
+/** Returns the theme's colour reader. It changes with the theme, so that canvases repaint. */
 function useInk(): Ink {
   const [ink, set] = useState(inkOf);
   useEffect(() => {
@@ -28,7 +28,7 @@ function useInk(): Ink {
   return ink;
 }
 
-/** A chart as large as its place. */
+/** Renders a chart that fills its container. */
 export function Plot({ name, options, data }: Props) {
   const place = useRef<HTMLElement>(null);
   const ink = useInk();

@@ -37,7 +37,7 @@ function SpreadTable({ modes }: { modes: readonly Latency[] }) {
   );
 }
 
-/** How first packets spread in each mode, as curves or as a table. */
+/** Renders each mode's first-packet latency distribution, as curves or as a table. */
 export function SpreadChart({ modes, services }: { modes: readonly Latency[]; services: number }) {
   const { t } = useTranslation('lab');
   const [table, setTable] = useState(false);

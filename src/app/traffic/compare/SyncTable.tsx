@@ -4,7 +4,7 @@ import { formatNumber } from '../../kit/formatNumber.ts';
 import { FiguresPanel } from './FiguresPanel.tsx';
 import type { SyncRow } from './settings.ts';
 
-/** What a sync hands over: lines of text, and calls one by one. */
+/** Returns a formatter for a sync's output: lines of text, and individual calls. */
 function useWritten(): (r: SyncRow) => string {
   const { t } = useTranslation('lab');
   return ({ mode, lines, calls }) =>

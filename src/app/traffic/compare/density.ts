@@ -8,8 +8,8 @@ export function logGrid(from: number, to: number, n: number): readonly number[] 
 }
 
 /**
- * The density of a distribution given by quantiles at equal distances, on a logarithmic axis;
- * 1 where it is highest, null where there is next to nothing.
+ * Returns the density of a distribution given by quantiles at equal distances, on a logarithmic
+ * axis; 1 where it is highest, null where there is next to nothing.
  */
 export function densityOf(
   quantiles: readonly number[],

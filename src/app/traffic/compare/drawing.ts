@@ -7,7 +7,7 @@ export const LOGARITHMIC = 3 as uPlot.Scale.Distr;
 
 const FONT = '"Kubarium Sans", "Pretendard Variable", Pretendard, system-ui, sans-serif';
 
-/** Type for canvases, in CSS pixels. */
+/** Returns a canvas font; the size is in CSS pixels. */
 export function font(px: number, weight = 400): string {
   return `${weight} ${px}px ${FONT}`;
 }

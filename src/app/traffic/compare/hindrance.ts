@@ -1,9 +1,9 @@
 import type { ObjectRow } from '../../../protocol/rows.ts';
 
-/** Why no request can be compared: the Service has no address of its own, or nobody behind it. */
+/** Why no request can be compared: the Service has no address of its own, or no endpoints. */
 export type Hindrance = 'headless' | 'externalName' | 'noEndpoints';
 
-/** What keeps Services (`default/web`) from being shown in the lab; those without are not in it. */
+/** Returns why Services (`default/web`) cannot be shown in the lab; omits those that can. */
 export function hindrances(all: readonly ObjectRow[]): ReadonlyMap<string, Hindrance> {
   const served = new Set<string>();
   for (const o of all) {

@@ -4,14 +4,14 @@ import type { Hindrance } from './hindrance.ts';
 import { hindrances } from './hindrance.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
 
-/** The cluster's own come last. */
+/** Sorts system objects last. */
 function ownLast(x: string, y: string): number {
   const system = (s: string): number =>
     s.startsWith('kube-system/') || s === 'default/kubernetes' ? 1 : 0;
   return system(x) - system(y) || (x < y ? -1 : 1);
 }
 
-/** Who can ask: running Pods with an address of their own, machines, and somebody outside. */
+/** Returns the clients: running Pods with their own address, machines, and an external one. */
 export function useClients(): readonly string[] {
   const pods = useCluster((s) => s.pods);
   const nodes = useCluster((s) => s.nodes);
@@ -25,7 +25,7 @@ export function useClients(): readonly string[] {
   }, [pods, nodes, machines]);
 }
 
-/** Somebody outside of the cluster, among Pods (`default/shell`) and machines (`worker-1`). */
+/** Names the external client, among Pods (`default/shell`) and machines (`worker-1`). */
 export const OUTSIDE = 'outside';
 
 /** The sender of this name. */
@@ -52,8 +52,8 @@ export function useHindrances(): ReadonlyMap<string, Hindrance> {
 }
 
 /**
- * Services of the cluster by the addresses that a sender reaches: nobody outside has a cluster IP.
- * Those that the lab cannot show come last.
+ * Returns the Services by the addresses that a sender can reach; external clients cannot reach
+ * cluster IPs. Those that the lab cannot show come last.
  */
 export function useTargets(
   from: string,

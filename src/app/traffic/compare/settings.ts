@@ -2,7 +2,7 @@ import type { Answers, Ask } from '../../../protocol/questions.ts';
 
 type Question<A extends Ask['ask']> = Extract<Ask, { ask: A }>;
 
-/** What modes are compared under. */
+/** The conditions under which modes are compared. */
 export type Setting = Question<'labLatencies'>['of'];
 
 /** How long first packets take in a mode. */
@@ -11,7 +11,7 @@ export type Latency = Answers['labLatencies'][number];
 /** What a sync of a mode writes, and how long it takes. */
 export type SyncRow = Answers['labSyncs'][number];
 
-/** The way of one request in a mode. */
+/** The path of one request in a mode. */
 export type Way = NonNullable<Answers['labWays']>['modes'][number];
 
 export type Hop = Way['hops'][number];

@@ -8,7 +8,7 @@ import { STYLE } from './settings.ts';
 
 const POINTS = 240;
 const TICKS = [10, 20, 50, 100, 200, 500, 1000, 2000, 5000];
-/** A curve ends so much behind its last quantile. */
+/** Factor by which a curve extends beyond its last quantile. */
 const TAIL = 1.36;
 /** Height of a curve in its row. */
 const TALL = 0.8;
@@ -23,7 +23,7 @@ function rowOf(modes: readonly Latency[], i: number): number {
   return modes.length - 1 - i;
 }
 
-/** One curve a mode, each standing on its own row. */
+/** Returns one curve per mode, each on its own row. */
 export function spreadData(modes: readonly Latency[]): uPlot.AlignedData {
   const [from, to] = rangeOf(modes);
   const grid = logGrid(from, to, POINTS);
@@ -33,7 +33,7 @@ export function spreadData(modes: readonly Latency[]): uPlot.AlignedData {
   return [grid as number[], ...rows] as uPlot.AlignedData;
 }
 
-/** What the widest label of a curve's end takes. */
+/** Width of the widest label at a curve's end. */
 const LABEL_PX = 62;
 
 function marks(u: uPlot, ink: Ink, modes: readonly Latency[]): void {
@@ -65,7 +65,7 @@ function marks(u: uPlot, ink: Ink, modes: readonly Latency[]): void {
   });
 }
 
-/** The chart of first packets, a row a mode; assumed curves are dashed. */
+/** The chart of first packets, one row per mode; assumed curves are dashed. */
 export function spreadOptions(
   ink: Ink,
   modes: readonly Latency[],

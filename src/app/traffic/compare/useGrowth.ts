@@ -6,7 +6,7 @@ import { STOPS } from './settings.ts';
 
 const NONE: Growth = {};
 
-/** Latencies at all numbers of Services, asked for one after the other: the chart grows. */
+/** Fetches the latencies for each number of Services in turn, so the chart fills gradually. */
 export function useGrowth({ place, model }: Pick<Setting, 'place' | 'model'>): Growth {
   const [growth, setGrowth] = useState<Growth>(NONE);
   useEffect(() => {

@@ -29,7 +29,7 @@ function useMembers(service: ObjectRow) {
   };
 }
 
-/** What becomes of the connections of a Pod that has left its Service, as the client's node has them. */
+/** Renders the connections to a Pod that left its Service, as the client's node tracks them. */
 function Standing({ left, client }: { left: PodRow; client: PodRow }) {
   const { t } = useTranslation('lab');
   const second = useTime((s) => Math.floor(s.now / 1_000_000));
@@ -46,7 +46,7 @@ function Standing({ left, client }: { left: PodRow; client: PodRow }) {
   );
 }
 
-/** Takes an endpoint out of a Service while connections to it stand. */
+/** Takes an endpoint out of a Service while connections to it are open. */
 export function LeavingScene({ service }: { service: ObjectRow }) {
   const { t } = useTranslation('lab');
   const { left, member, client } = useMembers(service);

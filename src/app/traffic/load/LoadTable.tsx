@@ -9,7 +9,7 @@ import { podAt } from '../podAt.ts';
 
 type Row = Answers['loads'][number];
 
-/** Rows by Pod and mode: what a mode came to stays to be compared when another takes over. */
+/** Returns rows by Pod and mode. A mode's results remain for comparison after a switch. */
 function useRows(): readonly Row[] {
   const second = useTime((s) => Math.floor(s.now / 1_000_000));
   const { value } = useAsked({ ask: 'loads' }, second);
@@ -44,7 +44,7 @@ function Endpoints({ row }: { row: Row }) {
   );
 }
 
-/** What load generators meet, live, one row a Pod and mode. */
+/** Renders the load generators' live results, one row per Pod and mode. */
 export function LoadTable() {
   const { t } = useTranslation('lab');
   const pods = useCluster((s) => s.pods);

@@ -135,7 +135,7 @@ function LoadForm({ head, tail, targets, target, onTarget }: FormProps) {
   );
 }
 
-/** A load generator in the cluster, made by an ordinary apply, and what it meets. */
+/** Renders a load generator, created in the cluster by an ordinary apply, and its results. */
 export function LoadView({ head, tail }: LabFrame) {
   const { t } = useTranslation('lab');
   const targets = useTargets();

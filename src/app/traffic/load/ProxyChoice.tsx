@@ -31,7 +31,7 @@ function useChosen(): string {
   });
 }
 
-/** The mode of all kube-proxies, and of ipvs how it spreads connections over endpoints. */
+/** Renders the choice of all kube-proxies' mode and, for ipvs, its scheduler. */
 export function ProxyChoice() {
   const { t } = useTranslation('lab');
   const chosen = useChosen();

@@ -1,6 +1,6 @@
 import type { ObjectRow } from '../../../protocol/rows.ts';
 
-/** What a load generator is told to do. */
+/** The settings of a load generator. */
 export interface LoadChoice {
   readonly rate: number;
   readonly connections: number;

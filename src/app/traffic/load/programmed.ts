@@ -9,7 +9,10 @@ export interface Programmed {
 
 const READY = /\/namespaces\/([^/]+)\/pods\/([^/]+)\/status$/;
 
-/** The newest Pod whose readiness made kube-proxies write rules, out of the rows of users' chains. */
+/**
+ * Returns the newest Pod whose readiness made kube-proxies write rules, out of the rows of users'
+ * chains.
+ */
 export function programmed(rows: readonly TraceRowView[]): Programmed | undefined {
   for (let i = rows.length - 1; i >= 0; i--) {
     const row = rows[i]!;

@@ -43,28 +43,28 @@ const START_FAILED =
 
 type Answer = Omit<CriAnswer, 'data'>;
 
-/** An image on its way to the disk. Times in µs. */
+/** An image pull in progress. Times are in µs. */
 export interface RunningPull {
   readonly image: string;
   readonly from: number;
   readonly until: number;
-  /** 0 where the registry does not know the image. */
+  /** Is 0 when the registry does not have the image. */
   readonly bytes: number;
 }
 
-/** What the kubelet is told of a change, as `pleg.changed`. */
+/** The payload of `pleg.changed`, which notifies the kubelet of a change. */
 interface Told {
   readonly podUid: string;
 }
 
 /**
- * The pretend container runtime of a machine. It outlives the kubelet's process, as containerd
- * does; containers end with the machine's power, images and dead containers stay on disk.
+ * The simulated container runtime of a machine. It outlives the kubelet's process, as containerd
+ * does; containers end at power-off; images and dead containers stay on disk.
  */
 export class Containerd implements Part {
   readonly state = {
     pods: new PMap<string, RuntimePod>(),
-    /** What running and created containers were made of, by id. */
+    /** Specs of running and created containers, by id. */
     specs: new PMap<string, NewContainer>(),
     /** Pod of a container. */
     owners: new PMap<string, string>(),
@@ -72,9 +72,9 @@ export class Containerd implements Part {
     images: new PMap<string, number>(),
     /** Failures that annotations limit to a number of times. */
     tries: new PMap<string, number>(),
-    /** Pulls that run, by uid of the Pod that asked. */
+    /** Pulls in progress, by uid of the requesting Pod. */
     pulls: new PMap<string, RunningPull>(),
-    /** What the machine is short of, and how much of it is left: `memory` → `40Mi`. */
+    /** The remaining amount of each scarce resource: `memory` → `40Mi`. */
     available: new PMap<string, string>(),
     /** Written files of the machine, its volumes and its containers; see `Disk`. */
     disk: new PMap<string, FileNode | null>(),
@@ -101,9 +101,9 @@ export class Containerd implements Part {
     scraped: (d: { id: string; stats: NodeStats }) => this.#metricsServer().store(d.id, d.stats),
     metrics: (call: MetricsCall) => this.#metricsServer().respond(call),
     finish: (a: CriAsked) => this.#finish(a),
-    /** The machine runs short of something, or no more (''). */
+    /** Makes a resource scarce; an empty `available` ends the shortage. */
     starve: (d: { resource: string; available: string }) => this.#starve(d.resource, d.available),
-    /** Something from outside ends a container. */
+    /** Terminates a container from outside. */
     exit: (d: { id: string; code: number }) => this.processes.end(d.id, d.code, '', ''),
   };
   /** A sandbox takes up to this much longer, so that Pods do not start in lockstep. */
@@ -200,7 +200,7 @@ export class Containerd implements Part {
     }
   }
 
-  /** All that is known of a Pod. */
+  /** Returns the runtime's record of a Pod. */
   pod(uid: string): RuntimePod {
     return this.state.pods.get(uid) ?? NO_POD;
   }
@@ -210,12 +210,12 @@ export class Containerd implements Part {
     return this.pod(uid).containers;
   }
 
-  /** A container by its id. */
+  /** Returns a container by its id. */
   container(id: string): RuntimeContainer | undefined {
     return this.#byId.get(id);
   }
 
-  /** Changes a container; the kubelet hears that its Pod changed. */
+  /** Updates a container and notifies the kubelet that its Pod changed. */
   change(id: string, change: Partial<RuntimeContainer>): void {
     const uid = this.state.owners.get(id);
     if (uid === undefined) return;
@@ -290,7 +290,7 @@ export class Containerd implements Part {
     this.answer(a, this.#do(a.request));
   }
 
-  /** Answers a call. */
+  /** Sends the response to a CRI call. */
   answer(a: CriAsked, answer: Answer): void {
     const client = this.#actor.sim.actor(a.client);
     this.#actor.send(client, a.then, { ...answer, data: a.data });
@@ -326,7 +326,7 @@ export class Containerd implements Part {
     }
   }
 
-  /** Whether a failure that is limited to N times is still due. */
+  /** Counts an attempt and returns whether a failure limited to N times still applies. */
   #failsAgain(key: string, times: string | undefined): boolean {
     const n = (this.state.tries.get(key) ?? 0) + 1;
     this.state.tries.set(key, n);
@@ -372,7 +372,7 @@ export class Containerd implements Part {
     this.#setPod({ ...now, sandboxes: now.sandboxes.map((s) => ({ ...s, ready: false })) });
   }
 
-  /** CNI DEL for all sandboxes of a Pod. */
+  /** Runs CNI DEL for all sandboxes of a Pod. */
   #release(pod: RuntimePod): void {
     for (const s of pod.sandboxes) if (s.ip !== '') this.#cni.remove(s.ip, pod.uid);
   }
