@@ -72,7 +72,7 @@ export const QUESTIONS = {
     movesUnder(cluster, q.configuration),
   /** What kube-proxy has written into a node's kernel, as the kernel's tools print it. */
   rules: ({ cluster }: Run, q: OfNode) => rulesAnswer(cluster, q.node),
-  /** The same line by line, each with its explanation. */
+  /** The same rules line by line, each with its explanation. */
   rulesExplained: ({ cluster }: Run, q: OfNode) => explainedRules(cluster, q.node),
   /** The connections that a node's kernel tracks. */
   connections: ({ cluster }: Run, q: OfNode) => connectionsAnswer(cluster, q.node),
@@ -102,7 +102,7 @@ export const QUESTIONS = {
   scene: sceneAnswer,
   /** The subjects that RBAC allows an action, each with binding, role and rule. */
   whoCan,
-  /** Copies the cluster; the last copy for the same purpose is dropped. Answers its number. */
+  /** Copies the cluster; the last copy for the same purpose is dropped. Returns its number. */
   fork: beginFork,
   /** Sends a request to the copy and runs it for a slice. */
   forkRequest,

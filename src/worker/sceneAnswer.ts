@@ -28,7 +28,7 @@ function lineOf(c: ClusterCommand): string {
   return [c.method, c.path, ...Object.values(c.query ?? {}), typed].flat().join(' ');
 }
 
-/** Answers `scene`. Reads the store directly, so it also works without an API server. */
+/** Handles `scene`. Reads the store directly, so it also works without an API server. */
 export function sceneAnswer(run: Run, q: { readonly kinds: readonly string[] }): Scene {
   const { cluster } = run;
   const objects: Typed[] = [];

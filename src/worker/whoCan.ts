@@ -22,7 +22,7 @@ type RbacObject = Typed & {
   readonly rules?: readonly PolicyRule[];
 };
 
-/** Answers `whoCan`: all grants of an action, matched as the API server's authorizer matches. */
+/** Handles `whoCan`: all grants of an action, matched as the API server's authorizer matches. */
 export function whoCan(
   { cluster }: Run,
   { access }: { readonly access: Access },

@@ -18,7 +18,7 @@ export function reignsOf(members: readonly MemberView[]): readonly Reign[] {
     .sort((a, b) => a.from - b.from);
 }
 
-/** How the last change of leaders went, or that there is none now; lengths in µs. */
+/** The last change of leader, or the current lack of one; durations are in µs. */
 export type Change =
   | { readonly is: 'since'; readonly machine: string; readonly at: number }
   | { readonly is: 'none' | 'gap' | 'two'; readonly us: number };

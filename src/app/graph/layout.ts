@@ -21,7 +21,7 @@ export interface Place extends Box {
   readonly controlPlane: boolean;
   /** A narrow control-plane card, where there are more than three and no room for wider ones. */
   readonly compact: boolean;
-  /** A low card: one line for each component or Pod, and no small print. */
+  /** A low card: one line for each component or Pod, and no secondary text. */
   readonly brief: boolean;
   readonly row: number;
 }

@@ -84,7 +84,7 @@ function raft(x0: number, x1: number, y: number): Line {
   return { kind: 'raft', weight: 'trunk', d: `M${x0} ${y}H${x1}` };
 }
 
-/** The way down from the API branch to a worker's port, with the trunk's soft bend. */
+/** Returns the path down from the API branch to a worker's port, with the trunk's soft bend. */
 function drop(x: number, y0: number, y1: number, bend: -1 | 1): string {
   return `M${x + 6 * bend} ${y0}q${-6 * bend} 0 ${-6 * bend} 6V${y1}`;
 }

@@ -1,4 +1,4 @@
-/** Matches the name of a Deployment's Pod, whose middle hash is not informative. */
+/** Matches the name of a Deployment's Pod; the ReplicaSet's hash in it is not informative. */
 const MADE = /^(.+)-[a-z0-9]{6,10}-([a-z0-9]{5})$/;
 
 /**

@@ -13,7 +13,7 @@ import { openShared } from './openShared.ts';
 import '../kit/dialog.css';
 import './share.css';
 
-/** Of a larger file only the beginning is read: it holds no run. */
+/** Maximum bytes read of a file; a larger one cannot be a shared run. */
 const FILE_MAX = 20_000_000;
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true, className: 'ic' } as const;

@@ -8,7 +8,7 @@ export type ShareState =
       readonly is: 'broken';
       readonly problem: ShareProblem | 'scenario';
       readonly detail: string;
-      /** There was a cluster already, which goes on. */
+      /** A cluster already existed and keeps running. */
       readonly stays: boolean;
     }
   /** Virtual times, µs. */

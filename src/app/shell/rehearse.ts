@@ -2,13 +2,13 @@ import { session } from '../session/session.ts';
 import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
 
-/** Bounds the wait for open requests, which a silent cluster never answers. */
+/** Bounds the wait for open requests, which never complete in an unresponsive cluster. */
 const STEPS_MAX = 400;
 const BETWEEN_MS = 10;
 
 /**
- * Pauses at a hop of the present story, with the hops after it known. Open requests get their answers
- * first, because a seek would cancel them.
+ * Pauses at a hop of the present story, with the hops after it known. Open requests get their
+ * responses first, because a seek would cancel them.
  */
 export async function rehearse(n: number): Promise<void> {
   director.pause();

@@ -12,7 +12,7 @@ const TALL = 320;
 /** The map keeps the first height, as long as the dock gets the second. */
 const MAP_LEAST = 312;
 const DOCK_LEAST = 190;
-/** The task strip grows by so much when it shows hints. */
+/** The task strip grows by this much when it shows hints. */
 const HINTS = 44;
 
 function tall(): number {

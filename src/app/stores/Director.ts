@@ -66,11 +66,10 @@ function happened(hops: readonly Hop[], now: number): number {
 }
 
 /**
- * Tells what the frames bring. At Story pace one hop is lit at a time, and the next caption waits
- * for the reading time of the last; a frame is drawn when its hops were shown.
- * At plain paces frames are drawn as they
- * come and the newest hop is lit. A look back goes to the moment itself: the worker seeks, and what
- * is known of the story's future stays readable.
+ * Plays the worker's frames as a story. At Story pace one hop is lit at a time, and the next
+ * caption waits for the reading time of the last; a frame is drawn when its hops were shown. At
+ * other paces frames are drawn as they come and the newest hop is lit. Going back to a hop seeks
+ * the worker to its moment; the story's later hops stay readable.
  */
 export class Director {
   #worker: Worker | undefined;

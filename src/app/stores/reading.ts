@@ -9,7 +9,7 @@ export const READING_SPEEDS = { slow: 1.6, normal: 1, fast: 0.6, none: 0 } as co
 /** How the visitor reads the story. */
 export interface Reading {
   readonly speed: keyof typeof READING_SPEEDS;
-  /** Hops that say little share a caption. */
+  /** Minor hops share a caption. */
   readonly grouped: boolean;
 }
 

@@ -71,7 +71,7 @@ class Viewer {
     this.worker.order({ ask: 'command', command: { do: 'fault', fault } });
   }
 
-  /** Lets so many seconds of the viewer's time pass. */
+  /** Advances the viewer's time by `seconds`. */
   async watch(seconds: number): Promise<void> {
     for (const end = this.#ms + seconds * 1000; this.#ms < end; this.#ms += TICK_MS) {
       this.worker.slices(TICK_MS / 10);

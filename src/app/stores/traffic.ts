@@ -19,7 +19,7 @@ export interface Flight extends Course {
 
 /** Maximum number of flights drawn at once. */
 const FLIGHTS_MAX = 1200;
-/** A line carries no more marks than these. */
+/** Maximum number of marks per line. */
 const LINE_MAX = 40;
 
 /** How long a lost message's cross stays, ms. */
@@ -49,7 +49,7 @@ export class Traffic {
   flights: readonly Flight[] = [];
   /** The newest frame's message counts by `from>to`, at paces too fast for single messages. */
   flow: ReadonlyMap<string, number> = new Map();
-  /** Called when there is something new to draw, or time goes on. */
+  /** Called when there is something new to draw, or the clock resumes. */
   readonly watchers = new Set<() => void>();
   /** Called for each Pod probe in a frame, at paces at which single probes are visible. */
   readonly onProbe = new Set<(uid: string, success: boolean) => void>();

@@ -24,6 +24,6 @@ export const SUSPENDED: ApiResponse = { code: 102, body: {} };
 export interface HostServices extends TokenSigner {
   /** Returns the user of a static bearer token. */
   staticUser(token: string): UserInfo | undefined;
-  /** Applies the answers of the matching webhooks; returns `SUSPENDED` when one is missing. */
+  /** Applies the responses of the matching webhooks; returns `SUSPENDED` when one is missing. */
   webhooks(phase: 'mutating' | 'validating', a: Attributes): WebhookResult;
 }

@@ -14,7 +14,10 @@ const COLUMNS = [
   ...['Status', 'Message', 'Error'].map((c) => column(c, 'string', '')),
 ];
 
-/** Answers a GET of `componentstatuses`, or of one by name. Models: pkg/registry/core/componentstatus */
+/**
+ * Handles a GET of `componentstatuses`, or of one by name.
+ * Models: pkg/registry/core/componentstatus
+ */
 export function componentStatuses(
   r: ApiRequest,
   wanted: string,

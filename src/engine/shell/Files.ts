@@ -114,7 +114,7 @@ export class Files {
     return this.#fs.list(this.realPath(name)).toSorted();
   }
 
-  /** Creates or replaces a file: `text`, followed by so many zero bytes. */
+  /** Creates or replaces a file: `text`, followed by `zeros` zero bytes. */
   write(name: string, text: string, zeros = 0): void {
     checkLength(text.length);
     const path = this.realPath(name);

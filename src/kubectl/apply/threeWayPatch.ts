@@ -39,7 +39,7 @@ export function threeWayPatch(
   return patch;
 }
 
-/** Returns whether `$retainKeys` is needed, as when the live object has extra keys. */
+/** Returns whether `$retainKeys` is needed: the live object has extra keys, or there is a patch. */
 function retains(patch: Json, modified: Json, current: Json): boolean {
   if (Object.values(modified).every((v) => v === null)) return false;
   const more = Object.keys(current).some((k) => current[k] !== null && modified[k] === undefined);

@@ -4,7 +4,9 @@ import type { Transport } from './Transport.ts';
 
 type ForkAnswer = Answers['forkRun'];
 
-/** A copy of the cluster in the worker, its time at the beginning, and the way to the worker. */
+/**
+ * A copy of the cluster in the worker, its time at the beginning, and a function that sends orders.
+ */
 export type ForkHandle = Answers['fork'] & { readonly order: SendOrder };
 
 /**

@@ -44,8 +44,8 @@ const OF_KINDS = [
 ];
 
 /**
- * Completes a line of kubectl: verbs, flags, kinds, and names that the API
- * server is asked for. Never throws: what cannot be asked has no completions.
+ * Completes a kubectl line: verbs, flags, kinds, and names fetched from the API server. Never
+ * throws: a failed request yields no completions.
  */
 export async function completions(
   line: string,

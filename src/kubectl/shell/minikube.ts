@@ -110,7 +110,7 @@ const start: Verb = async ({ flags }, env) => {
   return 0;
 };
 
-/** The page always needs a cluster, so only the objects of the last one can be deleted. */
+/** Deletes a profile. Refuses to delete the last one, since the page always needs a cluster. */
 const remove: Verb = async ({ flags }, env) => {
   const all = await env.clusters.list();
   const open = all.find((p) => p.open)!.name;

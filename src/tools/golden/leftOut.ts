@@ -5,7 +5,7 @@ import type { Service } from '../../engine/api/core/service/fields.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { subsetsOf } from '../../engine/controllers/endpoint/subsets.ts';
 
-/** Label of a Pod by which its set knows the revision. */
+/** The Pod label that holds its set's revision. */
 const REVISION = 'controller-revision-hash';
 
 /** An object made together with its owner. */

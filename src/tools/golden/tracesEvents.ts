@@ -9,7 +9,7 @@ interface Told {
 
 const COMBINED = '(combined from similar events)';
 
-/** Returns a key that identifies an Event object. How many nodes a name ran on is random. */
+/** Returns a key that identifies an Event object, ignoring the randomly chosen node. */
 function ownKey(e: RecordedEvent, n: number): string {
   const who = `${e.object} ${e.from} ${e.reason}`;
   if (e.message.startsWith(COMBINED)) return `${who} ${COMBINED}`;

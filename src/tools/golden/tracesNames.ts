@@ -31,7 +31,7 @@ const HOLDER = /<[\w-]+ instance \d+>|\b[\w-]+_[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]
 function closing(s: string, from: number): number {
   let depth = 0;
   for (let i = from; i < s.length; i++) {
-    // `<ip db-0 6` of an object that came again under its name lacks its end.
+    // The placeholder of a recreated object, such as `<ip db-0 6`, lacks its closing bracket.
     if (s[i] === ']') return i;
     if (s[i] === '<') depth++;
     else if (s[i] === '>' && --depth === 0) return i + 1;

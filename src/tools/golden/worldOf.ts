@@ -24,7 +24,7 @@ export function worldOf(t: Topic, others: readonly Topic[]): readonly KubeObject
   return [...all, ...namespacesOf(t, all), ...accountOf(t, all)];
 }
 
-/** Kinds that lie in the topic's namespace but were not read with it, as they were last read. */
+/** Returns the last recorded objects of kinds that this topic omits from its namespace. */
 function borrowed(t: Topic, others: readonly Topic[]): readonly KubeObject[] {
   const now = timeOf(t.stateAt);
   const before = others

@@ -68,7 +68,7 @@ export function spreadSelects(s: Spread, pod: Pod, other: Pod): boolean {
   );
 }
 
-/** Whether a node is looked at when Pods are counted for a constraint. */
+/** Returns whether a node is included when Pods are counted for a constraint. */
 export function countsFor(s: Spread, pod: Pod, node: Node): boolean {
   if (s.nodeAffinityPolicy !== 'Ignore' && !meetsNode(pod, node)) return false;
   return s.nodeTaintsPolicy !== 'Honor' || !tainted(pod, node);

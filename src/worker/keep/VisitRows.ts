@@ -10,8 +10,8 @@ import { presentState, STATE_VERSION } from './stateChanges.ts';
 import type { Change, Store } from './Store.ts';
 
 /**
- * Minimum size in characters at which the table is rewritten without unused rows. It must also have
- * grown by twice its initial size.
+ * Size in characters above which the table is rewritten without unused rows. It must also exceed
+ * three times its initial size.
  */
 const TEXT_MIN = 12_000_000;
 

@@ -24,7 +24,7 @@ export class TileScreen {
   readonly #changed = new Set<string>();
   #worker: Worker | undefined;
   #timer = 0;
-  /** Number of sheets sent to the worker; 0 when its sheet is for another view. */
+  /** Number of the last sheet sent to the worker; 0 when that sheet is for another view. */
   #sheet = 0;
   #count = 0;
 

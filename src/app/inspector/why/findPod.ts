@@ -5,7 +5,7 @@ import { readManifest } from '../../../kubectl/manifest/readManifest.ts';
 /** The part of a manifest that made a Pod. */
 interface MadeBy {
   readonly doc: ManifestDocument;
-  /** Where the Pod's own fields lie in it: '' or `spec.template.`. */
+  /** The path prefix of the Pod's own fields: '' or `spec.template.`. */
   readonly prefix: string;
 }
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { FILE_MAX } from '../../../lessons/readDocument.ts';
 import type { Folder } from '../../../lessons/readLesson.ts';
 
-/** So many bytes have more characters than a file may have. */
+/** A file above this many bytes certainly exceeds the character limit. */
 const BYTES_MAX = 3 * FILE_MAX + 4;
 
 interface Props {

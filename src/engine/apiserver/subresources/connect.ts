@@ -88,7 +88,7 @@ function forward(c: RequestContext, pod: Pod, kubelets: KubeletClient): ApiRespo
 }
 
 /**
- * Serves the subresources that lead into a Pod. Returns undefined when the kubelet answers later.
+ * Serves the subresources that lead into a Pod. Returns undefined when the kubelet responds later.
  * Models: registry/core/pod/strategy.go streamLocation, ResourceLocation
  */
 export function connect(

@@ -55,7 +55,7 @@ export const python: Model = {
 
 const DIGITS_MAX = 10_000;
 
-/** Returns π rounded to so many digits, by Machin's formula. */
+/** Returns π rounded to `digits` digits, by Machin's formula. */
 function pi(digits: number): string {
   const guard = 10n ** 10n;
   const one = 10n ** BigInt(digits - 1) * guard;

@@ -5,7 +5,7 @@ import type { NewContainer } from '../runtime/Cri.ts';
 import { bind, failure, GRACEFUL, requestLine, text } from './common.ts';
 import type { Model } from './Program.ts';
 
-/** A stand-in without ports in an init container or a Job exits after so many seconds. */
+/** A stand-in without ports in an init container or a Job exits after this many seconds. */
 const TASK_SECONDS = 5;
 
 function planOf(spec: NewContainer): Required<StandIn> | string {

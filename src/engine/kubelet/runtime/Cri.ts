@@ -113,7 +113,7 @@ export interface CriAnswer<D = unknown> {
   /** Is set for `exec`. */
   readonly exitCode?: number;
   readonly output?: string;
-  /** Of `exec` with a client. */
+  /** Is set for `exec` with a client. */
   readonly streams?: SessionOutput;
   /** Is set for `connect`: the HTTP status, or 0 for a plain connection. */
   readonly status?: number;

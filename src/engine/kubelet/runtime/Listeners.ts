@@ -134,7 +134,7 @@ export class Listeners implements PodServers {
     return reachedBy(known.reply, call.timeoutUs);
   }
 
-  /** Answers the kubelet's call `connect`. */
+  /** Handles the kubelet's call `connect`. */
   connect(client: CriAsked, call: Connect): void {
     const reached = this.reach(call);
     if (reached) return this.#answer(client, reached);

@@ -228,7 +228,7 @@ export class Processes implements Part {
     for (const key of this.#sessions.keysOf(id)) sessions.delete(key);
   }
 
-  /** Sends SIGTERM, and SIGKILL after the grace period. Answers when the container has ended. */
+  /** Sends SIGTERM, and SIGKILL after the grace period. Responds when the container has ended. */
   stop(asked: CriAsked, r: Stop): void {
     if (this.#runtime.container(r.id)?.state !== 'running') return this.#runtime.answer(asked, {});
     const waiting = this.state.stopping.get(r.id) ?? [];

@@ -114,7 +114,7 @@ export class Shell {
     }
   }
 
-  /** Leaves frames until so many remain. */
+  /** Leaves frames until `length` remain. */
   unwind(length: number): void {
     const { frames } = this.state;
     while (frames.length > length) this.leave(frames.pop()!);

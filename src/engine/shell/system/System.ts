@@ -20,7 +20,7 @@ const BURST_PAUSE_US = 20 * MS;
 const SUSTAINED_SLICE = 1000;
 const SUSTAINED_UNITS_PER_SECOND = 200;
 
-/** All jobs together do at most so many slices in a run. */
+/** All jobs together do at most this many slices in a run. */
 const SLICES_MAX = 4;
 
 /**

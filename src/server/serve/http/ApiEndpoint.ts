@@ -47,7 +47,7 @@ const CONNECTIONS_MAX = 4096;
 /** The time that a client gets to read the refusal of a malformed request, ms. */
 const LINGER_MS = 500;
 
-/** Answers what HTTP's parser refuses as Go's server does. Other errors only close the connection. */
+/** Responds to HTTP parse errors as Go's server does. Other errors only close the connection. */
 function refuseMalformed({ code }: NodeJS.ErrnoException, socket: Duplex): void {
   if (socket.writableEnded) return;
   if (!code?.startsWith('HPE_')) return void socket.destroy();

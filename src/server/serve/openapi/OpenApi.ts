@@ -26,7 +26,7 @@ export class OpenApi {
   readonly #cache = new Map<string, ApiResponse>();
   #versions = '';
 
-  /** Answers a GET. */
+  /** Handles a GET. */
   get({ path, headers }: ApiRequest, definitions: readonly Definition[]): ApiResponse {
     const versions = definitions.map((d) => d.metadata?.resourceVersion).join();
     if (versions !== this.#versions) this.#cache.clear();

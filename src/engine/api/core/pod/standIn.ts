@@ -5,7 +5,7 @@ export const STAND_IN_ANNOTATION = 'kubarium/stand-in';
 export interface StandIn {
   /** Replaces the ports that the Pod declares. */
   readonly listen?: readonly number[];
-  /** It exits after so many seconds; Infinity for never. */
+  /** It exits after this many seconds; Infinity for never. */
   readonly after?: number;
   readonly exit?: number;
   /** Without one of these variables it exits with 1. */
