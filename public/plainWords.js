@@ -1,5 +1,5 @@
-// Shows the words of index.html when the page cannot start. Old browsers must be able to read this
-// file: it is no module, and no build touches it. Once the page has started the words are gone.
+// Shows the fallback text of index.html when the page cannot start. Old browsers must be able to
+// parse this file, so it is not a module and is not built. The text is gone once the page starts.
 (function () {
   var words = document.getElementById('plain-words');
   if (!words) return;
