@@ -63,7 +63,11 @@ describe('the control plane from inside [WO18]', () => {
     const c = booted(2);
     const [first, second] = controlPlaneView(c).members;
     const follower = first!.role === 'leader' ? second! : first!;
-    const v = after(c, { kind: 'stop', target: follower.machine, how: 'power' }, 1);
+    after(c, { kind: 'stop', target: follower.machine, how: 'power' }, 0);
+    const body = { metadata: { name: 'waits' } };
+    c.command({ do: 'request', method: 'POST', path: '/api/v1/namespaces', body });
+    c.sim.runUntil(c.sim.now + SECOND / 2);
+    const v = controlPlaneView(c);
     expect(v.quorum).toBe(2);
     expect(v.waiting.count).toBeGreaterThan(0);
     expect(v.waiting.since).toBeLessThan(v.now);

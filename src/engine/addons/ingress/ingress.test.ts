@@ -50,7 +50,8 @@ describe('the Ingress controller', () => {
       expect(curl(c, from, ...HOST, `http://${IP}/`).output.stdout).toMatch(/^Hostname: front-/);
       const cart = curl(c, from, ...HOST, `http://${IP}/cart/1`).output.stdout;
       expect(cart).toMatch(/^Hostname: cart-/);
-      expect(cart).toContain('GET /cart/1 HTTP/1.1\nHost: shop.example.com\nX-Forwarded-For: ');
+      expect(cart).toContain('GET /cart/1 HTTP/1.1\nHost: shop.example.com\n');
+      expect(cart).toMatch(/^X-Forwarded-For: [\d.]+$/m);
     }
     const resolve = ['--resolve', `shop.example.com:80:${IP}`, 'http://shop.example.com/cart'];
     expect(curl(c, OUTSIDE, ...resolve).output.stdout).toMatch(/^Hostname: cart-/);
