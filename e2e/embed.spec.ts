@@ -123,3 +123,19 @@ foreign('what Copy embed gives works in another page', async ({ page, show }) =>
   await show((await copy('iframe')) + (await copy('Component')));
   for (const n of [0, 1]) await expect(pod(await scrollToBlock(page, n), 'ubuntu')).toBeVisible();
 });
+
+foreign(
+  'a terminal shows the output of its steps; a lesson shows its task',
+  async ({ page, show }) => {
+    await show(`<script src="/kubarium/embed.js"></script>
+    <kubarium-cluster panels="terminal" scenario="small" do="kubectl get nodes" height="300"></kubarium-cluster>
+    <kubarium-cluster lesson="raft"></kubarium-cluster>`);
+    const [terminal, lesson] = [0, 1].map((n) => page.locator('iframe').nth(n).contentFrame());
+    await expect(terminal!.getByRole('region', { name: 'Terminal' })).toContainText('worker-1');
+    await expect(lesson!.locator('[data-id="region/task"]')).toBeVisible();
+    expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([
+      0,
+      'BODY',
+    ]);
+  },
+);

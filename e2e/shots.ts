@@ -124,3 +124,14 @@ for (const { name, width, height, query, act } of SHOTS) {
     await context.close();
   });
 }
+
+test('chat-preview', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 630 });
+  await page.goto(
+    '/?embed=editor,map&lang=en&theme=light&paused=1#template=deployment&wait=20s&do=kubectl+scale+deploy+web+--replicas=7&wait=100ms',
+  );
+  await page.locator('.monaco-editor .view-line').first().waitFor();
+  await page.evaluate(() => window.kubarium.ready);
+  await page.waitForTimeout(2500);
+  await page.screenshot({ path: 'public/preview.png' });
+});

@@ -6,6 +6,8 @@ import type { ExpectedMachines } from '../../canvas/useLayout.ts';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import type { BlockPanel } from '../../link/blockPanels.ts';
 import { blockPanels, embedNames } from '../../link/blockPanels.ts';
+import { PACES } from '../../link/readSettings.ts';
+import { choosePace } from '../../session/choosePace.ts';
 import { PANELS } from '../../stores/panels.ts';
 import { useView } from '../../stores/viewStore.ts';
 import { closeWhy } from '../../stores/whyStore.ts';
@@ -43,6 +45,24 @@ function wholePage(panels: readonly BlockPanel[]): string {
   return url.href;
 }
 
+function PaceSelect() {
+  const { t } = useTranslation('shell');
+  const pace = useView((s) => s.pace);
+  return (
+    <select
+      aria-label={t('pace')}
+      value={pace}
+      onChange={(e) => choosePace(PACES[e.target.selectedIndex]!)}
+    >
+      {PACES.map((p) => (
+        <option key={p} value={p}>
+          {typeof p === 'number' ? `×${p}` : t(p)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
 function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
   const { t } = useTranslation('block');
   return (
@@ -58,9 +78,17 @@ function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
       >
         <RotateCcw {...ICON} />
       </button>
+      <PaceSelect />
       <Clock short />
-      <a href={wholePage(panels)} target="_blank" rel="noopener" data-id="link/open">
-        {t('open')} <ExternalLink {...ICON} size={14} />
+      <a
+        href={wholePage(panels)}
+        target="_blank"
+        rel="noopener"
+        data-id="link/open"
+        aria-label={t('open')}
+        title={t('open')}
+      >
+        <span>{t('open')}</span> <ExternalLink {...ICON} size={14} />
       </a>
     </header>
   );

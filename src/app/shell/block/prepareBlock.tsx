@@ -4,7 +4,7 @@ import type { Root } from 'react-dom/client';
 import { loadTexts } from '../../i18n/loadTexts.ts';
 import { stepsOf } from '../../link/address.ts';
 import type { BlockPanel } from '../../link/blockPanels.ts';
-import { blockPanels } from '../../link/blockPanels.ts';
+import { blockPanels, embedNames } from '../../link/blockPanels.ts';
 import { linkOpened } from '../../link/linkStore.ts';
 import type { Settings } from '../../link/readSettings.ts';
 import { director } from '../../stores/Director.ts';
@@ -15,11 +15,12 @@ import './block.css';
 /** The fragment with which the block was loaded. */
 export const LOADED_HASH = window.location.hash;
 
-/** Steps for panels that would be empty in a block without any. */
-const EXAMPLES: Partial<Record<BlockPanel, string>> = {
-  why: 'template=nginx&wait=10s',
-  traffic: 'template=service&wait=20s',
-};
+/** Fragments for panels that would be empty in a block without steps. The first match is used. */
+const EXAMPLES = [
+  ['lesson', 'lesson=template'],
+  ['traffic', 'template=service&wait=20s'],
+  ['why', 'template=nginx&wait=10s'],
+] as const;
 
 /** Follows the system's theme, which a frame inherits from its host, and messages of the host. */
 function followTheme(isFixed: boolean): void {
@@ -75,12 +76,12 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
   const panels = blockPanels(embed);
   followTheme(query.has('theme'));
   await adaptTexts(lang, panels);
-  const example = panels.flatMap((panel) => EXAMPLES[panel] ?? []).join('&');
+  const example = EXAMPLES.find(([name]) => embedNames(embed).includes(name))?.[1];
   const isEmpty =
     location.hash === '' &&
-    !query.has('lesson') &&
+    !['lesson', 'course', 'exam'].some((name) => query.has(name)) &&
     stepsOf(location).every((s) => s.name === 'mode');
-  if (example !== '' && isEmpty) window.history.replaceState(null, '', `#${example}`);
+  if (example && isEmpty) window.history.replaceState(null, '', `#${example}`);
   await new Promise<void>((start) => {
     if (query.get('start') !== 'click') observeVisibility((visible) => visible && start());
     root.render(

@@ -1,0 +1,136 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
+import { ClusterPanel } from './fixtures/ClusterPanel.ts';
+
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
+const SOURCES = [
+  'src',
+  'public',
+  'index.html',
+  'vite.config.ts',
+  'tsconfig.json',
+  'package.json',
+  'package-lock.json',
+  '.gitignore',
+  'LICENSE',
+  'README.md',
+];
+const BIN = 'node_modules/.bin/kubarium';
+
+/** `CI` keeps the browser closed. npm's own variable would lead child processes to this project. */
+const env = {
+  ...process.env,
+  CI: '1',
+  npm_config_local_prefix: undefined,
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+};
+
+let scratch: string;
+/** The empty folder of a user. */
+let project: string;
+
+test.beforeEach(() => {
+  scratch = mkdtempSync(join(tmpdir(), 'kubarium-package-'));
+  project = join(scratch, 'my project');
+  mkdirSync(project);
+  writeFileSync(join(project, 'package.json'), '{}');
+});
+test.afterEach(() => rmSync(scratch, { recursive: true }));
+
+/** Runs a command line, checks its exit code and returns its standard output. */
+function sh(line: string, { cwd = project, input = '', code = 0 } = {}): string {
+  const { status, stdout, stderr } = spawnSync(line, {
+    shell: true,
+    cwd,
+    env,
+    input,
+    encoding: 'utf8',
+    timeout: 600_000,
+  });
+  expect(status, `${line}\n${stdout}${stderr}`).toBe(code);
+  return stdout;
+}
+
+/** Opens the installed page; its cluster must have the state of the installed library's. */
+async function expectPage(page: Page): Promise<void> {
+  const script = `const c = await (await import('kubarium')).createCluster(); await c.advance('20s'); console.log(await c.hash())`;
+  const hash = sh('node --input-type=module', { input: script }).trim();
+  const server = spawn(BIN, ['--port', '0'], { cwd: project, env });
+  try {
+    const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')))!;
+    await page.goto(`${address}?paused=1#wait=20s`);
+    await expect(new ClusterPanel(page).node('worker-3')).toBeVisible();
+    expect(await page.evaluate(() => window.kubarium.ready.then(window.kubarium.hash))).toBe(hash);
+    await page.close();
+  } finally {
+    server.kill();
+  }
+}
+
+async function expectWorkingPackage(page: Page): Promise<void> {
+  expect(
+    readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.')),
+  ).toEqual(['kubarium']);
+  cpSync(join(ROOT, 'e2e/examples'), project, { recursive: true });
+  cpSync(join(ROOT, 'src/scenarios/templates'), project, { recursive: true });
+  expect(sh('npx --no kubarium run deployment.yaml')).toContain('3/3 available');
+  const input = 'kubectl apply -f nginx.yaml\nwait 30s\nkubectl get pods\n';
+  expect(sh(`${BIN} shell`, { input })).toMatch(/nginx +1\/1 +Running/);
+  sh('node --test rollout.test.mjs');
+  await expectPage(page);
+}
+
+test('the tarball has page, run, shell, library, types and licences', async ({ page }) => {
+  const packed = sh(`npm pack --json --ignore-scripts --pack-destination "${scratch}"`, {
+    cwd: ROOT,
+  });
+  sh(`npm install --offline ../${/kubarium-[\w.-]+\.tgz/.exec(packed)![0]}`);
+  await expectWorkingPackage(page);
+
+  const report: unknown = JSON.parse(
+    sh(`${BIN} run crash.yaml --for 1m --seed 2 --nodes 1 -o json`, { code: 1 }),
+  );
+  expect(report).toMatchObject({
+    ok: false,
+    workloads: [{ key: 'Pod/default/crash', available: false }],
+  });
+  for (const args of ['run missing.yaml', '--port x', 'nothing']) sh(`${BIN} ${args}`, { code: 2 });
+
+  symlinkSync(join(ROOT, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
+  sh('node node_modules/vitest/vitest.mjs run operator');
+  sh(
+    `"${ROOT}node_modules/.bin/tsc" --noEmit --strict --skipLibCheck --module nodenext operator.test.mts`,
+  );
+
+  const licences = (build: string) =>
+    readFileSync(join(project, 'node_modules/kubarium/dist', build, 'licenses.txt'), 'utf8');
+  for (const name of ['react', 'pretendard', 'prettier'])
+    expect(licences('page')).toContain(`===== ${name} `);
+  expect(licences('node')).toContain('===== yaml ');
+});
+
+test('a git address is built when it is installed', async ({ page }) => {
+  test.slow();
+  const repository = join(scratch, 'repository');
+  for (const name of SOURCES) cpSync(join(ROOT, name), join(repository, name), { recursive: true });
+  const git = 'git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false';
+  sh(`git init -q && git add . && ${git} commit -qm sources`, { cwd: repository });
+  sh(`npm install git+${pathToFileURL(repository).href}`);
+  await expectWorkingPackage(page);
+});
