@@ -106,6 +106,11 @@ foreign('the HTML that each recipe generates runs its manifest', async ({ page, 
     await expect(pod(block, `${name}, Running`)).toBeVisible();
     await expect(block.getByRole('alert')).toHaveCount(0);
   }
+  // The wheel over the map scrolls the host.
+  await page.evaluate(() => (document.body.style.height = '300vh'));
+  await page.mouse.move(300, 400);
+  await page.mouse.wheel(0, 300);
+  await page.waitForFunction(() => scrollY > 0);
 });
 
 foreign('what Copy embed gives works in another page', async ({ page, show }) => {

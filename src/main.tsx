@@ -7,16 +7,17 @@ import { startI18n } from './app/i18n/startI18n.ts';
 import { Guard } from './app/kit/Guard.tsx';
 import { stepsOf } from './app/link/address.ts';
 import { readSettings } from './app/link/readSettings.ts';
-import { session } from './app/session/session.ts';
 import { App } from './app/shell/App.tsx';
 import { installAutomation } from './app/shell/installAutomation.ts';
+import { startCluster } from './app/shell/startCluster.ts';
 import { ignoreSavedFiles } from './app/stores/editorStore.ts';
 
 const settings = readSettings(window.location.search);
 document.documentElement.dataset['theme'] = settings.theme;
 installAutomation();
-if (settings.embed === '' && settings.live === '') session.startWorker();
 if (settings.embed !== '' || stepsOf(window.location).length > 0) ignoreSavedFiles();
+// The cluster boots while the texts load. A block waits until it is seen.
+if (settings.embed === '') void startCluster(settings);
 
 /** Errors before the first render are shown by the plain words of index.html. */
 async function render(): Promise<void> {

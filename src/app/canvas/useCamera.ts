@@ -58,15 +58,17 @@ export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?:
     [l],
   );
   const flow = useRef<ReactFlowInstance>(undefined);
+  // The layout can change before React Flow has initialised; the camera is fitted again then.
+  const [ready, setReady] = useState(false);
   const moved = useRef(false);
   const apply = useCallback(
     (duration: number): void => {
-      if (!box || box.clientWidth === 0) return;
+      if (!ready || !box || box.clientWidth === 0) return;
       void flow.current?.setViewport(fitted(l, box.clientWidth, box.clientHeight, leastZoom), {
         duration,
       });
     },
-    [l, box, leastZoom],
+    [l, box, leastZoom, ready],
   );
   useEffect(() => {
     if (!box) return;
@@ -110,6 +112,7 @@ export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?:
   }, []);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
+    setReady(true);
   }, []);
   return useMemo(
     () => ({ setBox, setFlow, start, fit, onMoveStart, onMoveEnd, zoomBy }),

@@ -1,26 +1,20 @@
 import { useEffect, useMemo } from 'react';
 import { followLessonLink } from '../lessons/followLessonLink.ts';
-import { scenarioConfig, scenarioOf } from '../../scenarios/scenarios.ts';
+import { scenarioOf } from '../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
 import { acceptDrops } from '../editor/incoming.ts';
-import { fetchClicked } from '../kit/fetchLate.ts';
 import { Guard } from '../kit/Guard.tsx';
 import { late } from '../kit/late.tsx';
 import { LateNotice } from '../kit/LateNotice.tsx';
 import { Sprite } from '../kit/Sprite.tsx';
-import { beginVisit } from '../keep/beginVisit.ts';
 import { KeepNote } from '../keep/KeepNote.tsx';
 import { StorageNotice } from '../kit/StorageNotice.tsx';
 import type { Settings } from '../link/readSettings.ts';
-import { forNewCluster } from '../link/readSettings.ts';
 import { useLink } from '../link/linkStore.ts';
-import { codeInAddress } from '../link/shareCode.ts';
 import { session } from '../session/session.ts';
 import { ShareDialog } from '../share/ShareButton.tsx';
 import { ShareNote } from '../share/ShareNote.tsx';
-import { usePlayback } from '../stores/playback.ts';
 import { useView } from '../stores/viewStore.ts';
-import { connectDirector } from './connectDirector.ts';
 import { Desktop } from './Desktop.tsx';
 import { EngineNotes } from './EngineNotes.tsx';
 import { fetchRest } from './fetchRest.ts';
@@ -28,40 +22,19 @@ import { followApplied } from './followApplied.ts';
 import { openLink } from './link/openLink.ts';
 import { linkSelection } from './linkSelection.ts';
 import { Narrow } from './Narrow.tsx';
+import { startCluster } from './startCluster.ts';
 import { NARROW, useMedia } from './useMedia.ts';
 import { useKeysOpen, useShortcuts } from './useShortcuts.ts';
 import { withTexts } from '../i18n/withTexts.ts';
 
-/** A code in the address is a run to be repeated; its code is loaded only then. */
-async function openCode(): Promise<boolean> {
-  const code = codeInAddress(window.location.hash);
-  if (code === undefined) return false;
-  const shared = await fetchClicked(() => import('../share/openShared.ts'));
-  return shared?.openShared(code) ?? false;
-}
-
-/** Shows the cluster of `kubarium serve`; this code is loaded only then. */
-async function connectLive(token: string): Promise<void> {
-  const live = await fetchClicked(() => import('../session/LiveConnection.ts'));
-  if (live) new live.LiveConnection(token).start();
-}
-
-/** Goes on with an earlier visit, or starts the run of the address: a shared one or a new cluster. */
+/** Connects the rendered page to the cluster and to the address. */
 async function begin(settings: Settings): Promise<void> {
-  const { scenario: name, seed, paused, pace, embed } = forNewCluster(settings);
-  const shared = codeInAddress(window.location.hash) !== undefined;
+  const { embed } = settings;
   if (embed === '') acceptDrops();
-  if (settings.live !== '') await connectLive(settings.live);
-  const begun = settings.live !== '' || (embed === '' && (await beginVisit(settings, shared)));
-  if (!begun && !(await openCode())) {
-    void session.order({ ask: 'start', config: scenarioConfig(name, seed), paused, pace });
-    if (paused) usePlayback.setState({ playing: false });
-  }
-  session.send({ type: 'traffic', background: true });
+  await startCluster(settings);
   linkSelection();
   if (embed === '') followApplied();
-  if (settings.embed === '') void session.started.then(fetchRest);
-  window.addEventListener('hashchange', () => void openCode());
+  if (embed === '') void session.started.then(fetchRest);
   await followLessonLink();
   await openLink(settings);
 }
@@ -117,8 +90,6 @@ export function App({ settings }: { settings: Settings }) {
   const { embed } = settings;
   useShortcuts();
   useEffect(() => {
-    connectDirector();
-    useView.getState().setPace(settings.pace);
     void begin(settings);
   }, [settings]);
   return (

@@ -80,15 +80,8 @@ function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
       </button>
       <PaceSelect />
       <Clock short />
-      <a
-        href={wholePage(panels)}
-        target="_blank"
-        rel="noopener"
-        data-id="link/open"
-        aria-label={t('open')}
-        title={t('open')}
-      >
-        <span>{t('open')}</span> <ExternalLink {...ICON} size={14} />
+      <a href={wholePage(panels)} target="_blank" rel="noopener" data-id="link/open">
+        {t('open')} <ExternalLink {...ICON} size={14} />
       </a>
     </header>
   );
@@ -111,15 +104,19 @@ function useOwnAreas(panels: readonly BlockPanel[], isLesson: boolean): readonly
 /** The page as a block in another page: the panels that `embed=` names, the clock and the caption. */
 export function Block({ embed, machines }: { embed: string; machines: ExpectedMachines }) {
   const { t, i18n } = useTranslation('block');
-  const panels = blockPanels(embed);
-  const own = useOwnAreas(panels, embedNames(embed).includes('lesson'));
+  const isLesson = embedNames(embed).includes('lesson');
+  const [panels, setPanels] = useState(() => blockPanels(embed));
+  const own = useOwnAreas(panels, isLesson);
   const tabs = panels.filter((p) => !own.includes(p));
   const [chosen, choose] = useState<string>();
   // A panel that the block does not have opens over the others.
   const [extra, setExtra] = useState<BlockPanel>();
   useRequestedPanel((panel) => {
-    setExtra(panels.includes(panel) ? undefined : panel);
-    if (tabs.includes(panel)) choose(panel);
+    // The tasks of a lesson refer to its panel, so that one becomes a tab.
+    const added = isLesson && !panels.includes(panel) && PANELS.some((id) => id === panel);
+    if (added) setPanels([...panels, panel]);
+    setExtra(added || panels.includes(panel) ? undefined : panel);
+    if (added || tabs.includes(panel)) choose(panel);
   });
   const hasSelection = useView((s) => s.selected !== '');
   const closeExtra = (): void => {

@@ -1,3 +1,4 @@
+import type { WheelEvent } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
@@ -21,12 +22,17 @@ import { PanelBody } from '../PanelBody.tsx';
 /** Below this width the map is one column, px. */
 const CANVAS_MIN = 560;
 
+/** The wheel scrolls the host page; with Ctrl, or as a pinch, it zooms the map. */
+function leaveWheelToHost(event: WheelEvent): void {
+  if (!event.ctrlKey) event.stopPropagation();
+}
+
 function FittingMap({ machines }: { machines: ExpectedMachines }) {
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width } = useSize(box);
   const Map = width < CANVAS_MIN ? PhoneMap : Canvas;
   return (
-    <div className="body block-map" ref={setBox}>
+    <div className="body block-map" ref={setBox} onWheelCapture={leaveWheelToHost}>
       {width > 0 && <Map machines={machines} />}
     </div>
   );

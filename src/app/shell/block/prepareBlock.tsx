@@ -38,16 +38,15 @@ function followTheme(isFixed: boolean): void {
   window.parent.postMessage({ kubariumListening: true }, '*');
 }
 
-/** Replaces the texts that mention Apply when the block has no editor. */
+/** Replaces the texts that mention Apply because the editor may be absent or in a tab. */
 async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<void> {
   const replaced = [
-    ['story', 'idle', panels.includes('terminal') ? 'idle.terminal' : 'idle'],
+    ['story', 'idle', panels.join() === 'terminal' ? 'idle.terminal' : 'idle'],
     ['timeline', 'empty', 'noStory'],
     ['sequence', 'empty', 'noStory'],
     ['lab', 'load.noService', 'noService'],
   ] as const;
   await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
-  if (panels.includes('editor')) return;
   for (const [namespace, key, own] of replaced) {
     i18next.addResourceBundle(lang, namespace, { [key]: i18next.t(own, { ns: 'block' }) });
   }

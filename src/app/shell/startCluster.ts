@@ -1,0 +1,47 @@
+import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { beginVisit } from '../keep/beginVisit.ts';
+import { fetchClicked } from '../kit/fetchLate.ts';
+import type { Settings } from '../link/readSettings.ts';
+import { forNewCluster } from '../link/readSettings.ts';
+import { codeInAddress } from '../link/shareCode.ts';
+import { session } from '../session/session.ts';
+import { usePlayback } from '../stores/playback.ts';
+import { useView } from '../stores/viewStore.ts';
+import { connectDirector } from './connectDirector.ts';
+
+/** Replays the share code in the address. Returns false when there is none, or it is damaged. */
+async function openCode(): Promise<boolean> {
+  const code = codeInAddress(window.location.hash);
+  if (code === undefined) return false;
+  const shared = await fetchClicked(() => import('../share/openShared.ts'));
+  return shared?.openShared(code) ?? false;
+}
+
+/** Shows the cluster of `kubarium serve`; this code is loaded only then. */
+async function connectLive(token: string): Promise<void> {
+  const live = await fetchClicked(() => import('../session/LiveConnection.ts'));
+  if (live) new live.LiveConnection(token).start();
+}
+
+async function start(settings: Settings): Promise<void> {
+  const { scenario, seed, paused, pace, embed, live } = forNewCluster(settings);
+  if (live === '') session.startWorker();
+  connectDirector();
+  useView.getState().setPace(pace);
+  const shared = codeInAddress(window.location.hash) !== undefined;
+  if (live !== '') await connectLive(live);
+  const begun = live !== '' || (embed === '' && (await beginVisit(settings, shared)));
+  if (!begun && !(await openCode())) {
+    void session.order({ ask: 'start', config: scenarioConfig(scenario, seed), paused, pace });
+    if (paused) usePlayback.setState({ playing: false });
+  }
+  session.send({ type: 'traffic', background: true });
+  window.addEventListener('hashchange', () => void openCode());
+}
+
+let starting: Promise<void> | undefined;
+
+/** Continues an earlier visit, or starts a shared run or a new cluster. Later calls wait for the first. */
+export function startCluster(settings: Settings): Promise<void> {
+  return (starting ??= start(settings));
+}
