@@ -3,10 +3,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { fitted } from '../graph/focus.ts';
 import type { Layout } from '../graph/layout.ts';
 
-/**
- * The viewport of another level that keeps the machine in the middle where it is, as large as it
- * was.
- */
+/** Returns the viewport for another level that keeps the central machine's place and size. */
 function anchored(was: Layout, l: Layout, v: Viewport, width: number, height: number): Viewport {
   const cx = (width / 2 - v.x) / v.zoom;
   const cy = (height / 2 - v.y) / v.zoom;
@@ -25,17 +22,17 @@ function anchored(was: Layout, l: Layout, v: Viewport, width: number, height: nu
   return { x: sx - (to.x + to.w / 2) * zoom, y: sy - (to.y + to.h / 2) * zoom, zoom };
 }
 
-/** Told where the visitor looks once the camera stands. */
+/** Is called with the visible area once the camera stops. */
 type Look = (
   l: Layout,
   window: Viewport & { readonly width: number; readonly height: number },
 ) => void;
 
-/** What the diagram and its tools do with the camera. */
+/** The camera's interface for the diagram and its tools. */
 export interface Camera {
   readonly setBox: (el: HTMLDivElement | null) => void;
   readonly setFlow: (flow: ReactFlowInstance) => void;
-  /** Where it begins; known once the panel is measured. */
+  /** The initial viewport. Is undefined until the panel is measured. */
   readonly start: Viewport | undefined;
   readonly fit: () => void;
   readonly onMoveStart: (e: unknown) => void;
@@ -45,7 +42,7 @@ export interface Camera {
 
 /**
  * Keeps the whole diagram in view while its panel changes size, until the visitor moves the camera;
- * `fit` gives it back. The camera moves only on request.
+ * `fit` restores that behaviour. The camera moves only on request.
  */
 export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?: number): Camera {
   const [box, setElement] = useState<HTMLDivElement | null>(null);

@@ -70,7 +70,7 @@ function Keys() {
   return open && <KeysDialog onClose={() => useKeysOpen.setState(false, true)} />;
 }
 
-/** All panels at once, one at a time, or what a class sees. */
+/** Renders the layout: all panels, one panel at a time, or the presentation. */
 function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string }) {
   const narrow = useMedia(NARROW);
   const presenting = useView((s) => s.presenting);
@@ -81,7 +81,7 @@ function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string 
   return narrow ? <Narrow machines={machines} /> : <Desktop machines={machines} />;
 }
 
-/** The page, and what may lie over it. */
+/** Renders the page and its overlays. */
 export function App({ settings }: { settings: Settings }) {
   const machines = useMemo(() => {
     const { controlPlanes, workers } = scenarioOf(settings.scenario);
