@@ -34,7 +34,12 @@ const page: BuildOptions = {
   manifest: true,
   // Monaco is one chunk of this size, in kB, and loads late.
   chunkSizeWarningLimit: 4200,
-  rolldownOptions: { checks: { bundlerTimings: false }, input: { main: 'index.html' } },
+  rolldownOptions: {
+    checks: { bundlerTimings: false },
+    input: { main: 'index.html' },
+    // One file instead of dozens for the first load: it is smaller and needs fewer requests.
+    output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+  },
 };
 
 const node: BuildOptions = {
