@@ -252,6 +252,11 @@ export class Cluster {
       case 'cancel':
         this.kubectl.cancel(c.ticket);
         break;
+      case 'compact':
+        this.sim.endCommand();
+        this.sim.trace.dropBodies();
+        for (const server of this.apiServers) server.after(0, 'apiserver.compact', undefined);
+        break;
       case 'resume':
         this.sim.because(c.root, c.root);
         this.apiServers[c.server]?.after(0, 'apiserver.resume', c.call);

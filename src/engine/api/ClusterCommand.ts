@@ -79,6 +79,8 @@ export type ClusterCommand =
       readonly call: unknown;
       readonly root: number;
     }
+  /** Frees the memory of old versions of objects: in etcd, the watch caches and the trace. */
+  | { readonly do: 'compact' }
   | { readonly do: 'fault'; readonly fault: Fault }
   /** Sets the KubeSchedulerConfiguration of every kube-scheduler, in the form of its file. */
   | { readonly do: 'configureScheduler'; readonly configuration: unknown }

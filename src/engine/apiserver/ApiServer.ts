@@ -37,7 +37,7 @@ import type { Watcher } from './Watchers.ts';
 import { WatchHub } from './WatchHub.ts';
 import type { HostServices } from './HostServices.ts';
 import { SUSPENDED } from './HostServices.ts';
-import { compactByCount } from './Compactor.ts';
+import { compactByCount, compactTo } from './Compactor.ts';
 import { systemObjectWrites } from './systemObjects.ts';
 import { forwardMetrics, metricsResponse } from './metrics/metricsApi.ts';
 
@@ -86,6 +86,7 @@ export class ApiServer implements Part {
   readonly handlers: Handlers = {
     request: this.#contained((call: ApiCall) => this.#onRequest(call)),
     resume: this.#contained((call: ApiCall) => this.#dispatch(call)),
+    compact: () => compactTo(this.#etcd, this.#cache.shorten()),
     cancel: (d: { id: number; client: number }) => this.#hub.cancel(d),
     afterSync: (a: EtcdAnswer<undefined>) => this.#afterSync(a),
     afterWatch: () => undefined,

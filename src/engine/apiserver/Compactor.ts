@@ -76,5 +76,10 @@ const REVISIONS = 10_000;
  */
 export function compactByCount(etcd: EtcdClient, revision: number): void {
   if (revision % REVISIONS !== 0 || revision === REVISIONS) return;
-  etcd.call({ type: 'compact', revision: revision - REVISIONS }, 'compactor.compacted', undefined);
+  compactTo(etcd, revision - REVISIONS);
+}
+
+/** Compacts etcd's history outside of the rounds. */
+export function compactTo(etcd: EtcdClient, revision: number): void {
+  etcd.call({ type: 'compact', revision }, 'compactor.compacted', undefined);
 }

@@ -47,15 +47,15 @@ interface Surroundings {
   listed(call: ApiCall, list: ObjectList): void;
 }
 
-const bare = new WeakMap<KubeObject, KubeObject>();
+const bare = new WeakMap<object, KubeObject>();
 
 /** Returns an object as lists hold it: without kind and apiVersion. */
-function itemOf(o: KubeObject): KubeObject {
-  let item = bare.get(o);
+function itemOf(kv: KeyValue): KubeObject {
+  let item = bare.get(kv.value as object);
   if (!item) {
-    const { kind: _, apiVersion: __, ...rest } = o;
+    const { kind: _, apiVersion: __, ...rest } = objectOf(kv);
     item = rest;
-    bare.set(o, item);
+    bare.set(kv.value as object, item);
   }
   return item;
 }
@@ -169,11 +169,12 @@ export class Reader {
   #fromCache(c: RequestContext, o: ListOptions): void {
     const { cache } = this.#in;
     const kvs: KeyValue[] = [];
+    const all = o.labels.length === 0 && o.fields.length === 0;
     let last = '';
     const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
     cache.each(prefix, (kv) => {
       last = kv.key;
-      if (inView(o, c.kind, objectOf(kv))) kvs.push(kv);
+      if (all || inView(o, c.kind, objectOf(kv))) kvs.push(kv);
     });
     this.#in.listed(c.call, listOf(c, o, { kvs, last }, cache.revision));
   }
@@ -256,8 +257,6 @@ function listOf(
     kind: custom?.listKind ?? `${c.kind.kind}List`,
     apiVersion: apiVersionOf(c.kind),
     metadata,
-    items: page.map((kv) =>
-      custom ? withReadDefaults(c.kind, objectOf(kv)) : itemOf(objectOf(kv)),
-    ),
+    items: page.map((kv) => (custom ? withReadDefaults(c.kind, objectOf(kv)) : itemOf(kv))),
   };
 }

@@ -22,6 +22,7 @@ export interface WatchCacheState {
 
 /** Number of changes kept for watches that start at a past revision. */
 const HISTORY_MAX = 20_000;
+const HISTORY_MIN = 100;
 
 /** The least number kept for Leases; a large cluster keeps as many as it has objects. */
 const LEASE_HISTORY_MIN = 100;
@@ -84,6 +85,16 @@ export class WatchCache {
       s.leasesOldest = append(s.leaseHistory, change, max) ?? oldest;
     } else s.oldest = append(s.history, change, HISTORY_MAX) ?? s.oldest;
     s.revision = change.kv.modRevision;
+  }
+
+  /** Forgets all but the newest changes. Returns the revision after which they are kept. */
+  shorten(): number {
+    const s = this.#state;
+    const first = s.history.end - HISTORY_MIN;
+    if (first <= s.history.first) return s.oldest;
+    s.oldest = s.history.at(first - 1)!.kv.modRevision;
+    s.history.dropBefore(first);
+    return s.oldest;
   }
 
   /** Records that all changes up to this revision have been received. */

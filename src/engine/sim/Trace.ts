@@ -116,6 +116,10 @@ class Ring {
     this.#newest = written;
   }
 
+  dropBodies(): void {
+    this.#bodies.fill(undefined);
+  }
+
   get first(): number {
     return this.#oldest;
   }
@@ -192,6 +196,12 @@ export class Trace {
   rewind(marks: TraceMarks): void {
     this.#caused.rewind(marks.caused);
     this.#background.rewind(marks.background);
+  }
+
+  /** Forgets what the rows carried. */
+  dropBodies(): void {
+    this.#caused.dropBodies();
+    this.#background.dropBodies();
   }
 
   #read(ring: Ring, since: number, max: number): TraceRow[] {

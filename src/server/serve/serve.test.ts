@@ -100,6 +100,17 @@ describe('@kubernetes/client-node', () => {
     expect(status.details?.causes).toEqual([{ reason: 'ExitCode', message: '3' }]);
   });
 
+  it('passes binary input to a command', async () => {
+    const bytes = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
+    expect(await exec(['cat'], bytes)).toMatchObject({ status: { status: 'Success' }, stdout: bytes });
+  });
+
+  it('echoes and edits the lines of a terminal', async () => {
+    const { stdout } = await exec(['sh'], Buffer.from('echo $((6*8\x7f7))\rexit\r'), true);
+    expect(String(stdout)).toContain('echo $((6*8\b \b7))\r\n');
+    expect(String(stdout)).toContain('42\r\n');
+  });
+
   it('forwards a port', async () => {
     const [input, output] = [new PassThrough(), new PassThrough()];
     const socket = await new k8s.PortForward(config).portForward(

@@ -13,6 +13,7 @@ import { TestServer } from '../../tools/TestServer.ts';
 import { DataFile } from './cluster/DataFile.ts';
 import { main } from './serve.ts';
 import type { ServeOptions } from './startServer.ts';
+import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const pod = (name: string): string =>
@@ -75,6 +76,23 @@ it('leaves Pods pending without a scheduler until a client binds them', async ()
   expect((await server.send(`${PODS}/a`)).json).not.toHaveProperty('spec.nodeName');
   await server.post(`${PODS}/a/binding`, '{metadata: {name: a}, target: {name: worker-1}}');
   expect(await server.until(PODS, /"ready":true/)).toHaveProperty('spec.nodeName', 'worker-1');
+});
+
+it('forgets old versions of objects after many bytes of writes', async () => {
+  const server = await start({});
+  const { live } = server.served;
+  const path = '/api/v1/namespaces/default/configmaps';
+  const { json } = await server.post<KubeObject>(path, 'metadata: {name: a}');
+  for (let i = 0; i < 140; i++) {
+    const body = JSON.stringify({ metadata: { name: 'a' }, data: { a: String(i) } }).padEnd(
+      500_000,
+    );
+    await live.request({ method: 'PUT', path: `${path}/a`, body });
+  }
+  const old = `${path}?resourceVersion=${json.metadata!.resourceVersion}`;
+  expect((await server.send(`${old}&resourceVersionMatch=Exact`)).code).toBe(410);
+  expect(await server.until(old, /./)).toHaveProperty('code', 410);
+  expect(live.run.commands.length).toBeLessThan(20);
 });
 
 it('names the file and line of a refused manifest', async () => {

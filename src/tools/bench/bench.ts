@@ -14,6 +14,7 @@ import {
   scheduleThroughput,
   SCHEDULE_THROUGHPUTS,
 } from './scheduleThroughput.ts';
+import { serve } from './serve.ts';
 import { SIZE, size } from './size.ts';
 import { steady, STEADY } from './steady.ts';
 import { whyTable, WHY_TABLES } from './whyTable.ts';
@@ -40,6 +41,8 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
 const EXTRA: readonly (readonly [string, Bench])[] = [
   ['latency-chart', latencyChart],
   ['day', day],
+  ['serve', serve],
+  ['serve-memory', serve],
 ];
 
 /** Prints one line of JSON a figure: all, or those asked for. */

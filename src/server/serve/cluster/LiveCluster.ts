@@ -18,6 +18,9 @@ const SLICE_MS = 10;
 const PAST_COMMANDS = 2000;
 const PAST_STEPS = 20_000;
 
+/** Old versions of objects are forgotten each time that clients have sent this many bytes. */
+const PAST_BYTES = 64 << 20;
+
 /** Writes that begin no story on the page. */
 const ROUTINE = /\/(leases|events)(\/|$)|reviews$|\/(exec|attach)$/;
 
@@ -52,6 +55,7 @@ export class LiveCluster {
   #dueUs: number;
   #wallMs = Date.now();
   #stored = 0;
+  #receivedBytes = 0;
   #droppedAt = 0;
   #lifecycle = -1;
   readonly #idle = setTimeout(() => this.#tick(), SLICE_MS);
@@ -92,6 +96,7 @@ export class LiveCluster {
   send(request: ApiRequest, done: (response: ApiResponse) => void): void {
     const ticket = this.command(this.#commandOf(request));
     this.#calls.set(ticket, done);
+    if (typeof request.body === 'string') this.#receivedBytes += request.body.length;
     if (!LONG_RUNNING.test(request.path)) this.#urgent.add(ticket);
   }
 
@@ -212,11 +217,16 @@ export class LiveCluster {
   }
 
   #store(): void {
+    const full = this.#receivedBytes > PAST_BYTES;
+    if (full) {
+      this.#receivedBytes = 0;
+      this.command({ do: 'compact' });
+    }
     const commands = this.run.commandsFrom(this.#stored);
     this.#stored += commands.length;
     this.#options.file?.append(this.run, commands, this.#deliveries.length > 0);
     const steps = this.run.cluster.sim.steps - this.#droppedAt;
-    if (this.#stored > PAST_COMMANDS || steps > PAST_STEPS) this.#dropPast();
+    if (full || this.#stored > PAST_COMMANDS || steps > PAST_STEPS) this.#dropPast();
   }
 
   #dropPast(): void {

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { flag } from '../../../engine/apiserver/query.ts';
-import type { ApiRequest, ApiResponse, SessionInput } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, ApiResponse, SessionInput, SessionOutput } from '../../../engine/apiserver/Request.ts';
 import { fromBytes, toBytes } from '../../../engine/shell/text/bytes.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { withStatus } from '../http/respond.ts';
@@ -8,13 +8,6 @@ import { LineDiscipline } from './LineDiscipline.ts';
 
 /** The streams of a client by name: `stdin`, `stdout`, `stderr`, `error`. Only `error` is always there. */
 export type ProcessStreams = ReadonlyMap<string, Duplex>;
-
-interface Output {
-  readonly session: NonNullable<SessionInput['session']>;
-  readonly stdout: string;
-  readonly stderr: string;
-  readonly exitCode?: number;
-}
 
 /** Models: kubelet cri/streaming/remotecommand ServeExec */
 function exitStatus(code: number): object {
@@ -71,7 +64,7 @@ export class ProcessSession {
   #send(input: SessionInput): void {
     if (this.#ended) return;
     this.#pending++;
-    const body = { session: (this.#opened.body as Output).session, ...input };
+    const body = { session: (this.#opened.body as SessionOutput).session, ...input };
     this.#live.send({ ...this.#request, body }, (response) => void this.#receive(response));
   }
 
@@ -85,7 +78,7 @@ export class ProcessSession {
   async #receive(response: ApiResponse): Promise<void> {
     if (this.#ended) return;
     if (response.code !== 101) return this.#end(withStatus(response).body);
-    const { stdout, stderr, exitCode } = response.body as Output;
+    const { stdout, stderr, exitCode } = response.body as SessionOutput;
     const written = Promise.all([this.#write('stdout', stdout), this.#write('stderr', stderr)]);
     // The end of an attached container is no failure of the client.
     if (exitCode !== undefined)
