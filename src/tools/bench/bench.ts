@@ -37,7 +37,7 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
   ...STEADY.slice(3).map((id) => [id, steady] as const),
 ];
 
-/** Made only when asked for. */
+/** Benchmarks that run only when named. */
 const EXTRA: readonly (readonly [string, Bench])[] = [
   ['latency-chart', latencyChart],
   ['day', day],
@@ -45,7 +45,7 @@ const EXTRA: readonly (readonly [string, Bench])[] = [
   ['serve-memory', serve],
 ];
 
-/** Prints one line of JSON a figure: all, or those asked for. */
+/** Prints one JSON line per figure: all, or those named. */
 async function main(asked: readonly string[]): Promise<void> {
   const all = asked.length === 0 ? BENCHES : [...BENCHES, ...EXTRA];
   for (const [id, bench] of all) {
