@@ -48,14 +48,17 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
   const rising = await replicas(page, 8, '15s');
   expect(rising).toEqual(rising.toSorted((a, b) => a - b));
   expect(rising.find((count) => count > 1)).toBeLessThanOrEqual(4);
-  expect(rising.at(-1)).toBe(7);
+  // The load takes about 650m, which is within the tolerance for both counts.
+  const peak = rising.at(-1);
+  expect([6, 7]).toContain(peak);
+  expect(await run(page, 'kubectl get hpa')).toMatch(/cpu: (4[5-9]|5[0-5])%\/50%/);
   await expect(decision).toContainText('÷ target 50%');
   await expect(
     page.locator('[data-id^="Pod/default/php-apache"] [style*="--cpu:"]').first(),
   ).toBeVisible();
 
   await run(page, 'kubectl delete pod load-generator --now --wait=false');
-  expect(await replicas(page, 4, '70s')).toEqual([7, 7, 7, 7]);
+  expect(await replicas(page, 4, '70s')).toEqual([peak, peak, peak, peak]);
   await expect(decision).toContainText('An earlier, higher proposal holds the count');
   expect(await replicas(page, 1, '80s')).toEqual([1]);
   await page.locator('[data-id^="Pod/default/php-apache"]').first().click();

@@ -30,7 +30,7 @@ function lineOf(resource: keyof typeof UNLIMITED, series: UsageSeries | undefine
 export function UsageLines({ map }: { map: HTMLElement }) {
   const { value } = useAsked({ ask: 'usage' }, useSampleTick());
   useEffect(() => {
-    for (const element of map.querySelectorAll<HTMLElement>('[data-usage]')) {
+    for (const element of map.querySelectorAll<HTMLElement>(':not(.sys) > [data-usage]')) {
       const { cpu, memory } = value?.[element.dataset['usage']!] ?? {};
       for (const [name, text] of Object.entries({
         ...lineOf('cpu', cpu),

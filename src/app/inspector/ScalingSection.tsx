@@ -7,6 +7,7 @@ import type {
 import { clockParts } from '../kit/clock.ts';
 import { useAsked } from '../session/useAsked.ts';
 import { useSampleTick } from '../stores/useSampleTick.ts';
+import '../kit/fields.css';
 import './scaling.css';
 
 /** Parts of upstream's errors, by the key of their explanation. */

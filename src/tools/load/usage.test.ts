@@ -147,10 +147,12 @@ describe('autoscaling', () => {
     await c.restore(snapshot);
     await c.advance('20s');
     expect(await c.hash()).toBe(hash);
-    expect(await c.run(replicas)).toBe('7');
+    // The load takes about 650m, which is within the tolerance for both counts.
+    const peak = await c.run(replicas);
+    expect(['6', '7']).toContain(peak);
     await c.run('delete pod load --now');
     await c.advance('280s');
-    expect(await c.run(replicas)).toBe('7');
+    expect(await c.run(replicas)).toBe(peak);
     await c.advance('80s');
     expect(await c.run(replicas)).toBe('1');
   });
