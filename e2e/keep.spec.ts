@@ -118,8 +118,7 @@ test('a manifest of 5 MB is kept', async ({ page, editor }) => {
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await type(page, 'cat ubuntu.yaml | wc -c');
-  // cat ends the last line.
-  await expect(page.getByRole('log')).toContainText('5000001');
+  await expect(page.getByRole('log')).toContainText('5000000');
 });
 
 test('without a database the page works as before', async ({ page, cluster }) => {

@@ -66,17 +66,23 @@ async function prune(store: PageStore, free: readonly VisitRow[]): Promise<void>
 async function start(settings: Settings, { id, from }: Choice, shared: boolean): Promise<void> {
   const { scenario, seed, paused, pace } = settings;
   const asked = new URLSearchParams(window.location.search);
-  const isNew = from === undefined;
+  const config = scenarioConfig(scenario, seed);
+  const resume = { ask: 'resume', visit: id, engine: revision } as const;
+  if (from === undefined) {
+    // A new cluster boots while the worker opens its database.
+    const opened = session.order(resume);
+    usePlayback.setState({ playing: !paused });
+    await (shared ? opened : session.order({ ask: 'start', config, paused, pace }));
+    return;
+  }
   const resumed = await session.order({
-    ask: 'resume',
-    visit: id,
-    engine: revision,
-    ...(from === undefined ? {} : { from }),
-    ...(shared ? {} : { config: scenarioConfig(scenario, seed) }),
-    ...(paused || isNew ? { paused } : {}),
-    ...(asked.has('pace') || isNew ? { pace } : {}),
+    ...resume,
+    from,
+    config,
+    ...(paused ? { paused } : {}),
+    ...(asked.has('pace') ? { pace } : {}),
   });
-  if (!shared) void session.order({ ask: 'arrive' });
+  void session.order({ ask: 'arrive' });
   if (!resumed) return usePlayback.setState({ playing: !paused });
   usePlayback.setState({ playing: resumed.running });
   useView.getState().setPace(resumed.pace);

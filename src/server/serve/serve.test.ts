@@ -102,7 +102,10 @@ describe('@kubernetes/client-node', () => {
 
   it('passes binary input to a command', async () => {
     const bytes = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
-    expect(await exec(['cat'], bytes)).toMatchObject({ status: { status: 'Success' }, stdout: bytes });
+    expect(await exec(['cat'], bytes)).toMatchObject({
+      status: { status: 'Success' },
+      stdout: bytes,
+    });
   });
 
   it('echoes and edits the lines of a terminal', async () => {

@@ -34,13 +34,23 @@ server.keepAliveTimeout = 0;`;
 
 async function startProcess(home: string, args: readonly string[]) {
   const { authority, adminToken } = await loadCredentials(home);
-  const env = { KUBARIUM_HOME: home, TLS: JSON.stringify(await createServerCertificate(authority)) };
-  const child = spawn(process.execPath, [...process.execArgv, '--expose-gc', '--import', PROBE, ...args], { env, stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
+  const env = {
+    KUBARIUM_HOME: home,
+    TLS: JSON.stringify(await createServerCertificate(authority)),
+  };
+  const child = spawn(
+    process.execPath,
+    [...process.execArgv, '--expose-gc', '--import', PROBE, ...args],
+    { env, stdio: ['ignore', 'pipe', 'inherit', 'ipc'] },
+  );
   const [url] = /https:\S+/.exec(String(await once(child.stdout!, 'data')))!;
   const agent = new Agent({ keepAlive: true, ca: authority.cert });
   const headers = { authorization: `Bearer ${adminToken}`, 'user-agent': 'bench' };
   const open = async (method: string, path: string, body?: string): Promise<IncomingMessage> => {
-    const [response] = (await once(request(url + path, { method, agent, headers }).end(body), 'response')) as [IncomingMessage];
+    const [response] = (await once(
+      request(url + path, { method, agent, headers }).end(body),
+      'response',
+    )) as [IncomingMessage];
     if (response.statusCode! >= 300) throw new Error(await text(response));
     return response;
   };
@@ -70,7 +80,8 @@ async function rate(server: Server, count: number, send: Send): Promise<number> 
   return count / ((await server.probe('cpu')) - before);
 }
 
-const configMap = (metadata: object, value = 'value'): string => JSON.stringify({ metadata, data: { key: value } });
+const configMap = (metadata: object, value = 'value'): string =>
+  JSON.stringify({ metadata, data: { key: value } });
 const create: Send = (s) => s.open('POST', maps('kube-public'), configMap({ generateName: 'a-' }));
 
 async function throughput(served: Server, empty: Server): Promise<void> {
@@ -82,16 +93,28 @@ async function throughput(served: Server, empty: Server): Promise<void> {
   for (const [name, count, send] of cases) {
     await text(await empty.open('PUT', '/', await text(await send(served, 0))));
     const rounds: (readonly [number, number])[] = [];
-    for (let i = 0; i < ROUNDS; i++) rounds.push([await rate(served, count, send), await rate(empty, count, send)]);
-    print(figure(`serve-${name}`, `${name} of ConfigMaps`, median(rounds.map(([own]) => own)), { unit: 'requests per CPU second' }));
+    for (let i = 0; i < ROUNDS; i++)
+      rounds.push([await rate(served, count, send), await rate(empty, count, send)]);
+    print(
+      figure(`serve-${name}`, `${name} of ConfigMaps`, median(rounds.map(([own]) => own)), {
+        unit: 'requests per CPU second',
+      }),
+    );
     const share = median(rounds.map(([own, other]) => own / other));
-    print(figure(`serve-${name}-share`, 'against an empty HTTPS server', share, { unit: '', target: '>= 0.5' }));
+    print(
+      figure(`serve-${name}-share`, 'against an empty HTTPS server', share, {
+        unit: '',
+        target: '>= 0.5',
+      }),
+    );
   }
 }
 
 async function fanOut(served: Server): Promise<void> {
   const path = maps('kube-node-lease');
-  const watchers = await Promise.all(Array.from({ length: 500 }, () => served.open('GET', `${path}?watch=1&labelSelector=a`)));
+  const watchers = await Promise.all(
+    Array.from({ length: 500 }, () => served.open('GET', `${path}?watch=1&labelSelector=a`)),
+  );
   const times: number[] = [];
   const cpu = await served.probe('cpu');
   for (let i = 0; i < 30; i++) {
@@ -101,25 +124,57 @@ async function fanOut(served: Server): Promise<void> {
     await received;
     times.push(performance.now() - start);
   }
-  print(figure('serve-watch', 'one write to 500 watchers', median(times), { unit: 'ms', target: '<= 50' }));
-  print(figure('serve-watch-cpu', "the server's part", ((await served.probe('cpu')) - cpu) * 1000 / times.length, { unit: 'CPU ms' }));
+  print(
+    figure('serve-watch', 'one write to 500 watchers', median(times), {
+      unit: 'ms',
+      target: '<= 50',
+    }),
+  );
+  print(
+    figure(
+      'serve-watch-cpu',
+      "the server's part",
+      (((await served.probe('cpu')) - cpu) * 1000) / times.length,
+      { unit: 'CPU ms' },
+    ),
+  );
   for (const watcher of watchers) watcher.destroy();
 }
 
 async function memory(served: Server): Promise<void> {
   for (let writes = 20_000; writes <= 100_000; writes += 20_000) {
-    await rate(served, 20_000, (s, i) => s.open('PUT', `${maps('default')}/a${i % 1000}`, configMap({ name: `a${i % 1000}` }, String(i).padEnd(2000))));
-    print(figure(`serve-heap-${writes}`, `heap after ${writes} writes of 2 kB`, await served.probe('heap'), { unit: 'MB' }));
+    await rate(served, 20_000, (s, i) =>
+      s.open(
+        'PUT',
+        `${maps('default')}/a${i % 1000}`,
+        configMap({ name: `a${i % 1000}` }, String(i).padEnd(2000)),
+      ),
+    );
+    print(
+      figure(
+        `serve-heap-${writes}`,
+        `heap after ${writes} writes of 2 kB`,
+        await served.probe('heap'),
+        { unit: 'MB' },
+      ),
+    );
   }
 }
 
 /** Measures `kubarium serve`: requests and watches for the id `serve`, else its memory. */
 export async function serve(id: string): Promise<void> {
   const home = mkdtempSync(join(tmpdir(), 'kubarium-'));
-  const served = await startProcess(home, [join(import.meta.dirname, 'kubarium.js'), 'serve', '--port', '0']);
+  const served = await startProcess(home, [
+    join(import.meta.dirname, 'kubarium.js'),
+    'serve',
+    '--port',
+    '0',
+  ]);
   const empty = await startProcess(home, ['-e', EMPTY]);
   try {
-    await rate(served, 1000, (s, i) => s.open('POST', maps('default'), configMap({ name: `a${i}` })));
+    await rate(served, 1000, (s, i) =>
+      s.open('POST', maps('default'), configMap({ name: `a${i}` })),
+    );
     if (id !== 'serve') return await memory(served);
     await throughput(served, empty);
     await fanOut(served);

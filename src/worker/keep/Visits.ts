@@ -63,6 +63,7 @@ export class Visits {
         this.#arrivals.push(id);
         return this.#arrive();
       case 'keep':
+        await this.#store?.catch(() => undefined);
         if (await this.#keeper?.now()) return this.#done(id, undefined);
         return this.#post({ type: 'failed', id, code: 'NotKept', message: NOT_KEPT });
       case 'forget':

@@ -1,6 +1,11 @@
 import type { Duplex } from 'node:stream';
 import { flag } from '../../../engine/apiserver/query.ts';
-import type { ApiRequest, ApiResponse, SessionInput, SessionOutput } from '../../../engine/apiserver/Request.ts';
+import type {
+  ApiRequest,
+  ApiResponse,
+  SessionInput,
+  SessionOutput,
+} from '../../../engine/apiserver/Request.ts';
 import { fromBytes, toBytes } from '../../../engine/shell/text/bytes.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { withStatus } from '../http/respond.ts';
