@@ -3,9 +3,11 @@ import { Explanation } from '../kit/Explanation.tsx';
 import type { Condition } from './looseObject.ts';
 
 /** Conditions for which False is the healthy value. */
-const GOOD_WHEN_FALSE = /Pressure$|^ReplicaFailure$|^NetworkUnavailable$|^Failed$|Failure$/;
+const GOOD_WHEN_FALSE =
+  /Pressure$|^ReplicaFailure$|^NetworkUnavailable$|^Failed$|Failure$|^ScalingLimited$/;
 
 function isGood(c: Condition): boolean {
+  if (c.type === 'ScaledToZero') return true;
   return GOOD_WHEN_FALSE.test(c.type ?? '') ? c.status === 'False' : c.status === 'True';
 }
 

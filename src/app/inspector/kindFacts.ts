@@ -41,7 +41,7 @@ function valueAt(o: unknown, path: string): unknown {
 export function kindFacts(kind: string, object: unknown): readonly Fact[] {
   return (TELLING[kind] ?? []).flatMap((path): readonly Fact[] => {
     const value = valueAt(object, path);
-    const name = path.replace(/^(spec|status)\./, '');
+    const name = path.replace(/^(spec|status)\./, '').replace('TargetRef.name', 'TargetRef');
     if (Array.isArray(value)) return [[name, value.join(', '), 'mono']];
     if (typeof value === 'boolean') return [[name, value ? 'true' : 'false', 'mono']];
     const tells = typeof value === 'number' || (typeof value === 'string' && value !== '');

@@ -60,11 +60,10 @@ function containerUsage(runtime: Containerd, pod: Pod, resource: Starved) {
   return [...containersOf(pod), ...initContainersOf(pod)].flatMap(({ name, resources }) => {
     const c = running.find((r) => r.name === name);
     if (!c) return [];
-    const layer = AREA.layer + c.id;
     const bytes =
       resource === 'memory'
         ? runtime.cgroups.workingSet(c)
-        : DIRECTORY_BYTES + disk.bytesBelow(layer) - disk.bytesBelow(`${layer}/dev/shm`);
+        : DIRECTORY_BYTES + disk.bytesBelow(AREA.layer + c.id);
     return [
       {
         name,

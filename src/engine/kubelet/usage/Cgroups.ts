@@ -217,8 +217,7 @@ export class Cgroups {
     const mounts = all.flatMap((c) => state.specs.get(c.id)!.mounts ?? []).filter((m) => m.source);
     const bytesOf = (keys: readonly string[]): number =>
       [...new Set(keys)].reduce((sum, key) => sum + files.disk.bytesBelow(key), 0);
-    const shared = all.map((c) => `${AREA.layer}${c.id}/dev/shm`);
-    let left = bytesOf([...shared, ...mounts.filter((m) => m.inMemory).map((m) => m.source)]);
+    let left = bytesOf(mounts.filter((m) => m.inMemory).map((m) => m.source));
     for (const c of [...all.filter((other) => other !== writer), writer]) {
       const charged = this.#stored(c).fileBytes;
       const fileBytes = c === writer ? left : Math.min(left, charged);
