@@ -100,3 +100,9 @@ it('completes programs, paths, variables and the arguments of an alias', async (
   expect(await words('watch -n 1 kg nodes w')).toEqual(['worker-1']);
   expect(await words('k logs -n kube-system -f etc')).toEqual(['etcd-cp-1']);
 });
+
+it('takes a pasted here-document of 5,000 lines', async () => {
+  const desk = new Desk();
+  await desk.type(`cat > f <<EOF\r${'key: $USER\r'.repeat(5000)}EOF\r`);
+  expect(desk.files.get('f')).toBe('key: root\n'.repeat(5000));
+});

@@ -40,12 +40,17 @@ function fileAccess(
 
 async function withHints(words: readonly string[], env: Env): Promise<number> {
   const manifests = new Map<string, string>();
+  let lastError = '';
   const code = await kubectl(words, {
     ...env,
+    err: (text) => env.err((lastError = text)),
     onManifest: (source, text) => manifests.set(source, text),
   });
   if (code === 0 || env.signal.aborted) return code;
   for (const [source, text] of manifests) env.err(copyHints(text, source).join(''));
+  if (lastError.includes('Metrics API not available')) {
+    env.err('hint: run "minikube addons enable metrics-server" and wait a minute\n');
+  }
   if (words.some((w) => /^[–—]|(?:^|=)[“”‘’]/.test(w))) {
     env.err(
       'hint: the command has a long dash or typographic quotes; type them again as -- or "\n',
