@@ -106,3 +106,9 @@ it('takes a pasted here-document of 5,000 lines', async () => {
   await desk.type(`cat > f <<EOF\r${'key: $USER\r'.repeat(5000)}EOF\r`);
   expect(desk.files.get('f')).toBe('key: root\n'.repeat(5000));
 });
+
+it('names the add-on that kubectl top needs', async () => {
+  expect(await new Desk().type('kubectl top nodes\r')).toContain(
+    'minikube addons enable metrics-server',
+  );
+});

@@ -68,5 +68,5 @@ function refuseShell(line: string, i: number, word: string | undefined): void {
 }
 
 function notHere(what: string): never {
-  throw new KubectlError(`not modelled: ${what} (this terminal is no shell)`);
+  throw new KubectlError(`not modelled: ${what} (only one simple command is read here)`);
 }

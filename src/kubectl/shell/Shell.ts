@@ -90,6 +90,7 @@ export class Shell {
       live: around.live === true,
       settled: () => this.#feed(),
       usesClock: () => around.live === true || this.#foreground !== undefined,
+      isAttended: () => this.#io?.ask !== undefined,
       isForeground: (pid) => this.#bash.system.process(pid)?.job === this.#bash.session,
       ask: (prompt, signal) => this.#readLine(prompt, signal),
       pause: () => Promise.resolve().then(this.#io?.pause),

@@ -19,6 +19,8 @@ export interface Workstation {
 export interface Keyboard {
   /** Returns whether a process belongs to the command that the terminal waits for. */
   isForeground(pid: number): boolean;
+  /** Returns whether a person types the commands, and not a script or a test. */
+  isAttended(): boolean;
   /** Reads a line; returns undefined at the end of the input. */
   ask(prompt: string, signal: AbortSignal): Promise<string | undefined>;
   /** Holds back further commands while a file is edited. */

@@ -38,7 +38,7 @@ function fileAccess(
   };
 }
 
-async function withHints(words: readonly string[], env: Env): Promise<number> {
+async function withHints(words: readonly string[], env: Env, isAttended: boolean): Promise<number> {
   const manifests = new Map<string, string>();
   let lastError = '';
   const code = await kubectl(words, {
@@ -48,7 +48,7 @@ async function withHints(words: readonly string[], env: Env): Promise<number> {
   });
   if (code === 0 || env.signal.aborted) return code;
   for (const [source, text] of manifests) env.err(copyHints(text, source).join(''));
-  if (lastError.includes('Metrics API not available')) {
+  if (isAttended && lastError.includes('Metrics API not available')) {
     env.err('hint: run "minikube addons enable metrics-server" and wait a minute\n');
   }
   if (words.some((w) => /^[–—]|(?:^|=)[“”‘’]/.test(w))) {
@@ -67,7 +67,7 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       ask: (prompt, withdraw) => keyboard.ask(prompt, AbortSignal.any([io.signal, withdraw])),
       onInterrupt: (handler) => keyboard.onInterrupt(handler),
     };
-    return withHints(c.args, {
+    const env: Env = {
       ...io,
       ...fileAccess(c, w),
       ...(c.isTerminal(0) && keyboard.isForeground(c.pid) ? typed : {}),
@@ -78,6 +78,7 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       variables: c.env,
       edit: (name, text) => w.files.open(absolutePath(w.files.directory, name), text),
       pause: () => keyboard.pause(),
-    });
+    };
+    return withHints(c.args, env, keyboard.isAttended());
   };
 }
