@@ -1,8 +1,10 @@
-import { ArrowLeft, Pencil } from 'lucide-react';
+import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { late } from '../kit/late.tsx';
-import { useView } from '../stores/viewStore.ts';
+import { MapSwitch } from '../kit/MapSwitch.tsx';
+import { useLessonOpen } from '../stores/lessonStore.ts';
 import { entriesOf, taskKeys, useCatalogue } from './catalogue.ts';
 import { editLesson, useDraft } from './editor/draft.ts';
 import { CoursePage } from './index/CoursePage.tsx';
@@ -16,7 +18,6 @@ import { usePlayer } from './playerStore.ts';
 import { Problems } from './Problems.tsx';
 import { useProgress } from './progress.ts';
 import '../kit/fields.css';
-import '../kit/mapSwitch.css';
 import './lessons.css';
 
 const LessonEditor = late(async () => (await import('./editor/LessonEditor.tsx')).LessonEditor);
@@ -34,6 +35,8 @@ export function Lessons() {
   const done = useProgress((p) => p.done);
   const editing = useDraft((d) => d.open);
   const inExam = usePlayer((p) => p.exam !== undefined);
+  // Below the task strip the dock is too low for the index.
+  const [whole, setWhole] = useState(useLessonOpen.getState);
   if (inExam) return <p className="lessons-closed dim">{t('exam.closed')}</p>;
   const course = courses.find((c) => c.id === page) ?? courses[0]!;
   const link = (id: string, label: ReactNode, count?: string) => (
@@ -48,19 +51,8 @@ export function Lessons() {
     </button>
   );
   return (
-    <div className="lessons whole">
+    <div className={whole ? 'lessons whole' : 'lessons'}>
       <nav aria-label={t('courses')}>
-        <p>
-          <button
-            type="button"
-            className="btn bare"
-            onClick={() => useView.getState().setDockOpen(false)}
-          >
-            <ArrowLeft size={14} aria-hidden />
-            {t('toMap')}
-          </button>
-        </p>
-        <hr />
         {courses.map((c) => {
           const finished = entriesOf(c).filter((e) =>
             taskKeys(e).every((key) => done.includes(key)),
@@ -86,6 +78,7 @@ export function Lessons() {
           <FileButton dataId="lessons/open" accept=".yaml,.yml,.md" multiple onFiles={openFiles}>
             {t('open')}
           </FileButton>
+          <MapSwitch whole={whole} onChange={setWhole} />
         </footer>
       </nav>
       <article key={page}>
