@@ -1,0 +1,127 @@
+import { execFile, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { TestServer } from '../../tools/TestServer.ts';
+import session from './kubectlSession.txt?raw';
+
+// These tests run the programs that are on the PATH, and are skipped for the others.
+
+const TEMPLATES = `${import.meta.dirname}/../../scenarios/templates`;
+const SESSION_MS = 600_000;
+
+function has(program: string): boolean {
+  const found = spawnSync('sh', ['-c', `command -v ${program}`]).status === 0;
+  process.stdout.write(
+    `${program}: ${found ? 'found, its tests run' : 'not found, its tests are skipped'}\n`,
+  );
+  return found;
+}
+
+/** Keeps the programs away from the user's own configuration. */
+function environment({ home, served }: TestServer): NodeJS.ProcessEnv {
+  return { PATH: process.env['PATH'], TEMPLATES, HOME: home, KUBECONFIG: served.kubeconfig };
+}
+
+function shell(server: TestServer, command: string): Promise<{ failed: boolean; output: string }> {
+  const script = `exec 2>&1; k() { kubectl --kubeconfig "$KUBECONFIG" "$@"; }; ${command}`;
+  const options = { env: environment(server), cwd: server.home, timeout: 100_000 };
+  return new Promise((resolve) => {
+    execFile('bash', ['-c', script], options, (error, output) =>
+      resolve({ failed: error !== null, output }),
+    );
+  });
+}
+
+/** Starts a program for the rest of the test and returns its standard output. */
+function start(server: TestServer, line: string, env: NodeJS.ProcessEnv = {}) {
+  const [program = '', ...args] = line.split(' ');
+  const child = spawn(program, [...args, `--kubeconfig=${server.served.kubeconfig}`], {
+    env: { ...environment(server), ...env },
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  onTestFinished(() => void child.kill());
+  return child.stdout;
+}
+
+describe.runIf(has('kubectl'))('kubectl', () => {
+  let server: TestServer;
+
+  beforeAll(async () => {
+    server = await TestServer.start({ nodes: 2 });
+    return () => server.stop();
+  }, SESSION_MS);
+
+  it('runs a long session', { timeout: SESSION_MS }, async () => {
+    const minor = /v1\.(\d+)/.exec((await shell(server, 'k version --client')).output)![1];
+    const lines = [...session.matchAll(/^(?:\[1\.(\d+)\] )?(! )?(\w.*) => (.*)$/gm)];
+    expect(lines.length).toBeGreaterThan(150);
+    for (const [, oldest = 0, fails, command = '', pattern = ''] of lines) {
+      if (Number(minor) < Number(oldest)) continue;
+      const expected = {
+        failed: fails !== undefined,
+        output: expect.stringMatching(new RegExp(pattern, 'm')),
+      };
+      expect.soft(await shell(server, command), command).toEqual(expected);
+    }
+    expect(server.logged).toEqual([]);
+  });
+
+  it.each(['true', 'false'])('forwards a port; through a WebSocket: %s', async (tunnel) => {
+    await shell(
+      server,
+      `k run web-${tunnel} --image=nginx && k wait --for=condition=Ready pod/web-${tunnel}`,
+    );
+    const output = start(server, `kubectl port-forward web-${tunnel} :80 --address=127.0.0.1`, {
+      KUBECTL_PORT_FORWARD_WEBSOCKETS: tunnel,
+    });
+    const [address] = /127.0.0.1:\d+/.exec(String(await once(output, 'data')))!;
+    const [page, missing] = await Promise.all([
+      fetch(`http://${address}/`),
+      fetch(`http://${address}/none`),
+    ]);
+    expect(await page.text()).toContain('Welcome to nginx');
+    expect(missing.status).toBe(404);
+  });
+});
+
+it.runIf(has('helm'))('Helm installs, upgrades and rolls back a chart', async () => {
+  const server = await TestServer.start();
+  onTestFinished(() => server.stop());
+  await shell(server, 'helm create web');
+  for (const [command, ready] of [
+    ['install web ./web', 1],
+    ['upgrade web ./web --set replicaCount=2', 2],
+    ['rollback web 1', 1],
+  ] as const) {
+    const { failed, output } = await shell(
+      server,
+      `helm ${command} --wait --kubeconfig "$KUBECONFIG"`,
+    );
+    expect(failed, output).toBe(false);
+    expect(
+      (await server.send('/apis/apps/v1/namespaces/default/deployments/web')).json,
+    ).toHaveProperty('status.readyReplicas', ready);
+  }
+});
+
+const COMPONENTS = ['kube-scheduler', 'kube-controller-manager'];
+
+it.runIf(COMPONENTS.every(has))(
+  'a real scheduler and controller manager run a Deployment',
+  async () => {
+    const server = await TestServer.start({ without: COMPONENTS, speed: 1 });
+    onTestFinished(() => server.stop());
+    const path = '/apis/apps/v1/namespaces/default/deployments';
+    const template = '{metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: nginx}]}}';
+    await server.post(
+      path,
+      `{metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, template: ${template}}}`,
+    );
+    for (const program of COMPONENTS) start(server, `${program} --secure-port=0`);
+    await server.until(path, /"availableReplicas":2/);
+    expect(String((await server.send('/metrics')).bytes)).toContain(
+      'resource="replicasets",verb="POST"',
+    );
+    expect(server.logged).toEqual([]);
+  },
+);
