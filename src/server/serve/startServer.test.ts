@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import {
   appendFileSync,
   copyFileSync,
@@ -9,6 +10,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { WebSocket } from 'ws';
+import type { ToPage, ToWorker } from '../../protocol/messages.ts';
 import { TestServer } from '../../tools/TestServer.ts';
 import { DataFile } from './cluster/DataFile.ts';
 import { main } from './serve.ts';
@@ -93,6 +96,33 @@ it('forgets old versions of objects after many bytes of writes', async () => {
   expect((await server.send(`${old}&resourceVersionMatch=Exact`)).code).toBe(410);
   expect(await server.until(old, /./)).toHaveProperty('code', 410);
   expect(live.run.commands.length).toBeLessThan(20);
+});
+
+it('follows the pace Story of a page, answers while it is paused, and runs again when it closes', async () => {
+  const server = await start({});
+  const { host, origin } = new URL(server.served.pageUrl);
+  const page = new WebSocket(`ws://${host}/live/${server.credentials.pageToken}`, { origin });
+  const send = (m: ToWorker): void => page.send(JSON.stringify(m));
+  page.on('message', (data: Buffer) => {
+    const m = JSON.parse(data.toString()) as ToPage;
+    if (m.type !== 'frame') return;
+    for (const { n } of m.trace.slice(-1)) send({ type: 'shown', n });
+    send({ type: 'drawn' });
+    page.emit(m.running ? String(m.pace) : 'paused');
+  });
+  await once(page, 'open');
+  send({ type: 'pace', pace: 'story' });
+  await once(page, 'story');
+  await server.post(PODS, pod('first'));
+  await server.until(PODS, /"first".*"ready":true/);
+  send({ type: 'pause' });
+  await once(page, 'paused');
+  expect((await server.post(PODS, pod('second'))).code).toBe(201);
+  page.close();
+  expect(await server.until(PODS, /"second".*"ready":true/)).toHaveProperty(
+    'status.phase',
+    'Running',
+  );
 });
 
 it('names the file and line of a refused manifest', async () => {

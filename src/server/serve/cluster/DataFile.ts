@@ -8,6 +8,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
+import { dirname } from 'node:path';
 import revision from 'virtual:engine-revision';
 import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
 import { Run } from '../../../worker/Run.ts';
@@ -50,6 +51,7 @@ export class DataFile {
   /** Locks the file. Throws when another process uses it. */
   constructor(path: string) {
     this.#path = path;
+    if (!existsSync(dirname(path))) throw new Error(`${dirname(path)}: no such folder for --data`);
     const lock = `${path}.lock`;
     const holder = existsSync(lock) ? Number(readFileSync(lock, 'utf8')) : 0;
     if (isRunning(holder)) {
