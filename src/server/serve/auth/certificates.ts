@@ -58,9 +58,7 @@ async function sign(authority: KeyPair, leaf: Leaf): Promise<string> {
   const der = new Uint8Array(
     createPrivateKey(authority.key).export({ type: 'pkcs8', format: 'der' }),
   );
-  const usage = leaf.usages.includes('key encipherment')
-    ? digitalSignature | keyEncipherment
-    : digitalSignature;
+  const enciphers = leaf.usages.includes('key encipherment');
   const cert = await x509.X509CertificateGenerator.create({
     subject: leaf.subject,
     publicKey: leaf.publicKey,
@@ -70,7 +68,9 @@ async function sign(authority: KeyPair, leaf: Leaf): Promise<string> {
     ...validity(leaf.seconds),
     extensions: [
       new x509.BasicConstraintsExtension(false, undefined, true),
-      new x509.KeyUsagesExtension(usage, true),
+      enciphers
+        ? new x509.KeyUsagesExtension(digitalSignature | keyEncipherment, true)
+        : new x509.KeyUsagesExtension(digitalSignature, true),
       new x509.ExtendedKeyUsageExtension([
         leaf.usages.includes('server auth') ? serverAuth : clientAuth,
       ]),
