@@ -61,9 +61,8 @@ export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?:
   const apply = useCallback(
     (duration: number): void => {
       if (!ready || !box || box.clientWidth === 0) return;
-      void flow.current?.setViewport(fitted(l, box.clientWidth, box.clientHeight, leastZoom), {
-        duration,
-      });
+      const viewport = fitted(l, box.clientWidth, box.clientHeight, leastZoom);
+      void flow.current?.setViewport(viewport, { duration });
     },
     [l, box, leastZoom, ready],
   );
@@ -104,8 +103,7 @@ export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?:
   }, []);
   const zoomBy = useCallback((factor: number): void => {
     moved.current = true;
-    const f = flow.current;
-    if (f) void f.zoomTo(f.getZoom() * factor, { duration: 120 });
+    void flow.current?.zoomTo(flow.current.getZoom() * factor, { duration: 120 });
   }, []);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
