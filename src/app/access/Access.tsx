@@ -56,6 +56,11 @@ function isComponent({ binding, subject }: Grant): boolean {
   );
 }
 
+/** Sorts the subjects that every cluster has to the end. */
+function rankOf(grant: Grant): number {
+  return Number(isComponent(grant) || !!grant.subject.name?.startsWith('system:'));
+}
+
 function KeyCell({ of }: { of: string }) {
   const [kind, ...name] = of.split('/');
   return (
@@ -123,7 +128,9 @@ export function Access() {
     path: '',
   };
   const { value: grants = [], asking, error } = useAsked({ ask: 'whoCan', access }, moment);
-  const shown = grants.filter((g) => withComponents || !isComponent(g));
+  const shown = grants
+    .filter((g) => withComponents || !isComponent(g))
+    .sort((a, b) => rankOf(a) - rankOf(b));
   const namespaces = Object.values(objects).flatMap((o) => (o.kind === 'Namespace' ? o.name : []));
   const asked = [
     form.verb,

@@ -34,7 +34,10 @@ export function inLessonCluster(): boolean {
 
 /** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
 function clearView(): void {
-  for (const terminal of useTerminals.getState().all) terminal.stop();
+  for (const terminal of useTerminals.getState().all) {
+    terminal.stop();
+    if (inLessonCluster()) terminal.clear();
+  }
   useView.setState({ selected: '', namespace: '' });
   useEditor.setState({ verdicts: {} });
   closeWhy();
