@@ -138,18 +138,6 @@ const OVERLOADED = new Set(['Event']);
 /** More positional parameters than these make calls unreadable: the rest is an object. */
 const PARAMETERS_MAX = 4;
 
-/** Functions that still have more. This list only gets shorter. */
-const LONG_PARAMETER_LISTS = new Set([
-  'app/canvas/useCamera.ts anchored',
-  'engine/kubelet/KubeletActor.ts constructor',
-  'engine/kubelet/NodeStatus.ts constructor',
-  'engine/kubelet/Reporter.ts tell',
-  'engine/network/client/NetClients.ts write',
-  'kubectl/client/Client.ts delete',
-  'kubectl/client/Client.ts update',
-  'kubectl/client/Client.ts patch',
-]);
-
 const LINES_MAX = 500;
 const TEST_LINES_MAX = 800;
 const TABLE_LINES_MAX = 1500;
@@ -463,9 +451,7 @@ describe('the house', () => {
   });
 
   it('names what a function gets beyond four parameters', () => {
-    const long = sources.flatMap(longParameterLists);
-    expect(long.filter((f) => !LONG_PARAMETER_LISTS.has(f))).toEqual([]);
-    expect([...LONG_PARAMETER_LISTS].filter((f) => !long.includes(f))).toEqual([]);
+    expect(sources.flatMap(longParameterLists)).toEqual([]);
   });
 
   it('leaves nothing for later', () => {

@@ -361,7 +361,11 @@ export class Cluster {
     const taints = machine.taints.length > 0 ? [...machine.taints] : undefined;
     const facts = { ...machine, taints, staticPods: this.#staticPods(machine) };
     const containerd = () => runtime.containerd;
-    const kubelet = new KubeletActor(this.sim, machine.name, servers, containerd, facts);
+    const kubelet = new KubeletActor(this.sim, machine.name, {
+      servers,
+      runtime: containerd,
+      facts,
+    });
     (this.machines as MachineConfig[]).push(machine);
     (this.runtimes as ContainerdActor[]).push(runtime);
     (this.kubelets as KubeletActor[]).push(kubelet);

@@ -4,7 +4,8 @@ import { fitted } from '../graph/focus.ts';
 import type { Layout } from '../graph/layout.ts';
 
 /** Returns the viewport for another level that keeps the central machine's place and size. */
-function anchored(was: Layout, l: Layout, v: Viewport, width: number, height: number): Viewport {
+function anchored(was: Layout, l: Layout, v: Viewport, box: HTMLElement): Viewport {
+  const { clientWidth: width, clientHeight: height } = box;
   const cx = (width / 2 - v.x) / v.zoom;
   const cy = (height / 2 - v.y) / v.zoom;
   let best: string | undefined;
@@ -83,7 +84,7 @@ export function useCamera(l: Layout, look: Look, forget: () => void, leastZoom?:
       if (!moved.current) apply(0);
       return;
     }
-    void f.setViewport(anchored(was, l, f.getViewport(), box.clientWidth, box.clientHeight));
+    void f.setViewport(anchored(was, l, f.getViewport(), box));
   }, [apply, l, box]);
   const fit = useCallback((): void => {
     moved.current = false;

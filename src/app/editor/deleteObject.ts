@@ -36,8 +36,7 @@ export async function deleteObject(text: string, key: string): Promise<boolean> 
   const client = new Client(transport, () => undefined, new AbortController().signal);
   await client.delete(
     info.kind,
-    info.namespace,
-    info.name,
+    { namespace: info.namespace, name: info.name },
     { propagationPolicy: 'Background' },
     {},
   );

@@ -97,7 +97,12 @@ export class ContainerKiller implements Part {
   #begin(order: KillOrder, after: readonly string[], then: string): void {
     const { uid, pod, id, name, message, reason } = order;
     if (this.state.kills.has(id)) return;
-    this.#reporter.tell(pod, 'Normal', 'Killing', message || `Stopping container ${name}`, name);
+    this.#reporter.tell(pod, {
+      type: 'Normal',
+      reason: 'Killing',
+      message: message || `Stopping container ${name}`,
+      container: name,
+    });
     const graceS = order.graceS ?? graceOf(pod, name, reason);
     const since = this.#actor.now;
     const kill: Kill = { uid, pod, id, name, graceS, since, stage: 'preStop', after, then };

@@ -150,7 +150,11 @@ export class ContainerStarter implements Part {
     const missing = pullSecretsOf(pod).filter((ref) => !fetched[keyOf(ref)]);
     if (missing.length > 0) {
       const text = `Unable to retrieve some image pull secrets (${missing.map((ref) => ref.name).join(', ')}); attempting to pull the image may not succeed.`;
-      this.#p.reporter.tell(pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);
+      this.#p.reporter.tell(pod, {
+        type: 'Warning',
+        reason: 'FailedToRetrieveImagePullSecret',
+        message: text,
+      });
     }
     const dockerConfigs = Object.values(fetched).flatMap(dockerConfigOf);
     const order = { dockerConfigs, then: 'starter.imaged', data: { uid } };
@@ -171,7 +175,12 @@ export class ContainerStarter implements Part {
       return undefined;
     }
     const text = `Back-off restarting failed container ${name} in pod ${podDesc(pod)}`;
-    this.#p.reporter.tell(pod, 'Warning', 'BackOff', text, name);
+    this.#p.reporter.tell(pod, {
+      type: 'Warning',
+      reason: 'BackOff',
+      message: text,
+      container: name,
+    });
     const us = this.#backOff.get(key);
     return {
       reason: 'CrashLoopBackOff',
@@ -192,7 +201,12 @@ export class ContainerStarter implements Part {
   #fail(uid: string, reason: string, message: string, told = message): void {
     const s = this.state.starts.get(uid)!;
     const text = `Error: ${told}`;
-    this.#p.reporter.tell(s.pod, 'Warning', 'Failed', text, s.container.name ?? '');
+    this.#p.reporter.tell(s.pod, {
+      type: 'Warning',
+      reason: 'Failed',
+      message: text,
+      container: s.container.name ?? '',
+    });
     this.#end(uid, { reason, message });
   }
 
@@ -254,7 +268,12 @@ export class ContainerStarter implements Part {
       return;
     }
     this.state.starts.set(uid, { ...s, id });
-    this.#p.reporter.tell(s.pod, 'Normal', 'Created', 'Container created', s.container.name ?? '');
+    this.#p.reporter.tell(s.pod, {
+      type: 'Normal',
+      reason: 'Created',
+      message: 'Container created',
+      container: s.container.name ?? '',
+    });
     this.#p.cri.ask({ call: 'startContainer', id }, 'starter.started', { uid });
   }
 
@@ -266,7 +285,12 @@ export class ContainerStarter implements Part {
       return;
     }
     const name = s.container.name ?? '';
-    this.#p.reporter.tell(s.pod, 'Normal', 'Started', 'Container started', name);
+    this.#p.reporter.tell(s.pod, {
+      type: 'Normal',
+      reason: 'Started',
+      message: 'Container started',
+      container: name,
+    });
     const hook = s.container.lifecycle?.postStart;
     if (!hook) this.#end(uid, undefined);
     else {

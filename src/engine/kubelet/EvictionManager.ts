@@ -143,7 +143,7 @@ export class EvictionManager implements Part {
   }
 
   #evict(pod: Pod, message: string, disrupted: boolean): void {
-    this.#in.reporter.tell(pod, 'Warning', 'Evicted', message);
+    this.#in.reporter.tell(pod, { type: 'Warning', reason: 'Evicted', message });
     const verdict = { reason: 'Evicted', message, disrupted };
     this.#in.workers.update(pod, { graceS: GRACE_S, verdict });
     this.state.evicted = pod.metadata!.uid!;

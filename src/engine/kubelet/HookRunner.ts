@@ -93,7 +93,12 @@ export class HookRunner implements Part {
     if (failed !== undefined) {
       const text =
         r.failure === 'FailedPreStopHook' ? 'PreStopHook failed' : 'PostStartHook failed';
-      this.#reporter.tell(r.pod, 'Warning', r.failure, text, r.name);
+      this.#reporter.tell(r.pod, {
+        type: 'Warning',
+        reason: r.failure,
+        message: text,
+        container: r.name,
+      });
     }
     this.#actor.call(r.then, { ...r.data, failed }, this.#actor.sim.current);
   }

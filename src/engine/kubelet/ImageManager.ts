@@ -95,7 +95,12 @@ export class ImageManager implements Part {
     const wrong = imageNameError(image);
     if (wrong !== undefined) {
       const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${wrong}`;
-      this.#reporter.tell(pod, 'Warning', 'InspectFailed', message, name);
+      this.#reporter.tell(pod, {
+        type: 'Warning',
+        reason: 'InspectFailed',
+        message,
+        container: name,
+      });
       return { reason: 'InvalidImageName', message };
     }
     const policy = c.imagePullPolicy ?? 'IfNotPresent';
@@ -105,12 +110,22 @@ export class ImageManager implements Part {
     const present = mayUse && this.#runtime().state.images.has(full);
     if (present && policy !== 'Always') {
       const text = `Container image "${image}" already present on machine and can be accessed by the pod`;
-      this.#reporter.tell(pod, 'Normal', 'Pulled', text, name);
+      this.#reporter.tell(pod, {
+        type: 'Normal',
+        reason: 'Pulled',
+        message: text,
+        container: name,
+      });
       return 'present';
     }
     if (policy === 'Never') {
       const message = `Container image "${image}" is not present with pull policy of Never`;
-      this.#reporter.tell(pod, 'Warning', 'ErrImageNeverPull', message, name);
+      this.#reporter.tell(pod, {
+        type: 'Warning',
+        reason: 'ErrImageNeverPull',
+        message,
+        container: name,
+      });
       return { reason: 'ErrImageNeverPull', message };
     }
     return this.#pull(pod, name, image, { hasCredentials, then, data });
@@ -127,13 +142,23 @@ export class ImageManager implements Part {
     const { now } = this.#actor;
     if (this.#backOff.sinceUpdate(key, now)) {
       const text = `Back-off pulling image "${image}"`;
-      this.#reporter.tell(pod, 'Normal', 'BackOff', text, name);
+      this.#reporter.tell(pod, {
+        type: 'Normal',
+        reason: 'BackOff',
+        message: text,
+        container: name,
+      });
       const before = this.state.failed.get(key);
       const message = before === undefined ? text : `${text}: ${before}`;
       return { reason: 'ImagePullBackOff', message };
     }
     this.state.failed.delete(key);
-    this.#reporter.tell(pod, 'Normal', 'Pulling', `Pulling image "${image}"`, name);
+    this.#reporter.tell(pod, {
+      type: 'Normal',
+      reason: 'Pulling',
+      message: `Pulling image "${image}"`,
+      container: name,
+    });
     const pull: Pull = { uid, pod, name, image, asked: now, begun: now, ...order };
     this.state.waiting.set(++this.state.seq, pull);
     this.#next();
@@ -168,7 +193,12 @@ export class ImageManager implements Part {
       const size = this.#runtime().state.images.get(fullImageName(image)) ?? 0;
       const { now } = this.#actor;
       const text = `Successfully pulled image "${image}" in ${goMs(now - pull.begun)} (${goMs(now - pull.asked)} including waiting). Image size: ${size} bytes.`;
-      this.#reporter.tell(pod, 'Normal', 'Pulled', text, name);
+      this.#reporter.tell(pod, {
+        type: 'Normal',
+        reason: 'Pulled',
+        message: text,
+        container: name,
+      });
     } else {
       // cri-client drops the prefix for the code Unknown.
       const prefix = a.errorCode === 'Unknown' ? '' : `rpc error: code = ${a.errorCode} desc = `;
@@ -180,7 +210,7 @@ export class ImageManager implements Part {
 
   #failedPull({ uid, pod, name, image }: Pull, error: string): WaitingReason {
     const text = `Failed to pull image "${image}": ${error}`;
-    this.#reporter.tell(pod, 'Warning', 'Failed', text, name);
+    this.#reporter.tell(pod, { type: 'Warning', reason: 'Failed', message: text, container: name });
     const key = `${uid}_${image}`;
     this.#backOff.next(key, this.#actor.now, this.#actor.now);
     this.state.failed.set(key, `ErrImagePull: ${error}`);

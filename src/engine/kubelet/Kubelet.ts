@@ -203,7 +203,7 @@ export class Kubelet implements Part {
 
   /** Models: rejectPod */
   #reject(pod: Pod, reason: string, message: string): void {
-    this.#reporter.tell(pod, 'Warning', reason, message);
+    this.#reporter.tell(pod, { type: 'Warning', reason, message });
     this.workers.update(pod);
     this.workers.reject(pod.metadata!.uid!);
     this.status.set(pod, rejectedStatus(pod, reason, message), true);
@@ -211,7 +211,13 @@ export class Kubelet implements Part {
 
   #notModelled({ podUid, name, feature }: MissingFeature): void {
     const pod = this.podOf(podUid);
-    if (pod) this.#reporter.tell(pod, 'Warning', 'NotModelled', `not modelled: ${feature}`, name);
+    if (pod)
+      this.#reporter.tell(pod, {
+        type: 'Warning',
+        reason: 'NotModelled',
+        message: `not modelled: ${feature}`,
+        container: name,
+      });
   }
 
   /** Sends the request of a program in a Pod, with the rights of the Pod's ServiceAccount. */
@@ -231,7 +237,7 @@ export class Kubelet implements Part {
     const names = notModelled(pod);
     if (names.length === 0) return;
     const text = `not modelled: ${names.join(', ')}`;
-    this.#reporter.tell(pod, 'Warning', 'NotModelled', text);
+    this.#reporter.tell(pod, { type: 'Warning', reason: 'NotModelled', message: text });
   }
 
   /** Models: HandlePodUpdates, HandlePodReconcile; pkg/kubelet/config podsDifferSemantically */
@@ -280,7 +286,12 @@ export class Kubelet implements Part {
         spec: { containers: running.map((c) => ({ name: c.name })) },
       };
       for (const c of running) {
-        this.#reporter.tell(pod, 'Normal', 'Killing', `Stopping container ${c.name}`, c.name);
+        this.#reporter.tell(pod, {
+          type: 'Normal',
+          reason: 'Killing',
+          message: `Stopping container ${c.name}`,
+          container: c.name,
+        });
         this.#cri.ask(
           { call: 'stopContainer', id: c.id, graceUs: 2 * SECOND },
           'kubelet.orphanStopped',
@@ -350,7 +361,7 @@ export class Kubelet implements Part {
     if (!pod || !w || w.terminating || seconds === undefined || start === undefined) return;
     if (this.#actor.now < start + seconds * SECOND) return;
     const message = 'Pod was active on the node longer than the specified deadline';
-    this.#reporter.tell(pod, 'Normal', 'DeadlineExceeded', message);
+    this.#reporter.tell(pod, { type: 'Normal', reason: 'DeadlineExceeded', message });
     this.workers.update(pod, { verdict: { reason: 'DeadlineExceeded', message } });
   }
 }

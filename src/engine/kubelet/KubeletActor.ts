@@ -17,6 +17,12 @@ import { StaticPods } from './StaticPods.ts';
 import type { StatsSources } from './usage/nodeStats.ts';
 import { statsSources } from './usage/nodeStats.ts';
 
+interface KubeletOptions {
+  readonly servers: () => readonly Actor[];
+  readonly runtime: () => Containerd;
+  readonly facts: MachineFacts;
+}
+
 /** The process `<machine>/kubelet`. */
 export class KubeletActor extends Actor {
   readonly kubelet: Kubelet;
@@ -27,13 +33,7 @@ export class KubeletActor extends Actor {
   readonly statsSources: () => StatsSources;
 
   /** `servers` returns the API servers behind the cluster's address. */
-  constructor(
-    sim: Simulation,
-    machine: string,
-    servers: () => readonly Actor[],
-    runtime: () => Containerd,
-    facts: MachineFacts,
-  ) {
+  constructor(sim: Simulation, machine: string, { servers, runtime, facts }: KubeletOptions) {
     super(sim, machine, 'kubelet');
     const user = { username: `system:node:${machine}`, groups: ['system:nodes'] };
     const api = new ApiClient(this, { user, userAgent: 'kubelet', servers });
@@ -49,7 +49,7 @@ export class KubeletActor extends Actor {
     const reporter = new Reporter(events);
     this.runtimeConfig = new RuntimeConfig(this, node);
     this.lease = new NodeLease(this, api, node);
-    this.nodeStatus = new NodeStatus(this, api, node, reporter, runtime, facts);
+    this.nodeStatus = new NodeStatus(this, api, { node, reporter, runtime, facts });
     const setPressure = (memory: boolean, disk: boolean): void =>
       this.nodeStatus.setPressure(memory, disk);
     const parts = { api, pods, node, reporter, runtime, facts, setPressure };

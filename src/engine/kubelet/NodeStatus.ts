@@ -41,6 +41,13 @@ interface Looked {
   readonly networkReady: boolean;
 }
 
+interface NodeStatusParts {
+  readonly node: Informer<Node>;
+  readonly reporter: Reporter;
+  readonly runtime: () => Containerd;
+  readonly facts: MachineFacts;
+}
+
 /**
  * Registers the Node, and writes its status on every change, otherwise about every 5 minutes.
  * Models: pkg/kubelet/kubelet_node_status.go
@@ -74,14 +81,7 @@ export class NodeStatus implements Part {
   /** Derived: the status is unchanged while these inputs are. */
   #looked: Looked | undefined;
 
-  constructor(
-    actor: Actor,
-    api: ApiClient,
-    node: Informer<Node>,
-    reporter: Reporter,
-    runtime: () => Containerd,
-    facts: MachineFacts,
-  ) {
+  constructor(actor: Actor, api: ApiClient, { node, reporter, runtime, facts }: NodeStatusParts) {
     this.#actor = actor;
     this.#api = api;
     this.#node = node;

@@ -385,7 +385,12 @@ export class Prober implements Part, ProbeVerdicts {
     const errs = outcome.result === 'error';
     const what = errs ? 'probe errored and resulted in unknown state' : 'probe failed';
     const text = `${noun} ${what}: ${outcome.text}`;
-    this.#reporter.tell(w.pod, 'Warning', 'Unhealthy', text, w.container);
+    this.#reporter.tell(w.pod, {
+      type: 'Warning',
+      reason: 'Unhealthy',
+      message: text,
+      container: w.container,
+    });
   }
 
   /** Counts consecutive results and stores the result when it reaches its threshold. */

@@ -4,6 +4,13 @@ import { fieldPathOf } from './podSpec.ts';
 
 type EventType = 'Normal' | 'Warning';
 
+interface PodEvent {
+  readonly type: EventType;
+  readonly reason: string;
+  readonly message: string;
+  readonly container?: string | undefined;
+}
+
 /** Records the kubelet's Events about a Pod or one of its containers. */
 export class Reporter {
   readonly #events: EventRecorder;
@@ -13,7 +20,7 @@ export class Reporter {
   }
 
   /** Records an Event about a Pod, or about its `container` when given. */
-  tell(pod: Pod, type: EventType, reason: string, message: string, container?: string): void {
+  tell(pod: Pod, { type, reason, message, container }: PodEvent): void {
     const { namespace, name, uid, resourceVersion } = pod.metadata ?? {};
     const fieldPath = container === undefined ? undefined : fieldPathOf(pod, container);
     this.#events.record({

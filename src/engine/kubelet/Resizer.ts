@@ -77,11 +77,11 @@ export class Resizer implements Part {
       if (old?.generation === generation) return;
       this.state.pods.set(uid, { generation, since: rfc3339(this.#actor.now) });
       const text = `Pod resize started: ${summary(pod, generation)}`;
-      this.#reporter.tell(pod, 'Normal', 'ResizeStarted', text);
+      this.#reporter.tell(pod, { type: 'Normal', reason: 'ResizeStarted', message: text });
     } else if (old) {
       this.state.pods.delete(uid);
       const text = `Pod resize completed: ${summary(pod, old.generation)}`;
-      this.#reporter.tell(pod, 'Normal', 'ResizeCompleted', text);
+      this.#reporter.tell(pod, { type: 'Normal', reason: 'ResizeCompleted', message: text });
     }
   }
 

@@ -153,7 +153,11 @@ export class SyncPod implements Part, PodSyncer {
   #statusOf(w: PodWorker, runtime: RuntimePod, ends: boolean): PodStatus {
     const { uid, pod, verdict } = w;
     if (verdict?.reason === 'DeadlineExceeded')
-      this.#p.reporter.tell(pod, 'Normal', verdict.reason, verdict.message);
+      this.#p.reporter.tell(pod, {
+        type: 'Normal',
+        reason: verdict.reason,
+        message: verdict.message,
+      });
     return podStatus({
       pod,
       runtime,
@@ -356,7 +360,7 @@ export class SyncPod implements Part, PodSyncer {
     const { namespace, name, annotations = {} } = s.pod.metadata!;
     if (attempt > 0) {
       const text = 'Pod sandbox changed, it will be killed and re-created.';
-      this.#p.reporter.tell(s.pod, 'Normal', 'SandboxChanged', text);
+      this.#p.reporter.tell(s.pod, { type: 'Normal', reason: 'SandboxChanged', message: text });
     }
     this.#p.cri.ask(
       {
@@ -377,7 +381,11 @@ export class SyncPod implements Part, PodSyncer {
     if (!s) return;
     if (error !== undefined) {
       const text = `Failed to create pod sandbox: rpc error: code = Unknown desc = ${error}`;
-      this.#p.reporter.tell(s.pod, 'Warning', 'FailedCreatePodSandBox', text);
+      this.#p.reporter.tell(s.pod, {
+        type: 'Warning',
+        reason: 'FailedCreatePodSandBox',
+        message: text,
+      });
       this.#set(uid, { steps: [], failed: true });
       this.#next(uid);
       return;

@@ -185,7 +185,8 @@ export class VolumeManager implements Part {
   /** Returns whether all volumes can be mounted, and records an event for each that cannot. */
   #check(m: Mounting): boolean {
     const errors = m.pod.spec!.volumes!.flatMap((v) => this.#mountError(v, m) ?? []);
-    for (const error of errors) this.#reporter.tell(m.pod, 'Warning', 'FailedMount', error);
+    for (const error of errors)
+      this.#reporter.tell(m.pod, { type: 'Warning', reason: 'FailedMount', message: error });
     return errors.length === 0;
   }
 
@@ -239,7 +240,7 @@ export class VolumeManager implements Part {
     const driver = driverOf(volume?.spec);
     if (driver) {
       const text = `not modelled: persistent volume of ${driver}`;
-      this.#reporter.tell(m.pod, 'Warning', 'NotModelled', text);
+      this.#reporter.tell(m.pod, { type: 'Warning', reason: 'NotModelled', message: text });
     }
     this.#keep(data, volume);
   }

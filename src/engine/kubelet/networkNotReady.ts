@@ -15,6 +15,10 @@ export const NO_NETWORK =
  */
 export function waitsForNetwork(pod: Pod, networkReady: boolean, reporter: Reporter): boolean {
   if (networkReady || pod.spec?.hostNetwork === true) return false;
-  reporter.tell(pod, 'Warning', 'NetworkNotReady', `network is not ready: ${NO_NETWORK}`);
+  reporter.tell(pod, {
+    type: 'Warning',
+    reason: 'NetworkNotReady',
+    message: `network is not ready: ${NO_NETWORK}`,
+  });
   return true;
 }

@@ -144,7 +144,7 @@ async function patchWithRetries(
     if (o.dryRun === 'client') return { verb: 'configured', object: before, before };
     try {
       const type = info.kind.custom ? 'merge-patch' : 'strategic-merge-patch';
-      const object = await client.patch(info.kind, info, type, patch, writeQuery(o));
+      const object = await client.patch(info.kind, info, { type, body: patch }, writeQuery(o));
       return { verb: 'configured', object, before };
     } catch (e) {
       if (!hasReason(e, 'Conflict') || tries === RETRIES) {
@@ -179,7 +179,12 @@ function patchFor(info: Info, manifest: KubeObject, live: KubeObject): Record<st
 async function serverSide(client: Client, info: Info, o: ApplyOptions): Promise<Applied> {
   const query = { ...writeQuery(o), force: String(o.forceConflicts) };
   try {
-    const object = await client.patch(info.kind, info, 'apply-patch', info.object, query);
+    const object = await client.patch(
+      info.kind,
+      info,
+      { type: 'apply-patch', body: info.object },
+      query,
+    );
     return { verb: 'serverside-applied', object, before: undefined };
   } catch (e) {
     throw hasReason(e, 'Conflict') ? new KubectlError(conflictText(e as StatusError)) : e;

@@ -11,6 +11,16 @@ type Query = Readonly<Record<string, string>>;
 /** The shared address of all API servers. */
 const SERVER = '10.0.0.10:6443';
 
+interface ObjectName {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+interface Patch {
+  readonly type: string;
+  readonly body: unknown;
+}
+
 /**
  * Sends requests by kind, throws the API server's errors and forwards its warnings.
  * Models: k8s.io/cli-runtime pkg/resource Helper
@@ -60,15 +70,14 @@ export class Client {
   }
 
   /** Deletes an object and returns the API server's response. */
-  delete(k: Kind, namespace: string, name: string, body: unknown, query: Query): Promise<unknown> {
+  delete(k: Kind, { namespace, name }: ObjectName, body: unknown, query: Query): Promise<unknown> {
     const path = pathOf(k, namespace, name);
     return this.ask({ method: 'DELETE', path, query, headers: JSON_TYPE, body });
   }
 
   update(
     k: Kind,
-    namespace: string,
-    name: string,
+    { namespace, name }: ObjectName,
     body: unknown,
     query: Query,
   ): Promise<KubeObject> {
@@ -129,8 +138,7 @@ export class Client {
   patch(
     k: Kind,
     at: { namespace: string; name: string; subresource?: string },
-    type: string,
-    body: unknown,
+    { type, body }: Patch,
     query: Query,
   ): Promise<KubeObject> {
     const suffix = type === 'apply-patch' ? 'yaml' : 'json';

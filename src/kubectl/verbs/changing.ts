@@ -75,9 +75,14 @@ export async function patchObject(
   const { name = '', namespace = '' } = f.object.metadata ?? {};
   const query = writeQueryOf(c.flags, manager);
   if (c.flags.bool('record') && (c.verb === 'patch' || c.verb === 'scale')) {
-    await c.client.patch(f.kind, { name, namespace }, 'merge-patch', withChangeCause(c, {}), query);
+    await c.client.patch(
+      f.kind,
+      { name, namespace },
+      { type: 'merge-patch', body: withChangeCause(c, {}) },
+      query,
+    );
   }
-  return c.client.patch(f.kind, { name, namespace, subresource }, type, patch, query);
+  return c.client.patch(f.kind, { name, namespace, subresource }, { type, body: patch }, query);
 }
 
 /**

@@ -145,7 +145,12 @@ async function deleteOne(c: Invocation, t: Target, o: Deletion): Promise<string>
     };
     const query: Record<string, string> = o.dryRun === 'server' ? { dryRun: 'All' } : {};
     try {
-      const answer = await c.client.delete(t.kind, t.namespace, t.name, body, query);
+      const answer = await c.client.delete(
+        t.kind,
+        { namespace: t.namespace, name: t.name },
+        body,
+        query,
+      );
       uid = uidOf(answer);
     } catch (e) {
       throw withSource('deleting', t.info?.source ?? '', e);

@@ -131,7 +131,7 @@ async function mergedObject(
   const query = { dryRun: 'All', fieldManager: flags.text('field-manager') || manager };
   if (serverSide) {
     const forced = { ...query, force: String(flags.bool('force-conflicts')) };
-    return client.patch(info.kind, info, 'apply-patch', info.object, forced);
+    return client.patch(info.kind, info, { type: 'apply-patch', body: info.object }, forced);
   }
   if (!live) return client.create(info.kind, info.namespace, info.object, query);
   const wanted = asApplied(info.object) as Json;
@@ -145,8 +145,7 @@ async function mergedObject(
     return await client.patch(
       info.kind,
       info,
-      info.kind.custom ? 'merge-patch' : 'strategic-merge-patch',
-      body,
+      { type: info.kind.custom ? 'merge-patch' : 'strategic-merge-patch', body },
       query,
     );
   } catch (e) {

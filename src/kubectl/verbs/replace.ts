@@ -63,7 +63,12 @@ async function replaceOne(c: Invocation, info: Info): Promise<void> {
       (await c.client.get(info.kind, info.namespace, info.name)).metadata?.resourceVersion;
     const metadata = { ...info.object.metadata, resourceVersion: live };
     const body = { ...info.object, metadata };
-    const made = await c.client.update(info.kind, info.namespace, info.name, body, queryOf(c));
+    const made = await c.client.update(
+      info.kind,
+      { namespace: info.namespace, name: info.name },
+      body,
+      queryOf(c),
+    );
     printResult(c, made, 'replaced');
   } catch (e) {
     throw withSource('replacing', info.source, e);
@@ -80,7 +85,7 @@ export async function deleteFirst(c: Invocation, info: Info): Promise<void> {
     propagationPolicy: 'Background',
   };
   try {
-    await c.client.delete(info.kind, info.namespace, info.name, body, {});
+    await c.client.delete(info.kind, { namespace: info.namespace, name: info.name }, body, {});
   } catch (e) {
     if (hasReason(e, 'NotFound')) return;
     throw withSource('deleting', info.source, e);

@@ -44,7 +44,7 @@ async function scaleOne(c: Invocation, f: Found, replicas: number): Promise<void
     await checkCurrent(c, f);
     const query: Record<string, string> = dryRun === 'server' ? { dryRun: 'All' } : {};
     const at = { name, namespace, subresource: 'scale' };
-    await c.client.patch(f.kind, at, 'merge-patch', { spec: { replicas } }, query);
+    await c.client.patch(f.kind, at, { type: 'merge-patch', body: { spec: { replicas } } }, query);
     const timeout = c.flags.duration('timeout');
     if (timeout !== 0 && dryRun === 'none') await waitFor(c, f, replicas, timeout);
   }

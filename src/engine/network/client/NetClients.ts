@@ -58,6 +58,11 @@ interface Transmission {
   readonly tries: number;
 }
 
+interface WriteOptions {
+  readonly maxTimeUs?: number;
+  readonly last?: boolean;
+}
+
 /**
  * Runs a machine's client programs: they resolve names by the search path, connect, send a request,
  * wait and retry, all with packets through the kernel.
@@ -138,7 +143,12 @@ export class NetClients implements Part {
    * Sends a request on a dialled connection. Calls `then` with the result, after `maxTimeUs` at the
    * latest (0 for no limit). The server closes the connection after the `last` request.
    */
-  write(id: number, line: HttpRequestLine, then: Then, maxTimeUs = 0, last = false): void {
+  write(
+    id: number,
+    line: HttpRequestLine,
+    then: Then,
+    { maxTimeUs = 0, last = false }: WriteOptions = {},
+  ): void {
     this.#kernel.touched();
     const t = this.state.tasks.get(id);
     if (t?.phase !== 'open' || t.request.kind !== 'dial') return;

@@ -181,7 +181,10 @@ export class ProxySockets implements Part {
     const c = this.state.connections.get(key);
     if (!c?.open || c.upstream === undefined || !c.request) return;
     const then = { actor: this.#actor.id, what: 'ports.answered', data: key };
-    this.#node().clients.write(c.upstream, c.request, then, 0, !c.request.keep);
+    this.#node().clients.write(c.upstream, c.request, then, {
+      maxTimeUs: 0,
+      last: !c.request.keep,
+    });
   }
 
   #answered({ data, finding }: Finished): void {

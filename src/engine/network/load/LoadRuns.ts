@@ -165,7 +165,7 @@ export class LoadRuns implements Part {
     const kept = this.state.kept.get(key(t.run, t.thread));
     if (kept !== undefined && this.#clients.isOpen(kept)) {
       const line = { path: target.path, headers: {} };
-      return this.#clients.write(kept, line, then('loads.done'), PATIENCE_US);
+      return this.#clients.write(kept, line, then('loads.done'), { maxTimeUs: PATIENCE_US });
     }
     this.state.kept.delete(key(t.run, t.thread));
     this.state.runs.set(t.run, { ...r, sockets: r.sockets + 1 });
@@ -199,7 +199,7 @@ export class LoadRuns implements Part {
     this.state.kept.set(key(t.run, t.thread), f.task);
     const then: Then = { actor: this.#actor.id, what: 'loads.done', data: t };
     const line = { path: r.request.path, headers: {} };
-    return this.#clients.write(f.task, line, then, PATIENCE_US);
+    return this.#clients.write(f.task, line, then, { maxTimeUs: PATIENCE_US });
   }
 
   #done({ data, finding }: Finished): void {

@@ -63,7 +63,7 @@ async function deleted(
   try {
     for (const p of pods) {
       const { name, namespace } = placeOf(p);
-      await c.client.delete(podKind(), namespace, name, body, {}).catch((e: unknown) => {
+      await c.client.delete(podKind(), { namespace, name }, body, {}).catch((e: unknown) => {
         if (!hasReason(e, 'NotFound')) throw e;
       });
     }
