@@ -15,7 +15,7 @@ const LEAD = /^\s*(?:(?:do|then|else|if|while|until|time|sudo|xargs|watch|-\S+|\
 
 /** Ends of a kubectl line where a path follows. */
 const BEFORE_PATH =
-  /(?:\s(?:-[fk]|kustomize|cp)\s+|--(?:filename|from-file|from-env-file|patch-file|kubeconfig)[= ]|[<>]\s*)\S*$/;
+  /(?:\s(?:-R?[fk]|kustomize|cp)\s+|--(?:filename|from-file|from-env-file|patch-file|kubeconfig)[= ]|[<>]\s*)\S*$/;
 
 function paths(typed: string, { files, cwd }: Situation): Completions {
   const head = typed.slice(0, typed.lastIndexOf('/') + 1);
