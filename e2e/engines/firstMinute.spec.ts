@@ -38,7 +38,9 @@ const TABS = ['terminal', 'controlplane', 'traffic', 'rules', 'sequence', 'lesso
 /** Collects what scripts throw; faults that a panel shows are found by their markup. */
 const LISTEN = `(() => {
   window.wrong = [];
-  addEventListener('error', (e) => window.wrong.push(String(e.message)));
+  // The browser also reports here that it delivers a resize with the next frame; nothing was thrown.
+  const deferred = (e) => !e.error && e.message.startsWith('ResizeObserver loop');
+  addEventListener('error', (e) => deferred(e) || window.wrong.push(String(e.message)));
   addEventListener('unhandledrejection', (e) => window.wrong.push(String(e.reason)));
 })()`;
 
