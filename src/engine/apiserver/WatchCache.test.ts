@@ -7,8 +7,8 @@ import { WatchCache } from './WatchCache.ts';
 it('renewals of Leases do not push other changes out of the history', () => {
   const logs = { history: new PLog<Change>(), leaseHistory: new PLog<Change>() };
   const cache = new WatchCache({
-    revision: 0,
-    oldest: 0,
+    revision: 5,
+    oldest: 5,
     leasesOldest: 0,
     cache: new PMap(),
     ...logs,
@@ -21,7 +21,6 @@ it('renewals of Leases do not push other changes out of the history', () => {
       ? seen
       : 'gone';
   };
-  cache.fill([], 5);
   put('pods/default/web', 6);
   expect(since('leases', 4)).toBe('gone');
   for (let r = 7; r <= 30_000; r++) put('leases/kube-node-lease/a', r);
