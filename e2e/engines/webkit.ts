@@ -18,7 +18,11 @@ function startScreen(): Promise<Running> {
 }
 
 const CAPABILITIES = {
-  alwaysMatch: { timeouts: { script: 60_000 } },
+  alwaysMatch: {
+    timeouts: { script: 60_000 },
+    // Without a window manager, resizing a new window through the driver can leave it one pixel high.
+    'webkitgtk:browserOptions': { args: ['--automation', '--geometry=1440x900'] },
+  },
 };
 
 /** Starts WebKitGTK's browser through its driver. */
@@ -39,7 +43,6 @@ export async function startWebKit(program: string): Promise<Tab> {
     capabilities: CAPABILITIES,
   });
   const session = `${root}/session/${made.sessionId}`;
-  await send('POST', `${session}/window/rect`, { x: 0, y: 0, width: 1440, height: 900 });
   return {
     open: async (url) => {
       await send('POST', `${session}/url`, { url });
