@@ -46,13 +46,20 @@ test('after one visit it opens offline; a new version is shown at once', async (
     'sw.js': String(builtFile('sw.js')).replace(/version:./, '$&next'),
   };
   host.read = (name) => next[name] ?? builtFile(name);
-  await page.addInitScript(() => {
-    navigator.serviceWorker.oncontrollerchange = () => Object.assign(window, { updated: true });
-  });
   await page.reload();
   await expect(page).toHaveTitle(/^Next/);
-  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-  await page.waitForFunction(() => 'updated' in window);
+
+  // Leaves the folder: the browser may keep the old worker for minutes while a page uses it.
+  await page.route('**/outside', (r) => r.fulfill({ contentType: 'text/html', body: '' }));
+  await page.goto(new URL('/outside', address).href);
+  const registration = await page.evaluateHandle(
+    async (url) => (await navigator.serviceWorker.getRegistration(url))!,
+    address,
+  );
+  await registration.evaluate(async (r) => void (await r.update()));
+  const states = () =>
+    registration.evaluate((r) => [r.installing, r.waiting, r.active].map((w) => w?.state));
+  await expect.poll(states, { timeout: 90_000 }).toEqual([undefined, undefined, 'activated']);
 
   host.stop();
   await page.goto(`${address}&seed=2`);
