@@ -111,8 +111,10 @@ for (const lang of LANGUAGES) {
     await page.locator('[data-id="button/lab-syncs"]').click();
     const syncs = page.locator('[data-id="table/lab-syncs"] tbody tr');
     await expect(syncs).toHaveCount(8);
-    await expect(syncs.nth(2)).toContainText(/iptables.*40\.1 s.*40\.1 s/);
-    await expect(syncs.nth(7)).toContainText(/nftables.*141 ms.*141 ms/);
+    await expect(syncs.nth(2)).toContainText(
+      lang === 'ko' ? /iptables.*40\.1초.*40\.1초/ : /iptables.*40\.1 s.*40\.1 s/,
+    );
+    await expect(syncs.nth(7)).toContainText(/nftables.*141 ?ms.*141 ?ms/);
     await page.locator('[data-id="table/lab-syncs"]').getByRole('button').click();
     await page.locator('.pair select').first().selectOption('outside');
     for (const [mode] of DECIDES) {
