@@ -25,7 +25,7 @@ import type { Server, Written } from '../programs/Program.ts';
 import { argvOf } from './argvOf.ts';
 import { AREA } from './files/Disk.ts';
 import { MachineFiles } from './files/MachineFiles.ts';
-import { outputLines } from './containerLog.ts';
+import { writtenLines } from './containerLog.ts';
 import type { PodRequest } from './Programs.ts';
 import { isSystemImage, Programs } from './Programs.ts';
 import { callDuration, pullError } from './callDuration.ts';
@@ -239,9 +239,9 @@ export class Containerd implements Part {
     this.#sendToKubelet('kubelet.notModelled', { podUid, name, feature } satisfies MissingFeature);
   }
 
-  write(id: string, { stdout, stderr, notModelled }: Written): void {
-    if (stdout) this.processes.log(id, outputLines('stdout', stdout));
-    if (stderr) this.processes.log(id, outputLines('stderr', stderr));
+  write(id: string, written: Written): void {
+    const { stdout, stderr, notModelled } = written;
+    if (stdout || stderr) this.processes.log(id, writtenLines(written));
     if (notModelled) this.notModelled(id, notModelled);
   }
 

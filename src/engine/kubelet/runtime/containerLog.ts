@@ -14,6 +14,21 @@ export function outputLines(stream: Output['stream'], text: string): readonly Ou
     .map((line) => ({ stream, text: line }));
 }
 
+const split = new WeakMap<object, readonly Output[]>();
+
+/** Returns the lines of both streams. They are cached, because each probe repeats the same reply. */
+export function writtenLines(
+  written: Readonly<Partial<Record<Output['stream'], string | undefined>>>,
+): readonly Output[] {
+  let lines = split.get(written);
+  if (!lines) {
+    const of = (stream: Output['stream']) =>
+      written[stream] ? outputLines(stream, written[stream]) : [];
+    split.set(written, (lines = [...of('stdout'), ...of('stderr')]));
+  }
+  return lines;
+}
+
 /** A line of a container's log. */
 export interface LogLine extends Output {
   /** µs of virtual time. */
@@ -71,7 +86,10 @@ export function withLine(log: readonly LogRun[], line: LogLine): readonly LogRun
     return all.length > LINES_MAX + OPEN ? all.slice(1) : all;
   }
   const r = log[i]!;
-  return log.with(i, { ...r, times: r.times + 1, everyUs: line.at - lastAt(r) });
+  const { stream, text, at } = r;
+  const longer = log.slice();
+  longer[i] = { stream, text, at, times: r.times + 1, everyUs: line.at - lastAt(r) };
+  return longer;
 }
 
 /** Returns whether a log had more lines than are kept. */
