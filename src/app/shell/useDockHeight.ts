@@ -12,6 +12,8 @@ const TALL = 320;
 /** The map keeps the first height, as long as the dock gets the second. */
 const MAP_LEAST = 312;
 const DOCK_LEAST = 190;
+/** Up to this height the dock shows only its tabs. */
+const FOLDED = 40;
 /** The task strip grows by this much when it shows hints. */
 const HINTS = 44;
 
@@ -42,7 +44,8 @@ export function useDockHeight(
           own.current ??= height;
           dock.current?.resize(tall());
         } else if (now.dockOpen && own.current !== undefined) {
-          dock.current?.resize(own.current);
+          // A dock that was folded before stays open for the timeline.
+          dock.current?.resize(own.current > FOLDED ? own.current : DOCK_LEAST);
           own.current = undefined;
         }
       }),
