@@ -20,8 +20,8 @@ function startScreen(): Promise<Running> {
 const CAPABILITIES = {
   alwaysMatch: {
     timeouts: { script: 60_000 },
-    // The window keeps its default size: without a window manager a resize can leave it 1 px high.
-    'webkitgtk:browserOptions': { args: ['--automation'] },
+    // Without a window manager, resizing a new window through the driver can leave it one pixel high.
+    'webkitgtk:browserOptions': { args: ['--automation', '--geometry=1440x900'] },
   },
 };
 
