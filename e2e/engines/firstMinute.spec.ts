@@ -49,15 +49,24 @@ const PATIENT = { timeout: 60_000 };
 
 const there = (selector: string): string => `!!document.querySelector(${JSON.stringify(selector)})`;
 
+/** Skips the test when WebKitGTK has opened a view 1 px high, in which its driver hangs. */
+async function requireWindow(tab: Tab): Promise<void> {
+  if (Number(await tab.evaluate('innerHeight')) > 1) return;
+  process.stdout.write('skipped: the browser opened no usable window\n');
+  test.skip(true, 'no usable window');
+}
+
 async function firstMinute(tab: Tab, address: string): Promise<void> {
   const shows = (selector: string): Promise<void> =>
     expect.poll(() => tab.evaluate(there(selector)), { message: selector, ...PATIENT }).toBe(true);
   // The dock moves when a panel opens, and these drivers do not wait for a target to rest.
   const call = (selector: string, method: 'click' | 'focus'): Promise<unknown> =>
     tab.evaluate(`document.querySelector(${JSON.stringify(selector)}).${method}()`);
+  await requireWindow(tab);
   await tab.open(`${address}?lang=en&seed=1`);
   await tab.evaluate(LISTEN);
   await shows('[data-id="Node/worker-3"]');
+  await requireWindow(tab);
   await click(tab, '[data-id="button/apply"]');
   await shows('[data-id="Pod/default/ubuntu"]');
   for (const name of TABS) {
@@ -87,6 +96,7 @@ for (const { name, programs, needs, start } of ENGINES) {
     try {
       await firstMinute(tab, baseURL!);
     } catch (error) {
+      if (info.expectedStatus === 'skipped') throw error;
       // A crashed browser returns no screenshot; the test's error reports the crash.
       const body = await tab.picture().catch(() => undefined);
       if (body) await info.attach('picture', { body, contentType: 'image/png' });
