@@ -59,9 +59,6 @@ async function requireWindow(tab: Tab): Promise<void> {
 async function firstMinute(tab: Tab, address: string): Promise<void> {
   const shows = (selector: string): Promise<void> =>
     expect.poll(() => tab.evaluate(there(selector)), { message: selector, ...PATIENT }).toBe(true);
-  // The dock moves when a panel opens, and these drivers do not wait for a target to rest.
-  const call = (selector: string, method: 'click' | 'focus'): Promise<unknown> =>
-    tab.evaluate(`document.querySelector(${JSON.stringify(selector)}).${method}()`);
   await requireWindow(tab);
   await tab.open(`${address}?lang=en&seed=1`);
   await tab.evaluate(LISTEN);
@@ -70,14 +67,14 @@ async function firstMinute(tab: Tab, address: string): Promise<void> {
   await click(tab, '[data-id="button/apply"]');
   await shows('[data-id="Pod/default/ubuntu"]');
   for (const name of TABS) {
-    await call(`[data-id="tab/${name}"]`, 'click');
+    await click(tab, `[data-id="tab/${name}"]`);
     await shows(`[data-id="region/${name}"] > :not(.skeleton)`);
   }
-  await call('[data-id="tab/terminal"]', 'click');
+  await click(tab, '[data-id="tab/terminal"]');
   await shows('.terminal input[type=checkbox]');
-  await call('.terminal input[type=checkbox]', 'click');
+  await click(tab, '.terminal input[type=checkbox]');
   await shows('.terminal textarea');
-  await call('.terminal textarea', 'focus');
+  await click(tab, '.terminal textarea');
   await type(tab, `kubectl get pods${ENTER}`);
   await expect
     .poll(() => tab.evaluate(`document.querySelector('.terminal').textContent`), PATIENT)
