@@ -43,6 +43,9 @@ export interface SendOptions {
   readonly trace?: TraceInfo;
 }
 
+/** For each binary, the index that a handler's name has in the tables of all its processes. */
+const handlerIndexes = new Map<string, Map<string, number>>();
+
 /**
  * A process of the cluster: steps on virtual time, messages over Links, state as plain data.
  * Subclasses construct their parts, then everything is wired: nothing else holds state.
@@ -64,20 +67,23 @@ export abstract class Actor {
   readonly parts = new Map<string, Part>();
   /** The parts' names, in the order in which they were added. */
   readonly partNames: readonly string[] = [];
-  readonly #table = new Map<string, Handler>();
+  readonly #indexes: Map<string, number>;
+  /** The handlers that have been called so far. */
+  readonly #table: (Handler | undefined)[] = [];
 
   constructor(sim: Simulation, machine: string, binary: string) {
     this.sim = sim;
     this.machine = machine;
     this.name = `${machine}/${binary}`;
     this.id = sim.register(this);
+    this.#indexes = handlerIndexes.get(binary) ?? new Map<string, number>();
+    handlerIndexes.set(binary, this.#indexes);
   }
 
   /** Adds a part; its handlers are reachable as `<name>.<handler>`. */
   addPart<P extends Part>(name: string, part: P): P {
     this.parts.set(name, part);
     (this.partNames as string[]).push(name);
-    for (const k of Object.keys(part.handlers)) this.#table.set(`${name}.${k}`, part.handlers[k]!);
     return part;
   }
 
@@ -106,8 +112,18 @@ export abstract class Actor {
 
   /** Calls a handler of this actor at once, within the present step. */
   call(what: string, data: unknown, e: SimEvent): void {
-    const h = this.#table.get(what);
-    if (!h) throw new Error(`${this.name} has no handler ${what}`);
+    const index = this.#indexes.get(what);
+    const h = (index === undefined ? undefined : this.#table[index]) ?? this.#resolve(what);
     (h as (data: unknown, e: SimEvent) => void)(data, e);
+  }
+
+  #resolve(what: string): Handler {
+    const dot = what.lastIndexOf('.');
+    const handlers = this.parts.get(what.slice(0, dot))?.handlers ?? {};
+    const name = what.slice(dot + 1);
+    if (!Object.hasOwn(handlers, name)) throw new Error(`${this.name} has no handler ${what}`);
+    const index = this.#indexes.get(what) ?? this.#indexes.size;
+    this.#indexes.set(what, index);
+    return (this.#table[index] = handlers[name]!);
   }
 }

@@ -1,108 +1,60 @@
+import { EventHeap } from './EventHeap.ts';
 import type { SimEvent } from './SimEvent.ts';
+import { MS } from './time.ts';
 
-/** An immutable copy of the queue. */
+/** An immutable copy of the queue; the entries are in no particular order. */
 export interface QueueRoot {
   readonly entries: readonly SimEvent[];
 }
 
-/** Pending steps of the whole cluster: a binary heap ordered by (time, sequence). */
-export class EventQueue {
-  #at = new Float64Array(1024);
-  #seq = new Float64Array(1024);
-  #entries: SimEvent[] = [];
+/** Covers messages, writes to disk and Raft's tick. */
+const SOON_US = 100 * MS;
 
-  get size(): number {
-    return this.#entries.length;
-  }
+/**
+ * Pending steps of the whole cluster, ordered by (time, sequence). Most steps are due at once, but
+ * most pending entries are timers of seconds, so the former have a small heap of their own.
+ */
+export class EventQueue {
+  readonly #soon = new EventHeap();
+  readonly #later = new EventHeap();
+  #soonUntil = -Infinity;
 
   /** Returns the time of the next entry; Infinity when there is none. */
   peekAt(): number {
-    return this.#entries.length === 0 ? Infinity : this.#at[0]!;
+    return Math.min(this.#soon.firstAt, this.#later.firstAt);
   }
 
   push(e: SimEvent): void {
-    const entries = this.#entries;
-    if (entries.length === this.#at.length) this.#grow();
-    const ats = this.#at;
-    const seqs = this.#seq;
-    const { at, seq } = e;
-    let i = entries.length;
-    entries.push(e);
-    while (i > 0) {
-      const p = (i - 1) >> 1;
-      const above = ats[p]!;
-      if (above < at || (above === at && seqs[p]! < seq)) break;
-      entries[i] = entries[p]!;
-      ats[i] = above;
-      seqs[i] = seqs[p]!;
-      i = p;
-    }
-    entries[i] = e;
-    ats[i] = at;
-    seqs[i] = seq;
+    (e.at <= this.#soonUntil ? this.#soon : this.#later).push(e);
   }
 
   /** Takes the next entry; undefined when there is none, or only later than `until`. */
   pop(until = Infinity): SimEvent | undefined {
-    const top = this.#entries[0];
-    if (top === undefined || this.#at[0]! > until) return undefined;
-    const last = this.#entries.pop()!;
-    if (this.#entries.length > 0) this.#down(last);
-    return top;
+    const heap = this.#next();
+    if (heap.firstAt > until) return undefined;
+    this.#soonUntil = heap.firstAt + SOON_US;
+    return heap.pop();
   }
 
   save(): QueueRoot {
-    return { entries: this.#entries.slice() };
+    return { entries: this.#later.entries().concat(this.#soon.entries()) };
   }
 
   load(saved: QueueRoot): void {
-    this.#entries = saved.entries.slice();
-    while (this.#at.length < this.#entries.length) this.#grow();
-    this.#entries.forEach((e, i) => {
-      this.#at[i] = e.at;
-      this.#seq[i] = e.seq;
-    });
+    this.#soon.clear();
+    this.#later.clear();
+    for (const e of saved.entries) this.#later.push(e);
   }
 
   /** Returns all entries in the order in which they will be taken. */
   sorted(): SimEvent[] {
-    return this.#entries.slice().sort((x, y) => x.at - y.at || x.seq - y.seq);
+    return [...this.save().entries].sort((x, y) => x.at - y.at || x.seq - y.seq);
   }
 
-  #grow(): void {
-    const at = new Float64Array(this.#at.length * 2);
-    at.set(this.#at);
-    this.#at = at;
-    const seq = new Float64Array(at.length);
-    seq.set(this.#seq);
-    this.#seq = seq;
-  }
-
-  /** Sifts an entry down from the top. */
-  #down(e: SimEvent): void {
-    const ats = this.#at;
-    const seqs = this.#seq;
-    const entries = this.#entries;
-    const { at, seq } = e;
-    const n = entries.length;
-    let i = 0;
-    for (let c = 1; c < n; c = 2 * i + 1) {
-      let least = ats[c]!;
-      if (c + 1 < n) {
-        const right = ats[c + 1]!;
-        if (right < least || (right === least && seqs[c + 1]! < seqs[c]!)) {
-          c++;
-          least = right;
-        }
-      }
-      if (at < least || (at === least && seq < seqs[c]!)) break;
-      entries[i] = entries[c]!;
-      ats[i] = least;
-      seqs[i] = seqs[c]!;
-      i = c;
-    }
-    entries[i] = e;
-    ats[i] = at;
-    seqs[i] = seq;
+  #next(): EventHeap {
+    const soon = this.#soon;
+    const later = this.#later;
+    if (soon.firstAt !== later.firstAt) return soon.firstAt < later.firstAt ? soon : later;
+    return (soon.first?.seq ?? Infinity) < (later.first?.seq ?? Infinity) ? soon : later;
   }
 }
