@@ -1,12 +1,7 @@
+import type { ClusterKeys } from '../api/core/serviceaccount/token.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { Attributes } from './admission/Attributes.ts';
 import type { ApiResponse, UserInfo } from './Request.ts';
-
-/** Signs the tokens of ServiceAccounts. Signatures are base64url text. */
-export interface TokenSigner {
-  sign(text: string): string;
-  verify(text: string, signature: string): boolean;
-}
 
 /** The result of the webhooks of one phase: the admitted object, or the response that ends the request. */
 export type WebhookResult = { readonly object: KubeObject | undefined } | ApiResponse;
@@ -21,7 +16,7 @@ export const SUSPENDED: ApiResponse = { code: 102, body: {} };
  * The services that `kubarium serve` adds to an API server: everything that needs secrets or real
  * sockets. It is not state, and equal arguments give equal results.
  */
-export interface HostServices extends TokenSigner {
+export interface HostServices extends ClusterKeys {
   /** Returns the user of a static bearer token. */
   staticUser(token: string): UserInfo | undefined;
   /** Applies the responses of the matching webhooks; returns `SUSPENDED` when one is missing. */

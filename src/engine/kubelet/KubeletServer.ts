@@ -153,7 +153,8 @@ export class KubeletServer implements Part {
   }
 
   #fetch(c: KubeletCall, via: 'forward' | 'proxy'): void {
-    const error = fetchFromPod(this.#actor, c, via);
+    const hostNetwork = this.#options.podOf(c.uid)?.spec?.hostNetwork === true;
+    const error = fetchFromPod(this.#actor, c, via, hostNetwork);
     if (error) this.#reply(c, error);
   }
 

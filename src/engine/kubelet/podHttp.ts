@@ -5,7 +5,7 @@ import { resolverConfig } from '../network/dns/ResolverConfig.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 
-/** The subresource that a request came through. Both connect from the Pod's node. */
+/** The subresource that a request came through. `forward` connects inside the Pod, `proxy` from its node. */
 type Via = 'forward' | 'proxy';
 
 interface Fetching {
@@ -23,18 +23,27 @@ function failure(code: number, message: string): ApiResponse {
  * Sends the HTTP request of a call to a Pod; `server.fetched` gets the result. Returns an error
  * when the request cannot be sent.
  */
-export function fetchFromPod(kubelet: Actor, call: KubeletCall, via: Via): ApiResponse | undefined {
+export function fetchFromPod(
+  kubelet: Actor,
+  call: KubeletCall,
+  via: Via,
+  hostNetwork: boolean,
+): ApiResponse | undefined {
   const { ip, port, method, path, headers, body } = call.http!;
   if (ip === '') return failure(500, 'failed to find sandbox: not found');
   const verb = method === 'HEAD' ? ['-I'] : method === 'GET' ? [] : ['-X', method];
   const data = body ? ['--data-raw', body] : [];
-  const parsed = parseCommand(['curl', '-m', '30', ...verb, ...data, `http://${ip}:${port}/`]);
+  const host = via === 'forward' ? '127.0.0.1' : ip;
+  const parsed = parseCommand(['curl', '-m', '30', ...verb, ...data, `http://${host}:${port}/`]);
   if (parsed.kind !== 'http') return failure(500, `not modelled: ${method} to port ${port}`);
   const { machine } = kubelet;
   const kernel = kubelet.sim.find(`${machine}/kernel`) as KernelActor;
   kernel.clients.begin({
     request: { ...parsed, path, headers },
-    source: { from: 'host', machine, ip: '' },
+    source:
+      via === 'forward' && !hostNetwork
+        ? { from: 'pod', machine, ip }
+        : { from: 'host', machine, ip: '' },
     resolver: resolverConfig('', ''),
     then: { actor: kubelet.id, what: 'server.fetched', data: { call, via } satisfies Fetching },
   });

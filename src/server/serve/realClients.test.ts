@@ -1,5 +1,6 @@
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { TestServer } from '../../tools/TestServer.ts';
 import session from './kubectlSession.txt?raw';
@@ -7,6 +8,8 @@ import session from './kubectlSession.txt?raw';
 // These tests run the programs that are on the PATH, and are skipped for the others.
 
 const TEMPLATES = `${import.meta.dirname}/../../scenarios/templates`;
+const CHARTS = process.env['KUBARIUM_CHARTS'] && resolve(process.env['KUBARIUM_CHARTS']);
+const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const SESSION_MS = 600_000;
 
 function has(program: string): boolean {
@@ -19,15 +22,21 @@ function has(program: string): boolean {
 
 /** Keeps the programs away from the user's own configuration. */
 function environment({ home, served }: TestServer): NodeJS.ProcessEnv {
-  return { PATH: process.env['PATH'], TEMPLATES, HOME: home, KUBECONFIG: served.kubeconfig };
+  return {
+    PATH: process.env['PATH'],
+    TEMPLATES,
+    CHARTS,
+    HOME: home,
+    KUBECONFIG: served.kubeconfig,
+  };
 }
 
 function shell(server: TestServer, command: string): Promise<{ failed: boolean; output: string }> {
   const script = `exec 2>&1; k() { kubectl --kubeconfig "$KUBECONFIG" "$@"; }; ${command}`;
   const options = { env: environment(server), cwd: server.home, timeout: 100_000 };
-  return new Promise((resolve) => {
+  return new Promise((done) => {
     execFile('bash', ['-c', script], options, (error, output) =>
-      resolve({ failed: error !== null, output }),
+      done({ failed: error !== null, output }),
     );
   });
 }
@@ -84,24 +93,42 @@ describe.runIf(has('kubectl'))('kubectl', () => {
   });
 });
 
-it.runIf(has('helm'))('Helm installs, upgrades and rolls back a chart', async () => {
-  const server = await TestServer.start();
-  onTestFinished(() => server.stop());
-  await shell(server, 'helm create web');
-  for (const [command, ready] of [
-    ['install web ./web', 1],
-    ['upgrade web ./web --set replicaCount=2', 2],
-    ['rollback web 1', 1],
-  ] as const) {
-    const { failed, output } = await shell(
-      server,
-      `helm ${command} --wait --kubeconfig "$KUBECONFIG"`,
-    );
-    expect(failed, output).toBe(false);
-    expect(
-      (await server.send('/apis/apps/v1/namespaces/default/deployments/web')).json,
-    ).toHaveProperty('status.readyReplicas', ready);
+describe.runIf(has('helm'))('Helm installs, upgrades, rolls back and uninstalls', () => {
+  async function release(chart: string, replicas: string): Promise<void> {
+    const server = await TestServer.start();
+    onTestFinished(() => server.stop());
+    await shell(server, 'helm create web');
+    for (const [command, ready] of [
+      [`install a ${chart}`, [1]],
+      [`upgrade a ${chart} --set ${replicas}=2`, [2]],
+      ['rollback a 1', [1]],
+      ['uninstall a', []],
+    ] as const) {
+      const { failed, output } = await shell(
+        server,
+        `helm ${command} --wait --kubeconfig "$KUBECONFIG"`,
+      );
+      expect(failed, output).toBe(false);
+      // Helm 3 returns while a Deployment is still within its `maxUnavailable`.
+      for (const n of ready) await server.until(DEPLOYMENTS, new RegExp(`"readyReplicas":${n}`));
+      expect((await server.send(DEPLOYMENTS)).json).toMatchObject({
+        items: ready.map((n) => ({ spec: { replicas: n } })),
+      });
+    }
+    expect(server.logged).toEqual([]);
   }
+
+  it('the chart of `helm create`', () => release('./web', 'replicaCount'));
+
+  it.runIf(CHARTS).each([
+    ['ingress-nginx', 'controller.replicaCount'],
+    ['metrics-server', 'replicas'],
+    ['podinfo', 'replicaCount'],
+  ])(
+    '%s from KUBARIUM_CHARTS',
+    (name, replicas) => release(`"$CHARTS/${name}"`, replicas),
+    SESSION_MS,
+  );
 });
 
 const COMPONENTS = ['kube-scheduler', 'kube-controller-manager'];
@@ -111,14 +138,13 @@ it.runIf(COMPONENTS.every(has))(
   async () => {
     const server = await TestServer.start({ without: COMPONENTS, speed: 1 });
     onTestFinished(() => server.stop());
-    const path = '/apis/apps/v1/namespaces/default/deployments';
     const template = '{metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: nginx}]}}';
     await server.post(
-      path,
+      DEPLOYMENTS,
       `{metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, template: ${template}}}`,
     );
     for (const program of COMPONENTS) start(server, `${program} --secure-port=0`);
-    await server.until(path, /"availableReplicas":2/);
+    await server.until(DEPLOYMENTS, /"availableReplicas":2/);
     expect(String((await server.send('/metrics')).bytes)).toContain(
       'resource="replicasets",verb="POST"',
     );

@@ -31,13 +31,13 @@ let server: TestServer;
 
 beforeAll(async () => {
   const web =
-    '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}';
+    '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}, {name: db, image: redis, args: [--bind, 127.0.0.1, --requirepass, a]}]}}';
   server = await TestServer.start({
     manifests: [{ name: 'web.yaml', text: web }],
     tokens: parseTokenFile('tokens', 'secret,dev,1,"a,b"\n'),
   });
   config.loadFromFile(server.served.kubeconfig);
-  await server.until(`${CORE}/pods`, /"ready":true/);
+  await server.until(`${CORE}/pods`, /"ready":true.*"ready":true/);
   return () => {
     server.stop();
     expect(server.logged).toEqual([]);
@@ -143,6 +143,59 @@ describe('@kubernetes/client-node', () => {
   });
 });
 
+/** Opens a WebSocket, sends the texts, and returns all messages until the server closes it. */
+async function messagesOf(path: string, protocol: string, sent: string[] = []): Promise<string[]> {
+  const { authority, adminToken } = server.credentials;
+  const headers = { authorization: `Bearer ${adminToken}` };
+  const socket = new WebSocket(server.served.apiUrl + path, protocol, {
+    ca: authority.cert,
+    headers,
+  });
+  const messages: string[] = [];
+  socket.on('open', () => sent.forEach((part) => socket.send(Buffer.from(part))));
+  socket.on('message', (data: Buffer) => messages.push(String(data)));
+  await once(socket, 'close');
+  return messages;
+}
+
+async function mounted(name: string): Promise<string> {
+  const query = `container=web&stdout=1&command=cat&command=/run/secrets/kubernetes.io/serviceaccount/${name}`;
+  return (await messagesOf(`${CORE}/pods/web/exec?${query}`, 'channel.k8s.io')).join('').slice(1);
+}
+
+describe('WebSocket', () => {
+  it('carries a watch and a log', async () => {
+    const [event] = await messagesOf(
+      `${CORE}/services?watch=1&timeoutSeconds=1`,
+      'base64.binary.k8s.io',
+    );
+    expect(JSON.parse(event!)).toHaveProperty('object.metadata.name', 'kubernetes');
+    const path = `${CORE}/pods/web/log?container=db`;
+    const log = String((await server.send(path)).bytes);
+    expect(await messagesOf(path, 'binary.k8s.io')).toEqual([log]);
+    expect(await messagesOf(path, 'base64.binary.k8s.io')).toEqual([btoa(log)]);
+    await expect(messagesOf(`${CORE}/pods/none/log`, 'binary.k8s.io')).rejects.toThrow('404');
+  });
+
+  it("forwards Redis commands to a Pod's loopback, and ends at an oversized one", async () => {
+    const get = '*2 $3 GET $1 k ';
+    const sent = [`${get}*2 $4 AUTH $1 a ${get}*3 $3 S`, `ET $1 k $3 둘 ${get}*1 $9999999 `];
+    const messages = await messagesOf(
+      `${CORE}/pods/web/portforward?ports=6379`,
+      'v4.channel.k8s.io',
+      sent.map((part) => `\0${part.replaceAll(' ', '\r\n')}`),
+    );
+    expect(messages.slice(2).map((m) => m.slice(1))).toEqual([
+      '-NOAUTH Authentication required.\r\n',
+      '+OK\r\n',
+      '$-1\r\n',
+      '+OK\r\n',
+      '$3\r\n둘\r\n',
+      expect.stringContaining('Redis protocol error'),
+    ]);
+  });
+});
+
 describe('authentication', () => {
   const whoami = async (options: RequestOptions): Promise<unknown> => {
     const r = await server.post<{ status: { userInfo?: object } }>(
@@ -207,6 +260,21 @@ describe('authentication', () => {
     );
     expect(await whoami(bearer(keyless))).toBe(401);
     expect(await whoami(bearer(await issue('{audiences: [other]}')))).toBe(401);
+  });
+
+  it('takes the token and the certificate that are mounted in a Pod', async () => {
+    const ca = await mounted('ca.crt');
+    expect((await server.send(`${MAPS}/kube-root-ca.crt`)).json).toHaveProperty('data', {
+      'ca.crt': ca,
+    });
+    expect(await whoami({ ca, ...bearer(await mounted('token')) })).toMatchObject({
+      username: 'system:serviceaccount:default:default',
+      extra: {
+        'authentication.kubernetes.io/credential-id': [expect.stringMatching(/^JTI=[\da-f-]{36}$/)],
+        'authentication.kubernetes.io/node-name': ['worker-1'],
+        'authentication.kubernetes.io/pod-name': ['web'],
+      },
+    });
   });
 
   it('signs an approved request, and takes only certificates of its own authority', async () => {

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { join } from 'node:path';
+import { installKeys } from '../../engine/api/core/serviceaccount/token.ts';
 import type { ClusterOptions } from '../../library/api.ts';
 import type { Run } from '../../worker/Run.ts';
 import { listen } from '../listen.ts';
@@ -51,16 +52,19 @@ function startCluster(
   authenticator: Authenticator,
 ): LiveCluster {
   const started: LiveCluster[] = [];
-  const prepare = (run: Run): void =>
+  const prepare = (run: Run): void => {
+    installKeys(run.cluster.sim, authenticator);
     run.cluster.apiServers.forEach(({ apiServer }, i) => {
       const webhooks = new Webhooks(i, apiServer.env, () => started[0]);
       apiServer.host = {
+        certificate: authenticator.certificate,
         sign: (text) => authenticator.sign(text),
         verify: (text, signature) => authenticator.verify(text, signature),
         staticUser: (token) => authenticator.staticUser(token),
         webhooks: (phase, attributes) => webhooks.admit(phase, attributes),
       };
     });
+  };
   return (started[0] = new LiveCluster(openRun(options, file, prepare), { ...options, file }));
 }
 

@@ -4,13 +4,25 @@ import { accountGroups, accountUser } from '../serviceAccountNames.ts';
 import type { Environment } from '../Task.ts';
 import type { Bound } from '../../api/core/serviceaccount/token.ts';
 import { ISSUER, readClaims } from '../../api/core/serviceaccount/token.ts';
+import type { Pod } from '../../api/core/pod/fields.ts';
 
 const GROUPS_ALL = 'system:authenticated';
+const EXTRA = 'authentication.kubernetes.io/';
 
 type Lookup = Pick<Environment, 'get' | 'now' | 'host'>;
 
 function isThere(env: Lookup, resource: string, namespace: string, b: Bound | undefined): boolean {
   return b === undefined || env.get(resource, namespace, b.name)?.metadata?.uid === b.uid;
+}
+
+function nodeOf(env: Lookup, namespace: string, pod: Bound): Bound | undefined {
+  const name = (env.get('pods', namespace, pod.name) as Pod).spec?.nodeName ?? '';
+  const uid = env.get('nodes', '', name)?.metadata?.uid;
+  return uid === undefined ? undefined : { name, uid };
+}
+
+function boundExtra(kind: string, b: Bound | undefined): UserInfo['extra'] {
+  return b && { [`${EXTRA}${kind}-name`]: [b.name], [`${EXTRA}${kind}-uid`]: [b.uid] };
 }
 
 /**
@@ -21,20 +33,20 @@ function isThere(env: Lookup, resource: string, namespace: string, b: Bound | un
 export function userOfToken(token: string, env: Lookup, audience = ISSUER): UserInfo | undefined {
   const claims = readClaims(token, env.host);
   if (!claims?.aud.includes(audience) || claims.exp * SECOND <= env.now) return undefined;
-  const { namespace, serviceaccount, pod, secret } = claims['kubernetes.io'];
+  const { namespace, serviceaccount, pod, secret, node } = claims['kubernetes.io'];
   const uid = env.get('serviceaccounts', namespace, serviceaccount.name)?.metadata?.uid;
   if (uid === undefined || (serviceaccount.uid ?? (pod && uid)) !== uid) return undefined;
   if (!isThere(env, 'pods', namespace, pod)) return undefined;
   if (!isThere(env, 'secrets', namespace, secret)) return undefined;
-  const extra: Record<string, readonly string[]> = {};
-  if (pod) {
-    extra['authentication.kubernetes.io/pod-name'] = [pod.name];
-    extra['authentication.kubernetes.io/pod-uid'] = [pod.uid];
-  }
+  if (!pod && !isThere(env, 'nodes', '', node)) return undefined;
   return {
     username: accountUser(namespace, serviceaccount.name),
     uid,
     groups: [...accountGroups(namespace), GROUPS_ALL],
-    ...(pod ? { extra } : {}),
+    extra: {
+      ...(claims.jti && { [`${EXTRA}credential-id`]: [`JTI=${claims.jti}`] }),
+      ...boundExtra('node', node ?? (pod && nodeOf(env, namespace, pod))),
+      ...boundExtra('pod', pod),
+    },
   };
 }

@@ -5,7 +5,7 @@ import type { Informer } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
+import { keysOf } from '../../api/core/serviceaccount/token.ts';
 
 const NAME = 'kube-root-ca.crt';
 const DESCRIPTION = 'kubernetes.io/description';
@@ -14,7 +14,7 @@ const TEXT =
 
 /**
  * Every namespace has a ConfigMap with the certificate of the API server's authority.
- * Models: pkg/controller/certificates/rootcacertpublisher; the certificate itself is a stand-in
+ * Models: pkg/controller/certificates/rootcacertpublisher
  */
 export class RootCACertPublisher extends Controller {
   readonly #namespaces: Informer<Namespace>;
@@ -48,7 +48,7 @@ export class RootCACertPublisher extends Controller {
   protected sync(key: string): void {
     const path = `/api/v1/namespaces/${key}/configmaps`;
     const cm = this.#configMaps.get(`${key}/${NAME}`);
-    const data = { 'ca.crt': PLACEHOLDER_CERTIFICATE };
+    const data = { 'ca.crt': keysOf(this.actor.sim).certificate };
     if (!cm) {
       if (this.#namespaces.get(key)?.metadata?.deletionTimestamp !== undefined) return;
       const metadata = { name: NAME, namespace: key, annotations: { [DESCRIPTION]: TEXT } };
@@ -56,8 +56,7 @@ export class RootCACertPublisher extends Controller {
       return;
     }
     const { annotations } = cm.metadata ?? {};
-    const whole =
-      Object.keys(cm.data ?? {}).length === 1 && cm.data?.['ca.crt'] === PLACEHOLDER_CERTIFICATE;
+    const whole = Object.keys(cm.data ?? {}).length === 1 && cm.data?.['ca.crt'] === data['ca.crt'];
     if (whole && annotations?.[DESCRIPTION]) return;
     const metadata = { ...cm.metadata, annotations: { ...annotations, [DESCRIPTION]: TEXT } };
     this.update(key, `${path}/${NAME}`, { ...cm, metadata, data } as ConfigMap);

@@ -9,6 +9,7 @@ import {
 } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
+import type { ClusterKeys } from '../../../engine/api/core/serviceaccount/token.ts';
 import type { UserInfo } from '../../../engine/apiserver/Request.ts';
 import { userOfToken } from '../../../engine/apiserver/reviews/tokens.ts';
 import type { Environment } from '../../../engine/apiserver/Task.ts';
@@ -48,13 +49,15 @@ function certificateUser(socket: TLSSocket): UserInfo | undefined {
 }
 
 /** Finds the user of a request by its client certificate or bearer token. */
-export class Authenticator {
+export class Authenticator implements ClusterKeys {
+  readonly certificate: string;
   readonly #key: KeyObject;
   readonly #tokens: readonly (readonly [Buffer, UserInfo])[];
   /** The last result of each connection, unless it came from a ServiceAccount's token. */
   readonly #known = new WeakMap<TLSSocket, { readonly header: Buffer; readonly user: UserInfo }>();
 
   constructor(credentials: Credentials, tokens: readonly StaticToken[]) {
+    this.certificate = `${credentials.authority.cert}\n`;
     this.#key = createPrivateKey(credentials.accountKey);
     this.#tokens = [[credentials.adminToken, ADMIN] as const, ...tokens].map(([token, user]) => [
       digest(token),

@@ -1,3 +1,5 @@
+import type { ConfigMap } from '../../../engine/api/core/configmap/fields.ts';
+import { keysOf } from '../../../engine/api/core/serviceaccount/token.ts';
 import { controlPlaneMachine, workerMachine } from '../../../engine/api/machines.ts';
 import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';
 import type { ClusterOptions } from '../../../library/api.ts';
@@ -33,6 +35,21 @@ function releaseLeases(run: Run, names: readonly string[]): void {
   for (const name of names) {
     const path = `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${name}`;
     run.command({ do: 'request', method: 'DELETE', path, background: true });
+  }
+}
+
+/** Replaces the certificates that were published during the boot, or with earlier keys. */
+function publishCertificate(run: Run): void {
+  const { sim, apiServers } = run.cluster;
+  const { certificate } = keysOf(sim);
+  const env = apiServers.find((s) => s.apiServer.ready)?.apiServer.env;
+  for (const map of (env?.list('configmaps', '') ?? []) as readonly ConfigMap[]) {
+    const { namespace, name } = map.metadata!;
+    if (name !== 'kube-root-ca.crt' || map.data?.['ca.crt'] === certificate) continue;
+    const path = `/api/v1/namespaces/${namespace}/configmaps/${name}`;
+    const query = { fieldManager: 'kube-controller-manager' };
+    const body = { ...map, data: { 'ca.crt': certificate } };
+    run.command({ do: 'request', method: 'PUT', path, query, body, background: true });
   }
 }
 
@@ -78,6 +95,7 @@ export function openRun(
     'start',
   );
   if (!stored) releaseLeases(run, options.without);
+  publishCertificate(run);
   const now = Date.now() * MS;
   if (now - sim.now > GAP_MAX_US) skipTime(run, now - BOOT_US);
   while (run.step(now));

@@ -23,11 +23,12 @@ import { OpenApi } from '../openapi/OpenApi.ts';
 import { decodeProtobuf } from '../protobuf/decodeProtobuf.ts';
 import { refuseUpgrade, serveUpgrade } from '../streams/serveUpgrade.ts';
 import { BodyReader } from './BodyReader.ts';
-import { followLog } from './followLog.ts';
 import { Metrics } from './Metrics.ts';
 import { hasLoopbackHost, parseRequest } from './parseRequest.ts';
 import { respond } from './respond.ts';
-import { serveWatch } from './serveWatch.ts';
+import { chunkedStream } from './ResponseStream.ts';
+import { isWatch, serveWatch } from './serveWatch.ts';
+import { streamLog } from './streamLog.ts';
 
 /** The time for a request's body, unless its `timeout` is shorter. Models: --request-timeout */
 const BODY_MS = 60_000;
@@ -150,16 +151,15 @@ export class ApiEndpoint {
   }
 
   #get(request: ApiRequest, response: ServerResponse): void {
-    const info = requestInfo(request.path);
-    if (info.watch || (info.isResource && flag(request, 'watch'))) {
+    if (isWatch(request)) {
       this.#metrics.watches++;
       response.on('close', () => {
         this.#metrics.watches--;
         this.#metrics.count(request, response.statusCode);
       });
-      serveWatch(this.#live, request, response);
-    } else if (info.subresource === 'log' && flag(request, 'follow')) {
-      followLog(this.#live, request, response).catch((error: unknown) =>
+      serveWatch(this.#live, request, chunkedStream(response));
+    } else if (flag(request, 'follow') && requestInfo(request.path).subresource === 'log') {
+      streamLog(this.#live, request, chunkedStream(response)).catch((error: unknown) =>
         this.#fail(response, error),
       );
     } else this.#send(request, response);

@@ -1,8 +1,10 @@
-import type { ServerResponse } from 'node:http';
+import { flag } from '../../../engine/apiserver/query.ts';
+import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
 import type { ApiRequest, WatchEvent } from '../../../engine/apiserver/Request.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { goJson } from './encodeJson.ts';
-import { respond, STALLED_MS } from './respond.ts';
+import { STALLED_MS } from './respond.ts';
+import type { ResponseStream } from './ResponseStream.ts';
 
 /** The last event and its line: all watchers of a change get the same one in a row. */
 let last: (WatchEvent & { readonly line: Buffer }) | undefined;
@@ -13,45 +15,46 @@ function lineOf({ type, object }: WatchEvent): Buffer {
   return last.line;
 }
 
+/** Whether a GET request opens a watch. */
+export function isWatch(request: ApiRequest): boolean {
+  const info = requestInfo(request.path);
+  return info.watch || (info.isResource && flag(request, 'watch') === true);
+}
+
 /**
  * Streams a watch. Events for a slow client wait unencoded, so they share the engine's memory. A
  * client that does not catch up in time is disconnected and can resume.
  */
-export function serveWatch(live: LiveCluster, request: ApiRequest, response: ServerResponse): void {
+export function serveWatch(live: LiveCluster, request: ApiRequest, stream: ResponseStream): void {
+  const { body } = stream;
   const waiting: WatchEvent[] = [];
+  let accepted = false;
   let closed = false;
   let deadline: NodeJS.Timeout | undefined;
   const flush = (): void => {
     // The first events arrive before the API server's response.
-    if (!response.headersSent || response.destroyed) return;
+    if (!accepted || body.destroyed) return;
     let sent = 0;
-    while (sent < waiting.length && !response.writableNeedDrain)
-      response.write(lineOf(waiting[sent++]!));
+    while (sent < waiting.length && !body.writableNeedDrain) body.write(lineOf(waiting[sent++]!));
     waiting.splice(0, sent);
-    if (waiting.length > 0) deadline ??= setTimeout(() => response.destroy(), STALLED_MS);
+    if (waiting.length > 0) deadline ??= setTimeout(() => body.destroy(), STALLED_MS);
     else {
       clearTimeout(deadline);
       deadline = undefined;
-      if (closed) response.end();
+      if (closed) body.end();
     }
   };
   const cancel = live.open(request, (step) => {
-    if ('response' in step && !step.response.watch) return respond(response, step.response);
+    if ('response' in step && !step.response.watch) return stream.refuse(step.response);
     if ('reply' in step) waiting.push(step.reply.event);
     else {
       closed = 'reason' in step;
-      if (!response.headersSent) {
-        response
-          .writeHead(200, {
-            'Cache-Control': 'no-cache, private',
-            'Content-Type': 'application/json',
-          })
-          .flushHeaders();
-      }
+      if (!accepted) stream.accept('application/json');
+      accepted = true;
     }
     flush();
   });
-  response.on('drain', flush).on('close', () => {
+  body.on('drain', flush).on('close', () => {
     clearTimeout(deadline);
     cancel();
   });

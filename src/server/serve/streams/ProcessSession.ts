@@ -33,6 +33,7 @@ export class ProcessSession {
   /** Requests whose output has not been written yet. */
   #pending = 1;
   #ended = false;
+  #plainErrors = false;
 
   /** `opened` is the kubelet's response to the request that began the session. */
   constructor(live: LiveCluster, request: ApiRequest, opened: ApiResponse) {
@@ -42,8 +43,12 @@ export class ProcessSession {
     this.#terminal = flag(request, 'tty') ? new LineDiscipline() : undefined;
   }
 
-  /** Copies input and output until the process ends, and then calls `hangUp`. */
-  connect(streams: ProcessStreams, hangUp: () => void): void {
+  /**
+   * Copies input and output until the process ends, and then calls `hangUp`. With `plainErrors` the
+   * stream `error` gets only the message of a failure, as in the first version of the protocol.
+   */
+  connect(streams: ProcessStreams, hangUp: () => void, plainErrors: boolean): void {
+    this.#plainErrors = plainErrors;
     this.#streams = streams;
     this.#hangUp = hangUp;
     streams
@@ -94,10 +99,13 @@ export class ProcessSession {
 
   async #end(status: unknown): Promise<void> {
     this.#ended = true;
+    const result = this.#plainErrors
+      ? (status as { message?: string }).message
+      : JSON.stringify(status);
     for (const name of ['stdout', 'stderr', 'error']) {
       const stream = this.#streams.get(name);
       if (!stream?.writable) continue;
-      if (name === 'error') stream.write(JSON.stringify(status));
+      if (name === 'error' && result) stream.write(result);
       await new Promise<void>((resolve) => stream.end(resolve));
     }
     this.#hangUp();

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { Writable } from 'node:stream';
 import type { WebSocket } from 'ws';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import { flag, params } from '../../../engine/apiserver/query.ts';
@@ -9,6 +10,9 @@ import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
 import { badRequest, notModelled } from '../../../engine/apiserver/status.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { withStatus } from '../http/respond.ts';
+import type { ResponseStream } from '../http/ResponseStream.ts';
+import { isWatch, serveWatch } from '../http/serveWatch.ts';
+import { streamLog } from '../http/streamLog.ts';
 import { forwardPort } from './forwardPort.ts';
 import { ProcessSession } from './ProcessSession.ts';
 import type { OnStream } from './SpdyConnection.ts';
@@ -22,9 +26,10 @@ export interface Upgrade {
   readonly head: Buffer;
 }
 
+const V1 = 'channel.k8s.io';
 const V4 = 'v4.channel.k8s.io';
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
-const PROCESS = { websocket: ['v5.channel.k8s.io', V4], spdy: [V4] };
+const PROCESS = { websocket: ['v5.channel.k8s.io', V4, V1], spdy: [V4] };
 
 /** The protocols of each subresource, the preferred one first. */
 const PROTOCOLS = new Map([
@@ -39,10 +44,15 @@ const STREAMS = ['stdin', 'stdout', 'stderr', 'error', 'resize'];
 const isWebSocket = ({ message }: Upgrade): boolean =>
   message.headers.upgrade?.toLowerCase() === 'websocket';
 
+function offeredProtocols(upgrade: Upgrade): readonly string[] {
+  const header = isWebSocket(upgrade) ? 'sec-websocket-protocol' : 'x-stream-protocol-version';
+  return String(upgrade.message.headers[header]).split(/\s*,\s*/);
+}
+
 /** Answers an upgrade request with an error and closes its connection. */
 export function refuseUpgrade(socket: Duplex, refusal: ApiResponse): void {
   const { code, body } = withStatus(refusal);
-  const text = JSON.stringify(body);
+  const text = JSON.stringify(body) ?? '';
   const headers = `Connection: close\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(text)}`;
   socket.end(`HTTP/1.1 ${code} ${STATUS_CODES[code]}\r\n${headers}\r\n\r\n${text}`, () =>
     socket.destroy(),
@@ -65,6 +75,31 @@ export function acceptWebSocket(
   if (protocol !== '')
     server.on('headers', (headers) => headers.push(`Sec-WebSocket-Protocol: ${protocol}`));
   server.handleUpgrade(message, socket, head, (ws) => then(ws.on('error', () => ws.terminate())));
+}
+
+/** Returns a stream that sends each write as a message: JSON as text, a log as bytes or base64. */
+function messageStream(upgrade: Upgrade): ResponseStream {
+  const protocol =
+    offeredProtocols(upgrade).find((p) => /^(base64\.)?binary\.k8s\.io$/.test(p)) ?? '';
+  let socket: WebSocket | undefined;
+  let isJson = false;
+  const body = new Writable({
+    write(chunk: Buffer, _, done) {
+      if (!isJson && protocol.startsWith('base64'))
+        socket?.send(chunk.toString('base64'), () => done());
+      else socket?.send(chunk, { binary: !isJson }, () => done());
+    },
+  });
+  body.on('close', () => (body.writableFinished ? socket?.close(1000) : upgrade.socket.destroy()));
+  upgrade.socket.on('close', () => body.destroy());
+  return {
+    body,
+    accept(type) {
+      isJson = type === 'application/json';
+      acceptWebSocket(upgrade, protocol, (ws) => (socket = ws));
+    },
+    refuse: (refusal) => refuseUpgrade(upgrade.socket, refusal),
+  };
 }
 
 function acceptSpdy(upgrade: Upgrade, protocol: string, onStream: OnStream): void {
@@ -99,7 +134,8 @@ function connectProcess(
   const add = (name: string, stream: Duplex, hangUp: () => void): void => {
     if (name !== 'stdin') stream.resume();
     if (!wanted.includes(name) || streams.has(name)) return;
-    if (streams.set(name, stream).size === wanted.length) session.connect(streams, hangUp);
+    if (streams.set(name, stream).size === wanted.length)
+      session.connect(streams, hangUp, protocol === V1);
   };
   if (!isWebSocket(upgrade)) {
     return acceptSpdy(upgrade, protocol, (stream, headers) =>
@@ -150,20 +186,25 @@ function connectPorts(
   });
 }
 
-/** Serves `exec`, `attach` and `port-forward` over WebSocket or SPDY. */
+/** Serves `exec`, `attach` and `port-forward` over WebSocket or SPDY, and watches and logs over WebSocket. */
 export async function serveUpgrade(
   live: LiveCluster,
   given: ApiRequest,
   upgrade: Upgrade,
 ): Promise<void> {
-  const { message, socket } = upgrade;
+  const { socket } = upgrade;
   const { subresource } = requestInfo(given.path);
+  if (isWebSocket(upgrade) && given.method === 'GET') {
+    if (subresource === 'log') return streamLog(live, given, messageStream(upgrade));
+    if (isWatch(given)) return serveWatch(live, given, messageStream(upgrade));
+  }
   const served = PROTOCOLS.get(subresource)?.[isWebSocket(upgrade) ? 'websocket' : 'spdy'];
   if (!served)
-    return refuseUpgrade(socket, notModelled('an upgrade other than exec, attach and portforward'));
-  const offered = String(
-    message.headers[isWebSocket(upgrade) ? 'sec-websocket-protocol' : 'x-stream-protocol-version'],
-  ).split(/\s*,\s*/);
+    return refuseUpgrade(
+      socket,
+      notModelled('an upgrade other than exec, attach, portforward, log and watch'),
+    );
+  const offered = offeredProtocols(upgrade);
   const protocol = served.find((p) => offered.includes(p));
   if (!protocol)
     return refuseUpgrade(

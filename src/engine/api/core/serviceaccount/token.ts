@@ -1,5 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { base64Bytes, base64Decode, base64Encode } from '../../meta/base64.ts';
+import type { Simulation } from '../../../sim/Simulation.ts';
 
 /** Replaces the cluster's certificate; nothing verifies it. */
 export const PLACEHOLDER_CERTIFICATE =
@@ -20,6 +22,7 @@ interface Claims {
   readonly exp: number;
   readonly iat: number;
   readonly iss: string;
+  readonly jti?: string;
   readonly 'kubernetes.io': {
     readonly namespace: string;
     readonly pod?: Bound;
@@ -42,16 +45,43 @@ function fromUrl(text: string): string {
 
 const HEADER = url(base64Encode('{"alg":"RS256","kid":"kubarium"}'));
 
+/** The certificate of a cluster's authority, and the key for tokens. Signatures are base64url. */
+export interface ClusterKeys {
+  readonly certificate: string;
+  sign(text: string): string;
+  verify(text: string, signature: string): boolean;
+}
+
+const digest = (text: string): Uint8Array => sha256(Uint8Array.from(text, (c) => c.charCodeAt(0)));
+
 /** Signs with a plain hash: a cluster in the browser has no keys. */
-const KEYLESS = {
-  sign: (text: string): string =>
-    url(base64Bytes(sha256(Uint8Array.from(text, (c) => c.charCodeAt(0))))),
-  verify: (text: string, signature: string): boolean => KEYLESS.sign(text) === signature,
+const KEYLESS: ClusterKeys = {
+  certificate: PLACEHOLDER_CERTIFICATE,
+  sign: (text) => url(base64Bytes(digest(text))),
+  verify: (text, signature) => KEYLESS.sign(text) === signature,
 };
+
+const installed = new WeakMap<Simulation, ClusterKeys>();
+
+/** Sets real keys for a cluster. They are not state, so no snapshot contains them. */
+export function installKeys(sim: Simulation, keys: ClusterKeys): void {
+  installed.set(sim, keys);
+}
+
+/** Returns the keys of a cluster, or placeholders. */
+export function keysOf(sim: Simulation): ClusterKeys {
+  return installed.get(sim) ?? KEYLESS;
+}
+
+/** Returns a UUID that depends only on the claims, because a mounted token is computed repeatedly. */
+function tokenId(claims: Claims): string {
+  const hex = bytesToHex(digest(JSON.stringify(claims)));
+  return hex.replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
+}
 
 /** Returns a token in JWT's form. */
 export function issueToken(claims: Claims, signer = KEYLESS): string {
-  const payload = url(base64Encode(JSON.stringify(claims)));
+  const payload = url(base64Encode(JSON.stringify({ ...claims, jti: tokenId(claims) })));
   const text = `${HEADER}.${payload}`;
   return `${text}.${signer.sign(text)}`;
 }

@@ -1,3 +1,4 @@
+import type { ClusterKeys } from '../../../api/core/serviceaccount/token.ts';
 import type { FileNode, FileSystem, Mount } from '../../../shell/FileSystem.ts';
 import { childPath, isWithin } from '../../../shell/paths.ts';
 import { imageFiles } from '../../images/imageFiles.ts';
@@ -10,6 +11,7 @@ import { projectedTree } from './projectedTree.ts';
 
 /** The disks behind a container's files. */
 export interface Storage {
+  readonly keys: ClusterKeys;
   diskOf(key: string): Disk;
   /** Sets an entry; undefined deletes it. */
   write(key: string, node: FileNode | null | undefined): void;
@@ -106,7 +108,7 @@ export class ContainerFiles implements FileSystem {
 
   #treeOf(mount: ContainerMount): FileTree {
     let tree = this.#projected.get(mount);
-    if (!tree) this.#projected.set(mount, (tree = projectedTree(mount)));
+    if (!tree) this.#projected.set(mount, (tree = projectedTree(mount, this.#storage.keys)));
     return tree;
   }
 

@@ -1,3 +1,5 @@
+import type { ClusterKeys } from '../../../api/core/serviceaccount/token.ts';
+import { keysOf } from '../../../api/core/serviceaccount/token.ts';
 import type { FileNode, FileSystem } from '../../../shell/FileSystem.ts';
 import { isWithin } from '../../../shell/paths.ts';
 import type { Actor } from '../../../sim/Actor.ts';
@@ -32,6 +34,11 @@ export class MachineFiles {
     this.#actor = actor;
     this.#options = options;
     this.disk = new Disk(options.entries);
+  }
+
+  /** The keys for mounted tokens. */
+  get keys(): ClusterKeys {
+    return keysOf(this.#actor.sim);
   }
 
   /** Returns the file system of a container. It follows later updates of projected volumes. */

@@ -1,4 +1,3 @@
-import type { ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { flag, param } from '../../../engine/apiserver/query.ts';
@@ -6,7 +5,7 @@ import type { ApiRequest } from '../../../engine/apiserver/Request.ts';
 import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
 import { parseRfc3339, rfc3339Micro } from '../../../engine/sim/rfc3339.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
-import { respond } from './respond.ts';
+import type { ResponseStream } from './ResponseStream.ts';
 
 const POLL_MS = 200;
 
@@ -23,11 +22,11 @@ function runningId(live: LiveCluster, request: ApiRequest): string | undefined {
   return all.find((s) => s?.name === container && s?.state?.running)?.containerID;
 }
 
-/** Streams a container's log until the container ends, by polling the kubelet for newer lines. */
-export async function followLog(
+/** Streams a container's log. With `follow` it polls the kubelet until the container ends. */
+export async function streamLog(
   live: LiveCluster,
   request: ApiRequest,
-  response: ServerResponse,
+  stream: ResponseStream,
 ): Promise<void> {
   const read = (query: ApiRequest['query']) =>
     live.request({ ...request, query: { ...query, timestamps: 'true' } });
@@ -36,21 +35,22 @@ export async function followLog(
   let newest = live.env.now;
   let left = Number(param(request, 'limitBytes')) || Infinity;
   let answer = await read(query);
-  if (answer.code !== 200) return respond(response, answer);
-  response.writeHead(200, { 'Content-Type': 'text/plain' }).flushHeaders();
-  let ended = id === undefined || flag(request, 'previous');
-  while (answer.code === 200 && !response.destroyed) {
+  if (answer.code !== 200) return stream.refuse(answer);
+  stream.accept('text/plain');
+  const { body } = stream;
+  let ended = id === undefined || flag(request, 'previous') || !flag(request, 'follow');
+  while (answer.code === 200 && !body.destroyed) {
     const stamped = answer.body as string;
     const plain = stamped.replace(/(?<=^|\n)(\d{4}-\S+Z) /g, (__, time: string) => {
       newest = Math.max(newest, parseRfc3339(time) ?? 0);
       return '';
     });
     const bytes = Buffer.from(flag(request, 'timestamps') ? stamped : plain).subarray(0, left);
-    response.write(bytes);
+    if (bytes.length > 0) body.write(bytes);
     left -= bytes.length;
     if (ended || left <= 0) break;
     do await sleep(POLL_MS);
-    while (response.writableNeedDrain);
+    while (body.writableNeedDrain);
     const current = runningId(live, request);
     ended = current !== id;
     const previous = String(ended && current !== undefined);
@@ -60,5 +60,5 @@ export async function followLog(
       previous,
     });
   }
-  response.end();
+  body.end();
 }
