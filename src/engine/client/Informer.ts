@@ -3,6 +3,10 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient, WatchStep } from './ApiClient.ts';
+import type { Cached, Indexers } from './CacheIndexes.ts';
+import { CacheIndexes } from './CacheIndexes.ts';
+import type { SharedCache } from './SharedCache.ts';
+import { sharedCache } from './SharedCache.ts';
 
 /** Callbacks for cache changes; causes are set for the duration of the call. */
 export interface ResourceEventHandler<T> {
@@ -17,15 +21,14 @@ export interface InformerOptions<T> {
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
   /** Derived indexes: name → values of an object. */
-  readonly indexers?: Readonly<Record<string, (o: T) => readonly string[]>>;
+  readonly indexers?: Indexers<T>;
+  /**
+   * Name of the `SharedCache`, for an informer that runs with the same options on every node. It
+   * stores no causes, and its first list calls only the callbacks of `onSynced`.
+   */
+  readonly shared?: string;
   /** Does not list until `start` is called; for a standby process. */
   readonly manual?: true;
-}
-
-interface Cached<T> {
-  readonly object: T;
-  readonly cause: number;
-  readonly root: number;
 }
 
 interface Status {
@@ -73,8 +76,9 @@ export class Informer<T extends KubeObject> implements Part {
   readonly options: InformerOptions<T>;
   readonly #listeners: ResourceEventHandler<T>[] = [];
   readonly #onSynced: (() => void)[] = [];
-  /** Derived: index name → value → keys. */
-  readonly #indexes = new Map<string, Map<string, Set<string>>>();
+  readonly #shared: SharedCache<T> | undefined;
+  /** Derived; undefined until an index is used. */
+  #indexes: CacheIndexes<T> | undefined;
 
   /** `name` is the part's name. An informer starts with its process unless `start` is called. */
   constructor(actor: Actor, name: string, api: ApiClient, options: InformerOptions<T>) {
@@ -82,6 +86,7 @@ export class Informer<T extends KubeObject> implements Part {
     this.#name = name;
     this.#api = api;
     this.options = options;
+    this.#shared = options.shared ? sharedCache(actor.sim, options.shared) : undefined;
     actor.addPart(name, this);
   }
 
@@ -117,9 +122,12 @@ export class Informer<T extends KubeObject> implements Part {
 
   /** Returns the objects with this value in an index, in key order. */
   byIndex(index: string, value: string): T[] {
-    const keys = this.#indexes.get(index)?.get(value);
-    if (!keys) return [];
-    return [...keys].sort().map((k) => this.state.store.get(k)!.object);
+    const { store } = this.state;
+    const indexers = this.options.indexers!;
+    const indexes =
+      this.#shared?.indexesAt(store.snap(), indexers) ??
+      (this.#indexes ??= new CacheIndexes(indexers));
+    return indexes.find(store, index, value);
   }
 
   /** Returns entry and root that made the object as it is in the cache. */
@@ -155,7 +163,7 @@ export class Informer<T extends KubeObject> implements Part {
   #reset(): void {
     const s = this.state;
     s.store.clear();
-    this.#indexes.clear();
+    this.#indexes = undefined;
     s.running = false;
     s.synced = false;
     s.resourceVersion = '';
@@ -165,9 +173,13 @@ export class Informer<T extends KubeObject> implements Part {
   }
 
   rebuild(): void {
-    this.#indexes.clear();
-    if (!this.options.indexers) return;
-    this.state.store.forEach((c, key) => this.#index(key, undefined, c.object));
+    this.#indexes = undefined;
+    this.#shared?.rebase(this.state.store.snap());
+  }
+
+  /** Calls the handlers for an object that was put into the cache directly. */
+  announce(object: T): void {
+    for (const l of this.#listeners) l.add?.(object);
   }
 
   /** Lists at a version at least as new as the cache, so that it never goes back in time. */
@@ -187,7 +199,8 @@ export class Informer<T extends KubeObject> implements Part {
     this.state.versionUnavailable = false;
     this.state.backoffUs = BACKOFF_US;
     const body = response.body as ObjectList;
-    this.#replace(body.items.map((o) => withType(o as T, body)));
+    if (this.#shared) this.#replaceShared(this.#shared, body);
+    else this.#replace(body.items.map((o) => withType(o as T, body)));
     this.state.resourceVersion = body.metadata.resourceVersion;
     const first = !this.state.synced;
     this.state.synced = true;
@@ -215,6 +228,17 @@ export class Informer<T extends KubeObject> implements Part {
       const old = this.get(keyOfObject(o));
       if (old?.metadata?.resourceVersion === o.metadata?.resourceVersion) continue;
       this.#apply(old ? 'MODIFIED' : 'ADDED', o, this.#actor.sim.cause, this.#actor.sim.root);
+    }
+  }
+
+  #replaceShared(shared: SharedCache<T>, list: ObjectList): void {
+    const { store, synced } = this.state;
+    const before = store.snap();
+    const read = () => new Map(list.items.map((o) => [keyOfObject(o), withType(o as T, list)]));
+    store.load(shared.listed(list.items, read));
+    if (!synced) return;
+    for (const { old, now } of shared.changes(before, store.snap())) {
+      this.#notify(old?.object, (now ?? old!).object, !now);
     }
   }
 
@@ -264,53 +288,30 @@ export class Informer<T extends KubeObject> implements Part {
 
   #apply(type: 'ADDED' | 'MODIFIED' | 'DELETED', object: T, cause: number, root: number): void {
     const key = keyOfObject(object);
-    const old = this.get(key);
-    if (type === 'DELETED') this.state.store.delete(key);
-    else this.state.store.set(key, { object, cause, root });
-    if (this.options.indexers) this.#index(key, old, type === 'DELETED' ? undefined : object);
+    const { store } = this.state;
+    const now = type === 'DELETED' ? undefined : object;
+    const shared = this.#shared?.apply(store.snap(), key, now);
+    const old = shared ? shared.old : this.get(key);
+    if (shared) store.load(shared.after);
+    else if (now) store.set(key, { object, cause, root });
+    else store.delete(key);
+    this.#indexes?.update(key, old, now);
+    this.#notify(old, object, !now);
+  }
+
+  #notify(old: T | undefined, object: T, deleted: boolean): void {
     for (const l of this.#listeners) {
       this.#actor.sim.contain(() => {
-        if (type === 'DELETED') l.delete?.(object);
+        if (deleted) l.delete?.(object);
         else if (old) l.update?.(old, object);
         else l.add?.(object);
       }, passedOver);
-    }
-  }
-
-  #index(key: string, old: T | undefined, now: T | undefined): void {
-    const indexers = this.options.indexers!;
-    for (const name in indexers) {
-      const before = old ? indexers[name]!(old) : NONE;
-      const after = now ? indexers[name]!(now) : NONE;
-      if (sameList(before, after)) continue;
-      let index = this.#indexes.get(name);
-      if (!index) this.#indexes.set(name, (index = new Map()));
-      for (const value of before) removeKey(index, value, key);
-      for (const value of after) addKey(index, value, key);
     }
   }
 }
 
 /** A listener that throws misses the event; the others get it. Models: client-go processorListener */
 function passedOver(): void {}
-
-const NONE: readonly string[] = [];
-
-function sameList(x: readonly string[], y: readonly string[]): boolean {
-  return x.length === y.length && x.every((v, i) => v === y[i]);
-}
-
-function addKey(index: Map<string, Set<string>>, value: string, key: string): void {
-  const keys = index.get(value);
-  if (keys) keys.add(key);
-  else index.set(value, new Set([key]));
-}
-
-function removeKey(index: Map<string, Set<string>>, value: string, key: string): void {
-  const keys = index.get(value);
-  keys?.delete(key);
-  if (keys?.size === 0) index.delete(value);
-}
 
 const typed = new WeakMap<KubeObject, KubeObject>();
 

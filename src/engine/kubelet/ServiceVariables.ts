@@ -38,7 +38,7 @@ export class ServiceVariables {
   constructor(actor: Actor, api: ApiClient) {
     this.#services = new Informer<Service>(actor, 'services', api, {
       path: '/api/v1/services',
-      indexers: { namespace: (s) => [s.metadata?.namespace ?? ''] },
+      shared: 'kubelet/services',
     });
   }
 
@@ -47,9 +47,9 @@ export class ServiceVariables {
     const master = this.#services.get('default/kubernetes');
     if (master) addService(master, env);
     if (spec?.enableServiceLinks === false) return env;
-    for (const s of this.#services.byIndex('namespace', metadata?.namespace ?? '')) {
+    this.#services.eachIn(metadata?.namespace ?? '', (s) => {
       if (s !== master) addService(s, env);
-    }
+    });
     return env;
   }
 }

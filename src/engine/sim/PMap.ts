@@ -196,6 +196,7 @@ export class PMap<K extends string | number, V> {
     this.#epoch = nextEpoch();
     this.#root = saved.root;
     this.size = saved.size;
+    this.#snapped = saved;
   }
 
   /** Returns the hash of the content; independent of the tree's shape. */

@@ -72,7 +72,15 @@ function hashObject(o: Readonly<Record<string, unknown>>): Hash {
   return { a, b };
 }
 
+/** Frozen lists are shared by many processes, and their items by many such lists. */
+function hashFrozen(list: readonly unknown[]): Hash {
+  let h = cache.get(list);
+  if (!h) cache.set(list, (h = list.reduce<Hash>((sum, v) => chain(sum, hashOnce(v)), EMPTY)));
+  return h;
+}
+
 function hashArray(list: readonly unknown[]): Hash {
+  if (list.length > 16 && Object.isFrozen(list)) return hashFrozen(list);
   let h = EMPTY;
   for (let i = 0; i < list.length; i++) h = chain(h, hashValue(list[i]));
   return h;

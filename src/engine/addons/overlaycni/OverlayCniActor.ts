@@ -40,11 +40,13 @@ export class OverlayCniActor extends Actor {
     });
     const pods = new Informer<Pod>(this, 'pods', api, {
       path: '/api/v1/pods',
+      shared: 'overlay-cni/pods',
       indexers: { [BY_UID]: (p) => [p.metadata?.uid ?? ''] },
       manual: true,
     });
     const namespaces = new Informer<Namespace>(this, 'namespaces', api, {
       path: '/api/v1/namespaces',
+      shared: 'overlay-cni/namespaces',
       manual: true,
     });
     this.policies = new PolicyAgent(this, { policies, pods, namespaces, ...facts });

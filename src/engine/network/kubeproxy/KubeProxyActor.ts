@@ -66,10 +66,12 @@ export class KubeProxyActor extends Actor {
     const api = new ApiClient(this, { user, userAgent: 'kube-proxy', servers });
     const services = new Informer<Service>(this, 'services', api, {
       path: '/api/v1/services',
+      shared: 'kube-proxy/services',
       query: { labelSelector: '!service.kubernetes.io/service-proxy-name' },
     });
     const slices = new Informer<EndpointSlice>(this, 'slices', api, {
       path: '/apis/discovery.k8s.io/v1/endpointslices',
+      shared: 'kube-proxy/slices',
       query: { labelSelector: '!service.kubernetes.io/headless' },
       indexers: { [BY_SERVICE]: (s) => [serviceOfSlice(s)].filter((k) => k !== '') },
     });
