@@ -8,7 +8,7 @@ import { SECOND } from '../sim/time.ts';
 import type { Claim, Volume } from './framework/Listers.ts';
 import { claimKey, fullyBound, SELECTED_NODE } from './plugins/volumeBinding/claimTrouble.ts';
 import type { PodVolumes } from './plugins/volumeBinding/podVolumes.ts';
-import { podPath } from './podReference.ts';
+import { podPath, podReference } from './podReference.ts';
 import type { QueuedPod } from './queue/QueuedPod.ts';
 
 /** A Pod that is being bound, as plain data. */
@@ -45,6 +45,17 @@ export interface BindingOptions {
 
 const PRE_BIND = 'running PreBind plugin "VolumeBinding": ';
 const BIND = 'running Bind plugin "DefaultBinder": ';
+
+/** Returns the event of a completed binding. */
+export function scheduledEvent(pod: Pod, task: BindingTask) {
+  return {
+    regarding: podReference(pod),
+    type: 'Normal',
+    reason: 'Scheduled',
+    action: 'Binding',
+    note: `Successfully assigned ${task.queued.key} to ${task.node}`,
+  } as const;
+}
 
 /**
  * The binding cycle of Pods that have a node: PreBind writes the volumes and waits until they are

@@ -7,7 +7,7 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { SECOND } from '../sim/time.ts';
 import type { BindingTask } from './BindingCycle.ts';
-import { BindingCycle } from './BindingCycle.ts';
+import { BindingCycle, scheduledEvent } from './BindingCycle.ts';
 import { Cache } from './cache/Cache.ts';
 import type { Zone } from './cache/NodeTree.ts';
 import type { Placement } from './cache/PodPlacements.ts';
@@ -23,7 +23,6 @@ import type { ClusterEvent } from './framework/ClusterEvent.ts';
 import { ACTION } from './framework/ClusterEvent.ts';
 import type { Claim, Volume } from './framework/Listers.ts';
 import { PodInfo } from './framework/PodInfo.ts';
-import { podReference } from './podReference.ts';
 import { volumesToBind } from './plugins/volumeBinding/volumeBinding.ts';
 import { PreemptionExecutor } from './PreemptionExecutor.ts';
 import { Profiles } from './Profiles.ts';
@@ -86,6 +85,8 @@ export class Scheduler implements Part {
   readonly #placements: PodPlacements;
   readonly #failures: FailureHandler;
   readonly #infos = new Map<string, PodInfo>();
+  /** The Pod that was parsed last; the next one is often another replica. */
+  #lastParsed: PodInfo | undefined;
   #profiles: Profiles;
 
   constructor(actor: Actor, api: ApiClient, pods: Informer<Pod>, nodes: Informer<Node>) {
@@ -93,8 +94,9 @@ export class Scheduler implements Part {
     this.#pods = pods;
     this.#nodes = nodes;
     const s = this.state;
-    const onEvent = (e: ClusterEvent, old: unknown, now: unknown) => this.#tell(e, old, now);
-    this.listers = new SchedulerListers(actor, api, s, onEvent);
+    this.listers = new SchedulerListers(actor, api, s, (e, old, now) => {
+      if (s.begun) this.queue.moveAll(e, old, now);
+    });
     actor.addPart('scheduler', this);
     this.#events = new SeriesRecorder(actor, api, 'default-scheduler');
     this.log = actor.addPart('decisions', new DecisionLog());
@@ -152,7 +154,7 @@ export class Scheduler implements Part {
     this.cache.clear();
     this.#infos.clear();
     this.#profiles = this.#makeProfiles();
-    if (this.state.begun) for (const n of this.#nodes.list()) this.cache.setNode(n);
+    if (this.state.begun) this.cache.fill(this.#nodes.list());
     this.#placements.rebuild((key) => this.info(key));
     this.nominator.rebuild();
   }
@@ -178,6 +180,7 @@ export class Scheduler implements Part {
   get why(): SchedulerWhy {
     return new SchedulerWhy({
       cache: this.cache,
+      nodeOf: (key) => this.#placements.get(key)?.node,
       listers: this.listers,
       nominator: this.nominator,
       configuration: this.state.configuration,
@@ -208,12 +211,14 @@ export class Scheduler implements Part {
   /** Returns a Pod of the informer, parsed. */
   info(key: string): PodInfo | undefined {
     const pod = this.#pods.get(key);
-    if (!pod) return undefined;
+    return pod && this.#parse(key, pod);
+  }
+
+  #parse(key: string, pod: Pod): PodInfo {
     const had = this.#infos.get(key) ?? this.#placements.info(key);
-    if (had?.pod === pod) return had;
-    const p = new PodInfo(pod, had);
-    if (!pod.spec?.nodeName) this.#infos.set(key, p);
-    return p;
+    const p = had?.pod === pod ? had : new PodInfo(pod, had ?? this.#lastParsed, had?.key ?? key);
+    if (!pod.spec?.nodeName) this.#infos.set(p.key, p);
+    return (this.#lastParsed = p);
   }
 
   #makeProfiles(): Profiles {
@@ -233,15 +238,17 @@ export class Scheduler implements Part {
     if (!this.#pods.synced || !this.#nodes.synced || !this.listers.synced) return;
     s.begun = true;
     this.queue.run();
-    for (const n of this.#nodes.list()) this.cache.setNode(n);
-    const pods = this.#pods.list().filter((p) => !ended(p));
-    for (const p of pods) if (p.spec?.nodeName) this.#place(p);
+    this.cache.fill(this.#nodes.list());
     const { cause, root } = this.#actor.sim;
-    for (const p of pods.filter((x) => !x.spec?.nodeName)) {
-      const own = this.#pods.causeOf(keyOfObject(p));
-      this.#actor.sim.because(own.cause, own.root);
-      this.#addPending(p);
-    }
+    this.#pods.state.store.forEach(({ object: p }, key) => {
+      if (ended(p)) return;
+      if (p.spec?.nodeName) this.#place(key, p);
+      else {
+        const own = this.#pods.causeOf(key);
+        this.#actor.sim.because(own.cause, own.root);
+        this.#addPending(p);
+      }
+    });
     this.#actor.sim.because(cause, root);
   }
 
@@ -264,20 +271,16 @@ export class Scheduler implements Part {
     for (const key of this.binding.state.tasks.keys()) this.binding.drop(key);
   }
 
-  #tell(e: ClusterEvent, old: unknown, now: unknown): void {
-    if (this.state.begun) this.queue.moveAll(e, old, now);
-  }
-
-  #place(p: Pod): void {
-    const key = keyOfObject(p);
-    const info = new PodInfo(p, this.#placements.info(key) ?? this.#infos.get(key));
+  #place(key: string, p: Pod): PodInfo {
+    const info = this.#parse(key, p);
     this.#infos.delete(key);
     this.#placements.put(info, info.nodeName, false);
+    return info;
   }
 
   #addPending(p: Pod): void {
     if (!this.#profiles.framework(p.spec?.schedulerName ?? '')) return;
-    const info = this.info(keyOfObject(p))!;
+    const info = this.#parse(keyOfObject(p), p);
     this.queue.add(info);
     if (info.nominatedNodeName !== '') this.#nominate(info, info.nominatedNodeName);
   }
@@ -296,6 +299,7 @@ export class Scheduler implements Part {
   #onNodeUpdate(old: Node, n: Node): void {
     if (!this.state.begun) return;
     this.cache.setNode(n);
+    if (!this.queue.hasUnschedulable) return;
     for (const e of nodeChanges(old, n)) this.queue.moveAll(e, old, n);
   }
 
@@ -308,10 +312,7 @@ export class Scheduler implements Part {
   #onPodAdd(p: Pod): void {
     if (!this.state.begun || ended(p)) return;
     if (!p.spec?.nodeName) this.#addPending(p);
-    else {
-      this.#place(p);
-      this.queue.moveAll(ASSIGNED_ADD, undefined, this.#placements.info(keyOfObject(p)));
-    }
+    else this.queue.moveAll(ASSIGNED_ADD, undefined, this.#place(keyOfObject(p), p));
   }
 
   #onPodUpdate(old: Pod, p: Pod): void {
@@ -319,19 +320,18 @@ export class Scheduler implements Part {
     if (ended(p)) this.#onPodDelete(p);
     else if (old.spec?.nodeName) this.#onAssignedUpdate(p);
     else if (p.spec?.nodeName) {
-      this.queue.delete(keyOfObject(p));
-      this.nominator.delete(p.metadata?.uid ?? '');
-      this.#place(p);
-      this.queue.moveAll(ASSIGNED_ADD, undefined, this.#placements.info(keyOfObject(p)));
+      const info = this.#place(keyOfObject(p), p);
+      this.queue.delete(info.key);
+      this.nominator.delete(info.uid);
+      this.queue.moveAll(ASSIGNED_ADD, undefined, info);
     } else this.#onPendingUpdate(old, p);
   }
 
   #onAssignedUpdate(p: Pod): void {
     const key = keyOfObject(p);
     const before = this.#placements.info(key);
-    this.#place(p);
-    const after = this.#placements.info(key)!;
-    if (!before) return;
+    const after = this.#place(key, p);
+    if (!before || !this.queue.hasUnschedulable) return;
     for (const e of podChanges(before, after)) this.queue.moveAll(e, before, after);
   }
 
@@ -418,8 +418,7 @@ export class Scheduler implements Part {
     if (!pod || !framework || pod.nodeName !== '') return;
     if (this.#placements.isAssumed(q.key)) return;
     if (pod.terminating) {
-      const note = `skip schedule deleting pod: ${pod.key}`;
-      this.#failures.warn(pod, note);
+      this.#failures.warn(pod, `skip schedule deleting pod: ${pod.key}`);
       return;
     }
     const outcome = runCycle({
@@ -475,14 +474,7 @@ export class Scheduler implements Part {
 
   #onBound(task: BindingTask): void {
     const pod = this.#pods.get(task.queued.key);
-    if (!pod) return;
-    this.#events.record({
-      regarding: podReference(pod),
-      type: 'Normal',
-      reason: 'Scheduled',
-      action: 'Binding',
-      note: `Successfully assigned ${task.queued.key} to ${task.node}`,
-    });
+    if (pod) this.#events.record(scheduledEvent(pod, task));
   }
 
   /** Models: handleBindingCycleError */

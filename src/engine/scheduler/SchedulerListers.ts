@@ -26,8 +26,10 @@ const STORAGE = '/apis/storage.k8s.io/v1';
 /** Called for changes that may make Pods schedulable. */
 export type OnClusterEvent = (e: ClusterEvent, old: unknown, now: unknown) => void;
 
-function byNamespace(o: KubeObject): readonly string[] {
-  return [o.metadata?.namespace ?? ''];
+/** Indexes a Service by one label of its selector, which every Pod that it selects has. */
+function bySelector({ metadata, spec }: LabelSelecting): readonly string[] {
+  const [label] = Object.entries(spec?.selector ?? {});
+  return label ? [`${metadata?.namespace}/${label[0]}=${label[1]}`] : [];
 }
 
 /** Volumes and claims as they will be once a binding is written. */
@@ -65,11 +67,8 @@ export class SchedulerListers implements Listers, AssumedVolumes {
   ) {
     this.#assumedVolumes = assumedVolumes;
     this.#assumedClaims = assumedClaims;
-    const inform = <T extends KubeObject>(name: string, path: string, index = false) =>
-      new Informer<T>(actor, name, api, {
-        path: `${path}/${name}`,
-        ...(index ? { indexers: { namespace: byNamespace } } : {}),
-      });
+    const inform = <T extends KubeObject>(name: string, path: string) =>
+      new Informer<T>(actor, name, api, { path: `${path}/${name}` });
     this.#claims = inform('persistentvolumeclaims', '/api/v1');
     this.#volumes = inform('persistentvolumes', '/api/v1');
     this.#classes = inform('storageclasses', STORAGE);
@@ -80,7 +79,10 @@ export class SchedulerListers implements Listers, AssumedVolumes {
       path: `${STORAGE}/volumeattachments`,
       indexers: { node: (a) => [a.spec?.nodeName ?? ''] },
     });
-    this.#services = inform('services', '/api/v1', true);
+    this.#services = new Informer(actor, 'services', api, {
+      path: '/api/v1/services',
+      indexers: { selector: bySelector },
+    });
     this.#controllers = inform('replicationcontrollers', '/api/v1');
     this.#replicaSets = inform('replicasets', '/apis/apps/v1');
     this.#statefulSets = inform('statefulsets', '/apis/apps/v1');
@@ -203,8 +205,10 @@ export class SchedulerListers implements Listers, AssumedVolumes {
     return this.#attachments.byIndex('node', node);
   }
 
-  services(namespace: string): readonly LabelSelecting[] {
-    return this.#services.byIndex('namespace', namespace);
+  services(namespace: string, labels: Labels): readonly LabelSelecting[] {
+    return Object.keys(labels).flatMap((key) =>
+      this.#services.byIndex('selector', `${namespace}/${key}=${labels[key]}`),
+    );
   }
 
   replicationController(key: string): LabelSelecting | undefined {

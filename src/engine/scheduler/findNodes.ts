@@ -56,7 +56,7 @@ interface Search {
 function search(f: Framework, cycle: CycleState, pod: PodInfo, range: Range): Search {
   const { nodes, start, enough, diagnosis } = range;
   const feasible: NodeInfo[] = [];
-  const filters = f.activeFilters(cycle);
+  const filters = f.activeFilters(cycle, pod);
   for (let i = 0; i < nodes.length && feasible.length < enough; i++) {
     const at = start + i;
     const n = nodes[at < nodes.length ? at : at % nodes.length]!;

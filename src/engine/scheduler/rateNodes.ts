@@ -24,14 +24,12 @@ export function rateNodes(
   const error = f.runPreScore(cycle, pod, nodes);
   if (error) return { scores: [], total: [], best: [], error };
   const scores = f.runScore(cycle, pod, nodes);
-  const total: number[] = [];
-  let max = -Infinity;
-  for (let i = 0; i < nodes.length; i++) {
-    let sum = 0;
-    for (const s of scores) sum += s.normalized[i]! * s.weight;
-    total.push(sum);
-    if (sum > max) max = sum;
+  const total = nodes.map(() => 0);
+  for (const { normalized, weight } of scores) {
+    for (let i = 0; i < total.length; i++) total[i]! += normalized[i]! * weight;
   }
+  let max = -Infinity;
+  for (let i = 0; i < total.length; i++) max = Math.max(max, total[i]!);
   const best: number[] = [];
   for (let i = 0; i < total.length; i++) if (total[i] === max) best.push(i);
   return { scores, total, best };

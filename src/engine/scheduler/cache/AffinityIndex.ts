@@ -38,6 +38,13 @@ class Group implements AffinityGroup {
     return this.#tallies.get(key)!;
   }
 
+  clone(): Group {
+    const c = new Group(this.terms);
+    c.pods = this.pods;
+    for (const [key, t] of this.#tallies) c.#tallies.set(key, t.clone());
+    return c;
+  }
+
   count(labels: Labels, sign: 1 | -1): void {
     this.pods += sign;
     for (const t of this.#tallies.values()) t.add(labels, sign);
@@ -59,6 +66,11 @@ export class AffinityIndex {
 
   clear(): void {
     this.#groups.clear();
+  }
+
+  /** Adds copies of the groups of another index. */
+  copyFrom(other: AffinityIndex): void {
+    for (const [key, g] of other.#groups) this.#groups.set(key, g.clone());
   }
 
   /** Counts a Pod that was added to or removed from a node with these labels. */

@@ -31,7 +31,7 @@ function fresh(): Cache {
 
 function figures(c: Cache, n: NodeInfo) {
   const cpu = n.requested.milliCPU;
-  return [n.name, n.pods.map((p) => p.key), cpu, c.tally(['default'], BLUE).liveOn(n.name)];
+  return [n.name, n.pods.map((p) => p.key), cpu, c.tally(['default'], BLUE).liveOn(n)];
 }
 
 function inOrder(values: readonly unknown[]): string[] {

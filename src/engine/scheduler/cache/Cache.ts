@@ -4,10 +4,11 @@ import type { ImageState } from '../framework/NodeInfo.ts';
 import { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import type { Labels, Selector } from '../framework/Selector.ts';
-import type { AffinityGroup, Snapshot } from '../framework/Snapshot.ts';
+import type { AffinityGroup, PodVisitor, Snapshot } from '../framework/Snapshot.ts';
 import type { SelectorTally } from '../framework/TopologyTally.ts';
 import { TopologyTally } from '../framework/TopologyTally.ts';
 import { AffinityIndex } from './AffinityIndex.ts';
+import { LabelIndex } from './LabelIndex.ts';
 import type { ZoneStore } from './NodeTree.ts';
 import { NodeTree, zoneKey } from './NodeTree.ts';
 import { SelectorIndex } from './SelectorIndex.ts';
@@ -30,13 +31,15 @@ export class Cache implements Snapshot {
   readonly #orphans = new Map<string, PodInfo[]>();
   readonly #tree: NodeTree;
   readonly #affinity = new AffinityIndex();
-  readonly #selectors = new SelectorIndex(() => this.#nodes.values());
+  readonly #labels = new LabelIndex(() => this.#nodes.values());
+  readonly #selectors: SelectorIndex = new SelectorIndex(this);
   readonly #domains = new Map<string, TopologyTally>();
   readonly #claims = new Map<string, number>();
   readonly #images = new Map<string, { readonly size: number; nodes: number }>();
   readonly #sizes: ImageSizes;
-  /** Names of the nodes that this fork has copied; undefined when the cache is not a fork. */
-  #owned: Set<string> | undefined;
+  /** Of a fork: its origin, and the names of the nodes that it no longer shares with it. */
+  #forked: { readonly from: Cache; readonly owned: Set<string> } | undefined;
+  #nextIndex = 0;
   #list: readonly NodeInfo[] | undefined;
 
   /** `sizes` and `zones` outlive the cache, because they depend on insertion order. */
@@ -47,17 +50,16 @@ export class Cache implements Snapshot {
 
   /**
    * Returns a copy for experiments. It is cheap: nodes are copied on write, and counts are
-   * recomputed on demand.
+   * recomputed on demand. It is valid until this cache changes.
    */
   fork(): Cache {
     const sizes = new Map([...this.#images].map(([name, i]) => [name, i.size]));
     const c = new Cache(sizes, this.#tree.copyZones());
-    c.#owned = new Set();
+    c.#forked = { from: this, owned: new Set() };
+    c.#nextIndex = this.#nextIndex;
     c.#list = this.nodes;
-    for (const [name, n] of this.#nodes) {
-      c.#nodes.set(name, n);
-      for (const p of n.pods) c.#affinity.count(n.labels, p, 1);
-    }
+    c.#affinity.copyFrom(this.#affinity);
+    this.#nodes.forEach((n, name) => c.#nodes.set(name, n));
     for (const [name, pods] of this.#orphans) c.#orphans.set(name, [...pods]);
     for (const [key, n] of this.#claims) c.#claims.set(key, n);
     for (const [name, i] of this.#images) c.#images.set(name, { ...i });
@@ -67,11 +69,11 @@ export class Cache implements Snapshot {
   /** Returns a node for modification; a fork copies it first. */
   #own(name: string): NodeInfo | undefined {
     const n = this.#nodes.get(name);
-    if (!n || !this.#owned || this.#owned.has(name)) return n;
+    if (!n || !this.#forked || this.#forked.owned.has(name)) return n;
     const own = n.clone();
-    this.#owned.add(name);
+    this.#forked.owned.add(name);
     this.#nodes.set(name, own);
-    this.#list = undefined;
+    this.#list = this.#list?.with(this.#list.indexOf(n), own);
     return own;
   }
 
@@ -82,6 +84,21 @@ export class Cache implements Snapshot {
 
   get affinityGroups(): Iterable<AffinityGroup> {
     return this.#affinity.groups;
+  }
+
+  eachPod(selector: Selector, visit: PodVisitor): void {
+    if (!this.#forked) {
+      this.#labels.eachPod(selector, visit);
+      return;
+    }
+    const { from, owned } = this.#forked;
+    from.eachPod(selector, (p, n) => {
+      if (!owned.has(n.name)) visit(p, n);
+    });
+    for (const name of owned) {
+      const n = this.#nodes.get(name);
+      if (n) for (const p of n.pods) if (selector.matches(p.labels)) visit(p, n);
+    }
   }
 
   tally(namespaces: readonly string[] | undefined, selector: Selector): SelectorTally {
@@ -101,6 +118,10 @@ export class Cache implements Snapshot {
     return this.#nodes.get(name);
   }
 
+  image(name: string): ImageState | undefined {
+    return this.#images.get(name);
+  }
+
   claimInUse(key: string): boolean {
     return this.#claims.has(key);
   }
@@ -109,11 +130,32 @@ export class Cache implements Snapshot {
     this.#nodes.clear();
     this.#orphans.clear();
     this.#affinity.clear();
+    this.#labels.clear();
     this.#selectors.clear();
     this.#domains.clear();
     this.#claims.clear();
     this.#images.clear();
+    this.#nextIndex = 0;
     this.#list = undefined;
+  }
+
+  /** Fills an empty cache with nodes. Those that the zones already list keep their place. */
+  fill(nodes: readonly Node[]): void {
+    const listed = new Set(this.#tree.list());
+    this.#tree.add(nodes.filter((n) => !listed.has(n.metadata?.name ?? '')));
+    for (const node of nodes) this.#addNode(node);
+  }
+
+  #addNode(node: Node): void {
+    const n = new NodeInfo(node, this.#nextIndex++);
+    this.#forked?.owned.add(n.name);
+    this.#nodes.set(n.name, n);
+    this.#list = undefined;
+    this.#countDomains(n.labels, 1);
+    this.#setImages(n, undefined);
+    const waiting = this.#orphans.get(n.name) ?? [];
+    this.#orphans.delete(n.name);
+    for (const p of waiting) this.#put(n, p);
   }
 
   /** Adds or updates a node. */
@@ -121,16 +163,8 @@ export class Cache implements Snapshot {
     const name = node.metadata?.name ?? '';
     const had = this.#own(name);
     if (!had) {
-      const n = new NodeInfo(node);
-      this.#owned?.add(name);
-      this.#nodes.set(name, n);
-      this.#tree.add(zoneKey(node), name);
-      this.#list = undefined;
-      this.#countDomains(n.labels, 1);
-      this.#setImages(n, undefined);
-      const waiting = this.#orphans.get(name) ?? [];
-      this.#orphans.delete(name);
-      for (const p of waiting) this.#put(n, p);
+      this.#tree.add([node]);
+      this.#addNode(node);
       return;
     }
     const before = had.node;
@@ -139,7 +173,7 @@ export class Cache implements Snapshot {
     if (labels !== had.labels && !equal(labels, had.labels)) this.#relabel(had, labels);
     if (zoneKey(before) !== zoneKey(node)) {
       this.#tree.remove(zoneKey(before), name);
-      this.#tree.add(zoneKey(node), name);
+      this.#tree.add([node]);
       this.#list = undefined;
     }
     if (before.status?.images !== node.status?.images) this.#setImages(had, before);
@@ -199,6 +233,7 @@ export class Cache implements Snapshot {
 
   #put(n: NodeInfo, p: PodInfo): void {
     n.addPod(p);
+    this.#labels.add(p, n);
     this.#count(n, n.labels, p, 1);
     for (const c of p.claims) this.#claims.set(c, (this.#claims.get(c) ?? 0) + 1);
   }
@@ -207,7 +242,8 @@ export class Cache implements Snapshot {
     const taken = n.removePod(p);
     if (!taken) return undefined;
     this.#count(n, n.labels, taken.gone, -1);
-    for (const c of p.claims) {
+    this.#labels.remove(taken.gone);
+    for (const c of taken.gone.claims) {
       const left = (this.#claims.get(c) ?? 0) - 1;
       if (left > 0) this.#claims.set(c, left);
       else this.#claims.delete(c);

@@ -47,11 +47,18 @@ export class NodeTree {
     return copy;
   }
 
-  add(zone: string, name: string): void {
-    const z = this.#zones.get(zone);
-    if (z?.names.includes(name)) return;
-    const order = z?.order ?? this.#nextOrder();
-    this.#zones.set(zone, { order, names: [...(z?.names ?? []), name] });
+  /** Appends nodes that are not yet in the tree to their zones. */
+  add(nodes: readonly Node[]): void {
+    const added = new Map<string, string[]>();
+    for (const node of nodes) {
+      const zone = zoneKey(node);
+      if (!added.has(zone)) added.set(zone, []);
+      added.get(zone)!.push(node.metadata?.name ?? '');
+    }
+    for (const [zone, names] of added) {
+      const z = this.#zones.get(zone) ?? { order: this.#nextOrder(), names: [] };
+      this.#zones.set(zone, { order: z.order, names: z.names.concat(names) });
+    }
   }
 
   #nextOrder(): number {

@@ -34,25 +34,31 @@ export class PodPlacements {
   }
 
   isAssumed(key: string): boolean {
-    return this.#store.get(key)?.assumed === true;
+    return this.#infos.has(key) && this.#store.get(key)?.assumed === true;
   }
 
   /** Adds a Pod to a node, or replaces its old version; either way it comes last. */
   put(p: PodInfo, node: string, assumed: boolean): void {
-    this.remove(p.key);
+    this.#takeFromNode(p.key);
     this.#store.set(p.key, { uid: p.uid, node, slot: this.#nextSlot(), assumed });
     this.#infos.set(p.key, p);
     this.#cache.addPod(p, node);
   }
 
   remove(key: string): Placement | undefined {
-    const at = this.#store.get(key);
-    const p = this.#infos.get(key);
-    if (!at || !p) return undefined;
-    const moved = this.#cache.removePod(p, at.node);
+    const at = this.#takeFromNode(key);
+    if (!at) return undefined;
     this.#store.delete(key);
     this.#infos.delete(key);
-    if (moved) this.#store.set(moved.key, { ...this.#store.get(moved.key)!, slot: at.slot });
+    return at;
+  }
+
+  #takeFromNode(key: string): Placement | undefined {
+    const p = this.#infos.get(key);
+    const at = p && this.#store.get(key);
+    if (!at) return undefined;
+    const moved = this.#cache.removePod(p, at.node);
+    if (moved) this.#store.change(moved.key, (m) => ({ ...m, slot: at.slot }));
     return at;
   }
 
@@ -68,13 +74,13 @@ export class PodPlacements {
 
   /** Refills the cache with Pods; the nodes must already be in it. */
   rebuild(pod: (key: string) => PodInfo | undefined): void {
+    const all: { readonly p: PodInfo | undefined; readonly at: Placement }[] = [];
+    // The old entries are cleared afterwards, so that `pod` can reuse them.
+    this.#store.forEach((at, key) => void all.push({ p: pod(key), at }));
     this.#infos.clear();
-    const all: { readonly key: string; readonly at: Placement }[] = [];
-    this.#store.forEach((at, key) => void all.push({ key, at }));
-    for (const { key, at } of all.toSorted((a, b) => a.at.slot - b.at.slot)) {
-      const p = pod(key);
+    for (const { p, at } of all.toSorted((a, b) => a.at.slot - b.at.slot)) {
       if (!p) continue;
-      this.#infos.set(key, p);
+      this.#infos.set(p.key, p);
       this.#cache.addPod(p, at.node);
     }
   }

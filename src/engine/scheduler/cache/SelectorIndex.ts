@@ -1,6 +1,7 @@
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import type { Labels, Selector } from '../framework/Selector.ts';
+import type { Snapshot } from '../framework/Snapshot.ts';
 import type { SelectorTally } from '../framework/TopologyTally.ts';
 import { TopologyTally } from '../framework/TopologyTally.ts';
 
@@ -11,54 +12,51 @@ class Tally implements SelectorTally {
   usedAt = 0;
   readonly #namespaces: readonly string[] | undefined;
   readonly #selector: Selector;
-  readonly #nodes: () => Iterable<NodeInfo>;
-  readonly #onNode = new Map<string, number>();
-  readonly #tallies = new Map<string, TopologyTally>();
+  readonly #snapshot: Snapshot;
+  /** By the node's index. */
+  readonly #onNode = new Map<number, number>();
+  readonly #tallies: { readonly live: boolean; readonly tally: TopologyTally }[] = [];
 
-  constructor(
-    namespaces: readonly string[] | undefined,
-    selector: Selector,
-    nodes: () => Iterable<NodeInfo>,
-  ) {
+  constructor(namespaces: readonly string[] | undefined, selector: Selector, snapshot: Snapshot) {
     this.#namespaces = namespaces;
     this.#selector = selector;
-    this.#nodes = nodes;
-    for (const n of nodes()) for (const p of n.pods) this.#countOnNode(n, p, 1);
+    this.#snapshot = snapshot;
+    snapshot.eachPod(selector, (p, n) => {
+      if (this.#inNamespaces(p)) this.#countOnNode(n, p, 1);
+    });
   }
 
-  #means(p: PodInfo): boolean {
-    const near = !this.#namespaces || this.#namespaces.includes(p.namespace);
-    return near && this.#selector.matches(p.labels);
+  #inNamespaces(p: PodInfo): boolean {
+    return !this.#namespaces || this.#namespaces.includes(p.namespace);
   }
 
   #countOnNode(n: NodeInfo, p: PodInfo, sign: 1 | -1): void {
-    if (p.terminating || !this.#means(p)) return;
-    const sum = (this.#onNode.get(n.name) ?? 0) + sign;
-    if (sum === 0) this.#onNode.delete(n.name);
-    else this.#onNode.set(n.name, sum);
+    if (p.terminating) return;
+    const sum = this.liveOn(n) + sign;
+    if (sum === 0) this.#onNode.delete(n.index);
+    else this.#onNode.set(n.index, sum);
   }
 
   by(key: string, live: boolean): TopologyTally {
-    const name = live ? `live ${key}` : `all ${key}`;
-    let t = this.#tallies.get(name);
-    if (t) return t;
-    t = new TopologyTally(key);
-    this.#tallies.set(name, t);
-    for (const n of this.#nodes()) {
-      for (const p of n.pods) if (!(live && p.terminating) && this.#means(p)) t.add(n.labels, 1);
-    }
-    return t;
+    const known = this.#tallies.find((t) => t.live === live && t.tally.key === key);
+    if (known) return known.tally;
+    const tally = new TopologyTally(key);
+    this.#tallies.push({ live, tally });
+    this.#snapshot.eachPod(this.#selector, (p, n) => {
+      if (this.#inNamespaces(p) && !(live && p.terminating)) tally.add(n.labels, 1);
+    });
+    return tally;
   }
 
-  liveOn(node: string): number {
-    return this.#onNode.get(node) ?? 0;
+  liveOn(node: NodeInfo): number {
+    return this.#onNode.get(node.index) ?? 0;
   }
 
   count(n: NodeInfo, labels: Labels, p: PodInfo, sign: 1 | -1): void {
-    if (!this.#means(p)) return;
+    if (!this.#inNamespaces(p) || !this.#selector.matches(p.labels)) return;
     this.#countOnNode(n, p, sign);
-    for (const [name, t] of this.#tallies) {
-      if (!p.terminating || name.startsWith('all ')) t.add(labels, sign);
+    for (const { live, tally } of this.#tallies) {
+      if (!(live && p.terminating)) tally.add(labels, sign);
     }
   }
 }
@@ -69,11 +67,11 @@ class Tally implements SelectorTally {
  */
 export class SelectorIndex {
   readonly #tallies = new Map<string, Tally>();
-  readonly #nodes: () => Iterable<NodeInfo>;
+  readonly #snapshot: Snapshot;
   #clock = 0;
 
-  constructor(nodes: () => Iterable<NodeInfo>) {
-    this.#nodes = nodes;
+  constructor(snapshot: Snapshot) {
+    this.#snapshot = snapshot;
   }
 
   clear(): void {
@@ -85,7 +83,7 @@ export class SelectorIndex {
     let t = this.#tallies.get(key);
     if (!t) {
       if (this.#tallies.size >= MAX_TALLIES) this.#dropOldest();
-      t = new Tally(namespaces, selector, this.#nodes);
+      t = new Tally(namespaces, selector, this.#snapshot);
       this.#tallies.set(key, t);
     }
     t.usedAt = ++this.#clock;

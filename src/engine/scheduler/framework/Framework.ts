@@ -1,6 +1,8 @@
 import { CycleState } from './CycleState.ts';
 import type { Nominator } from './Nominator.ts';
 import type { NodeInfo } from './NodeInfo.ts';
+import type { NodeMemo } from './NodeMemo.ts';
+import { NodeMemos } from './NodeMemo.ts';
 import type { Handle, Plugin } from './Plugin.ts';
 import { isStatus } from './Plugin.ts';
 import type { PluginStatus } from './PluginStatus.ts';
@@ -11,6 +13,12 @@ import type { PodInfo } from './PodInfo.ts';
 interface Scorer {
   readonly plugin: Plugin;
   readonly weight: number;
+}
+
+/** A filter of one cycle, with its earlier results for equal inputs. */
+interface ActiveFilter {
+  readonly plugin: Plugin;
+  readonly memo: NodeMemo<PluginStatus | undefined> | undefined;
 }
 
 /** The plugins of a profile by extension point, in order. */
@@ -64,6 +72,9 @@ export class Framework {
   readonly nominator: Nominator;
   /** `percentageOfNodesToScore` of the profile; undefined: the configuration's. */
   readonly percentageOfNodesToScore: number | undefined;
+  /** In the order of `points.filter` and `points.score`. */
+  readonly #filterMemos: readonly NodeMemos<PluginStatus | undefined>[];
+  readonly #scoreMemos: readonly NodeMemos<number>[];
 
   constructor(
     profileName: string,
@@ -76,6 +87,8 @@ export class Framework {
     this.handle = handle;
     this.nominator = nominator;
     this.percentageOfNodesToScore = percentageOfNodesToScore;
+    this.#filterMemos = points.filter.map(() => new NodeMemos());
+    this.#scoreMemos = points.score.map(() => new NodeMemos());
   }
 
   /** Runs the PreEnqueue plugins; returns the first rejection. */
@@ -127,8 +140,13 @@ export class Framework {
   }
 
   /** Returns the filters that this cycle does not skip. */
-  activeFilters(cycle: CycleState): readonly Plugin[] {
-    return this.points.filter.filter((p) => !cycle.skipFilter.has(p.name));
+  activeFilters(cycle: CycleState, pod: PodInfo): readonly ActiveFilter[] {
+    const out: ActiveFilter[] = [];
+    this.points.filter.forEach((plugin, i) => {
+      if (cycle.skipFilter.has(plugin.name)) return;
+      out.push({ plugin, memo: plugin.inputs && this.#filterMemos[i]!.for(plugin.inputs(pod)) });
+    });
+    return out;
   }
 
   /** Returns a node's first rejection, ignoring nominated Pods. */
@@ -136,10 +154,16 @@ export class Framework {
     cycle: CycleState,
     pod: PodInfo,
     node: NodeInfo,
-    filters: readonly Plugin[] = this.activeFilters(cycle),
+    filters: readonly ActiveFilter[],
   ): PluginStatus | undefined {
     for (let i = 0; i < filters.length; i++) {
-      const s = filters[i]!.filter!(cycle, pod, node);
+      const { plugin, memo } = filters[i]!;
+      let s: PluginStatus | undefined;
+      if (memo?.has(node)) s = memo.get(node);
+      else {
+        s = plugin.filter!(cycle, pod, node);
+        memo?.set(node, s);
+      }
       if (s) return s.code === 'Error' ? failed(`"${s.plugin}" filter plugin`, s) : s;
     }
     return undefined;
@@ -154,7 +178,7 @@ export class Framework {
     cycle: CycleState,
     pod: PodInfo,
     node: NodeInfo,
-    filters: readonly Plugin[] = this.activeFilters(cycle),
+    filters = this.activeFilters(cycle, pod),
   ): PluginStatus | undefined {
     const nominated = this.nominator.podsFor(node.name);
     if (nominated.length === 0) return this.runFilters(cycle, pod, node, filters);
@@ -190,10 +214,12 @@ export class Framework {
   /** Runs all Score plugins that are not skipped. */
   runScore(cycle: CycleState, pod: PodInfo, nodes: readonly NodeInfo[]): readonly PluginScores[] {
     const out: PluginScores[] = [];
-    for (const { plugin, weight } of this.points.score) {
+    for (let i = 0; i < this.points.score.length; i++) {
+      const { plugin, weight } = this.points.score[i]!;
       if (cycle.skipScore.has(plugin.name)) continue;
-      const raw: number[] = [];
-      for (const n of nodes) raw.push(plugin.score!(cycle, pod, n));
+      const score = (n: NodeInfo) => plugin.score!(cycle, pod, n);
+      const memo = plugin.inputs && this.#scoreMemos[i]!.for(plugin.inputs(pod));
+      const raw = memo ? memo.map(nodes, score) : nodes.map(score);
       let normalized = raw;
       if (plugin.normalize) {
         normalized = raw.slice();

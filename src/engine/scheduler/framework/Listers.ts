@@ -117,7 +117,8 @@ export interface Listers {
   csiDriver(name: string): CsiDriver | undefined;
   storageCapacities(): readonly StorageCapacity[];
   attachmentsOn(node: string): readonly VolumeAttachment[];
-  services(namespace: string): readonly LabelSelecting[];
+  /** Returns Services of a namespace, among them all whose non-empty selector matches the labels. */
+  services(namespace: string, labels: Labels): readonly LabelSelecting[];
   replicationController(key: string): LabelSelecting | undefined;
   replicaSet(key: string): WorkloadSelecting | undefined;
   statefulSet(key: string): WorkloadSelecting | undefined;

@@ -14,14 +14,21 @@ export interface ImageState {
 const NO_LABELS: Labels = {};
 const NO_IMAGES: ReadonlyMap<string, ImageState> = new Map();
 
+/** Shared by all nodes, so that a clone and its original never get the same new generation. */
+let lastGeneration = 0;
+
 /**
  * A node with the resources that its Pods use. Derived and mutable: only the cache (or a clone's
  * owner) changes it.
  * Models: pkg/scheduler/framework/types.go NodeInfo
  */
 export class NodeInfo {
-  node: Node;
+  /** A small number that is unique among the nodes of a cache; clones keep it. */
+  readonly index: number;
+  /** Changes with the node and with its Pods. Is never 0. */
+  generation = 0;
   name: string;
+  node: Node;
   labels: Labels;
   /** In upstream's order: a removed Pod's place is taken by the last one. */
   readonly pods: PodInfo[] = [];
@@ -31,10 +38,9 @@ export class NodeInfo {
   nonZeroMemory = 0;
   allocatable = new Resource();
   images: ReadonlyMap<string, ImageState> = NO_IMAGES;
-  /** Features that the node's kubelet declares. */
-  declaredFeatures: ReadonlySet<string> = new Set();
 
-  constructor(node: Node) {
+  constructor(node: Node, index = 0) {
+    this.index = index;
     this.node = node;
     this.name = node.metadata?.name ?? '';
     this.labels = node.metadata?.labels ?? NO_LABELS;
@@ -49,7 +55,7 @@ export class NodeInfo {
     this.node = node;
     this.name = node.metadata?.name ?? '';
     this.labels = node.metadata?.labels ?? NO_LABELS;
-    this.declaredFeatures = new Set(node.status?.declaredFeatures);
+    this.generation = ++lastGeneration;
   }
 
   addPod(p: PodInfo): void {
@@ -66,6 +72,7 @@ export class NodeInfo {
   }
 
   #count(p: PodInfo, sign: 1 | -1): void {
+    this.generation = ++lastGeneration;
     this.requested.apply(p.requests, sign);
     this.nonZeroMilliCPU += sign * p.nonZeroMilliCPU;
     this.nonZeroMemory += sign * p.nonZeroMemory;
@@ -77,7 +84,7 @@ export class NodeInfo {
 
   /** Returns a copy for dry runs. Models: NodeInfo.Snapshot */
   clone(): NodeInfo {
-    const c = new NodeInfo(this.node);
+    const c = new NodeInfo(this.node, this.index);
     for (const p of this.pods) c.pods.push(p);
     c.usedPorts = this.usedPorts.clone();
     c.requested = this.requested.clone();

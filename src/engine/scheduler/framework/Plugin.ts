@@ -60,6 +60,12 @@ export interface Plugin {
   addPod?(cycle: CycleState, pod: PodInfo, added: PodInfo, node: NodeInfo): void;
   /** PreFilterExtensions: a Pod is taken off a node in a dry run. */
   removePod?(cycle: CycleState, pod: PodInfo, removed: PodInfo, node: NodeInfo): void;
+  /**
+   * Returns, as plain data, everything but the node that `filter` and `score` depend on. Their
+   * results are then reused for Pods with equal inputs until the node changes. Absent when they
+   * depend on Pods of other nodes.
+   */
+  inputs?(pod: PodInfo): unknown;
   filter?(cycle: CycleState, pod: PodInfo, node: NodeInfo): PluginStatus | undefined;
   preScore?(
     cycle: CycleState,

@@ -3,14 +3,16 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { PodTerms } from './AffinityTerm.ts';
 import { podTerms } from './AffinityTerm.ts';
+import { equal } from './equal.ts';
 import type { PodRequests } from './podRequests.ts';
-import { podRequests } from './podRequests.ts';
+import { mayBeResizing, podRequests, sameRequests } from './podRequests.ts';
 import type { HostPort } from './UsedPorts.ts';
 import { RequiredNodeAffinity } from './nodeSelector.ts';
 import type { Resource } from './Resource.ts';
 import type { Labels } from './Selector.ts';
 
 const NO_LABELS: Labels = {};
+const NONE: readonly never[] = [];
 
 /** `PodPriority`: absent is 0. */
 function podPriority(pod: Pod): number {
@@ -34,7 +36,7 @@ function hostPorts(pod: Pod): readonly HostPort[] {
     if (c.restartPolicy === 'Always') portsOf(c, out);
   }
   for (const c of pod.spec?.containers ?? []) portsOf(c, out);
-  return out;
+  return out.length > 0 ? out : NONE;
 }
 
 /** Returns the keys of the claims that a Pod's volumes name. */
@@ -44,7 +46,7 @@ function claimKeys(pod: Pod): readonly string[] {
     const name = v.persistentVolumeClaim?.claimName;
     if (name !== undefined) out.push(`${pod.metadata?.namespace ?? ''}/${name}`);
   }
-  return out;
+  return out.length > 0 ? out : NONE;
 }
 
 /**
@@ -65,23 +67,29 @@ export class PodInfo {
   readonly #requests: PodRequests;
   #node: RequiredNodeAffinity | undefined;
 
-  /** `like` is an older version of the same Pod, whose parsed parts are reused when unchanged. */
-  constructor(pod: Pod, like?: PodInfo) {
+  /**
+   * `like` is a similar Pod, such as an older version or another replica, whose parsed parts are
+   * shared where they are equal. `key` saves a copy of that string.
+   */
+  constructor(pod: Pod, like?: PodInfo, key?: string) {
     const { namespace = '', name = '', uid, labels = NO_LABELS } = pod.metadata ?? {};
     this.pod = pod;
     this.namespace = namespace;
-    this.key = `${namespace}/${name}`;
+    this.key = key ?? `${namespace}/${name}`;
     this.uid = uid ?? this.key;
     this.labels = labels;
     this.priority = podPriority(pod);
     const { spec } = pod;
     const old = like?.pod.spec;
-    const same = like && (spec === old || sameShape(spec, old));
-    this.terms = same ? like.terms : podTerms(pod);
-    this.ports = same ? like.ports : hostPorts(pod);
-    this.claims = same ? like.claims : claimKeys(pod);
-    this.#requests = same && sameSizes(pod, like.pod) ? like.#requests : podRequests(pod);
-    this.#node = same ? like.#node : undefined;
+    const sameAffinity = like?.namespace === namespace && equal(spec?.affinity, old?.affinity);
+    const sameNodes = sameAffinity && equal(spec?.nodeSelector, old?.nodeSelector);
+    const sameSizes =
+      like && !like.#requests.resizing && !mayBeResizing(pod) && sameRequests(pod, like.pod);
+    this.terms = sameAffinity ? like.terms : podTerms(pod);
+    this.ports = hostPorts(pod);
+    this.claims = claimKeys(pod);
+    this.#requests = sameSizes ? like.#requests : podRequests(pod);
+    this.#node = sameNodes ? like.#node : undefined;
   }
 
   get name(): string {
@@ -137,24 +145,4 @@ export class PodInfo {
     const text = this.pod.status?.startTime;
     return (text === undefined ? undefined : parseRfc3339(text)) ?? Infinity;
   }
-}
-
-type Spec = Pod['spec'];
-
-/** Whether the parts that are parsed are the same references. */
-function sameShape(a: Spec, b: Spec): boolean {
-  return (
-    a?.containers === b?.containers &&
-    a?.initContainers === b?.initContainers &&
-    a?.affinity === b?.affinity &&
-    a?.nodeSelector === b?.nodeSelector &&
-    a?.volumes === b?.volumes &&
-    a?.resources === b?.resources
-  );
-}
-
-/** Whether no resize is in progress, so that the requests come from the spec alone. */
-function sameSizes(pod: Pod, old: Pod): boolean {
-  const fixed = (p: Pod) => !p.status?.containerStatuses?.some((s) => 'resources' in s);
-  return fixed(pod) && fixed(old);
 }

@@ -1,5 +1,6 @@
 import type { PodTerms } from './AffinityTerm.ts';
-import type { NodeInfo } from './NodeInfo.ts';
+import type { ImageState, NodeInfo } from './NodeInfo.ts';
+import type { PodInfo } from './PodInfo.ts';
 import type { Selector } from './Selector.ts';
 import type { SelectorTally, TopologyTally } from './TopologyTally.ts';
 
@@ -10,6 +11,9 @@ export interface AffinityGroup {
   by(key: string): TopologyTally;
 }
 
+/** A callback for a Pod with its node. */
+export type PodVisitor = (pod: PodInfo, node: NodeInfo) => void;
+
 /** The nodes that a cycle evaluates. Models: kube-scheduler framework SharedLister */
 export interface Snapshot {
   /** All nodes, round-robin by zone. */
@@ -17,10 +21,14 @@ export interface Snapshot {
   node(name: string): NodeInfo | undefined;
   /** Pods with affinity or anti-affinity of any sort. */
   readonly affinityGroups: Iterable<AffinityGroup>;
+  /** Calls `visit` for the Pods that match a selector, in no defined order. */
+  eachPod(selector: Selector, visit: PodVisitor): void;
   /** Counts the Pods that match a selector, in some namespaces or in all. */
   tally(namespaces: readonly string[] | undefined, selector: Selector): SelectorTally;
   /** Returns how many nodes have each value of a key. */
   domains(key: string): TopologyTally;
+  /** Is undefined when no node has the image. */
+  image(name: string): ImageState | undefined;
   /** Whether any Pod on a node uses a claim. */
   claimInUse(key: string): boolean;
 }

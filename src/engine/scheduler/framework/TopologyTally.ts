@@ -1,3 +1,4 @@
+import type { NodeInfo } from './NodeInfo.ts';
 import type { Labels } from './Selector.ts';
 
 /** How many Pods there are by the value of a topology key. */
@@ -20,6 +21,13 @@ export class TopologyTally {
     this.total += n;
   }
 
+  clone(): TopologyTally {
+    const c = new TopologyTally(this.key);
+    for (const [value, n] of this.values) c.values.set(value, n);
+    c.total = this.total;
+    return c;
+  }
+
   at(labels: Labels): number {
     const value = labels[this.key];
     return value === undefined ? 0 : (this.values.get(value) ?? 0);
@@ -31,5 +39,5 @@ export interface SelectorTally {
   /** Matching Pods by value of a key; `live` leaves out those that are being deleted. */
   by(key: string, live: boolean): TopologyTally;
   /** Matching Pods on a node that are not being deleted. */
-  liveOn(node: string): number;
+  liveOn(node: NodeInfo): number;
 }

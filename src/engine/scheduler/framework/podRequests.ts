@@ -1,6 +1,7 @@
 import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { nanoValue } from '../../api/quantity.ts';
+import { equal } from './equal.ts';
 import type { ResourceList } from './Resource.ts';
 import { isScalarResource, Resource } from './Resource.ts';
 
@@ -131,6 +132,8 @@ export interface PodRequests {
    */
   readonly scoredMilliCPU: number;
   readonly scoredMemory: number;
+  /** The result of `mayBeResizing`. */
+  readonly resizing: boolean;
 }
 
 function resourceOf(sum: Amounts): Resource {
@@ -142,6 +145,46 @@ function resourceOf(sum: Amounts): Resource {
     else if (isScalarResource(k)) r.addScalar(k, ceil(v, 1_000_000_000n));
   }
   return r;
+}
+
+type Containers = readonly Container[] | undefined;
+
+function reportsOtherSizes(statuses: readonly ResizeStatus[] | undefined, list: Containers) {
+  for (const { name, resources, allocatedResources } of statuses ?? []) {
+    const wanted = list?.find((c) => c.name === name);
+    if (!wanted) return true;
+    const requests = wanted.resources?.requests;
+    if (resources?.requests && !equal(resources.requests, requests)) return true;
+    if (allocatedResources && !equal(allocatedResources, requests)) return true;
+  }
+  return false;
+}
+
+/** Whether the status may affect a Pod's requests, as it does during a resize. */
+export function mayBeResizing({ spec, status }: Pod): boolean {
+  return (
+    spec?.resources !== undefined ||
+    infeasible(status) ||
+    reportsOtherSizes(status?.containerStatuses, spec?.containers) ||
+    reportsOtherSizes(status?.initContainerStatuses, spec?.initContainers)
+  );
+}
+
+function sameContainerRequests(a: Containers, b: Containers): boolean {
+  if (a === b) return true;
+  if (!a || a.length !== b?.length) return false;
+  return a.every(
+    (c, i) => c.restartPolicy === b[i]!.restartPolicy && equal(c.resources, b[i]!.resources),
+  );
+}
+
+/** Whether two Pods, for which `mayBeResizing` is false, have the same `podRequests`. */
+export function sameRequests({ spec: a }: Pod, { spec: b }: Pod): boolean {
+  return (
+    sameContainerRequests(a?.containers, b?.containers) &&
+    sameContainerRequests(a?.initContainers, b?.initContainers) &&
+    equal(a?.overhead, b?.overhead)
+  );
 }
 
 /**
@@ -159,6 +202,7 @@ export function podRequests(pod: Pod): PodRequests {
   const nonZero = fill.size > 0 ? ofPod(pod, fill) : sum;
   const scored = whole ? withoutPodLevel(pod) : nonZero;
   return {
+    resizing: mayBeResizing(pod),
     requests: resourceOf(sum),
     nonZeroMilliCPU: ceil(nonZero.get('cpu') ?? 0n, 1_000_000n),
     nonZeroMemory: ceil(nonZero.get('memory') ?? 0n, 1_000_000_000n),

@@ -6,9 +6,13 @@ import { MAX_NODE_SCORE } from './Plugin.ts';
  */
 export function scaleToHighest(scores: number[], reverse: boolean): void {
   let max = 0;
-  for (const s of scores) if (s > max) max = s;
+  for (let i = 0; i < scores.length; i++) max = Math.max(max, scores[i]!);
+  if (max === 0) {
+    if (reverse) scores.fill(MAX_NODE_SCORE);
+    return;
+  }
   for (let i = 0; i < scores.length; i++) {
-    const share = max === 0 ? 0 : Math.trunc((MAX_NODE_SCORE * scores[i]!) / max);
-    if (max !== 0 || reverse) scores[i] = reverse ? MAX_NODE_SCORE - share : share;
+    const share = Math.trunc((MAX_NODE_SCORE * scores[i]!) / max);
+    scores[i] = reverse ? MAX_NODE_SCORE - share : share;
   }
 }

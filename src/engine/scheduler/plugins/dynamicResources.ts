@@ -17,6 +17,7 @@ export function dynamicResources(): Plugin {
     name: 'DynamicResources',
     preEnqueue: () => undefined,
     preFilter: () => SKIP,
+    inputs: () => undefined,
     filter: () => undefined,
     score: () => 0,
     events: [

@@ -28,6 +28,13 @@ function sumOfImages(pod: PodInfo, node: NodeInfo, allNodes: number): number {
 export function imageLocality(handle: Handle): Plugin {
   return {
     name: 'ImageLocality',
+    inputs({ pod: { spec } }) {
+      const images = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map((c) => {
+        const state = handle.snapshot.image(withTag(c.image ?? ''));
+        return state ? { name: c.image, size: state.size, nodes: state.nodes } : 'nowhere';
+      });
+      return { images, allNodes: handle.snapshot.nodes.length };
+    },
     score(_, pod, node) {
       if (node.images.size === 0) return 0;
       const { spec } = pod.pod;

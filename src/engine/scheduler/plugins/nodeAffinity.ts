@@ -59,6 +59,7 @@ export function nodeAffinity(_: Handle, args: NodeAffinityArgs): Plugin {
     !required || required.matches(n.metadata?.labels ?? {}, n.metadata?.name ?? '');
   return {
     name: NAME,
+    inputs: ({ pod }) => [pod.spec?.nodeSelector, pod.spec?.affinity?.nodeAffinity],
     preFilter(__, { pod, requiredNodeAffinity }) {
       const nothing = requiredNodeAffinity.empty && pod.spec?.nodeSelector === undefined;
       if (nothing && !required) return SKIP;

@@ -53,9 +53,10 @@ export function nodeDeclaredFeatures(): Plugin {
       cycle.write(STATE, { required });
       return undefined;
     },
-    filter(cycle, _, node) {
+    filter(cycle, _, { node }) {
       const { required } = cycle.read(STATE)!;
-      return required.every((f) => node.declaredFeatures.has(f)) ? undefined : REFUSED;
+      const declared = node.status?.declaredFeatures ?? [];
+      return required.every((f) => declared.includes(f)) ? undefined : REFUSED;
     },
     events: [
       {

@@ -9,6 +9,7 @@ const REFUSED = unresolvable(NAME, "node(s) didn't match the requested node name
 export function nodeName(): Plugin {
   return {
     name: NAME,
+    inputs: (pod) => pod.nodeName,
     filter(_, pod, node) {
       const wanted = pod.nodeName;
       return wanted === '' || wanted === node.name ? undefined : REFUSED;

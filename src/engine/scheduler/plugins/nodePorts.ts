@@ -11,6 +11,7 @@ const REFUSED = unschedulable(NAME, "node(s) didn't have free ports for the requ
 export function nodePorts(): Plugin {
   return {
     name: NAME,
+    inputs: (pod) => pod.ports,
     preFilter: (_, pod) => (pod.ports.length === 0 ? SKIP : undefined),
     filter: (_, pod, node) => (node.usedPorts.fits(pod.ports) ? undefined : REFUSED),
     events: [

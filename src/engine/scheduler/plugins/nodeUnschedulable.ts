@@ -17,6 +17,7 @@ function toleratesCordon(p: PodInfo): boolean {
 export function nodeUnschedulable(): Plugin {
   return {
     name: NAME,
+    inputs: toleratesCordon,
     filter(_, pod, { node }) {
       if (node.spec?.unschedulable !== true || toleratesCordon(pod)) return undefined;
       return REFUSED;

@@ -26,6 +26,7 @@ function untolerated(node: Node | undefined, pod: PodInfo): boolean {
 export function taintToleration(): Plugin {
   return {
     name: NAME,
+    inputs: ({ pod }) => pod.spec?.tolerations,
     filter: (_, pod, { node }) => (untolerated(node, pod) ? REFUSED : undefined),
     preScore(cycle, { pod }) {
       const soft = (pod.spec?.tolerations ?? []).filter(

@@ -1,10 +1,16 @@
+interface Entry<T> {
+  item: T;
+  /** Position in the heap. */
+  at: number;
+}
+
 /**
  * A binary heap with removal by key. Derived data: its shape is no state.
  * Models: pkg/scheduler/backend/heap
  */
 export class Heap<T extends { readonly key: string }> {
-  readonly #items: T[] = [];
-  readonly #at = new Map<string, number>();
+  readonly #entries: Entry<T>[] = [];
+  readonly #byKey = new Map<string, Entry<T>>();
   readonly #less: (a: T, b: T) => boolean;
 
   constructor(less: (a: T, b: T) => boolean) {
@@ -12,77 +18,62 @@ export class Heap<T extends { readonly key: string }> {
   }
 
   get size(): number {
-    return this.#items.length;
-  }
-
-  get items(): readonly T[] {
-    return this.#items;
+    return this.#entries.length;
   }
 
   peek(): T | undefined {
-    return this.#items[0];
+    return this.#entries[0]?.item;
   }
 
   /** Adds an item, or replaces the one of its key. */
   set(item: T): void {
-    const had = this.#at.get(item.key);
-    const i = had ?? this.#items.length;
-    this.#place(i, item);
-    this.#up(i);
-    if (had !== undefined) this.#down(this.#at.get(item.key)!);
+    let entry = this.#byKey.get(item.key);
+    if (entry) entry.item = item;
+    else {
+      entry = { item, at: this.#entries.length };
+      this.#entries.push(entry);
+      this.#byKey.set(item.key, entry);
+    }
+    this.#sift(entry);
   }
 
-  delete(key: string): boolean {
-    const i = this.#at.get(key);
-    if (i === undefined) return false;
-    this.#at.delete(key);
-    const last = this.#items.pop()!;
-    if (last.key !== key) {
-      this.#place(i, last);
-      this.#up(i);
-      this.#down(this.#at.get(last.key)!);
-    }
-    return true;
+  delete(key: string): void {
+    const entry = this.#byKey.get(key);
+    if (!entry) return;
+    const last = this.#entries.at(-1)!;
+    this.#swap(entry, last);
+    this.#entries.pop();
+    this.#byKey.delete(key);
+    if (last !== entry) this.#sift(last);
   }
 
   clear(): void {
-    this.#items.length = 0;
-    this.#at.clear();
+    this.#entries.length = 0;
+    this.#byKey.clear();
   }
 
-  #place(i: number, item: T): void {
-    this.#items[i] = item;
-    this.#at.set(item.key, i);
-  }
-
-  #up(from: number): void {
-    let i = from;
-    while (i > 0) {
-      const parent = (i - 1) >> 1;
-      if (!this.#less(this.#items[i]!, this.#items[parent]!)) return;
-      this.#swap(i, parent);
-      i = parent;
+  /** Moves an entry up or down to its place. */
+  #sift(entry: Entry<T>): void {
+    const entries = this.#entries;
+    while (entry.at > 0) {
+      const parent = entries[(entry.at - 1) >> 1]!;
+      if (!this.#less(entry.item, parent.item)) break;
+      this.#swap(entry, parent);
+    }
+    while (2 * entry.at + 1 < entries.length) {
+      const left = entries[2 * entry.at + 1]!;
+      const right = entries[2 * entry.at + 2];
+      const child = right && this.#less(right.item, left.item) ? right : left;
+      if (!this.#less(child.item, entry.item)) break;
+      this.#swap(entry, child);
     }
   }
 
-  #down(from: number): void {
-    let i = from;
-    for (;;) {
-      let least = i;
-      for (const child of [2 * i + 1, 2 * i + 2]) {
-        if (child < this.#items.length && this.#less(this.#items[child]!, this.#items[least]!)) {
-          least = child;
-        }
-      }
-      if (least === i) return;
-      this.#swap(i, least);
-      i = least;
-    }
-  }
-
-  #swap(i: number, j: number): void {
-    const x = this.#items[i]!;
-    this.#place(i, this.#items[j]!);
-    this.#place(j, x);
+  #swap(a: Entry<T>, b: Entry<T>): void {
+    const { at } = a;
+    a.at = b.at;
+    b.at = at;
+    this.#entries[a.at] = a;
+    this.#entries[b.at] = b;
   }
 }

@@ -48,7 +48,7 @@ export class PodNominator implements Nominator {
   }
 
   podsFor(node: string): readonly PodInfo[] {
-    const uids = this.#byNode.get(node);
+    const uids = this.#byNode.size > 0 && this.#byNode.get(node);
     if (!uids) return NOBODY;
     const keys = uids.map((u) => this.#store.get(u)!.key);
     return keys.map((k) => this.#pod(k)).filter((p) => p !== undefined);

@@ -99,6 +99,11 @@ export class SchedulingQueue implements Part {
     return this.#activeQ.size + this.#backoffQ.size > 0;
   }
 
+  /** Whether any Pod waits for a cluster event. */
+  get hasUnschedulable(): boolean {
+    return this.state.unschedulable.size > 0;
+  }
+
   get(key: string): QueuedPod | undefined {
     return this.state.pods.get(key);
   }
@@ -191,7 +196,7 @@ export class SchedulingQueue implements Part {
     now: unknown,
     only: (p: PodInfo) => boolean = () => true,
   ): void {
-    if (this.state.unschedulable.size === 0 || !this.#options.hints().ofInterest(e)) return;
+    if (!this.hasUnschedulable || !this.#options.hints().ofInterest(e)) return;
     for (const key of this.state.unschedulable.keys()) {
       const q = this.state.pods.get(key)!;
       const p = this.#options.pod(key);

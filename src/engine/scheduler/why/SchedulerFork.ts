@@ -10,6 +10,8 @@ import { Profiles } from '../Profiles.ts';
 /** The source of a fork. */
 export interface ForkSource {
   readonly cache: Cache;
+  /** Returns the node that a Pod is bound to or assumed on. */
+  readonly nodeOf: (key: string) => string | undefined;
   readonly listers: Listers;
   readonly nominator: Nominator;
   readonly configuration: KubeSchedulerConfiguration;
@@ -17,8 +19,8 @@ export interface ForkSource {
 
 /** How a fork differs from the present. */
 export interface ForkChanges {
-  /** Uid of a Pod that is taken off its node. */
-  readonly without?: string;
+  /** A Pod that is taken off its node, if it has one. */
+  readonly without?: PodInfo;
   /** Nodes that are added, or replaced by name. */
   readonly nodes?: readonly Node[];
 }
@@ -32,7 +34,9 @@ export class SchedulerFork {
 
   constructor(source: ForkSource, changes: ForkChanges = {}) {
     this.cache = source.cache.fork();
-    if (changes.without !== undefined) this.#remove(changes.without);
+    const { without } = changes;
+    const node = without && source.nodeOf(without.key);
+    if (node) this.cache.removePod(without, node);
     for (const n of changes.nodes ?? []) this.cache.setNode(n);
     const volumes = new Map<string, Volume>();
     const claims = new Map<string, Claim>();
@@ -47,13 +51,6 @@ export class SchedulerFork {
     };
     const handle = { snapshot: this.cache, listers, assumed, preempting: () => false };
     this.#profiles = new Profiles(source.configuration, handle, source.nominator);
-  }
-
-  #remove(uid: string): void {
-    for (const n of this.cache.nodes) {
-      const p = n.pods.find((x) => x.uid === uid);
-      if (p) this.cache.removePod(p, n.name);
-    }
   }
 
   /** Returns the framework of a Pod's profile; undefined when there is no such profile. */

@@ -41,7 +41,7 @@ export class SchedulerWhy {
    */
   explain(pod: Pod): WhyTable | undefined {
     const p = new PodInfo(unbound(pod));
-    return whyTable(new SchedulerFork(this.#source, { without: p.uid }), p);
+    return whyTable(new SchedulerFork(this.#source, { without: p }), p);
   }
 
   /** A cell of that table with its formula and its numbers; undefined: there is none. */

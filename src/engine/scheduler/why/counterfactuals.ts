@@ -34,17 +34,14 @@ export interface Counterfactual {
 const MAX_TRIES = 16;
 
 function feasibleOn(source: ForkSource, pod: Pod, node?: Node): string | undefined {
-  const without = pod.metadata?.uid;
-  const fork = new SchedulerFork(source, {
-    ...(without === undefined ? {} : { without }),
-    ...(node ? { nodes: [node] } : {}),
-  });
   const info = new PodInfo(pod);
+  const fork = new SchedulerFork(source, { without: info, nodes: node ? [node] : [] });
   const f = fork.framework(info);
   if (!f) return undefined;
   const cycle = f.newCycle();
   if (f.runPreFilter(cycle, info).status) return undefined;
-  return fork.cache.nodes.find((n) => !f.runFiltersWithNominated(cycle, info, n))?.name;
+  const filters = f.activeFilters(cycle, info);
+  return fork.cache.nodes.find((n) => !f.runFiltersWithNominated(cycle, info, n, filters))?.name;
 }
 
 /** Returns the Pod with a smaller request, reduced in its largest container. */

@@ -22,6 +22,8 @@ export interface Moves {
 }
 
 const TRIED_MAX = 2_000;
+/** Limit on Pods × nodes, so that a large cluster is evaluated within a second. */
+const CELLS_MAX = 500_000;
 
 /** Pods that the scheduler placed: not those that a DaemonSet or a node itself put there. */
 function placed(p: PodInfo): boolean {
@@ -54,7 +56,7 @@ function tryOne(fork: SchedulerFork, p: PodInfo, from: string): Move | undefined
 export function whoWouldMove(source: ForkSource, configuration: KubeSchedulerConfiguration): Moves {
   const fork = new SchedulerFork({ ...source, configuration });
   const all = fork.cache.nodes.flatMap((n) => n.pods.filter(placed).map((p) => ({ p, n: n.name })));
-  const tried = all.slice(0, TRIED_MAX);
+  const tried = all.slice(0, Math.min(TRIED_MAX, CELLS_MAX / fork.cache.nodes.length));
   const moves = tried.map(({ p, n }) => tryOne(fork, p, n)).filter((m) => m !== undefined);
   return { moves, tried: tried.length, left: all.length - tried.length };
 }

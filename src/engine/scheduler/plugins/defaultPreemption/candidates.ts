@@ -43,7 +43,7 @@ export function dryRun(
   const rejected = new Map<string, PluginStatus>();
   for (let i = 0; i < potential.length; i++) {
     const n = potential[(offset + i) % potential.length]!;
-    const v = selectVictims(f, cycle.clone(), pod, { node: n.clone(), budgets });
+    const v = selectVictims(f, cycle, pod, { on: n, budgets });
     if ('code' in v) rejected.set(n.name, v);
     else if (v.pods.length === 0) rejected.set(n.name, noVictim(n.name));
     else (v.budgetViolations === 0 ? clean : violating).push({ ...v, node: n.name });

@@ -51,25 +51,27 @@ function byBudget(pods: readonly PodInfo[], budgets: readonly Budget[]) {
 
 /**
  * Selects a node's victims: removes all lower-priority Pods, then adds them back one by one while
- * the Pod still fits, first those that would violate a budget. Mutates `node` and `cycle`, which
- * are copies.
+ * the Pod still fits, first those that would violate a budget. Works on copies of the node and
+ * of the cycle's state.
  * Models: SelectVictimsOnNode
  */
 export function selectVictims(
   f: Framework,
-  cycle: CycleState,
+  original: CycleState,
   pod: PodInfo,
-  { node, budgets }: { readonly node: NodeInfo; readonly budgets: readonly Budget[] },
+  { on, budgets }: { readonly on: NodeInfo; readonly budgets: readonly Budget[] },
 ): Victims | PluginStatus {
-  const filters = f.activeFilters(cycle);
+  const potential = on.pods.filter((p) => p.priority < pod.priority);
+  if (potential.length === 0) return NO_VICTIMS;
+  const node = on.clone();
+  const cycle = original.clone();
+  const filters = f.activeFilters(cycle, pod);
   const fits = () => f.runFiltersWithNominated(cycle, pod, node, filters);
   const remove = (p: PodInfo) => {
     node.removePod(p);
     f.removePod(cycle, pod, p, node);
   };
-  const potential = node.pods.filter((p) => p.priority < pod.priority);
   for (const p of potential) remove(p);
-  if (potential.length === 0) return NO_VICTIMS;
   const refused = fits();
   if (refused) return refused;
   const victims: PodInfo[] = [];

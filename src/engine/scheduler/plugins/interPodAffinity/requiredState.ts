@@ -75,9 +75,8 @@ export class RequiredState {
 
   /** Counts the Pods that match all terms at once, which no tally provides. */
   #countTogether(snapshot: Snapshot): void {
-    for (const n of snapshot.nodes) {
-      for (const p of n.pods) this.#countAffinity(p, n.labels, 1);
-    }
+    const { selector } = this.terms.affinity[0]!;
+    snapshot.eachPod(selector, (p, n) => this.#countAffinity(p, n.labels, 1));
   }
 
   /** Whether neither this Pod nor an existing one has a relevant required term. */

@@ -19,6 +19,13 @@ function podAmount(pod: PodInfo, name: string, real: boolean): number {
   return pod.requests.scalar(name);
 }
 
+/** Returns all amounts of a Pod that filters and scores read. */
+export function requestInputs({ requests, scoredMilliCPU, scoredMemory }: PodInfo): unknown {
+  const { milliCPU, memory, ephemeralStorage } = requests;
+  const scalars = requests.scalars && [...requests.scalars];
+  return { milliCPU, memory, ephemeralStorage, scalars, scoredMilliCPU, scoredMemory };
+}
+
 function allocatableOf({ allocatable: has }: NodeInfo, name: string): number {
   if (name === 'cpu') return has.milliCPU;
   if (name === 'memory') return has.memory;

@@ -2,7 +2,7 @@ import type { BalancedAllocationArgs } from '../../config/pluginArgs.ts';
 import type { Handle, Plugin } from '../../framework/Plugin.ts';
 import { MAX_NODE_SCORE } from '../../framework/Plugin.ts';
 import { SKIP } from '../../framework/PluginStatus.ts';
-import { asksNothing, readAmount } from './allocationScorer.ts';
+import { asksNothing, readAmount, requestInputs } from './allocationScorer.ts';
 
 const NAME = 'NodeResourcesBalancedAllocation';
 const HALF = MAX_NODE_SCORE / 2;
@@ -35,6 +35,7 @@ export function balancedAllocation(_: Handle, args: BalancedAllocationArgs): Plu
   const after = resources.map(() => 0);
   return {
     name: NAME,
+    inputs: requestInputs,
     preScore: (__, pod) => (asksNothing(pod, resources) ? SKIP : undefined),
     score(__, pod, node) {
       if (asksNothing(pod, resources)) return 0;

@@ -7,7 +7,7 @@ import type { PluginStatus } from '../../framework/PluginStatus.ts';
 import { PodInfo } from '../../framework/PodInfo.ts';
 import type { Resource } from '../../framework/Resource.ts';
 import { isExtendedResource } from '../../framework/Resource.ts';
-import { allocationScorer } from './allocationScorer.ts';
+import { allocationScorer, requestInputs } from './allocationScorer.ts';
 
 const NAME = 'NodeResourcesFit';
 const TOO_MANY_PODS = 'Too many pods';
@@ -127,6 +127,7 @@ export function nodeResourcesFit(_: Handle, args: NodeResourcesFitArgs): Plugin 
   const scorer = allocationScorer(args.scoringStrategy);
   return {
     name: NAME,
+    inputs: requestInputs,
     preFilter: () => undefined,
     filter(__, pod, node) {
       if (plainlyFits(pod.requests, node)) return undefined;

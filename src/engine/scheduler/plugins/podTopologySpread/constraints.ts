@@ -98,7 +98,7 @@ function ownerSelector(pod: PodInfo, owner: Owner, listers: Listers): Selector |
  */
 function defaultSelector(pod: PodInfo, listers: Listers): Selector {
   let set: Record<string, string> = {};
-  for (const s of listers.services(pod.namespace)) {
+  for (const s of listers.services(pod.namespace, pod.labels)) {
     const selector = s.spec?.selector;
     if (!selector) continue;
     if (new Selector(equalities(selector)).matches(pod.labels)) set = { ...set, ...selector };
@@ -196,10 +196,12 @@ export function allNodesCount(
 ): boolean {
   const all = snapshot.nodes.length;
   const free = pod.requiredNodeAffinity.empty;
+  // With one constraint, a node that lacks the key is in no domain anyway.
+  const keysMatter = allKeys && constraints.length > 1;
   return constraints.every(
     (c) =>
       !c.honorTaints &&
       (free || !c.honorAffinity) &&
-      (!allKeys || snapshot.domains(c.topologyKey).total === all),
+      (!keysMatter || snapshot.domains(c.topologyKey).total === all),
   );
 }

@@ -60,7 +60,7 @@ function countedOneByOne(
       const c = constraints[i]!;
       if (!counted(c, pod, n)) continue;
       const value = n.labels[c.topologyKey]!;
-      const more = tallies[i]?.liveOn(n.name) ?? 0;
+      const more = tallies[i]?.liveOn(n) ?? 0;
       counts[i]!.set(value, (counts[i]!.get(value) ?? 0) + more);
     }
   }

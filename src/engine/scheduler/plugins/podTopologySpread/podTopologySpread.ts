@@ -37,12 +37,12 @@ function normalize(s: SoftState, scores: number[], nodes: readonly NodeInfo[]): 
   let min = Infinity;
   let max = 0;
   for (let i = 0; i < scores.length; i++) {
-    if (s.ignored.has(nodes[i]!.name)) continue;
+    if (s.ignored.has(nodes[i]!)) continue;
     min = Math.min(min, scores[i]!);
     max = Math.max(max, scores[i]!);
   }
   for (let i = 0; i < scores.length; i++) {
-    if (s.ignored.has(nodes[i]!.name)) scores[i] = 0;
+    if (s.ignored.has(nodes[i]!)) scores[i] = 0;
     else if (max === 0) scores[i] = MAX_NODE_SCORE;
     else scores[i] = Math.trunc((MAX_NODE_SCORE * (max + min - scores[i]!)) / max);
   }

@@ -10,7 +10,7 @@ import { allNodesCount, counted, hasAllKeys, HOSTNAME, tallyOf } from './constra
 export interface SoftState {
   readonly constraints: readonly Constraint[];
   /** Feasible nodes that lack a key: they score 0. */
-  readonly ignored: ReadonlySet<string>;
+  readonly ignored: ReadonlySet<NodeInfo>;
   /** Matching Pods by domain; empty for the hostname, which is counted node by node. */
   readonly counts: readonly Map<string, number>[];
   /** Matching Pods, by constraint; undefined for a selector that matches none. */
@@ -22,13 +22,13 @@ export interface SoftState {
 function domainsOf(
   nodes: readonly NodeInfo[],
   constraints: readonly Constraint[],
-  ignored: ReadonlySet<string>,
+  ignored: ReadonlySet<NodeInfo>,
 ): Map<string, number>[] {
   return constraints.map((c) => {
     const domains = new Map<string, number>();
     if (c.topologyKey === HOSTNAME) return domains;
     for (const n of nodes) {
-      if (!ignored.has(n.name)) domains.set(n.labels[c.topologyKey] ?? '', 0);
+      if (!ignored.has(n)) domains.set(n.labels[c.topologyKey] ?? '', 0);
     }
     return domains;
   });
@@ -47,7 +47,7 @@ function countOneByOne(
       const value = n.labels[c.topologyKey] ?? '';
       const had = s.counts[i]!.get(value);
       if (had === undefined || n.pods.length === 0 || !counted(c, pod, n)) continue;
-      s.counts[i]!.set(value, had + (s.tallies[i]?.liveOn(n.name) ?? 0));
+      s.counts[i]!.set(value, had + (s.tallies[i]?.liveOn(n) ?? 0));
     }
   }
 }
@@ -62,9 +62,9 @@ export function softState(
   feasible: readonly NodeInfo[],
   { snapshot, allKeys }: { readonly snapshot: Snapshot; readonly allKeys: boolean },
 ): SoftState {
-  const ignored = new Set<string>();
+  const ignored = new Set<NodeInfo>();
   if (allKeys) {
-    for (const n of feasible) if (!hasAllKeys(n.labels, constraints)) ignored.add(n.name);
+    for (const n of feasible) if (!hasAllKeys(n.labels, constraints)) ignored.add(n);
   }
   const counts = domainsOf(feasible, constraints, ignored);
   const tallies = constraints.map((c) => tallyOf(snapshot, c, pod.namespace));
@@ -73,6 +73,7 @@ export function softState(
     countOneByOne(snapshot, pod, state, allKeys);
   } else {
     constraints.forEach((c, i) => {
+      if (c.topologyKey === HOSTNAME) return;
       const live = tallies[i]?.by(c.topologyKey, true).values;
       for (const value of counts[i]!.keys()) counts[i]!.set(value, live?.get(value) ?? 0);
     });
@@ -86,16 +87,14 @@ export function softState(
 
 /** Raw score of a node: lower is better. Rounds half away from zero. */
 export function softScore(s: SoftState, n: NodeInfo): number {
-  if (s.ignored.has(n.name)) return 0;
+  if (s.ignored.has(n)) return 0;
   let score = 0;
   for (let i = 0; i < s.constraints.length; i++) {
     const c = s.constraints[i]!;
     const value = n.labels[c.topologyKey];
     if (value === undefined) continue;
     const count =
-      c.topologyKey === HOSTNAME
-        ? (s.tallies[i]?.liveOn(n.name) ?? 0)
-        : (s.counts[i]!.get(value) ?? 0);
+      c.topologyKey === HOSTNAME ? (s.tallies[i]?.liveOn(n) ?? 0) : (s.counts[i]!.get(value) ?? 0);
     score += count * s.weights[i]! + (c.maxSkew - 1);
   }
   return Math.round(score);

@@ -115,7 +115,7 @@ export function explainCell(
   pod: PodInfo,
   at: { readonly node: string; readonly plugin: string; readonly point: 'filter' | 'score' },
 ): WhyCell | undefined {
-  const fork = new SchedulerFork(source, { without: pod.uid });
+  const fork = new SchedulerFork(source, { without: pod });
   const table = whyTable(fork, pod);
   const node = fork.cache.nodes.find((n) => n.name === at.node);
   if (!table || !node) return undefined;

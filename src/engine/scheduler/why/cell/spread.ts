@@ -68,7 +68,7 @@ export function spreadScore(
     const domain = node.labels[c.topologyKey];
     if (domain === undefined) return;
     const host = c.topologyKey === HOSTNAME;
-    const tally = state.tallies[i]?.liveOn(node.name) ?? 0;
+    const tally = state.tallies[i]?.liveOn(node) ?? 0;
     const count = host ? tally : (state.counts[i]!.get(domain) ?? 0);
     const name = c.topologyKey;
     const there = w.fact({ value: String(count), of: 'cluster', what: 'matching', name: domain });
