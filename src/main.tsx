@@ -3,6 +3,7 @@ import './app/kit/fonts.css';
 import './app/kit/tokens.css';
 import './app/kit/base.css';
 import './app/shell/app.css';
+import { repairLocale } from './app/i18n/repairLocale.ts';
 import { startI18n } from './app/i18n/startI18n.ts';
 import { Guard } from './app/kit/Guard.tsx';
 import { stepsOf } from './app/link/address.ts';
@@ -12,6 +13,7 @@ import { installAutomation } from './app/shell/installAutomation.ts';
 import { startCluster } from './app/shell/startCluster.ts';
 import { ignoreSavedFiles } from './app/stores/editorStore.ts';
 
+repairLocale();
 const settings = readSettings(window.location.search);
 document.documentElement.dataset['theme'] = settings.theme;
 installAutomation();

@@ -58,7 +58,7 @@ function note(): void {
     const button = (e.target as Element).closest?.('[data-id="button/play"]');
     if (button) noted.pressed.push(performance.timeOrigin + e.timeStamp);
   };
-  window.addEventListener('click', press, true);
+  window.addEventListener('pointerdown', press, true);
   const Real = window.Worker;
   window.Worker = class extends Real {
     constructor(...args: ConstructorParameters<typeof Worker>) {

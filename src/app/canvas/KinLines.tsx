@@ -6,6 +6,7 @@ import type { KinLine } from '../graph/kin.ts';
 import { kinOf } from '../graph/kin.ts';
 import type { Layout } from '../graph/layout.ts';
 import { useCluster } from '../stores/clusterStore.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 import { useView } from '../stores/viewStore.ts';
 
 interface Drawn {
@@ -87,7 +88,8 @@ function lineOf(key: string): KinLine {
 }
 
 function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
-  const uid = useView((s) => s.hovered || s.selected);
+  const selected = useLateSelection();
+  const uid = useView((s) => s.hovered) || selected;
   const keys = useCluster(useShallow((s) => kinOf(uid, s.objects, s.pods).map(keyOf)));
   const lines = useMemo(() => keys.map(lineOf), [keys]);
   const root = useStore((s) => s.domNode);

@@ -9,6 +9,7 @@ import { KindIcon } from '../kit/KindIcon.tsx';
 import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { isSystem } from '../stores/isSystem.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 import { useView } from '../stores/viewStore.ts';
 import { WaitingPods } from './WaitingPods.tsx';
 
@@ -109,7 +110,7 @@ export const ObjectList = memo(function ObjectList({ fit = SHOWN_MAX }: { fit?: 
   const objects = useCluster((s) => s.objects);
   const namespace = useView((s) => s.namespace);
   const system = useView((s) => s.system);
-  const selected = useView((s) => s.selected);
+  const selected = useLateSelection();
   const owner = useCluster((s) => s.pods.get(selected)?.owner ?? '');
   const entries = useEntries();
   const rows = useMemo(

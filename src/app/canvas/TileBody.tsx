@@ -1,6 +1,6 @@
 import { memo, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { readCluster, useCluster } from '../stores/clusterStore.ts';
+import { readCluster } from '../stores/clusterStore.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
 import { useView } from '../stores/viewStore.ts';
 import { usePodName } from './usePodName.ts';
@@ -8,12 +8,12 @@ import { tilesOn, useOfPods } from './usePods.ts';
 
 interface TileProps {
   readonly uid: string;
+  readonly selected: boolean;
   readonly say: ReturnType<typeof usePodName>;
 }
 
 /** Renders a Pod's slot in a small rack. Its name is set outside React; `TileMarks` draws it. */
-const PodTile = memo(function PodTile({ uid, say }: TileProps) {
-  const selected = useView((s) => s.selected === uid);
+const PodTile = memo(function PodTile({ uid, selected, say }: TileProps) {
   const item = useRef<HTMLLIElement>(null);
   useEffect(() => {
     const write = (): void => {
@@ -43,6 +43,10 @@ const PodTile = memo(function PodTile({ uid, say }: TileProps) {
   );
 });
 
+function uidsOn(node: string): readonly string[] {
+  return readCluster().podsOn[node] ?? [];
+}
+
 function uidsShown(node: string): readonly string[] {
   return tilesOn(node).map((p) => p.uid);
 }
@@ -52,11 +56,12 @@ export function TileBody({ node }: { node: string }) {
   const { t } = useTranslation('canvas');
   const say = usePodName();
   const uids = useOfPods(node, uidsShown);
-  const more = useCluster((s) => s.podsOn[node]?.length ?? 0) - uids.length;
+  const more = useOfPods(node, uidsOn).length - uids.length;
+  const selected = useView((s) => (uids.includes(s.selected) ? s.selected : ''));
   return (
     <ul className="tiles" aria-label={t('podsOf', { node })}>
       {uids.map((uid) => (
-        <PodTile key={uid} uid={uid} say={say} />
+        <PodTile key={uid} uid={uid} selected={uid === selected} say={say} />
       ))}
       {more > 0 && (
         <li className="more" title={t('morePods', { count: more })}>

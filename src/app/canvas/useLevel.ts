@@ -1,7 +1,10 @@
 import { useCallback, useState } from 'react';
 import type { Layout, Level } from '../graph/layout.ts';
-import { nextLevel } from '../graph/level.ts';
+import { CARD_MAX, nextLevel } from '../graph/level.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
+import type { ClusterView } from '../stores/clusterStore.ts';
+
+const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
 interface Window {
   readonly x: number;
@@ -26,20 +29,34 @@ function thingsIn(l: Layout, w: Window): number {
   return n;
 }
 
+const desiredPods = new WeakMap<object, number>();
+
+/**
+ * Counts machines and Pods. Pods that workloads are about to create count too, up to the level of
+ * tiles, so that the map does not change its level in the middle of a bring-up.
+ */
+function expectedThings({ machines, pods, objects }: ClusterView): number {
+  const desired =
+    desiredPods.get(objects) ??
+    Object.values(objects).reduce((n, o) => n + (WORKLOADS.has(o.kind) ? o.wanted : 0), 0);
+  desiredPods.set(objects, desired);
+  return Math.max(machines.length + pods.size, Math.min(machines.length + desired, 2 * CARD_MAX));
+}
+
 /**
  * Returns the level of detail: the user's choice, or one derived from the number of things in the
  * cluster or, after zooming, in the viewport.
  */
 export function useLevel() {
-  const total = useCluster((s) => s.machines.length + Math.round(s.pods.size / 10) * 10);
   const [auto, setAuto] = useState<Level>('card');
+  const next = useCluster((s) => nextLevel(auto, expectedThings(s)));
+  const large = useCluster((s) => expectedThings(s) > CARD_MAX);
   const [looking, setLooking] = useState<Level>();
   const [chosen, choose] = useState<Level>();
-  const next = nextLevel(auto, total);
   if (next !== auto) setAuto(next);
   const look = useCallback((l: Layout, w: Window): void => {
     setLooking(nextLevel(l.level, thingsIn(l, w)));
   }, []);
   const forget = useCallback((): void => setLooking(undefined), []);
-  return { level: chosen ?? looking ?? next, chosen, choose, look, forget, large: total > 300 };
+  return { level: chosen ?? looking ?? next, chosen, choose, look, forget, large };
 }

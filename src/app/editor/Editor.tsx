@@ -1,5 +1,5 @@
 import { FileCode, FileDiff } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '../stores/editorStore.ts';
@@ -55,14 +55,34 @@ function useMonaco(): { Pane: MonacoPane | undefined; from: Handover | undefined
   return loaded ?? { Pane: undefined, from: undefined };
 }
 
+/** Renders the active file. A keystroke renders only this part of the editor at once. */
+function Text({ verdicts, onApply }: { verdicts: readonly Verdict[]; onApply: () => void }) {
+  const file = useEditor(activeFile);
+  const { Pane, from } = useMonaco();
+  if (!Pane) return <PlainText file={file} onApply={onApply} />;
+  return <Pane file={file} verdicts={verdicts} from={from} onApply={onApply} />;
+}
+
+function Advice() {
+  const file = useDeferredValue(useEditor(activeFile));
+  return useMemo(
+    () => (
+      <>
+        <AdviceList file={file} />
+        <ImageAdvice file={file} />
+      </>
+    ),
+    [file],
+  );
+}
+
 /** Renders the manifest editor: files, YAML, Apply and the API server's results. */
 export function Editor() {
   const { t } = useTranslation('editor');
-  const file = useEditor(activeFile);
-  const verdicts = useEditor((s) => s.verdicts[file.id] ?? NONE);
+  const verdicts = useEditor((s) => s.verdicts[activeFile(s).id] ?? NONE);
   const broken = useEditor((s) => s.broken);
   const [dialog, setDialog] = useState<'gallery' | 'preview' | undefined>();
-  const { Pane, from } = useMonaco();
+  const previewed = useEditor((s) => (dialog === 'preview' ? activeFile(s).text : ''));
   const { pending, applying, apply: onApply, stop } = useApply();
   return (
     <section className="editor" aria-label={t('editor')} onPasteCapture={limitPaste}>
@@ -92,19 +112,14 @@ export function Editor() {
         </p>
       )}
       <RefusedList />
-      {Pane ? (
-        <Pane file={file} verdicts={verdicts} from={from} onApply={onApply} />
-      ) : (
-        <PlainText file={file} onApply={onApply} />
-      )}
+      <Text verdicts={verdicts} onApply={onApply} />
       {pending && <StandingClock />}
       {applying && <ApplyingNote applying={applying} onStop={stop} />}
       <Verdicts verdicts={verdicts} onApply={onApply} />
-      <AdviceList file={file} />
-      <ImageAdvice file={file} />
+      <Advice />
       {dialog === 'gallery' && <Gallery onClose={() => setDialog(undefined)} />}
       {dialog === 'preview' && (
-        <Preview text={file.text} onApply={onApply} onClose={() => setDialog(undefined)} />
+        <Preview text={previewed} onApply={onApply} onClose={() => setDialog(undefined)} />
       )}
     </section>
   );

@@ -1,12 +1,16 @@
 import { Plus, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
 import { reveal } from '../kit/reveal.ts';
 import { closeFile, openFile, reopenFile, useEditor } from '../stores/editorStore.ts';
 
 /** The open manifests. */
 export function FileTabs() {
   const { t } = useTranslation('editor');
-  const files = useEditor((s) => s.files);
+  // Subscribes to the names only: the texts change with every keystroke.
+  const ids = useEditor(useShallow((s) => s.files.map((f) => f.id)));
+  const names = useEditor(useShallow((s) => s.files.map((f) => f.name)));
+  const files = ids.map((id, i) => ({ id, name: names[i]! }));
   const active = useEditor((s) => s.active);
   const closed = useEditor((s) => s.closed);
   return (

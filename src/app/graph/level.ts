@@ -1,7 +1,7 @@
 import type { Level } from './layout.ts';
 
 /** Maximum visible things per level, and the share by which a limit must be crossed. */
-const CARD_MAX = 300;
+export const CARD_MAX = 300;
 const TILE_MAX = 1000;
 const HYSTERESIS = 0.1;
 

@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { menuEntries } from '../session/menuEntries.ts';
-import { useView } from '../stores/viewStore.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 
 /** Entries of the map's menu that are buttons here. */
 const MAIN = new Set(['fault/stop', 'fault/start', 'pod/delete']);
@@ -10,7 +10,7 @@ const MAIN = new Set(['fault/stop', 'fault/start', 'pod/delete']);
 /** The actions of the map's context menu for the selected thing: the main one, and a menu of the others. */
 export function Actions() {
   const { t } = useTranslation('canvas');
-  const selected = useView((s) => s.selected);
+  const selected = useLateSelection();
   const entries = menuEntries(selected, t).filter((e) => !e.id.endsWith('/show'));
   const main = entries.find((e) => MAIN.has(e.id));
   if (!main) return null;

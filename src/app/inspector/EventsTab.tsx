@@ -13,7 +13,7 @@ export function useEventsOf(key: string): readonly KubeEventRow[] {
   const all = useCalm(readEvents);
   return useMemo(
     () =>
-      Object.values(all)
+      [...all.rows.values()]
         .filter((e) => e.about === key)
         .sort((x, y) => (x.last < y.last ? 1 : x.last > y.last ? -1 : x.key < y.key ? 1 : -1)),
     [all, key],

@@ -1,8 +1,7 @@
-import { useDeferredValue } from 'react';
 import type { ComponentRow, NodeRow, ObjectRow, PodRow } from '../../protocol/rows.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { keyOfRow } from '../stores/keyOfRow.ts';
-import { useView } from '../stores/viewStore.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 
 /** The selected thing, with the row that the picture draws of it. `key`: `Pod/default/web`. */
 export type Selected =
@@ -13,8 +12,7 @@ export type Selected =
 
 /** Returns the selection, or undefined when there is none or it no longer exists. */
 export function useSelected(): Selected | undefined {
-  // The map paints the selection first; the inspector renders after it and can be interrupted.
-  const id = useDeferredValue(useView((s) => s.selected));
+  const id = useLateSelection();
   const pod = useCluster((s) => s.pods.get(id));
   const object = useCluster((s) => s.objects[id]);
   const component = useCluster((s) => s.components[id]);

@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { useMotion } from '../stores/motion.ts';
+import { useTime } from '../stores/timeStore.ts';
 import { Pictures } from './Pictures.ts';
 
 const SCREEN_MS = 16;
@@ -45,6 +47,24 @@ describe('pictures', () => {
     pictures.hurry();
     expect(next).toHaveBeenCalledTimes(2);
     vi.runAllTimers();
+    expect(next).toHaveBeenCalledTimes(2);
+  });
+
+  it('holds slow pictures at a fast pace until the next press is answered, or input ends', () => {
+    useMotion.setState({ fastPace: true });
+    useTime.setState({ running: true });
+    const next = vi.fn();
+    const pictures = new Pictures(next);
+    const slow = (taken: () => void): void => void setTimeout(taken, 100);
+    pictures.expectInput();
+    pictures.draw(slow);
+    vi.advanceTimersByTime(600);
+    pictures.pressed();
+    expect(next).not.toHaveBeenCalled();
+    vi.advanceTimersByTime(2 * SCREEN_MS);
+    expect(next).toHaveBeenCalledTimes(1);
+    pictures.draw(slow);
+    vi.advanceTimersByTime(1000);
     expect(next).toHaveBeenCalledTimes(2);
   });
 

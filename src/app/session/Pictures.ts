@@ -1,5 +1,6 @@
-import { recordPicture } from '../stores/motion.ts';
+import { recordPicture, useMotion } from '../stores/motion.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
+import { readTime } from '../stores/timeStore.ts';
 import { afterPaint } from './afterPaint.ts';
 
 /** A frame of the screen: work that fits into it needs no rest, ms. */
@@ -8,16 +9,33 @@ const SCREEN_MS = 16;
 /** Longest rest after a picture, ms. */
 const REST_MS = 600;
 
+/** A picture that takes longer delays input noticeably, ms. */
+const BLOCKING_MS = 40;
+
+/** More input is expected for this long after a press, ms. */
+const INPUT_MS = 1000;
+
 /**
  * Throttles frames: allows the next one after the last was painted, plus a pause as long as that
- * took, so that a slow page has half of its time for input.
+ * took, so that a slow page has half of its time for input. At a fast pace, slow pictures also give way
+ * to a user who clicks or types: one follows each answered press, when the next press is least likely.
  */
 export class Pictures {
   readonly #next: () => void;
   #resting: number | undefined;
+  /** When the pause after the last picture ends, and until when input is expected, ms. */
+  #restedAt = 0;
+  #inputUntil = 0;
+  #tookMs = 0;
 
   constructor(next: () => void) {
     this.#next = next;
+  }
+
+  /** Is true while pictures give way to input. */
+  get yielding(): boolean {
+    const slow = this.#tookMs > BLOCKING_MS && useMotion.getState().fastPace && readTime().running;
+    return slow && performance.now() < this.#inputUntil;
   }
 
   /** Draws a picture: `draw` calls its argument once it is ready for the next one. */
@@ -34,12 +52,30 @@ export class Pictures {
     this.#next();
   }
 
+  /** Records that a press is likely: the pointer has reached a control. */
+  expectInput(): void {
+    this.#inputUntil = performance.now() + INPUT_MS;
+  }
+
+  /** Records a click or a key. */
+  pressed(): void {
+    this.expectInput();
+    afterPaint(() => performance.now() >= this.#restedAt && this.hurry());
+  }
+
+  #rested(): void {
+    const left = this.#inputUntil - performance.now();
+    if (this.yielding) this.#resting = window.setTimeout(() => this.hurry(), left);
+    else this.hurry();
+  }
+
   #painted(from: number): void {
-    const took = performance.now() - from;
+    const took = (this.#tookMs = performance.now() - from);
     if (!document.hidden) recordPicture(took);
     const rest = Math.min(took - SCREEN_MS, REST_MS);
     if (rest > SCREEN_MS && !document.hidden) {
-      this.#resting = window.setTimeout(() => this.hurry(), rest);
+      this.#restedAt = performance.now() + rest;
+      this.#resting = window.setTimeout(() => this.#rested(), rest);
     } else this.#next();
   }
 }

@@ -65,7 +65,7 @@ class Session {
   #begun = false;
   /** Messages that wait for the first cluster, or for the end of a seek. */
   #held: ToWorker[] = [];
-  readonly #pictures = new Pictures(() => this.send({ type: 'drawn' }));
+  readonly pictures = new Pictures(() => this.send({ type: 'drawn' }));
 
   get now(): number {
     return this.#now;
@@ -114,7 +114,7 @@ class Session {
 
   pause(): void {
     this.send({ type: 'pause' });
-    this.#pictures.hurry();
+    this.pictures.hurry();
   }
 
   play(pace?: Pace): void {
@@ -199,9 +199,9 @@ class Session {
       case 'ready':
         return;
       case 'frame':
-        return this.#pictures.draw((taken) => this.#frame(m, taken));
+        return this.pictures.draw((taken) => this.#frame(m, taken));
       case 'progress':
-        return this.#pictures.draw((taken) => {
+        return this.pictures.draw((taken) => {
           usePlayback.setState({ progress: m });
           taken();
         });

@@ -9,6 +9,8 @@ export interface Asked<T> {
   readonly error: string;
 }
 
+const ASKING = { asking: true, value: undefined, error: '' };
+
 /** Repeats a query, with at most one request in flight. */
 class Asking<T> {
   #under = false;
@@ -56,13 +58,13 @@ export function useAsked<A extends Ask>(
   version: unknown,
 ): Asked<Answers[A['ask']]> {
   type Value = Answers[A['ask']];
-  const [state, setState] = useState<Asked<Value>>({ asking: true, value: undefined, error: '' });
+  const [state, setState] = useState<Asked<Value>>(ASKING);
   const id = JSON.stringify(question);
   const asking = useRef<Asking<Value>>(undefined);
   useEffect(() => {
     const a = new Asking<Value>(setState);
     asking.current = a;
-    setState({ asking: true, value: undefined, error: '' });
+    setState(ASKING);
     return () => a.end();
   }, [id]);
   useEffect(() => {

@@ -9,6 +9,7 @@ import { WhyOverlay } from '../inspector/why/WhyOverlay.tsx';
 import { Guard } from '../kit/Guard.tsx';
 import { LessonSlot } from '../lessons/LessonSlot.tsx';
 import { editorShown } from '../stores/editorStore.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 import { useView } from '../stores/viewStore.ts';
 import { Bar } from './Bar.tsx';
 import { Caption } from './Caption.tsx';
@@ -27,7 +28,7 @@ const KEEP = 'preserve-pixel-size';
 
 /** Guards the inspector; a fault is cleared by the next selection. */
 function GuardedInspector() {
-  const selected = useView((s) => s.selected);
+  const selected = useLateSelection();
   return (
     <Guard what="panel" about={selected}>
       <Inspector />

@@ -1,5 +1,8 @@
 import { Pause, Play, StepBack, StepForward } from 'lucide-react';
+import type { MouseEvent, PointerEvent } from 'react';
+import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { session } from '../session/session.ts';
 import { director } from '../stores/Director.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { usePlayback } from '../stores/playback.ts';
@@ -7,10 +10,42 @@ import { useTime } from '../stores/timeStore.ts';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
+/** Pauses when the button goes down: at pace x1000 a click lasts over a minute of cluster time. */
+function PlayButton() {
+  const { t } = useTranslation('shell');
+  const playing = usePlayback((p) => p.playing);
+  const pausedByPress = useRef(false);
+  const onPointerDown = (e: PointerEvent): void => {
+    pausedByPress.current = playing && e.button === 0;
+    if (pausedByPress.current) director.pause();
+  };
+  const onClick = (e: MouseEvent): void => {
+    // A click by keyboard has no press before it.
+    const handled = pausedByPress.current && e.detail > 0;
+    pausedByPress.current = false;
+    if (handled) return;
+    if (playing) director.pause();
+    else director.play();
+  };
+  return (
+    <button
+      type="button"
+      className="btn round"
+      data-id="button/play"
+      aria-label={playing ? t('pause') : t('play')}
+      title={playing ? t('pause') : t('play')}
+      onPointerEnter={() => session.pictures.expectInput()}
+      onPointerDown={onPointerDown}
+      onClick={onClick}
+    >
+      {playing ? <Pause {...ICON} /> : <Play {...ICON} />}
+    </button>
+  );
+}
+
 /** Step back, play or pause, step. */
 export function Transport() {
   const { t } = useTranslation('shell');
-  const playing = usePlayback((p) => p.playing);
   const from = useCluster((s) => s.past?.from ?? Infinity);
   const canBack = useTime((s) => s.now > from);
   return (
@@ -26,16 +61,7 @@ export function Transport() {
       >
         <StepBack {...ICON} />
       </button>
-      <button
-        type="button"
-        className="btn round"
-        data-id="button/play"
-        aria-label={playing ? t('pause') : t('play')}
-        title={playing ? t('pause') : t('play')}
-        onClick={() => (playing ? director.pause() : director.play())}
-      >
-        {playing ? <Pause {...ICON} /> : <Play {...ICON} />}
-      </button>
+      <PlayButton />
       <button
         type="button"
         className="btn bare"

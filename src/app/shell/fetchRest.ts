@@ -1,7 +1,11 @@
 import { whenIdle } from '../kit/whenIdle.ts';
+import { session } from '../session/session.ts';
 
 /** How long a busy page puts the next file off at most, ms. */
 const PATIENCE_MS = 5000;
+
+/** Delay while a slow page handles input, ms. */
+const YIELD_MS = 500;
 
 /** Returns a `<link>` that fetches a stylesheet, or a script without running it. */
 function linkTo(file: string): HTMLLinkElement {
@@ -54,6 +58,8 @@ export function fetchRest(): void {
   const { parts, workers } = JSON.parse(list) as Record<'parts' | 'workers', string[]>;
   const jobs = [...parts.map((f) => () => fetchPart(f)), ...workers.map((f) => () => fillCache(f))];
   const next = (): void => {
+    // A stylesheet restyles the whole page, which would delay input.
+    if (session.pictures.yielding) return void window.setTimeout(next, YIELD_MS);
     const job = jobs.shift();
     // The first failure ends it: the rest is fetched with its first use.
     if (job) whenIdle(() => void job().then((came) => void (came && next())), PATIENCE_MS);

@@ -36,6 +36,9 @@ async function start(settings: Settings): Promise<void> {
     if (paused) usePlayback.setState({ playing: false });
   }
   session.send({ type: 'traffic', background: true });
+  for (const type of ['pointerup', 'keydown']) {
+    window.addEventListener(type, () => session.pictures.pressed(), true);
+  }
   window.addEventListener('hashchange', () => void openCode());
 }
 

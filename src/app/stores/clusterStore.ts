@@ -27,7 +27,8 @@ export interface ClusterView {
   readonly podsOn: Readonly<Record<string, readonly string[]>>;
   /** Objects of other kinds, by uid. */
   readonly objects: Readonly<Record<string, ObjectRow>>;
-  readonly events: Readonly<Record<string, KubeEventRow>>;
+  /** Events by key. There are thousands, so the map is changed in place and gets a new wrapper. */
+  readonly events: { readonly rows: Map<string, KubeEventRow> };
   readonly crash: string;
   /** The newest fault of the simulation after which the cluster runs on, or ''. */
   readonly survived: string;
@@ -44,7 +45,7 @@ const empty = (): ClusterView => ({
   pods: new PodTable(),
   podsOn: {},
   objects: {},
-  events: {},
+  events: { rows: new Map() },
   crash: '',
   survived: '',
   past: undefined,
@@ -68,6 +69,17 @@ function moved(old: ClusterView['podsOn'], changes: readonly PodChange[]): Clust
     if (is) on[is.node] = [...(on[is.node] ?? []), is.uid];
   }
   return on ?? old;
+}
+
+function patchEvents(
+  old: ClusterView['events'],
+  changed: readonly KubeEventRow[],
+  gone: readonly string[],
+): ClusterView['events'] {
+  const { rows } = old;
+  for (const event of changed) rows.set(event.key, event);
+  for (const key of gone) rows.delete(key);
+  return changed.length + gone.length === 0 ? old : { rows };
 }
 
 /** Notifies the listeners of single Pods and of a node's Pods. */
@@ -105,7 +117,7 @@ export function mirror(f: Frame): void {
     podsOn: moved(old.podsOn, changes),
     pods: table,
     objects: patchRecord(old.objects, f.objects, (o) => o.uid, gone.objects),
-    events: patchRecord(old.events, f.events, (e) => e.key, gone.events),
+    events: patchEvents(old.events, f.events, gone.events),
     past: f.past ?? old.past,
   });
   if (anew) rowListeners.tellAll();

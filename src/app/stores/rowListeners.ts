@@ -3,6 +3,9 @@ type Listener = () => void;
 /** Keys notified per task; the page handles input between tasks. */
 const PORTION = 16;
 
+/** A node's list counts as this many keys, because it renders new rows. */
+const LIST_WEIGHT = 4;
+
 /**
  * Listeners for changes of a single row. With thousands of rows on the page, a frame must not check
  * each of them.
@@ -40,7 +43,8 @@ class RowListeners {
   #portion(): void {
     let n = 0;
     for (const key of this.#waiting) {
-      if (n++ === PORTION) break;
+      if (n >= PORTION) break;
+      n += key.startsWith('on/') ? LIST_WEIGHT : 1;
       this.#waiting.delete(key);
       for (const f of this.#byKey.get(key) ?? []) f();
     }

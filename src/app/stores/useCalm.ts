@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { startTransition, useEffect, useState } from 'react';
 import { onSeconds } from './onSeconds.ts';
 
 /**
@@ -9,7 +9,7 @@ import { onSeconds } from './onSeconds.ts';
 export function useCalm<T>(read: () => T): T {
   const [value, setValue] = useState(read);
   useEffect(() => {
-    const look = (): void => setValue(read);
+    const look = (): void => startTransition(() => setValue(read));
     look();
     return onSeconds(look);
   }, [read]);

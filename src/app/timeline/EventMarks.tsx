@@ -6,6 +6,7 @@ import { recent } from '../stores/recent.ts';
 import { keyOfSelection, selectionOfKey } from '../stores/selectedKey.ts';
 import { readTime } from '../stores/timeStore.ts';
 import { useCalm } from '../stores/useCalm.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 import { useView } from '../stores/viewStore.ts';
 import { laneOf, laneOfBinary } from './lanes.ts';
 import { moveOn } from './moveOn.ts';
@@ -21,12 +22,12 @@ export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps
   const { t } = useTranslation('timeline');
   const events = useCalm(readEvents);
   const leading = useCalm(readLeaders);
-  const own = useView((s) => keyOfSelection(s.selected));
+  const own = keyOfSelection(useLateSelection());
   const select = useView((s) => s.select);
   const box = useRef<HTMLDivElement>(null);
   const since = readTime().now;
   useLayoutEffect(() => moveOn(box.current!, track, since), [track, since]);
-  const list = Object.values(events)
+  const list = [...events.rows.values()]
     .slice(-2 * EVENTS_MAX)
     .map((e) => ({
       e,

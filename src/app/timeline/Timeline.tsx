@@ -10,6 +10,7 @@ import { director } from '../stores/Director.ts';
 import { useLessonOpen } from '../stores/lessonStore.ts';
 import { litHop, usePlayback } from '../stores/playback.ts';
 import { keyOfSelection } from '../stores/selectedKey.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 import { useSay } from '../stores/useSay.ts';
 import { useView } from '../stores/viewStore.ts';
 import type { Hop } from '../story/Hop.ts';
@@ -208,7 +209,7 @@ export function Timeline() {
   const { t } = useTranslation('timeline');
   const shown = usePlayback((p) => p.shown);
   const lit = usePlayback((p) => p.lit);
-  const selected = useView((s) => s.selected);
+  const selected = useLateSelection();
   const lesson = useLessonOpen();
   const [zoom, setZoom] = useState(1);
   const setOpened = useView((s) => s.setMessageOpen);

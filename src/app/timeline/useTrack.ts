@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import type { Axis } from '../graph/timeline.ts';
 import { placeOn, spread } from '../graph/timeline.ts';
 import { usePlayback } from '../stores/playback.ts';
@@ -58,7 +58,7 @@ function rising(hops: readonly Hop[]): readonly number[] {
 
 /** Returns the positions of hops and times: on the story's axis, or in the last half minute. */
 export function useTrack(width: number, height: number, zoom: number): Track {
-  const hops = usePlayback((p) => p.story?.hops ?? NONE);
+  const hops = useDeferredValue(usePlayback((p) => p.story?.hops ?? NONE));
   const lane = Math.max(LANE_MIN, (height - TOP - BOTTOM) / (LANES.length - 1));
   const moments = useMemo(() => rising(hops), [hops]);
   const axis = useMemo(
