@@ -10,6 +10,7 @@ import { klogWarning } from './client/klogWarning.ts';
 import { learnKinds } from './resources/customKinds.ts';
 import { VERBS } from './verbs/verbs.ts';
 import { loggingTransport } from './client/loggingTransport.ts';
+import { timedTransport } from './client/timedTransport.ts';
 
 /** Exit code of a command that was cancelled: 128 + SIGINT. */
 const CANCELLED = 130;
@@ -79,6 +80,9 @@ async function begin(command: Command, c: Invocation): Promise<void> {
     await learnKinds(c.client);
     await command.run({ ...c, again: true });
   }
+  const { warnings } = c.client;
+  if (warnings > 0 && c.flags.bool('warnings-as-errors'))
+    throw new KubectlError(`${warnings} warning${warnings > 1 ? 's' : ''} received`);
 }
 
 function unknown(name: string): ExitError {
@@ -170,9 +174,12 @@ async function invocation(
   const headers = {
     ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     ...(as === '' ? {} : { 'impersonate-user': as }),
-    ...(groups.length === 0 ? {} : { 'impersonate-group': groups.join(',') }),
+    ...(groups.length === 0 ? {} : { 'impersonate-group': groups.join('\n') }),
+    ...(flags.has('as-uid') && { 'impersonate-uid': flags.text('as-uid') }),
   };
   const warn = (m: string): void => env.err(`Warning: ${m}\n`);
+  const logged = loggingTransport(env, flags.int('v'));
+  const transport = timedTransport(logged, flags.text('request-timeout'));
   const given = flags.text('namespace');
   return {
     verb,
@@ -180,7 +187,7 @@ async function invocation(
     beforeDash,
     flags,
     env,
-    client: new Client(loggingTransport(env, flags.int('v')), warn, env.signal, headers),
+    client: new Client(transport, warn, env.signal, headers),
     namespace: given === '' ? namespace : given,
     again: false,
     enforceNamespace: given !== '',

@@ -18,6 +18,8 @@ const CLEAR = '\x1b[H\x1b[2J\x1b[3J';
 const UNDRAWN_MAX = 20_000;
 const BACKLOG_MAX = 200_000;
 
+const COMPLETIONS_SHOWN = 150;
+
 const move = (count: number, direction: 'A' | 'C'): string =>
   count > 0 ? `\x1b[${count}${direction}` : '';
 
@@ -104,9 +106,11 @@ export class ScreenView {
     const more = commonPrefix(words).slice(typed.length);
     this.#editor.insert(words.length === 1 && !/[=/]$/.test(words[0]!) ? `${more} ` : more);
     if (more !== '' || words.length < 2) return;
-    const width = Math.max(...words.map(textWidth)) + 2;
+    const omitted = words.length - COMPLETIONS_SHOWN;
+    const shown = omitted > 0 ? [...words.slice(0, COMPLETIONS_SHOWN), `… +${omitted}`] : words;
+    const width = Math.max(...shown.map(textWidth)) + 2;
     const perRow = Math.max(1, Math.floor(this.#screen.cols / width));
-    const cells = words.map((w, i) => ((i + 1) % perRow === 0 ? `${w}\n` : w.padEnd(width)));
+    const cells = shown.map((w, i) => ((i + 1) % perRow === 0 ? `${w}\n` : w.padEnd(width)));
     this.#write(`${DIM}${cells.join('').trimEnd()}${RESET}\n`);
   }
 

@@ -37,6 +37,17 @@ interface Reading {
   readonly call: ApiCall;
 }
 
+/** Records in one range request for a filtered page. */
+const SCAN_MAX = 10_000;
+
+/** The progress of a list that reads etcd. */
+interface Scan {
+  readonly revision: number;
+  /** Records in the range request; 0 for all. */
+  readonly limit: number;
+  readonly matched?: readonly KeyValue[];
+}
+
 /** Dependencies of a reader. */
 interface Surroundings {
   readonly actor: Actor;
@@ -144,7 +155,7 @@ export class Reader {
       return badRequest(`invalid resource version: ${badVersion(given, version)}`);
     }
     const exact = o.match === 'Exact' || (o.match === '' && o.limit > 0 && version > 0);
-    if (exact) return this.#fromStore(c, version, '');
+    if (exact) return this.#fromStore(c, '', { revision: version, limit: o.limit });
     if (given === '') {
       const request = { type: 'range', key: REGISTRY, limit: 1, countOnly: true } as const;
       this.#in.etcd.call(request, 'apiserver.afterFresh', { call: c.call } satisfies Reading);
@@ -169,14 +180,11 @@ export class Reader {
   #fromCache(c: RequestContext, o: ListOptions): void {
     const { cache } = this.#in;
     const kvs: KeyValue[] = [];
-    const all = o.labels.length === 0 && o.fields.length === 0;
-    let last = '';
+    const all = selectsAll(o);
     const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
-    cache.each(prefix, (kv) => {
-      last = kv.key;
-      if (all || inView(o, c.kind, objectOf(kv))) kvs.push(kv);
-    });
-    this.#in.listed(c.call, listOf(c, o, { kvs, last }, cache.revision));
+    cache.each(prefix, (kv) => !(all || inView(o, c.kind, objectOf(kv))) || kvs.push(kv) !== o.limit);
+    const remaining = isFull(o, kvs) ? cache.countAfter(prefix, kvs.at(-1)!.key) : 0;
+    this.#in.listed(c.call, listOf(c, o, { kvs, remaining }, cache.revision));
   }
 
   #continued(c: RequestContext, o: ListOptions): ApiResponse | undefined {
@@ -185,29 +193,37 @@ export class Reader {
     if (o.resourceVersion !== '' && o.resourceVersion !== '0') {
       return badRequest('specifying resource version is not allowed when using continue');
     }
-    return this.#fromStore(
-      c,
-      from.revision < 0 ? this.#in.cache.revision : from.revision,
-      from.start,
-    );
+    const revision = from.revision < 0 ? this.#in.cache.revision : from.revision;
+    return this.#fromStore(c, from.start, { revision, limit: o.limit });
   }
 
-  #fromStore(c: RequestContext, revision: number, start: string): undefined {
+  #fromStore(c: RequestContext, start: string, scan: Scan): undefined {
     const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
+    const { revision, limit } = scan;
     this.#in.etcd.call(
-      { type: 'range', key: prefix + start, end: prefixEnd(prefix), revision },
+      { type: 'range', key: prefix + start, end: prefixEnd(prefix), revision, limit },
       'apiserver.afterExact',
-      { call: c.call, revision },
+      { call: c.call, ...scan },
     );
   }
 
-  afterExact({ response, data }: EtcdAnswer<Reading & { revision: number }>): void {
+  /** Sends a page, or reads a larger range when too few records have matched. */
+  afterExact({ response, data }: EtcdAnswer<Reading & Scan>): void {
     const { call, revision } = data;
     const c = contextOf(call);
     const o = readListOptions(c.request, c.kind, false) as ListOptions;
     if (response.type === 'range') {
-      const kvs = response.kvs.filter((kv) => inView(o, c.kind, objectOf(kv)));
-      this.#in.listed(call, listOf(c, o, { kvs, last: response.kvs.at(-1)?.key ?? '' }, revision));
+      const kvs = [...(data.matched ?? [])];
+      let remaining = response.count;
+      for (const kv of response.kvs) {
+        remaining--;
+        if (inView(o, c.kind, objectOf(kv)) && kvs.push(kv) === o.limit) break;
+      }
+      if (remaining > 0 && !isFull(o, kvs)) {
+        const start = `${relativeKey(c, response.kvs.at(-1)!)}\0`;
+        const limit = Math.min(2 * data.limit, SCAN_MAX);
+        this.#fromStore(c, start, { revision, limit, matched: kvs });
+      } else this.#in.listed(call, listOf(c, o, { kvs, remaining }, revision));
     } else if (response.type === 'error' && response.reason === 'futureRevision') {
       this.#in.reply(call, tooLargeVersion(revision, response.revision));
     } else if (response.type === 'error' && response.reason === 'compacted') {
@@ -228,28 +244,31 @@ function expiredToken(token: string): ApiResponse {
   return { code, body: { ...(body as object), metadata } };
 }
 
-/** The matching records, and the last key that was scanned. */
+/** The records of a page, and the number of records after it, whether they match or not. */
 interface Found {
   readonly kvs: readonly KeyValue[];
-  readonly last: string;
+  readonly remaining: number;
 }
 
-/** Returns a page of the records, with a continue token even if no remaining record matches. */
+const selectsAll = (o: ListOptions): boolean => o.labels.length === 0 && o.fields.length === 0;
+
+const isFull = (o: ListOptions, kvs: readonly KeyValue[]): boolean =>
+  o.limit > 0 && kvs.length === o.limit;
+
+const relativeKey = (c: RequestContext, { key }: KeyValue): string =>
+  key.slice(prefixOf(placeOf(c.kind), c.info.namespace).length);
+
+/** Returns a page, with a continue token even if no remaining record matches. */
 function listOf(
   c: RequestContext,
   o: ListOptions,
-  { kvs, last }: Found,
+  { kvs, remaining }: Found,
   revision: number,
 ): ObjectList {
-  const full = o.limit > 0 && kvs.length >= o.limit;
-  const page = full ? kvs.slice(0, o.limit) : kvs;
-  const cut = full && page[page.length - 1]!.key !== last;
   const metadata: Record<string, unknown> = { resourceVersion: String(revision) };
-  if (cut) {
-    const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
-    metadata['continue'] = continueToken(revision, page[page.length - 1]!.key.slice(prefix.length));
-    const whole = o.labels.length === 0 && o.fields.length === 0;
-    if (whole) metadata['remainingItemCount'] = kvs.length - o.limit;
+  if (remaining > 0) {
+    metadata['continue'] = continueToken(revision, relativeKey(c, kvs.at(-1)!));
+    if (selectsAll(o)) metadata['remainingItemCount'] = remaining;
   }
   const { custom } = c.kind;
   if (custom) metadata['continue'] ??= '';
@@ -257,6 +276,6 @@ function listOf(
     kind: custom?.listKind ?? `${c.kind.kind}List`,
     apiVersion: apiVersionOf(c.kind),
     metadata,
-    items: page.map((kv) => (custom ? withReadDefaults(c.kind, objectOf(kv)) : itemOf(kv))),
+    items: kvs.map((kv) => (custom ? withReadDefaults(c.kind, objectOf(kv)) : itemOf(kv))),
   };
 }

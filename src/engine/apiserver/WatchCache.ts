@@ -111,6 +111,11 @@ export class WatchCache {
     return kv && objectOf(kv);
   }
 
+  /** Returns the number of records below a prefix that follow a key. */
+  countAfter(prefix: string, key: string): number {
+    return this.#state.cache.count(`${key}\0`, prefixEnd(prefix));
+  }
+
   /** Calls `f` for the records of a resource in key order, until it returns false. */
   each(prefix: string, f: (kv: KeyValue) => boolean | void): void {
     this.#state.cache.range(prefix, prefixEnd(prefix), f);

@@ -9,6 +9,8 @@ export interface Env {
   readonly transport: Transport;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
+  /** Resolves when the output so far has been taken: a full pipe delays it. */
+  readonly drained?: () => Promise<void>;
   /** What `-f -` reads. */
   readonly stdin: string;
   /** Cancels a running command, which then exits with code 130. */

@@ -1,5 +1,6 @@
-import { ExitError } from '../client/errors.ts';
+import { ExitError, KubectlError } from '../client/errors.ts';
 import { goDuration } from './goDuration.ts';
+import { isUnmodelledFlag } from './unmodelledFlags.ts';
 
 /** A flag's definition. `list` splits at commas, `array` does not. */
 export interface FlagSpec {
@@ -8,7 +9,7 @@ export interface FlagSpec {
   /** Value of the flag without `=value`; only then may the value be left out. */
   readonly bare?: string;
   readonly initial?: string;
-  /** Shown by completion. */
+  /** Is left out of help and completion. */
   readonly hidden?: boolean;
 }
 
@@ -90,6 +91,11 @@ export const GLOBAL_FLAGS: FlagTable = {
   v: { type: 'string', short: 'v', hidden: true },
   'warnings-as-errors': { type: 'bool' },
   'insecure-skip-tls-verify': { type: 'bool', hidden: true },
+  'client-certificate': { type: 'string' },
+  'client-key': { type: 'string' },
+  'certificate-authority': { type: 'string', hidden: true },
+  'disable-compression': { type: 'bool', hidden: true },
+  'match-server-version': { type: 'bool', hidden: true },
   'cache-dir': { type: 'string', hidden: true },
 };
 
@@ -108,7 +114,9 @@ export function parseFlags(
   const args: string[] = [];
   let beforeDash = -1;
   const rest = [...words];
-  const refuse = (message: string): never => {
+  const refuse: Refuse = (message, unknownFlag) => {
+    if (unknownFlag && isUnmodelledFlag(verb, unknownFlag))
+      throw new KubectlError(`not modelled: kubectl ${verb} --${unknownFlag}`);
     throw new ExitError(1, `error: ${message}\nSee 'kubectl ${verb} --help' for usage.\n`);
   };
   while (rest.length > 0) {
@@ -124,7 +132,7 @@ export function parseFlags(
   return { flags, args, beforeDash: beforeDash < 0 ? args.length : beforeDash };
 }
 
-type Refuse = (message: string) => never;
+type Refuse = (message: string, unknownFlag?: string) => never;
 
 function takeLong(
   word: string,
@@ -134,8 +142,8 @@ function takeLong(
 ): void {
   const eq = word.indexOf('=');
   const name = eq < 0 ? word : word.slice(0, eq);
-  const spec = table[name];
-  if (!spec) return refuse(`unknown flag: --${name}`);
+  const spec = Object.hasOwn(table, name) ? table[name] : undefined;
+  if (!spec) return refuse(`unknown flag: --${name}`, name);
   let value = eq < 0 ? bareOf(spec) : word.slice(eq + 1);
   if (value === undefined) {
     value = rest.shift();

@@ -46,6 +46,11 @@ export class Client {
     this.#headers = headers;
   }
 
+  /** The number of different warnings so far. */
+  get warnings(): number {
+    return this.#warned.size;
+  }
+
   async ask(r: KubeRequest): Promise<unknown> {
     this.#signal.throwIfAborted();
     const answer = await this.send(r);

@@ -5,13 +5,15 @@ import type { Json } from './read.ts';
 
 /**
  * kubectl's JSONPath: a template with `{range}` and `{end}`, filters, slices, recursive descent.
- * Missing keys give nothing. Errors match kubectl's.
+ * Missing keys give nothing, or fail without `mayMiss`. Errors match kubectl's.
  * Models: client-go util/jsonpath
  */
 export class JsonPath {
   readonly #segments: readonly Segment[];
+  readonly #mayMiss: boolean;
 
-  constructor(template: string) {
+  constructor(template: string, mayMiss = true) {
+    this.#mayMiss = mayMiss;
     this.#segments = parseTemplate(template);
   }
 
@@ -23,7 +25,7 @@ export class JsonPath {
   /** Returns the results of the first action. */
   find(data: unknown): readonly unknown[] {
     const first = this.#segments.find((s) => 'steps' in s);
-    return first && 'steps' in first ? walk([data], first.steps) : [];
+    return first && 'steps' in first ? walk([data], first.steps, this.#mayMiss) : [];
   }
 
   #run(data: unknown, from: number, to: number): (readonly unknown[])[] {
@@ -33,11 +35,11 @@ export class JsonPath {
       if ('text' in s) out.push([s.text]);
       else if (isWord(s.steps, 'range')) {
         const end = this.#endOf(i, to);
-        const items = walk([data], s.steps.slice(1));
+        const items = walk([data], s.steps.slice(1), this.#mayMiss);
         for (const item of items) out.push(...this.#run(item, i + 1, end));
         i = end;
       } else if (isWord(s.steps, 'end')) throw new Error('not in range, nothing to end');
-      else out.push(walk([data], s.steps));
+      else out.push(walk([data], s.steps, this.#mayMiss));
     }
     return out;
   }
@@ -60,9 +62,14 @@ function isWord(steps: readonly Step[], word: string): boolean {
   return first?.type === 'word' && first.word === word;
 }
 
-function walk(values: readonly unknown[], steps: readonly Step[]): readonly unknown[] {
+function walk(values: readonly unknown[], steps: readonly Step[], mayMiss = true): readonly unknown[] {
   let now = values;
-  for (const s of steps) now = step(now, s);
+  for (const s of steps) {
+    const next = step(now, s);
+    if (!mayMiss && s.type === 'field' && now.length > 0 && next.length === 0)
+      throw new Error(`${s.name} is not found`);
+    now = next;
+  }
   return now;
 }
 

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import type { Flags } from '../cli/flags.ts';
+import type { Env, Invocation } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
 import { customColumns, parseCustomColumns } from './customColumns.ts';
 import { goYaml } from './goYaml.ts';
@@ -7,7 +7,8 @@ import { indentedJson } from './indentedJson.ts';
 import { JsonPath } from './jsonPath.ts';
 import { itemsOf, withoutManagedFields } from './objectYaml.ts';
 import { GoTemplate } from './template/GoTemplate.ts';
-import { TABLE_TABS, tabbed } from './tabWriter.ts';
+import { TABLE_TABS, TabWriter } from './tabWriter.ts';
+import { kyaml } from './kyaml.ts';
 
 /** Prints one object, or a list, in a format; '' after the last. */
 export interface ObjectPrinter {
@@ -30,11 +31,12 @@ export function nameOf(o: KubeObject): string {
  * Returns the printer of `-o`; undefined for tables. Throws kubectl's refusal of a format.
  * Models: k8s.io/cli-runtime pkg/genericclioptions PrintFlags
  */
-export function objectPrinter(flags: Flags): ObjectPrinter | undefined {
+export function objectPrinter({ flags, env }: Invocation): ObjectPrinter | undefined {
   const output = flags.text('output') || (flags.has('template') ? 'go-template' : '');
   const eq = output.indexOf('=');
   const format = eq < 0 ? output : output.slice(0, eq);
   const argument = eq < 0 ? flags.text('template') : output.slice(eq + 1);
+  const mayMiss = flags.text('allow-missing-template-keys') !== 'false';
   const managed = flags.bool('show-managed-fields');
   const shown = (o: KubeObject): KubeObject => (managed ? o : withoutManagedFields(o));
   switch (format) {
@@ -49,21 +51,41 @@ export function objectPrinter(flags: Flags): ObjectPrinter | undefined {
       return { format, print: names };
     case 'jsonpath':
     case 'jsonpath-as-json':
-      return pathPrinter(format, argument);
+      return pathPrinter(format, argument, mayMiss);
+    case 'jsonpath-file':
+      return pathPrinter(format, templateFile(env, argument), mayMiss);
+    case 'custom-columns-file':
+      return columnsPrinter(columnsSpec(templateFile(env, argument)), !flags.bool('no-headers'));
     case 'custom-columns':
       return columnsPrinter(argument, !flags.bool('no-headers'));
     case 'go-template':
     case 'template':
-      return templatePrinter(argument, flags.bool('allow-missing-template-keys'));
+      return templatePrinter(argument, mayMiss);
     case 'go-template-file':
     case 'templatefile':
+      return templatePrinter(templateFile(env, argument), mayMiss);
     case 'kyaml':
-      throw new KubectlError(`not modelled: -o ${format}`);
+      return { format, print: (o) => `---\n${kyaml(shown(o))}\n` };
     default:
       throw new KubectlError(
         `unable to match a printer suitable for the output format ${quoted(output)}, allowed formats are: ${FORMATS}`,
       );
   }
+}
+
+function templateFile(env: Env, path: string): string {
+  const text = env.readFile?.(path);
+  if (text !== undefined) return text;
+  throw new KubectlError(`error reading --template ${path}, open ${path}: no such file or directory`);
+}
+
+/** Converts a line of headers and a line of paths to `HEADER:PATH,…`. */
+function columnsSpec(file: string): string {
+  const [headers = [], paths = []] = file.split('\n').map((line) => line.match(/\S+/g) ?? []);
+  if (headers.length === paths.length) return headers.map((h, i) => `${h}:${paths[i]}`).join();
+  throw new KubectlError(
+    `number of headers (${headers.length}) and field specifications (${paths.length}) don't match`,
+  );
 }
 
 function documents(
@@ -79,13 +101,13 @@ function names(o: KubeObject): string {
   return (itemsOf(o) ?? [o]).map((x) => `${nameOf(x)}\n`).join('');
 }
 
-function pathPrinter(format: string, template: string): ObjectPrinter {
+function pathPrinter(format: string, template: string, mayMiss: boolean): ObjectPrinter {
   if (template === '') {
     throw new KubectlError('template format specified but no template given');
   }
   let path: JsonPath;
   try {
-    path = new JsonPath(template);
+    path = new JsonPath(template, mayMiss);
   } catch (e) {
     throw new KubectlError(`error parsing jsonpath ${template}, ${(e as Error).message}`);
   }
@@ -124,7 +146,11 @@ function templatePrinter(source: string, mayMiss: boolean): ObjectPrinter {
 
 function columnsPrinter(spec: string, headers: boolean): ObjectPrinter {
   const columns = parseCustomColumns(spec);
-  const print = (o: KubeObject): string =>
-    tabbed(customColumns(columns, itemsOf(o) ?? [o], headers), TABLE_TABS);
+  const tabs = new TabWriter(TABLE_TABS);
+  let count = 0;
+  const print = (o: KubeObject): string => {
+    tabs.write(customColumns(columns, itemsOf(o) ?? [o], headers && count++ === 0));
+    return tabs.flush();
+  };
   return { format: 'custom-columns', print };
 }

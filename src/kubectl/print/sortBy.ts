@@ -3,26 +3,14 @@ import { KubectlError, quoted } from '../client/errors.ts';
 import { relaxedPath } from './customColumns.ts';
 import { goSort } from './goSort.ts';
 import { JsonPath } from './jsonPath.ts';
-import type { Table } from './Table.ts';
 
 /** Sorts objects by `--sort-by`; keeps their order without it. */
 export function sortObjects<T>(objects: readonly T[], path: string): readonly T[] {
   return path === '' ? objects : sortedBy(objects, path, (o) => o);
 }
 
-/** Sorts the rows of each table by `--sort-by`. Models: kubectl pkg/cmd/get sorter.go */
-export function sortTables<T extends { readonly table: Table }>(
-  tables: readonly T[],
-  path: string,
-): readonly T[] {
-  if (path === '') return tables;
-  return tables.map((t) => {
-    const rows = sortedBy(t.table.rows ?? [], path, (r) => r.object);
-    return { ...t, table: { ...t.table, rows } };
-  });
-}
-
-function sortedBy<T>(items: readonly T[], path: string, objectOf: (x: T) => unknown): T[] {
+/** Sorts items by a field of their objects. Models: kubectl pkg/cmd/get sorter.go */
+export function sortedBy<T>(items: readonly T[], path: string, objectOf: (x: T) => unknown): T[] {
   const relaxed = relaxedPath(path);
   const parser = new JsonPath(relaxed);
   const keyed = items.map((item) => ({ item, key: parser.find(objectOf(item))[0] }));

@@ -1,11 +1,13 @@
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { hasReason, KubectlError, quoted, StatusError } from '../client/errors.ts';
+import { hasReason, KubectlError } from '../client/errors.ts';
 import { pathOf } from '../client/paths.ts';
 import type { Info, Unusable } from '../manifest/manifestObjects.ts';
 import { allKinds, findKind, kindNamed, noSuchType } from './resourceTypes.ts';
 import { namesFiles, readFiles } from './readFiles.ts';
+import type { Page } from './listPages.ts';
+import { checkHeld, listPages } from './listPages.ts';
 
 /** A command's target: one object, or all of a kind that a selector matches. */
 export interface Target {
@@ -217,36 +219,26 @@ export async function blameNamespace(c: Invocation, t: Target, error: unknown): 
   throw hasReason(other, 'NotFound') ? other : error;
 }
 
-/**
- * Adds the selectors to the error of a failed list.
- * Models: cli-runtime pkg/resource/selector.go Visit
- */
-export function selected(
-  e: unknown,
-  kind: Kind,
-  query: Readonly<Record<string, unknown>>,
-): unknown {
-  if (!hasReason(e, 'BadRequest') && !hasReason(e, 'NotFound')) return e;
-  const { status } = e as StatusError;
-  const type = quoted(`${kind.group}/${kind.version}, Resource=${kind.resource}`);
-  const [labels = '', fields = ''] = [query['labelSelector'], query['fieldSelector']] as string[];
-  const which = `match label selector ${quoted(labels)}, field selector ${quoted(fields)}`;
-  const what = labels + fields === '' ? `list ${type}` : `find ${type} that ${which}`;
-  return new StatusError({ ...status, message: `Unable to ${what}: ${status.message ?? ''}` });
+interface ListPage extends Page {
+  readonly apiVersion?: string;
+  readonly items?: readonly KubeObject[] | null;
 }
 
-/** Returns all objects of a kind that the selectors match, each with its type. */
+/** Returns the objects of a list, each with its type. */
+export function typedItems({ apiVersion = '', items }: ListPage, { kind }: Kind): KubeObject[] {
+  return (items ?? []).map((o) => (o.kind === undefined ? { apiVersion, kind, ...o } : o));
+}
+
+/** Returns all objects of a kind that the selectors match. */
 export async function listObjects(
   c: Invocation,
   kind: Kind,
   namespace: string,
   query: Readonly<Record<string, string>> = selectorQuery(c),
 ): Promise<readonly KubeObject[]> {
-  const request = { method: 'GET', path: pathOf(kind, namespace), query } as const;
-  const answer = await c.client.ask(request).catch((e: unknown) => {
-    throw selected(e, kind, query);
-  });
-  const list = answer as { apiVersion?: string; items?: readonly KubeObject[] | null };
-  const type = { apiVersion: list.apiVersion ?? '', kind: kind.kind };
-  return (list.items ?? []).map((o) => (o.kind === undefined ? { ...type, ...o } : o));
+  const objects: KubeObject[] = [];
+  for await (const page of listPages(c, kind, { path: pathOf(kind, namespace), query })) {
+    checkHeld(objects.push(...typedItems(page, kind)), page);
+  }
+  return objects;
 }

@@ -5,6 +5,8 @@ import type { Tool, ToolContext } from '../../engine/shell/Tool.ts';
 export interface ProgramIo {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
+  /** Resolves when the process has written the output so far, or has ended. */
+  readonly drained: () => Promise<void>;
   readonly signal: AbortSignal;
 }
 
@@ -14,6 +16,7 @@ export type AsyncProgram = (c: ToolContext, io: ProgramIo) => Promise<number>;
 interface Running {
   readonly output: (readonly [Stream, string])[];
   readonly stop: AbortController;
+  readonly onDrained: (() => void)[];
   result?: number | Error;
 }
 
@@ -35,8 +38,9 @@ export class AsyncPrograms {
   /** Returns the tool that runs a program. */
   tool(program: AsyncProgram): Tool {
     return (c) => {
-      const { output, result } = this.#running.get(c.pid) ?? this.#start(c, program);
+      const { output, onDrained, result } = this.#running.get(c.pid) ?? this.#start(c, program);
       for (const [stream, text] of output.splice(0)) c[stream === 'stdout' ? 'out' : 'err'](text);
+      for (const resolve of onDrained.splice(0)) resolve();
       if (result instanceof Error) throw result;
       return result ?? {};
     };
@@ -52,14 +56,16 @@ export class AsyncPrograms {
 
   /** Cancels the program of a process that has ended. */
   exited(pid: number): void {
-    this.#running.get(pid)?.stop.abort();
+    const running = this.#running.get(pid);
+    running?.stop.abort();
+    for (const resolve of running?.onDrained ?? []) resolve();
     this.#running.delete(pid);
     this.#waiting.delete(pid);
   }
 
   #start(c: ToolContext, program: AsyncProgram): Running {
     const { pid } = c;
-    const running: Running = { output: [], stop: new AbortController() };
+    const running: Running = { output: [], onDrained: [], stop: new AbortController() };
     const { signal } = running.stop;
     const wake = (): void => void (signal.aborted || this.#wake(pid));
     const to = (stream: Stream) => (text: string) => {
@@ -70,7 +76,11 @@ export class AsyncPrograms {
       running.result = result;
       wake();
     };
-    program(c, { out: to('stdout'), err: to('stderr'), signal }).then(end, end);
+    const drained = (): Promise<void> =>
+      running.output.length === 0 || signal.aborted
+        ? Promise.resolve()
+        : new Promise((resolve) => running.onDrained.push(resolve));
+    program(c, { out: to('stdout'), err: to('stderr'), drained, signal }).then(end, end);
     this.#running.set(pid, running);
     return running;
   }

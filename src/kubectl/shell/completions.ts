@@ -6,6 +6,8 @@ import { pathOf } from '../client/paths.ts';
 import type { Transport } from '../client/Transport.ts';
 import { findKind } from '../resources/resourceTypes.ts';
 import { VERBS } from '../verbs/verbs.ts';
+import type { Table } from '../print/Table.ts';
+import { TABLE_ACCEPT } from '../verbs/tableOptions.ts';
 
 /** The completions at the cursor. */
 export interface Completions {
@@ -15,6 +17,7 @@ export interface Completions {
   readonly words: readonly string[];
 }
 
+const NAMES_MAX = 20_000;
 const FORMATS = ['custom-columns=', 'go-template=', 'json', 'jsonpath=', 'name', 'wide', 'yaml'];
 const ACCESS_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];
 const OF_PODS = ['logs', 'exec', 'attach', 'debug', 'port-forward'];
@@ -155,10 +158,12 @@ class Names {
   async of(kind: Kind | undefined): Promise<readonly string[]> {
     if (!kind) return [];
     const path = pathOf(kind, kind.namespaced ? this.#namespace : '');
-    const answer = await this.#transport.request({ method: 'GET', path });
-    const { items } = (answer.body ?? {}) as {
-      items?: readonly { metadata?: { name?: string } }[];
-    };
-    return answer.code === 200 ? (items ?? []).flatMap((o) => o.metadata?.name ?? []) : [];
+    const query = { includeObject: 'None', limit: String(NAMES_MAX) };
+    const headers = { accept: TABLE_ACCEPT };
+    const { code, body } = await this.#transport.request({ method: 'GET', path, query, headers });
+    if (code !== 200) return [];
+    const { columnDefinitions, rows } = body as Table;
+    const column = columnDefinitions?.findIndex((c) => c.name === 'Name') ?? 0;
+    return (rows ?? []).map((row) => String(row.cells[column]));
   }
 }

@@ -13,6 +13,7 @@ import { pathOf } from '../client/paths.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 import { deleteFirst } from './replace.ts';
+import { propagationOf } from './delete.ts';
 
 /** `kubectl apply`. Models: kubectl pkg/cmd/apply */
 export const APPLY: Command = {
@@ -25,6 +26,8 @@ export const APPLY: Command = {
     'force-conflicts': { type: 'bool' },
     overwrite: { type: 'bool', initial: 'true' },
     prune: { type: 'bool' },
+    'prune-allowlist': { type: 'array' },
+    cascade: { type: 'string', bare: 'background', initial: 'background' },
     force: { type: 'bool' },
     all: { type: 'bool' },
     'grace-period': { type: 'int', initial: '-1' },
@@ -49,7 +52,7 @@ async function run(c: Invocation): Promise<void> {
     );
   }
   const options = optionsOf(c);
-  const printer = objectPrinter(c.flags);
+  const printer = objectPrinter(c);
   const { infos, unusable } = readFiles(c);
   const errors: Error[] = unusable.map((u) => u.error);
   if (infos.length === 0 && errors.length === 0) {
@@ -74,13 +77,14 @@ const PRUNED = 'cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv'.
 async function prune(c: Invocation, infos: readonly Info[], o: ApplyOptions): Promise<void> {
   const kept = new Set(infos.map(infoKey));
   const namespaces = new Set(infos.map((i) => i.namespace).filter((n) => n !== ''));
-  for (const kind of PRUNED.map(kindNamed)) {
+  const allowed = c.flags.list('prune-allowlist').map((type) => type.split('/').at(-1)!);
+  for (const kind of (allowed.length > 0 ? allowed : PRUNED).map(kindNamed)) {
     for (const namespace of kind.namespaced ? namespaces : ['']) {
       for (const object of await listObjects(c, kind, namespace)) {
         const { name = '', annotations = {} } = object.metadata ?? {};
         const info = { kind, namespace, name, object, source: '', prefix: '' };
         if (kept.has(infoKey(info)) || !(LAST_APPLIED in annotations)) continue;
-        const query = { propagationPolicy: 'Background' };
+        const query = { propagationPolicy: propagationOf(c) };
         if (o.dryRun === 'none')
           await c.client.ask({ method: 'DELETE', path: pathOf(kind, namespace, name), query });
         c.env.out(`${resultLine(info, 'pruned', o.dryRun)}\n`);
@@ -90,6 +94,7 @@ async function prune(c: Invocation, infos: readonly Info[], o: ApplyOptions): Pr
 }
 
 function optionsOf(c: Invocation): ApplyOptions {
+  if (!c.flags.bool('overwrite')) throw new KubectlError('not modelled: kubectl apply --overwrite=false');
   const serverSide = c.flags.bool('server-side');
   const dryRun = dryRunOf(c.flags);
   if (serverSide && dryRun === 'client') {

@@ -147,7 +147,7 @@ async function listAccess(c: Invocation): Promise<void> {
 }
 
 async function whoAmI(c: Invocation): Promise<void> {
-  const printer = objectPrinter(c.flags);
+  const printer = objectPrinter(c);
   let answer: unknown;
   try {
     answer = await ask(c, 'authentication.k8s.io', 'SelfSubjectReview');

@@ -10,7 +10,7 @@ import { forEachObject, printResult } from './changing.ts';
 
 function decision(type: string, reason: string): Command {
   return {
-    flags: { ...FILE_FLAGS, ...PRINT_FLAGS },
+    flags: { ...FILE_FLAGS, ...PRINT_FLAGS, force: { type: 'bool' } },
     async run(c) {
       if (c.args.length === 0 && !namesFiles(c))
         throw new KubectlError('one or more CSRs must be specified as <name> or -f <filename>');

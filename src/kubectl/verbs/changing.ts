@@ -38,7 +38,7 @@ export async function forEachObject(
  * a struct of its `kind`, its JSON has the struct's order.
  */
 export function printResult(c: Invocation, o: KubeObject, operation: string, kind?: Kind): void {
-  const printer = objectPrinter(c.flags);
+  const printer = objectPrinter(c);
   const suffix =
     c.flags.bool('local') || c.verb === 'taint' || c.verb === 'patch'
       ? ''

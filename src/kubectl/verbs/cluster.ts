@@ -37,7 +37,6 @@ export const VERSION: Command = {
 export const CLUSTER_INFO: Command = {
   flags: {},
   run: async (c) => {
-    if (c.args[0] === 'dump') throw new KubectlError('not modelled: kubectl cluster-info dump');
     const [{ server }, path] = [c.env.config, '/api/v1/namespaces/kube-system/services'];
     const query = { labelSelector: 'kubernetes.io/cluster-service=true' };
     const list = await c.client.ask({ method: 'GET', path, query });

@@ -7,6 +7,7 @@ import { follow } from '../client/follow.ts';
 import { kindName } from '../resources/resourceTypes.ts';
 import type { Target } from '../resources/targets.ts';
 import { listObjects, targetsOf } from '../resources/targets.ts';
+import { sendRaw } from './raw.ts';
 
 /** `kubectl delete`. Models: kubectl pkg/cmd/delete */
 export const DELETE: Command = {
@@ -19,6 +20,7 @@ export const DELETE: Command = {
     'grace-period': { type: 'int', initial: '-1' },
     'ignore-not-found': { type: 'bool' },
     interactive: { type: 'bool', short: 'i' },
+    raw: { type: 'string' },
     now: { type: 'bool' },
     output: { type: 'string', short: 'o' },
     timeout: { type: 'duration', initial: '0s' },
@@ -46,12 +48,16 @@ const POLICIES: Readonly<Record<string, string>> = {
 };
 
 async function run(c: Invocation): Promise<void> {
+  if (c.flags.has('raw')) return sendRaw(c, 'DELETE');
   const o = optionsOf(c);
   const ignore = c.flags.bool('ignore-not-found') || c.flags.bool('all');
   const t = targetsOf(c, c.args, {});
   const errors: Error[] = [...t.errors];
   const deleted: { target: Target; uid: string }[] = [];
-  for (const target of await expanded(c, t.targets, errors)) {
+  const targets = await expanded(c, t.targets, errors);
+  if (c.flags.bool('interactive') && !(await confirm(c, targets)))
+    return c.env.out('deletion is cancelled\n');
+  for (const target of targets) {
     try {
       deleted.push({ target, uid: await deleteOne(c, target, o) });
     } catch (e) {
@@ -77,7 +83,6 @@ function optionsOf(c: Invocation): Deletion {
   if (flags.bool('all') && flags.has('field-selector')) {
     throw new KubectlError('cannot set --all and --field-selector at the same time');
   }
-  if (flags.bool('interactive')) throw new KubectlError('not modelled: delete --interactive');
   const output = flags.text('output');
   if (output !== '' && output !== 'name') {
     throw new KubectlError(`unexpected -o output mode: ${output}. We only support '-o name'`);
@@ -96,13 +101,26 @@ function optionsOf(c: Invocation): Deletion {
     );
   }
   if (grace === 0) c.env.err(`Warning: ${IMMEDIATE}\n`);
+  return { grace, policy: propagationOf(c), dryRun: dryRunOf(flags), output };
+}
+
+/** Returns the propagation policy of `--cascade`. */
+export function propagationOf({ flags }: Invocation): string {
   const policy = POLICIES[flags.text('cascade')];
   if (policy === undefined) {
     throw new KubectlError(
       `invalid cascade value (${flags.text('cascade')}). Must be "background", "foreground", or "orphan"`,
     );
   }
-  return { grace, policy, dryRun: dryRunOf(flags), output };
+  return policy;
+}
+
+async function confirm({ env }: Invocation, targets: readonly Target[]): Promise<boolean> {
+  const question = 'Do you want to continue? (y/N): ';
+  env.out(`You are about to delete the following ${targets.length} resource(s):\n`);
+  for (const t of targets) env.out(`${kindName(t.kind)}/${t.name}\n`);
+  if (!env.ask) env.out(question);
+  return /^y\b/i.test((await env.ask?.(question, env.signal)) ?? env.stdin);
 }
 
 const IMMEDIATE =

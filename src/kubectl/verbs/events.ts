@@ -15,6 +15,7 @@ import { listObjects } from '../resources/targets.ts';
 /** `kubectl events`. Models: kubectl pkg/cmd/events */
 export const EVENTS: Command = {
   flags: {
+    'chunk-size': { type: 'int', initial: '500' },
     ...PRINT_FLAGS,
     'all-namespaces': { type: 'bool', short: 'A' },
     for: { type: 'string' },

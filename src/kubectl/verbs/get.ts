@@ -1,4 +1,3 @@
-import type { Kind } from '../../engine/api/Kind.ts';
 import { ageOf } from '../../engine/api/meta/humanDuration.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
@@ -7,25 +6,24 @@ import { ExitError, hasReason, oneOrMany } from '../client/errors.ts';
 import { pathOf } from '../client/paths.ts';
 import type { ObjectPrinter } from '../print/objectPrinter.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
-import { sortObjects, sortTables } from '../print/sortBy.ts';
-import type { Table } from '../print/Table.ts';
-import { TablePrinter } from '../print/Table.ts';
-import { TABLE_TABS, TabWriter } from '../print/tabWriter.ts';
-import type { Found, Target, Targets } from '../resources/targets.ts';
+import { sortedBy, sortObjects } from '../print/sortBy.ts';
+import type { Row, Table } from '../print/Table.ts';
+import type { Target, Targets } from '../resources/targets.ts';
 import {
   blameNamespace,
-  readTargets,
-  selected,
   selectorQuery,
   targetsOf,
+  typedItems,
 } from '../resources/targets.ts';
-import { getRaw } from './getRaw.ts';
+import { sendRaw } from './raw.ts';
 import { getWatch } from './getWatch.ts';
-import { TABLE_ACCEPT, tableOptions } from './tableOptions.ts';
+import { TABLE_ACCEPT } from './tableOptions.ts';
 import { namesFiles } from '../resources/readFiles.ts';
-
-/** Page size of list requests, as in real kubectl. */
-const CHUNK = '500';
+import type { KubeRequest } from '../client/Transport.ts';
+import { listOf, ListWriter, printsInChunks } from '../print/ListWriter.ts';
+import type { Page } from '../resources/listPages.ts';
+import { checkHeld, CHUNK_SIZE, listPages } from '../resources/listPages.ts';
+import { TablesWriter } from './TablesWriter.ts';
 
 /** `kubectl get`. Models: kubectl pkg/cmd/get */
 export const GET: Command = {
@@ -33,7 +31,7 @@ export const GET: Command = {
     ...SELECT_FLAGS,
     ...FILE_FLAGS,
     ...PRINT_FLAGS,
-    'chunk-size': { type: 'int', initial: CHUNK },
+    'chunk-size': { type: 'int', initial: CHUNK_SIZE },
     'ignore-not-found': { type: 'bool' },
     'label-columns': { type: 'list', short: 'L' },
     'no-headers': { type: 'bool' },
@@ -58,36 +56,69 @@ See 'kubectl get -h' for help and examples
 `;
 
 async function run(c: Invocation): Promise<void> {
-  if (c.flags.has('raw')) return getRaw(c);
+  if (c.flags.has('raw')) return sendRaw(c, 'GET');
   if (c.args.length === 0 && !namesFiles(c)) {
     throw new ExitError(1, NO_RESOURCE);
   }
-  const printer = objectPrinter(c.flags);
+  const printer = objectPrinter(c);
   const targets = targetsOf(c, c.args, { typeMeansAll: true });
   if (c.flags.bool('watch') || c.flags.bool('watch-only')) return getWatch(c, targets, printer);
   if (printer) return printObjects(c, targets, printer);
   return printTables(c, targets);
 }
 
-/** Prints whole objects; several are printed as a list. */
-async function printObjects(c: Invocation, t: Targets, printer: ObjectPrinter): Promise<void> {
-  const { found, errors } = await readTargets(c, t);
-  const failures = withoutIgnored(c, errors);
-  if (t.single && failures.length > 0) throw failures[0]!;
-  if (found.length === 0 && c.flags.bool('ignore-not-found')) return raise(failures);
-  const objects = sortObjects(
-    found.map((f: Found) => f.object),
-    c.flags.text('sort-by'),
-  );
-  if (t.single) c.env.out(printer.print(objects[0]!));
-  else if (printer.format === 'name') for (const o of objects) c.env.out(printer.print(o));
-  else c.env.out(printer.print(listOf(objects)));
-  return raise(failures);
+/** Runs `read` for each target and returns the failures. */
+async function forTargets(
+  c: Invocation,
+  t: Targets,
+  read: (target: Target) => Promise<void>,
+): Promise<readonly Error[]> {
+  const errors = [...t.errors];
+  for (const target of t.targets) {
+    await read(target).catch((e: Error) => {
+      c.env.signal.throwIfAborted();
+      errors.push(e);
+    });
+  }
+  return withoutIgnored(c, errors);
 }
 
-function listOf(items: readonly KubeObject[]): KubeObject {
-  const list = { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } };
-  return list as unknown as KubeObject;
+/** Reads the object of a target, or its collection in chunks. */
+async function* readPages(
+  c: Invocation,
+  t: Target,
+  { headers, query }: Pick<KubeRequest, 'headers' | 'query'> = {},
+): AsyncGenerator<Page & KubeObject> {
+  const path = pathOf(t.kind, t.namespace, t.name, c.flags.text('subresource'));
+  const request = { path, ...(headers && { headers }), query: { ...query } };
+  if (t.name === '') {
+    yield* listPages(c, t.kind, { ...request, query: { ...selectorQuery(c), ...query } });
+  } else {
+    const read = c.client.ask({ ...request, method: 'GET' });
+    yield (await read.catch((e) => blameNamespace(c, t, e))) as Page & KubeObject;
+  }
+}
+
+/** Prints whole objects; several are printed as a list. */
+async function printObjects(c: Invocation, t: Targets, printer: ObjectPrinter): Promise<void> {
+  const streams = !t.single && !c.flags.has('sort-by') && printsInChunks(printer);
+  const list = new ListWriter(printer);
+  const held: KubeObject[] = [];
+  const failures = await forTargets(c, t, async (target) => {
+    const own: KubeObject[] = [];
+    for await (const page of readPages(c, target)) {
+      const objects = target.name === '' ? typedItems(page, target.kind) : [page];
+      if (streams) c.env.out(list.add(objects));
+      else checkHeld(held.length + own.push(...objects), page);
+    }
+    held.push(...own);
+  });
+  if (t.single && failures.length > 0) throw failures[0]!;
+  if (held.length > 0) {
+    const objects = sortObjects(held, c.flags.text('sort-by'));
+    c.env.out(printer.print(t.single ? objects[0]! : listOf(objects)));
+  } else if (!list.isEmpty || !c.flags.bool('ignore-not-found')) c.env.out(list.end());
+  return raise(failures);
 }
 
 function raise(errors: readonly Error[]): void {
@@ -100,25 +131,17 @@ function withoutIgnored(c: Invocation, errors: readonly Error[]): readonly Error
   return errors.filter((e) => !hasReason(e, 'NotFound'));
 }
 
-interface FoundTable {
-  readonly kind: Kind;
-  readonly table: Table;
-}
-
+/** Prints tables when all are read, or from the first incomplete one on, each chunk at once. */
 async function printTables(c: Invocation, t: Targets): Promise<void> {
-  const tables: FoundTable[] = [];
-  const errors: Error[] = [...t.errors];
-  for (const target of t.targets) {
-    try {
-      for (const table of await readTable(c, target)) tables.push({ kind: target.kind, table });
-    } catch (e) {
-      c.env.signal.throwIfAborted();
-      errors.push(e as Error);
+  const writer = new TablesWriter(c);
+  const failures = await forTargets(c, t, async (target) => {
+    for await (const table of readTables(c, target)) {
+      writer.add(target.kind, table);
+      if (table.metadata?.continue) writer.flush(t.targets);
     }
-  }
-  const failures = withoutIgnored(c, errors);
-  const wrote = writeTables(c, sortTables(tables, c.flags.text('sort-by')));
-  if (!wrote && failures.length === 0 && !c.flags.bool('ignore-not-found')) noneFound(c, t);
+  });
+  writer.flush();
+  if (!writer.wrote && failures.length === 0 && !c.flags.bool('ignore-not-found')) noneFound(c, t);
   return raise(failures);
 }
 
@@ -129,65 +152,21 @@ function noneFound(c: Invocation, t: Targets): void {
   );
 }
 
-/** Writes tables with a blank line between kinds. Returns whether anything was written. */
-function writeTables(c: Invocation, tables: readonly FoundTable[]): boolean {
-  const several = new Set(tables.map((t) => t.kind)).size > 1;
-  const w = new TabWriter(TABLE_TABS);
-  let wrote = false;
-  let separate = false;
-  let last: Kind | undefined;
-  let printer: TablePrinter | undefined;
-  const flush = (): void => {
-    const text = w.flush();
-    if (text === '') return;
-    c.env.out(separate ? `\n${text}` : text);
-    separate = false;
-    wrote = true;
-  };
-  for (const { kind, table } of tables) {
-    if (kind !== last || !printer) {
-      flush();
-      w.forgetWidths();
-      separate = last !== undefined && !c.flags.bool('no-headers') && wrote;
-      printer = new TablePrinter(tableOptions(c, kind, several));
-      last = kind;
-    }
-    printer.print(table, w);
-  }
-  flush();
-  return wrote;
-}
-
-/** A kind's table, or an object's; a collection comes in chunks. */
-async function readTable(c: Invocation, t: Target): Promise<readonly Table[]> {
+/** Reads the table of a target: in chunks, or as a whole when it is sorted. */
+async function* readTables(c: Invocation, t: Target): AsyncGenerator<Table> {
   const headers = { accept: c.flags.bool('server-print') ? TABLE_ACCEPT : 'application/json' };
-  const include: Record<string, string> = c.flags.has('sort-by') ? { includeObject: 'Object' } : {};
-  const subresource = c.flags.text('subresource');
+  const path = c.flags.text('sort-by');
   const now = c.client.transport.now();
-  const path = pathOf(t.kind, t.namespace, t.name, subresource);
-  if (t.name !== '') {
-    const answer = await c.client
-      .ask({ method: 'GET', path, headers, query: include })
-      .catch((e) => blameNamespace(c, t, e));
-    return [asTable(answer as KubeObject, now)];
+  const rows: Row[] = [];
+  const query = { ...(path && { includeObject: 'Object' }) };
+  for await (const page of readPages(c, t, { headers, query })) {
+    const table = asTable(page, now);
+    if (path === '') yield table;
+    else {
+      checkHeld(rows.push(...(table.rows ?? [])), page);
+      if (!page.metadata?.continue) yield { ...table, rows: sortedBy(rows, path, (r) => r.object) };
+    }
   }
-  const query = { ...selectorQuery(c), ...include };
-  const limit = c.flags.has('sort-by') ? '0' : c.flags.text('chunk-size');
-  const tables: Table[] = [];
-  let more = '';
-  do {
-    const chunk = limit === '0' ? {} : { limit, ...(more === '' ? {} : { continue: more }) };
-    const q = { ...query, ...chunk };
-    const answer = await c.client
-      .ask({ method: 'GET', path, headers, query: q })
-      .catch((e: unknown) => {
-        throw selected(e, t.kind, query);
-      });
-    const table = asTable(answer as Table, now);
-    tables.push(table);
-    more = table.metadata?.continue ?? '';
-  } while (more !== '');
-  return tables;
 }
 
 /** Converts a response that is not a table into one with names and ages. */
@@ -197,6 +176,7 @@ function asTable(answer: Table | KubeObject, now: number): Table {
   const objects = items ?? [answer as KubeObject];
   return {
     kind: 'Table',
+    metadata: answer.metadata,
     columnDefinitions: [
       { name: 'Name', type: 'string', format: 'name' },
       { name: 'Age', type: 'string' },

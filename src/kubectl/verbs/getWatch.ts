@@ -9,8 +9,10 @@ import type { Table } from '../print/Table.ts';
 import { TablePrinter } from '../print/Table.ts';
 import { TABLE_TABS, TabWriter } from '../print/tabWriter.ts';
 import type { Target, Targets } from '../resources/targets.ts';
-import { selectorQuery } from '../resources/targets.ts';
+import { selectorQuery, typedItems } from '../resources/targets.ts';
 import { TABLE_ACCEPT, tableOptions } from './tableOptions.ts';
+import type { Page } from '../resources/listPages.ts';
+import { listPages } from '../resources/listPages.ts';
 
 /** Prints one watched object, or the rows of a table. */
 type Show = (object: unknown, eventType: string) => void;
@@ -30,9 +32,14 @@ export async function getWatch(
   const show = shower(c, target, printer);
   const path = pathOf(target.kind, target.namespace, target.name);
   const query = target.name === '' ? selectorQuery(c) : {};
-  const now = (await c.client.ask({ method: 'GET', path, headers, query })) as KubeObject;
-  if (!c.flags.bool('watch-only')) for (const o of objectsIn(now)) show(o, 'ADDED');
-  const listed = now.metadata?.resourceVersion;
+  const request = { method: 'GET', path, headers, query } as const;
+  const pages = target.name === '' ? listPages(c, target.kind, request) : [c.client.ask(request)];
+  let listed: string | undefined;
+  for await (const page of pages as AsyncIterable<KubeObject>) {
+    listed = page.metadata?.resourceVersion;
+    if (c.flags.bool('watch-only')) break;
+    for (const o of 'items' in page ? typedItems(page as Page, target.kind) : [page]) show(o, 'ADDED');
+  }
   const watching = {
     ...query,
     ...(target.name === '' ? {} : { fieldSelector: `metadata.name=${target.name}` }),
@@ -41,12 +48,6 @@ export async function getWatch(
   };
   const r = { method: 'GET', path: pathOf(target.kind, target.namespace), headers } as const;
   await c.client.watch({ ...r, query: watching }, (e) => onEvent(e, show));
-}
-
-/** Returns the things to print: a table as a whole, or a list's items. */
-function objectsIn(o: KubeObject): readonly unknown[] {
-  const { items } = o as { items?: readonly unknown[] };
-  return o.kind !== 'Table' && Array.isArray(items) ? items : [o];
 }
 
 function onEvent(e: KubeWatchEvent, show: Show): undefined {

@@ -26,6 +26,10 @@ export const PLUGIN_LIST: Command = {
 
 /** `kubectl kustomize` */
 export const KUSTOMIZE: Command = {
-  flags: {},
-  run: async (c) => c.env.out(kustomize(c.args[0] ?? '.', c.env)),
+  flags: { output: { type: 'string', short: 'o' } },
+  async run({ args, flags, env }) {
+    const text = kustomize(args[0] ?? '.', env);
+    if (flags.has('output') && env.writeFile) env.writeFile(flags.text('output'), text);
+    else env.out(text);
+  },
 };

@@ -7,6 +7,7 @@ import { listAt, textAt } from '../print/read.ts';
 import { podSelector } from '../resources/podSelector.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
+import { awaitPods } from './container/target.ts';
 
 /** `kubectl logs`. Models: kubectl pkg/cmd/logs, pkg/polymorphichelpers logsforobject.go */
 export const LOGS: Command = {
@@ -50,12 +51,23 @@ async function run(c: Invocation): Promise<void> {
     );
   }
   const sources = pods.flatMap((pod) => sourcesOf(c, pod, container, all));
+  const failed = (error: Error): void => {
+    if (!c.flags.bool('ignore-errors') || c.env.signal.aborted) throw error;
+    c.env.out(`error: ${error.message}\n`);
+  };
   if (c.flags.bool('follow')) {
-    await Promise.all(sources.map((s) => followLog(c, s)));
+    const most = c.flags.int('max-log-requests');
+    if (sources.length > most) {
+      throw new KubectlError(
+        `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${most}, use --max-log-requests to increase the limit`,
+      );
+    }
+    await Promise.all(sources.map((s) => followLog(c, s).catch(failed)));
     return;
   }
   const stamps = c.flags.bool('timestamps');
-  for (const s of sources) writeLog(c, s, await readLog(c, s, { whole: false, stamps }));
+  for (const s of sources)
+    await readLog(c, s, { whole: false, stamps }).then((text) => writeLog(c, s, text), failed);
 }
 
 function checkWords({ args, flags }: Invocation): void {
@@ -97,11 +109,8 @@ async function podsOf(c: Invocation): Promise<readonly KubeObject[]> {
       `cannot get the logs from ${type}: selector for ${type} not implemented`,
     );
   }
-  const found = [...(await listObjects(c, pod, c.namespace, { labelSelector: own }))];
+  const found = [...(await awaitPods(c, own))];
   if (c.flags.bool('all-pods')) return found;
-  if (found.length === 0) {
-    throw new KubectlError(`timed out waiting for the condition`);
-  }
   found.sort(byReadiness);
   const first = found[0]!;
   if (found.length > 1) {
@@ -191,7 +200,7 @@ async function readLog(c: Invocation, s: Source, { whole, stamps }: Reading): Pr
 }
 
 function writeLog(c: Invocation, s: Source, text: string): void {
-  if (!c.flags.bool('prefix')) {
+  if (!c.flags.bool('prefix') && !c.flags.bool('all-pods')) {
     c.env.out(text);
     return;
   }

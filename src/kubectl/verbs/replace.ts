@@ -7,6 +7,9 @@ import type { Info } from '../manifest/manifestObjects.ts';
 import { kindName } from '../resources/resourceTypes.ts';
 import { namesFiles, readFiles } from '../resources/readFiles.ts';
 import { printResult } from './changing.ts';
+import { propagationOf } from './delete.ts';
+import { sendRaw } from './raw.ts';
+import { annotated } from '../apply/lastApplied.ts';
 
 /** `kubectl replace`. Models: kubectl pkg/cmd/replace */
 export const REPLACE: Command = {
@@ -15,6 +18,7 @@ export const REPLACE: Command = {
     ...PRINT_FLAGS,
     ...WRITE_FLAGS,
     cascade: { type: 'string', bare: 'background', initial: 'background' },
+    raw: { type: 'string' },
     force: { type: 'bool' },
     'grace-period': { type: 'int', initial: '-1' },
     wait: { type: 'bool' },
@@ -24,7 +28,9 @@ export const REPLACE: Command = {
     if (!namesFiles(c)) {
       throw new KubectlError('must specify --filename to replace');
     }
-    const { infos, unusable } = readFiles(c);
+    if (c.flags.has('raw')) return sendRaw(c, 'PUT');
+    const { infos: read, unusable } = readFiles(c);
+    const infos = c.flags.bool('save-config') ? read.map((info) => ({ ...info, object: annotated(info.object) })) : read;
     const errors: Error[] = unusable.map((u) => u.error);
     if (infos.length === 0 && errors.length === 0) {
       throw new KubectlError('no objects passed to replace');
@@ -82,7 +88,7 @@ export async function deleteFirst(c: Invocation, info: Info): Promise<void> {
   const grace = c.flags.int('grace-period');
   const body = {
     ...(grace < 0 ? {} : { gracePeriodSeconds: grace }),
-    propagationPolicy: 'Background',
+    propagationPolicy: propagationOf(c),
   };
   try {
     await c.client.delete(info.kind, { namespace: info.namespace, name: info.name }, body, {});

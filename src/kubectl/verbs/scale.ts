@@ -6,7 +6,7 @@ import { follow } from '../client/follow.ts';
 import { numberAt } from '../print/read.ts';
 import type { Found } from '../resources/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
-import { forEachObject, printResult } from './changing.ts';
+import { forEachObject, lockedBy, patchObject, printResult } from './changing.ts';
 
 /** `kubectl scale`. Models: kubectl pkg/cmd/scale, pkg/scale */
 export const SCALE: Command = {
@@ -39,12 +39,10 @@ async function run(c: Invocation): Promise<void> {
 
 async function scaleOne(c: Invocation, f: Found, replicas: number): Promise<void> {
   const dryRun = dryRunOf(c.flags);
-  const { name = '', namespace = '' } = f.object.metadata ?? {};
   if (dryRun !== 'client') {
     await checkCurrent(c, f);
-    const query: Record<string, string> = dryRun === 'server' ? { dryRun: 'All' } : {};
-    const at = { name, namespace, subresource: 'scale' };
-    await c.client.patch(f.kind, at, { type: 'merge-patch', body: { spec: { replicas } } }, query);
+    const patch = { ...(c.flags.has('resource-version') && { metadata: lockedBy(c) }), spec: { replicas } };
+    await patchObject(c, f, 'merge-patch', { patch, manager: 'kubectl', subresource: 'scale' });
     const timeout = c.flags.duration('timeout');
     if (timeout !== 0 && dryRun === 'none') await waitFor(c, f, replicas, timeout);
   }

@@ -23,7 +23,7 @@ import { PORT_FORWARD, PROXY } from './portForward.ts';
 import { LABEL } from './label.ts';
 import { VIEW_LAST_APPLIED } from './viewLastApplied.ts';
 import { LOGS } from './logs.ts';
-import { notYet } from './notYet.ts';
+import { notModelled } from './notModelled.ts';
 import { PATCH } from './patch.ts';
 import { REPLACE } from './replace.ts';
 import { ROLLOUT_HISTORY } from './rollout/history.ts';
@@ -42,6 +42,7 @@ import { CERTIFICATE_VERBS } from './certificate.ts';
 import { CONFIG_VERBS } from './config.ts';
 import { COMPLETION, KUSTOMIZE, OPTIONS, PLUGIN_LIST } from './local.ts';
 import { SET_SUBJECT } from './set/subject.ts';
+import { CLUSTER_DUMP } from './dump.ts';
 
 const ROLLOUT: CommandGroup = {
   verbs: {
@@ -75,15 +76,15 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
     own: APPLY,
     verbs: {
       'view-last-applied': VIEW_LAST_APPLIED,
-      'edit-last-applied': notYet('apply edit-last-applied'),
-      'set-last-applied': notYet('apply set-last-applied'),
+      'edit-last-applied': notModelled('apply edit-last-applied'),
+      'set-last-applied': notModelled('apply set-last-applied'),
     },
   },
   attach: ATTACH,
-  auth: { verbs: { 'can-i': CAN_I, reconcile: notYet('auth reconcile'), whoami: WHO_AM_I } },
+  auth: { verbs: { 'can-i': CAN_I, reconcile: notModelled('auth reconcile'), whoami: WHO_AM_I } },
   autoscale: AUTOSCALE,
   certificate: { verbs: CERTIFICATE_VERBS },
-  'cluster-info': CLUSTER_INFO,
+  'cluster-info': { own: CLUSTER_INFO, verbs: { dump: CLUSTER_DUMP } },
   completion: COMPLETION,
   config: { verbs: CONFIG_VERBS },
   cordon: CORDON,
@@ -100,7 +101,7 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   explain: EXPLAIN,
   expose: EXPOSE,
   get: GET,
-  kuberc: notYet('kuberc'),
+  kuberc: notModelled('kuberc'),
   kustomize: KUSTOMIZE,
   label: LABEL,
   logs: LOGS,

@@ -103,7 +103,7 @@ async function waitForOne(
     });
     if (!met) throw new KubectlError(timedOut);
     const object = last ?? goneObject(t);
-    const printer = objectPrinter(c.flags);
+    const printer = objectPrinter(c);
     c.env.out(printer ? printer.print(object) : `${nameOf(object)} condition met\n`);
   }
 }

@@ -98,13 +98,16 @@ export class Store {
       const kv = past ? this.#pastOf(key, revision) : this.#s.kvs.get(key);
       return { kvs: kv ? [kv] : [], count: kv ? 1 : 0, more: false };
     }
-    if (past) return cut(this.#pastRange(key, end, revision), limit);
+    const earlier = past ? this.#changedSince(key, end, revision) : new Map<string, undefined>();
     const kvs: KeyValue[] = [];
-    let count = 0;
-    this.#s.kvs.range(key, end, (kv) => {
-      if (limit === 0 || kvs.length < limit) kvs.push(kv);
-      count++;
-    });
+    this.#s.kvs.range(key, end, (kv) => earlier.has(kv.key) || kvs.push(kv) !== limit);
+    let count = this.#s.kvs.count(key, end);
+    for (const [changed, kv] of earlier) {
+      count += Number(kv !== undefined) - Number(this.#s.kvs.has(changed));
+      if (kv) kvs.push(kv);
+    }
+    if (earlier.size > 0) kvs.sort((a, b) => (a.key < b.key ? -1 : 1));
+    if (limit > 0) kvs.splice(limit);
     return { kvs, count, more: count > kvs.length };
   }
 
@@ -256,24 +259,15 @@ export class Store {
     return kv;
   }
 
-  /** Returns a range at a past revision, by undoing later changes. */
-  #pastRange(key: string, end: string, revision: number): KeyValue[] {
-    const m = new PMap<string, KeyValue>();
-    this.#s.kvs.range(key, end, (kv, k) => m.set(k, kv));
-    const from = this.firstChange(revision + 1);
-    for (let i = this.#s.history.end - 1; i >= from; i--) {
-      const c = this.#s.history.at(i)!;
-      if (c.kv.key < key || c.kv.key >= end) continue;
-      if (c.prev) m.set(c.kv.key, c.prev);
-      else m.delete(c.kv.key);
-    }
-    return m.values();
+  /** Returns the keys of a range that changed after a revision, with their records at that time. */
+  #changedSince(key: string, end: string, revision: number): Map<string, KeyValue | undefined> {
+    const { history } = this.#s;
+    const earlier = new Map<string, KeyValue | undefined>();
+    history.range(this.firstChange(revision + 1), history.end, ({ kv, prev }) => {
+      if (kv.key >= key && kv.key < end && !earlier.has(kv.key)) earlier.set(kv.key, prev);
+    });
+    return earlier;
   }
-}
-
-function cut(all: KeyValue[], limit: number): RangeResult {
-  const kvs = limit > 0 ? all.slice(0, limit) : all;
-  return { kvs, count: all.length, more: all.length > kvs.length };
 }
 
 function holds(c: EtcdCompare, kv: KeyValue | undefined): boolean {

@@ -12,6 +12,8 @@ import { changeContainers } from '../set/podSpec.ts';
 import { attaches, attachNew } from './attach.ts';
 import { STREAM_FLAGS } from './session.ts';
 import { namedObject } from './target.ts';
+import { mergePatch } from '../../../engine/apiserver/patch/mergePatch.ts';
+import { readManifest } from '../../manifest/readManifest.ts';
 
 /** The Pod and the container to attach to. */
 type Debugger = readonly [pod: string, container: string];
@@ -47,7 +49,8 @@ function containerName(c: Invocation): string {
 }
 
 /** Returns a container with the fields that the command line sets. */
-function configured({ flags, args, beforeDash }: Invocation, base: Json): Json {
+function configured(c: Invocation, base: Json): Json {
+  const { flags, args, beforeDash } = c;
   const words = args.slice(beforeDash);
   const env = flags.list('env').map((e) => pairOf(e, 'invalid env'));
   const given = {
@@ -60,11 +63,16 @@ function configured({ flags, args, beforeDash }: Invocation, base: Json): Json {
     env: env.length > 0 && env.map(([name, value]) => ({ name, value })),
   };
   const command = flags.bool('arguments-only') ? { args: words } : { command: words, args: [] };
-  return {
+  const container = {
     ...base,
     ...Object.fromEntries(Object.entries(given).filter(([, v]) => v)),
     ...(words.length > 0 ? command : {}),
   };
+  if (!flags.has('custom')) return container;
+  const path = flags.text('custom');
+  const custom = readManifest(c.env.readFile?.(path) ?? '')[0]?.value;
+  if (!custom) throw new KubectlError(`must pass a container spec json file for custom profile: ${path}`);
+  return mergePatch(container, custom) as Json;
 }
 
 async function addEphemeral(c: Invocation, object: KubeObject): Promise<Debugger> {
@@ -85,8 +93,10 @@ async function addEphemeral(c: Invocation, object: KubeObject): Promise<Debugger
 async function copyPod(c: Invocation, pod: KubeObject): Promise<Debugger> {
   const { flags } = c;
   const { nodeName, ephemeralContainers: _, ...own } = mapAt(pod, 'spec');
+  const isKept = (field: string): boolean =>
+    !field.endsWith('Probe') || flags.bool(`keep-${field.replace('Probe', '')}`);
   const containers = listAt(own, 'containers').map((x): Json =>
-    Object.fromEntries(Object.entries(x).filter(([field]) => !field.endsWith('Probe'))),
+    Object.fromEntries(Object.entries(x).filter(([field]) => isKept(field))),
   );
   const name = flags.has('image') || flags.has('container') ? containerName(c) : '';
   const at = containers.findIndex((x) => x['name'] === name);
@@ -99,6 +109,7 @@ async function copyPod(c: Invocation, pod: KubeObject): Promise<Debugger> {
     ...own,
     containers,
     ...(flags.bool('same-node') ? { nodeName } : {}),
+    ...(flags.bool('keep-init-containers') ? {} : { initContainers: [] }),
     ...(shares ? { shareProcessNamespace: true } : {}),
   };
   for (const [pattern, image] of flags.list('set-image').map((p) => pairOf(p, 'invalid image'))) {
@@ -106,6 +117,7 @@ async function copyPod(c: Invocation, pod: KubeObject): Promise<Debugger> {
   }
   const metadata = {
     name: flags.text('copy-to'),
+    annotations: flags.bool('keep-annotations') ? mapAt(pod, 'metadata.annotations') : {},
     labels: flags.bool('keep-labels') ? mapAt(pod, 'metadata.labels') : {},
   };
   await c.client.create(POD_KIND, c.namespace, objectOf('v1', 'Pod', metadata, { spec }), {
@@ -155,6 +167,12 @@ export const DEBUG: Command = {
     env: { type: 'list' },
     image: { type: 'string' },
     'image-pull-policy': { type: 'string' },
+    custom: { type: 'string' },
+    'keep-annotations': { type: 'bool' },
+    'keep-init-containers': { type: 'bool', initial: 'true' },
+    'keep-liveness': { type: 'bool' },
+    'keep-readiness': { type: 'bool' },
+    'keep-startup': { type: 'bool' },
     'keep-labels': { type: 'bool' },
     profile: { type: 'string', initial: 'general' },
     replace: { type: 'bool' },

@@ -8,6 +8,7 @@ import { listAt, textAt } from '../../print/read.ts';
 import { podSelector } from '../../resources/podSelector.ts';
 import { kindNamed } from '../../resources/resourceTypes.ts';
 import { listObjects } from '../../resources/targets.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
@@ -24,17 +25,25 @@ export function namedObject(c: Invocation, target: string): Promise<KubeObject> 
   return c.client.get(name === undefined ? POD_KIND : kindNamed(type), c.namespace, name ?? type);
 }
 
+/** Returns the selected Pods; waits up to `--pod-running-timeout` for the first. */
+export async function awaitPods(c: Invocation, labelSelector: string): Promise<readonly KubeObject[]> {
+  for (let left = c.flags.duration('pod-running-timeout'); ; left -= SECOND) {
+    const pods = await listObjects(c, POD_KIND, c.namespace, { labelSelector });
+    if (pods.length > 0) return pods;
+    if (left <= 0) throw new KubectlError('timed out waiting for the condition');
+    await c.client.transport.sleep(SECOND, c.env.signal);
+  }
+}
+
 /** Returns a Pod itself, or one of the Pods of another object; a running one is preferred. */
 export async function podOf(c: Invocation, o: KubeObject): Promise<KubeObject> {
   if (o.kind === 'Pod') return o;
   const labelSelector = podSelector(o);
   if (labelSelector === '')
     throw new KubectlError(`cannot attach to ${o.kind}: selector not found`);
-  const pods = await listObjects(c, POD_KIND, c.namespace, { labelSelector });
+  const pods = await awaitPods(c, labelSelector);
   const running = pods.filter((p) => textAt(p, 'status.phase') === 'Running');
-  const first = running.find((p) => !p.metadata?.deletionTimestamp) ?? running[0] ?? pods[0];
-  if (!first) throw new KubectlError('timed out waiting for the condition');
-  return first;
+  return running.find((p) => !p.metadata?.deletionTimestamp) ?? running[0] ?? pods[0]!;
 }
 
 function containerOf(c: Invocation, pod: KubeObject): string {

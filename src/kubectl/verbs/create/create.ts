@@ -26,6 +26,7 @@ import {
 import { CREATE_INGRESS, CREATE_SERVICE } from './services.ts';
 import { CREATE_TOKEN } from './token.ts';
 import { CREATE_CRON_JOB, CREATE_DEPLOYMENT, CREATE_JOB } from './workloads.ts';
+import { sendRaw } from '../raw.ts';
 
 /** `kubectl create -f`. Models: kubectl pkg/cmd/create/create.go */
 const CREATE_FILES: Command = {
@@ -33,6 +34,7 @@ const CREATE_FILES: Command = {
     ...FILE_FLAGS,
     ...PRINT_FLAGS,
     ...WRITE_FLAGS,
+    raw: { type: 'string' },
     selector: { type: 'string', short: 'l' },
   },
   run: async (c) => {
@@ -45,6 +47,7 @@ const CREATE_FILES: Command = {
         `error: Unexpected args: [${c.args.join(' ')}]\nSee 'kubectl create -h' for help and examples\n`,
       );
     }
+    if (c.flags.has('raw')) return sendRaw(c, 'POST');
     const { infos, unusable } = readFiles(c);
     const errors: Error[] = unusable.map((u) => u.error);
     for (const info of infos) {

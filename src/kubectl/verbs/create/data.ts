@@ -114,6 +114,8 @@ export const CREATE_SECRET_GENERIC: Command = generator({
 /** Models: kubectl pkg/cmd/create/create_secret_docker.go */
 export const CREATE_SECRET_DOCKER: Command = generator({
   flags: {
+    'append-hash': SOURCES['append-hash'],
+    'from-file': SOURCES['from-file'],
     'docker-username': { type: 'string' },
     'docker-password': { type: 'string' },
     'docker-email': { type: 'string' },
@@ -121,6 +123,9 @@ export const CREATE_SECRET_DOCKER: Command = generator({
   },
   failure: 'failed to create secret',
   make: (c, name) => {
+    const secret = (config: string) =>
+      named(c, 'Secret', name, { ...encoded({ '.dockerconfigjson': config }), type: 'kubernetes.io/dockerconfigjson' });
+    if (c.flags.has('from-file')) return secret(fileText(c, c.flags.text('from-file').replace(/^.*=/, '')));
     const [username, password, email] = ['username', 'password', 'email'].map((f) =>
       c.flags.text(`docker-${f}`),
     );
@@ -132,15 +137,13 @@ export const CREATE_SECRET_DOCKER: Command = generator({
     }
     const auth = base64(`${username!}:${password!}`);
     const own = { username, password, ...(email === '' ? {} : { email }), auth };
-    const config = JSON.stringify({ auths: { [c.flags.text('docker-server')]: own } });
-    const data = encoded({ '.dockerconfigjson': config });
-    return objectOf('v1', 'Secret', { name }, { ...data, type: 'kubernetes.io/dockerconfigjson' });
+    return secret(JSON.stringify({ auths: { [c.flags.text('docker-server')]: own } }));
   },
 });
 
 /** Models: kubectl pkg/cmd/create/create_secret_tls.go; the pair is not validated. */
 export const CREATE_SECRET_TLS: Command = generator({
-  flags: { cert: { type: 'string' }, key: { type: 'string' } },
+  flags: { cert: { type: 'string' }, key: { type: 'string' }, 'append-hash': SOURCES['append-hash'] },
   failure: 'failed to create secret',
   make: (c, name) => {
     if (c.flags.text('cert') === '' || c.flags.text('key') === '') {
@@ -150,6 +153,6 @@ export const CREATE_SECRET_TLS: Command = generator({
       'tls.crt': fileText(c, c.flags.text('cert')),
       'tls.key': fileText(c, c.flags.text('key')),
     });
-    return objectOf('v1', 'Secret', { name }, { ...data, type: 'kubernetes.io/tls' });
+    return named(c, 'Secret', name, { ...data, type: 'kubernetes.io/tls' });
   },
 });

@@ -4,12 +4,17 @@ import { PRINT_FLAGS } from '../../cli/Command.ts';
 import { ExitError, KubectlError } from '../../client/errors.ts';
 import { pathOf } from '../../client/paths.ts';
 import { textAt } from '../../print/read.ts';
+import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
+import { objectPrinter } from '../../print/objectPrinter.ts';
 
 /** `kubectl create token`. Models: kubectl pkg/cmd/create/create_token.go */
 export const CREATE_TOKEN: Command = {
   flags: {
     ...PRINT_FLAGS,
     audience: { type: 'array' },
+    'bound-object-kind': { type: 'string' },
+    'bound-object-name': { type: 'string' },
+    'bound-object-uid': { type: 'string' },
     duration: { type: 'duration', initial: '0s' },
   },
   run: async (c) => {
@@ -21,7 +26,10 @@ export const CREATE_TOKEN: Command = {
       );
     }
     const seconds = Math.trunc(c.flags.duration('duration') / 1_000_000);
+    const [kind, bound, uid] = ['kind', 'name', 'uid'].map((f) => c.flags.text(`bound-object-${f}`));
+    const printer = objectPrinter(c);
     const spec = {
+      ...(kind && { boundObjectRef: { apiVersion: 'v1', kind, name: bound, uid } }),
       audiences: c.flags.list('audience'),
       ...(seconds > 0 ? { expirationSeconds: seconds } : {}),
     };
@@ -35,7 +43,7 @@ export const CREATE_TOKEN: Command = {
     try {
       const headers = { 'content-type': 'application/json' };
       const answer = await c.client.ask({ method: 'POST', path, headers, body });
-      c.env.out(`${textAt(answer, 'status.token')}\n`);
+      c.env.out(printer?.print(answer as KubeObject) ?? `${textAt(answer, 'status.token')}\n`);
     } catch (e) {
       throw new KubectlError(`failed to create token: ${(e as Error).message}`);
     }

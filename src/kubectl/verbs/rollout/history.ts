@@ -34,7 +34,7 @@ async function showHistory(c: Invocation, f: Found, revision: number): Promise<v
   const revisions = await revisionsOf(c, f.kind, f.object);
   const one = revisions.find((r) => r.number === revision);
   if (revision > 0 && !one) throw new KubectlError('unable to find the specified revision');
-  const printer = objectPrinter(c.flags);
+  const printer = objectPrinter(c);
   if (printer) {
     for (const r of one ? [one] : revisions) c.env.out(printer.print(r.object));
     return;

@@ -22,7 +22,6 @@ export const SET_ENV: Command = {
     list: { type: 'bool' },
     overwrite: { type: 'bool', initial: 'true' },
     prefix: { type: 'string' },
-    resolve: { type: 'bool' },
   },
   run,
 };
@@ -81,7 +80,15 @@ function withEnv(c: Invocation, o: KubeObject, changes: readonly EnvChange[]): K
   return withPodSpec(o, (spec) => {
     const met = changeContainers(spec, c.flags.text('containers'), (container) => {
       let env = [...listAt(container, 'env')];
-      for (const change of changes) env = applied(env, change);
+      for (const change of changes) {
+        const old = c.flags.bool('overwrite') ? undefined : env.find((e) => e['name'] === change.name);
+        if (old && !change.remove && old['value'] !== change.value) {
+          throw new KubectlError(
+            `'${change.name}' already has a value (${textAt(old, 'value')}), and --overwrite is false`,
+          );
+        }
+        env = applied(env, change);
+      }
       return { ...container, env };
     });
     return met.spec;

@@ -1,3 +1,4 @@
+import { checkLength } from '../../limits.ts';
 import { byteLength, sliceBytes } from '../../text/bytes.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { ToolError } from '../../ToolError.ts';
@@ -34,6 +35,9 @@ const lengthOf = (o: Options, text: string): number =>
 function part(o: Options, text: string, start: number, end?: number): string {
   return o.has('c') ? sliceBytes(text, start, end) : lines(text).slice(start, end).join('');
 }
+
+const lastPart = (o: Options, text: string, count: number): string =>
+  part(o, text, Math.max(0, lengthOf(o, text) - count));
 
 function printHeader(c: ToolContext, o: Options, s: { shown: string }, name: string): void {
   if (o.has('v') || (o.operands.length > 1 && !o.has('q'))) {
@@ -108,6 +112,14 @@ export const tail: Tool<Following> = (c) => {
     };
     return runFilter(c, { names: [], initial: { skip: count - 1 }, byLine: !o.has('c'), text });
   }
+  if (o.operands.length === 0 && !o.has('v')) {
+    return runFilter(c, {
+      names: [],
+      initial: { held: '' },
+      text: (s, more) => checkLength((s.held = lastPart(o, s.held + more, count)).length),
+      end: (s) => c.out(s.held),
+    });
+  }
   if (c.state) c.state = follow(c, o, c.state);
   else {
     const names = orStandardInput(o.operands);
@@ -120,7 +132,7 @@ export const tail: Tool<Following> = (c) => {
     for (const name of names.filter((n) => texts.has(n))) {
       const text = texts.get(name)!;
       printHeader(c, o, s, name);
-      c.out(part(o, text, Math.max(0, sign === '+' ? count - 1 : lengthOf(o, text) - count)));
+      c.out(sign === '+' ? part(o, text, Math.max(0, count - 1)) : lastPart(o, text, count));
     }
     if (!(o.has('f') || o.has('F')) || names[0] === '-') return s.offsets.includes(-1) ? 1 : 0;
 

@@ -1,0 +1,34 @@
+/** Flags of kubectl 1.36 that are refused by name, by verb; '' lists those of all verbs. */
+const UNMODELLED: Readonly<Record<string, string>> = {
+  '': 'as-user-extra kuberc log-flush-frequency password profile profile-output tls-server-name username vmodule',
+  'api-resources': 'show-managed-fields',
+  apply: 'openapi-patch subresource',
+  attach: 'detach-keys',
+  'config set': 'set-raw-bytes',
+  'config set-cluster': 'proxy-url',
+  'config set-credentials':
+    'auth-provider auth-provider-arg exec-api-version exec-arg exec-command exec-env exec-interactive-mode exec-provide-cluster-info',
+  'config view': 'merge show-managed-fields',
+  create: 'edit windows-line-endings',
+  debug: 'filename',
+  diff: 'prune-allowlist',
+  edit: 'allow-missing-template-keys field-manager output-patch save-config show-managed-fields subresource template validate windows-line-endings',
+  exec: 'filename',
+  kustomize:
+    'as-current-user enable-alpha-plugins enable-helm env helm-api-versions helm-command helm-debug helm-kube-version load-restrictor mount network network-name',
+  logs: 'insecure-skip-tls-verify-backend',
+  'plugin list': 'name-only',
+  proxy:
+    'accept-paths api-prefix append-server-path disable-filter keepalive reject-methods reject-paths unix-socket www www-prefix',
+  replace: 'subresource',
+  run: 'cascade detach-keys filename force grace-period kustomize recursive timeout',
+  'set env': 'resolve',
+  top: 'show-swap',
+  wait: 'local',
+};
+
+/** Returns whether the real kubectl has a flag that a verb's table lacks. */
+export function isUnmodelledFlag(verb: string, name: string): boolean {
+  const own = UNMODELLED[verb.replace(/^top .*/, 'top')] ?? '';
+  return ` ${UNMODELLED['']} ${own} `.includes(` ${name} `);
+}
