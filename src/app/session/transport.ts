@@ -63,7 +63,7 @@ function watch(
 
 /** Returns kubectl's transport in the page, which uses the session with the worker. */
 export function sessionTransport(options: TransportOptions): Transport {
-  const { run, hurry = false, onRoot, onStanding } = options;
+  const { run, onRoot, onStanding } = options;
   const runs = run && !onStanding;
   const stands = (): boolean => !useTime.getState().running;
   const waits = <T>(over: Promise<T>): Promise<T> => {
@@ -72,6 +72,7 @@ export function sessionTransport(options: TransportOptions): Transport {
   };
   return {
     async request(r: KubeRequest): Promise<KubeResponse> {
+      const hurry = options.hurry === true || r.query?.['continue'] !== undefined;
       const { code, body, headers, root } = await session.call({ ...r, run, hurry });
       onRoot?.(root);
       return { code, body, ...(headers ? { headers } : {}) };

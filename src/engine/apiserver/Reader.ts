@@ -182,7 +182,10 @@ export class Reader {
     const kvs: KeyValue[] = [];
     const all = selectsAll(o);
     const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
-    cache.each(prefix, (kv) => !(all || inView(o, c.kind, objectOf(kv))) || kvs.push(kv) !== o.limit);
+    cache.each(
+      prefix,
+      (kv) => !(all || inView(o, c.kind, objectOf(kv))) || kvs.push(kv) !== o.limit,
+    );
     const remaining = isFull(o, kvs) ? cache.countAfter(prefix, kvs.at(-1)!.key) : 0;
     this.#in.listed(c.call, listOf(c, o, { kvs, remaining }, cache.revision));
   }

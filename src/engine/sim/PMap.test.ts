@@ -94,3 +94,14 @@ describe('PMap', () => {
     expect(seen).toEqual([100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
   });
 });
+
+it('counts the keys of a range', () => {
+  const map = new PMap<number, true>();
+  for (let key = 10_000; key > 0; key--) map.set(key, true);
+  for (let key = 3; key < 10_000; key += 3) map.delete(key);
+  const [keys, bounds] = [map.keys(), [0, 1, 64, 65, 3000, 9999, 10_000, 20_000]];
+  for (const from of bounds) {
+    const expected = bounds.map((to) => keys.filter((key) => key >= from && key < to).length);
+    expect(bounds.map((to) => map.count(from, to))).toEqual(expected);
+  }
+});

@@ -153,6 +153,11 @@ export class PMap<K extends string | number, V> {
     walk(this.#root, from, to, f);
   }
 
+  /** Returns the number of keys in [from, to). It visits leaves, not entries. */
+  count(from: K, to: K): number {
+    return countKeys(this.#root, from, to);
+  }
+
   /** Calls `f` for all entries in key order. Do not change the map meanwhile. */
   forEach(f: (value: V, key: K) => void): void {
     walk(this.#root, undefined, undefined, f);
@@ -314,6 +319,18 @@ function walk<K extends string | number, V>(
     }
   }
   return true;
+}
+
+function countKeys<K extends string | number, V>(n: TreeNode<K, V>, from?: K, to?: K): number {
+  const { k, c } = n;
+  if (!c && from === undefined && to === undefined) return k.length;
+  if (!c) return k.filter((key) => key >= (from ?? key) && (to === undefined || key < to)).length;
+  const first = from === undefined ? 0 : Math.max(0, upper(k, from) - 1);
+  const last = to === undefined ? k.length - 1 : Math.max(0, upper(k, to) - 1);
+  let count = 0;
+  for (let i = first; i <= last; i++)
+    count += countKeys(c[i]!, i === first ? from : undefined, i === last ? to : undefined);
+  return count;
 }
 
 function sumOf<K extends string | number, V>(n: TreeNode<K, V>): Hash {

@@ -62,7 +62,11 @@ function isWord(steps: readonly Step[], word: string): boolean {
   return first?.type === 'word' && first.word === word;
 }
 
-function walk(values: readonly unknown[], steps: readonly Step[], mayMiss = true): readonly unknown[] {
+function walk(
+  values: readonly unknown[],
+  steps: readonly Step[],
+  mayMiss = true,
+): readonly unknown[] {
   let now = values;
   for (const s of steps) {
     const next = step(now, s);

@@ -76,7 +76,9 @@ export function objectPrinter({ flags, env }: Invocation): ObjectPrinter | undef
 function templateFile(env: Env, path: string): string {
   const text = env.readFile?.(path);
   if (text !== undefined) return text;
-  throw new KubectlError(`error reading --template ${path}, open ${path}: no such file or directory`);
+  throw new KubectlError(
+    `error reading --template ${path}, open ${path}: no such file or directory`,
+  );
 }
 
 /** Converts a line of headers and a line of paths to `HEADER:PATH,…`. */

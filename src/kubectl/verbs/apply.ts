@@ -94,7 +94,8 @@ async function prune(c: Invocation, infos: readonly Info[], o: ApplyOptions): Pr
 }
 
 function optionsOf(c: Invocation): ApplyOptions {
-  if (!c.flags.bool('overwrite')) throw new KubectlError('not modelled: kubectl apply --overwrite=false');
+  if (!c.flags.bool('overwrite'))
+    throw new KubectlError('not modelled: kubectl apply --overwrite=false');
   const serverSide = c.flags.bool('server-side');
   const dryRun = dryRunOf(c.flags);
   if (serverSide && dryRun === 'client') {

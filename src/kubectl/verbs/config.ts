@@ -50,7 +50,8 @@ const getContexts: Action = (file, c) => {
   return tabbed(lines([...head, ...rows]), TABLE_TABS);
 };
 
-const view: Action = (file, { flags }) => {
+const view: Action = (file, c) => {
+  const { flags } = c;
   if (flags.bool('minify')) file.current = flags.text('context') || file.current;
   const used = { ...file.context.get(file.current), context: file.current };
   const shown = ([key, value]: [string, unknown]): [string, unknown] => {
@@ -70,7 +71,7 @@ const view: Action = (file, { flags }) => {
       else file[section].set(name, Object.fromEntries(Object.entries(entry).map(shown)));
     }
   }
-  const printer = objectPrinter(flags);
+  const printer = objectPrinter(c);
   if (!printer) throw new KubectlError('--output must not be a table format');
   return printer.print(configObject(file));
 };

@@ -7,7 +7,14 @@ import { listAt, textAt } from '../print/read.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 
-const TYPES = ['events', 'replication-controllers', 'services', 'daemonsets', 'deployments', 'replicasets'];
+const TYPES = [
+  'events',
+  'replication-controllers',
+  'services',
+  'daemonsets',
+  'deployments',
+  'replicasets',
+];
 
 function write({ flags, env }: Invocation, file: string, text: string): void {
   const directory = flags.text('output-directory');

@@ -8,7 +8,11 @@ import { withChangeCause } from '../cli/changeCause.ts';
 
 /** `kubectl edit` opens its objects in the editor. Apply there saves them. */
 export const EDIT: Command = {
-  flags: { ...FILE_FLAGS, record: { type: 'bool' }, output: { type: 'string', short: 'o', initial: 'yaml' } },
+  flags: {
+    ...FILE_FLAGS,
+    record: { type: 'bool' },
+    output: { type: 'string', short: 'o', initial: 'yaml' },
+  },
   async run(c) {
     const format = c.flags.text('output');
     if (format !== 'yaml') throw new KubectlError(`not modelled: kubectl edit -o ${format}`);
@@ -17,7 +21,9 @@ export const EDIT: Command = {
     const [first] = found;
     if (!first) throw new KubectlError('edit cancelled, no objects found');
     const name = `edit-${first.kind.kind.toLowerCase()}-${first.object.metadata?.name}.yaml`;
-    const text = found.map((f) => EDIT_HEADER + editableText(withChangeCause(c, f.object))).join('---\n');
+    const text = found
+      .map((f) => EDIT_HEADER + editableText(withChangeCause(c, f.object)))
+      .join('---\n');
     if (!c.env.edit?.(name, text))
       throw new KubectlError('not modelled: kubectl edit (there is no editor here: use apply)');
     for (const { object } of found)

@@ -91,7 +91,7 @@ class EventPrinter {
   }
 
   print(events: readonly KubeObject[]): void {
-    const printer = objectPrinter(this.#c.flags);
+    const printer = objectPrinter(this.#c);
     if (printer) {
       const list = { apiVersion: 'v1', items: events, kind: 'EventList', metadata: {} };
       this.#c.env.out(printer.print(list as unknown as KubeObject));

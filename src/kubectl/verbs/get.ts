@@ -9,12 +9,7 @@ import { objectPrinter } from '../print/objectPrinter.ts';
 import { sortedBy, sortObjects } from '../print/sortBy.ts';
 import type { Row, Table } from '../print/Table.ts';
 import type { Target, Targets } from '../resources/targets.ts';
-import {
-  blameNamespace,
-  selectorQuery,
-  targetsOf,
-  typedItems,
-} from '../resources/targets.ts';
+import { blameNamespace, selectorQuery, targetsOf, typedItems } from '../resources/targets.ts';
 import { sendRaw } from './raw.ts';
 import { getWatch } from './getWatch.ts';
 import { TABLE_ACCEPT } from './tableOptions.ts';

@@ -38,7 +38,8 @@ export async function getWatch(
   for await (const page of pages as AsyncIterable<KubeObject>) {
     listed = page.metadata?.resourceVersion;
     if (c.flags.bool('watch-only')) break;
-    for (const o of 'items' in page ? typedItems(page as Page, target.kind) : [page]) show(o, 'ADDED');
+    for (const o of 'items' in page ? typedItems(page as Page, target.kind) : [page])
+      show(o, 'ADDED');
   }
   const watching = {
     ...query,

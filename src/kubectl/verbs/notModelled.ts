@@ -6,7 +6,6 @@ export function notModelled(name: string): Command {
   return {
     flags: {},
     deaf: true,
-    run: () =>
-      Promise.reject(new ExitError(1, `error: not modelled: kubectl ${name}\n`)),
+    run: () => Promise.reject(new ExitError(1, `error: not modelled: kubectl ${name}\n`)),
   };
 }

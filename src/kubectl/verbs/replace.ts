@@ -30,7 +30,9 @@ export const REPLACE: Command = {
     }
     if (c.flags.has('raw')) return sendRaw(c, 'PUT');
     const { infos: read, unusable } = readFiles(c);
-    const infos = c.flags.bool('save-config') ? read.map((info) => ({ ...info, object: annotated(info.object) })) : read;
+    const infos = c.flags.bool('save-config')
+      ? read.map((info) => ({ ...info, object: annotated(info.object) }))
+      : read;
     const errors: Error[] = unusable.map((u) => u.error);
     if (infos.length === 0 && errors.length === 0) {
       throw new KubectlError('no objects passed to replace');

@@ -41,7 +41,10 @@ async function scaleOne(c: Invocation, f: Found, replicas: number): Promise<void
   const dryRun = dryRunOf(c.flags);
   if (dryRun !== 'client') {
     await checkCurrent(c, f);
-    const patch = { ...(c.flags.has('resource-version') && { metadata: lockedBy(c) }), spec: { replicas } };
+    const patch = {
+      ...(c.flags.has('resource-version') && { metadata: lockedBy(c) }),
+      spec: { replicas },
+    };
     await patchObject(c, f, 'merge-patch', { patch, manager: 'kubectl', subresource: 'scale' });
     const timeout = c.flags.duration('timeout');
     if (timeout !== 0 && dryRun === 'none') await waitFor(c, f, replicas, timeout);

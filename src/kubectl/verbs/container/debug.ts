@@ -71,7 +71,8 @@ function configured(c: Invocation, base: Json): Json {
   if (!flags.has('custom')) return container;
   const path = flags.text('custom');
   const custom = readManifest(c.env.readFile?.(path) ?? '')[0]?.value;
-  if (!custom) throw new KubectlError(`must pass a container spec json file for custom profile: ${path}`);
+  if (!custom)
+    throw new KubectlError(`must pass a container spec json file for custom profile: ${path}`);
   return mergePatch(container, custom) as Json;
 }
 

@@ -26,7 +26,10 @@ export function namedObject(c: Invocation, target: string): Promise<KubeObject> 
 }
 
 /** Returns the selected Pods; waits up to `--pod-running-timeout` for the first. */
-export async function awaitPods(c: Invocation, labelSelector: string): Promise<readonly KubeObject[]> {
+export async function awaitPods(
+  c: Invocation,
+  labelSelector: string,
+): Promise<readonly KubeObject[]> {
   for (let left = c.flags.duration('pod-running-timeout'); ; left -= SECOND) {
     const pods = await listObjects(c, POD_KIND, c.namespace, { labelSelector });
     if (pods.length > 0) return pods;

@@ -124,8 +124,12 @@ export const CREATE_SECRET_DOCKER: Command = generator({
   failure: 'failed to create secret',
   make: (c, name) => {
     const secret = (config: string) =>
-      named(c, 'Secret', name, { ...encoded({ '.dockerconfigjson': config }), type: 'kubernetes.io/dockerconfigjson' });
-    if (c.flags.has('from-file')) return secret(fileText(c, c.flags.text('from-file').replace(/^.*=/, '')));
+      named(c, 'Secret', name, {
+        ...encoded({ '.dockerconfigjson': config }),
+        type: 'kubernetes.io/dockerconfigjson',
+      });
+    if (c.flags.has('from-file'))
+      return secret(fileText(c, c.flags.text('from-file').replace(/^.*=/, '')));
     const [username, password, email] = ['username', 'password', 'email'].map((f) =>
       c.flags.text(`docker-${f}`),
     );
@@ -143,7 +147,11 @@ export const CREATE_SECRET_DOCKER: Command = generator({
 
 /** Models: kubectl pkg/cmd/create/create_secret_tls.go; the pair is not validated. */
 export const CREATE_SECRET_TLS: Command = generator({
-  flags: { cert: { type: 'string' }, key: { type: 'string' }, 'append-hash': SOURCES['append-hash'] },
+  flags: {
+    cert: { type: 'string' },
+    key: { type: 'string' },
+    'append-hash': SOURCES['append-hash'],
+  },
   failure: 'failed to create secret',
   make: (c, name) => {
     if (c.flags.text('cert') === '' || c.flags.text('key') === '') {

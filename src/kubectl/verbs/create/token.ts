@@ -26,7 +26,9 @@ export const CREATE_TOKEN: Command = {
       );
     }
     const seconds = Math.trunc(c.flags.duration('duration') / 1_000_000);
-    const [kind, bound, uid] = ['kind', 'name', 'uid'].map((f) => c.flags.text(`bound-object-${f}`));
+    const [kind, bound, uid] = ['kind', 'name', 'uid'].map((f) =>
+      c.flags.text(`bound-object-${f}`),
+    );
     const printer = objectPrinter(c);
     const spec = {
       ...(kind && { boundObjectRef: { apiVersion: 'v1', kind, name: bound, uid } }),

@@ -81,7 +81,9 @@ function withEnv(c: Invocation, o: KubeObject, changes: readonly EnvChange[]): K
     const met = changeContainers(spec, c.flags.text('containers'), (container) => {
       let env = [...listAt(container, 'env')];
       for (const change of changes) {
-        const old = c.flags.bool('overwrite') ? undefined : env.find((e) => e['name'] === change.name);
+        const old = c.flags.bool('overwrite')
+          ? undefined
+          : env.find((e) => e['name'] === change.name);
         if (old && !change.remove && old['value'] !== change.value) {
           throw new KubectlError(
             `'${change.name}' already has a value (${textAt(old, 'value')}), and --overwrite is false`,
