@@ -5,7 +5,7 @@ import { IngressControllerActor } from './addons/ingress/IngressControllerActor.
 import { OverlayCniActor } from './addons/overlaycni/OverlayCniActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 
-import type { ClusterConfig, MachineConfig } from './api/ClusterConfig.ts';
+import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { addonsReady } from './bootstrap/addonsReady.ts';
 import { controlPlanePods } from './bootstrap/controlPlanePods.ts';
@@ -37,6 +37,7 @@ import { SECOND } from './sim/time.ts';
 import { beginTerminalTask, beginTraffic, trafficError } from './traffic.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
+import { NO_USERSPACE } from './network/kubeproxy/RuleSource.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {
@@ -46,6 +47,8 @@ export interface ClusterSize {
   /** When absent, the cluster starts without add-ons. */
   readonly addons?: boolean;
   readonly epoch?: number;
+  /** Adds the machines of a preset, which `openPreset` then fills. */
+  readonly preset?: Preset;
 }
 
 /** An immutable snapshot of a cluster: its processes and its machines. */
@@ -123,15 +126,21 @@ export class Cluster {
   readonly #models = new ProxyModels();
   readonly #policyModels = new PolicyModels();
   readonly #podCIDR: string;
+  /** Numbers of the processes and machines of the configuration. */
   readonly #actors: number;
+  readonly #configured: number;
+  readonly #byMachine = new Map<string, Actor[]>();
 
   constructor(size: ClusterSize) {
     const controlPlanes = listOf(size.controlPlanes, controlPlaneMachine);
     const workers = listOf(size.workers, workerMachine);
     const addons = size.addons ?? false;
-    const { seed, epoch } = size;
-    this.config = { seed, controlPlanes, workers, addons, ...(epoch !== undefined && { epoch }) };
-    const wide = controlPlanes.length + workers.length > WIDE;
+    const { seed, epoch, preset } = size;
+    const optional = { ...(epoch !== undefined && { epoch }), ...(preset && { preset }) };
+    this.config = { seed, controlPlanes, workers, addons, ...optional };
+    const machines = [...controlPlanes, ...workers, ...listOf(preset?.nodes ?? 0, workerMachine)];
+    this.#configured = machines.length;
+    const wide = preset !== undefined || machines.length > WIDE;
     this.#podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
     this.sim = new Simulation(seed, epoch);
     const etcds: EtcdActor[] = [];
@@ -162,7 +171,7 @@ export class Cluster {
       (from, to) => wireUs(this.sim.network.link(from, to), this.sim.prng),
       (p) => this.cloud?.balancers.machineFor(p),
     );
-    for (const m of [...controlPlanes, ...workers]) this.#construct(m);
+    for (const m of machines) this.#construct(m);
     this.outside = new KernelActor(this.sim, OUTSIDE, this.fabric, () => undefined);
     this.traffic = new Traffic(this.outside);
     this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), addons);
@@ -192,8 +201,9 @@ export class Cluster {
    * serves. Throws when it does not.
    */
   boot(later: readonly string[] = []): void {
+    const skipped = new Set(later);
     for (const a of this.sim.actors) {
-      if (!later.includes(a.machine) && !runsInContainer(a)) this.sim.start(a);
+      if (!skipped.has(a.machine) && !runsInContainer(a)) this.sim.start(a);
     }
     const until = this.sim.now + BOOT_US;
     while (!this.#booted()) {
@@ -225,6 +235,7 @@ export class Cluster {
       }
       case 'proxyMode':
         if (!PROXY_MODES.includes(c.mode)) return `not modelled: kube-proxy mode ${c.mode}`;
+        if (c.mode === 'userspace' && this.config.preset) return NO_USERSPACE;
         if (c.scheduler !== undefined && !SCHEDULERS.has(c.scheduler)) {
           return `not modelled: ipvs scheduler ${c.scheduler}`;
         }
@@ -300,8 +311,7 @@ export class Cluster {
   }
 
   #saved(sim: Keyframe): ClusterKeyframe {
-    const { controlPlanes, workers } = this.config;
-    const added = this.machines.slice(controlPlanes.length + workers.length);
+    const added = this.machines.slice(this.#configured);
     return { sim, added, removed: this.#removed };
   }
 
@@ -310,8 +320,6 @@ export class Cluster {
    * processes with parts that the keyframe lacks.
    */
   load(k: ClusterKeyframe): readonly Actor[] {
-    const { controlPlanes, workers } = this.config;
-    const first = controlPlanes.length + workers.length;
     this.sim.truncate(this.#actors);
     const lists = [
       this.machines,
@@ -323,7 +331,7 @@ export class Cluster {
       this.agents,
       this.ingresses,
     ];
-    for (const list of lists) (list as unknown[]).length = first;
+    for (const list of lists) (list as unknown[]).length = this.#configured;
     this.fabric.forget();
     // The provisioner follows the workers that existed when it was first constructed.
     for (const m of [...k.added, undefined]) {
@@ -346,11 +354,11 @@ export class Cluster {
 
   /** Stops everything on a machine, or starts it again. */
   stopMachine(machine: string, how: StopKind): void {
-    for (const a of this.#on(machine)) this.sim.stop(a, how);
+    for (const a of this.actorsOn(machine)) this.sim.stop(a, how);
   }
 
   startMachine(machine: string): void {
-    for (const a of this.#on(machine)) if (!runsInContainer(a)) this.sim.start(a);
+    for (const a of this.actorsOn(machine)) if (!runsInContainer(a)) this.sim.start(a);
   }
 
   #construct(machine: MachineConfig): void {
@@ -380,6 +388,7 @@ export class Cluster {
       kernel: () => kernel,
       file: () => fileOf('kube-proxy', '/var/lib/kube-proxy/config.conf'),
       models: this.#models,
+      onDemand: this.config.preset !== undefined,
     });
     (this.proxies as KubeProxyActor[]).push(proxy);
     const corefile = (): string => fileOf('coredns', '/etc/coredns/Corefile');
@@ -393,6 +402,9 @@ export class Cluster {
     (this.agents as OverlayCniActor[]).push(agent);
     const ingress = new IngressControllerActor(this.sim, machine.name, servers);
     (this.ingresses as IngressControllerActor[]).push(ingress);
+    const isControlPlane = this.config.controlPlanes.includes(machine);
+    const actors = this.sim.actors.slice(isControlPlane ? 0 : runtime.id);
+    this.#byMachine.set(machine.name, actors.filter((a) => a.machine === machine.name));
     this.fabric.forget();
   }
 
@@ -450,9 +462,10 @@ export class Cluster {
     this.kubectl.submit({ method: 'DELETE', path: `/api/v1/nodes/${machine}` }, root);
   }
 
-  #on(machine: string): readonly Actor[] {
+  /** Returns the processes of one of `machines`; none when it was removed. */
+  actorsOn(machine: string): readonly Actor[] {
     if (this.#removed.includes(machine)) return [];
-    return this.sim.actors.filter((a) => a.machine === machine);
+    return this.#byMachine.get(machine) ?? [];
   }
 
   #stored(key: string): unknown {

@@ -8,6 +8,7 @@ import type { Actor } from './sim/Actor.ts';
 import type { Simulation } from './sim/Simulation.ts';
 import { canonicalQuantity } from './api/quantity.ts';
 import { MS } from './sim/time.ts';
+import { ZONE_LABEL } from './api/machines.ts';
 
 /** Exit code of a process that SIGKILL ended. */
 const KILLED = 137;
@@ -18,13 +19,17 @@ interface Faulty {
   readonly apiServers: readonly ApiServerActor[];
   readonly runtimes: readonly ContainerdActor[];
   present(): readonly MachineConfig[];
+  actorsOn(machine: string): readonly Actor[];
 }
 
-/** The processes that a target names: all of a machine, or one. Removed machines have none. */
+/** Returns the processes of a target: `zone=zone-a`, `worker-1` or `worker-1/kubelet`. */
 function targets(c: Faulty, target: string): readonly Actor[] {
-  const machine = target.split('/')[0]!;
-  if (!c.present().some((m) => m.name === machine)) return [];
-  return c.sim.actors.filter((a) => a.name === target || a.machine === target);
+  const [machine, process] = target.split('/');
+  return c
+    .present()
+    .filter((m) => m.name === machine || target === `zone=${m.labels[ZONE_LABEL] ?? ''}`)
+    .flatMap((m) => c.actorsOn(m.name))
+    .filter((a) => process === undefined || a.name === target);
 }
 
 /** A container that runs in a Pod, found by the Pod's `namespace/name`. */

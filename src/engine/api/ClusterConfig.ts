@@ -16,6 +16,23 @@ export interface MachineConfig {
   readonly images: readonly string[];
 }
 
+/** Workers and workloads that a cluster has from its start; see `engine/preset`. */
+export interface Preset {
+  readonly nodes: number;
+  /** Pods of the workloads; the add-ons have two more on each node. */
+  readonly pods: number;
+  /** Number of Deployments, each with a Service. */
+  readonly services: number;
+  /** Whether each Pod has a readiness probe. */
+  readonly probes?: boolean;
+}
+
+/** A stage of opening a preset. */
+export type OpeningStage = 'controlPlane' | 'nodes' | 'pods' | 'caches';
+
+/** Receives the stage and the share of the whole work that is done, from 0 to 1. */
+export type OnProgress = (stage: OpeningStage, done: number) => void;
+
 /** A cluster's configuration. Together with the commands it is the whole input of a run. */
 export interface ClusterConfig {
   readonly seed: number;
@@ -29,4 +46,6 @@ export interface ClusterConfig {
   readonly addons: boolean;
   /** The time at which the clock starts, µs; absent: 2026-01-01. */
   readonly epoch?: number;
+  /** When present, `workers` is empty. */
+  readonly preset?: Preset;
 }

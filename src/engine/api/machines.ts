@@ -1,5 +1,8 @@
 import type { MachineConfig } from './ClusterConfig.ts';
 
+/** The label with a machine's zone. */
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
+
 const ZONES = ['a', 'b', 'c'];
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
@@ -25,7 +28,7 @@ export function workerMachine(i: number): MachineConfig {
     ip: `10.0.${Math.floor(host / 250)}.${host % 250}`,
     cpu: '4',
     memory: '8Gi',
-    labels: { 'topology.kubernetes.io/zone': `zone-${ZONES[i % 3]}` },
+    labels: { [ZONE_LABEL]: `zone-${ZONES[i % 3]}` },
     taints: [],
     images: [],
   };

@@ -13,7 +13,7 @@ import type { Informers } from '../common/Informers.ts';
 import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
 import type { TriggerTimes } from '../common/servicePods.ts';
 import { followServicePods, podsOfService, triggerTime } from '../common/servicePods.ts';
-import { subsetsOf } from './subsets.ts';
+import { OVER_CAPACITY, subsetsOf, withinCapacity } from './subsets.ts';
 
 const TRIGGER = 'endpoints.kubernetes.io/last-change-trigger-time';
 const MANAGED_BY = 'endpoints.kubernetes.io/managed-by';
@@ -33,7 +33,7 @@ interface EndpointsWrite {
 
 /**
  * Writes a Service's addresses into the older kind Endpoints.
- * Models: pkg/controller/endpoint/endpoints_controller.go; more than 1,000 addresses are not cut
+ * Models: pkg/controller/endpoint/endpoints_controller.go
  */
 export class EndpointsController extends Controller<Own> {
   readonly #services: Informer<Service>;
@@ -98,21 +98,21 @@ export class EndpointsController extends Controller<Own> {
 
   #write(key: string, s: Service, { old, subsets, at }: EndpointsWrite): void {
     const labels = labelsOf(s);
-    const same = old && semanticEqual(old.subsets, subsets);
-    if (same && semanticEqual(old.metadata?.labels, labels)) return;
     const { annotations, ...metadata } = old?.metadata ?? {};
-    const { [TRIGGER]: _, ...rest } = annotations ?? {};
+    const { [TRIGGER]: _, [OVER_CAPACITY]: truncated, ...rest } = annotations ?? {};
     const told = at === undefined ? rest : { ...rest, [TRIGGER]: at };
     const { namespace = '', name = '' } = s.metadata ?? {};
-    const made = {
+    const made = withinCapacity({
       ...old,
       metadata: { ...metadata, namespace, name, labels, annotations: told },
       ...(subsets.length > 0 ? { subsets } : {}),
-    };
+    });
     if (subsets.length === 0) delete (made as { subsets?: unknown }).subsets;
+    const same = old && semanticEqual(old.subsets, made.subsets) && semanticEqual(old.metadata?.labels, labels);
+    if (same && truncated === made.metadata?.annotations?.[OVER_CAPACITY]) return;
     const path = `/api/v1/namespaces/${namespace}/endpoints`;
-    const t = { then: 'written', failed: 'refused', data: made as Endpoints };
-    if (old) this.update(key, `${path}/${name}`, made as Endpoints, t);
+    const t = { then: 'written', failed: 'refused', data: made };
+    if (old) this.update(key, `${path}/${name}`, made, t);
     else this.create(key, path, made, t);
   }
 

@@ -1,6 +1,7 @@
 import type {
   EndpointAddress,
   EndpointPort,
+  Endpoints,
   EndpointSubset,
 } from '../../api/core/endpoints/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
@@ -55,9 +56,14 @@ function portText(p: EndpointPort | undefined): string {
   return p ? `${p.name ?? ''}|${p.port}|${p.protocol}|${p.appProtocol ?? ''}` : '';
 }
 
+/** Orders addresses by the text of their IP, then by their Pod's uid. */
+export function byAddress(a: EndpointAddress, b: EndpointAddress): number {
+  if (a.ip !== b.ip) return a.ip! < b.ip! ? -1 : 1;
+  return (a.targetRef?.uid ?? '') < (b.targetRef?.uid ?? '') ? -1 : 1;
+}
+
 function sortedSubset(ports: readonly EndpointPort[], behind: readonly Behind[]): EndpointSubset {
-  const id = (a: EndpointAddress): string => `${a.ip} ${a.targetRef?.uid ?? ''}`;
-  const sorted = [...behind].sort((a, b) => (id(a.address) < id(b.address) ? -1 : 1));
+  const sorted = [...behind].sort((a, b) => byAddress(a.address, b.address));
   const addresses = sorted.filter((b) => b.ready).map((b) => b.address);
   const notReadyAddresses = sorted.filter((b) => !b.ready).map((b) => b.address);
   return {
@@ -104,4 +110,38 @@ export function subsetsOf(s: Service, pods: readonly Pod[]): readonly EndpointSu
     }
   }
   return packed([...groups.values()]);
+}
+
+const CAPACITY = 1000;
+
+/** The annotation of Endpoints that list only a part of their addresses. */
+export const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
+
+/** Shortens lists in proportion to their lengths, to at most `room` items in all. */
+function shortened<T>(lists: readonly (readonly T[])[], room: number): readonly (readonly T[])[] {
+  const total = lists.reduce((n, list) => n + list.length, 0);
+  let left = room;
+  return lists.map((list) => {
+    const kept = list.slice(0, Math.min(left, Math.ceil((list.length * room) / total)));
+    left -= kept.length;
+    return kept;
+  });
+}
+
+/** Limits Endpoints to 1,000 addresses, ready ones first. Models: truncateEndpoints */
+export function withinCapacity(e: Endpoints): Endpoints {
+  const all = e.subsets ?? [];
+  const count = (list: 'addresses' | 'notReadyAddresses'): number => all.reduce((n, s) => n + (s[list]?.length ?? 0), 0);
+  if (count('addresses') + count('notReadyAddresses') <= CAPACITY) return e;
+  const ready = shortened(all.map((s) => s.addresses ?? []), CAPACITY);
+  const others = shortened(all.map((s) => s.notReadyAddresses ?? []), Math.max(0, CAPACITY - count('addresses')));
+  const subsets = all
+    .map(({ ports }, i) => ({
+      ...(ready[i]!.length > 0 && { addresses: ready[i] }),
+      ...(others[i]!.length > 0 && { notReadyAddresses: others[i] }),
+      ...(ports && { ports }),
+    }))
+    .filter((s) => s.addresses ?? s.notReadyAddresses);
+  const annotations = { ...e.metadata?.annotations, [OVER_CAPACITY]: 'truncated' };
+  return { ...e, metadata: { ...e.metadata, annotations }, subsets };
 }

@@ -37,6 +37,8 @@ export class EndpointSliceController extends Controller<Own> {
   readonly #slices: Informer<EndpointSlice>;
   readonly #pods: Informer<Pod>;
   readonly #nodes: Informer<Node>;
+  /** Derived: the Services with topology aware routing at a version of their cache. */
+  #aware: { readonly version: number; readonly keys: readonly string[] } | undefined;
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
     super(actor, api, {
@@ -83,7 +85,11 @@ export class EndpointSliceController extends Controller<Own> {
   /** Enqueues Services with topology aware routing, which depends on the zones' CPU. */
   #nodeSeen(old: Node | undefined, now: Node | undefined): void {
     if (!this.active || capacityOf(old) === capacityOf(now)) return;
-    for (const s of this.#services.list()) if (isTopologyAware(s)) this.enqueue(keyOfObject(s));
+    const { version } = this.#services;
+    if (this.#aware?.version !== version) {
+      this.#aware = { version, keys: this.#services.list().filter(isTopologyAware).map(keyOfObject) };
+    }
+    for (const key of this.#aware.keys) this.enqueue(key);
   }
 
   /** Enqueues the Service of a managed slice that differs from this controller's last write. */

@@ -65,9 +65,8 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     this.#graph = new Graph(this.#monitors);
   }
 
-  /** Rebuilds the derived dependency graph. */
   rebuild(): void {
-    this.#graph.rebuild();
+    this.#graph.clear();
   }
 
   override onStart(): void {
@@ -81,7 +80,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
   }
 
   protected begin(): void {
-    this.#graph.rebuild();
+    this.#graph.clear();
     this.#monitors.each((resource, o) => this.#consider(resource, undefined, o));
     this.#monitors.start();
   }

@@ -22,29 +22,33 @@ export function sameOwners(a: KubeObject, b: KubeObject): boolean {
 }
 
 /**
- * The dependency graph: derived from the informers' caches, rebuilt after a keyframe is loaded.
+ * The dependency graph: derived from the informers' caches, built at its first use.
  * Models: pkg/controller/garbagecollector/graph.go uidToNode
  */
 export class Graph {
   readonly #monitors: Monitors;
   /** Uid of an owner → queue keys of its dependents. */
-  readonly #dependents = new Map<string, Set<string>>();
+  #built: Map<string, Set<string>> | undefined;
 
   constructor(monitors: Monitors) {
     this.#monitors = monitors;
   }
 
-  rebuild(): void {
-    this.#dependents.clear();
-    this.#monitors.each((resource, o) => this.link(resource, o));
+  get #dependents(): Map<string, Set<string>> {
+    if (!this.#built) {
+      this.#built = new Map();
+      this.#monitors.each((resource, o) => this.link(resource, o));
+    }
+    return this.#built;
   }
 
   clear(): void {
-    this.#dependents.clear();
+    this.#built = undefined;
   }
 
   /** Notes an object as a dependent of its owners. */
   link(resource: string, o: KubeObject): void {
+    if (!this.#built) return;
     for (const r of ownersOf(o)) {
       const uid = r.uid ?? '';
       let keys = this.#dependents.get(uid);
@@ -54,6 +58,7 @@ export class Graph {
   }
 
   unlink(resource: string, o: KubeObject): void {
+    if (!this.#built) return;
     for (const r of ownersOf(o)) {
       const uid = r.uid ?? '';
       const keys = this.#dependents.get(uid);

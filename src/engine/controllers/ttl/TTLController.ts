@@ -24,6 +24,11 @@ export function stepFor(nodes: number, before: number): number {
   return step;
 }
 
+/** Returns the annotation of the nodes of a cluster that has grown to this size. */
+export function ttlAnnotation(nodes: number): Readonly<Record<string, string>> {
+  return { [ANNOTATION]: String(STEPS[stepFor(nodes, 0)]!.ttl) };
+}
+
 interface Reckoned {
   nodes: number;
   step: number;

@@ -3,14 +3,16 @@ import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Load } from '../netfilter/IpvsBalancer.ts';
 import { IpvsBalancer } from '../netfilter/IpvsBalancer.ts';
-import type { HookEnv, Netfilter, Transport } from '../netfilter/Netfilter.ts';
+import type { HookEnv, HookPacket, Netfilter, Transport } from '../netfilter/Netfilter.ts';
 import type { RecentList } from '../netfilter/RecentList.ts';
 import type { Connection } from './Conntrack.ts';
 import type { Judged } from './RuleLog.ts';
 import { RuleLog } from './RuleLog.ts';
 import { Conntrack } from './Conntrack.ts';
-import type { NodeRules } from './NodeRules.ts';
+import type { NodeRules, ProxyMode } from './NodeRules.ts';
 import { netfilterOf } from '../netfilter/netfilterOf.ts';
+import type { RuleSource } from '../kubeproxy/RuleSource.ts';
+import { sourceNetfilter } from '../kubeproxy/sourceRules.ts';
 
 /**
  * Rate limit of ICMP errors to one address: one per second, with a burst of six.
@@ -46,6 +48,8 @@ const NO_RULES: Netfilter = {
 export class Kernel implements Part {
   readonly state = {
     rules: null as NodeRules | null,
+    /** Is set instead of `rules` in a preset cluster. */
+    source: undefined as RuleSource | undefined,
     connections: new PMap<string, Connection>(),
     purgeAt: 0,
     conntrackMax: 0,
@@ -85,6 +89,7 @@ export class Kernel implements Part {
     if (how !== 'power') return;
     this.state.listening.clear();
     this.state.rules = null;
+    this.state.source = undefined;
     this.log.clear();
     this.state.recent.clear();
     this.state.icmp.clear();
@@ -104,6 +109,18 @@ export class Kernel implements Part {
     if (rules === this.state.rules) return;
     this.state.rules = rules;
     this.log.clear();
+  }
+
+  /** Like `write`, for rules that are generated on demand. */
+  writeSource(source: RuleSource): void {
+    this.touched();
+    this.state.source = source;
+    this.log.clear();
+  }
+
+  /** The mode that wrote the rules; undefined without rules. */
+  get mode(): ProxyMode | undefined {
+    return (this.state.source ?? this.state.rules)?.mode;
   }
 
   /** Opens or closes a listening port of a node program. */
@@ -129,8 +146,10 @@ export class Kernel implements Part {
     return process?.up ? process : undefined;
   }
 
-  get netfilter(): Netfilter {
-    const { rules } = this.state;
+  /** Returns the rules that judge a packet. */
+  netfilterFor(packet: HookPacket): Netfilter {
+    const { rules, source } = this.state;
+    if (source) return sourceNetfilter(source, packet, this.balancer);
     return rules ? netfilterOf(rules, this.balancer) : NO_RULES;
   }
 

@@ -3,13 +3,11 @@ import type { Service } from '../../api/core/service/fields.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
-import { hostPort } from '../../proxy/model/ipFamily.ts';
 import { serviceOfSlice } from '../../proxy/model/EndpointInfo.ts';
 import type { ProxiedPort } from '../../proxy/model/ProxyTracker.ts';
 import type { SyncDone } from '../../proxy/written/writtenBySync.ts';
 import type { ProxyConfig } from '../../proxy/model/ProxyConfig.ts';
 import type { ProxyHealthFacts } from '../../proxy/model/proxyHealth.ts';
-import { servicePortsOf } from '../../proxy/model/ServicePortInfo.ts';
 import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { MS, SECOND } from '../../sim/time.ts';
@@ -19,14 +17,16 @@ import type { Leftover, NodeRules, ProxyMode } from '../kernel/NodeRules.ts';
 import { leftoverOf, rulesCount } from '../kernel/NodeRules.ts';
 import { MEASURED_SYNCS, syncMs } from '../latency/syncCosts.ts';
 import { HealthPorts } from './HealthPorts.ts';
-import { iptablesRules } from './iptablesRules.ts';
-import { ipvsNodeRules } from './ipvsRules.ts';
-import { nftablesRules } from './nftablesRules.ts';
 import type { ProxyFile } from './readProxyFile.ts';
 import { readProxyFile } from './readProxyFile.ts';
 import type { Place, ProxyModel, ProxyModels, ServiceView } from './ProxyModel.ts';
 import { staleUdp } from './staleUdp.ts';
 import type { UserspaceMode } from './UserspaceMode.ts';
+import { MODE_RULES } from './modeRules.ts';
+import type { RuleSource } from './RuleSource.ts';
+import { NO_USERSPACE, sharedList } from './RuleSource.ts';
+import { portsText, serviceNames } from './servicePorts.ts';
+import { portsWith } from './sourceRules.ts';
 
 /** KubeProxyConfiguration minSyncPeriod of each mode. Models: pkg/proxy/apis/config/v1alpha1/defaults.go */
 const MIN_SYNC_US: Readonly<Record<ProxyMode, number>> = {
@@ -38,17 +38,6 @@ const MIN_SYNC_US: Readonly<Record<ProxyMode, number>> = {
 
 /** A full sync is due again after this. Models: pkg/proxy/util/iptables FullSyncPeriod */
 const FULL_SYNC_US = 3600 * SECOND;
-
-const RULES: Readonly<
-  Record<
-    Exclude<ProxyMode, 'userspace'>,
-    (m: ProxyModel, c: ProxyConfig, left: Leftover | null) => NodeRules
-  >
-> = {
-  iptables: iptablesRules,
-  nftables: nftablesRules,
-  ipvs: ipvsNodeRules,
-};
 
 /** KubeProxyConfiguration conntrack.maxPerCore and min. */
 const CONNTRACK_A_CORE = 32_768;
@@ -71,6 +60,8 @@ export interface SyncNote extends SyncDone {
   readonly at: number;
   readonly us: number;
   readonly full: boolean;
+  /** The number of Services of a sync that wrote a `RuleSource`; its ports are then empty. */
+  readonly services?: number;
 }
 
 /** Dependencies of a proxier. */
@@ -86,6 +77,8 @@ export interface KubeProxyOptions {
   readonly kernel: () => Kernel;
   /** Shared by all proxiers of a cluster. */
   readonly models: ProxyModels;
+  /** Whether a sync writes a `RuleSource` instead of rules. */
+  readonly onDemand: boolean;
   readonly userspace: UserspaceMode;
   /** Records an Event about the node. */
   readonly tell: (type: 'Normal' | 'Warning', reason: string, note: string) => void;
@@ -120,6 +113,9 @@ export class KubeProxy implements Part {
     /** The rules being written, and their ports. */
     rules: null as NodeRules | null,
     ports: null as readonly ProxiedPort[] | null,
+    /** The source being written, and the one that the last sync replaced. */
+    source: undefined as RuleSource | undefined,
+    replacedSource: undefined as RuleSource | undefined,
     /** Services of the running sync; null for all. */
     due: null as readonly string[] | null,
     /** Start time of the running sync. */
@@ -193,6 +189,7 @@ export class KubeProxy implements Part {
     s.partialSyncs = 0;
     s.syncs = [];
     s.replaced = null;
+    s.source = s.replacedSource = undefined;
     s.busy = false;
     s.rules = null;
     s.ports = null;
@@ -212,7 +209,8 @@ export class KubeProxy implements Part {
   #readFile(): void {
     const s = this.state;
     const file = readProxyFile(this.#o.file());
-    if (file.mode !== s.file.mode && file.mode !== s.mode) {
+    if (file.mode === 'userspace' && this.#o.onDemand) this.#o.tell('Warning', 'NotModelled', NO_USERSPACE);
+    else if (file.mode !== s.file.mode && file.mode !== s.mode) {
       s.left = leftoverOf(this.#o.kernel().state.rules, file.mode);
       s.mode = file.mode;
     }
@@ -238,8 +236,7 @@ export class KubeProxy implements Part {
   }
 
   #onService(old: Service | undefined, now: Service | undefined): void {
-    const of = (s: Service | undefined): string => JSON.stringify(servicePortsOf(s ?? {}, 'IPv4'));
-    if (of(old) !== of(now)) this.#touch(keyOfObject(old ?? now!));
+    if (portsText(old) !== portsText(now)) this.#touch(keyOfObject(old ?? now!));
   }
 
   #onSlice(old: EndpointSlice | undefined, now: EndpointSlice | undefined): void {
@@ -304,17 +301,7 @@ export class KubeProxy implements Part {
    * Returns a lookup from address to Service port name ('' for none), from this proxier's cache.
    */
   serviceNames(): (t: Tuple) => string {
-    const names = new Map<string, string>();
-    for (const s of this.#o.services.list()) {
-      for (const p of servicePortsOf(s, 'IPv4')) {
-        for (const ip of [p.clusterIP, ...p.externalIPs, ...p.loadBalancerVIPs]) {
-          names.set(`${p.protocol} ${hostPort(ip, p.port)}`, p.name);
-        }
-        if (p.nodePort !== 0) names.set(`${p.protocol} ${p.nodePort}`, p.name);
-      }
-    }
-    return ({ protocol, dst, dport }) =>
-      names.get(`${protocol} ${hostPort(dst, dport)}`) ?? names.get(`${protocol} ${dport}`) ?? '';
+    return serviceNames(this.#o.services.list());
   }
 
   #hourly(): void {
@@ -345,18 +332,41 @@ export class KubeProxy implements Part {
     s.busy = true;
     // The modes ipvs and userspace have no partial syncs.
     s.writesFull = s.full || s.mode === 'ipvs' || s.mode === 'userspace';
-    const model = (this.#model = this.#newModel());
-    const { rules, runs } = this.#rulesOf(model);
+    const { services, runs } = this.#o.onDemand ? this.#prepareSource() : this.#prepareRules();
     s.begunAt = this.#actor.now;
     s.due = s.full ? null : s.changed.keys();
     s.changed.clear();
     s.full = false;
-    s.rules = rules;
-    s.ports = model.ports;
     // ipvs recomputes everything each time, but writes only the differences to the kernel.
-    const anew = s.mode === 'ipvs' ? this.#o.kernel().state.rules?.mode !== 'ipvs' : s.writesFull;
-    const ms = syncMs(MEASURED_SYNCS, s.mode, model.services.size, { full: anew, runs });
+    const anew = s.mode === 'ipvs' ? this.#o.kernel().mode !== 'ipvs' : s.writesFull;
+    const ms = syncMs(MEASURED_SYNCS, s.mode, services, { full: anew, runs });
     this.#actor.after(Math.round(ms * MS), 'proxier.written', undefined);
+  }
+
+  #prepareRules() {
+    const model = (this.#model = this.#newModel());
+    const { rules, runs } = this.#rulesOf(model);
+    this.state.rules = rules;
+    this.state.ports = model.ports;
+    return { services: model.services.size, runs };
+  }
+
+  #prepareSource() {
+    const mode = this.state.mode as RuleSource['mode'];
+    const services = sharedList(this.#o.services);
+    const slices = sharedList(this.#o.slices);
+    this.state.source = { mode, config: this.config, zone: this.#place.zone, services, slices };
+    return { services: services.length, runs: 1 };
+  }
+
+  /** Completes a first, full sync at once, after the caches of a preset were filled directly. */
+  adoptCaches(): void {
+    const s = this.state;
+    const ms = syncMs(MEASURED_SYNCS, s.mode, this.#prepareSource().services, { full: true, runs: 1 });
+    Object.assign(s, { syncs: [], due: null, writesFull: true, fullSyncs: 0, partialSyncs: 0 });
+    s.begunAt = this.#actor.now - Math.round(ms * MS);
+    this.#written();
+    s.replacedSource = undefined;
   }
 
   /** Returns the mode's rules for the model, and the number of runs of its tool. */
@@ -364,7 +374,7 @@ export class KubeProxy implements Part {
     const { mode, left, full, changed } = this.state;
     const before = this.#o.kernel().state.rules === null ? null : left;
     if (mode !== 'userspace') {
-      return { rules: RULES[mode](model, this.config, before), runs: 1 };
+      return { rules: MODE_RULES[mode](model, this.config, before), runs: 1 };
     }
     const due = new Set([...(full ? model.services.keys() : []), ...changed.keys()]);
     const changes = new Map([...due].map((s) => [s, model.services.get(s)?.ports ?? []]));
@@ -408,23 +418,33 @@ export class KubeProxy implements Part {
       if (s.mode !== 'userspace') staleUdp(kernel, s.ports, this.#actor.now);
       // The userspace mode had no health checks of Services.
       this.health.sync(s.mode === 'userspace' ? [] : s.ports);
-      this.#tell(s.rules);
-    }
+      this.#tell(s.rules.mode, rulesCount(s.rules));
+    } else if (s.source) this.#writeSource(s.source, kernel);
     s.rules = null;
     s.ports = null;
     if (s.full || s.changed.size > 0) this.#ask();
   }
 
-  #note({ mode }: NodeRules, ports: readonly ProxiedPort[]): SyncNote {
+  #writeSource(source: RuleSource, kernel: Kernel): void {
+    const s = this.state;
+    const services = source.services.length;
+    s.syncs = [...s.syncs, { ...this.#note(source, s.inForce), services }].slice(-SYNCS_MAX);
+    s.source = undefined;
+    s.replacedSource = kernel.state.source;
+    kernel.writeSource(source);
+    if (kernel.state.connections.size > 0) staleUdp(kernel, portsWith(source, 'udp'), this.#actor.now);
+    this.health.sync(portsWith(source, 'health'));
+    this.#tell(source.mode, services);
+  }
+
+  #note({ mode }: NodeRules | RuleSource, ports: readonly ProxiedPort[]): SyncNote {
     const { endedAt, begunAt, writesFull: full, due, inForce } = this.state;
     const before = this.#o.kernel().state.rules?.mode === mode ? inForce : [];
     const went = { mode, before, ports, ...(due ? { changed: due } : {}) };
     return { ...went, at: endedAt, us: endedAt - begunAt, full };
   }
 
-  #tell(rules: NodeRules): void {
-    const { mode } = rules;
-    const num = rulesCount(rules);
+  #tell(mode: ProxyMode, num: number): void {
     const { sim } = this.#actor;
     if (sim.root === 0) return;
     sim.note(this.#actor, { kind: 'work', verb: 'SyncProxyRules', object: mode, num });

@@ -23,6 +23,7 @@ export interface KubeProxyFacts {
   /** Text of its configuration file. */
   readonly file: () => string;
   readonly models: ProxyModels;
+  readonly onDemand: boolean;
 }
 
 /** kubeadm's KubeProxyConfiguration on a node with one network interface. */
@@ -98,6 +99,7 @@ export class KubeProxyActor extends Actor {
       cores,
       kernel,
       models,
+      onDemand: facts.onDemand,
       userspace,
       tell,
     };

@@ -226,7 +226,7 @@ export class LoadRuns implements Part {
     const endpoint = f.response?.by ?? f.endpoint ?? '';
     const us = this.#actor.now - t.at;
     const { rules } = this.#kernel.state;
-    const mode = rules ? modeName(rules) : '';
+    const mode = rules ? modeName(rules) : (this.#kernel.mode ?? '');
     const call: LoadCall = { at: t.at, us, status, outcome: f.outcome, endpoint, mode };
     state.calls.set(key(ip, ++state.count), call);
     state.calls.delete(key(ip, state.count - KEPT));

@@ -206,7 +206,7 @@ export class Walker {
     const { podCIDR } = m.cni.state;
     const redirectTo = inInterface === 'cni0' ? gatewayOf(podCIDR) : m.ip;
     const env = m.kernel.env((ip) => isOwn(m, ip), redirectTo);
-    return judgeAtNode(m.kernel.netfilter, packet, env);
+    return judgeAtNode(m.kernel.netfilterFor(packet), packet, env);
   }
 
   /**

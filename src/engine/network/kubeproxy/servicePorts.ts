@@ -1,0 +1,27 @@
+import type { Service } from '../../api/core/service/fields.ts';
+import { hostPort } from '../../proxy/model/ipFamily.ts';
+import { servicePortsOf } from '../../proxy/model/ServicePortInfo.ts';
+import type { Tuple } from '../kernel/Conntrack.ts';
+
+const NO_SERVICE: Service = {};
+const texts = new WeakMap<Service, string>();
+
+/** Returns a text that is equal for Services with equal rules; computed once for all nodes. */
+export function portsText(service = NO_SERVICE): string {
+  let text = texts.get(service);
+  if (!text) texts.set(service, (text = JSON.stringify(servicePortsOf(service, 'IPv4'))));
+  return text;
+}
+
+/** Returns a lookup from address to Service port name ('' for none). */
+export function serviceNames(services: readonly Service[]): (t: Tuple) => string {
+  const names = new Map<string, string>();
+  for (const p of services.flatMap((s) => servicePortsOf(s, 'IPv4'))) {
+    for (const ip of [p.clusterIP, ...p.externalIPs, ...p.loadBalancerVIPs]) {
+      names.set(`${p.protocol} ${hostPort(ip, p.port)}`, p.name);
+    }
+    if (p.nodePort !== 0) names.set(`${p.protocol} ${p.nodePort}`, p.name);
+  }
+  return ({ protocol, dst, dport }) =>
+    names.get(`${protocol} ${hostPort(dst, dport)}`) ?? names.get(`${protocol} ${dport}`) ?? '';
+}
