@@ -393,7 +393,8 @@ describe('the house', () => {
   });
 
   it('lets the API server alone talk to etcd', () => {
-    const allowed = /^engine\/(etcd|apiserver|checkers)\/|^engine\/Cluster|^(worker|tools)\//;
+    const allowed =
+      /^engine\/(etcd|apiserver|checkers|preset)\/|^engine\/Cluster|^(worker|tools)\//;
     const others = sources.filter((s) => !allowed.test(s.path));
     const bad = others.filter((s) =>
       s.imports.some((i) => i.startsWith('.') && within(targetOf(s, i), 'engine/etcd')),

@@ -404,7 +404,10 @@ export class Cluster {
     (this.ingresses as IngressControllerActor[]).push(ingress);
     const isControlPlane = this.config.controlPlanes.includes(machine);
     const actors = this.sim.actors.slice(isControlPlane ? 0 : runtime.id);
-    this.#byMachine.set(machine.name, actors.filter((a) => a.machine === machine.name));
+    this.#byMachine.set(
+      machine.name,
+      actors.filter((a) => a.machine === machine.name),
+    );
     this.fabric.forget();
   }
 

@@ -10,6 +10,7 @@ import type {
   PodRow,
   TraceRowView,
 } from './rows.ts';
+import type { OpeningStage } from '../engine/api/ClusterConfig.ts';
 
 /** Version of the protocol between page and worker. */
 export const PROTOCOL_VERSION = 4;
@@ -136,6 +137,13 @@ export interface Progress {
   readonly until: number;
 }
 
+/** Progress of opening a preset. The next base frame ends it. */
+export interface Opening {
+  readonly type: 'opening';
+  readonly stage: OpeningStage;
+  readonly percent: number;
+}
+
 /** Reports that the engine failed, and where. `recover` loads the newest keyframe. */
 export interface Crash {
   readonly type: 'crash';
@@ -161,6 +169,7 @@ export type ToPage =
   | { readonly type: 'ready'; readonly version: number }
   | Frame
   | Progress
+  | Opening
   | Reply
   | Stream
   | Crash

@@ -3,6 +3,8 @@ export interface RulesAnswer {
   /** `iptables` …, or '' while there are none. */
   readonly mode: string;
   readonly tables: readonly { readonly table: string; readonly text: string }[];
+  /** Number of Services whose rules are left out of `tables` and `change`. */
+  readonly omitted: number;
   /** kube-proxy runs. */
   readonly running: boolean;
   readonly fullSyncs: number;
@@ -25,8 +27,8 @@ export interface SyncTold {
   readonly mode: string;
   /** Services that it was for. */
   readonly services: number;
-  /** Lines and bytes of text, and the number of individual calls. */
-  readonly wrote: { readonly lines: number; readonly bytes: number; readonly calls: number };
+  /** Lines and bytes of text, and the number of individual calls; absent in a preset cluster. */
+  readonly wrote?: { readonly lines: number; readonly bytes: number; readonly calls: number };
 }
 
 /** The first lines that a sync removed and added, and their total counts. */

@@ -1,11 +1,12 @@
 import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
-import type { ClusterConfig, MachineConfig } from '../engine/api/ClusterConfig.ts';
+import type { ClusterConfig, MachineConfig, Preset } from '../engine/api/ClusterConfig.ts';
 
 /** A cluster that the page can open, by its name in the URL (`?scenario=`). */
 export interface Scenario {
   readonly id: string;
   readonly controlPlanes: readonly MachineConfig[];
   readonly workers: readonly MachineConfig[];
+  readonly preset?: Preset;
 }
 
 function scenario(id: string, controlPlanes: number, workers: number): Scenario {
@@ -25,6 +26,12 @@ export const SCENARIOS: readonly Scenario[] = [
   scenario('rack', 5, 24),
 ];
 
+/** Large clusters that start with their workloads running. */
+export const PRESETS: readonly Scenario[] = [
+  { ...scenario('large-500', 3, 0), preset: { nodes: 500, pods: 15_000, services: 1000 } },
+  { ...scenario('large', 3, 0), preset: { nodes: 5000, pods: 150_000, services: 10_000 } },
+];
+
 /** Clusters of the control-plane lab: as many members of etcd as there can be. */
 const MEMBERS: readonly Scenario[] = [2, 4, 5, 6, 7].map((n) => scenario(`members-${n}`, n, 3));
 
@@ -32,7 +39,7 @@ const MEMBERS: readonly Scenario[] = [2, 4, 5, 6, 7].map((n) => scenario(`member
 const LESSON = scenario('lesson', 1, 3);
 
 /** Every cluster that a link may name. */
-export const ALL_SCENARIOS: readonly Scenario[] = [LESSON, ...SCENARIOS, ...MEMBERS];
+export const ALL_SCENARIOS: readonly Scenario[] = [LESSON, ...SCENARIOS, ...MEMBERS, ...PRESETS];
 
 /** The scenario of a name; an unknown name and '' get the default: three and three machines. */
 export function scenarioOf(id: string): Scenario {
@@ -41,6 +48,6 @@ export function scenarioOf(id: string): Scenario {
 
 /** A scenario's cluster. */
 export function scenarioConfig(id: string, seed: number): ClusterConfig {
-  const { controlPlanes, workers } = scenarioOf(id);
-  return { seed, controlPlanes, workers, addons: true };
+  const { controlPlanes, workers, preset } = scenarioOf(id);
+  return { seed, controlPlanes, workers, addons: true, ...(preset && { preset }) };
 }

@@ -4,8 +4,8 @@ import type { ToPage, ToWorker } from '../protocol/messages.ts';
 function needsDeferred(m: ToWorker): boolean {
   if (m.type !== 'order') return 'id' in m;
   const { order } = m;
-  if (order.ask === 'start') return order.input !== undefined;
-  if (order.ask === 'resume') return order.from !== undefined;
+  if (order.ask === 'start') return (order.input ?? order.config.preset) !== undefined;
+  if (order.ask === 'resume') return (order.from ?? order.config?.preset) !== undefined;
   return !['arrive', 'unkept', 'forget', 'trace'].includes(order.ask);
 }
 

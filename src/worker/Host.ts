@@ -19,6 +19,7 @@ import { Refusal, textOf } from './Refusal.ts';
 import { Run } from './Run.ts';
 import { decodeSnapshot } from './snapshot.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
+import { openingProgress } from './openingProgress.ts';
 
 /** Longest time the engine runs before the worker handles messages again, ms. */
 const SLICE_MS = 4;
@@ -274,7 +275,7 @@ export class Host {
   }
 
   #start(id: number, o: Extract<Order, { ask: 'start' }>): unknown {
-    const run = new Run(o.input?.config ?? o.config);
+    const run = new Run(o.input?.config ?? o.config, undefined, openingProgress(this.#post));
     run.cluster.sim.trace.level = 'all';
     this.#running = o.paused !== true && !o.input;
     if (o.pace !== undefined) this.#pacer.pace = o.pace;

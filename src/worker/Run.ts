@@ -1,5 +1,5 @@
 import type { ClusterCommand, RecordedCommand, Stamp } from '../engine/api/ClusterCommand.ts';
-import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
+import type { ClusterConfig, OnProgress } from '../engine/api/ClusterConfig.ts';
 import type { ClusterKeyframe } from '../engine/Cluster.ts';
 import { Cluster } from '../engine/Cluster.ts';
 import type { PastRow } from '../protocol/rows.ts';
@@ -7,7 +7,8 @@ import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
 import type { Moment, RunRecord } from './past/RunRecord.ts';
 import { branchOf, branchRecord } from './past/RunRecord.ts';
-import { GAP_STEPS, thinned, thinSpans } from './past/thinned.ts';
+import { GAP_STEPS, presetGap, thinned, thinnedPreset, thinSpans } from './past/thinned.ts';
+import { openPreset } from '../engine/preset/openPreset.ts';
 
 /**
  * Returns the number of steps between keyframes. It grows with the number of processes, because
@@ -45,10 +46,10 @@ export class Run {
   #divergedAt = -1;
 
   /** Boots a cluster, or continues from a keyframe made elsewhere: the past before it is gone. */
-  constructor(config: ClusterConfig, from?: Origin) {
-    this.cluster = new Cluster(config);
+  constructor(config: ClusterConfig, from?: Origin, progress?: OnProgress) {
+    this.cluster = config.preset && !from ? openPreset(config, progress) : new Cluster(config);
     if (from) this.#continue(from.cluster);
-    else this.cluster.boot();
+    else if (!config.preset) this.cluster.boot();
     const until = this.stamp();
     const commands = [...(from?.commands ?? [])];
     this.#next = commands.length;
@@ -57,33 +58,41 @@ export class Run {
   }
 
   /** Restores a run at the newest keyframe before its moment; `goTo` replays the rest. */
-  static from(r: RunRecord): Run {
+  static from(r: RunRecord, progress?: OnProgress): Run {
     const branches = r.branches.map(branchOf);
     const open = branches.pop()!;
     const { commands } = r.moment;
     const isBefore = (k: KeyframeAt): boolean =>
       !before(r.moment, k.stamp) && k.commands <= commands;
     // Copy it, because each read of a stored keyframe's cluster decodes it again.
-    const frame = { ...(open.keyframes.findLast(isBefore) ?? open.keyframes[0]!) };
-    const run = new Run(r.config, { cluster: frame.cluster, commands: [] });
+    const stored = open.keyframes.findLast(isBefore) ?? open.keyframes[0];
+    const frame = stored && { ...stored };
+    const run = new Run(r.config, frame && { cluster: frame.cluster, commands: [] }, progress);
+    if (!frame) for (const b of [...branches, open]) b.keyframes = run.#branch.keyframes;
     run.#branch = open;
     run.#others = branches;
     run.#ids = r.ids;
     run.#byTime = r.byTime;
-    run.#load(frame);
+    if (frame) run.#load(frame);
     return run;
   }
 
-  /** Returns the run as plain data, with a keyframe at its end and the other `wanted` ones. */
+  /**
+   * Returns the run as plain data, with a keyframe at its end and the other `wanted` ones. The record
+   * of a preset has no keyframes: it is opened again and replayed.
+   */
   record(wanted: (k: KeyframeAt) => boolean): RunRecord {
-    if (!this.inPast) this.keep();
-    // Saving completes the keyframes that are still open.
-    this.cluster.save();
+    const { config } = this.cluster;
+    this.advanceHead();
+    if (!config.preset) {
+      if (!this.inPast) this.keep();
+      // Saving completes the keyframes that are still open.
+      this.cluster.save();
+    }
     const last = this.#branch.keyframes.at(-1);
     const branches = [...this.#others, this.#branch].map((b) =>
-      branchRecord(b, (k) => k === last || k === b.keyframes[0] || wanted(k)),
+      branchRecord(b, (k) => !config.preset && (k === last || k === b.keyframes[0] || wanted(k))),
     );
-    const { config } = this.cluster;
     return { config, ids: this.#ids, branches, moment: this.moment(), byTime: this.#byTime };
   }
 
@@ -159,8 +168,9 @@ export class Run {
     const { sim } = this.cluster;
     if (this.#next < this.#branch.commands.length && !this.#repeat(until)) return false;
     if (!sim.step(until)) return false;
-    const due = sim.steps - this.#keyframeAt >= keyframeSteps(sim.actors.length);
-    if (due && !this.inPast) this.keep();
+    const { preset } = this.cluster.config;
+    const gap = preset ? presetGap(preset) : keyframeSteps(sim.actors.length);
+    if (sim.steps - this.#keyframeAt >= gap && !this.inPast) this.keep();
     return true;
   }
 
@@ -205,7 +215,9 @@ export class Run {
     const marks = this.cluster.sim.trace.marks();
     const cluster = this.cluster.keyframe();
     const all = [...this.#branch.keyframes, { stamp, cluster, marks, commands: this.#next }];
-    this.#branch.keyframes = thinned(all);
+    const { preset } = this.cluster.config;
+    this.#branch.keyframes = preset ? thinnedPreset(all, preset) : thinned(all);
+    if (preset) for (const b of this.#others) b.keyframes = b.keyframes.slice(0, 1);
   }
 
   /** Loads the newest keyframe at or before a time; further steps replay the rest. */

@@ -24,6 +24,7 @@ import { whoCan } from './whoCan.ts';
 import type { CellQuestion } from './why.ts';
 import { movesUnder, schedulerConfiguration, whatWouldHelp, whyAnswer, whyCell } from './why.ts';
 import { currentUsage, loadHistory, scalingDecisions, usageHistory } from './usageAnswers.ts';
+import { checkSize, runHash } from './presetLimits.ts';
 
 /** A question about one node. */
 interface OfNode {
@@ -112,13 +113,15 @@ export const QUESTIONS = {
   forkOutlook,
   endFork,
   /** State hash: 16 hexadecimal digits. */
-  hash: ({ cluster }: Run): string => cluster.sim.hash(),
+  hash: ({ cluster }: Run): string => runHash(cluster),
   /** Virtual time, ms. */
   now: ({ cluster }: Run): number => cluster.sim.now / 1000,
   /** When the visitor changed something last, µs; 0: never. */
   lastChange: (run: Run): number => lastChange(run),
-  snapshot: ({ cluster, commands }: Run): Uint8Array =>
-    encodeSnapshot({ config: cluster.config, commands, cluster: cluster.save() }),
+  snapshot: ({ cluster, commands }: Run): Uint8Array => {
+    checkSize(cluster, 'snapshot');
+    return encodeSnapshot({ config: cluster.config, commands, cluster: cluster.save() });
+  },
   /** Configuration, commands and moment of this run: the content of a share code. */
   input: (run: Run): RunInput => ({
     config: run.cluster.config,

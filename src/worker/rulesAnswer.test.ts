@@ -77,7 +77,7 @@ describe('what the page asks of the network', () => {
       expect(syncs[0]!.full).toBe(mode === 'ipvs');
       expect(syncs[0]!.us).toBeGreaterThan(1000);
       if (mode !== 'ipvs') expect(syncs[0]!.services).toBe(1);
-      expect(syncs[0]!.wrote.lines).toBeGreaterThan(0);
+      expect(syncs[0]!.wrote!.lines).toBeGreaterThan(0);
       expect(change.added.join('\n')).toContain('10.96.7.7');
       expect(change.addedCount).toBeLessThan(8);
     },

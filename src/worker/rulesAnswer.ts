@@ -6,9 +6,18 @@ import { rulesExplained } from '../engine/network/kernel/rulesExplained.ts';
 import type { ConnectionsAnswer, ExplainedGroup, RulesAnswer } from '../protocol/networkAnswers.ts';
 import { rulesChange } from './rulesChange.ts';
 import { syncRows } from './syncRows.ts';
+import type { Kernel } from '../engine/network/kernel/Kernel.ts';
+import { firstRules } from '../engine/network/kubeproxy/sourceRules.ts';
 
 /** Maximum number of connections returned. */
 const ROWS_MAX = 500;
+
+/** Number of Services whose rules are returned in a preset cluster. */
+const SERVICES_MAX = 20;
+
+function shownRules({ rules, source }: Pick<Kernel['state'], 'rules' | 'source'>) {
+  return source ? firstRules(source, SERVICES_MAX) : rules;
+}
 
 function wayOf(t: Tuple): string {
   return `${t.src}:${t.sport} > ${t.dst}:${t.dport}`;
@@ -20,18 +29,20 @@ export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   const kernel = c.kernels[i]?.kernel;
   const proxy = c.proxies[i];
   if (!kernel || !proxy) return undefined;
-  const { rules, matched, judged } = kernel.state;
-  const { fullSyncs, partialSyncs, syncs, replaced } = proxy.proxier.state;
+  const { source, matched, judged } = kernel.state;
+  const rules = shownRules(kernel.state);
+  const { fullSyncs, partialSyncs, syncs, replaced, replacedSource } = proxy.proxier.state;
   const counts: Record<string, number> = {};
   matched.forEach((n, id) => void (counts[id] = n));
   return {
     mode: rules?.mode ?? '',
     tables: rules ? rulesTextOf(rules) : [],
+    omitted: Math.max(0, (source?.services.length ?? 0) - SERVICES_MAX),
     running: proxy.up,
     fullSyncs,
     partialSyncs,
     syncs: syncRows(syncs, proxy.proxier.config),
-    change: rulesChange(replaced, rules),
+    change: rulesChange(shownRules({ rules: replaced, source: replacedSource }), rules),
     matched: counts,
     judged: judged.map(({ asked, sent, end, lines, decided }) => ({
       asked: wayOf(asked),
@@ -72,6 +83,6 @@ export function connectionsAnswer(c: Cluster, node: string): ConnectionsAnswer |
 /** Returns the rules in a node's kernel line by line, each with what it does. */
 export function explainedRules(c: Cluster, node: string): readonly ExplainedGroup[] {
   const i = c.machines.findIndex((m) => m.name === node);
-  const rules = c.kernels[i]?.kernel.state.rules;
+  const rules = c.kernels[i] && shownRules(c.kernels[i].kernel.state);
   return rules ? rulesExplained(rules) : [];
 }

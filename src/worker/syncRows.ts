@@ -8,6 +8,8 @@ const known = new WeakMap<SyncNote, SyncTold>();
 
 function told(n: SyncNote, config: ProxyConfig): SyncTold {
   const { at, us, full, mode, ports, changed = [] } = n;
+  if (n.services !== undefined)
+    return { at, us, full, mode, services: full ? n.services : changed.length };
   const services = full ? new Set(ports.map((p) => p.port.service)).size : changed.length;
   return { at, us, full, mode, services, wrote: writtenBySync(n, config) };
 }

@@ -28,7 +28,9 @@ function Change({ sign, lines, count }: { sign: string; lines: readonly string[]
 /** Returns a formatter for a sync's output: text for a tool, and individual calls. */
 function useWritten(): (s: Rules['syncs'][number]) => string {
   const { t } = useTranslation('kernel');
-  return ({ mode, wrote: { lines, bytes, calls } }) => {
+  return ({ mode, wrote }) => {
+    if (!wrote) return '–';
+    const { lines, bytes, calls } = wrote;
     const size = bytes < 1000 ? `${bytes} B` : `${(bytes / 1000).toFixed(1)} kB`;
     const text = lines > 0 ? [t('sync.lines', { count: lines, size })] : [];
     const runs = t(mode === 'userspace' ? 'sync.runs' : 'sync.calls', { count: calls });

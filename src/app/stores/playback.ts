@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Progress } from '../../protocol/messages.ts';
+import type { Opening, Progress } from '../../protocol/messages.ts';
 import type { Hop, Story } from '../story/Hop.ts';
 
 /** The state of story playback. */
@@ -22,6 +22,8 @@ export interface Playback {
   readonly seeking: number;
   /** The seek's progress, unless it finishes almost at once. */
   readonly progress: Progress | undefined;
+  /** Is set while a preset cluster is opened. */
+  readonly opening?: Opening | undefined;
 }
 
 export const usePlayback = create<Playback>(() => ({

@@ -58,17 +58,32 @@ export class NodeCopier {
     const isOwn = (o: KubeObject): boolean => o.metadata!.name === SAMPLE_NODE.name;
     const node = sample.stored<Node>('nodes', '').find(isOwn)!;
     const lease = sample.stored('leases', 'kube-node-lease').find(isOwn)!;
-    const annotations = { ...node.metadata!.annotations, ...ttlAnnotation(cluster.machines.length) };
+    const annotations = {
+      ...node.metadata!.annotations,
+      ...ttlAnnotation(cluster.machines.length),
+    };
     const { daemonPods } = sample;
     this.#podCIDR = node.spec!.podCIDR!;
     const uids = [node, lease, ...daemonPods].map((o) => o.metadata!.uid!);
     const stencil = (this.#stencil = new Stencil({
       group: [],
-      copy: [...machineTokens(SAMPLE_NODE), this.#podCIDR, ...uids, ...daemonPods.flatMap((p) => podTokens(sample, p))],
+      copy: [
+        ...machineTokens(SAMPLE_NODE),
+        this.#podCIDR,
+        ...uids,
+        ...daemonPods.flatMap((p) => podTokens(sample, p)),
+      ],
       objects: uids,
     }));
-    const objects = { nodes: { ...node, metadata: { ...node.metadata, annotations } }, leases: lease };
-    this.#objects = Object.entries(objects).map(([resource, o]) => ({ resource, sample: o, copy: stencil.compile(o) }));
+    const objects = {
+      nodes: { ...node, metadata: { ...node.metadata, annotations } },
+      leases: lease,
+    };
+    this.#objects = Object.entries(objects).map(([resource, o]) => ({
+      resource,
+      sample: o,
+      copy: stencil.compile(o),
+    }));
     this.#daemons = daemonPods.map((pod) => new PodCopier(sample, pod, stencil));
     for (const daemon of this.#daemons) daemon.avoid(sample.stored('pods', 'kube-system'));
     this.#writes = fieldsOf(sample).flatMap((field) => this.#writeOf(field) ?? []);
@@ -76,7 +91,9 @@ export class NodeCopier {
       .filter((e) => !this.#isOfPod(e.data))
       .map((event) => ({ event, data: stencil.compile(event.data) }));
     const watchers = sample.cluster.apiServers.flatMap((s) => s.apiServer.state.watchers.values());
-    this.#watchers = sample.actors.map((a) => watchers.filter((w) => w.client === a.id).map((w) => stencil.compile(w)));
+    this.#watchers = sample.actors.map((a) =>
+      watchers.filter((w) => w.client === a.id).map((w) => stencil.compile(w)),
+    );
   }
 
   /** Writes the i-th machine of the cluster and returns its Node. */
@@ -97,7 +114,8 @@ export class NodeCopier {
       ({ up: actor.up, incarnation: actor.incarnation } = this.#sample.actors[n]!);
       connect(actor, apiServers[(i + n) % apiServers.length]!, this.#watchers[n]!);
     });
-    for (const { event, data } of this.#timers) actors[event.to]!.at(timeOfCopy(event, sim), event.what, data.value);
+    for (const { event, data } of this.#timers)
+      actors[event.to]!.at(timeOfCopy(event, sim), event.what, data.value);
     const status = kubelets[i]!.nodeStatus.state;
     status.shiftUs = sim.now - status.reportedAt - sim.prng.int(REPORT_US);
     runtimes[i]!.cni.state.lastReserved = '';
@@ -115,9 +133,13 @@ export class NodeCopier {
     const { name, value } = field;
     if (value instanceof PLog) throw new Error(`${field.part}.${name}: a log cannot be copied`);
     if (!(value instanceof PMap)) {
-      const fresh = stateAt(this.#cluster.actorsOn(this.#cluster.machines.at(-1)!.name), field)[name];
+      const fresh = stateAt(this.#cluster.actorsOn(this.#cluster.machines.at(-1)!.name), field)[
+        name
+      ];
       const pattern = this.#stencil.compile(value);
-      return fresh === value ? undefined : (actors) => void (stateAt(actors, field)[name] = pattern.value);
+      return fresh === value
+        ? undefined
+        : (actors) => void (stateAt(actors, field)[name] = pattern.value);
     }
     const map = value as PMap<string, unknown>;
     const own = map.keys().filter((key) => !this.#isOfPod(key));
@@ -133,7 +155,11 @@ export class NodeCopier {
 }
 
 /** Opens the watches of a copied process at an API server. */
-function connect(actor: Actor, server: ApiServerActor, watchers: readonly Pattern<Watcher>[]): void {
+function connect(
+  actor: Actor,
+  server: ApiServerActor,
+  watchers: readonly Pattern<Watcher>[],
+): void {
   const api = actor.parts.get('api');
   if (!actor.up || !(api instanceof ApiClient)) return;
   api.state.server = server.id;

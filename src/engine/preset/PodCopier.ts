@@ -87,7 +87,8 @@ export class PodCopier {
     for (const { field, key, value } of this.#entries) {
       (stateAt(actors, field)[field.name] as PMap<string, unknown>).set(key.value, value.value);
     }
-    for (const { event, at, data } of this.#timers) actors[event.to]!.at(at.value, event.what, data.value);
+    for (const { event, at, data } of this.#timers)
+      actors[event.to]!.at(at.value, event.what, data.value);
     return pod;
   }
 
@@ -103,6 +104,9 @@ export class PodCopier {
   /** Excludes the names of existing Pods of the same owner. */
   avoid(pods: readonly Pod[]): void {
     const prefix = this.#prefix.value;
-    this.#names = { prefix, used: new Set(pods.map((p) => p.metadata!.name!.slice(prefix.length))) };
+    this.#names = {
+      prefix,
+      used: new Set(pods.map((p) => p.metadata!.name!.slice(prefix.length))),
+    };
   }
 }

@@ -22,7 +22,16 @@ export class Records {
     const { namespace = '', name } = value.metadata!;
     const key = [prefixOf(resource, namespace), name].join('');
     const revision = ++this.#revision;
-    const kv = { key, value, createRevision: revision, modRevision: revision, version: 1, lease: 0, cause: 0, root: 0 };
+    const kv = {
+      key,
+      value,
+      createRevision: revision,
+      modRevision: revision,
+      version: 1,
+      lease: 0,
+      cause: 0,
+      root: 0,
+    };
     this.#all.push(kv);
     return objectOf(kv) as T;
   }
@@ -31,7 +40,10 @@ export class Records {
   commit(): void {
     const revision = this.#revision;
     const all = this.#all.sort((x, y) => (x.key < y.key ? -1 : 1));
-    const root = sortedRoot(all.map((kv) => kv.key), all);
+    const root = sortedRoot(
+      all.map((kv) => kv.key),
+      all,
+    );
     for (const { etcd } of this.#cluster.etcds) {
       etcd.state.kvs.load(root);
       etcd.state.revision = revision;

@@ -31,7 +31,10 @@ export function post(c: Cluster, request: { readonly path: string; readonly body
 /** Runs a cluster to a time, and on until no message and no write of etcd is in progress. */
 export function runUntilQuiet({ sim, etcds }: Cluster, until: number): void {
   sim.runUntil(until);
-  while (etcds.some((m) => m.etcd.state.saving) || sim.queue.sorted().some((e) => e.from !== e.to)) {
+  while (
+    etcds.some((m) => m.etcd.state.saving) ||
+    sim.queue.sorted().some((e) => e.from !== e.to)
+  ) {
     sim.runUntil(sim.now + MS);
   }
 }
@@ -59,7 +62,9 @@ export class Sample {
     runUntilQuiet(c, c.sim.now + SETTLE_US);
     this.actors = c.sim.actors.filter((a) => a.machine === SAMPLE_NODE.name);
     this.pod = this.stored<Pod>('pods')[0]!;
-    this.daemonPods = this.stored<Pod>('pods', 'kube-system').filter((p) => p.spec?.nodeName === SAMPLE_NODE.name);
+    this.daemonPods = this.stored<Pod>('pods', 'kube-system').filter(
+      (p) => p.spec?.nodeName === SAMPLE_NODE.name,
+    );
   }
 
   /** Returns objects as etcd stores them. */
@@ -72,7 +77,9 @@ export class Sample {
 
   /** Returns the ids of a Pod's sandbox and containers. */
   runtimeIds(pod: Pod): readonly string[] {
-    const { sandboxes, containers } = this.cluster.runtimes.at(-1)!.containerd.pod(pod.metadata!.uid!);
+    const { sandboxes, containers } = this.cluster.runtimes
+      .at(-1)!
+      .containerd.pod(pod.metadata!.uid!);
     return [...sandboxes, ...containers].map((x) => x.id);
   }
 }

@@ -114,11 +114,15 @@ export class Stencil {
       .filter((f) => f.pattern.level !== NEVER);
     // Decoded structs keep their class, by which `decode` recognizes them.
     const Struct = sample.constructor as new () => Record<string, unknown>;
-    return this.#composed(sample, fields.map((f) => f.pattern), () => {
-      const copy = Object.assign(new Struct(), sample);
-      for (const f of fields) copy[f.name] = f.pattern.value;
-      return copy;
-    });
+    return this.#composed(
+      sample,
+      fields.map((f) => f.pattern),
+      () => {
+        const copy = Object.assign(new Struct(), sample);
+        for (const f of fields) copy[f.name] = f.pattern.value;
+        return copy;
+      },
+    );
   }
 
   #composed(sample: unknown, parts: readonly Pattern[], make: () => unknown): Pattern {

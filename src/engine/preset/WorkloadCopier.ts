@@ -17,6 +17,7 @@ import type { Sample } from './Sample.ts';
 import { SAMPLE_APP, SAMPLE_NODE } from './Sample.ts';
 import { Stencil } from './Stencil.ts';
 import type { Workload } from './workloads.ts';
+import { placesOf } from './workloads.ts';
 
 const SLICE_ENDPOINTS = 100;
 
@@ -39,7 +40,7 @@ function patternsOf(stencil: Stencil, o: ReturnType<typeof objectsOf>) {
   };
 }
 
-/** Copies the sample's workload with its Service. Pods go to the workers in turn. */
+/** Copies the sample's workload with its Service. */
 export class WorkloadCopier {
   readonly #cluster: Cluster;
   readonly #nodes: readonly Node[];
@@ -48,12 +49,13 @@ export class WorkloadCopier {
   readonly #patterns: ReturnType<typeof patternsOf>;
   readonly #tokens: { uids: readonly string[]; hash: string; clusterIP: string; podIP: string };
   readonly #hashes = new Map<string, string>();
-  #podCount = 0;
+  readonly #places: ReturnType<typeof placesOf>;
   #serviceCount = 0;
 
   constructor(sample: Sample, cluster: Cluster, nodes: readonly Node[]) {
     this.#cluster = cluster;
     this.#nodes = nodes;
+    this.#places = placesOf(cluster.config.preset!);
     const objects = objectsOf(sample);
     const pod: Pod = sample.pod;
     const { uids, hash, clusterIP } = (this.#tokens = {
@@ -96,8 +98,15 @@ export class WorkloadCopier {
     });
     records.put('services', service);
     const addresses = pods.map((p) => p.address).sort(byAddress);
-    records.put('endpoints', withinCapacity({ ...endpoints, subsets: [{ ...endpoints.subsets![0], addresses }] }));
-    this.#addSlices(slice, pods.map((p) => p.endpoint), records);
+    records.put(
+      'endpoints',
+      withinCapacity({ ...endpoints, subsets: [{ ...endpoints.subsets![0], addresses }] }),
+    );
+    this.#addSlices(
+      slice,
+      pods.map((p) => p.endpoint),
+      records,
+    );
   }
 
   #begin({ namespace, name }: Workload): void {
@@ -108,17 +117,16 @@ export class WorkloadCopier {
     stencil.set(SAMPLE_APP.name, name);
     stencil.set(clusterIP, `10.100.${Math.floor(n / 250)}.${(n % 250) + 1}`);
     for (const uid of uids) stencil.set(uid, newUid(this.#cluster.sim.prng));
-    if (!this.#hashes.has(name)) this.#hashes.set(name, computeHash(this.#patterns.template.value, undefined));
+    if (!this.#hashes.has(name))
+      this.#hashes.set(name, computeHash(this.#patterns.template.value, undefined));
     stencil.set(hash, this.#hashes.get(name)!);
   }
 
   #addPod(records: Records) {
     const { machines, runtimes, config } = this.#cluster;
-    const n = this.#podCount++;
-    const worker = n % this.#nodes.length;
+    const { worker, slot } = this.#places.next().value!;
     const i = config.controlPlanes.length + worker;
-    const host = 2 + Math.floor(n / this.#nodes.length);
-    const ip = `${this.#nodes[worker]!.spec!.podCIDR!.slice(0, -'0/24'.length)}${host}`;
+    const ip = `${this.#nodes[worker]!.spec!.podCIDR!.slice(0, -'0/24'.length)}${2 + slot}`;
     setMachine(this.#stencil, machines[i]!);
     this.#stencil.set(this.#tokens.podIP, ip);
     runtimes[i]!.cni.state.lastReserved = ip;
@@ -129,7 +137,8 @@ export class WorkloadCopier {
   #addSlices(slice: EndpointSlice, all: readonly Endpoint[], records: Records): void {
     const { prng } = this.#cluster.sim;
     const names = new Set<string>();
-    while (names.size * SLICE_ENDPOINTS < all.length) names.add(slice.metadata!.generateName! + nameSuffix(prng));
+    while (names.size * SLICE_ENDPOINTS < all.length)
+      names.add(slice.metadata!.generateName! + nameSuffix(prng));
     [...names].forEach((name, i) => {
       const metadata = { ...slice.metadata, name, uid: newUid(prng) };
       const endpoints = all.slice(i * SLICE_ENDPOINTS, (i + 1) * SLICE_ENDPOINTS);

@@ -31,7 +31,10 @@ class Contents {
     const { labelSelector = '', fieldSelector = '' } = query ?? {};
     const key = `${path} ${labelSelector} ${fieldSelector}`;
     if (!this.#known.has(key)) {
-      this.#known.set(key, query ? this.#selected(path, labelSelector, fieldSelector) : this.#all(path));
+      this.#known.set(
+        key,
+        query ? this.#selected(path, labelSelector, fieldSelector) : this.#all(path),
+      );
     }
     return this.#known.get(key)!;
   }
@@ -39,7 +42,10 @@ class Contents {
   #all(path: string): CacheRoot<KubeObject> {
     const { kind, namespace } = requestInfo(path);
     const objects = this.#cache.list(kind!.resource, namespace);
-    return sortedRoot(objects.map(keyOfObject), objects.map((object) => ({ object, cause: 0, root: 0 })));
+    return sortedRoot(
+      objects.map(keyOfObject),
+      objects.map((object) => ({ object, cause: 0, root: 0 })),
+    );
   }
 
   #selected(path: string, labels: string, fields: string): CacheRoot<KubeObject> {
@@ -63,7 +69,8 @@ export function fillInformers({ sim, apiServers }: Cluster): void {
       if (!(part instanceof Informer) || !part.synced) continue;
       const { state, options } = part as Informer<KubeObject>;
       state.resourceVersion = resourceVersion;
-      if (!WRITTEN.test(options.path) || OF_NODE.test(options.query?.['fieldSelector'] ?? '')) continue;
+      if (!WRITTEN.test(options.path) || OF_NODE.test(options.query?.['fieldSelector'] ?? ''))
+        continue;
       state.store.load(contents.of(options));
     }
   }

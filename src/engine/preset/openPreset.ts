@@ -23,7 +23,8 @@ const PODS_PER_NODE = 108;
 const SETTLE_US = 200 * MS;
 
 function check({ preset, workers, addons }: ClusterConfig): void {
-  if (workers.length > 0 || !addons) throw new RangeError('a preset needs add-ons and no other workers');
+  if (workers.length > 0 || !addons)
+    throw new RangeError('a preset needs add-ons and no other workers');
   const { nodes, pods, services } = preset!;
   const limits = [
     ['nodes', nodes, NODES_MAX],
@@ -31,21 +32,26 @@ function check({ preset, workers, addons }: ClusterConfig): void {
     ['services', services, Math.min(SERVICES_MAX, pods)],
   ] as const;
   for (const [name, n, max] of limits) {
-    if (!Number.isInteger(n) || n < 1 || n > max) throw new RangeError(`preset.${name} must be an integer from 1 to ${max}`);
+    if (!Number.isInteger(n) || n < 1 || n > max)
+      throw new RangeError(`preset.${name} must be an integer from 1 to ${max}`);
   }
 }
 
 /** Calls a process's handlers for the objects of an informer that are newer than a revision. */
 function announce(actor: Actor, resource: string, after: number): void {
   const informer = actor.parts.get(resource) as Informer<KubeObject>;
-  for (const o of informer.list()) if (Number(o.metadata!.resourceVersion) > after) informer.announce(o);
+  for (const o of informer.list())
+    if (Number(o.metadata!.resourceVersion) > after) informer.announce(o);
 }
 
 /** Updates the state that the control plane and kube-proxy derive from their caches. */
 function updateComponents(c: Cluster, nodes: readonly Node[], revision: number): void {
   for (const { proxier } of c.proxies) proxier.adoptCaches();
   const manager = c.controllerManagers.find((m) => m.elector.leading)!;
-  const { known } = (manager.parts.get('node-lifecycle-controller') as NodeLifecycleController).state;
+  const { known } = manager.parts.get('node-lifecycle-controller')!.state as Pick<
+    NodeLifecycleController['state'],
+    'known'
+  >;
   for (const { metadata } of nodes) known.set(metadata!.name!, metadata!.uid!);
   announce(manager, 'nodes', revision);
   announce(manager, 'daemonsets', 0);

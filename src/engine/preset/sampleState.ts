@@ -31,7 +31,9 @@ export function fieldsOf({ actors }: Sample): readonly StateField[] {
   return actors.flatMap(({ parts, up }, actor) =>
     [...parts]
       .filter(([part]) => up && part !== RECORDER)
-      .flatMap(([part, { state }]) => Object.entries(state).map(([name, value]) => ({ actor, part, name, value }))),
+      .flatMap(([part, { state }]) =>
+        Object.entries(state).map(([name, value]) => ({ actor, part, name, value })),
+      ),
   );
 }
 

@@ -30,6 +30,28 @@ export function workloadsOf({ pods, services }: Preset): readonly Workload[] {
   );
 }
 
+/** Workers that are filled together. Their maps then stay in the processor's cache. */
+const BLOCK = 48;
+
+/**
+ * Yields the worker of each Pod, and its number there. All workers get equally many. The Pods of
+ * `default/web` go to all workers in turn, the others to one block of workers after the other.
+ */
+export function* placesOf(preset: Preset): Generator<{ worker: number; slot: number }, undefined> {
+  const { nodes, pods } = preset;
+  const web = workloadsOf(preset)[0]!.replicas;
+  for (let n = 0; n < web; n++) yield { worker: n % nodes, slot: Math.floor(n / nodes) };
+  for (let first = 0, end = 0; first < nodes; first = end) {
+    end = first + 2 * BLOCK > nodes ? nodes : first + BLOCK;
+    for (let slot = 0; slot * nodes < pods; slot++) {
+      for (let worker = first; worker < end; worker++) {
+        const n = slot * nodes + worker;
+        if (n >= web && n < pods) yield { worker, slot };
+      }
+    }
+  }
+}
+
 /** Returns the requests that create a workload through the API. */
 export function manifestsOf({ namespace, name, replicas }: Workload, probes = false) {
   const labels = { app: name };
@@ -41,9 +63,18 @@ export function manifestsOf({ namespace, name, replicas }: Workload, probes = fa
     ...(probes && { readinessProbe: { httpGet: { path: '/', port: 80 } } }),
   };
   // With service links each container would have 700 environment variables.
-  const template = { metadata: { labels }, spec: { containers: [container], enableServiceLinks: false } };
-  const deployment: Deployment = { metadata: { name }, spec: { replicas, selector: { matchLabels: labels }, template } };
-  const service: Service = { metadata: { name }, spec: { selector: labels, ports: [{ port: 80 }] } };
+  const template = {
+    metadata: { labels },
+    spec: { containers: [container], enableServiceLinks: false },
+  };
+  const deployment: Deployment = {
+    metadata: { name },
+    spec: { replicas, selector: { matchLabels: labels }, template },
+  };
+  const service: Service = {
+    metadata: { name },
+    spec: { selector: labels, ports: [{ port: 80 }] },
+  };
   return [
     { path: `/apis/apps/v1/namespaces/${namespace}/deployments`, body: deployment },
     { path: `/api/v1/namespaces/${namespace}/services`, body: service },

@@ -28,6 +28,8 @@ const DEFERRED = [
   'engine/kubelet/usage/MetricsServer.ts',
   'engine/kubelet/usage/nodeStats.ts',
   'engine/kubelet/usage/statsEndpoints.ts',
+  'engine/network/kubeproxy/sourceRules.ts',
+  'engine/preset/openPreset.ts',
   'lab/ModeLab.ts',
   'worker/labAnswer.ts',
   'worker/rulesAnswer.ts',

@@ -119,6 +119,7 @@ export class VisitRows {
  * different states between two keyframes, so each branch keeps only its last one.
  */
 function ofAnotherEngine(run: RunRecord, state: number): RunRecord {
+  if (run.config.preset) return { ...run, byTime: true };
   const branches = run.branches.map((b) => {
     const isOpen = b === run.branches.at(-1);
     const before = (k: KeyframeAt): boolean => !isOpen || k.stamp.step <= run.moment.step;

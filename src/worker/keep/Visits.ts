@@ -9,6 +9,7 @@ import type { Store } from './Store.ts';
 import { openStore } from './Store.ts';
 import type { Kept } from './VisitRows.ts';
 import { VisitRows } from './VisitRows.ts';
+import { openingProgress } from '../openingProgress.ts';
 
 type Resume = Extract<KeepOrder, { ask: 'resume' }>;
 
@@ -106,7 +107,7 @@ export class Visits {
     }
     if (kept) return this.#goOnWith(kept, o);
     if (!o.config) return undefined;
-    const run = new Run(o.config);
+    const run = new Run(o.config, undefined, openingProgress(this.#post));
     const { paused = false, pace = 'story' } = o;
     const profiles = { open: 'lab', aside: new Map() };
     this.#clusters.resume({ run, profiles, running: !paused, pace });
@@ -117,8 +118,9 @@ export class Visits {
     const { open } = clusters;
     const runs = new Map(
       clusters.runs.map(({ name, run: record }) => {
-        const run = Run.from(record);
-        if (name !== open) run.goTo(record.moment, () => false);
+        const run = Run.from(record, openingProgress(this.#post));
+        // A preset would replay its whole past here; it stays at its start and keeps its future.
+        if (name !== open && !record.config.preset) run.goTo(record.moment, () => false);
         return [name, run];
       }),
     );
@@ -131,7 +133,10 @@ export class Visits {
     // A fast clock that runs on reaches the last moment by itself within seconds.
     const there =
       run.goTo(last.moment, () => this.#clock() - began > FIRST_MS) ||
-      (running && isFast(pace) && run.moment().commands === last.moment.commands);
+      (running &&
+        isFast(pace) &&
+        !run.cluster.config.preset &&
+        run.moment().commands === last.moment.commands);
     this.#clusters.resume(there ? then : { ...then, running: false });
     if (!there) this.#way = { run, version: run.version, to: last.moment, then };
     return { written: last.written, running, pace, open };

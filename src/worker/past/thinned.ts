@@ -1,5 +1,6 @@
 import type { PastRow } from '../../protocol/rows.ts';
 import type { KeyframeAt } from './Branch.ts';
+import type { Preset } from '../../engine/api/ClusterConfig.ts';
 
 /** Maximum steps between keyframes within the last day. Replaying them takes about a second. */
 export const GAP_STEPS = 80_000;
@@ -37,6 +38,27 @@ export function thinned(all: readonly KeyframeAt[]): readonly KeyframeAt[] {
     for (let i = 2; i < old; i++) if (gapOver(k, i) < gapOver(k, least)) least = i;
     k.splice(least, 1);
   }
+}
+
+/** Returns the steps between the keyframes of a preset: about half a minute of an idle cluster. */
+export function presetGap({ nodes }: Preset): number {
+  return Math.max(GAP_STEPS, 120 * nodes);
+}
+
+/** Keyframes times nodes that are kept of a preset. A keyframe takes about 25 kB for each node. */
+const PRESET_BUDGET = 15_000;
+
+/** Limits the keyframes of a preset to its budget. The gaps between the rest grow with their age. */
+export function thinnedPreset(
+  all: readonly KeyframeAt[],
+  { nodes }: Preset,
+): readonly KeyframeAt[] {
+  if (all.length <= 1 + Math.min(RECENT, PRESET_BUDGET / nodes)) return all;
+  const loss = (i: number): number =>
+    gapOver(all, i) / (all.at(-1)!.stamp.step - all[i]!.stamp.step + 1);
+  let least = 1;
+  for (let i = 2; i < all.length - 1; i++) if (loss(i) < loss(least)) least = i;
+  return all.toSpliced(least, 1);
 }
 
 /** Spans of the past whose moments take longer to reach, because keyframes are far apart. */

@@ -2,6 +2,7 @@ import type { Run } from '../Run.ts';
 import type { ForkAnswer, ForkGoal, ForkRequest } from './Fork.ts';
 import { Fork } from './Fork.ts';
 import type { Outlook } from './outlook.ts';
+import { checkSize } from '../presetLimits.ts';
 
 /** Names the fork that a question is about. */
 interface OfFork {
@@ -24,6 +25,7 @@ export function beginFork(
   run: Run,
   { purpose = 'preview' }: { readonly purpose?: 'preview' | 'check' },
 ): { readonly fork: number; readonly now: number } {
+  checkSize(run.cluster, 'preview');
   const fork = new Fork(run.cluster);
   const others = [...(forks.get(run) ?? [])].filter(([, f]) => f.purpose !== purpose);
   forks.set(run, new Map(others).set(++ids, { purpose, fork }));

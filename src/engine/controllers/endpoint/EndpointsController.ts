@@ -108,7 +108,10 @@ export class EndpointsController extends Controller<Own> {
       ...(subsets.length > 0 ? { subsets } : {}),
     });
     if (subsets.length === 0) delete (made as { subsets?: unknown }).subsets;
-    const same = old && semanticEqual(old.subsets, made.subsets) && semanticEqual(old.metadata?.labels, labels);
+    const same =
+      old &&
+      semanticEqual(old.subsets, made.subsets) &&
+      semanticEqual(old.metadata?.labels, labels);
     if (same && truncated === made.metadata?.annotations?.[OVER_CAPACITY]) return;
     const path = `/api/v1/namespaces/${namespace}/endpoints`;
     const t = { then: 'written', failed: 'refused', data: made };

@@ -131,10 +131,17 @@ function shortened<T>(lists: readonly (readonly T[])[], room: number): readonly 
 /** Limits Endpoints to 1,000 addresses, ready ones first. Models: truncateEndpoints */
 export function withinCapacity(e: Endpoints): Endpoints {
   const all = e.subsets ?? [];
-  const count = (list: 'addresses' | 'notReadyAddresses'): number => all.reduce((n, s) => n + (s[list]?.length ?? 0), 0);
+  const count = (list: 'addresses' | 'notReadyAddresses'): number =>
+    all.reduce((n, s) => n + (s[list]?.length ?? 0), 0);
   if (count('addresses') + count('notReadyAddresses') <= CAPACITY) return e;
-  const ready = shortened(all.map((s) => s.addresses ?? []), CAPACITY);
-  const others = shortened(all.map((s) => s.notReadyAddresses ?? []), Math.max(0, CAPACITY - count('addresses')));
+  const ready = shortened(
+    all.map((s) => s.addresses ?? []),
+    CAPACITY,
+  );
+  const others = shortened(
+    all.map((s) => s.notReadyAddresses ?? []),
+    Math.max(0, CAPACITY - count('addresses')),
+  );
   const subsets = all
     .map(({ ports }, i) => ({
       ...(ready[i]!.length > 0 && { addresses: ready[i] }),

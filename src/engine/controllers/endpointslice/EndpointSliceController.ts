@@ -87,7 +87,10 @@ export class EndpointSliceController extends Controller<Own> {
     if (!this.active || capacityOf(old) === capacityOf(now)) return;
     const { version } = this.#services;
     if (this.#aware?.version !== version) {
-      this.#aware = { version, keys: this.#services.list().filter(isTopologyAware).map(keyOfObject) };
+      this.#aware = {
+        version,
+        keys: this.#services.list().filter(isTopologyAware).map(keyOfObject),
+      };
     }
     for (const key of this.#aware.keys) this.enqueue(key);
   }

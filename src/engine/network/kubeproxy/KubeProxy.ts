@@ -209,7 +209,8 @@ export class KubeProxy implements Part {
   #readFile(): void {
     const s = this.state;
     const file = readProxyFile(this.#o.file());
-    if (file.mode === 'userspace' && this.#o.onDemand) this.#o.tell('Warning', 'NotModelled', NO_USERSPACE);
+    if (file.mode === 'userspace' && this.#o.onDemand)
+      this.#o.tell('Warning', 'NotModelled', NO_USERSPACE);
     else if (file.mode !== s.file.mode && file.mode !== s.mode) {
       s.left = leftoverOf(this.#o.kernel().state.rules, file.mode);
       s.mode = file.mode;
@@ -362,7 +363,10 @@ export class KubeProxy implements Part {
   /** Completes a first, full sync at once, after the caches of a preset were filled directly. */
   adoptCaches(): void {
     const s = this.state;
-    const ms = syncMs(MEASURED_SYNCS, s.mode, this.#prepareSource().services, { full: true, runs: 1 });
+    const ms = syncMs(MEASURED_SYNCS, s.mode, this.#prepareSource().services, {
+      full: true,
+      runs: 1,
+    });
     Object.assign(s, { syncs: [], due: null, writesFull: true, fullSyncs: 0, partialSyncs: 0 });
     s.begunAt = this.#actor.now - Math.round(ms * MS);
     this.#written();
@@ -432,7 +436,8 @@ export class KubeProxy implements Part {
     s.source = undefined;
     s.replacedSource = kernel.state.source;
     kernel.writeSource(source);
-    if (kernel.state.connections.size > 0) staleUdp(kernel, portsWith(source, 'udp'), this.#actor.now);
+    if (kernel.state.connections.size > 0)
+      staleUdp(kernel, portsWith(source, 'udp'), this.#actor.now);
     this.health.sync(portsWith(source, 'health'));
     this.#tell(source.mode, services);
   }

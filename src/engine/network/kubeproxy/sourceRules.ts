@@ -49,7 +49,8 @@ const indexOf = cached((services: readonly Service[]): ServiceIndex => {
     for (const p of servicePortsOf(service, 'IPv4')) {
       const ips = [p.clusterIP, ...p.externalIPs, ...p.loadBalancerVIPs];
       const traits = [p.protocol === 'udp' && 'udp', p.healthCheckNodePort && 'health'];
-      for (const key of [...ips, p.nodePort, p.healthCheckNodePort, ...traits]) if (key) append(positions, key, i);
+      for (const key of [...ips, p.nodePort, p.healthCheckNodePort, ...traits])
+        if (key) append(positions, key, i);
       count += ips.length;
     }
     return count;
@@ -69,22 +70,32 @@ const rulesBefore = cached((services: readonly Service[]) =>
     const { keys, rules } = indexOf(services);
     const byService = slicesByService(slices);
     const sums = [0];
-    keys.forEach((key, i) => sums.push(sums[i]! + (byService.get(key)?.some(serves) ? rules[i]! : 0)));
+    keys.forEach((key, i) =>
+      sums.push(sums[i]! + (byService.get(key)?.some(serves) ? rules[i]! : 0)),
+    );
     return sums;
   }),
 );
 
 function serves({ endpoints }: EndpointSlice): boolean {
-  return endpoints?.some(({ conditions: c }) => c?.ready !== false || (c.serving && c.terminating)) ?? false;
+  return (
+    endpoints?.some(({ conditions: c }) => c?.ready !== false || (c.serving && c.terminating)) ??
+    false
+  );
 }
 
 const models = new ProxyModels();
 
-function modelOf({ services, slices, config, zone }: RuleSource, positions: readonly number[]): ProxyModel {
+function modelOf(
+  { services, slices, config, zone }: RuleSource,
+  positions: readonly number[],
+): ProxyModel {
   if (positions.length === 0) return models.empty;
   const { keys } = indexOf(services);
   const byService = slicesByService(slices);
-  const views = positions.map((i) => [keys[i]!, { service: services[i]!, slices: byService.get(keys[i]!) ?? [] }] as const);
+  const views = positions.map(
+    (i) => [keys[i]!, { service: services[i]!, slices: byService.get(keys[i]!) ?? [] }] as const,
+  );
   return models.of(new Map(views), { node: config.nodeName, zone });
 }
 
@@ -114,10 +125,17 @@ function withSkipped(result: HookResult, source: RuleSource, own: readonly numbe
 }
 
 /** Returns a node's rules for one packet: the base rules and those of the Services it can match. */
-export function sourceNetfilter(source: RuleSource, packet: HookPacket, balancer: IpvsBalancer): Netfilter {
+export function sourceNetfilter(
+  source: RuleSource,
+  packet: HookPacket,
+  balancer: IpvsBalancer,
+): Netfilter {
   const { positions } = indexOf(source.services);
   const own = [...new Set([packet.dst, packet.dport].flatMap((key) => positions.get(key) ?? []))];
-  const netfilter = netfilterOf(MODE_RULES[source.mode](modelOf(source, own), source.config, null), balancer);
+  const netfilter = netfilterOf(
+    MODE_RULES[source.mode](modelOf(source, own), source.config, null),
+    balancer,
+  );
   if (source.mode !== 'iptables') return netfilter;
   return {
     at(hook, p, env) {

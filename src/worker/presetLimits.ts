@@ -1,0 +1,41 @@
+import type { Cluster } from '../engine/Cluster.ts';
+import { hashHex, hashValue } from '../engine/sim/hash.ts';
+import { newestMember } from './newestMember.ts';
+import { Refusal } from './Refusal.ts';
+
+/** The largest presets, in Pods, for operations that process the whole state at once. */
+const PODS_MAX = { snapshot: 2000, preview: 15_000, hash: 2000 };
+
+/** Number of etcd's newest changes that the short hash covers. */
+const HASHED_CHANGES = 200;
+
+function exceeds({ config }: Cluster, operation: keyof typeof PODS_MAX): boolean {
+  return (config.preset?.pods ?? 0) > PODS_MAX[operation];
+}
+
+/** Throws the refusal `TooLarge` when a preset exceeds the limit of an operation. */
+export function checkSize(cluster: Cluster, operation: 'snapshot' | 'preview'): void {
+  if (!exceeds(cluster, operation)) return;
+  const instead = operation === 'snapshot' ? 'use a share link' : 'apply and undo';
+  throw new Refusal(
+    'TooLarge',
+    `no ${operation} of a preset with more than ${PODS_MAX[operation]} Pods; ${instead} instead`,
+  );
+}
+
+/**
+ * Returns the state hash. For a large preset it covers only the clock, the number of queue entries
+ * so far, the random generator and etcd's newest changes.
+ */
+export function runHash(cluster: Cluster): string {
+  const { sim } = cluster;
+  if (!exceeds(cluster, 'hash')) return sim.hash();
+  const { history } = newestMember(cluster).state;
+  const parts: unknown[] = [sim.now, sim.seq, sim.prng.save()];
+  history.range(
+    Math.max(history.first, history.end - HASHED_CHANGES),
+    history.end,
+    (c) => void parts.push(c.kv),
+  );
+  return hashHex(hashValue(parts));
+}
