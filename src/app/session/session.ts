@@ -205,6 +205,8 @@ class Session {
           usePlayback.setState({ progress: m });
           taken();
         });
+      case 'opening':
+        return usePlayback.setState({ opening: m });
       case 'reply':
         this.#now = m.at;
         return this.#settle(m.id, (w) => w.resolve(m));
@@ -212,6 +214,7 @@ class Session {
         if (m.id === this.#starting) this.#onStarted();
         return this.#settle(m.id, (w) => w.resolve(m.value));
       case 'failed':
+        if (m.id === this.#starting) usePlayback.setState({ opening: undefined });
         return this.#settle(m.id, (w) => w.reject(new SessionError(m.code, m.message)));
       case 'stream':
         this.#now = m.at;
@@ -232,6 +235,7 @@ class Session {
   /** Handles a frame. Requests a new base after a version gap. */
   #frame(f: Frame, taken: () => void): void {
     this.#now = f.now;
+    if (f.base) usePlayback.setState({ opening: undefined });
     const next = f.base || (f.epoch === this.#epoch && f.version === this.#version + 1);
     if (!next) {
       this.send({ type: 'base' });

@@ -51,7 +51,7 @@ export class Records {
     }
     for (const { apiServer } of this.#cluster.apiServers) {
       apiServer.cache.clear();
-      apiServer.cache.fill([], revision);
+      apiServer.state.revision = apiServer.state.oldest = revision;
       apiServer.state.cache.load(root);
     }
   }
