@@ -68,6 +68,14 @@ describe('choosing a node', () => {
     expect(decision.scores).toEqual([]);
   });
 
+  it('[SF1] lists nodes with the same shortage as one group', () => {
+    const containers = [{ name: 'c', resources: { requests: { cpu: '5' } } }];
+    const pod = new PodInfo({ spec: { containers, preemptionPolicy: 'Never' } });
+    expect(runCycle({ ...input(3), pod }).decision.refused).toMatchObject([
+      { status: { reasons: ['Insufficient cpu'] }, nodes: ['n0', 'n1', 'n2'] },
+    ]);
+  });
+
   it('[SF4] draws one of equal totals', () => {
     const { decision } = runCycle(input(3));
     expect(decision.tie).toEqual({ of: ['n0', 'n1', 'n2'], drawn: 2 });

@@ -111,12 +111,13 @@ function nodeHint(pod: PodInfo, old: unknown, now: unknown): boolean {
   return grew(pod.requests, new NodeInfo(old as Node).allocatable, after.allocatable);
 }
 
-function refusal(found: readonly Shortage[]): PluginStatus {
-  return {
-    plugin: NAME,
-    code: found.some((s) => s.hopeless) ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
-    reasons: found.map((s) => s.reason),
-  };
+/** Returns the same object for the same shortages, because tables group nodes by identity. */
+function refusal(found: readonly Shortage[], known: Map<string, PluginStatus>): PluginStatus {
+  const code = found.some((s) => s.hopeless) ? 'UnschedulableAndUnresolvable' : 'Unschedulable';
+  const reasons = found.map((s) => s.reason);
+  const key = `${code} ${reasons.join()}`;
+  if (!known.has(key)) known.set(key, { plugin: NAME, code, reasons });
+  return known.get(key)!;
 }
 
 /** Filter by requests, score by the chosen strategy. Models: plugins/noderesources/fit.go */
@@ -124,6 +125,7 @@ export function nodeResourcesFit(_: Handle, args: NodeResourcesFitArgs): Plugin 
   const names = new Set(args.ignoredResources);
   const groups = new Set(args.ignoredResourceGroups);
   const ignored: Ignored = (name) => names.has(name) || groups.has(name.split('/')[0]!);
+  const refusals = new Map<string, PluginStatus>();
   const scorer = allocationScorer(args.scoringStrategy);
   return {
     name: NAME,
@@ -132,7 +134,7 @@ export function nodeResourcesFit(_: Handle, args: NodeResourcesFitArgs): Plugin 
     filter(__, pod, node) {
       if (plainlyFits(pod.requests, node)) return undefined;
       const found = shortages(pod.requests, node, ignored);
-      return found.length === 0 ? undefined : refusal(found);
+      return found.length === 0 ? undefined : refusal(found, refusals);
     },
     preScore: () => undefined,
     score: (__, pod, node) => scorer(pod, node),
