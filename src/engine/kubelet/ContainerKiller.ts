@@ -169,6 +169,7 @@ function prerequisites(pod: Pod, name: string, running: readonly string[]): read
 
 /** Models: setTerminationGracePeriod */
 function graceOf(pod: Pod, name: string, reason: KillReason): number {
+  if (reason === 'restartAll') return 0;
   const deletion = pod.metadata?.deletionGracePeriodSeconds;
   if (deletion !== undefined) return deletion;
   const c = containerNamed(pod, name);

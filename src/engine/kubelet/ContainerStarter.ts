@@ -50,6 +50,8 @@ export interface StartOrder {
   readonly container: AnyContainer;
   readonly runtime: RuntimePod;
   readonly podIP: string;
+  /** The reported restart count; it continues when the runtime has no earlier container. */
+  readonly restarts: number;
 }
 
 interface Reading {
@@ -132,7 +134,7 @@ export class ContainerStarter implements Part {
     const name = container.name ?? '';
     const held = this.#backsOff(order);
     const before = newest(runtime, name);
-    const attempt = before ? before.attempt + 1 : 0;
+    const attempt = before ? before.attempt + 1 : order.restarts;
     const start: Start = { pod, container, attempt, podIP, fetched: {}, open: 0, id: '' };
     this.state.starts.set(uid, start);
     if (held) {
@@ -295,7 +297,7 @@ export class ContainerStarter implements Part {
     if (!hook) this.#end(uid, undefined);
     else {
       const failure = 'FailedPostStartHook';
-      const order = { pod: s.pod, name, id: s.id, hook, failure };
+      const order = { pod: s.pod, name, id: s.id, hook, failure, podIP: s.podIP };
       this.#p.hooks.run(order, 'starter.hooked', { uid });
     }
   }

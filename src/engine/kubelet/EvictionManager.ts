@@ -1,5 +1,6 @@
 import { qosClass } from '../api/core/pod/qosClass.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
+import { untoleratedTaint } from '../api/core/pod/tolerates.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import type { SimTime } from '../sim/time.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
@@ -30,7 +31,7 @@ const GRACE_S = 1;
 
 /** Pods with at least this priority are never evicted by their node. */
 const SYSTEM_CRITICAL = 2_000_000_000;
-const TAINT = 'node.kubernetes.io/memory-pressure';
+const TAINT = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' } as const;
 
 /** Dependencies of the eviction manager. */
 interface Surroundings {
@@ -183,9 +184,5 @@ function isCritical(pod: Pod): boolean {
 }
 
 function tolerates(pod: Pod): boolean {
-  return (pod.spec?.tolerations ?? []).some((t) => {
-    if (t.effect && t.effect !== 'NoSchedule') return false;
-    if (t.key && t.key !== TAINT) return false;
-    return t.operator === 'Exists' || (t.key === TAINT && (t.value ?? '') === '');
-  });
+  return untoleratedTaint([TAINT], pod.spec?.tolerations) === undefined;
 }

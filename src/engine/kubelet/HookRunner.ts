@@ -5,6 +5,7 @@ import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import { portOf, requestOf } from './ports.ts';
 import { containerNamed, podDesc } from './podSpec.ts';
+import { probeOutcome } from './probeOutcome.ts';
 import type { Reporter } from './Reporter.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 
@@ -21,9 +22,11 @@ interface HookOrder {
   readonly hook: Hook;
   /** Reason of the Event when it fails: `FailedPostStartHook`, `FailedPreStopHook`. */
   readonly failure: string;
+  /** Appears in the message of a failed HTTP hook. */
+  readonly podIP?: string;
 }
 
-interface Running extends Pick<HookOrder, 'pod' | 'name' | 'failure'> {
+interface Running extends Pick<HookOrder, 'pod' | 'name' | 'failure' | 'podIP'> {
   /** Is absent in hooks that an earlier version started. */
   readonly hook?: Hook;
   readonly then: string;
@@ -39,15 +42,24 @@ function failureOf({
   output = '',
 }: CriAnswer<Running>): string | undefined {
   if (error === undefined && !exitCode) return undefined;
-  const { pod, name, hook = {} } = data;
+  const { pod, name, hook = {}, podIP = '' } = data;
   const failed = `for Container "${name}" in Pod "${podDesc(pod)}" failed - error:`;
-  if (hook.httpGet) return `HTTP lifecycle hook (${hook.httpGet.path}) ${failed} ${error}`;
+  if (hook.httpGet && error !== undefined) {
+    const { text } = probeOutcome(hook, containerNamed(pod, name)!, () => podIP, { error });
+    return `HTTP lifecycle hook (${hook.httpGet.path}) ${failed} ${text}`;
+  }
   const command = hook.exec?.command?.join(' ');
   const cause =
     error === undefined
       ? `command '${command}' exited with ${exitCode}: ${output}`
       : `rpc error: code = ${errorCode} desc = ${error}`;
   return `Exec lifecycle hook ([${command}]) ${failed} ${cause}, message: ${JSON.stringify(output)}`;
+}
+
+/** Returns the message for `tcpSocket`, which the API accepts but no kubelet runs. */
+function invalidHandler({ tcpSocket: { port, host = '' } = {} }: Hook): string {
+  const action = `Port:{${typeof port === 'number' ? `0 ${port} ` : `1 0 ${port}`}},Host:${host},`;
+  return `Cannot run handler: invalid handler: &LifecycleHandler{Exec:nil,HTTPGet:nil,TCPSocket:&TCPSocketAction{${action}},Sleep:nil,}`;
 }
 
 /**
@@ -72,8 +84,9 @@ export class HookRunner implements Part {
   }
 
   /** Runs a hook, then calls the handler `then` with `data` and the failure's text, if any. */
-  run({ pod, name, id, hook, failure }: HookOrder, then: string, data: object): void {
-    const running: Running = { pod, name, hook, failure, then, data };
+  run({ id, ...order }: HookOrder, then: string, data: object): void {
+    const { pod, name, hook } = order;
+    const running: Running = { ...order, then, data };
     if (hook.exec) {
       const command = hook.exec.command ?? [];
       this.#cri.ask({ call: 'exec', id, command, timeoutUs: 0 }, 'hooks.done', running);
@@ -86,7 +99,7 @@ export class HookRunner implements Part {
         'hooks.done',
         running,
       );
-    } else this.#tell(running, undefined);
+    } else this.#tell(running, invalidHandler(hook));
   }
 
   #tell(r: Running, failed: string | undefined): void {

@@ -1,6 +1,6 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
-import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
+import type { Pod } from '../api/core/pod/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { allocatableOf } from './allocatable.ts';
@@ -9,8 +9,9 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { parseRfc3339 } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
-import type { OwnNode } from './admission.ts';
+import type { OwnNode, Rejection } from './admission.ts';
 import { rejectionOf } from './admission.ts';
+import { lastAllocated } from './allocation.ts';
 import { ContainerKiller } from './ContainerKiller.ts';
 import { ContainerStarter } from './ContainerStarter.ts';
 import { CriClient } from './CriClient.ts';
@@ -31,6 +32,7 @@ import type { Containerd } from './runtime/Containerd.ts';
 import { ServiceVariables } from './ServiceVariables.ts';
 import { isMirror } from './StaticPods.ts';
 import { StatusManager } from './status/StatusManager.ts';
+import { statusNamed } from './status/statusNamed.ts';
 import { equal } from './status/statusPatch.ts';
 import { SyncPod } from './SyncPod.ts';
 import { VolumeManager } from './VolumeManager.ts';
@@ -179,16 +181,39 @@ export class Kubelet implements Part {
       pod.metadata?.deletionTimestamp !== undefined || isTerminalPhase(pod.status?.phase);
     const known = this.#runtime().state.pods.has(uid);
     if (!ends && !known) {
-      const rejection =
-        this.#eviction.rejectionOf(pod) ?? rejectionOf(pod, this.#pods.list(), this.#ownNode());
+      const rejection = this.#eviction.rejectionOf(pod) ?? this.#rejectionOf(pod);
       if (rejection) {
         this.#reject(pod, rejection.reason, rejection.message);
         return;
       }
     }
     if (!ends) this.#warn(pod);
-    this.workers.update(pod);
+    this.workers.update(known ? this.#allocated(pod) : pod);
     this.#armDeadline(pod);
+  }
+
+  /** Checks a Pod against what is allocated to the active Pods. Models: canAdmitPod */
+  #rejectionOf(pod: Pod): Rejection | undefined {
+    const active: Pod[] = [];
+    for (const other of this.#pods.list()) {
+      const worker = this.workers.get(other.metadata!.uid!);
+      if (!worker?.terminated) active.push(worker?.pod ?? other);
+    }
+    return rejectionOf(pod, active, this.#ownNode());
+  }
+
+  /** Returns the Pod with the resources that the node can allocate to it. */
+  #allocated(pod: Pod): Pod {
+    const before = this.workers.get(pod.metadata!.uid!)?.pod ?? lastAllocated(pod);
+    return this.#resizer.allocate(pod, before, () => this.#rejectionOf(pod));
+  }
+
+  /** Models: RetryPendingResizes */
+  #retryResizes(): void {
+    if (this.#resizer.state.deferred.size === 0) return;
+    for (const pod of this.#resizer.deferredPods((uid) => this.podOf(uid))) {
+      if (this.#allocated(pod) === pod) this.workers.update(pod);
+    }
   }
 
   /** Returns the node's data from its Node object, or from the machine until that is cached. */
@@ -198,7 +223,12 @@ export class Kubelet implements Part {
     const { labels } = this.#facts;
     const own = node?.status?.allocatable ?? allocatableOf(this.#facts);
     const allocatable = own as OwnNode['allocatable'];
-    return { name, labels: node?.metadata?.labels ?? initialLabels(name, labels), allocatable };
+    return {
+      name,
+      labels: node?.metadata?.labels ?? initialLabels(name, labels),
+      allocatable,
+      taints: node?.spec?.taints ?? [],
+    };
   }
 
   /** Models: rejectPod */
@@ -250,16 +280,17 @@ export class Kubelet implements Part {
       return;
     }
     if (differs(old, pod)) {
-      this.workers.update(pod);
+      this.workers.update(this.#allocated(pod));
+      this.#retryResizes();
       this.status.reconsider(uid);
       if (old.spec?.activeDeadlineSeconds !== pod.spec?.activeDeadlineSeconds) {
         this.#armDeadline(pod);
       }
       return;
     }
-    this.workers.keep(pod);
+    this.workers.keep(this.#allocated(pod));
     this.status.observe(pod);
-    if (gatesChanged(old, pod)) this.workers.update(pod);
+    if (gatesChanged(old, pod)) this.workers.syncAgain(uid);
     if (!old.status?.startTime && pod.status?.startTime) this.#armDeadline(pod);
   }
 
@@ -314,6 +345,7 @@ export class Kubelet implements Part {
   }
 
   #onFinished(uid: string): void {
+    this.#retryResizes();
     if (this.state.gone.has(uid)) this.#actor.after(HOUSEKEEPING_US, 'kubelet.cleanup', uid);
   }
 
@@ -362,14 +394,8 @@ export class Kubelet implements Part {
     if (this.#actor.now < start + seconds * SECOND) return;
     const message = 'Pod was active on the node longer than the specified deadline';
     this.#reporter.tell(pod, { type: 'Normal', reason: 'DeadlineExceeded', message });
-    this.workers.update(pod, { verdict: { reason: 'DeadlineExceeded', message } });
+    this.workers.update(w.pod, { verdict: { reason: 'DeadlineExceeded', message } });
   }
-}
-
-function statusNamed(s: PodStatus | undefined, name: string): ContainerStatus | undefined {
-  const init = s?.initContainerStatuses ?? [];
-  const ephemeral = s?.ephemeralContainerStatuses ?? [];
-  return [...(s?.containerStatuses ?? []), ...init, ...ephemeral].find((c) => c.name === name);
 }
 
 /** Whether a Pod changed in more than its status. */

@@ -7,6 +7,8 @@ import type { SimEvent } from '../sim/SimEvent.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import type { ProbeVerdicts } from './podActions.ts';
+import { expandStatic } from './environment.ts';
+import { statusNamed } from './status/statusNamed.ts';
 import { portOf, requestOf } from './ports.ts';
 import type { AnyContainer } from './podSpec.ts';
 import {
@@ -470,16 +472,10 @@ function periodOf(probe: Probe): number {
 function callOf(containerID: string, c: AnyContainer, probe: Probe): CriCall {
   const id = containerID.slice('containerd://'.length);
   const timeoutUs = (probe.timeoutSeconds ?? 1) * SECOND;
-  if (probe.exec) return { call: 'exec', id, command: probe.exec.command ?? [], timeoutUs };
+  if (probe.exec)
+    return { call: 'exec', id, command: expandStatic(probe.exec.command, c), timeoutUs };
   const target = probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port;
   const port = portOf(c, target) ?? 0;
   if (!probe.httpGet) return { call: 'connect', id, port, timeoutUs };
   return { call: 'connect', id, port, timeoutUs, ...requestOf(probe.httpGet) };
-}
-
-function statusNamed(status: PodStatus, name: string): ContainerStatus | undefined {
-  return (
-    status.containerStatuses?.find((s) => s.name === name) ??
-    status.initContainerStatuses?.find((s) => s.name === name)
-  );
 }

@@ -2,19 +2,31 @@ import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodCondition } from '../api/core/pod/fields.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
-import { rfc3339 } from '../sim/rfc3339.ts';
+import { parseRfc3339, rfc3339 } from '../sim/rfc3339.ts';
+import type { Rejection } from './admission.ts';
+import { memoryLimitError, sameResources, withResourcesOf } from './allocation.ts';
 import type { CriClient } from './CriClient.ts';
 import { containersOf, initContainersOf, isSidecar } from './podSpec.ts';
 import type { Reporter } from './Reporter.ts';
+import type { Containerd } from './runtime/Containerd.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { ContainerResources, RuntimeContainer, RuntimePod } from './runtime/RuntimePod.ts';
 import { newest } from './runtime/RuntimePod.ts';
 import { equal } from './status/statusPatch.ts';
 
-/** A resize in progress. */
+/** A resize that is deferred or in progress. */
 interface Resizing {
   readonly generation: number;
   readonly since: string;
+  /** Why it is deferred, or why its last attempt failed. */
+  readonly message?: string;
+}
+
+/** The result of a sync's resize step. */
+export interface Resized {
+  readonly uid: string;
+  readonly changed: boolean;
+  readonly failed?: boolean;
 }
 
 interface Updating {
@@ -25,12 +37,12 @@ interface Updating {
 
 /**
  * Changes requests and limits of running containers in place.
- * Models: pkg/kubelet/allocation, kuberuntime doPodResizeAction. A resize that does not fit the
- * node is refused by the API server; it is not deferred here. `podActions.ts` restarts the
+ * Models: pkg/kubelet/allocation, kuberuntime doPodResizeAction. A resize beyond the node's size
+ * is refused by the API server; one beyond its free room is deferred. `podActions.ts` restarts the
  * containers whose `resizePolicy` requires it.
  */
 export class Resizer implements Part {
-  readonly state = { pods: new PMap<string, Resizing>() };
+  readonly state = { pods: new PMap<string, Resizing>(), deferred: new PMap<string, Resizing>() };
   readonly handlers: Handlers = {
     updated: (a: CriAnswer<Updating>) => this.#updated(a.data),
   };
@@ -47,25 +59,57 @@ export class Resizer implements Part {
 
   onStart(): void {
     this.state.pods.clear();
+    this.state.deferred.clear();
   }
 
   forget(uid: string): void {
     this.state.pods.delete(uid);
+    this.state.deferred.delete(uid);
   }
 
   /** Returns the conditions that a resize adds to a Pod. */
   conditionsOf(uid: string): readonly PodCondition[] {
-    const r = this.state.pods.get(uid);
-    if (!r) return [];
-    return [
-      {
-        type: 'PodResizeInProgress',
-        status: 'True',
-        observedGeneration: r.generation,
-        lastProbeTime: r.since,
-        lastTransitionTime: r.since,
-      },
-    ] as PodCondition[];
+    const deferred = this.state.deferred.get(uid);
+    const running = this.state.pods.get(uid);
+    const out = deferred ? [conditionOf('PodResizePending', deferred, 'Deferred')] : [];
+    if (running) out.push(conditionOf('PodResizeInProgress', running, 'Error'));
+    return out;
+  }
+
+  /**
+   * Returns the Pod to run: `pod` itself, or a copy with the resources of `allocated` while the new
+   * ones do not fit the node. Models: handlePodResourcesResize
+   */
+  allocate(pod: Pod, allocated: Pod, admit: () => Rejection | undefined): Pod {
+    const { uid = '', generation = 1 } = pod.metadata!;
+    const rejection = sameResources(pod, allocated) ? undefined : admit();
+    if (!rejection) {
+      this.state.deferred.delete(uid);
+      return pod;
+    }
+    const { reason, message } = rejection;
+    const old = this.state.deferred.get(uid);
+    const since = old?.since ?? rfc3339(this.#actor.now);
+    this.state.deferred.set(uid, { generation, since, message });
+    if (old?.generation !== generation) {
+      const text = `Pod resize ${reason}: ${summary(pod, generation, message)}`;
+      this.#reporter.tell(pod, { type: 'Warning', reason: 'ResizeDeferred', message: text });
+    }
+    return withResourcesOf(pod, allocated.spec);
+  }
+
+  /** Returns the Pods with a deferred resize, by priority, QoS and age. Models: sortPendingResizes */
+  deferredPods(podOf: (uid: string) => Pod | undefined): readonly Pod[] {
+    const { deferred } = this.state;
+    const priority = (p: Pod) => p.spec?.priority ?? 0;
+    const guaranteed = (p: Pod) => Number(p.status?.qosClass === 'Guaranteed');
+    const since = (p: Pod) => parseRfc3339(deferred.get(p.metadata!.uid!)!.since)!;
+    return deferred
+      .keys()
+      .flatMap((uid) => podOf(uid) ?? [])
+      .toSorted(
+        (a, b) => priority(b) - priority(a) || guaranteed(b) - guaranteed(a) || since(a) - since(b),
+      );
   }
 
   /** Records that a resize has started or completed. */
@@ -85,12 +129,15 @@ export class Resizer implements Part {
     }
   }
 
-  /** Applies the spec's resources in the runtime, then calls `then` with {uid, changed}. */
-  resize(pod: Pod, runtime: RuntimePod, then: string): void {
+  /** Applies the spec's resources in the runtime, then calls `then` with a `Resized`. */
+  resize(pod: Pod, runtime: Containerd, then: string): void {
     const uid = pod.metadata!.uid!;
-    const all = differing(pod, runtime);
-    if (all.length === 0) {
-      this.#actor.call(then, { uid, changed: false }, this.#actor.sim.current);
+    const all = differing(pod, runtime.pod(uid));
+    const error = all.length > 0 ? memoryLimitError(pod, runtime) : undefined;
+    if (error) this.#fail(pod, error);
+    if (all.length === 0 || error) {
+      const result: Resized = { uid, changed: false, failed: error !== undefined };
+      this.#actor.call(then, result, this.#actor.sim.current);
       return;
     }
     all.forEach(({ container, running }, i) => {
@@ -104,9 +151,33 @@ export class Resizer implements Part {
     });
   }
 
+  #fail(pod: Pod, message: string): void {
+    const uid = pod.metadata!.uid!;
+    const old = this.state.pods.get(uid);
+    if (!old || old.message === message) return;
+    this.state.pods.set(uid, { ...old, message });
+    const text = `Pod resize error: ${summary(pod, old.generation, message)}`;
+    this.#reporter.tell(pod, { type: 'Warning', reason: 'ResizeError', message: text });
+  }
+
   #updated({ uid, then, left }: Updating): void {
     if (left === 0) this.#actor.call(then, { uid, changed: true }, this.#actor.sim.current);
   }
+}
+
+function conditionOf(
+  type: string,
+  { generation, since, message }: Resizing,
+  reason: string,
+): PodCondition {
+  return {
+    type,
+    status: 'True',
+    observedGeneration: generation,
+    lastProbeTime: since,
+    lastTransitionTime: since,
+    ...(message && { reason, message }),
+  };
 }
 
 function resourcesOf(c: Container): ContainerResources {
@@ -131,13 +202,16 @@ function differing(pod: Pod, runtime: RuntimePod): readonly Differing[] {
 }
 
 /** Returns the resources of a Pod as the resize Events print them. */
-function summary(pod: Pod, generation: number): string {
-  const containers = containersOf(pod).map((c) => {
+function summary(pod: Pod, generation: number, error?: string): string {
+  const sizeOf = (c: Container) => {
     const { limits, requests } = resourcesOf(c);
-    return {
-      name: c.name,
-      resources: { ...(limits ? { limits } : {}), ...(requests ? { requests } : {}) },
-    };
+    return { name: c.name, resources: { limits, requests } };
+  };
+  const initContainers = pod.spec?.initContainers?.map(sizeOf);
+  return JSON.stringify({
+    initContainers,
+    containers: containersOf(pod).map(sizeOf),
+    generation,
+    error,
   });
-  return JSON.stringify({ containers, generation });
 }

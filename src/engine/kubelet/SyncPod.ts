@@ -8,32 +8,27 @@ import type { CriClient } from './CriClient.ts';
 import type { MachineFacts } from './MachineFacts.ts';
 import { waitsForNetwork } from './networkNotReady.ts';
 import type { Pleg } from './Pleg.ts';
-import type { PodActions, ToKill } from './podActions.ts';
+import type { ToKill } from './podActions.ts';
 import { podActions } from './podActions.ts';
-import type { AnyContainer } from './podSpec.ts';
 import { isSidecar, isTerminalPhase } from './podSpec.ts';
 import type { PodSyncer, PodWorker, PodWorkers, SyncOutcome, WorkType } from './PodWorkers.ts';
 import type { Prober } from './Prober.ts';
 import type { Reporter } from './Reporter.ts';
-import type { Resizer } from './Resizer.ts';
+import type { Resized, Resizer } from './Resizer.ts';
+import { isRestartingAll } from './restartAll.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 import type { RuntimePod } from './runtime/RuntimePod.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
 import { podStatus } from './status/podStatus.ts';
 import type { StatusManager } from './status/StatusManager.ts';
+import { statusNamed } from './status/statusNamed.ts';
+import type { Step } from './syncSteps.ts';
+import { resetSteps, stepsOf } from './syncSteps.ts';
 import type { VolumeManager } from './VolumeManager.ts';
 
 /** Models: pkg/kubelet/pod_workers.go backOffOnTransientErrorPeriod */
 const NETWORK_RETRY_US = SECOND;
-
-/** One step of a sync. */
-type Step =
-  | { readonly step: 'killPod' }
-  | { readonly step: 'kill'; readonly kill: ToKill }
-  | { readonly step: 'sandbox'; readonly attempt: number }
-  | { readonly step: 'resize' }
-  | { readonly step: 'start'; readonly container: AnyContainer; readonly init: boolean };
 
 /** A sync under way. */
 interface Sync {
@@ -105,7 +100,8 @@ export class SyncPod implements Part, PodSyncer {
     sandbox: (a: CriAnswer<{ uid: string }>) => this.#contain(a.data.uid, () => this.#sandbox(a)),
     started: this.#step((d: Started) => this.#started(d)),
     removed: () => undefined,
-    resized: this.#step((d: { uid: string; changed: boolean }) => this.#resized(d.uid, d.changed)),
+    reset: (a: CriAnswer<string>) => this.#contain(a.data, () => this.#next(a.data)),
+    resized: this.#step((d: Resized) => this.#resized(d)),
   };
   readonly #actor: Actor;
   readonly #p: Parts;
@@ -245,8 +241,9 @@ export class SyncPod implements Part, PodSyncer {
   #act(uid: string, same: boolean): void {
     const s = this.state.syncs.get(uid)!;
     this.#p.prober.addPod(s.pod);
-    const actions = podActions(s.pod, s.runtime, this.#p.prober);
-    const steps = stepsOf(actions);
+    const steps = isRestartingAll(this.#p.status.get(uid))
+      ? resetSteps(s.pod, s.runtime)
+      : stepsOf(podActions(s.pod, s.runtime, this.#p.prober));
     if (same && steps.every((x) => x.step === 'resize')) this.#settle(uid, s);
     this.#set(uid, { steps });
     this.#next(uid);
@@ -292,11 +289,15 @@ export class SyncPod implements Part, PodSyncer {
     if (step.step === 'killPod') this.#killPod(uid, undefined);
     else if (step.step === 'kill') this.#killOne(uid, step.kill);
     else if (step.step === 'sandbox') this.#newSandbox(uid, s, step.attempt);
+    else if (step.step === 'remove') this.#reset(uid, step.id);
     else if (step.step === 'resize')
-      this.#p.resizer.resize(s.pod, this.#p.runtime().pod(uid), 'workers.resized');
+      this.#p.resizer.resize(s.pod, this.#p.runtime(), 'workers.resized');
     else {
       const { pod, runtime, podIP } = this.state.syncs.get(uid)!;
-      this.#p.starter.start({ uid, pod, container: step.container, runtime, podIP });
+      const { container } = step;
+      const restarts =
+        statusNamed(this.#p.status.get(uid), container.name ?? '')?.restartCount ?? 0;
+      this.#p.starter.start({ uid, pod, container, runtime, podIP, restarts });
     }
   }
 
@@ -305,10 +306,17 @@ export class SyncPod implements Part, PodSyncer {
     this.#end(uid, { changed: s.changed, ...(failed ? { failed } : {}) });
   }
 
-  #resized(uid: string, changed: boolean): void {
+  /** Removes a container, which the next sync starts again. */
+  #reset(uid: string, id: string): void {
+    this.#set(uid, { changed: true });
+    this.#p.workers.syncAgain(uid);
+    this.#p.cri.ask({ call: 'removeContainer', id }, 'workers.reset', uid);
+  }
+
+  #resized({ uid, changed, failed = false }: Resized): void {
     const s = this.state.syncs.get(uid);
     if (!s) return;
-    this.#set(uid, { changed: s.changed || changed });
+    this.#set(uid, { changed: s.changed || changed, failed: s.failed || failed });
     this.#next(uid);
   }
 
@@ -470,19 +478,6 @@ export class SyncPod implements Part, PodSyncer {
 function isQuiet(status: PodStatus | undefined): boolean {
   const { initContainerStatuses: init, containerStatuses: main = [], phase } = status ?? {};
   return phase === 'Running' && !init && main.every((c) => c.state?.running && c.ready);
-}
-
-function stepsOf(a: PodActions): readonly Step[] {
-  const steps: Step[] = a.killPod
-    ? [{ step: 'killPod' }]
-    : a.kill.map((kill): Step => ({ step: 'kill', kill }));
-  if (a.createSandbox) steps.push({ step: 'sandbox', attempt: a.attempt });
-  if (a.killPod && !a.createSandbox) return steps;
-  for (const container of a.startEphemeral) steps.push({ step: 'start', container, init: false });
-  for (const container of a.startInit) steps.push({ step: 'start', container, init: true });
-  if (!a.createSandbox) steps.push({ step: 'resize' });
-  for (const container of a.start) steps.push({ step: 'start', container, init: false });
-  return steps;
 }
 
 function earliest(x: number | undefined, y: number | undefined): number | undefined {

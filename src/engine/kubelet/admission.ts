@@ -1,6 +1,8 @@
+import type { Taint } from '../api/core/node/fields.ts';
 import type { NodeSelectorTerm, Pod } from '../api/core/pod/fields.ts';
+import { untoleratedTaint } from '../api/core/pod/tolerates.ts';
 import { milliValue, quantityValue } from '../api/quantity.ts';
-import { containersOf, isTerminalPhase } from './podSpec.ts';
+import { containersOf, initContainersOf, isSidecar, isTerminalPhase } from './podSpec.ts';
 import { podRequests } from './status/podResources.ts';
 
 /** The reason why the node rejects a Pod. */
@@ -18,12 +20,37 @@ function active(p: Pod): boolean {
   return !isTerminalPhase(p.status?.phase);
 }
 
-function hostPorts(p: Pod): readonly string[] {
-  return containersOf(p).flatMap((c) =>
-    (c.ports ?? [])
-      .filter((x) => (x.hostPort ?? 0) > 0)
-      .map((x) => `${x.protocol ?? 'TCP'} ${x.hostIP ?? '0.0.0.0'} ${x.hostPort}`),
+function hostPorts(p: Pod) {
+  const containers = [...initContainersOf(p).filter(isSidecar), ...containersOf(p)];
+  return containers.flatMap((c) => c.ports?.filter((x) => x.hostPort) ?? []);
+}
+
+function hasPortConflict(pod: Pod, others: readonly Pod[]): boolean {
+  const isAny = (ip: string | undefined): boolean => !ip || ip === '0.0.0.0';
+  return hostPorts(pod).some((a) =>
+    others
+      .flatMap(hostPorts)
+      .some(
+        (b) =>
+          a.hostPort === b.hostPort &&
+          a.protocol === b.protocol &&
+          (a.hostIP === b.hostIP || isAny(a.hostIP) || isAny(b.hostIP)),
+      ),
   );
+}
+
+function otherSystem({ metadata, spec }: Pod): Rejection | undefined {
+  if ((metadata?.labels?.['kubernetes.io/os'] ?? 'linux') !== 'linux') {
+    const message = "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label";
+    return { reason: 'PodOSSelectorNodeLabelDoesNotMatch', message };
+  }
+  if ((spec?.os?.name ?? 'linux') === 'linux') return undefined;
+  const message = "Failed to admit pod as the OS field doesn't match node OS";
+  return { reason: 'PodOSNotSupported', message };
+}
+
+function failedPredicate(reason: string, text: string): Rejection {
+  return { reason, message: `Predicate ${reason} failed: ${text}` };
 }
 
 /** Returns the first resource of which there is not enough. */
@@ -40,7 +67,8 @@ function lacking(
   const wants = podRequests(pod, 'requests');
   for (const resource of Object.keys(wants)) {
     const requested = amount(resource, wants[resource]);
-    if (requested === 0) continue;
+    // An extended resource that the node does not list may be provided by the cluster.
+    if (requested === 0 || (resource.includes('/') && !allocatable[resource])) continue;
     const capacity = amount(resource, allocatable[resource]);
     let used = 0;
     for (const o of others) used += amount(resource, podRequests(o, 'requests')[resource]);
@@ -91,6 +119,7 @@ export interface OwnNode {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly allocatable: Readonly<Record<string, string>>;
+  readonly taints: readonly Taint[];
 }
 
 /**
@@ -99,22 +128,18 @@ export interface OwnNode {
  */
 export function rejectionOf(pod: Pod, there: readonly Pod[], node: OwnNode): Rejection | undefined {
   const others = there.filter((p) => active(p) && p.metadata?.uid !== pod.metadata?.uid);
-  const lacks = lacking(pod, others, node.allocatable);
+  const lacks = otherSystem(pod) ?? lacking(pod, others, node.allocatable);
   if (lacks) return lacks;
   if (!selects(pod, node.name, node.labels)) {
-    return {
-      reason: 'NodeAffinity',
-      message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
-    };
+    return failedPredicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
   }
-  const ports = hostPorts(pod);
-  const taken = new Set(ports.length > 0 ? others.flatMap(hostPorts) : []);
-  if (ports.some((p) => taken.has(p))) {
-    return {
-      reason: 'NodePorts',
-      message:
-        "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
-    };
+  if (hasPortConflict(pod, others)) {
+    return failedPredicate(
+      'NodePorts',
+      "node(s) didn't have free ports for the requested pod ports",
+    );
   }
-  return undefined;
+  const evicting = node.taints.filter((t) => t.effect === 'NoExecute');
+  if (!untoleratedTaint(evicting, pod.spec?.tolerations)) return undefined;
+  return failedPredicate('TaintToleration', "node(s) had taints that the pod didn't tolerate");
 }

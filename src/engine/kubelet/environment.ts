@@ -62,3 +62,9 @@ export function environmentOf(c: Container, sources: EnvironmentSources): Variab
   }
   return env;
 }
+
+/** Expands a probe's command by the literal `env` values. Models: ExpandContainerCommandOnlyStatic */
+export function expandStatic(command: readonly string[] | undefined, c: Container): string[] {
+  const env = Object.fromEntries((c.env ?? []).map((e) => [e.name ?? '', e.value ?? '']));
+  return (command ?? []).map((word) => expand(word, env));
+}

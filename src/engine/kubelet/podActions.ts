@@ -14,7 +14,7 @@ import { wouldStart } from './status/containerStatuses.ts';
 import { standInText } from '../api/core/pod/standIn.ts';
 
 /** Why a container is killed; decides whose grace period counts. */
-export type KillReason = 'liveness' | 'startup' | 'postStart' | '';
+export type KillReason = 'liveness' | 'startup' | 'postStart' | 'restartAll' | '';
 
 /** A container to be killed before others are started. */
 export interface ToKill {

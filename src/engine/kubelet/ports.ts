@@ -17,7 +17,7 @@ export function portOf(
 /** Returns the path and headers of a probe's or hook's request. */
 export function requestOf({ path = '/', httpHeaders = [] }: NonNullable<Probe['httpGet']>) {
   return {
-    path,
+    path: path.startsWith('/') ? path : `/${path}`,
     headers: Object.fromEntries(httpHeaders.map((h) => [h.name ?? '', h.value ?? ''])),
   };
 }

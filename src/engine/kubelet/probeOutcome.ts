@@ -55,7 +55,7 @@ function httpOutcome(probe: Probe, c: Container, podIP: Text, a: Answer): ProbeO
   }
   const { scheme = 'HTTP', path = '/' } = probe.httpGet!;
   const address = addressOf(probe, c, podIP());
-  const url = `${scheme.toLowerCase()}://${address}${path}`;
+  const url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? '' : '/'}${path}`;
   if (a.error === 'connection refused') return failure(`Get "${url}": ${refused(address)}`);
   if (a.error !== 'timeout') return failure(`Get "${url}": ${a.error}`);
   return failure(
@@ -77,5 +77,9 @@ function refused(address: string): string {
 /** Converts the runtime's response to a probe result. */
 export function probeOutcome(probe: Probe, c: Container, podIP: Text, a: Answer): ProbeOutcome {
   if (probe.exec) return execOutcome(probe, a);
+  const port = (probe.httpGet ?? probe.tcpSocket)?.port;
+  if (a.error !== undefined && port !== undefined && portOf(c, port) === undefined) {
+    return { result: 'error', text: `strconv.Atoi: parsing "${port}": invalid syntax` };
+  }
   return probe.httpGet ? httpOutcome(probe, c, podIP, a) : openOutcome(probe, c, podIP, a);
 }

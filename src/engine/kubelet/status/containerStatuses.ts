@@ -3,10 +3,11 @@ import type {
   ContainerState,
   ContainerStatus,
 } from '../../api/core/pod/containerFields.ts';
-import type { Pod } from '../../api/core/pod/fields.ts';
+import type { Pod, PodStatus } from '../../api/core/pod/fields.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import { fullImageName, imageId } from '../images/imageName.ts';
 import { initContainersOf, isSidecar, shouldRestart } from '../podSpec.ts';
+import { isRestartingAll, resetStatus } from '../restartAll.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
 import { newest } from '../runtime/RuntimePod.ts';
 
@@ -21,6 +22,8 @@ export interface StatusInput {
   readonly pod: Pod;
   /** The runtime state at the last relist. */
   readonly runtime: RuntimePod;
+  /** The last reported status; initially the one from the API. */
+  readonly old: PodStatus;
   readonly reasonOf: (container: string) => WaitingReason | undefined;
 }
 
@@ -106,7 +109,7 @@ function newMounts(c: Container): Partial<ContainerStatus> {
 
 /** Returns the status of a container that is not in the runtime. */
 function absent(c: Container, i: StatusInput, old: ContainerStatus | undefined): ContainerStatus {
-  if (old?.state?.terminated) return old;
+  if (old?.state?.terminated) return isRestartingAll(i.old) ? resetStatus(old) : old;
   const inits = initContainersOf(i.pod).length > 0;
   const reason = inits ? 'PodInitializing' : 'ContainerCreating';
   const base: ContainerStatus = {
@@ -119,6 +122,7 @@ function absent(c: Container, i: StatusInput, old: ContainerStatus | undefined):
     imageID: '',
     ...mounts(c),
   };
+  if (old?.state?.running && isRestartingAll(i.old)) return resetStatus(base);
   if (!old?.state?.running || old.lastState?.terminated) return base;
   const lost = {
     exitCode: 137,

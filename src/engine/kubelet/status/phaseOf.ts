@@ -1,6 +1,7 @@
 import type { Container, ContainerStatus } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../../api/core/pod/fields.ts';
 import { containersOf, initContainersOf, isSidecar, shouldRestart } from '../podSpec.ts';
+import { RESET } from '../restartAll.ts';
 
 interface Counts {
   pendingInit: number;
@@ -15,7 +16,16 @@ interface Counts {
   succeeded: number;
 }
 
-function endOf(s: ContainerStatus): { exitCode?: number } | undefined {
+interface Exit {
+  readonly exitCode?: number;
+  readonly reason?: string;
+}
+
+function isFinal(pod: Pod, c: Container, { exitCode = 0, reason }: Exit): boolean {
+  return reason !== RESET.reason && !shouldRestart(c, pod.spec ?? {}, exitCode);
+}
+
+function endOf(s: ContainerStatus): Exit | undefined {
   if (s.state?.terminated) return s.state.terminated;
   return s.state?.waiting ? s.lastState?.terminated : undefined;
 }
@@ -23,7 +33,7 @@ function endOf(s: ContainerStatus): { exitCode?: number } | undefined {
 function countInit(n: Counts, pod: Pod, c: Container, s: ContainerStatus | undefined): void {
   const end = s && endOf(s);
   if (!s || s.state?.running || !end) n.pendingInit++;
-  else if (end.exitCode !== 0 && !shouldRestart(c, pod.spec ?? {}, end.exitCode ?? 0)) {
+  else if (end.exitCode !== 0 && isFinal(pod, c, end)) {
     n.failedInit++;
   }
 }
@@ -49,7 +59,7 @@ function countContainer(n: Counts, pod: Pod, c: Container, s: ContainerStatus | 
       return;
     }
     n.stopped++;
-    if (!shouldRestart(c, pod.spec ?? {}, end.exitCode ?? 0)) n.over++;
+    if (isFinal(pod, c, end)) n.over++;
     if (s.state?.terminated?.exitCode === 0) n.succeeded++;
   }
 }

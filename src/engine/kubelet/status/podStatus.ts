@@ -2,6 +2,7 @@ import type { ContainerStatus } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../../api/core/pod/fields.ts';
 import { qosClass } from '../../api/core/pod/qosClass.ts';
 import { containersOf, ephemeralOf, initContainersOf, isTerminalPhase } from '../podSpec.ts';
+import { restartAllCondition } from '../restartAll.ts';
 import type { RuntimePod } from '../runtime/RuntimePod.ts';
 import { readySandbox } from '../runtime/RuntimePod.ts';
 import { conditionsOf, isOwnCondition } from './conditionsOf.ts';
@@ -12,8 +13,6 @@ import { phaseOf } from './phaseOf.ts';
 
 /** Inputs of a Pod's status. */
 export interface PodStatusInput extends StatusInput {
-  /** The last reported status; initially the one from the API. */
-  readonly old: PodStatus;
   /** The Pod's addresses, kept after its sandbox is gone. */
   readonly podIP: string;
   readonly hostIP: string;
@@ -120,7 +119,10 @@ function allConditions(
     ...v,
     observedGeneration: generation,
   }));
-  return [...foreign, ...i.resizing, ...target, ...own] as PodStatus['conditions'];
+  const conditions = [...foreign, ...i.resizing, ...target, ...own];
+  const restarting = restartAllCondition(pod, i.runtime, phase);
+  if (restarting) conditions.push(restarting);
+  return conditions as PodStatus['conditions'];
 }
 
 function podResources(pod: Pod): object {

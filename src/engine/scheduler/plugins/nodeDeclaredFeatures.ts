@@ -1,6 +1,6 @@
 import type { Node } from '../../api/core/node/fields.ts';
-import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
+import { mayRestartAll } from '../../api/core/pod/mayRestartAll.ts';
 import { ACTION } from '../framework/ClusterEvent.ts';
 import { cycleKey } from '../framework/CycleState.ts';
 import type { Plugin } from '../framework/Plugin.ts';
@@ -16,22 +16,13 @@ interface PreFilter {
 
 const STATE = cycleKey<PreFilter>(NAME);
 
-interface Rule {
-  readonly action?: string;
-}
-
-function restartsAll(list: readonly Container[] | undefined): boolean {
-  const rules = (c: Container) => (c.restartPolicyRules ?? []) as readonly Rule[];
-  return list?.some((c) => rules(c).some((r) => r.action === 'RestartAllContainers')) === true;
-}
-
 /**
  * Returns the features that a Pod needs.
  * Models: component-helpers nodedeclaredfeatures/features
  */
 function requiredFeatures({ spec }: Pod): readonly string[] {
   const out: string[] = [];
-  if (restartsAll(spec?.containers) || restartsAll(spec?.initContainers)) {
+  if (mayRestartAll(spec)) {
     out.push('RestartAllContainersOnContainerExits');
   }
   if (spec?.hostNetwork === true && spec.hostUsers === false) {

@@ -5,6 +5,7 @@ import { checkIP, familyOf } from '../../meta/ip.ts';
 import { dns1123Subdomain, qualifiedName } from '../../meta/names.ts';
 import type { Container, ContainerStatus } from './containerFields.ts';
 import type { Pod, PodSpec, PodStatus } from './fields.ts';
+import { mayRestartAll } from './mayRestartAll.ts';
 import { checkPodAnnotationUpdate } from './validateAnnotations.ts';
 
 const SYSTEM_CONDITIONS = new Set(['PodScheduled', 'Ready', 'Initialized']);
@@ -36,6 +37,7 @@ function checkNominated(o: Pod, old: Pod, out: FieldError[]): void {
 /** Whether rules or policies let a container run again after an exit code. */
 function mayRestart(c: Container | undefined, spec: PodSpec, code: number): boolean {
   if (!c) return false;
+  if (mayRestartAll(spec)) return true;
   for (const r of c.restartPolicyRules ?? []) {
     const values = r.exitCodes?.values ?? [];
     const meets =

@@ -7,7 +7,7 @@ import type { Labels } from '../../framework/Selector.ts';
 import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { SelectorTally } from '../../framework/TopologyTally.ts';
 import { equalities, parseLabelSelector, Selector } from '../../framework/Selector.ts';
-import { untoleratedTaint } from '../../framework/tolerates.ts';
+import { untoleratedTaint } from '../../../api/core/pod/tolerates.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 

@@ -1,4 +1,4 @@
-import { tolerates, untoleratedTaint } from '../../framework/tolerates.ts';
+import { tolerates, untoleratedTaint } from '../../../api/core/pod/tolerates.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import { PreferredNodeAffinity } from '../../framework/nodeSelector.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';

@@ -1,5 +1,5 @@
-import type { Taint } from '../../api/core/node/fields.ts';
-import type { Toleration } from '../../api/core/pod/fields.ts';
+import type { Taint } from '../node/fields.ts';
+import type { Toleration } from './fields.ts';
 
 /**
  * Whether a toleration covers a taint. `Lt` and `Gt` are behind a gate that is off: they cover
