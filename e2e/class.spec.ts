@@ -126,6 +126,8 @@ test('in a lesson at 1280 × 720 the map is whole and legible, and a node is pow
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?lang=ko&lesson=node');
   await expect(byId(page, 'caption')).toContainText('과제');
+  const details = page.locator('.inspector');
+  await expect(details).toContainText('worker-1');
   const node = byId(page, 'Node/worker-3');
   await expect(node).toHaveAccessibleName(/Ready/);
   for (const tab of ['', 'timeline', 'terminal']) {

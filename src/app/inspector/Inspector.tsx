@@ -1,6 +1,7 @@
-import { useEffect } from 'react';
+import { useDeferredValue, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { usePlayback } from '../stores/playback.ts';
+import { useView } from '../stores/viewStore.ts';
 import { CourseNotes } from './CourseNotes.tsx';
 import './inspector.css';
 import { useSelected } from './useSelected.ts';
@@ -22,13 +23,16 @@ const Subject = late(load, Loading);
 export function Inspector() {
   const { t } = useTranslation('inspector');
   const selected = useSelected();
+  // The buttons of the previous selection must not take a click that is meant for the new one.
+  const id = useView((s) => s.selected);
+  const lags = useDeferredValue(id) !== id;
   // A story's subject is likely to be inspected soon.
   const told = usePlayback((p) => p.story !== undefined);
   useEffect(() => {
     if (told) Subject.prefetch();
   }, [told]);
   return (
-    <section className="inspector" aria-label={t('inspector')}>
+    <section className="inspector" aria-label={t('inspector')} inert={lags}>
       {selected ? (
         <Subject selected={selected} />
       ) : (

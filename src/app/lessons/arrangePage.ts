@@ -33,5 +33,7 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (window.matchMedia(NARROW).matches) return;
   const panel = tasks.slice(0, index + 1).findLast((t) => t.panel)?.panel;
   if (panel) useView.getState().openTab(panel);
-  if (select) selectWhenThere(fill(select, vars));
+  // A new cluster starts without a selection; one that was made while it was prepared stays.
+  const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';
+  if (select && !hasChosen) selectWhenThere(fill(select, vars));
 }
