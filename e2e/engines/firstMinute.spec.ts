@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { startFirefox } from './firefox.ts';
 import type { Tab } from './Tab.ts';
 import { click, ENTER, type } from './Tab.ts';
-import { startWebKit } from './webkit.ts';
+import { hasScreen, startWebKit } from './webkit.ts';
 
 interface Engine {
   readonly name: string;
@@ -28,7 +28,7 @@ const ENGINES: readonly Engine[] = [
   {
     name: 'WebKit',
     programs: ['/usr/bin/WebKitWebDriver'],
-    needs: () => process.env['DISPLAY'] !== undefined || existsSync('/usr/bin/Xvfb'),
+    needs: hasScreen,
     start: startWebKit,
   },
 ];

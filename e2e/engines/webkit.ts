@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import type { Running } from './startProgram.ts';
 import { freePort, startProgram } from './startProgram.ts';
@@ -11,17 +12,27 @@ async function send<T>(method: string, address: string, body?: object): Promise<
   return value;
 }
 
-/** Starts a virtual display, for machines without a real one. */
-function startScreen(): Promise<Running> {
-  const args = ['-displayfd', '1', '-screen', '0', '1440x900x24', '-nolisten', 'tcp'];
-  return startProgram('Xvfb', args, /^(\d+)\n/);
+/** Without a window manager, WebKitGTK's view sometimes stays 1 px high and its driver hangs. */
+const WINDOW_MANAGER = '/usr/bin/matchbox-window-manager';
+
+/** Returns whether the machine has a display, or the programs for a virtual one. */
+export function hasScreen(): boolean {
+  return !!process.env['DISPLAY'] || ['/usr/bin/Xvfb', WINDOW_MANAGER].every((p) => existsSync(p));
+}
+
+/** Starts a virtual display on which windows are maximized. */
+async function startScreen(): Promise<Running> {
+  const args = ['-displayfd', '1', '-screen', '0', '1440x900x24', '-nolisten', 'tcp', '-noreset'];
+  const server = await startProgram('Xvfb', args, /^(\d+)\n/);
+  const options = ['-display', `:${server.match[1]}`, '-use_titlebar', 'no'];
+  const manager = await startProgram(WINDOW_MANAGER, options, /^/);
+  return { match: server.match, stop: () => manager.stop().then(() => server.stop()) };
 }
 
 const CAPABILITIES = {
   alwaysMatch: {
     timeouts: { script: 60_000 },
-    // Without a window manager, resizing a new window through the driver can leave it one pixel high.
-    'webkitgtk:browserOptions': { args: ['--automation', '--geometry=1440x900'] },
+    'webkitgtk:browserOptions': { args: ['--automation'] },
   },
 };
 
