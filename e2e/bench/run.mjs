@@ -2,7 +2,8 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { byTurns } from './byTurns.mjs';
 
 const HERE = import.meta.dirname;
 const ROOT = join(HERE, '../..');
@@ -27,7 +28,15 @@ const engine = asked.filter((id) => !PAGE.includes(id));
 const bench = join(ROOT, 'dist/node/bench.js');
 // 150,000 Pods do not fit into Node's default heap.
 const flags = ['--expose-gc', '--max-old-space-size=12000'];
-if (asked.length === 0 || engine.length > 0) {
+const other = process.env.KUBARIUM_BUILD;
+if (other && asked.length > 0) {
+  const builds = [resolve(other, 'dist/node/bench.js'), bench];
+  for (const id of engine)
+    byTurns(
+      builds.map((file) => [...flags, file, id]),
+      ROOT,
+    );
+} else if (asked.length === 0 || engine.length > 0) {
   execFileSync(process.execPath, [...flags, bench, ...engine], { cwd: ROOT, stdio: 'inherit' });
 }
 const page = asked.length === 0 ? SHORT : asked.filter((id) => PAGE.includes(id));

@@ -13,8 +13,8 @@ interface Size {
 }
 
 const SIZES: Readonly<Record<string, Size>> = {
-  'bringup-3-100': { nodes: 3, pods: 100, first: 15, median: 50 },
-  'bringup-50-1000': { nodes: 50, pods: 1000, first: 40, median: 100 },
+  'bringup-3-100': { nodes: 3, pods: 100, first: 6, median: 10 },
+  'bringup-50-1000': { nodes: 50, pods: 1000, first: 6, median: 25 },
 };
 
 /** Ids of the bring-up figures. */

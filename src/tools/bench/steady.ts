@@ -13,10 +13,10 @@ interface Size {
 }
 
 const SIZES: Readonly<Record<string, Size>> = {
-  'steady-10': { nodes: 10, pods: 100, seconds: 1000, target: 2000 },
-  'steady-100': { nodes: 100, pods: 1000, seconds: 200, target: 400 },
-  'steady-1000': { nodes: 1000, pods: 10_000, seconds: 20, target: 40 },
-  'steady-5000': { nodes: 5000, pods: 150_000, seconds: 4, target: 2 },
+  'steady-10': { nodes: 10, pods: 100, seconds: 1000, target: 4000 },
+  'steady-100': { nodes: 100, pods: 1000, seconds: 200, target: 800 },
+  'steady-1000': { nodes: 1000, pods: 10_000, seconds: 20, target: 70 },
+  'steady-5000': { nodes: 5000, pods: 150_000, seconds: 4, target: 3 },
 };
 
 /** Ids of the steady figures. */
