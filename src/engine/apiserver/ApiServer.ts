@@ -31,7 +31,8 @@ import { prefixOf } from './storage.ts';
 import type { Environment } from './Task.ts';
 import type { EventLease } from './Transactor.ts';
 import { NO_LEASE, Transactor } from './Transactor.ts';
-import type { Change } from './WatchCache.ts';
+import type { Change, ParsedChange } from './ParsedChange.ts';
+import { parseChange } from './ParsedChange.ts';
 import { EVERYTHING, WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watchers.ts';
 import { WatchHub } from './WatchHub.ts';
@@ -244,18 +245,23 @@ export class ApiServer implements Part {
 
   #onEvents(d: EtcdWatchReply): void {
     for (const change of d.events) {
-      this.#cache.apply(change);
-      this.#deliver(change);
+      const parsed = parseChange(change);
+      this.#cache.apply(parsed);
+      this.#deliver(parsed);
       if (this.host) compactByCount(this.#etcd, change.kv.modRevision);
-      if (change.kv.key.startsWith(DEFINED)) this.#heard(change.kv.key);
+      if (parsed.resource === DEFINITIONS) this.#heard(change.kv.key);
     }
     this.#cache.advance(d.revision);
   }
 
   /** Delivers a change. An exception closes the affected watches, which clients then resume. */
-  #deliver(change: Change): void {
-    const end = (): void => this.#hub.endAt(change.kv.key);
-    this.#actor.sim.contain(() => this.#hub.onChange(change), end);
+  #deliver(parsed: ParsedChange): void {
+    try {
+      this.#hub.onChange(parsed);
+    } catch (error) {
+      this.#actor.sim.survive(error);
+      this.#hub.endAt(parsed.change.kv.key);
+    }
   }
 
   /** Wraps a request's step in `#contain`. */
@@ -328,7 +334,7 @@ export class ApiServer implements Part {
   #send(call: ApiCall, response: ApiResponse): void {
     const r = call.request;
     const trace: TraceInfo = {
-      kind: r.path.startsWith('/apis/coordination.k8s.io/') ? 'lease' : 'response',
+      kind: requestInfo(r.path).group === 'coordination.k8s.io' ? 'lease' : 'response',
       verb: r.method,
       object: r.path,
       num: response.code,

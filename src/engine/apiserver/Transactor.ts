@@ -11,10 +11,10 @@ import { REMOVE_COLLECTION } from './procedures/removeCollection.ts';
 import { UPDATE } from './procedures/update.ts';
 import type { ApiCall, ApiResponse } from './Request.ts';
 import { storeError } from './status.ts';
-import { firstRead, objectOf, readForm, REGISTRY, storedForm } from './storage.ts';
+import { firstRead, objectOf, readForm, resourceOfKey, storedForm } from './storage.ts';
 import type { SimTime } from '../sim/time.ts';
 import { SECOND } from '../sim/time.ts';
-import { kindOfKey } from './Watchers.ts';
+import { storedKind } from './Watchers.ts';
 import type { Environment, Outcome, Procedure, Step, Task, Written } from './Task.ts';
 import { SUSPENDED } from './HostServices.ts';
 
@@ -48,7 +48,6 @@ export interface EventLease {
 
 export const NO_LEASE: EventLease = { id: 0, ends: 0, left: 0 };
 
-const EVENTS = `${REGISTRY}events/`;
 /** `--event-ttl`, and the extra lease time that lets later Events share a lease. */
 const EVENT_SECONDS = 3600;
 const SHARED_SECONDS = 60;
@@ -118,9 +117,10 @@ export class Transactor {
   }
 
   #commit(task: Task, outcome: Committing['outcome'], old: KeyValue | undefined): void {
-    const { key } = task;
-    const value = outcome.do === 'put' ? storedForm(outcome.object) : undefined;
-    const expires = value !== undefined && key.startsWith(EVENTS);
+    // The stored string compares faster than an equal one.
+    const { key } = old ?? task;
+    const value = outcome.do === 'put' ? storedForm(outcome.object, old) : undefined;
+    const expires = value !== undefined && resourceOfKey(key) === 'events';
     if (expires && !this.#leased()) {
       const grant = { type: 'leaseGrant', ttlSeconds: EVENT_SECONDS + SHARED_SECONDS } as const;
       this.#in.etcd.call(grant, 'apiserver.afterGrant', { task, outcome, old });
@@ -203,7 +203,7 @@ export class Transactor {
  */
 function inForm(key: string, outcome: Committing['outcome']): Committing['outcome'] {
   const given = outcome.do === 'put' ? outcome.object : outcome.instead;
-  const kind = given && kindOfKey(key);
+  const kind = given && storedKind(resourceOfKey(key));
   if (!kind) return outcome;
   const object = decode(kind.fields, given).value as KubeObject;
   if (object === given) return outcome;

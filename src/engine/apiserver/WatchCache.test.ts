@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { PLog } from '../sim/PLog.ts';
 import { PMap } from '../sim/PMap.ts';
-import type { Change } from './WatchCache.ts';
+import type { Change } from './ParsedChange.ts';
+import { parseChange } from './ParsedChange.ts';
 import { WatchCache } from './WatchCache.ts';
 
 it('renewals of Leases do not push other changes out of the history', () => {
@@ -14,7 +15,9 @@ it('renewals of Leases do not push other changes out of the history', () => {
     ...logs,
   });
   const put = (key: string, modRevision: number): void =>
-    cache.apply({ type: 'PUT', kv: { key: `/registry/${key}`, modRevision } } as Change);
+    cache.apply(
+      parseChange({ type: 'PUT', kv: { key: `/registry/${key}`, modRevision } } as Change),
+    );
   const since = (resource: string, from: number): readonly number[] | 'gone' => {
     const seen: number[] = [];
     return cache.since(`/registry/${resource}/`, from, (c) => seen.push(c.kv.modRevision))

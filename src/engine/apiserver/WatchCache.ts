@@ -1,11 +1,9 @@
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import type { EtcdWatchReply, KeyValue } from '../etcd/EtcdApi.ts';
+import type { KeyValue } from '../etcd/EtcdApi.ts';
 import type { PLog } from '../sim/PLog.ts';
 import type { PMap } from '../sim/PMap.ts';
-import { objectOf, prefixEnd, prefixOf, REGISTRY } from './storage.ts';
-
-/** A change received from etcd's watch. */
-export type Change = EtcdWatchReply['events'][number];
+import type { Change, ParsedChange } from './ParsedChange.ts';
+import { objectOf, prefixEnd, prefixOf, REGISTRY, resourceOfKey } from './storage.ts';
 
 /** The cache's part of the server's state. */
 export interface WatchCacheState {
@@ -27,11 +25,10 @@ const HISTORY_MIN = 100;
 /** The least number kept for Leases; a large cluster keeps as many as it has objects. */
 const LEASE_HISTORY_MIN = 100;
 
-const LEASES = `${REGISTRY}leases/`;
-const MASTER_LEASES = `${REGISTRY}masterleases/`;
+const NONE: readonly KubeObject[] = [];
 
-function isLease(key: string): boolean {
-  return key.startsWith(LEASES) || key.startsWith(MASTER_LEASES);
+function isLease(resource: string): boolean {
+  return resource === 'leases' || resource === 'masterleases';
 }
 
 /** Appends a change and drops the oldest ones. Returns the newest dropped revision, if any. */
@@ -50,6 +47,9 @@ function append(history: PLog<Change>, change: Change, max: number): number | un
  */
 export class WatchCache {
   readonly #state: WatchCacheState;
+  /** Derived: resources without objects at a version of the map. Admission lists them at each write. */
+  readonly #unused = new Set<string>();
+  #unusedAt = -1;
 
   constructor(state: WatchCacheState) {
     this.#state = state;
@@ -75,12 +75,15 @@ export class WatchCache {
     this.#state.oldest = revision;
   }
 
-  apply(change: Change): void {
+  apply({ change, resource }: ParsedChange): void {
     const s = this.#state;
+    const isCurrent = this.#unusedAt === s.cache.version;
     if (change.type === 'PUT') s.cache.set(change.kv.key, change.kv);
     else s.cache.delete(change.kv.key);
-    if (isLease(change.kv.key)) {
-      const oldest = this.oldest(LEASES);
+    if (!change.prev) this.#unused.delete(resource);
+    if (isCurrent) this.#unusedAt = s.cache.version;
+    if (isLease(resource)) {
+      const oldest = this.#leasesOldest;
       const max = Math.max(LEASE_HISTORY_MIN, s.cache.size);
       s.leasesOldest = append(s.leaseHistory, change, max) ?? oldest;
     } else s.oldest = append(s.history, change, HISTORY_MAX) ?? s.oldest;
@@ -122,6 +125,7 @@ export class WatchCache {
   }
 
   list(resource: string, namespace: string): readonly KubeObject[] {
+    if (this.#isUnused(resource)) return NONE;
     const out: KubeObject[] = [];
     this.each(prefixOf(resource, namespace), (kv) => void out.push(objectOf(kv)));
     return out;
@@ -133,7 +137,7 @@ export class WatchCache {
    */
   since(prefix: string, revision: number, f: (c: Change) => void): boolean {
     if (revision < this.oldest(prefix)) return false;
-    const history = isLease(prefix) ? this.#state.leaseHistory : this.#state.history;
+    const history = isLease(resourceOfKey(prefix)) ? this.#state.leaseHistory : this.#state.history;
     let lo = history.first;
     let hi = history.end;
     while (lo < hi) {
@@ -149,8 +153,23 @@ export class WatchCache {
 
   /** Returns the revision after which all changes below a prefix are still in the history. */
   oldest(prefix: string): number {
+    return isLease(resourceOfKey(prefix)) ? this.#leasesOldest : this.#state.oldest;
+  }
+
+  #isUnused(resource: string): boolean {
+    const { version } = this.#state.cache;
+    if (this.#unusedAt !== version) this.#unused.clear();
+    this.#unusedAt = version;
+    if (this.#unused.has(resource)) return true;
+    let unused = true;
+    this.each(prefixOf(resource, ''), () => (unused = false));
+    // The place of a custom resource has two segments.
+    if (unused && !resource.includes('/')) this.#unused.add(resource);
+    return unused;
+  }
+
+  get #leasesOldest(): number {
     const s = this.#state;
-    if (!isLease(prefix)) return s.oldest;
     return s.leaseHistory.end === 0 ? s.revision : s.leasesOldest;
   }
 }

@@ -18,10 +18,11 @@ import type { RequestContext } from './RequestContext.ts';
 import { partialOf } from './respond/partialMetadata.ts';
 import { tableOf } from './respond/table.ts';
 import { expired, plainError } from './status.ts';
-import { objectOf, placeOf, prefixOf, REGISTRY } from './storage.ts';
-import type { Change, WatchCache } from './WatchCache.ts';
+import { objectOf, placeOf, prefixOf, REGISTRY, resourceOfKey } from './storage.ts';
+import { ParsedChange } from './ParsedChange.ts';
+import type { WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watchers.ts';
-import { kindOfKey, Transition, Watchers } from './Watchers.ts';
+import { eventFor, storedKind, Watchers } from './Watchers.ts';
 import { withReadDefaults } from './custom/withReadDefaults.ts';
 
 /** Interval of bookmarks, for watchers that requested them. */
@@ -142,7 +143,7 @@ export class WatchHub {
     const { cache, state } = this.#in;
     const w: Watcher = { ...state.watchers.get(id)!, after: from };
     const known = cache.since(w.prefix, from, (change) => {
-      const event = new Transition(change).eventFor(w, kind);
+      const event = eventFor(new ParsedChange(change), w, kind);
       if (event) this.#tell(id, kind, event, change.kv);
     });
     if (known || from >= cache.revision) return true;
@@ -153,16 +154,17 @@ export class WatchHub {
   }
 
   /** Sends a change to all matching watchers. */
-  onChange(change: Change): void {
-    const kind = this.#kindOf(change.kv.key);
+  onChange(c: ParsedChange): void {
+    const { kv } = c.change;
+    const kind = this.#kindOf(kv.key, c.resource);
     if (!kind) return;
-    for (const { id, watcher, event } of this.#watchers.deliveries(change, kind)) {
-      this.#send(id, watcher, kind, { given: event, kv: change.kv });
+    for (const { id, watcher, event } of this.#watchers.deliveries(c, kind)) {
+      this.#send(id, watcher, kind, { given: event, kv });
     }
   }
 
-  #kindOf(key: string): Kind | undefined {
-    return kindOfKey(key) ?? customKindOfKey(key, this.#in.cache);
+  #kindOf(key: string, resource = resourceOfKey(key)): Kind | undefined {
+    return storedKind(resource) ?? customKindOfKey(key, this.#in.cache);
   }
 
   #tell(id: number, kind: Kind, given: WatchEvent, kv: KeyValue | undefined): void {

@@ -1,13 +1,12 @@
 import type { Kind } from '../api/Kind.ts';
 import { KINDS } from '../api/kinds.ts';
-import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { OutputMedia } from './negotiate.ts';
 import { inView } from './Reader.ts';
 import type { WatchEvent } from './Request.ts';
 import type { Requirement } from './selectors/Requirement.ts';
-import { objectOf, placeOf, readForm, REGISTRY } from './storage.ts';
-import type { Change } from './WatchCache.ts';
+import { placeOf, REGISTRY } from './storage.ts';
+import type { Change, ParsedChange } from './ParsedChange.ts';
 
 /** An open watch. */
 export interface Watcher {
@@ -39,9 +38,9 @@ export interface Delivery {
 
 const byResource = new Map(KINDS.map((k) => [k.resource, k]));
 
-/** Returns the kind that a storage key belongs to. */
-export function kindOfKey(key: string): Kind | undefined {
-  return byResource.get(key.slice(REGISTRY.length, key.indexOf('/', REGISTRY.length)));
+/** Returns the built-in kind that is stored under a resource's name. */
+export function storedKind(resource: string): Kind | undefined {
+  return byResource.get(resource);
 }
 
 /** Pods are mostly watched by node and single objects by name, so such watchers are indexed. */
@@ -93,34 +92,30 @@ export class Watchers {
   }
 
   /** Returns each matching watcher's event for a change, in the order the watches were opened. */
-  deliveries(change: Change, kind: Kind): readonly Delivery[] {
-    const plain = this.#withName(this.#plain.get(placeOf(kind)) ?? NONE, change, kind);
-    const ids = kind.kind === 'Pod' ? this.#withNodes(plain, change) : plain;
+  deliveries(c: ParsedChange, kind: Kind): readonly Delivery[] {
+    const plain = this.#withName(this.#plain.get(placeOf(kind)) ?? NONE, c, kind);
+    const ids = kind.kind === 'Pod' ? this.#withNodes(plain, c.change) : plain;
     if (ids.length === 0) return NONE;
-    const t = new Transition(change);
     const out: Delivery[] = [];
     for (const id of ids) {
       const watcher = this.#map.get(id)!;
-      const event = t.eventFor(watcher, kind);
+      const event = eventFor(c, watcher, kind);
       if (event) out.push({ id, watcher, event });
     }
     return out;
   }
 
   /** Adds the watchers of this single object. */
-  #withName(plain: readonly number[], { kv }: Change, kind: Kind): readonly number[] {
-    const more = this.#named.get(placeOf(kind))?.get(kv.key.slice(kv.key.lastIndexOf('/') + 1));
-    if (!more || more.length === 0) return plain;
-    return [...plain, ...more].sort((x, y) => x - y);
+  #withName(plain: readonly number[], c: ParsedChange, kind: Kind): readonly number[] {
+    const more = this.#named.get(placeOf(kind))?.get(c.name);
+    return merged(plain, more);
   }
 
   /** Adds the watchers of the Pod's current or previous node. */
   #withNodes(plain: readonly number[], { type, kv, prev }: Change): readonly number[] {
     const now = type === 'PUT' ? this.#onNode.get(nodeNameOf(kv.value)) : undefined;
     const before = prev ? this.#onNode.get(nodeNameOf(prev.value)) : undefined;
-    const more = before === now ? NONE : (before ?? NONE);
-    if (!now && more.length === 0) return plain;
-    return [...plain, ...(now ?? NONE), ...more].sort((x, y) => x - y);
+    return merged(merged(plain, now), before === now ? NONE : before);
   }
 
   #idsLike(w: Watcher): number[] {
@@ -134,6 +129,19 @@ export class Watchers {
   }
 }
 
+/** Merges two ascending lists. */
+function merged(x: readonly number[], y: readonly number[] = NONE): readonly number[] {
+  if (y.length === 0) return x;
+  const out: number[] = [];
+  let i = 0;
+  for (const id of y) {
+    while (i < x.length && x[i]! < id) out.push(x[i++]!);
+    out.push(id);
+  }
+  while (i < x.length) out.push(x[i++]!);
+  return out;
+}
+
 function idsOf(index: Map<string, number[]>, key: string): number[] {
   let ids = index.get(key);
   if (!ids) index.set(key, (ids = []));
@@ -144,43 +152,15 @@ function nodeNameOf(o: unknown): string {
   return (o as { spec?: { nodeName?: string } }).spec?.nodeName ?? '';
 }
 
-/** A change as objects; made once for all watchers. */
-export class Transition {
-  readonly now: KubeObject | undefined;
-  readonly before: KubeObject | undefined;
-  readonly #change: Change;
-  #event: WatchEvent | undefined;
-
-  constructor(change: Change) {
-    this.#change = change;
-    this.now = change.type === 'PUT' ? objectOf(change.kv) : undefined;
-    this.before = change.prev && objectOf(change.prev);
-  }
-
-  /** Returns the event for a watcher, or undefined when the change does not match it. */
-  eventFor(w: Watcher, kind: Kind): WatchEvent | undefined {
-    const { kv } = this.#change;
-    if (kv.modRevision <= w.after || !kv.key.startsWith(w.prefix)) return undefined;
-    const is = this.now !== undefined && inView(w, kind, this.now);
-    const was = this.before !== undefined && inView(w, kind, this.before);
-    if (is) return this.#told(was ? 'MODIFIED' : 'ADDED');
-    return was ? this.#told('DELETED') : undefined;
-  }
-
-  /** Returns the event of a type, shared between watchers. */
-  #told(type: 'ADDED' | 'MODIFIED' | 'DELETED'): WatchEvent {
-    if (this.#event?.type !== type) {
-      this.#event = { type, object: type === 'DELETED' ? this.#lastForm() : this.now };
-    }
-    return this.#event!;
-  }
-
-  /**
-   * Returns the object as a DELETED event shows it: the last state with the deletion's
-   * resourceVersion.
-   */
-  #lastForm(): KubeObject {
-    const { prev, kv } = this.#change;
-    return readForm(prev!.value as KubeObject, kv.modRevision);
-  }
+/** Returns the event that a change of its resource has for a watcher, if the change matches. */
+export function eventFor(c: ParsedChange, w: Watcher, kind: Kind): WatchEvent | undefined {
+  const { type, kv, prev } = c.change;
+  if (kv.modRevision <= w.after) return undefined;
+  const hasNamespace = w.prefix.length > REGISTRY.length + w.resource.length + 1;
+  if (hasNamespace && kv.key.slice(0, w.prefix.length) !== w.prefix) return undefined;
+  const all = w.labels.length + w.fields.length === 0;
+  const is = type === 'PUT' && (all || inView(w, kind, c.now!));
+  const was = prev !== undefined && (all || inView(w, kind, c.before!));
+  if (is) return c.event(was ? 'MODIFIED' : 'ADDED');
+  return was ? c.event('DELETED') : undefined;
 }

@@ -1,6 +1,7 @@
 import type { Kind } from '../api/Kind.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { KeyValue } from '../etcd/EtcdApi.ts';
+import { sharing } from '../sim/sharing.ts';
 
 /** Prefix of all object keys in etcd. */
 export const REGISTRY = '/registry/';
@@ -28,6 +29,11 @@ export function placeOf(k: Pick<Kind, 'resource' | 'custom'>): string {
  */
 export function keyOf(k: Kind, namespace: string, name: string): string {
   return prefixOf(placeOf(k), k.namespaced ? namespace : '') + name;
+}
+
+/** Returns the first segment of a key below the registry. */
+export function resourceOfKey(key: string): string {
+  return key.slice(REGISTRY.length, key.indexOf('/', REGISTRY.length));
 }
 
 const read = new WeakMap<object, KubeObject>();
@@ -67,7 +73,7 @@ export function objectOf(kv: KeyValue): KubeObject {
 
 /** Like `objectOf`, for a value and the revision at which it was stored. */
 export function firstRead(value: KubeObject, revision: number): KubeObject {
-  let o = read.get(value);
+  let o = sharing.on ? read.get(value) : undefined;
   if (!o) {
     o = readForm(value, revision);
     read.set(value, o);
@@ -75,8 +81,11 @@ export function firstRead(value: KubeObject, revision: number): KubeObject {
   return o;
 }
 
-/** Returns the object as it is stored: without its resourceVersion. */
-export function storedForm(o: KubeObject): KubeObject {
+/** Returns the object as it is stored: without its resourceVersion. It replaces the record `was`. */
+export function storedForm(o: KubeObject, was?: KeyValue): KubeObject {
+  if (was && o.metadata === objectOf(was).metadata) {
+    return withMetadata(o, (was.value as KubeObject).metadata!);
+  }
   const old = (o.metadata ?? {}) as Readonly<Record<string, unknown>>;
   if (o.metadata && old['resourceVersion'] === undefined) return o;
   const metadata = emptyLike(old);

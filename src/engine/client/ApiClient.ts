@@ -18,6 +18,8 @@ const TIMEOUT_US = 10 * SECOND;
 /** Exec and log requests have no timeout; the API server detects a missing kubelet itself. */
 const UNLIMITED = /\/(?:exec|attach|portforward|log)$/;
 
+const LEASE = /^\/apis\/coordination\.k8s\.io\//;
+
 interface Waiting {
   readonly then: string;
   readonly data: unknown;
@@ -132,7 +134,7 @@ export class ApiClient implements Part {
     }
     const request: ApiRequest =
       r.user || r.headers?.['authorization'] ? r : { ...r, user: this.#options.user };
-    const lease = r.path.startsWith('/apis/coordination.k8s.io/');
+    const lease = LEASE.test(r.path);
     this.#actor.send(
       server,
       'apiserver.request',
@@ -151,34 +153,30 @@ export class ApiClient implements Part {
   }
 
   get(path: string, then: string, data?: unknown): number {
-    return this.request({ method: 'GET', path }, then, data);
+    return this.request({ method: 'GET', path, user: this.#options.user }, then, data);
   }
 
   /** POST to a collection (or a subresource such as `binding`). */
   create(path: string, body: unknown, then: string, data?: unknown): number {
-    return this.request({ method: 'POST', path, headers: JSON_HEADERS, body }, then, data);
+    return this.request(this.#write('POST', path, JSON_HEADERS, body), then, data);
   }
 
   update(path: string, body: KubeObject, then: string, data?: unknown): number {
-    return this.request({ method: 'PUT', path, headers: JSON_HEADERS, body }, then, data);
+    return this.request(this.#write('PUT', path, JSON_HEADERS, body), then, data);
   }
 
   /** Sends a merge patch. */
   patch(path: string, body: unknown, then: string, data?: unknown): number {
-    return this.request({ method: 'PATCH', path, headers: MERGE, body }, then, data);
+    return this.request(this.#write('PATCH', path, MERGE, body), then, data);
   }
 
   /** Sends a strategic merge patch. */
   strategicPatch(path: string, body: unknown, then: string, data?: unknown): number {
-    return this.request({ method: 'PATCH', path, headers: STRATEGIC, body }, then, data);
+    return this.request(this.#write('PATCH', path, STRATEGIC, body), then, data);
   }
 
   delete(path: string, options: unknown, then: string, data?: unknown): number {
-    return this.request(
-      { method: 'DELETE', path, headers: JSON_HEADERS, body: options },
-      then,
-      data,
-    );
+    return this.request(this.#write('DELETE', path, JSON_HEADERS, options), then, data);
   }
 
   /** Cancels a request or watch; its handler is not called again. */
@@ -188,6 +186,10 @@ export class ApiClient implements Part {
     this.state.waiting.delete(id);
     const server = this.#actor.sim.actors[w.server];
     if (server) this.#actor.send(server, 'apiserver.cancel', { id, client: this.#actor.id });
+  }
+
+  #write(method: string, path: string, headers: typeof MERGE, body: unknown): ClientRequest {
+    return { method, path, headers, body, user: this.#options.user };
   }
 
   /** Returns the current server, or another one when it is not ready, as a load balancer would. */
@@ -246,6 +248,7 @@ export class ApiClient implements Part {
 
   #onSweep(e: SimEvent): void {
     this.state.sweeping = false;
+    if (this.state.waiting.values().every((w) => w.deadline === 0)) return;
     const { now } = this.#actor;
     const late = (w: Waiting): boolean =>
       w.deadline === Infinity ? this.#silent(w) : w.deadline <= now;

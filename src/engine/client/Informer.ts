@@ -299,19 +299,19 @@ export class Informer<T extends KubeObject> implements Part {
     this.#notify(old, object, !now);
   }
 
+  /** A listener that throws misses the event; the others get it. Models: client-go processorListener */
   #notify(old: T | undefined, object: T, deleted: boolean): void {
     for (const l of this.#listeners) {
-      this.#actor.sim.contain(() => {
+      try {
         if (deleted) l.delete?.(object);
         else if (old) l.update?.(old, object);
         else l.add?.(object);
-      }, passedOver);
+      } catch (error) {
+        this.#actor.sim.survive(error);
+      }
     }
   }
 }
-
-/** A listener that throws misses the event; the others get it. Models: client-go processorListener */
-function passedOver(): void {}
 
 const typed = new WeakMap<KubeObject, KubeObject>();
 
@@ -326,8 +326,14 @@ function withType<T extends KubeObject>(item: T, { kind = '', apiVersion }: Obje
   return o as T;
 }
 
+/** One event reaches many informers and listeners in a row. They all get the same string. */
+let lastKeyed: KubeObject | undefined;
+let lastKey = '';
+
 /** `namespace/name`, or `name`. Models: client-go MetaNamespaceKeyFunc */
 export function keyOfObject(o: KubeObject): string {
+  if (o === lastKeyed) return lastKey;
   const { namespace, name = '' } = o.metadata ?? {};
-  return namespace ? `${namespace}/${name}` : name;
+  lastKeyed = o;
+  return (lastKey = namespace ? `${namespace}/${name}` : name);
 }

@@ -6,7 +6,9 @@ import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient } from './ApiClient.ts';
 import type { EventRecorder } from './EventRecorder.ts';
+import { renewedLease } from './renewedLease.ts';
 
+const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases';
 const LEASE_SECONDS = 15;
 const RENEW_DEADLINE_US = 10 * SECOND;
 const RETRY_US = 2 * SECOND;
@@ -46,12 +48,13 @@ export class LeaderElector implements Part {
   readonly #api: ApiClient;
   readonly #options: LeaderElectorOptions;
   readonly #path: string;
+  #identity = { incarnation: -1, text: '' };
 
   constructor(actor: Actor, api: ApiClient, options: LeaderElectorOptions) {
     this.#actor = actor;
     this.#api = api;
     this.#options = options;
-    this.#path = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases';
+    this.#path = `${LEASES}/${options.lease}`;
     actor.addPart('elector', this);
   }
 
@@ -79,16 +82,18 @@ export class LeaderElector implements Part {
       acquireTime: now,
     };
     const body: Lease = { ...this.state.observed, spec };
-    this.#api.update(`${this.#path}/${this.#options.lease}`, body, 'elector.written');
+    this.#api.update(this.#path, body, 'elector.written');
   }
 
   /** Host and a UUID of the process: a new one after each start. */
   get identity(): string {
     const { machine, name, incarnation } = this.#actor;
+    if (this.#identity.incarnation === incarnation) return this.#identity.text;
     const [here, there] = [`${name} ${incarnation}`, `${incarnation} ${name}`];
     const all = hashHex(hashString(here)) + hashHex(hashString(there));
     const parts = [all.slice(0, 8), all.slice(8, 12), all.slice(12, 16), all.slice(16, 20)];
-    return `${machine}_${parts.join('-')}-${all.slice(20, 32)}`;
+    this.#identity = { incarnation, text: `${machine}_${parts.join('-')}-${all.slice(20, 32)}` };
+    return this.#identity.text;
   }
 
   #arm(delayUs: number): void {
@@ -107,7 +112,7 @@ export class LeaderElector implements Part {
     }
     const wait = RETRY_US + this.#actor.prng.int(Math.floor(RETRY_US * 1.2));
     this.#arm(wait);
-    this.#api.get(`${this.#path}/${this.#options.lease}`, 'elector.got');
+    this.#api.get(this.#path, 'elector.got');
   }
 
   #got({ response }: Answer): void {
@@ -146,11 +151,16 @@ export class LeaderElector implements Part {
         leaseTransitions: 0,
       },
     };
-    this.#api.create(this.#path, body, 'elector.written');
+    this.#api.create(LEASES, body, 'elector.written');
   }
 
   #write(lease: Lease): void {
     const now = rfc3339Micro(this.#actor.now);
+    const body = renewedLease(lease, this.identity, LEASE_SECONDS, now) ?? this.#taken(lease, now);
+    this.#api.update(this.#path, body, 'elector.written');
+  }
+
+  #taken(lease: Lease, now: string): Lease {
     const own = lease.spec?.holderIdentity === this.identity;
     const spec = {
       ...lease.spec,
@@ -161,15 +171,14 @@ export class LeaderElector implements Part {
         ? {}
         : { acquireTime: now, leaseTransitions: (lease.spec?.leaseTransitions ?? 0) + 1 }),
     };
-    const body: Lease = { ...lease, spec };
-    this.#api.update(`${this.#path}/${this.#options.lease}`, body, 'elector.written');
+    return { ...lease, spec };
   }
 
   #written({ response }: Answer): void {
     if (response.code !== 200 && response.code !== 201) {
       if (response.code === 409) this.state.observed = undefined;
       if (this.state.leading && response.code === 409) {
-        this.#api.get(`${this.#path}/${this.#options.lease}`, 'elector.got');
+        this.#api.get(this.#path, 'elector.got');
       }
       return;
     }

@@ -3,6 +3,7 @@ import type { Difference } from '../sim/mapRoots.ts';
 import { differences } from '../sim/mapRoots.ts';
 import type { PMapRoot } from '../sim/PMap.ts';
 import { PMap } from '../sim/PMap.ts';
+import { sharing } from '../sim/sharing.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import type { Cached, Indexers } from './CacheIndexes.ts';
 import { CacheIndexes } from './CacheIndexes.ts';
@@ -105,6 +106,7 @@ const caches = new WeakMap<Simulation, Map<string, SharedCache<KubeObject>>>();
 
 /** Returns a simulation's cache of this name. */
 export function sharedCache<T extends KubeObject>(sim: Simulation, name: string): SharedCache<T> {
+  if (!sharing.on) return new SharedCache();
   let all = caches.get(sim);
   if (!all) caches.set(sim, (all = new Map()));
   if (!all.has(name)) all.set(name, new SharedCache());

@@ -11,7 +11,7 @@ import { newStoreState, Store } from './mvcc/Store.ts';
 import { firstKept } from './firstKept.ts';
 import type { MemberStatus } from './MemberStatus.ts';
 import { missingLease } from './missingLease.ts';
-import { REQUEST_BYTES_MAX, requestSize } from './requestSize.ts';
+import { excessiveSize } from './requestSize.ts';
 import { streamOf } from './raft/streamOf.ts';
 import type { Message, RaftSnapshot } from './raft/Message.ts';
 import type { RaftHost } from './raft/Raft.ts';
@@ -27,6 +27,8 @@ const TICK_US = 100 * MS;
 
 /** Timeout of a proposal. Models: etcdserver ReqTimeout */
 export const REQUEST_TIMEOUT_US = 7_000 * MS;
+
+const NO_MESSAGES: readonly Message[] = [];
 
 /** A member's place in its cluster. */
 export interface Membership {
@@ -232,7 +234,7 @@ export class Etcd implements Part, RaftHost {
     if (s.appendDue) this.raft.flush();
     const index = s.log.end - 1;
     const out = s.outbox;
-    if (out.length > 0) s.outbox = [];
+    if (out.length > 0) s.outbox = NO_MESSAGES;
     if (index <= s.stable && s.term === s.savedTerm && s.vote === s.savedVote) {
       this.#deliver(out);
       return;
@@ -249,7 +251,7 @@ export class Etcd implements Part, RaftHost {
     const s = this.state;
     s.saving = false;
     const held = s.held;
-    s.held = [];
+    s.held = NO_MESSAGES;
     this.raft.saved(d.index, d.logTerm, d.term, d.vote);
     this.#deliver(held);
     this.#ready();
@@ -293,8 +295,8 @@ export class Etcd implements Part, RaftHost {
       case 'txn': {
         const lost = missingLease(r, s.leases);
         if (lost) return { type: 'error', reason: 'leaseNotFound', revision: s.revision };
-        const done = this.store.txn(r, p.cause, p.root);
-        return { type: 'txn', revision: s.revision, ...done };
+        const { succeeded, results } = this.store.txn(r, p.cause, p.root);
+        return { type: 'txn', revision: s.revision, succeeded, results };
       }
       case 'leaseGrant': {
         const id = r.lease ?? s.applied;
@@ -355,8 +357,8 @@ export class Etcd implements Part, RaftHost {
 
   #propose(call: EtcdCall): void {
     const s = this.state;
-    const bytes = requestSize(call.request);
-    if (bytes > REQUEST_BYTES_MAX) {
+    const bytes = excessiveSize(call.request);
+    if (bytes !== undefined) {
       this.#respondTo(call, { type: 'error', reason: 'tooLarge', revision: s.revision, bytes });
       return;
     }
@@ -428,10 +430,10 @@ export class Etcd implements Part, RaftHost {
 
   /** Requests are numbered in the order of their deadlines. */
   #giveUpOn(waiting: PMap<number, Waiting> | PMap<number, WaitingRead>): void {
-    for (;;) {
-      const first = waiting.firstKey();
-      const w = first === undefined ? undefined : waiting.get(first);
-      if (first === undefined || !w || w.deadline > this.#actor.now) return;
+    while (waiting.size > 0) {
+      const first = waiting.firstKey()!;
+      const w = waiting.get(first)!;
+      if (w.deadline > this.#actor.now) return;
       waiting.delete(first);
       this.#fail(w, this.state.lead === 0 ? 'noLeader' : 'timeout');
     }
@@ -445,9 +447,10 @@ export class Etcd implements Part, RaftHost {
   }
 
   #expireLeases(): void {
-    const ended = this.state.leases.values().filter((l) => l.ends <= this.#actor.now);
-    for (const { id } of ended) {
-      this.store.setLease({ ...this.state.leases.get(id)!, ends: this.#actor.now + 10 * SECOND });
+    const { now } = this.#actor;
+    for (const { id, ttlSeconds, ends } of this.state.leases.values()) {
+      if (ends > now) continue;
+      this.store.setLease({ id, ttlSeconds, ends: now + 10 * SECOND });
       const request: EtcdRequest = { type: 'leaseRevoke', lease: id };
       this.raft.propose([{ member: 0, serial: 0, request, cause: 0, root: 0 }]);
     }
@@ -484,7 +487,7 @@ function entries<V>(map: PMap<number, V>): [number, V][] {
 }
 
 function traceOf(m: Message): TraceInfo {
-  const first = m.entries[0]?.data as Proposal | null | undefined;
+  const first = m.entries.length > 0 ? (m.entries[0]!.data as Proposal | null) : null;
   const op = first && first.request.type === 'txn' ? first.request.success[0] : undefined;
   return { kind: 'raft', verb: m.type, object: op?.key ?? '', num: m.index + m.entries.length };
 }

@@ -45,12 +45,9 @@ export class EtcdWatches {
   notify(): void {
     const s = this.#state;
     const { end } = s.history;
-    const due: number[] = [];
-    s.watches.forEach((w, id) => {
-      if (w.next < end) due.push(id);
-    });
-    for (const id of due) {
+    for (const id of s.watches.keys()) {
       const w = s.watches.get(id)!;
+      if (w.next >= end) continue;
       const events: Change[] = [];
       for (let i = w.next; i < end; i++) {
         const c = s.history.at(i)!;

@@ -1,7 +1,7 @@
-import type { EtcdRequest } from './EtcdApi.ts';
+import type { EtcdOp, EtcdRequest } from './EtcdApi.ts';
 
 /** Maximum size of a request. Models: etcd server/embed DefaultMaxRequestBytes */
-export const REQUEST_BYTES_MAX = 1.5 * 1024 * 1024;
+const REQUEST_BYTES_MAX = 1.5 * 1024 * 1024;
 
 /** Tag and length of a field. */
 const FIELD = 3;
@@ -15,20 +15,29 @@ function utf8Length(text: string): number {
   return bytes;
 }
 
-/** Estimates a value's size from its strings; on disk, field names are numbers. */
-export function valueSize(value: unknown): number {
-  if (typeof value === 'string') return utf8Length(value) + FIELD;
+/**
+ * Estimates a value's size from its strings; on disk, field names are numbers. Without `exact` it
+ * returns an upper bound, for which no character is read.
+ */
+export function valueSize(value: unknown, exact = true): number {
+  if (typeof value === 'string') return (exact ? utf8Length(value) : 3 * value.length) + FIELD;
   if (typeof value !== 'object' || value === null) return FIELD;
+  const fields = value as Readonly<Record<string, unknown>>;
   let sum = FIELD;
-  if (Array.isArray(value)) for (const v of value) sum += valueSize(v);
-  else for (const k in value) sum += valueSize((value as Readonly<Record<string, unknown>>)[k]);
+  if (Array.isArray(value)) for (const v of value) sum += valueSize(v, exact);
+  else for (const k in fields) sum += valueSize(fields[k], exact);
   return sum;
 }
 
-/** Returns the bytes that a transaction stores; 0 for other requests. */
-export function requestSize(r: EtcdRequest): number {
-  if (r.type !== 'txn') return 0;
+function putSize(ops: readonly EtcdOp[], exact: boolean): number {
   let sum = 0;
-  for (const op of r.success) if (op.op === 'put') sum += op.key.length + valueSize(op.value);
+  for (const op of ops) if (op.op === 'put') sum += op.key.length + valueSize(op.value, exact);
   return sum;
+}
+
+/** Returns the bytes of a request that is too large; undefined for any other. */
+export function excessiveSize(r: EtcdRequest): number | undefined {
+  if (r.type !== 'txn' || putSize(r.success, false) <= REQUEST_BYTES_MAX) return undefined;
+  const bytes = putSize(r.success, true);
+  return bytes > REQUEST_BYTES_MAX ? bytes : undefined;
 }

@@ -2,6 +2,7 @@ import type { Lease } from '../api/coordination/lease/fields.ts';
 import type { Node } from '../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
+import { renewedLease } from '../client/renewedLease.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
 import { MS, SECOND } from '../sim/time.ts';
@@ -29,11 +30,13 @@ export class NodeLease implements Part {
   readonly #actor: Actor;
   readonly #api: ApiClient;
   readonly #node: Informer<Node>;
+  readonly #path: string;
 
   constructor(actor: Actor, api: ApiClient, node: Informer<Node>) {
     this.#actor = actor;
     this.#api = api;
     this.#node = node;
+    this.#path = `${PATH}/${actor.machine}`;
     actor.addPart('nodeLease', this);
   }
 
@@ -46,7 +49,7 @@ export class NodeLease implements Part {
   /** Reads the Lease, which may already exist. Waits one period when the Node is not cached. */
   #look(): void {
     if (this.#node.get(this.#actor.machine)) {
-      this.#api.get(`${PATH}/${this.#actor.machine}`, 'nodeLease.renewed');
+      this.#api.get(this.#path, 'nodeLease.renewed');
       return;
     }
     const wait = this.#actor.prng.jitter(RENEW_US, 4);
@@ -61,10 +64,13 @@ export class NodeLease implements Part {
       leaseDurationSeconds: LEASE_SECONDS,
       renewTime: rfc3339Micro(this.#actor.now),
     };
-    if (lease) {
+    const isOwned = lease?.metadata?.ownerReferences?.length;
+    const renewed = isOwned && renewedLease(lease, name, LEASE_SECONDS, own.renewTime);
+    if (renewed) this.#api.update(this.#path, renewed, 'nodeLease.renewed');
+    else if (lease) {
       const metadata = { ...lease.metadata, ...this.#owner(lease) };
       const body: Lease = { ...lease, metadata, spec: { ...lease.spec, ...own } };
-      this.#api.update(`${PATH}/${name}`, body, 'nodeLease.renewed');
+      this.#api.update(this.#path, body, 'nodeLease.renewed');
     } else {
       const metadata = { name, namespace: 'kube-node-lease', ...this.#owner(undefined) };
       this.#api.create(PATH, { metadata, spec: own } as Lease, 'nodeLease.renewed');
@@ -92,7 +98,7 @@ export class NodeLease implements Part {
     }
     if (response.code === 409) {
       s.lease = undefined;
-      this.#api.get(`${PATH}/${this.#actor.machine}`, 'nodeLease.renewed');
+      this.#api.get(this.#path, 'nodeLease.renewed');
       return;
     }
     if (response.code === 404) {

@@ -112,6 +112,10 @@ export class PodWorkers implements Part {
     return w !== undefined && !w.terminated;
   }
 
+  #edit(uid: string): { -readonly [K in keyof PodWorker]: PodWorker[K] } {
+    return this.state.workers.edit(uid)!;
+  }
+
   #change(uid: string, change: Partial<PodWorker>): void {
     const w = this.state.workers.edit(uid);
     if (w) Object.assign(w, change);
@@ -153,17 +157,17 @@ export class PodWorkers implements Part {
     const terminating = base.terminating || ends;
     const graceS = terminating ? graceOf(base, pod, kill?.graceS) : 0;
     const verdict = kill?.verdict ?? base.verdict;
-    this.state.workers.set(uid, {
-      ...base,
-      pod,
-      terminating,
-      graceS,
-      pending: true,
-      cause,
-      root,
-      ...(verdict ? { verdict } : {}),
-    });
-    if (terminating && !base.terminating) this.#syncer?.interrupt(uid);
+    const interrupts = terminating && !base.terminating;
+    if (!old) this.state.workers.set(uid, base);
+    const w = this.#edit(uid);
+    w.pod = pod;
+    w.terminating = terminating;
+    w.graceS = graceS;
+    w.pending = true;
+    w.cause = cause;
+    w.root = root;
+    if (verdict) w.verdict = verdict;
+    if (interrupts) this.#syncer?.interrupt(uid);
     this.#wake(uid);
   }
 
@@ -186,7 +190,7 @@ export class PodWorkers implements Part {
   #wake(uid: string): void {
     const w = this.state.workers.get(uid)!;
     if (w.working) return;
-    this.#change(uid, { working: true });
+    this.#edit(uid).working = true;
     this.#actor.after(START_US, 'podWorkers.begin', uid);
   }
 
@@ -195,10 +199,10 @@ export class PodWorkers implements Part {
     const w = this.state.workers.get(uid);
     if (!w || w.syncing || w.finished) return;
     if (!w.pending) {
-      this.#change(uid, { working: false });
+      this.#edit(uid).working = false;
       return;
     }
-    this.#change(uid, { pending: false });
+    this.#edit(uid).pending = false;
     if (this.#pleg.newerThan(uid, w.lastSyncAt)) this.run(uid);
   }
 
@@ -206,7 +210,7 @@ export class PodWorkers implements Part {
   run(uid: string): void {
     const w = this.state.workers.get(uid);
     if (!w || w.syncing || w.finished) return;
-    this.#change(uid, { syncing: true });
+    this.#edit(uid).syncing = true;
     this.#actor.sim.because(w.cause, w.root);
     const now = this.state.workers.get(uid)!;
     if (now.terminated) this.#syncer!.syncTerminated(now);
@@ -232,7 +236,7 @@ export class PodWorkers implements Part {
     } else this.#enqueue(uid, this.#delay(outcome));
     const now = this.state.workers.get(uid)!;
     if (now.pending) this.#actor.after(START_US, 'podWorkers.begin', uid);
-    else this.#change(uid, { working: false });
+    else this.#edit(uid).working = false;
   }
 
   #delay(outcome: SyncOutcome): number {
@@ -251,7 +255,7 @@ export class PodWorkers implements Part {
   #dueAt(uid: string, time: number): void {
     const late = (((time - this.state.phase) % TICK_US) + TICK_US) % TICK_US;
     const at = late === 0 ? time : time + TICK_US - late;
-    this.#change(uid, { dueAt: at });
+    this.#edit(uid).dueAt = at;
     this.#actor.at(at, 'podWorkers.due', { uid, at });
   }
 
@@ -259,7 +263,7 @@ export class PodWorkers implements Part {
   #due(uid: string, at: number): void {
     const w = this.state.workers.get(uid);
     if (!w || w.dueAt !== at || w.finished) return;
-    this.#change(uid, { dueAt: 0 });
+    this.#edit(uid).dueAt = 0;
     this.update(w.pod);
   }
 }

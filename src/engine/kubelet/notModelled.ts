@@ -20,9 +20,10 @@ function isEmpty(name: string, value: unknown): boolean {
 
 /** Collects the paths of set fields that their Struct marks as stored only. */
 function fieldsOf(s: Struct, value: object, path: string, out: Set<string>): void {
-  for (const [name, v] of Object.entries(value)) {
+  for (const name in value) {
+    const v = (value as Readonly<Record<string, unknown>>)[name];
     const f = s.fields[name];
-    if (!f || isEmpty(name, v)) continue;
+    if (!f || (f.notModelled ? isEmpty(name, v) : typeof v !== 'object' || v === null)) continue;
     const at = path === '' ? name : `${path}.${name}`;
     if (f.notModelled) {
       out.add(at);

@@ -4,7 +4,7 @@ import { PMap } from './PMap.ts';
 
 type Op =
   | { op: 'set' | 'delete' | 'edit' | 'change'; key: number; value: number }
-  | { op: 'snap' | 'load' };
+  | { op: 'snap' | 'load' | 'hash' };
 
 const ops = fc.array(
   fc.oneof(
@@ -16,7 +16,12 @@ const ops = fc.array(
         value: fc.integer(),
       }),
     },
-    { weight: 1, arbitrary: fc.record({ op: fc.constantFrom('snap' as const, 'load' as const) }) },
+    {
+      weight: 1,
+      arbitrary: fc.record({
+        op: fc.constantFrom('snap' as const, 'load' as const, 'hash' as const),
+      }),
+    },
   ),
   { minLength: 200, maxLength: 1500 },
 );
@@ -56,6 +61,10 @@ describe('PMap', () => {
             if (model.has(o.key)) model.set(o.key, o.value);
           } else if (o.op === 'snap') {
             past.push({ root: real.snap(), model: new Map(model) });
+          } else if (o.op === 'hash') {
+            const fresh = new PMap<number, { n: number }>();
+            model.forEach((n, key) => fresh.set(key, { n }));
+            expect(real.sum()).toEqual(fresh.sum());
           } else if (past.length > 0) {
             const p = past[past.length >> 1]!;
             real.load(p.root);

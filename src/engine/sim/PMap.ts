@@ -1,6 +1,7 @@
 import { nextEpoch } from './epoch.ts';
 import type { Hash } from './hash.ts';
 import { chain, hashOnce, hashValue } from './hash.ts';
+import { insertAt, removeAt, upper } from './sortedArrays.ts';
 
 const WIDTH = 64;
 const THIN = 16;
@@ -22,21 +23,8 @@ export interface PMapRoot<K, V> {
   readonly size: number;
 }
 
-function leaf<K, V>(e: number): TreeNode<K, V> {
-  return { e, k: [], v: [], ve: null, c: null, h: null };
-}
-
-/** Returns the number of keys ≤ key. */
-function upper<K extends string | number>(keys: readonly K[], key: K): number {
-  let lo = 0;
-  let hi = keys.length;
-  while (lo < hi) {
-    const mid = (lo + hi) >> 1;
-    if (keys[mid]! <= key) lo = mid + 1;
-    else hi = mid;
-  }
-  return lo;
-}
+/** The root of every empty map. It belongs to no epoch, so the first change copies it. */
+const EMPTY: TreeNode<never, never> = { e: 0, k: [], v: [], ve: null, c: null, h: null };
 
 /**
  * A persistent ordered map: a B+tree whose nodes are edited in place within an epoch and copied
@@ -44,7 +32,10 @@ function upper<K extends string | number>(keys: readonly K[], key: K): number {
  */
 export class PMap<K extends string | number, V> {
   #epoch = nextEpoch();
-  #root: TreeNode<K, V> = leaf(this.#epoch);
+  #root: TreeNode<K, V> = EMPTY;
+  /** The leaf and index of the last search. A write usually follows a read of the same key. */
+  #leaf: TreeNode<K, V> = EMPTY;
+  #at = 0;
   /** Number of entries; only the map changes it. */
   size = 0;
   #version = 0;
@@ -57,35 +48,22 @@ export class PMap<K extends string | number, V> {
   }
 
   get(key: K): V | undefined {
-    let n = this.#root;
-    for (;;) {
-      const { k, c } = n;
-      // `upper`, inlined, because this is the hottest code path.
-      let lo = 0;
-      let hi = k.length;
-      while (lo < hi) {
-        const mid = (lo + hi) >> 1;
-        if (k[mid]! <= key) lo = mid + 1;
-        else hi = mid;
-      }
-      if (lo > 0) lo--;
-      if (!c) return k[lo] === key ? n.v![lo] : undefined;
-      n = c[lo]!;
-    }
+    return this.#find(key) ? this.#leaf.v![this.#at] : undefined;
   }
 
   has(key: K): boolean {
-    let n = this.#root;
-    while (n.c) n = n.c[Math.max(0, upper(n.k, key) - 1)]!;
-    const i = upper(n.k, key) - 1;
-    return i >= 0 && n.k[i] === key;
+    return this.#find(key);
   }
 
   set(key: K, value: V): void {
-    this.#version++;
-    this.#snapped = undefined;
-    const left = this.#own(this.#root);
-    this.#root = left;
+    if (this.#find(key)) return this.#replace(key, value);
+    const n = this.#ownLeaf(key);
+    // Inner nodes change when the leaf splits or gets a new least key.
+    if (n.k.length < WIDTH && (this.#at > 0 || n === this.#root)) {
+      return this.#insert(n, this.#at, key, value);
+    }
+    this.#leaf = EMPTY;
+    const left = this.#root;
     const right = this.#put(left, key, value);
     if (right) {
       const k = [left.k[0]!, right.k[0]!];
@@ -98,10 +76,9 @@ export class PMap<K extends string | number, V> {
    * snapshots keep their own. Undefined when there is none. Nested values stay immutable.
    */
   edit(key: K): V | undefined {
+    if (!this.#find(key)) return undefined;
     const n = this.#ownLeaf(key);
-    const i = upper(n.k, key) - 1;
-    if (i < 0 || n.k[i] !== key) return undefined;
-    this.#changed();
+    const i = this.#at;
     n.ve ??= n.k.map(() => 0);
     if (n.ve[i] !== this.#epoch) {
       n.v![i] = { ...n.v![i]! };
@@ -112,39 +89,27 @@ export class PMap<K extends string | number, V> {
 
   /** Replaces a key's value with the result of `f`. Returns false when the key is absent. */
   change(key: K, f: (value: V) => V): boolean {
-    const n = this.#ownLeaf(key);
-    const i = upper(n.k, key) - 1;
-    if (i < 0 || n.k[i] !== key) return false;
-    this.#changed();
-    n.v![i] = f(n.v![i]!);
-    if (n.ve) n.ve[i] = 0;
+    if (!this.#find(key)) return false;
+    this.set(key, f(this.#leaf.v![this.#at]!));
     return true;
   }
 
-  /** Returns the leaf that contains or would contain a key, ready to be edited. */
-  #ownLeaf(key: K): TreeNode<K, V> {
-    let n = (this.#root = this.#own(this.#root));
-    while (n.c) {
-      const i = Math.max(0, upper(n.k, key) - 1);
-      n = n.c[i] = this.#own(n.c[i]!);
-    }
-    return n;
-  }
-
   delete(key: K): boolean {
-    if (!this.has(key)) return false;
-    this.#changed();
-    this.#root = this.#own(this.#root);
-    this.#remove(this.#root, key);
+    if (!this.#find(key)) return false;
+    const n = this.#ownLeaf(key);
     this.size--;
-    while (this.#root.c && this.#root.c.length === 1) this.#root = this.#root.c[0]!;
-    if (this.#root.c && this.#root.c.length === 0) this.#root = leaf(this.#epoch);
+    if (n === this.#root) removeEntry(n, this.#at);
+    else {
+      this.#leaf = EMPTY;
+      this.#remove(this.#root, key);
+      while (this.#root.c && this.#root.c.length < 2) this.#root = this.#root.c[0] ?? EMPTY;
+    }
     return true;
   }
 
   clear(): void {
     this.#changed();
-    this.#root = leaf(this.#epoch);
+    this.#root = this.#leaf = EMPTY;
     this.size = 0;
   }
 
@@ -165,6 +130,7 @@ export class PMap<K extends string | number, V> {
 
   /** Returns all keys, in order. */
   keys(): K[] {
+    if (!this.#root.c) return this.#root.k.slice();
     const out: K[] = [];
     this.forEach((_, k) => void out.push(k));
     return out;
@@ -172,6 +138,7 @@ export class PMap<K extends string | number, V> {
 
   /** Returns all values, in key order. */
   values(): V[] {
+    if (this.#root.v) return this.#root.v.slice();
     const out: V[] = [];
     this.forEach((v) => void out.push(v));
     return out;
@@ -181,7 +148,7 @@ export class PMap<K extends string | number, V> {
   firstKey(): K | undefined {
     let n = this.#root;
     while (n.c) n = n.c[0]!;
-    return n.k[0];
+    return n.k.length > 0 ? n.k[0] : undefined;
   }
 
   /**
@@ -200,6 +167,7 @@ export class PMap<K extends string | number, V> {
     this.#changed();
     this.#epoch = nextEpoch();
     this.#root = saved.root;
+    this.#leaf = EMPTY;
     this.size = saved.size;
     this.#snapped = saved;
   }
@@ -207,6 +175,45 @@ export class PMap<K extends string | number, V> {
   /** Returns the hash of the content; independent of the tree's shape. */
   sum(): Hash {
     return sumOf(this.#root);
+  }
+
+  /** Sets `#leaf` and `#at` to where a key is or would be inserted. Returns whether it is there. */
+  #find(key: K): boolean {
+    const last = this.#leaf.k;
+    if (this.#at < last.length && last[this.#at] === key) return true;
+    let n = this.#root;
+    while (n.c) n = n.c[Math.max(0, upper(n.k, key) - 1)]!;
+    const i = upper(n.k, key);
+    const found = i > 0 && n.k[i - 1] === key;
+    this.#leaf = n;
+    this.#at = found ? i - 1 : i;
+    return found;
+  }
+
+  /** Returns the leaf that `#find` has just found for a key, ready to be edited. */
+  #ownLeaf(key: K): TreeNode<K, V> {
+    this.#changed();
+    // The nodes above an owned leaf without a hash are owned and have no hash either.
+    if (this.#leaf.e === this.#epoch && this.#leaf.h === null) return this.#leaf;
+    let n = (this.#root = this.#own(this.#root));
+    while (n.c) {
+      const i = Math.max(0, upper(n.k, key) - 1);
+      n = n.c[i] = this.#own(n.c[i]!);
+    }
+    return (this.#leaf = n);
+  }
+
+  #replace(key: K, value: V): void {
+    const n = this.#ownLeaf(key);
+    n.v![this.#at] = value;
+    if (n.ve) n.ve[this.#at] = 0;
+  }
+
+  #insert(leaf: TreeNode<K, V>, i: number, key: K, value: V): void {
+    this.size++;
+    insertAt(leaf.k, i, key);
+    insertAt(leaf.v!, i, value);
+    if (leaf.ve) insertAt(leaf.ve, i, 0);
   }
 
   #changed(): void {
@@ -229,7 +236,7 @@ export class PMap<K extends string | number, V> {
     };
   }
 
-  /** Inserts into an owned node; returns the new right sibling after a split. */
+  /** Inserts a new key into an owned node; returns the new right sibling after a split. */
   #put(n: TreeNode<K, V>, key: K, value: V): TreeNode<K, V> | null {
     if (n.c) {
       const i = Math.max(0, upper(n.k, key) - 1);
@@ -241,16 +248,7 @@ export class PMap<K extends string | number, V> {
       n.c.splice(i + 1, 0, right);
       return n.c.length > WIDTH ? this.#split(n) : null;
     }
-    const i = upper(n.k, key);
-    if (i > 0 && n.k[i - 1] === key) {
-      n.v![i - 1] = value;
-      if (n.ve) n.ve[i - 1] = 0;
-      return null;
-    }
-    this.size++;
-    n.k.splice(i, 0, key);
-    n.v!.splice(i, 0, value);
-    if (n.ve) n.ve.splice(i, 0, 0);
+    this.#insert(n, upper(n.k, key), key, value);
     return n.k.length > WIDTH ? this.#split(n) : null;
   }
 
@@ -267,13 +265,7 @@ export class PMap<K extends string | number, V> {
   }
 
   #remove(n: TreeNode<K, V>, key: K): void {
-    if (!n.c) {
-      const i = upper(n.k, key) - 1;
-      n.k.splice(i, 1);
-      n.v!.splice(i, 1);
-      if (n.ve) n.ve.splice(i, 1);
-      return;
-    }
+    if (!n.c) return removeEntry(n, upper(n.k, key) - 1);
     const i = Math.max(0, upper(n.k, key) - 1);
     const child = (n.c[i] = this.#own(n.c[i]!));
     this.#remove(child, key);
@@ -302,35 +294,27 @@ export class PMap<K extends string | number, V> {
   }
 }
 
+function removeEntry<K, V>(leaf: TreeNode<K, V>, i: number): void {
+  removeAt(leaf.k, i);
+  removeAt(leaf.v!, i);
+  if (leaf.ve) removeAt(leaf.ve, i);
+}
+
 function walk<K extends string | number, V>(
   n: TreeNode<K, V>,
   from: K | undefined,
   to: K | undefined,
   f: (value: V, key: K) => boolean | void,
 ): boolean {
-  let i = from === undefined ? 0 : Math.max(0, upper(n.k, from) - 1);
-  for (; i < n.k.length; i++) {
-    const k = n.k[i]!;
-    if (to !== undefined && k >= to) return false;
-    if (n.c) {
-      if (!walk(n.c[i]!, from, to, f)) return false;
-    } else if (from === undefined || k >= from) {
-      if (f(n.v![i]!, k) === false) return false;
-    }
+  const { k, c } = n;
+  let i = from === undefined ? 0 : upper(k, from);
+  if (i > 0 && (c || k[i - 1] === from)) i--;
+  for (const first = i; i < k.length; i++) {
+    if (to !== undefined && k[i]! >= to) return false;
+    const more = c ? walk(c[i]!, i === first ? from : undefined, to, f) : f(n.v![i]!, k[i]!);
+    if (more === false) return false;
   }
   return true;
-}
-
-function countKeys<K extends string | number, V>(n: TreeNode<K, V>, from?: K, to?: K): number {
-  const { k, c } = n;
-  if (!c && from === undefined && to === undefined) return k.length;
-  if (!c) return k.filter((key) => key >= (from ?? key) && (to === undefined || key < to)).length;
-  const first = from === undefined ? 0 : Math.max(0, upper(k, from) - 1);
-  const last = to === undefined ? k.length - 1 : Math.max(0, upper(k, to) - 1);
-  let count = 0;
-  for (let i = first; i <= last; i++)
-    count += countKeys(c[i]!, i === first ? from : undefined, i === last ? to : undefined);
-  return count;
 }
 
 function sumOf<K extends string | number, V>(n: TreeNode<K, V>): Hash {
@@ -348,4 +332,16 @@ function sumOf<K extends string | number, V>(n: TreeNode<K, V>): Hash {
 /** A value that `edit` gave out may change in place: it is hashed anew each time. */
 function leafHash<K, V>(n: TreeNode<K, V>, i: number): Hash {
   return n.ve ? hashValue(n.v![i]) : hashOnce(n.v![i]);
+}
+
+function countKeys<K extends string | number, V>(n: TreeNode<K, V>, from?: K, to?: K): number {
+  const { k, c } = n;
+  if (!c && from === undefined && to === undefined) return k.length;
+  if (!c) return k.filter((key) => key >= (from ?? key) && (to === undefined || key < to)).length;
+  const first = from === undefined ? 0 : Math.max(0, upper(k, from) - 1);
+  const last = to === undefined ? k.length - 1 : Math.max(0, upper(k, to) - 1);
+  let count = 0;
+  for (let i = first; i <= last; i++)
+    count += countKeys(c[i]!, i === first ? from : undefined, i === last ? to : undefined);
+  return count;
 }

@@ -42,6 +42,18 @@ export class Prng {
     return low + this.int(high - low + 1);
   }
 
+  /** Returns hexadecimal digits, eight for each word of 32 bits. */
+  hex(words: number): string {
+    const codes: number[] = [];
+    for (let i = 0; i < words; i++) {
+      const word = this.u32();
+      for (let shift = 28; shift >= 0; shift -= 4) {
+        codes.push('0123456789abcdef'.charCodeAt((word >>> shift) & 15));
+      }
+    }
+    return String.fromCharCode(...codes);
+  }
+
   /** True in `numerator` of `denominator` draws. */
   chance(numerator: number, denominator: number): boolean {
     return numerator > 0 && this.int(denominator) < numerator;

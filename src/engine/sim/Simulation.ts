@@ -243,9 +243,14 @@ export class Simulation {
     try {
       work();
     } catch (error) {
-      this.faults.push({ event: this.#current, error, survived: true });
+      this.survive(error);
       undo(error);
     }
+  }
+
+  /** Records an exception that the current step has caught. */
+  survive(error: unknown): void {
+    this.faults.push({ event: this.#current, error, survived: true });
   }
 
   /**

@@ -12,19 +12,6 @@ export type TraceKind =
   | 'work'
   | 'lost';
 
-const KINDS: readonly TraceKind[] = [
-  'request',
-  'response',
-  'watch',
-  'raft',
-  'lease',
-  'packet',
-  'work',
-  'lost',
-];
-
-const KIND_INDEX = Object.fromEntries(KINDS.map((k, i) => [k, i])) as Record<TraceKind, number>;
-
 /** A sender's description of a message or of work done, for the trace, the map and the story. */
 export interface TraceInfo {
   readonly kind: TraceKind;
@@ -66,8 +53,9 @@ class Ring {
   readonly #n: number;
   /** id, at, until, cause, root, num of each row. */
   readonly #numbers: Float64Array;
-  /** kind, from, to. */
+  /** from, to. */
   readonly #small: Uint32Array;
+  readonly #kinds: TraceKind[] = [];
   readonly #verbs: string[];
   readonly #objects: string[];
   readonly #bodies: unknown[];
@@ -79,7 +67,7 @@ class Ring {
   constructor(rows: number) {
     this.#n = rows;
     this.#numbers = new Float64Array(rows * 6);
-    this.#small = new Uint32Array(rows * 3);
+    this.#small = new Uint32Array(rows * 2);
     this.#verbs = [];
     this.#objects = [];
     this.#bodies = [];
@@ -96,10 +84,9 @@ class Ring {
     f[++k] = e.cause;
     f[++k] = e.root;
     f[++k] = info.num ?? 0;
-    k = i * 3;
-    u[k] = KIND_INDEX[info.kind];
-    u[++k] = e.from;
-    u[++k] = e.to;
+    u[i * 2] = e.from;
+    u[i * 2 + 1] = e.to;
+    this.#kinds[i] = info.kind;
     this.#verbs[i] = info.verb;
     this.#objects[i] = info.object;
     this.#bodies[i] = info.body;
@@ -127,7 +114,7 @@ class Ring {
   row(n: number): TraceRow {
     const i = n % this.#n;
     const f = this.#numbers.subarray(i * 6, i * 6 + 6);
-    const u = this.#small.subarray(i * 3, i * 3 + 3);
+    const u = this.#small.subarray(i * 2, i * 2 + 2);
     return {
       n,
       id: f[0]!,
@@ -136,9 +123,9 @@ class Ring {
       cause: f[3]!,
       root: f[4]!,
       num: f[5]!,
-      kind: KINDS[u[0]!]!,
-      from: u[1]!,
-      to: u[2]!,
+      kind: this.#kinds[i]!,
+      from: u[0]!,
+      to: u[1]!,
       verb: this.#verbs[i]!,
       object: this.#objects[i]!,
       body: this.#bodies[i],

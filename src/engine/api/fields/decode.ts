@@ -38,10 +38,14 @@ export function withFormField<T extends object>(
   name: string & keyof T,
   value: unknown,
 ): T {
-  const { slots } = planOf(s);
-  const { at } = slots.get(name)!;
   const from = o as Readonly<Record<string, unknown>>;
   const out = new (o.constructor as new () => Record<string, unknown>)();
+  if (from[name] !== undefined) {
+    for (const k in from) out[k] = k === name ? value : from[k];
+    return out as T;
+  }
+  const { slots } = planOf(s);
+  const { at } = slots.get(name)!;
   let written = false;
   for (const k in from) {
     if (k === name) continue;

@@ -98,6 +98,10 @@ const NONE: readonly string[] = [];
 
 /** Collects the plugins' warnings. */
 export function admissionWarnings(a: Attributes, env: Environment): readonly string[] {
-  const { warning } = chainOf(a.kind);
-  return warning.length === 0 ? NONE : warning.flatMap((p) => p.warnings!(a, env));
+  let all = NONE;
+  for (const plugin of chainOf(a.kind).warning) {
+    const warnings = plugin.warnings!(a, env);
+    if (warnings.length > 0) all = all.concat(warnings);
+  }
+  return all;
 }

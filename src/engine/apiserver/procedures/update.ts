@@ -245,9 +245,10 @@ function withOwners(
  * Models: IgnoreManagedFieldsTimestampsTransformer
  */
 function isOnlyTouched(object: KubeObject, old: KubeObject): boolean {
+  if (metaOf(object).managedFields === metaOf(old).managedFields) return false;
   const { managedFields, ...meta } = metaOf(object);
   const { managedFields: had, ...was } = metaOf(old);
-  if (managedFields === had || !sameOwners(managedFields, had)) return false;
+  if (!sameOwners(managedFields, had)) return false;
   return equalJson({ ...object, metadata: meta }, { ...old, metadata: was });
 }
 

@@ -2,6 +2,7 @@ import type { PLogRoot } from '../../sim/PLog.ts';
 import { PLog } from '../../sim/PLog.ts';
 import type { PMapRoot } from '../../sim/PMap.ts';
 import { PMap } from '../../sim/PMap.ts';
+import { sharing } from '../../sim/sharing.ts';
 import type { EtcdCompare, EtcdOp, EtcdOpResult, KeyValue } from '../EtcdApi.ts';
 
 /** One change of one key. A transaction's changes share a revision. */
@@ -209,7 +210,7 @@ export class Store {
   ): KeyValue | undefined {
     const s = this.#s;
     const prev = s.kvs.get(op.key);
-    const shared = this.#appliedElsewhere(op, revision, prev);
+    const shared = sharing.on ? this.#appliedElsewhere(op, revision, prev) : undefined;
     const kv: KeyValue = shared?.kv ?? {
       key: op.key,
       value: op.value,
@@ -221,7 +222,7 @@ export class Store {
       root,
     };
     if (prev && prev.lease !== kv.lease) s.leaseKeys.delete(`${prev.lease}/${op.key}`);
-    if (kv.lease !== 0) s.leaseKeys.set(`${kv.lease}/${op.key}`, true);
+    if (kv.lease !== 0 && kv.lease !== prev?.lease) s.leaseKeys.set(`${kv.lease}/${op.key}`, true);
     s.kvs.set(op.key, kv);
     s.history.push(shared ?? { revision, type: 'PUT', kv, prev });
     return prev;

@@ -22,7 +22,10 @@ export function post(s: RaftState, to: number, type: MessageType): Draft<Message
     context: 0,
     snapshot: undefined,
   };
-  s.outbox = s.outbox.length === 0 ? [m] : [...s.outbox, m];
+  const { outbox } = s;
+  // A spread would reserve room for 17 more messages.
+  if (outbox.length > 1) s.outbox = [...outbox, m];
+  else s.outbox = outbox.length === 0 ? [m] : [outbox[0]!, m];
   return m;
 }
 

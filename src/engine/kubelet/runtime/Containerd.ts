@@ -358,9 +358,7 @@ export class Containerd implements Part {
   }
 
   #newId(): string {
-    let id = '';
-    for (let i = 0; i < 8; i++) id += this.#actor.prng.u32().toString(16).padStart(8, '0');
-    return id;
+    return this.#actor.prng.hex(8);
   }
 
   #stopSandbox(uid: string): void {

@@ -36,6 +36,7 @@ interface CachedProbe {
   readonly version: number;
   readonly bound: Bound;
   readonly reply: Reply;
+  readonly reached: Reached;
 }
 
 const REFUSED: Reached = { answer: { error: 'connection refused' }, delayUs: 0 };
@@ -127,11 +128,11 @@ export class Listeners implements PodServers {
       if (call.path === undefined) return OPEN;
       const reply = this.#reply(bound, this.#probeRequest(call));
       if (reply.upstream) return undefined;
-      known = { version: this.#version(), bound, reply };
+      known = { version: this.#version(), bound, reply, reached: reachedBy(reply, call.timeoutUs) };
       if (reply.cacheable) this.#probes.set(call, known);
     }
     this.#apply(known.bound, known.reply);
-    return reachedBy(known.reply, call.timeoutUs);
+    return known.reached;
   }
 
   /** Handles the kubelet's call `connect`. */
@@ -172,8 +173,9 @@ export class Listeners implements PodServers {
   }
 
   /** The kubelet connects to the Pod's address, so any of its containers may answer. */
-  #probed({ id, port }: Connect): Bound | undefined {
-    const podUid = this.#runtime.container(id)?.podUid ?? '';
+  #probed(call: Connect): Bound | undefined {
+    const { port } = call;
+    const { id = '', podUid = '' } = this.#runtime.container(call.id) ?? {};
     const bound = this.#programs.findIn(id, port) ?? this.#programs.find(podUid, port);
     return bound?.socket.loopback ? undefined : bound;
   }

@@ -127,8 +127,7 @@ export class Processes implements Part {
     const at = this.#actor.now;
     const { logs } = this.state;
     for (const { stream, text } of lines) {
-      const line = { stream, text, at };
-      if (!logs.change(id, (log) => withLine(log, line))) logs.set(id, withLine([], line));
+      logs.set(id, withLine(logs.get(id) ?? [], { stream, text, at }));
     }
   }
 

@@ -101,8 +101,8 @@ export class StatusManager implements Part {
     const old = said?.status ?? pod.status ?? {};
     const next = timed(status, old, rfc3339(this.#actor.now));
     const force = pod.metadata?.deletionTimestamp !== undefined || finished;
-    if (said && !force && sameStatus(said.status, next)) return;
-    if (said && force && said.finished && sameStatus(said.status, next)) return;
+    if (said && !force && equal(said.status, next)) return;
+    if (said && force && said.finished && equal(said.status, next)) return;
     const { cause, root } = this.#actor.sim;
     this.state.said.set(uid, {
       pod,
@@ -338,13 +338,6 @@ function sameOwn(said: PodStatus, seen: PodStatus): boolean {
       !isOwnCondition(c.type) ||
       seen.conditions?.find((o) => o.type === c.type)?.status === c.status,
   );
-}
-
-/** Models: isPodStatusByKubeletEqual */
-function sameStatus(x: PodStatus, y: PodStatus): boolean {
-  const { conditions: a = [], ...rest } = x;
-  const { conditions: b = [], ...others } = y;
-  return equal(a, b) && equal(rest, others);
 }
 
 function withReadiness(pod: Pod, status: PodStatus): PodStatus {

@@ -2,7 +2,8 @@ import type { TypeOf } from '../../fields/Field.ts';
 import { int32, microTime, obj, str, struct } from '../../fields/Field.ts';
 import { kindStruct } from '../../meta/ObjectMeta.ts';
 
-const LEASE_SPEC = struct('v1.LeaseSpec', {
+/** Models: coordination/v1 LeaseSpec */
+export const LEASE_SPEC = struct('v1.LeaseSpec', {
   holderIdentity: str({ pointer: true }),
   leaseDurationSeconds: int32({ pointer: true }),
   acquireTime: microTime({ pointer: true }),
