@@ -350,6 +350,24 @@ describe('requests', () => {
     expect(message(forward('81'))).toContain('connection refused');
   });
 
+  it('[AS21] applies resourceNames to a list that selects one name', () => {
+    const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/default';
+    const rule = '{apiGroups: [""], resources: [services], verbs: [list], resourceNames: [a]}';
+    create(`${rbac}/roles`, `{metadata: {name: one}, rules: [${rule}]}`);
+    create(
+      `${rbac}/rolebindings`,
+      '{metadata: {name: one}, roleRef: {kind: Role, name: one}, subjects: [{kind: User, name: u}]}',
+    );
+    const codes = ['=a', '==a,spec.type=NodePort', '=b', '!=a', '=a\\,b'].map(
+      (rest) =>
+        send('GET', `${CORE}/services`, {
+          headers: { 'impersonate-user': 'u' },
+          query: { fieldSelector: `metadata.name${rest}` },
+        }).code,
+    );
+    expect(codes).toEqual([200, 200, 403, 403, 403]);
+  });
+
   it('[AS12] continues a compacted list with the token of its 410', () => {
     const page = (token: string) =>
       send('GET', '/api/v1/namespaces', { query: { limit: '1', continue: token } });

@@ -1,5 +1,5 @@
 import { userOf } from './authenticate.ts';
-import { flag } from './query.ts';
+import { flag, param } from './query.ts';
 import type { Access } from './rbac/RbacAuthorizer.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from './Request.ts';
@@ -43,6 +43,13 @@ export function isTrusted(user: UserInfo): boolean {
   return !username.startsWith(ACCOUNTS) || username.startsWith(OWN_ACCOUNTS);
 }
 
+/** Returns the only name that a list or watch selects, or ''. Rules with `resourceNames` apply to it. */
+function selectedName(r: ApiRequest): string {
+  const selector = r.method === 'GET' ? param(r, 'fieldSelector') : '';
+  if (selector.includes('\\')) return '';
+  return /(?:^|,)metadata\.name==?([^,=]+)(?:,|$)/.exec(selector)?.[1] ?? '';
+}
+
 /** Returns a request's authorization attributes. */
 export function accessOf(r: ApiRequest, info: RequestInfo): Access {
   return {
@@ -51,7 +58,7 @@ export function accessOf(r: ApiRequest, info: RequestInfo): Access {
     group: info.group,
     subresource: info.subresource.split('/')[0]!,
     namespace: info.namespace,
-    name: info.name,
+    name: info.name || selectedName(r),
     path: info.isResource ? '' : info.path,
   };
 }

@@ -2,18 +2,31 @@ import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { buildKubectl } from '../../tools/buildKubectl.ts';
 import { TestServer } from '../../tools/TestServer.ts';
 import session from './kubectlSession.txt?raw';
 
 // These tests run the programs that are on the PATH, and are skipped for the others.
+// A missing kubectl is built where Go is installed.
 
 const TEMPLATES = `${import.meta.dirname}/../../scenarios/templates`;
+const BUILT = resolve(import.meta.dirname, '../../../.cache/kubectl');
+const PATH = `${process.env['PATH']}:${BUILT}`;
 const CHARTS = process.env['KUBARIUM_CHARTS'] && resolve(process.env['KUBARIUM_CHARTS']);
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const SESSION_MS = 600_000;
 
+function isInstalled(program: string): boolean {
+  return spawnSync('sh', ['-c', `command -v ${program}`], { env: { PATH } }).status === 0;
+}
+
+if (!isInstalled('kubectl') && isInstalled('go')) {
+  process.stdout.write(`kubectl: building it with Go in ${BUILT}\n`);
+  process.stdout.write(`kubectl: ${buildKubectl(BUILT) ?? 'built'}\n`);
+}
+
 function has(program: string): boolean {
-  const found = spawnSync('sh', ['-c', `command -v ${program}`]).status === 0;
+  const found = isInstalled(program);
   process.stdout.write(
     `${program}: ${found ? 'found, its tests run' : 'not found, its tests are skipped'}\n`,
   );
@@ -23,7 +36,7 @@ function has(program: string): boolean {
 /** Keeps the programs away from the user's own configuration. */
 function environment({ home, served }: TestServer): NodeJS.ProcessEnv {
   return {
-    PATH: process.env['PATH'],
+    PATH,
     TEMPLATES,
     CHARTS,
     HOME: home,

@@ -23,6 +23,7 @@ const SERVERS = new Map<string, readonly [flag: string, port: string]>([
   ['netexec', ['http-port', '8080']],
   ['serve-hostname', ['port', '9376']],
   ['test-webserver', ['port', '80']],
+  ['webhook', ['port', '443']],
   ['liveness', ['port', '8080']],
   ['grpc-health-checking', ['port', '5000']],
 ]);
@@ -100,6 +101,7 @@ export const agnhost: Model<string> = {
       log(`Started UDP server on port  ${flagOf(args, 'udp-port') ?? 8081}`);
     const delayUs = Math.round(Number(flagOf(args, 'delay-shutdown')) * SECOND);
     return bind(host, {
+      ...(command === 'webhook' && { notModelled: 'agnhost webhook: it serves only /readyz' }),
       stderr: command === 'netexec' ? greeting : '',
       onTerm:
         delayUs > 0 ? { us: delayUs, code: 0 } : command === 'liveness' ? GO_DEFAULT : GRACEFUL,
@@ -109,6 +111,8 @@ export const agnhost: Model<string> = {
   respond(request, { config: command, startedAt }, host) {
     const uptimeUs = host.now - startedAt;
     if (command === 'liveness') return livenessReply(request.path, uptimeUs);
+    if (command === 'webhook')
+      return request.path === '/readyz' ? text('ok') : text('not modelled: admission\n', 501);
     if (command === 'serve-hostname') return text(host.hostname);
     if (command === 'grpc-health-checking') return text('', 0);
     if (command === 'test-webserver') {
