@@ -164,9 +164,7 @@ describe('kubelet', () => {
     const told = items.map((e) => e.message).find((m) => m.startsWith('not modelled: '))!;
     expect(told.slice('not modelled: '.length).split(', ').toSorted()).toEqual([
       'containers.securityContext.privileged',
-      'containers.stdinOnce',
       'volumes.csi',
-      'volumes.emptyDir.sizeLimit',
     ]);
   });
 

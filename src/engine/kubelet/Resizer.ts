@@ -84,6 +84,10 @@ export class Resizer implements Part {
     const { uid = '', generation = 1 } = pod.metadata!;
     const rejection = sameResources(pod, allocated) ? undefined : admit();
     if (!rejection) {
+      if (!equal(pod.spec?.resources?.limits, allocated.spec?.resources?.limits)) {
+        const message = 'not modelled: new Pod-level limits for running containers';
+        this.#reporter.tell(pod, { type: 'Warning', reason: 'NotModelled', message });
+      }
       this.state.deferred.delete(uid);
       return pod;
     }

@@ -96,6 +96,7 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     annotations: pod.metadata?.annotations ?? {},
     ...(pod.metadata?.labels && { labels: pod.metadata.labels }),
     ...(isOomProtected(pod) && { oomProtected: true }),
+    ...(pod.spec?.resources?.limits && { podLimits: pod.spec.resources.limits }),
     ...(c.resources && { resources: c.resources as NonNullable<NewContainer['resources']> }),
   };
 }

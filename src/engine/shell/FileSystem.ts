@@ -33,7 +33,7 @@ export interface FileSystem {
   get(path: string): FileNode | undefined;
   /** Returns the names in a directory, in any order. */
   list(path: string): readonly string[];
-  /** Creates or replaces a node in an existing directory. A directory keeps its entries. */
+  /** Creates or replaces a node in an existing directory. A directory keeps its entries. Throws when the volume is full. */
   put(path: string, node: FileNode): void;
   /** Removes a file, a link or an empty directory. */
   remove(path: string): void;

@@ -65,6 +65,44 @@ describe('usage of containers', () => {
     );
   });
 
+  it('[US3] applies Pod-level limits to the sum of the containers', async () => {
+    const c = await testCluster(['metrics-server']);
+    const sharing = (...scripts: readonly string[]) => ({
+      ...NEVER,
+      resources: { limits: { cpu: '300m', memory: '100Mi' } },
+      containers: scripts.map((text, i) => ({ name: `c${i}`, ...script(text) })),
+    });
+    await c.pod('cpu', {}, sharing('stress --cpu 1', 'stress --cpu 1'));
+    await c.pod(
+      'memory',
+      {},
+      sharing(...['70M', '50M'].map((n) => `stress --vm 1 --vm-bytes ${n}`)),
+    );
+    await c.advance('1m');
+    expect(await c.run('top pod cpu --containers')).toMatch(/c0 +150m.*\n.*c1 +150m/);
+    expect(await c.run('get pod memory')).toMatch(/1\/2 +OOMKilled/);
+    expect(await c.run('exec memory -c c1 -- cat /sys/fs/cgroup/memory.max')).toBe('104857600\n');
+  });
+
+  it('[US3] fills /dev/shm and an emptyDir in memory up to their sizes', async () => {
+    const c = await testCluster();
+    await c.pod(
+      'p',
+      { ...script('sleep 1h'), ...MOUNTED },
+      withVolume({ medium: 'Memory', sizeLimit: '20Mi' }),
+    );
+    await c.advance('10s');
+    const sh = (text: string) => c.run(`exec p -- sh -c '${text}'`);
+    const full = 'No space left on device';
+    expect(await sh('dd if=/dev/zero of=/dev/shm/f bs=1M count=99')).toContain(full);
+    expect(await sh('dd if=/dev/zero of=/v/f bs=1M count=99')).toContain(full);
+    expect(Number(await sh('cat /sys/fs/cgroup/memory.current')) >> 20).toBe(64 + 20);
+    expect(await sh('echo a > /v/g; echo $?')).toMatch(/^1\n.*No space left/);
+    expect(await sh('df -m /v')).toMatch(/tmpfs +20 +20 +0 +100%/);
+    expect(await sh('rm /v/f && echo a > /v/g && cat /v/g')).toBe('a\n');
+    expect(await c.run('get events')).not.toContain('NotModelled');
+  });
+
   it('[US4] evicts the Pod above its request when memory runs out', async () => {
     const c = await testCluster();
     await c.pod(

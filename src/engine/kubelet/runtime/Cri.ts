@@ -39,6 +39,8 @@ export interface NewContainer {
   readonly labels?: Readonly<Record<string, string>>;
   /** Its Pod is Guaranteed or node-critical, so the kernel's OOM killer chooses it last. */
   readonly oomProtected?: true;
+  /** Limits for all containers of the Pod together. */
+  readonly podLimits?: Readonly<Record<string, string>>;
 }
 
 /**

@@ -4,10 +4,12 @@ import type { PMap } from '../../sim/PMap.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import { MEMORY_THRESHOLD } from '../allocatable.ts';
 import { AREA } from '../runtime/files/Disk.ts';
+import { mountsOf } from '../runtime/files/mountsOf.ts';
 import type { RuntimeContainer } from '../runtime/RuntimePod.ts';
 import type { RuntimeView } from '../runtime/RuntimeView.ts';
 import type { Cgroup, UsageTrack } from './Cgroup.ts';
 import { advanced, countersAt, memoryOf, withRequest } from './Cgroup.ts';
+import type { CpuClaim } from './divideCores.ts';
 import { divideCores } from './divideCores.ts';
 import { containerProfile } from './profiles.ts';
 import type { Process } from '../../shell/system/SystemState.ts';
@@ -203,18 +205,41 @@ export class Cgroups {
         weight: Math.max(2, milliValue(c.resources?.requests?.['cpu'])),
       };
     });
-    for (const [i, share] of divideCores(claims, this.cores).entries()) {
+    const limits = active.map((c) =>
+      Math.min(this.#cpuLimit(c), this.#podShare(c, active, claims)),
+    );
+    const limited = claims.map((c, i) => ({ ...c, demand: Math.min(c.demand, limits[i]!) }));
+    for (const [i, share] of divideCores(limited, this.cores).entries()) {
       const c = active[i]!;
-      const capacity = Math.min(share, this.#cpuLimit(c));
+      const capacity = Math.min(share, limits[i]!);
       if (capacity !== this.#stored(c).capacity) this.#change(c, { capacity });
     }
+  }
+
+  /** Returns a container's share of its Pod's CPU limit. `claims` are those of `active`. */
+  #podShare(
+    c: RuntimeContainer,
+    active: readonly RuntimeContainer[],
+    claims: readonly CpuClaim[],
+  ): number {
+    const limit = this.#podLimit(c, 'cpu');
+    if (limit === Infinity) return limit;
+    const own = claims.filter((_, i) => active[i]!.podUid === c.podUid);
+    return divideCores(own, limit)[own.indexOf(claims[active.indexOf(c)]!)]!;
+  }
+
+  /** Returns the limit of a container's Pod in cores or bytes; Infinity without one. */
+  #podLimit(c: RuntimeContainer, resource: 'cpu' | 'memory'): number {
+    return (
+      milliValue(this.#runtime.state.specs.get(c.id)!.podLimits?.[resource]) / 1000 || Infinity
+    );
   }
 
   /** Charges the growth of a Pod's tmpfs files to the container that has just written. */
   #measureFiles(writer: RuntimeContainer): void {
     const { files, state } = this.#runtime;
     const all = this.#runtime.pod(writer.podUid).containers.filter((c) => c.state === 'running');
-    const mounts = all.flatMap((c) => state.specs.get(c.id)!.mounts ?? []).filter((m) => m.source);
+    const mounts = all.flatMap((c) => mountsOf(state.specs.get(c.id)!)).filter((m) => m.source);
     const bytesOf = (keys: readonly string[]): number =>
       [...new Set(keys)].reduce((sum, key) => sum + files.disk.bytesBelow(key), 0);
     let left = bytesOf(mounts.filter((m) => m.inMemory).map((m) => m.source));
@@ -233,13 +258,22 @@ export class Cgroups {
   /** Returns the containers that the kernel kills after `c` has grown. */
   #outOfMemory(c: RuntimeContainer): readonly string[] {
     if (this.workingSet(c) > memoryLimit(c)) return [c.id];
-    let available = this.availableBytes();
+    const own = this.#runtime.pod(c.podUid).containers.filter((x) => x.state === 'running');
+    const left = own.reduce((n, x) => n - this.workingSet(x), this.#podLimit(c, 'memory'));
+    if (left < 0) return this.#victims(own, -left);
+    const available = this.availableBytes();
     if (available >= quantityValue(MEMORY_THRESHOLD)) return [];
     this.#runtime.usageChanged();
+    return this.#victims(this.#running(), -available);
+  }
+
+  /** Returns the containers with the highest OOM scores that together free enough memory. */
+  #victims(candidates: readonly RuntimeContainer[], neededBytes: number): readonly string[] {
     const victims: string[] = [];
-    for (const other of this.#running().sort((a, b) => this.#oomScore(b) - this.#oomScore(a))) {
-      if (available >= 0) break;
-      available += this.workingSet(other);
+    let freed = 0;
+    for (const other of candidates.toSorted((a, b) => this.#oomScore(b) - this.#oomScore(a))) {
+      if (freed >= neededBytes) break;
+      freed += this.workingSet(other);
       victims.push(other.id);
     }
     return victims;
@@ -254,7 +288,10 @@ export class Cgroups {
   }
 
   #cpuLimit(c: RuntimeContainer): number {
-    return Math.min(this.cores, milliValue(c.resources?.limits?.['cpu']) / 1000 || Infinity);
+    return Math.min(
+      this.cores,
+      milliValue(c.resources?.limits?.['cpu']) / 1000 || this.#podLimit(c, 'cpu'),
+    );
   }
 
   #containers(): RuntimeContainer[] {

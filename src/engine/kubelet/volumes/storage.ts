@@ -1,5 +1,6 @@
 import type { PersistentVolume } from '../../api/core/persistentvolume/fields.ts';
 import type { Volume } from '../../api/core/pod/containerFields.ts';
+import { quantityValue } from '../../api/quantity.ts';
 import { absolutePath } from '../../shell/paths.ts';
 import type { Fetched } from '../references.ts';
 import { keyOf } from '../references.ts';
@@ -38,7 +39,7 @@ function keyPath(path = ''): string {
 export function storageOf(
   v: Volume,
   { pod, fetched }: VolumeSources,
-): Pick<ContainerMount, 'source' | 'mode' | 'isFile' | 'group' | 'inMemory'> {
+): Pick<ContainerMount, 'source' | 'mode' | 'isFile' | 'group' | 'inMemory' | 'sizeBytes'> {
   const { spec, metadata } = persistentVolumeOf(v, fetched) ?? {};
   const { hostPath, nfs } = spec ?? v;
   const fsGroup = pod.spec?.securityContext?.fsGroup;
@@ -53,7 +54,9 @@ export function storageOf(
   if (spec?.local) return { source: AREA.host + keyPath(spec.local.path), ...group };
   if (spec) return { source: AREA.remote + (spec.csi?.volumeHandle ?? metadata?.name), ...group };
   const source = `${AREA.pod}${pod.metadata?.uid}/${v.name}`;
-  return { source, mode: 0o777, inMemory: v.emptyDir?.medium === 'Memory', ...group };
+  const inMemory = v.emptyDir?.medium === 'Memory';
+  const sizeBytes = inMemory && quantityValue(v.emptyDir.sizeLimit);
+  return { source, mode: 0o777, inMemory, ...(sizeBytes && { sizeBytes }), ...group };
 }
 
 /** Returns why a hostPath has not the type that it requires. Models: pkg/volume/hostpath checkType */

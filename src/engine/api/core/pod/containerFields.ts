@@ -37,7 +37,7 @@ export const HOST_PATH_VOLUME_SOURCE = struct('v1.HostPathVolumeSource', {
 
 const EMPTY_DIR_VOLUME_SOURCE = struct('v1.EmptyDirVolumeSource', {
   medium: str({ go: 'v1.StorageMedium' }),
-  sizeLimit: quantity({ pointer: true, notModelled: true }),
+  sizeLimit: quantity({ pointer: true }),
 });
 
 /** Models: core/v1 GCEPersistentDiskVolumeSource */
@@ -703,7 +703,7 @@ export const CONTAINER = struct('v1.Container', {
   imagePullPolicy: oneOf(['Always', 'Never', 'IfNotPresent'], { go: 'v1.PullPolicy' }),
   securityContext: obj(() => SECURITY_CONTEXT),
   stdin: bool(),
-  stdinOnce: bool({ notModelled: true }),
+  stdinOnce: bool(),
   tty: bool(),
 });
 

@@ -1,12 +1,14 @@
 import type { ClusterKeys } from '../../../api/core/serviceaccount/token.ts';
 import type { FileNode, FileSystem, Mount } from '../../../shell/FileSystem.ts';
 import { childPath, isWithin } from '../../../shell/paths.ts';
+import { FileError } from '../../../shell/ToolError.ts';
 import { imageFiles } from '../../images/imageFiles.ts';
 import type { NewContainer } from '../Cri.ts';
 import type { ContainerMount } from './ContainerMount.ts';
 import type { Disk } from './Disk.ts';
 import { AREA } from './Disk.ts';
 import { directoryNode, fileNode, FileTree } from './FileTree.ts';
+import { mountsOf, SHM } from './mountsOf.ts';
 import { projectedTree } from './projectedTree.ts';
 
 /** The disks behind a container's files. */
@@ -39,7 +41,7 @@ export class ContainerFiles implements FileSystem {
     const hasLink = this.#image.get('/var/run')?.kind === 'link';
     const resolve = (path: string): string =>
       hasLink && isWithin(path, '/var/run') ? path.slice('/var'.length) : path;
-    this.#mounts = (spec.mounts ?? [])
+    this.#mounts = mountsOf(spec)
       .map((mount) => ({ ...mount, path: resolve(mount.path) }))
       .sort((a, b) => b.path.length - a.path.length);
     const texts = { '/etc/hostname': `${spec.env['HOSTNAME']}\n`, ...spec.files };
@@ -54,6 +56,7 @@ export class ContainerFiles implements FileSystem {
     const mount = this.#mountOf(path);
     const node = mount ? this.#inVolume(mount, path) : this.#inRoot(path);
     if (node) return node;
+    if (path === SHM) return directoryNode(0o1777);
     return this.#mounts.some((m) => isWithin(m.path, path)) ? directoryNode() : undefined;
   }
 
@@ -72,8 +75,25 @@ export class ContainerFiles implements FileSystem {
     return [...names].filter((name) => this.get(childPath(path, name)));
   }
 
+  /** Writes what fits into a tmpfs, and throws when that is not all. */
   put(path: string, node: FileNode): void {
-    this.#storage.write(this.#keyOf(path), node);
+    const key = this.#keyOf(path);
+    const room = this.#roomFor(path);
+    if (node.text.length + (node.zeros ?? 0) <= room) {
+      this.#storage.write(key, node);
+      return;
+    }
+    const zeros = Math.min(node.zeros ?? 0, room);
+    this.#storage.write(key, { ...node, text: node.text.slice(0, room - zeros), zeros });
+    throw new FileError(path, 'No space left on device');
+  }
+
+  #roomFor(path: string): number {
+    const mount = this.#mountOf(path);
+    if (!mount?.sizeBytes) return Infinity;
+    const { text = '', zeros = 0 } = this.get(path) ?? {};
+    const used = this.#storage.diskOf(mount.source).bytesBelow(mount.source);
+    return Math.max(0, mount.sizeBytes - used) + text.length + zeros;
   }
 
   remove(path: string): void {
@@ -87,9 +107,10 @@ export class ContainerFiles implements FileSystem {
     return [
       { path: '/', device: 'overlay', type: 'overlay', readOnly: readOnlyRoot },
       ...['/etc/hosts', terminationMessagePath].map((path) => ({ path, ...disk, readOnly: false })),
-      ...this.#mounts.toReversed().map(({ path, readOnly, inMemory }) => ({
+      ...this.#mounts.toReversed().map(({ path, readOnly, inMemory, sizeBytes }) => ({
         path,
         readOnly,
+        ...(sizeBytes && { sizeBytes }),
         ...(inMemory ? { device: 'tmpfs', type: 'tmpfs' } : disk),
       })),
     ];

@@ -32,4 +32,6 @@ export interface ContainerMount {
   /** The root is created as a file. */
   readonly isFile?: boolean;
   readonly inMemory?: boolean;
+  /** The size of a tmpfs. */
+  readonly sizeBytes?: number;
 }

@@ -9,6 +9,7 @@ import type { NewContainer } from '../Cri.ts';
 import type { ContainerMount, ProjectedFiles } from './ContainerMount.ts';
 import { AREA, Disk } from './Disk.ts';
 import { directoryNode, fileNode } from './FileTree.ts';
+import { mountsOf } from './mountsOf.ts';
 
 interface MachineFilesOptions {
   readonly entries: PMap<string, FileNode | null>;
@@ -112,8 +113,8 @@ export class MachineFiles {
   }
 
   #notify(key: string): void {
-    this.#options.specs.forEach(({ mounts }, id) => {
-      if (!mounts?.some((mount) => !mount.files && isWithin(key, mount.source))) return;
+    this.#options.specs.forEach((spec, id) => {
+      if (!mountsOf(spec).some((mount) => !mount.files && isWithin(key, mount.source))) return;
       this.#actor.sim.changes(this.#actor);
       this.#options.onChange(id);
     });

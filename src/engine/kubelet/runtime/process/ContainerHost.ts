@@ -95,7 +95,10 @@ export class ContainerHost implements SystemHost, Container {
   kernelFiles(): Readonly<Record<string, string>> {
     const { runtime } = this.#parts;
     return {
-      ...cgroupFiles(runtime.container(this.#id)?.resources),
+      ...cgroupFiles({
+        ...this.facts.spec.podLimits,
+        ...runtime.container(this.#id)?.resources?.limits,
+      }),
       ...runtime.cgroups.usageFiles(this.#id),
       '/proc/self/status': privilegeLines(this.facts.spec),
     };

@@ -1,10 +1,9 @@
 import { milliValue, quantityValue } from '../../../api/quantity.ts';
-import type { ContainerResources } from '../RuntimePod.ts';
 
 const CFS_PERIOD_US = 100_000;
 
 /** Returns the files of a container's cgroup (version 2) that show its limits. */
-export function cgroupFiles({ limits = {} }: ContainerResources = {}): Record<string, string> {
+export function cgroupFiles(limits: Readonly<Record<string, string>>): Record<string, string> {
   const quota = Math.max(1000, (milliValue(limits['cpu']) * CFS_PERIOD_US) / 1000);
   return {
     '/sys/fs/cgroup/cpu.max': `${limits['cpu'] ? quota : 'max'} ${CFS_PERIOD_US}\n`,
