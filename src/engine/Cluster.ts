@@ -147,6 +147,7 @@ export class Cluster {
     const apiServers: ApiServerActor[] = [];
     const managers: ControllerManager[] = [];
     const schedulers: SchedulerActor[] = [];
+    const flags = { clusterCIDR: this.#podCIDR, endpointBatchUs: preset ? SECOND : 0 };
     controlPlanes.forEach(({ name, ip }, i) => {
       etcds.push(
         new EtcdActor(this.sim, name, {
@@ -158,7 +159,7 @@ export class Cluster {
       apiServers.push(
         new ApiServerActor(this.sim, name, { member: () => etcds[i]!, tokens: undefined, ip }),
       );
-      managers.push(new ControllerManager(this.sim, name, () => [apiServers[i]!], this.#podCIDR));
+      managers.push(new ControllerManager(this.sim, name, () => [apiServers[i]!], flags));
       schedulers.push(new SchedulerActor(this.sim, name, () => [apiServers[i]!]));
     });
     this.etcds = etcds;

@@ -178,16 +178,27 @@ export class Reader {
   }
 
   #fromCache(c: RequestContext, o: ListOptions): void {
+    const { index, revision } = this.#in.cache;
+    const read = (): ObjectList => listOf(c, o, this.#scan(c, o), revision);
+    const ofInformer = o.resourceVersion !== '' && o.limit === 0;
+    if (!ofInformer || o.fields.length > 0 || c.kind.custom) return this.#in.listed(c.call, read());
+    const key = JSON.stringify([c.info.namespace, o.labels]);
+    const items = index.items(c.kind.resource, key, () => read().items);
+    this.#in.listed(c.call, { ...listOf(c, o, { kvs: [], remaining: 0 }, revision), items });
+  }
+
+  #scan(c: RequestContext, o: ListOptions): Found {
     const { cache } = this.#in;
     const kvs: KeyValue[] = [];
     const all = selectsAll(o);
     const prefix = prefixOf(placeOf(c.kind), c.info.namespace);
-    cache.each(
-      prefix,
-      (kv) => !(all || inView(o, c.kind, objectOf(kv))) || kvs.push(kv) !== o.limit,
-    );
+    const take = (kv: KeyValue): boolean =>
+      !(all || inView(o, c.kind, objectOf(kv))) || kvs.push(kv) !== o.limit;
+    const candidates = cache.index.candidates(prefix, o.fields);
+    if (candidates) candidates.every(take);
+    else cache.each(prefix, take);
     const remaining = isFull(o, kvs) ? cache.countAfter(prefix, kvs.at(-1)!.key) : 0;
-    this.#in.listed(c.call, listOf(c, o, { kvs, remaining }, cache.revision));
+    return { kvs, remaining };
   }
 
   #continued(c: RequestContext, o: ListOptions): ApiResponse | undefined {

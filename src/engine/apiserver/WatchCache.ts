@@ -4,6 +4,7 @@ import type { PLog } from '../sim/PLog.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
 import { objectOf, prefixEnd, prefixOf, REGISTRY, resourceOfKey } from './storage.ts';
+import { ListIndex } from './ListIndex.ts';
 
 /** The cache's part of the server's state. */
 export interface WatchCacheState {
@@ -46,6 +47,7 @@ function append(history: PLog<Change>, change: Change, max: number): number | un
  * Models: apiserver pkg/storage/cacher watch_cache.go (one for all resources)
  */
 export class WatchCache {
+  readonly index: ListIndex;
   readonly #state: WatchCacheState;
   /** Derived: resources without objects at a version of the map. Admission lists them at each write. */
   readonly #unused = new Set<string>();
@@ -53,6 +55,7 @@ export class WatchCache {
 
   constructor(state: WatchCacheState) {
     this.#state = state;
+    this.index = new ListIndex(state.cache);
   }
 
   get revision(): number {
@@ -75,16 +78,18 @@ export class WatchCache {
     this.#state.oldest = revision;
   }
 
-  apply({ change, resource }: ParsedChange): void {
+  apply(parsed: ParsedChange): void {
+    const { change, resource } = parsed;
     const s = this.#state;
-    const isCurrent = this.#unusedAt === s.cache.version;
+    const { version } = s.cache;
     if (change.type === 'PUT') s.cache.set(change.kv.key, change.kv);
     else s.cache.delete(change.kv.key);
     if (!change.prev) this.#unused.delete(resource);
-    if (isCurrent) this.#unusedAt = s.cache.version;
+    this.index.apply(parsed, version);
+    if (this.#unusedAt === version) this.#unusedAt = s.cache.version;
     if (isLease(resource)) {
       const oldest = this.#leasesOldest;
-      const max = Math.max(LEASE_HISTORY_MIN, s.cache.size);
+      const max = Math.min(HISTORY_MAX, Math.max(LEASE_HISTORY_MIN, s.cache.size));
       s.leasesOldest = append(s.leaseHistory, change, max) ?? oldest;
     } else s.oldest = append(s.history, change, HISTORY_MAX) ?? s.oldest;
     s.revision = change.kv.modRevision;

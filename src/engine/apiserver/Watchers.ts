@@ -7,6 +7,7 @@ import type { WatchEvent } from './Request.ts';
 import type { Requirement } from './selectors/Requirement.ts';
 import { placeOf, REGISTRY } from './storage.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
+import { requiredValue } from './ListIndex.ts';
 
 /** An open watch. */
 export interface Watcher {
@@ -46,11 +47,6 @@ export function storedKind(resource: string): Kind | undefined {
 /** Pods are mostly watched by node and single objects by name, so such watchers are indexed. */
 const NODE = 'spec.nodeName';
 const NAME = 'metadata.name';
-
-function wanted(w: Watcher, field: string): string | undefined {
-  const r = w.fields.find((f) => f.key === field && f.op === 'in' && f.values.length === 1);
-  return r?.values[0];
-}
 
 const NONE: readonly never[] = [];
 
@@ -119,9 +115,9 @@ export class Watchers {
   }
 
   #idsLike(w: Watcher): number[] {
-    const node = w.resource === 'pods' ? wanted(w, NODE) : undefined;
+    const node = w.resource === 'pods' ? requiredValue(w.fields, NODE) : undefined;
     if (node !== undefined) return idsOf(this.#onNode, node);
-    const name = wanted(w, NAME);
+    const name = requiredValue(w.fields, NAME);
     if (name === undefined) return idsOf(this.#plain, w.resource);
     let named = this.#named.get(w.resource);
     if (!named) this.#named.set(w.resource, (named = new Map()));

@@ -122,12 +122,20 @@ export class Informer<T extends KubeObject> implements Part {
 
   /** Returns the objects with this value in an index, in key order. */
   byIndex(index: string, value: string): T[] {
-    const { store } = this.state;
-    const indexers = this.options.indexers!;
-    const indexes =
-      this.#shared?.indexesAt(store.snap(), indexers) ??
-      (this.#indexes ??= new CacheIndexes(indexers));
-    return indexes.find(store, index, value);
+    return this.#currentIndexes().find(this.state.store, index, value);
+  }
+
+  /** Returns the objects of a namespace that have a label, in key order. */
+  byLabel(namespace: string, label: string, value: string): T[] {
+    return this.#currentIndexes().labelled(this.state.store, namespace, label, value);
+  }
+
+  #currentIndexes(): CacheIndexes<T> {
+    const { indexers = {} } = this.options;
+    return (
+      this.#shared?.indexesAt(this.state.store.snap(), indexers) ??
+      (this.#indexes ??= new CacheIndexes(indexers))
+    );
   }
 
   /** Returns entry and root that made the object as it is in the cache. */

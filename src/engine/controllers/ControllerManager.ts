@@ -37,6 +37,13 @@ import { TaintEvictionController } from './tainteviction/TaintEvictionController
 /** Delay from synced informers to running controllers, which poll their caches every 100 ms. */
 const START_US = 100 * MS;
 
+interface ManagerFlags {
+  /** --cluster-cidr */
+  readonly clusterCIDR: string;
+  /** --endpoint-updates-batch-period and --endpointslice-updates-batch-period */
+  readonly endpointBatchUs: number;
+}
+
 /**
  * The process `<machine>/kube-controller-manager`: an election, and for the leader one set of
  * shared informers and the controllers, each with a client of its own.
@@ -50,12 +57,12 @@ export class ControllerManager extends Actor implements Part {
   readonly #informers: Informers;
   readonly #controllers: readonly Controller[];
 
-  /** `server` returns the API server on the same machine; `clusterCIDR`: --cluster-cidr. */
+  /** `server` returns the API server on the same machine. */
   constructor(
     sim: Simulation,
     machine: string,
     server: () => readonly Actor[],
-    clusterCIDR: string,
+    flags: ManagerFlags,
   ) {
     super(sim, machine, 'kube-controller-manager');
     this.addPart('manager', this);
@@ -66,7 +73,7 @@ export class ControllerManager extends Actor implements Part {
     const userAgent = 'kube-controller-manager';
     const api = new ApiClient(this, { user, userAgent, servers: server });
     this.#informers = new Informers(this, api);
-    this.#controllers = controllersOf(this, api, this.#informers, clusterCIDR);
+    this.#controllers = controllersOf(this, api, this.#informers, flags);
     this.#informers.onSynced(() => this.#informersFilled());
     this.elector = new LeaderElector(this, api, {
       lease: 'kube-controller-manager',
@@ -103,12 +110,12 @@ function controllersOf(
   actor: Actor,
   api: ApiClient,
   informers: Informers,
-  clusterCIDR: string,
+  { clusterCIDR, endpointBatchUs }: ManagerFlags,
 ): readonly Controller[] {
   return [
     new ReplicationManager(actor, api, informers),
-    new EndpointsController(actor, api, informers),
-    new EndpointSliceController(actor, api, informers),
+    new EndpointsController(actor, api, informers, endpointBatchUs),
+    new EndpointSliceController(actor, api, informers, endpointBatchUs),
     new MirroringController(actor, api, informers),
     new PodGCController(actor, api, informers),
     new ResourceQuotaController(actor, api, informers),

@@ -104,7 +104,9 @@ export class WorkloadCopier {
     );
     this.#addSlices(
       slice,
-      pods.map((p) => p.endpoint),
+      pods
+        .map((p) => p.endpoint)
+        .sort((x, y) => (x.targetRef!.name! < y.targetRef!.name! ? -1 : 1)),
       records,
     );
   }

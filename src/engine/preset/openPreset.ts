@@ -46,6 +46,8 @@ function announce(actor: Actor, resource: string, after: number): void {
 
 /** Updates the state that the control plane and kube-proxy derive from their caches. */
 function updateComponents(c: Cluster, nodes: readonly Node[], revision: number): void {
+  const { scheduler } = c.schedulers.find((s) => s.elector.leading)!;
+  scheduler.lead(false);
   for (const { proxier } of c.proxies) proxier.adoptCaches();
   const manager = c.controllerManagers.find((m) => m.elector.leading)!;
   const { known } = manager.parts.get('node-lifecycle-controller')!.state as Pick<
@@ -55,10 +57,8 @@ function updateComponents(c: Cluster, nodes: readonly Node[], revision: number):
   for (const { metadata } of nodes) known.set(metadata!.name!, metadata!.uid!);
   announce(manager, 'nodes', revision);
   announce(manager, 'daemonsets', 0);
-  const scheduler = c.schedulers.find((s) => s.elector.leading)!;
-  announce(scheduler, 'nodes', revision);
   for (const actor of c.sim.actors) for (const part of actor.parts.values()) part.rebuild?.();
-  announce(scheduler, 'pods', revision);
+  scheduler.lead(true);
 }
 
 /**

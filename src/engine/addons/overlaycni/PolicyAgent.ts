@@ -8,7 +8,8 @@ import type { PodFirewall } from '../../network/cni/policy/PodFirewall.ts';
 import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { MS } from '../../sim/time.ts';
 import type { PolicyModels } from './PolicyModels.ts';
-import { policyTable } from './compilePolicies.ts';
+import type { PolicyWorld } from './compilePolicies.ts';
+import { peerNamespaces, policyTable } from './compilePolicies.ts';
 
 /** Time for which changes are batched before the kernel is updated. */
 const GATHER_US = 10 * MS;
@@ -106,13 +107,17 @@ export class PolicyAgent implements Part {
       this.#write(null);
     } else if (pods.synced && namespaces.synced) {
       const version = [policies, pods, namespaces].map((i) => i.state.resourceVersion).join(' ');
-      const compiled = this.#o.models.of(version, () => ({
-        policies: policies.list(),
-        pods: pods.list(),
-        namespaces: namespaces.list(),
-      }));
+      const compiled = this.#o.models.of(version, () => this.#world());
       this.#write(policyTable(compiled, this.#localPods()));
     }
+  }
+
+  #world(): PolicyWorld {
+    const world = { policies: this.#o.policies.list(), namespaces: this.#o.namespaces.list() };
+    const names = peerNamespaces(world);
+    const pods = names ? [] : this.#o.pods.list();
+    for (const name of names ?? []) this.#o.pods.eachIn(name, (pod) => void pods.push(pod));
+    return { ...world, pods };
   }
 
   /** Reads the plugin's leases, because the API gets an address only after the Pod has it. */

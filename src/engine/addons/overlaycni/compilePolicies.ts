@@ -119,6 +119,24 @@ class Compiler {
   }
 }
 
+/** Returns the namespaces whose Pods the compiled policies can refer to; undefined for all. */
+export function peerNamespaces({
+  policies,
+  namespaces,
+}: Omit<PolicyWorld, 'pods'>): ReadonlySet<string> | undefined {
+  const names = new Set<string>();
+  for (const { metadata, spec: { ingress = [], egress = [] } = {} } of policies) {
+    if (egress.some((r) => r.ports?.some((p) => typeof p.port === 'string'))) return undefined;
+    names.add(metadata?.namespace ?? '');
+    const peers = [...ingress.flatMap((r) => r.from ?? []), ...egress.flatMap((r) => r.to ?? [])];
+    for (const selector of peers.flatMap((p) => p.namespaceSelector ?? [])) {
+      for (const n of namespaces)
+        if (selects(selector, n.metadata?.labels)) names.add(n.metadata!.name!);
+    }
+  }
+  return names;
+}
+
 /** Resolves all policies to the current addresses. */
 export function compilePolicies(w: PolicyWorld): readonly CompiledPolicy[] {
   const compiler = new Compiler(w);

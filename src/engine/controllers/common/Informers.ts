@@ -7,6 +7,8 @@ import type { ApiClient } from '../../client/ApiClient.ts';
 import { Informer } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { controllerOf } from './controllerRef.ts';
+import type { Indexers } from '../../client/CacheIndexes.ts';
+import type { Service } from '../../api/core/service/fields.ts';
 
 function byController(o: KubeObject): readonly string[] {
   const uid = controllerOf(o)?.uid;
@@ -23,10 +25,21 @@ function byNode(o: KubeObject): readonly string[] {
   return node === undefined || node === '' ? [] : [node];
 }
 
+/** Indexes a Service by its namespace and one value of its selector; '' for an empty selector. */
+function bySelector({ metadata, spec }: Service): readonly string[] {
+  return spec?.selector ? [`${metadata?.namespace}/${Object.values(spec.selector)[0] ?? ''}`] : [];
+}
+
 const OWNED = { controller: byController, orphan: byOrphanage };
-const PODS = { ...OWNED, node: byNode };
-/** Resources whose objects are looked up by owner. */
-const INDEXED = new Set(['replicasets', 'controllerrevisions', 'jobs']);
+const INDEXERS: Readonly<Record<string, Indexers<KubeObject>>> = {
+  pods: { ...OWNED, node: byNode },
+  replicasets: OWNED,
+  controllerrevisions: OWNED,
+  jobs: OWNED,
+  // A hash lookup, for loops over thousands of Pods.
+  nodes: { name: (o) => [o.metadata!.name!] },
+  services: { selector: (o) => bySelector(o as Service) },
+};
 
 /** Returns the path of a kind's collection over all namespaces. */
 function collectionPath(k: Kind): string {
@@ -60,7 +73,7 @@ export class Informers {
     let informer = this.#all.get(kind.resource);
     if (!informer) {
       const { resource } = kind;
-      const indexers = resource === 'pods' ? PODS : INDEXED.has(resource) ? OWNED : undefined;
+      const indexers = INDEXERS[resource];
       informer = new Informer(this.#actor, resource, this.#api, {
         path: collectionPath(kind),
         manual: true,

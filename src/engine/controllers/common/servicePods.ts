@@ -8,14 +8,23 @@ import { isPodTerminal } from './pods.ts';
 
 type ServicePort = NonNullable<NonNullable<Service['spec']>['ports']>[number];
 
+/** Number of Services from which an index is faster than a scan. */
+const INDEXED_FROM = 20;
+
 /** Returns keys of the Services that select a Pod. */
 function servicesOf(services: Informer<Service>, pod: Pod): readonly string[] {
+  const { namespace = '', labels = {} } = pod.metadata ?? {};
   const out: string[] = [];
-  services.eachIn(pod.metadata?.namespace ?? '', (s) => {
-    const selector = s.spec?.selector;
-    if (selector && hasLabels(selector, pod.metadata?.labels)) out.push(keyOfObject(s));
-  });
-  return out;
+  const consider = (s: Service): void => {
+    if (s.spec?.selector && hasLabels(s.spec.selector, labels)) out.push(keyOfObject(s));
+  };
+  if (services.state.store.size < INDEXED_FROM) services.eachIn(namespace, consider);
+  else {
+    for (const value of new Set(['', ...Object.values(labels)])) {
+      services.byIndex('selector', `${namespace}/${value}`).forEach(consider);
+    }
+  }
+  return out.sort();
 }
 
 /** Whether a Pod's change affects its endpoint. Models: podEndpointsChanged */
@@ -62,12 +71,12 @@ export function followServicePods(
 
 /** Returns Pods that a Service selects, in key order. */
 export function podsOfService(pods: Informer<Pod>, s: Service): readonly Pod[] {
-  const out: Pod[] = [];
+  const namespace = s.metadata?.namespace ?? '';
   const selector = s.spec?.selector ?? {};
-  pods.eachIn(s.metadata?.namespace ?? '', (pod) => {
-    if (hasLabels(selector, pod.metadata?.labels)) out.push(pod);
-  });
-  return out;
+  const [first, second] = Object.entries(selector);
+  const found = first ? pods.byLabel(namespace, ...first) : [];
+  if (!first) pods.eachIn(namespace, (pod) => void found.push(pod));
+  return second ? found.filter((pod) => hasLabels(selector, pod.metadata?.labels)) : found;
 }
 
 /** Whether a Pod is an endpoint at all. Models: ShouldPodBeInEndpoints */
@@ -97,7 +106,9 @@ export function findPort(pod: Pod, port: ServicePort): number | undefined {
 /** Times of the last changes that a Service's endpoints reflect. */
 export interface TriggerTimes {
   readonly service: string;
-  readonly pods: Readonly<Record<string, string>>;
+  /** Names of its Pods, sorted, and the last readiness transition of each. */
+  readonly pods: readonly string[];
+  readonly readyAt: readonly string[];
 }
 
 /**
@@ -111,15 +122,21 @@ export function triggerTime(
   pods: readonly Pod[],
 ): { readonly times: TriggerTimes; readonly at: string | undefined } {
   const service = s.metadata?.creationTimestamp ?? '';
-  const times: Record<string, string> = {};
+  const names: string[] = [];
+  const readyAt: string[] = [];
+  const known = old?.pods ?? [];
+  let i = 0;
   let at: string | undefined;
   for (const pod of pods) {
     const name = pod.metadata?.name ?? '';
     const time = podConditionOf(pod, 'Ready')?.lastTransitionTime;
     if (time === undefined) continue;
-    times[name] = time;
-    if (time > (old?.pods[name] ?? '') && (at === undefined || time < at)) at = time;
+    names.push(name);
+    readyAt.push(time);
+    while (i < known.length && known[i] !== name && known[i]! < name) i++;
+    const before = known[i] === name ? old!.readyAt[i++]! : '';
+    if (time > before && (at === undefined || time < at)) at = time;
   }
   if (service > (old?.service ?? '') && (at === undefined || service < at)) at = service;
-  return { times: { service, pods: times }, at: old ? at : service };
+  return { times: { service, pods: names, readyAt }, at: old ? at : service };
 }

@@ -70,6 +70,7 @@ export class DaemonSetController extends Controller<Own> {
   readonly #pods: Informer<Pod>;
   readonly #nodes: Informer<Node>;
   readonly #expectations: Expectations;
+  #last: { readonly inputs: string; readonly view: View } | undefined;
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
     super(actor, api, {
@@ -243,7 +244,15 @@ export class DaemonSetController extends Controller<Own> {
     this.update(key, `${pathOf(data.ds)}/status`, { ...data.ds, status } as DaemonSet);
   }
 
-  #view({ ds, hash }: Work): View {
+  /** Returns the same view for the phases of a sync that follow each other without a change. */
+  #view(w: Work): View {
+    const inputs = `${w.hash} ${this.#pods.version} ${this.#nodes.version} ${this.actor.now}`;
+    if (this.#last?.inputs !== inputs || this.#last.view.ds !== w.ds)
+      this.#last = { inputs, view: this.#newView(w) };
+    return this.#last.view;
+  }
+
+  #newView({ ds, hash }: Work): View {
     const pods = this.#pods
       .byIndex('controller', ds.metadata?.uid ?? '')
       .filter((p) => selects(ds.spec?.selector, p.metadata?.labels));

@@ -20,7 +20,7 @@ const MANAGED_BY = 'endpoints.kubernetes.io/managed-by';
 const HEADLESS = 'service.kubernetes.io/headless';
 
 interface Own {
-  readonly times: PMap<string, TriggerTimes>;
+  readonly triggers: PMap<string, TriggerTimes>;
   /** resourceVersion of the newest write, by key. */
   readonly wrote: PMap<string, number>;
 }
@@ -40,12 +40,13 @@ export class EndpointsController extends Controller<Own> {
   readonly #endpoints: Informer<Endpoints>;
   readonly #pods: Informer<Pod>;
 
-  constructor(actor: Actor, api: ApiClient, informers: Informers) {
+  /** `batchUs` delays the sync after a Pod's change, so that several changes become one write. */
+  constructor(actor: Actor, api: ApiClient, informers: Informers, batchUs = 0) {
     super(actor, api, {
       name: 'endpoints-controller',
       account: 'endpoint-controller',
       workers: 5,
-      state: { times: new PMap(), wrote: new PMap() },
+      state: { triggers: new PMap(), wrote: new PMap() },
       handlers: {
         written: (s: Step) => this.#written(s),
         refused: (s: Step<Endpoints>) => this.#refused(s),
@@ -61,7 +62,7 @@ export class EndpointsController extends Controller<Own> {
       this.#pods,
       this.#services,
       () => this.active,
-      (key) => this.enqueue(key),
+      (key) => (batchUs > 0 ? this.enqueueAfter(key, batchUs) : this.enqueue(key)),
     );
   }
 
@@ -83,13 +84,13 @@ export class EndpointsController extends Controller<Own> {
       return;
     }
     const pods = podsOfService(this.#pods, s);
-    const { times, at } = triggerTime(this.state.times.get(key), s, pods);
-    this.state.times.set(key, times);
+    const { times, at } = triggerTime(this.state.triggers.get(key), s, pods);
+    this.state.triggers.set(key, times);
     this.#write(key, s, { old, subsets: subsetsOf(s, pods), at });
   }
 
   #serviceGone(key: string): void {
-    this.state.times.delete(key);
+    this.state.triggers.delete(key);
     this.state.wrote.delete(key);
     if (!this.#endpoints.get(key)) return;
     const [namespace, name] = key.split('/');

@@ -8,16 +8,20 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { findPort, isEndpoint, tellsHostname } from '../common/servicePods.ts';
+import { PodMemo } from '../common/PodMemo.ts';
+import { decode } from '../../api/fields/decode.ts';
+import { ENDPOINT_ADDRESS } from '../../api/core/endpoints/fields.ts';
 
-/** An address behind one port. */
+/** A Pod's address, and its ports by their text. */
 interface Behind {
   readonly address: EndpointAddress;
   readonly ready: boolean;
+  readonly ports: readonly (readonly [string, EndpointPort | undefined])[];
 }
 
 interface PortGroup {
   readonly port: EndpointPort | undefined;
-  readonly behind: Map<string, Behind>;
+  readonly behind: Behind[];
 }
 
 function addressOf(s: Service, pod: Pod): EndpointAddress | undefined {
@@ -77,12 +81,15 @@ function sortedSubset(ports: readonly EndpointPort[], behind: readonly Behind[])
 function packed(groups: readonly PortGroup[]): readonly EndpointSubset[] {
   const byAddresses = new Map<string, { ports: EndpointPort[]; behind: readonly Behind[] }>();
   for (const { port, behind } of groups) {
-    const ids = [...behind].map(([id, b]) => `${id} ${b.ready}`).sort();
-    const key = ids.join();
+    const ids =
+      groups.length > 1
+        ? behind.map((b) => `${b.address.ip} ${b.address.targetRef?.uid} ${b.ready}`)
+        : [];
+    const key = ids.sort().join();
     const same = byAddresses.get(key);
     if (!same) {
       const ports = port ? [port] : [];
-      byAddresses.set(key, { ports, behind: [...behind.values()] });
+      byAddresses.set(key, { ports, behind });
     } else if (port) same.ports.push(port);
   }
   return [...byAddresses.keys()].sort().map((key) => {
@@ -91,22 +98,39 @@ function packed(groups: readonly PortGroup[]): readonly EndpointSubset[] {
   });
 }
 
+const entries = new PodMemo<Behind>();
+
+/** The address is decoded, so that all stored versions of the Endpoints share it. */
+function entryOf(s: Service, pod: Pod): Behind | undefined {
+  const tolerant = s.spec?.publishNotReadyAddresses ?? false;
+  const address = isEndpoint(pod, tolerant) ? addressOf(s, pod) : undefined;
+  return (
+    address && {
+      address: decode(ENDPOINT_ADDRESS, address).value as EndpointAddress,
+      ready: tolerant || isPodReady(pod),
+      ports: portsOf(s, pod).map((port) => [portText(port), port]),
+    }
+  );
+}
+
 /**
  * Returns the addresses of a Service's Pods by port.
  * Models: pkg/controller/endpoint syncService
  */
 export function subsetsOf(s: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
   const groups = new Map<string, PortGroup>();
-  const tolerant = s.spec?.publishNotReadyAddresses ?? false;
+  const known = entries.of(s, pods);
   for (const pod of pods) {
-    const address = isEndpoint(pod, tolerant) ? addressOf(s, pod) : undefined;
-    if (!address) continue;
-    for (const port of portsOf(s, pod)) {
-      const key = portText(port);
+    let entry = known?.get(pod);
+    if (!entry) {
+      entry = entryOf(s, pod);
+      if (!entry) continue;
+      known?.set(pod, entry);
+    }
+    for (const [key, port] of entry.ports) {
       let group = groups.get(key);
-      if (!group) groups.set(key, (group = { port, behind: new Map() }));
-      const ready = tolerant || isPodReady(pod);
-      group.behind.set(`${address.ip} ${address.targetRef?.uid}`, { address, ready });
+      if (!group) groups.set(key, (group = { port, behind: [] }));
+      group.behind.push(entry);
     }
   }
   return packed([...groups.values()]);

@@ -23,7 +23,7 @@ const TRIGGER = 'endpoints.kubernetes.io/last-change-trigger-time';
 const FOREIGN_US = SECOND;
 
 interface Own {
-  readonly times: PMap<string, TriggerTimes>;
+  readonly triggers: PMap<string, TriggerTimes>;
   /** Generation of each slice as this controller wrote it, by uid; -1: to be deleted. */
   readonly expected: PMap<string, number>;
 }
@@ -40,14 +40,15 @@ export class EndpointSliceController extends Controller<Own> {
   /** Derived: the Services with topology aware routing at a version of their cache. */
   #aware: { readonly version: number; readonly keys: readonly string[] } | undefined;
 
-  constructor(actor: Actor, api: ApiClient, informers: Informers) {
+  /** `batchUs` delays the sync after a Pod's change, so that several changes become one write. */
+  constructor(actor: Actor, api: ApiClient, informers: Informers, batchUs = 0) {
     super(actor, api, {
       name: 'endpointslice-controller',
       account: 'endpointslice-controller',
       component: 'endpoint-slice-controller',
       workers: 5,
       backoffUs: [SECOND, 1000 * SECOND],
-      state: { times: new PMap(), expected: new PMap() },
+      state: { triggers: new PMap(), expected: new PMap() },
       handlers: {
         written: (s: Step) => this.#written(s),
         removed: (s: Step<EndpointSlice>) => this.#removed(s),
@@ -74,7 +75,7 @@ export class EndpointSliceController extends Controller<Own> {
       this.#pods,
       this.#services,
       () => this.active,
-      (key) => this.enqueue(key),
+      (key) => (batchUs > 0 ? this.enqueueAfter(key, batchUs) : this.enqueue(key)),
     );
   }
 
@@ -116,13 +117,13 @@ export class EndpointSliceController extends Controller<Own> {
   }
 
   #slicesOf(s: Service): readonly EndpointSlice[] {
-    const out: EndpointSlice[] = [];
-    this.#slices.eachIn(s.metadata?.namespace ?? '', (x) => {
-      const labels = x.metadata?.labels ?? {};
-      const ours = labels[MANAGED_BY] === MANAGER && labels[SERVICE_NAME] === s.metadata?.name;
-      if (ours && x.metadata?.deletionTimestamp === undefined) out.push(x);
-    });
-    return out;
+    const { namespace = '', name = '' } = s.metadata ?? {};
+    return this.#slices
+      .byLabel(namespace, SERVICE_NAME, name)
+      .filter(
+        ({ metadata }) =>
+          metadata!.labels![MANAGED_BY] === MANAGER && metadata!.deletionTimestamp === undefined,
+      );
   }
 
   /** Whether the cache lacks what this controller wrote. */
@@ -136,7 +137,7 @@ export class EndpointSliceController extends Controller<Own> {
   protected sync(key: string): void {
     const s = this.#services.get(key);
     if (!s) {
-      this.state.times.delete(key);
+      this.state.triggers.delete(key);
       return;
     }
     if (s.spec?.type === 'ExternalName' || !s.spec?.selector) return;
@@ -146,10 +147,10 @@ export class EndpointSliceController extends Controller<Own> {
       return;
     }
     const pods = podsOfService(this.#pods, s);
-    const { times, at } = triggerTime(this.state.times.get(key), s, pods);
-    this.state.times.set(key, times);
+    const { times, at } = triggerTime(this.state.triggers.get(key), s, pods);
+    this.state.triggers.set(key, times);
     const c = reconcile(s, pods, slices, {
-      nodeOf: (name) => this.#nodes.get(name),
+      nodeOf: (name) => this.#nodes.byIndex('name', name)[0],
       nodes: () => this.#nodes.list(),
     });
     for (const { type, reason, message } of c.told) this.event(s, type, reason, message);

@@ -20,6 +20,7 @@ import {
 } from './endpoints.ts';
 import { hintZones } from './hintZones.ts';
 import { isTopologyAware } from './topologyMode.ts';
+import { PodMemo } from '../common/PodMemo.ts';
 
 /** Endpoints in one slice at most. */
 const MAX = 100;
@@ -60,6 +61,28 @@ interface WantedOfInput {
   readonly errors: string[];
 }
 
+/** A Pod's endpoint, and the inputs that it has besides Pod and Service. */
+interface Entry {
+  readonly nodeName: string;
+  readonly node: Node | undefined;
+  readonly ports: readonly EndpointPort[];
+  readonly key: string;
+  readonly endpoint: Endpoint;
+  /** Is undefined without an address of the type. */
+  readonly id: string | undefined;
+}
+
+const entries = { IPv4: new PodMemo<Entry>(), IPv6: new PodMemo<Entry>() };
+
+function entryOf(s: Service, pod: Pod, type: AddressType, nodeOf: WantedOfInput['nodeOf']): Entry {
+  const nodeName = pod.spec?.nodeName ?? '';
+  const node = nodeOf(nodeName);
+  const ports = portsOf(s, pod);
+  const endpoint = endpointOf(s, pod, node, type);
+  const id = endpoint.addresses?.length ? identityOf(endpoint) : undefined;
+  return { nodeName, node, ports, key: portKey(ports), endpoint, id };
+}
+
 /** Endpoints by equal ports, in the order of the Pods. */
 function wantedOf(
   s: Service,
@@ -68,14 +91,17 @@ function wantedOf(
   { nodeOf, errors }: WantedOfInput,
 ): Map<string, Wanted> {
   const out = new Map<string, Wanted>();
+  const known = entries[type].of(s, pods);
   for (const pod of pods) {
-    if (!isEndpoint(pod, true)) continue;
-    const ports = portsOf(s, pod);
-    const key = portKey(ports);
+    let entry = known?.get(pod);
+    if (!entry || entry.node !== nodeOf(entry.nodeName)) {
+      if (!isEndpoint(pod, true)) continue;
+      entry = entryOf(s, pod, type, nodeOf);
+      known?.set(pod, entry);
+    }
+    const { key, ports, node, nodeName, id } = entry;
     let group = out.get(key);
     if (!group) out.set(key, (group = { ports, endpoints: new Map() }));
-    const nodeName = pod.spec?.nodeName ?? '';
-    const node = nodeOf(nodeName);
     if (!node && !s.spec?.publishNotReadyAddresses) {
       const { namespace, name } = s.metadata ?? {};
       errors.push(
@@ -83,8 +109,7 @@ function wantedOf(
       );
       continue;
     }
-    const e = endpointOf(s, pod, node, type);
-    if ((e.addresses?.length ?? 0) > 0) group.endpoints.set(identityOf(e), e);
+    if (id !== undefined) group.endpoints.set(id, entry.endpoint);
   }
   return out;
 }
@@ -121,19 +146,26 @@ interface Draft {
   changed: boolean;
 }
 
+/** For the endpoints of a large slice: their identities, and the wanted ones that equalled them. */
+const compared = new WeakMap<EndpointSlice, { ids: readonly string[]; equal: Endpoint[] }>();
+
 /** Returns a slice with the endpoints that stay, and removes these from `wanted`. */
 function kept(slice: EndpointSlice, s: Service, wanted: Map<string, Endpoint>): Draft {
   const endpoints: Endpoint[] = [];
   const old = slice.endpoints ?? [];
   let changed = labelsChanged(slice.metadata?.labels, labelsOf(s));
-  for (const e of old) {
-    const id = identityOf(e);
+  const known = compared.get(slice) ?? { ids: old.map(identityOf), equal: [...old] };
+  if (old.length >= MAX / 2) compared.set(slice, known);
+  known.ids.forEach((id, i) => {
     const now = wanted.get(id);
-    if (!now) continue;
+    if (!now) return;
     wanted.delete(id);
-    if (!semanticEqual(now, e)) changed = true;
-    endpoints.push(now);
-  }
+    const same = semanticEqual(now, known.equal[i]);
+    if (same) known.equal[i] = now;
+    else changed = true;
+    endpoints.push(same ? old[i]! : now);
+  });
+  if (changed || endpoints.length !== old.length) compared.delete(slice);
   return { old: slice, endpoints, changed: changed || endpoints.length !== old.length };
 }
 
@@ -161,7 +193,7 @@ function closest(drafts: readonly Draft[], n: number): Draft | undefined {
 
 /** Fills changed slices first, the fullest before others; then one that takes all; then new ones. */
 function byPorts(s: Service, existing: Slices, w: Wanted): readonly Draft[] {
-  const wanted = new Map(w.endpoints);
+  const wanted = w.endpoints;
   const drafts = existing.map((slice) => kept(slice, s, wanted));
   const changed = drafts.filter((d) => d.changed && d.endpoints.length > 0);
   for (const d of changed.sort((a, b) => b.endpoints.length - a.endpoints.length)) fill(d, wanted);

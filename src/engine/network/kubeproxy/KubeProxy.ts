@@ -3,7 +3,6 @@ import type { Service } from '../../api/core/service/fields.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
-import { serviceOfSlice } from '../../proxy/model/EndpointInfo.ts';
 import type { ProxiedPort } from '../../proxy/model/ProxyTracker.ts';
 import type { SyncDone } from '../../proxy/written/writtenBySync.ts';
 import type { ProxyConfig } from '../../proxy/model/ProxyConfig.ts';
@@ -25,7 +24,7 @@ import type { UserspaceMode } from './UserspaceMode.ts';
 import { MODE_RULES } from './modeRules.ts';
 import type { RuleSource } from './RuleSource.ts';
 import { NO_USERSPACE, sharedList } from './RuleSource.ts';
-import { portsText, serviceNames } from './servicePorts.ts';
+import { portsText, serviceNames, servicesOfChange } from './servicePorts.ts';
 import { portsWith } from './sourceRules.ts';
 
 /** KubeProxyConfiguration minSyncPeriod of each mode. Models: pkg/proxy/apis/config/v1alpha1/defaults.go */
@@ -241,9 +240,7 @@ export class KubeProxy implements Part {
   }
 
   #onSlice(old: EndpointSlice | undefined, now: EndpointSlice | undefined): void {
-    for (const s of [old, now]) {
-      const service = s?.addressType === 'IPv4' ? serviceOfSlice(s) : '';
-      if (service === '') continue;
+    for (const service of servicesOfChange(old, now)) {
       if (this.state.mode === 'userspace') this.#balance(service);
       else this.#touch(service);
     }
@@ -265,7 +262,7 @@ export class KubeProxy implements Part {
   }
 
   #touch(service: string): void {
-    this.state.changed.set(service, true);
+    if (!this.state.changed.has(service)) this.state.changed.set(service, true);
     this.#ask();
   }
 

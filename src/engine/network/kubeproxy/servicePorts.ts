@@ -2,6 +2,8 @@ import type { Service } from '../../api/core/service/fields.ts';
 import { hostPort } from '../../proxy/model/ipFamily.ts';
 import { servicePortsOf } from '../../proxy/model/ServicePortInfo.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
+import { serviceOfSlice } from '../../proxy/model/EndpointInfo.ts';
+import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 
 const NO_SERVICE: Service = {};
 const texts = new WeakMap<Service, string>();
@@ -24,4 +26,17 @@ export function serviceNames(services: readonly Service[]): (t: Tuple) => string
   }
   return ({ protocol, dst, dport }) =>
     names.get(`${protocol} ${hostPort(dst, dport)}`) ?? names.get(`${protocol} ${dport}`) ?? '';
+}
+
+let last: { old?: EndpointSlice; now?: EndpointSlice; services: readonly string[] } = {
+  services: [],
+};
+
+/** Returns the Services that a slice's change concerns; computed once for all nodes in a row. */
+export function servicesOfChange(old?: EndpointSlice, now?: EndpointSlice): readonly string[] {
+  if (last.old !== old || last.now !== now) {
+    const keys = [old, now].map((s) => (s?.addressType === 'IPv4' ? serviceOfSlice(s) : ''));
+    last = { old, now, services: [...new Set(keys)].filter((key) => key !== '') };
+  }
+  return last.services;
 }

@@ -3,7 +3,8 @@ import { int32, list, obj, oneOf, str, struct } from '../../fields/Field.ts';
 import { kindStruct } from '../../meta/ObjectMeta.ts';
 import { OBJECT_REFERENCE } from '../references.ts';
 
-const ENDPOINT_ADDRESS = struct('v1.EndpointAddress', {
+/** Models: core/v1 EndpointAddress */
+export const ENDPOINT_ADDRESS = struct('v1.EndpointAddress', {
   ip: str({ required: true }),
   hostname: str(),
   nodeName: str({ pointer: true }),

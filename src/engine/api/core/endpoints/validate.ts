@@ -31,27 +31,38 @@ function checkPort(p: EndpointPort, named: boolean, path: string, out: FieldErro
 
 /** Models: pkg/apis/core/validation ValidateEndpoints */
 export function validateEndpoints(o: Endpoints): readonly FieldError[] {
+  return checkSubsets(o, new Set());
+}
+
+function checkSubsets(o: Endpoints, valid: ReadonlySet<EndpointAddress>): readonly FieldError[] {
   const out: FieldError[] = [];
   o.subsets?.forEach((s, i) => {
     const at = `subsets[${i}]`;
     if (!s.addresses?.length && !s.notReadyAddresses?.length) {
       out.push(required(at, 'must specify `addresses` or `notReadyAddresses`'));
     }
-    s.addresses?.forEach((a, j) => checkAddress(a, `${at}.addresses[${j}]`, out));
-    s.notReadyAddresses?.forEach((a, j) => checkAddress(a, `${at}.notReadyAddresses[${j}]`, out));
+    s.addresses?.forEach((a, j) => valid.has(a) || checkAddress(a, `${at}.addresses[${j}]`, out));
+    s.notReadyAddresses?.forEach(
+      (a, j) => valid.has(a) || checkAddress(a, `${at}.notReadyAddresses[${j}]`, out),
+    );
     const named = (s.ports?.length ?? 0) > 1;
     s.ports?.forEach((p, j) => checkPort(p, named, `${at}.ports[${j}]`, out));
   });
   return out;
 }
 
-/** Unchanged subsets are not validated again. Models: ValidateEndpointsUpdate */
+/** Unchanged addresses are not validated again. Models: ValidateEndpointsUpdate */
 export function validateEndpointsUpdate(o: Endpoints, old: Endpoints): readonly FieldError[] {
-  return semanticEqual(o.subsets, old.subsets) ? [] : validateEndpoints(o);
+  if (semanticEqual(o.subsets, old.subsets)) return [];
+  const valid = new Set<EndpointAddress>();
+  for (const s of old.subsets ?? []) for (const a of s.addresses ?? []) valid.add(a);
+  return checkSubsets(o, valid);
 }
 
 /** Models: pkg/registry/core/endpoint/strategy.go endpointsWarnings */
 export function endpointsWarnings(o: Endpoints): readonly string[] {
+  if (o.metadata?.labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller')
+    return [];
   const out: string[] = [];
   o.subsets?.forEach((s, i) => {
     for (const k of ['addresses', 'notReadyAddresses'] as const) {

@@ -102,7 +102,11 @@ function checkPorts(o: EndpointSlice, out: FieldError[]): void {
   });
 }
 
-function checkSlice(o: EndpointSlice, withEndpoints: boolean): FieldError[] {
+function checkSlice(
+  o: EndpointSlice,
+  withEndpoints: boolean,
+  valid?: ReadonlySet<Endpoint>,
+): FieldError[] {
   const out: FieldError[] = [];
   const type = o.addressType ?? '';
   if (type === '') out.push(required('addressType'));
@@ -111,7 +115,7 @@ function checkSlice(o: EndpointSlice, withEndpoints: boolean): FieldError[] {
   if (!withEndpoints) return out;
   const endpoints = o.endpoints ?? [];
   if (endpoints.length > 1000) out.push(tooMany('endpoints', endpoints.length, 1000));
-  else endpoints.forEach((e, i) => checkEndpoint(e, type, `endpoints[${i}]`, out));
+  else endpoints.forEach((e, i) => valid?.has(e) || checkEndpoint(e, type, `endpoints[${i}]`, out));
   return out;
 }
 
@@ -125,7 +129,8 @@ export function validateEndpointSliceUpdate(
   o: EndpointSlice,
   old: EndpointSlice,
 ): readonly FieldError[] {
-  const out = checkSlice(o, !semanticEqual(o.endpoints, old.endpoints));
+  const valid = new Set(o.addressType === old.addressType ? old.endpoints : []);
+  const out = checkSlice(o, !semanticEqual(o.endpoints, old.endpoints), valid);
   checkImmutable(o.addressType, old.addressType, 'addressType', out);
   return out;
 }
