@@ -36,10 +36,10 @@ export interface ObjectAnswer {
   readonly history: readonly ObjectVersion[];
 }
 
-/** A related object. */
-export interface RelatedRow {
+/** The objects with one relation to another: their number, and the first of them. */
+export interface RelatedGroup {
   readonly relation: 'owner' | 'owned' | 'selects' | 'selectedBy' | 'on';
+  readonly count: number;
   /** `ReplicaSet/default/web-5d9c` */
-  readonly key: string;
-  readonly uid: string;
+  readonly keys: readonly string[];
 }

@@ -3,6 +3,7 @@ import type { ToPage } from '../protocol/messages.ts';
 import type { Pace } from '../protocol/Pace.ts';
 import { isFast } from '../protocol/Pace.ts';
 import { Observer } from './Observer.ts';
+import { isLarge } from './overview/isLarge.ts';
 import { ReachedPace } from './ReachedPace.ts';
 import type { Run } from './Run.ts';
 
@@ -49,7 +50,7 @@ export class FrameSender {
 
   /** Switches to another cluster or moment. The next frame carries the full state. */
   begin(cluster: Cluster): void {
-    this.#observer = new Observer(cluster);
+    this.#observer = new Observer(cluster, isLarge(cluster));
     this.#observer.traffic = this.#traffic;
     this.#base = true;
   }

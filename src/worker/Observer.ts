@@ -19,7 +19,7 @@ import { eventRow } from './rows/eventRow.ts';
 import { nodeRow } from './rows/nodeRow.ts';
 import { objectRow } from './rows/objectRow.ts';
 import { podRow } from './rows/podRow.ts';
-import { podWait } from './rows/podWait.ts';
+import { podWait, worksiteOf } from './rows/podWait.ts';
 import { traceRowView } from './rows/traceRowView.ts';
 
 /** Maximum trace rows per frame; the rest is sent with later frames. */
@@ -75,6 +75,7 @@ export interface RowChanges {
   trace: readonly TraceRowView[];
   /** Rows of long chains that were left out. */
   omitted?: number;
+  large?: true;
 }
 
 function none(): RowChanges {
@@ -102,6 +103,7 @@ export class Observer {
   /** At a fast pace only a few background messages are sent, to show which lines are busy. */
   fast = false;
   readonly #cluster: Cluster;
+  readonly #large: boolean;
   #revision = 0;
   /** Modes of the kube-proxies, in order. */
   #modes = '';
@@ -116,7 +118,9 @@ export class Observer {
   /** Index of each existing machine. */
   #index = new Map<string, number>();
 
-  constructor(cluster: Cluster) {
+  /** With `large`, only the control plane and the trace are read. */
+  constructor(cluster: Cluster, large = false) {
+    this.#large = large;
     this.#cluster = cluster;
     this.#marks = cluster.sim.trace.marks();
   }
@@ -125,6 +129,7 @@ export class Observer {
   base(): RowChanges {
     const out = none();
     this.#components.clear();
+    if (this.#large) return this.#controlPlane();
     this.#nodes.clear();
     this.#ids.clear();
     this.#lifecycle = -1;
@@ -139,11 +144,19 @@ export class Observer {
 
   /** Returns the rows that changed since the last call. */
   changes(): RowChanges {
+    if (this.#large) return this.#controlPlane();
     const out = none();
     const { state, store } = newestMember(this.#cluster);
     if (state.compacted > this.#revision) this.#compare(state, out);
     else if (state.revision > this.#revision) this.#follow(state, store, out);
     this.#machines(out);
+    this.#trace(out);
+    return out;
+  }
+
+  #controlPlane(): RowChanges {
+    const out: RowChanges = { ...none(), large: true };
+    for (const r of controlPlaneRows(this.#cluster)) this.#component(r, out);
     this.#trace(out);
     return out;
   }
@@ -197,12 +210,8 @@ export class Observer {
   }
 
   #pod(pod: Pod, out: RowChanges): void {
-    const { kubelets, runtimes } = this.#cluster;
-    const i = this.#index.get(pod.spec?.nodeName ?? '');
-    const kubelet = i === undefined ? undefined : kubelets[i];
-    const runtime = i === undefined ? undefined : runtimes[i]?.containerd;
-    const site = kubelet && runtime ? { kubelet, runtime } : undefined;
-    out.pods.push(podRow(pod, podWait(pod, site)));
+    const machine = this.#index.get(pod.spec?.nodeName ?? '');
+    out.pods.push(podRow(pod, podWait(pod, worksiteOf(this.#cluster, machine))));
   }
 
   #absent(key: string, out: RowChanges): void {

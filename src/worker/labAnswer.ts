@@ -14,24 +14,30 @@ import type { Cluster } from '../engine/Cluster.ts';
 import { OUTSIDE_IP } from '../engine/traffic.ts';
 import type { LabAnswer, LabQuestion } from '../protocol/labQuestion.ts';
 import { newestMember } from './newestMember.ts';
+import { isLarge } from './overview/isLarge.ts';
+import { StoredObjects } from './overview/StoredObjects.ts';
 
 const lab = new ModeLab();
 
 const FIRST_PORT = 40_000;
 
-/** Returns the Services and endpoints that a node's kube-proxy tracks, and their revisions. */
-function trackerOf(c: Cluster, node: string): readonly [ProxyTracker, string] {
+/**
+ * Returns the Services and endpoints that a node's kube-proxy tracks, and their revisions. Of a large
+ * cluster it has only the target; the lab's background Services take the place of the others.
+ */
+function trackerOf(c: Cluster, node: string, target: string): readonly [ProxyTracker, string] {
   const tracker = new ProxyTracker('IPv4', node);
-  const versions: number[] = [];
-  const { kvs } = newestMember(c).state;
-  kvs.range('/registry/services/', '/registry/services0', (kv) => {
-    versions.push(kv.modRevision);
+  const versions: string[] = [];
+  const objects = new StoredObjects(newestMember(c));
+  const prefix = isLarge(c) ? target : '';
+  for (const kv of objects.below(`/registry/services/${prefix}`, prefix ? 1 : Infinity)) {
+    versions.push(`${kv.key} ${kv.modRevision}`);
     tracker.setService(kv.value as Service);
-  });
-  kvs.range('/registry/endpointslices/', '/registry/endpointslices0', (kv) => {
-    versions.push(kv.modRevision);
+  }
+  for (const kv of objects.below(`/registry/endpointslices/${prefix.replace(/[^/]*$/, '')}`)) {
+    versions.push(String(kv.modRevision));
     tracker.setSlice(kv.value as EndpointSlice);
-  });
+  }
   return [tracker, versions.join(' ')];
 }
 
@@ -88,7 +94,7 @@ function addressOf(p: ServicePortInfo, by: LabQuestion['by'], nodeIP: string) {
 export function labWays(c: Cluster, q: LabQuestion): LabAnswer | undefined {
   const seat = askerOf(c, q);
   if (!seat) return undefined;
-  const [tracker, version] = trackerOf(c, seat.config.nodeName);
+  const [tracker, version] = trackerOf(c, seat.config.nodeName, q.to);
   const own = tracker.ports();
   const asked = own.find((p) => p.port.service === q.to && p.port.protocol === 'tcp');
   const by = asked && addressOf(asked.port, q.by, seat.client.nodeIP);

@@ -4,14 +4,19 @@ import type { Decision } from '../engine/scheduler/Decision.ts';
 import type { QueuedPodView } from '../engine/scheduler/why/queueView.ts';
 import type { WhySubject } from '../protocol/answers.ts';
 import type { LabQuestion } from '../protocol/labQuestion.ts';
+import type { ListQuestion } from '../protocol/overview.ts';
 import type { RunInput } from '../protocol/RunInput.ts';
 import { controlPlaneView } from './controlPlaneView.ts';
 import { containerView, imageNotes } from './imageAnswers.ts';
 import { labLatencies, labSyncs, labWays } from './labAnswer.ts';
 import { lastChange } from './lastChange.ts';
 import { loadRows } from './loadRows.ts';
+import { listPage } from './overview/listPage.ts';
+import { nodeField } from './overview/nodeField.ts';
+import { overview } from './overview/overview.ts';
+import { relatedGroups } from './overview/relatedGroups.ts';
 import { beginFork, endFork, forkOutlook, forkRequest, forkRun } from './preview/forks.ts';
-import { objectAnswer, relatedRows } from './objectAnswer.ts';
+import { objectAnswer } from './objectAnswer.ts';
 import { connectionsAnswer, explainedRules, rulesAnswer } from './rulesAnswer.ts';
 import type { Run } from './Run.ts';
 import { sceneAnswer } from './sceneAnswer.ts';
@@ -45,7 +50,14 @@ export const QUESTIONS = {
   /** An object as etcd has it, and its history. */
   object: ({ cluster }: Run, q: OfObject) => objectAnswer(cluster, q.key),
   /** Owners, owned, selected objects and endpoints of an object. */
-  related: ({ cluster }: Run, q: OfObject) => relatedRows(cluster, q.key),
+  related: ({ cluster }: Run, q: OfObject) => relatedGroups(cluster, q.key),
+  /** The totals of a large cluster, and the rows for some keys. */
+  overview: ({ cluster }: Run, q: { readonly keys: readonly string[] }) =>
+    overview(cluster, q.keys),
+  /** All workers in a few bytes each, with the Pods or the placement of an object highlighted. */
+  nodeField: ({ cluster }: Run, q: OfObject) => nodeField(cluster, q.key),
+  /** A part of the objects that match a search. */
+  list: ({ cluster }: Run, q: ListQuestion) => listPage(cluster, q),
   /** Which of these image names are stand-ins or cannot be pulled. */
   imageNotes: (_: Run, q: { readonly images: readonly string[] }) => imageNotes(q.images),
   /** The ports of a container, by its ID. */

@@ -6,9 +6,8 @@ import type { Moves } from '../engine/scheduler/why/whoWouldMove.ts';
 import { readConfiguration } from '../engine/scheduler/config/readConfiguration.ts';
 import type { WhyAnswer, WhySubject } from '../protocol/answers.ts';
 import { newestMember } from './newestMember.ts';
+import { ZONE } from './rows/nodeRow.ts';
 import { schedulerOf } from './schedulerOf.ts';
-
-const ZONE = 'topology.kubernetes.io/zone';
 
 function podOf(cluster: Cluster, of: WhySubject): Pod | undefined {
   if ('pod' in of) return of.pod as Pod;
@@ -29,7 +28,7 @@ export function whyAnswer(cluster: Cluster, of: WhySubject): WhyAnswer | undefin
   const table = scheduler.why.explain(pod);
   const { kvs } = newestMember(cluster).state;
   const zoneOf = (name: string): string => {
-    const node = kvs.get(`/registry/minions/${name}`)?.value as Pod | undefined;
+    const node = kvs.get(`/registry/nodes/${name}`)?.value as Pod | undefined;
     return node?.metadata?.labels?.[ZONE] ?? '';
   };
   return {

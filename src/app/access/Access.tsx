@@ -6,6 +6,7 @@ import type { Answers } from '../../protocol/questions.ts';
 import { useAsked } from '../session/useAsked.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { useTime } from '../stores/timeStore.ts';
+import { useRowsOf } from '../stores/wanted.ts';
 import '../kit/fields.css';
 import './access.css';
 
@@ -115,6 +116,7 @@ export function Access() {
     name: '',
   });
   const [withComponents, setWithComponents] = useState(false);
+  useRowsOf('Namespace/*');
   const objects = useCluster((s) => s.objects);
   const moment = useTime((s) => (s.running ? Math.floor(s.now / 1e6) : s.now));
   const { kind, ...target } = resourceOf(form.resource);

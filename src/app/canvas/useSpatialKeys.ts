@@ -2,7 +2,8 @@ import type { KeyboardEvent } from 'react';
 import { useCallback } from 'react';
 import { keyIn } from '../kit/keys.ts';
 
-const STEP = {
+/** The direction of each arrow key. */
+export const STEP = {
   left: [-1, 0],
   right: [1, 0],
   up: [0, -1],

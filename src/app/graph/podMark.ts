@@ -20,7 +20,7 @@ const BY_CLASS: Readonly<Record<PodRow['class'], MarkName>> = {
 };
 
 /** Returns the mark that a Pod's state is drawn with. */
-export function podMark(p: PodRow): MarkName {
+export function podMark(p: Pick<PodRow, 'class' | 'status'>): MarkName {
   if (p.class === 'waiting' && p.status === 'Running') return 'notready';
   const word = p.status.replace(/^Init:/, '');
   if (p.class === 'failed') return OWN[word] ?? 'error';

@@ -2,7 +2,7 @@ import type { WhyAnswer } from '../../protocol/answers.ts';
 
 /** One row of a scheduler's table, as it is played on the map. */
 export interface WalkRow {
-  readonly point: 'all' | 'filter' | 'score' | 'total';
+  readonly point: 'all' | 'sample' | 'filter' | 'score' | 'total';
   readonly plugin: string;
   /** Machines that drop out in this row. */
   readonly out: ReadonlySet<string>;
@@ -42,6 +42,8 @@ type Scores = NonNullable<WhyAnswer['table']>['scores'];
 
 interface Told {
   readonly nodes: number;
+  /** Nodes that the scheduler did not examine, because it had found enough. */
+  readonly skipped?: readonly string[];
   readonly refused: readonly Refusal[];
   readonly feasible: readonly string[];
   readonly scores: Scores;
@@ -56,7 +58,8 @@ function toldThen(a: WhyAnswer): Told | undefined {
   const named = new Set([...d.feasible, ...refused.flatMap((r) => r.nodes)]);
   const rest = (a.table?.nodes ?? []).filter((n) => !named.has(n));
   if (d.otherwise) refused.unshift({ ...d.otherwise, nodes: rest });
-  return { ...d, refused, best: d.best, chosen: d.node ?? '' };
+  const skipped = d.notSampled > 0 && !d.otherwise ? rest : [];
+  return { ...d, skipped, refused, best: d.best, chosen: d.node ?? '' };
 }
 
 function toldNow(a: WhyAnswer): Told | undefined {
@@ -72,9 +75,12 @@ function toldNow(a: WhyAnswer): Told | undefined {
 
 function filterRows(told: Told, order: readonly string[]): WalkRow[] {
   const byPlugin = new Map<string, Refusal[]>();
-  for (const r of told.refused) byPlugin.set(r.plugin, [...(byPlugin.get(r.plugin) ?? []), r]);
+  for (const r of told.refused) {
+    if (!byPlugin.has(r.plugin)) byPlugin.set(r.plugin, []);
+    byPlugin.get(r.plugin)!.push(r);
+  }
   const plugins = [...byPlugin.keys()].toSorted((x, y) => order.indexOf(x) - order.indexOf(y));
-  let left = told.nodes;
+  let left = told.nodes - (told.skipped?.length ?? 0);
   return plugins.map((plugin) => {
     const own = byPlugin.get(plugin)!;
     const out = new Set(own.flatMap((r) => r.nodes));
@@ -103,7 +109,10 @@ export function walkOf(a: WhyAnswer, time: 'then' | 'now'): Walk | undefined {
   const order = a.table?.filters.map((f) => f.plugin) ?? [];
   const base = { reasons: [], out: NOBODY, plugin: '' };
   const all: WalkRow = { ...base, point: 'all', left: told.nodes, points: new Map() };
-  const middle = [...filterRows(told, order), ...scoreRows(told)];
+  const out = new Set(told.skipped);
+  const sample: WalkRow[] =
+    out.size > 0 ? [{ ...all, point: 'sample', out, left: told.nodes - out.size }] : [];
+  const middle = [...sample, ...filterRows(told, order), ...scoreRows(told)];
   const points = middle.at(-1)?.points ?? new Map<string, number>();
   const total: WalkRow = { ...base, point: 'total', left: told.feasible.length, points };
   const best = new Set(told.best.length > 0 ? told.best : told.feasible);
@@ -117,7 +126,7 @@ export function fateOf(w: Walk, row: number, machine: string): Fate {
   const { point, points } = w.rows[at]!;
   const left = w.rows.findIndex((r) => r.out.has(machine));
   if (left >= 0 && left <= at) {
-    const state = left === at ? 'leaves' : 'out';
+    const state = left === at && point === 'filter' ? 'leaves' : 'out';
     return { state, plugin: w.rows[left]!.plugin, points: undefined, share: 0 };
   }
   const own = points.get(machine);

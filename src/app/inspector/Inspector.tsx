@@ -1,5 +1,6 @@
 import { useDeferredValue, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useCluster } from '../stores/clusterStore.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { useView } from '../stores/viewStore.ts';
 import { CourseNotes } from './CourseNotes.tsx';
@@ -19,6 +20,10 @@ const load = withTexts(
 );
 const Subject = late(load, Loading);
 
+const Overview = late(
+  withTexts(['overview'], async () => (await import('./overview/Overview.tsx')).Overview),
+);
+
 /** Renders the selected thing, or hints on where to begin. */
 export function Inspector() {
   const { t } = useTranslation('inspector');
@@ -26,6 +31,7 @@ export function Inspector() {
   // The buttons of the previous selection must not take a click that is meant for the new one.
   const id = useView((s) => s.selected);
   const lags = useDeferredValue(id) !== id;
+  const large = useCluster((s) => s.large);
   // A story's subject is likely to be inspected soon.
   const told = usePlayback((p) => p.story !== undefined);
   useEffect(() => {
@@ -35,6 +41,8 @@ export function Inspector() {
     <section className="inspector" aria-label={t('inspector')} inert={lags}>
       {selected ? (
         <Subject selected={selected} />
+      ) : large ? (
+        <Overview />
       ) : (
         <div className="inspector-pad">
           <h2>{t('empty.title')}</h2>

@@ -1,7 +1,10 @@
 import type { Answers } from '../../protocol/questions.ts';
 import { Explained } from '../kit/Explained.tsx';
+import { formatNumber } from '../kit/formatNumber.ts';
 
 type Refused = NonNullable<Answers['decision']>['refused'];
+
+const NAMES_MAX = 30;
 
 /** One entry for each reason, with all nodes that have it. */
 function byReason(refused: Refused): Refused {
@@ -19,12 +22,15 @@ export function Refusals({ d }: { d: NonNullable<Answers['decision']> }) {
   return (
     <ul className="event-list">
       {byReason(d.refused).map(({ status, nodes }) => (
-        <li key={`${status.plugin} ${nodes.join(' ')}`}>
+        <li key={`${status.plugin} ${nodes[0]}`}>
           <p>
             <b>{status.plugin}</b>
           </p>
           <Explained message={status.reasons.join(', ')} />
-          <p className="dim">{nodes.join(', ')}</p>
+          <p className="dim">
+            {nodes.slice(0, NAMES_MAX).join(', ')}
+            {nodes.length > NAMES_MAX && ` … (${formatNumber(nodes.length)})`}
+          </p>
         </li>
       ))}
       {d.refused.length === 0 && d.otherwise && (

@@ -9,6 +9,9 @@ import { late } from '../kit/late.tsx';
 
 const WhySide = late(withTexts(['why'], async () => (await import('./why/WhySide.tsx')).WhySide));
 
+/** Nodes listed with their scores; the table has all of them. */
+const SCORES_MAX = 30;
+
 /** Explains a Pod's placement. While the full table is open, renders its side pane. */
 export function WhyTab({ pod, object }: { pod: PodRow; object: unknown }) {
   const open = useWhy((s) => s.subject !== undefined && s.name === `${pod.namespace}/${pod.name}`);
@@ -44,7 +47,7 @@ function Short({ pod }: { pod: PodRow }) {
       {d.feasible.length > 0 && (
         <section aria-label={t('why.scored')}>
           <h3>{t('why.scored')}</h3>
-          <Scores d={d} chosen={pod.node} max={d.feasible.length} />
+          <Scores d={d} chosen={pod.node} max={SCORES_MAX} />
         </section>
       )}
       {(d.refused.length > 0 || d.feasible.length === 0) && (

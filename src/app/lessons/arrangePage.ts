@@ -1,8 +1,8 @@
 import type { Attempt, TaskStatus } from '../../lessons/Attempt.ts';
 import { fill } from '../../lessons/variables.ts';
-import { selectWhenThere } from '../shell/selectWhenThere.ts';
 import { NARROW } from '../shell/useMedia.ts';
 import { activeFile, closeFile, openFile, useEditor } from '../stores/editorStore.ts';
+import { selectWhenThere } from '../stores/selectWhenThere.ts';
 import { useView } from '../stores/viewStore.ts';
 import { usePlayer } from './playerStore.ts';
 

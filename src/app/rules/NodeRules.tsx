@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Answers } from '../../protocol/questions.ts';
+import { formatNumber } from '../kit/formatNumber.ts';
 import { useAsked } from '../session/useAsked.ts';
 import { ConnectionWay } from './ConnectionWay.tsx';
 import { filterGroups, lineCount } from './filterGroups.ts';
@@ -47,6 +48,9 @@ export function NodeRules({ node, rules, search }: Props) {
       {search === '' && all > 0 && (
         <ConnectionWay judged={judged} groups={groups} chosen={chosen} onChoose={follow} />
       )}
+      {rules.omitted ? (
+        <p className="dim">{t('rulesOmitted', { n: formatNumber(rules.omitted) })}</p>
+      ) : null}
       {shown < all && <p className="dim">{t('linesShown', { shown, all })}</p>}
       {found.map((g) => (
         <RuleGroup

@@ -1,6 +1,7 @@
 import { Check, Copy } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { CopyButton } from '../kit/CopyButton.tsx';
+import { Finder } from '../session/Finder.tsx';
 import { session } from '../session/session.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { PROXY_MODES, proxyModeOrder } from '../stores/proxyModes.ts';
@@ -76,6 +77,7 @@ export function RuleTools(p: Props) {
           <option key={m}>{m}</option>
         ))}
       </select>
+      <Finder of="nodes" onPick={p.onNode} />
       <ModeOf node={p.node} />
       {p.view !== 'syncs' && (
         <input

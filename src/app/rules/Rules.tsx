@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useAsked } from '../session/useAsked.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { useTime } from '../stores/timeStore.ts';
+import { useRowsOf } from '../stores/wanted.ts';
 import { Connections } from './Connections.tsx';
 import { NodeRules } from './NodeRules.tsx';
 import type { RulesView } from './RuleTools.tsx';
@@ -17,6 +18,7 @@ export function Rules() {
   const [view, setView] = useState<RulesView>('rules');
   const [search, setSearch] = useState('');
   const node = machines.includes(chosen) ? chosen : (machines.at(-1) ?? '');
+  useRowsOf(`${chosen}/kube-proxy`);
   const second = useTime((s) => Math.floor(s.now / 1e6));
   const isRules = view !== 'connections';
   const { value: rules } = useAsked(isRules ? { ask: 'rules', node } : undefined, second);

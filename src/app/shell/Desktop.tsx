@@ -1,6 +1,7 @@
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { BySize } from '../canvas/BySize.tsx';
 import { Canvas } from '../canvas/Canvas.tsx';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
 import { Editor } from '../editor/Editor.tsx';
@@ -77,7 +78,9 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
             <Separator aria-label={t('separator.editor')} />
             <Panel id="canvas" className="panel" minSize={280}>
               <Guard what="panel">
-                <Canvas machines={machines} />
+                <BySize>
+                  <Canvas machines={machines} />
+                </BySize>
               </Guard>
               <Guard what="panel">
                 <WhyOverlay />

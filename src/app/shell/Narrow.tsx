@@ -2,6 +2,7 @@ import { Box, Ellipsis, FileCode2, ListOrdered, Network, SlidersHorizontal } fro
 import type { KeyboardEvent } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { BySize } from '../canvas/BySize.tsx';
 import { PhoneMap } from '../canvas/PhoneMap.tsx';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
 import { Editor } from '../editor/Editor.tsx';
@@ -46,7 +47,11 @@ type Tab = (typeof TABS)[number][0];
 function TabBody({ tab, machines }: { tab: Tab; machines: ExpectedMachines }) {
   switch (tab) {
     case 'cluster':
-      return <PhoneMap machines={machines} />;
+      return (
+        <BySize>
+          <PhoneMap machines={machines} />
+        </BySize>
+      );
     case 'story':
       return <StoryList />;
     case 'pod':

@@ -1,5 +1,6 @@
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Totals } from '../../protocol/overview.ts';
 import { formatNumber } from '../kit/formatNumber.ts';
 import { RichText } from '../kit/RichText.tsx';
 import { readCluster } from '../stores/clusterStore.ts';
@@ -9,11 +10,18 @@ import type { Words } from '../story/caption.ts';
 
 const NAMES_MAX = 4;
 
+function largeSummary({ nodes, ready, poweredOff }: Totals, t: Words['t']): string {
+  const off = poweredOff > 0 ? t('now.off', { names: formatNumber(poweredOff) }) : '';
+  return `${t('now', { nodes: formatNumber(nodes), ready: formatNumber(ready) })} ${off}`;
+}
+
 function summary(t: Words['t']): string {
-  const { nodes, pods, components } = readCluster();
+  const { nodes, pods, components, large, totals } = readCluster();
+  if (large && !totals) return '';
   const machines = Object.values(nodes);
   if (!machines.some((m) => components[`${m.name}/etcd`]?.state === 'leader'))
     return t('now.stale', {});
+  if (totals) return largeSummary(totals, t);
   const counts = new Map<string, number>();
   for (const { namespace, status } of pods.values()) {
     if (!isSystem(namespace)) counts.set(status, (counts.get(status) ?? 0) + 1);

@@ -1,6 +1,7 @@
 import { NotebookText, X } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { BySize } from '../canvas/BySize.tsx';
 import { PresentMap } from '../canvas/PresentMap.tsx';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
 import { KEYS } from '../kit/keys.ts';
@@ -81,7 +82,9 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
         <CaptionText hop={hop} idle={t('presentIdle')} />
       </h1>
       <div className="view" ref={view}>
-        <PresentMap machines={machines} spot={spot} />
+        <BySize>
+          <PresentMap machines={machines} spot={spot} />
+        </BySize>
       </div>
       {/* A clicked button must not keep the focus: Space and Enter of a clicker would press it again. */}
       <footer

@@ -10,9 +10,10 @@ import { startScenario } from './startScenario.ts';
 /** Machines that the open cluster has, or is going to have. */
 function useSize(): { controlPlanes: number; workers: number } {
   const machines = useCluster((s) => s.machines);
+  const count = useCluster((s) => s.totals?.nodes ?? s.machines.length);
   const { nodes } = readCluster();
   const controlPlanes = machines.filter((m) => nodes[m]?.controlPlane).length;
-  if (machines.length > 0) return { controlPlanes, workers: machines.length - controlPlanes };
+  if (machines.length > 0) return { controlPlanes, workers: count - controlPlanes };
   const own = scenarioOf(readSettings(window.location.search).scenario);
   return { controlPlanes: own.controlPlanes.length, workers: own.workers.length };
 }

@@ -1,5 +1,5 @@
 import { useEditor } from '../stores/editorStore.ts';
-import { selectWhenThere } from './selectWhenThere.ts';
+import { selectWhenThere } from '../stores/selectWhenThere.ts';
 import { NARROW } from './useMedia.ts';
 
 /**

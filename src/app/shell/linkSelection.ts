@@ -1,7 +1,7 @@
 import { readSelection, writeSelection } from '../link/selection.ts';
 import { keyOfSelection } from '../stores/selectedKey.ts';
+import { selectWhenThere } from '../stores/selectWhenThere.ts';
 import { useView } from '../stores/viewStore.ts';
-import { selectWhenThere } from './selectWhenThere.ts';
 
 /** Selects what the address names. */
 function follow(): void {

@@ -5,6 +5,7 @@ import type { Settings } from '../link/readSettings.ts';
 import { forNewCluster } from '../link/readSettings.ts';
 import { codeInAddress } from '../link/shareCode.ts';
 import { session } from '../session/session.ts';
+import { useCluster } from '../stores/clusterStore.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { useView } from '../stores/viewStore.ts';
 import { connectDirector } from './connectDirector.ts';
@@ -23,10 +24,22 @@ async function connectLive(token: string): Promise<void> {
   if (live) new live.LiveConnection(token).start();
 }
 
+/** Loads the code for large clusters with the first of them. */
+function awaitLargeCluster(): void {
+  const stop = useCluster.subscribe(({ large }) => {
+    if (!large) return;
+    stop();
+    void fetchClicked(() => import('../session/followOverview.ts')).then((m) =>
+      m?.followOverview(),
+    );
+  });
+}
+
 async function start(settings: Settings): Promise<void> {
   const { scenario, seed, paused, pace, embed, live } = forNewCluster(settings);
   if (live === '') session.startWorker();
   connectDirector();
+  awaitLargeCluster();
   useView.getState().setPace(pace);
   const shared = codeInAddress(window.location.hash) !== undefined;
   if (live !== '') await connectLive(live);

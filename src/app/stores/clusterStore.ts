@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { Frame } from '../../protocol/messages.ts';
+import type { Totals } from '../../protocol/overview.ts';
 import type {
   ComponentRow,
   KubeEventRow,
@@ -16,6 +17,9 @@ import { useTime } from './timeStore.ts';
 /** The page's mirror of the cluster: rows by key, parts that did not change stay the same object. */
 export interface ClusterView {
   readonly epoch: number;
+  /** Is true for a large cluster, of which the page has only the rows in `useWanted`, and totals. */
+  readonly large: boolean;
+  readonly totals: Totals | undefined;
   /** Names of the machines, in order; a new array only when machines come or go. */
   readonly machines: readonly string[];
   readonly nodes: Readonly<Record<string, NodeRow>>;
@@ -38,6 +42,8 @@ export interface ClusterView {
 
 const empty = (): ClusterView => ({
   epoch: 0,
+  large: false,
+  totals: undefined,
   machines: [],
   nodes: {},
   components: {},
@@ -98,18 +104,20 @@ function write(next: Partial<ClusterView>): void {
   if (keys.some((k) => next[k] !== old[k])) useCluster.setState(next);
 }
 
-/** Writes one frame into the mirror; a new epoch begins it anew. */
-export function mirror(f: Frame): void {
-  const known = readCluster();
-  const anew = f.epoch !== known.epoch;
-  const old = anew ? empty() : known;
+type Rows = Pick<Frame, 'nodes' | 'components' | 'pods' | 'objects' | 'events' | 'gone'>;
+
+/** Writes rows into the mirror, together with other fields. With `anew` they replace all rows. */
+export function writeRows(f: Rows, fields: Partial<ClusterView>, anew = false): void {
+  const old = anew ? empty() : readCluster();
   const gone = { nodes: [], components: [], pods: [], objects: [], events: [], ...f.gone };
   const nodes = patchRecord(old.nodes, f.nodes, (n) => n.name, gone.nodes);
   const components = patchRecord(old.components, f.components, (c) => c.id, gone.components);
   const more = gone.components.length > 0 || f.components.some((c) => !(c.id in old.components));
   const { table, changes } = old.pods.patch(f.pods, gone.pods);
   write({
-    epoch: f.epoch,
+    totals: old.totals,
+    past: old.past,
+    ...fields,
     nodes,
     machines: nodes === old.nodes ? old.machines : keepEqual(old.machines, Object.keys(nodes)),
     components,
@@ -118,9 +126,19 @@ export function mirror(f: Frame): void {
     pods: table,
     objects: patchRecord(old.objects, f.objects, (o) => o.uid, gone.objects),
     events: patchEvents(old.events, f.events, gone.events),
-    past: f.past ?? old.past,
   });
   if (anew) rowListeners.tellAll();
   else tell(changes);
+}
+
+/** Writes one frame into the mirror. A new epoch replaces it; in a large cluster the next overview does. */
+export function mirror(f: Frame): void {
+  const { epoch, past, large = false } = f;
+  const known = readCluster();
+  writeRows(
+    f,
+    { epoch, large, ...(past && { past }) },
+    epoch !== known.epoch && !(large && known.large),
+  );
   useTime.setState({ now: f.now, running: f.running, reached: f.reached });
 }

@@ -3,7 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { Mark } from '../kit/Mark.tsx';
 import { readEvents } from '../stores/clusterStore.ts';
 import { recent } from '../stores/recent.ts';
-import { keyOfSelection, selectionOfKey } from '../stores/selectedKey.ts';
+import { keyOfSelection } from '../stores/selectedKey.ts';
+import { selectWhenThere } from '../stores/selectWhenThere.ts';
 import { readTime } from '../stores/timeStore.ts';
 import { useCalm } from '../stores/useCalm.ts';
 import { useLateSelection } from '../stores/useLateSelection.ts';
@@ -51,7 +52,7 @@ export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps
             style={{ left: x, top: track.laneY(lane) }}
             title={`${e.reason} · ${e.about}\n${e.message}`}
             aria-label={`${e.reason}, ${e.about}`}
-            onClick={() => select(selectionOfKey(e.about))}
+            onClick={() => selectWhenThere(e.about)}
           />
         ))}
         {leaders.map((l) => (

@@ -1,13 +1,15 @@
 import { Send } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Finder } from '../session/Finder.tsx';
 import { followTraffic } from '../session/followTraffic.ts';
 import { readCluster } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { proxyModes } from '../stores/proxyModes.ts';
+import { useRowsOf } from '../stores/wanted.ts';
 import type { LabFrame } from './compare/Compare.tsx';
-import { OUTSIDE, senderOf } from './compare/parties.ts';
+import { OUTSIDE, senderKey, senderOf } from './compare/parties.ts';
 import { FlightList } from './FlightList.tsx';
 import { pauseBetween, useSenders } from './lab.ts';
 import type { Packets } from './packets.ts';
@@ -70,6 +72,7 @@ function Form({ head, tail, busy, onSend, onStop }: FormProps) {
   const { t } = useTranslation('lab');
   const senders = useSenders();
   const [chosen, choose] = useState('');
+  useRowsOf(senderKey(chosen));
   const [written, setLine] = useState<string>();
   const sender = senders.includes(chosen) ? chosen : (senders[0] ?? '');
   const first = useFirstRequest(sender);
@@ -94,6 +97,7 @@ function Form({ head, tail, busy, onSend, onStop }: FormProps) {
           ))}
         </select>
       </label>
+      <Finder of="pods" onPick={choose} />
       <input
         aria-label={t('command')}
         value={line}

@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MapSwitch } from '../kit/MapSwitch.tsx';
+import { useRowsOf } from '../stores/wanted.ts';
 import type { LabFrame } from './compare/Compare.tsx';
 import { Compare } from './compare/Compare.tsx';
 import { useLab } from './labStore.ts';
@@ -21,6 +22,7 @@ const VIEWS: Readonly<Record<LabView, ComponentType<LabFrame>>> = {
 export function TrafficLab() {
   const { t } = useTranslation('lab');
   const { view, whole } = useLab();
+  useRowsOf('Service/default/*');
   const Inside = VIEWS[view];
   const head = (
     <div className="seg" role="radiogroup" aria-label={t('view')}>

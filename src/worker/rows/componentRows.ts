@@ -39,8 +39,12 @@ export function controlPlaneRows(c: Cluster): readonly ComponentRow[] {
  * Returns rows for all other programs, which are just running or stopped. A kernel is shown as its
  * machine; a containerised program is listed only while a container runs it.
  */
-export function otherRows(c: Cluster, except: ReadonlySet<string>): readonly ComponentRow[] {
-  return c.sim.actors
+export function otherRows(
+  c: Cluster,
+  except: ReadonlySet<string>,
+  actors: readonly Actor[] = c.sim.actors,
+): readonly ComponentRow[] {
+  return actors
     .filter((a) => !(a instanceof KernelActor) && (a.up || !runsInContainer(a)))
     .filter((a) => a !== c.kubectl && !except.has(a.name) && !c.removed.includes(a.machine))
     .map((a) => (a instanceof KubeProxyActor ? proxyRow(a) : row(a, 'running', '')));

@@ -3,9 +3,11 @@ import type { MachineConfig } from '../../engine/api/ClusterConfig.ts';
 import type { Node } from '../../engine/api/core/node/fields.ts';
 import type { NodeRow } from '../../protocol/rows.ts';
 
-const ZONE = 'topology.kubernetes.io/zone';
+/** The label of a node's zone. */
+export const ZONE = 'topology.kubernetes.io/zone';
 
-function statusOf(node: Node | undefined): NodeRow['status'] {
+/** Returns the state of a Node's Ready condition. */
+export function statusOf(node: Node | undefined): NodeRow['status'] {
   if (!node) return 'Absent';
   const ready = node.status?.conditions?.find((c) => c.type === 'Ready')?.status;
   if (ready === 'True') return 'Ready';

@@ -33,7 +33,8 @@ interface Loose {
   readonly data?: object;
 }
 
-const REVISION = 'deployment.kubernetes.io/revision';
+/** The annotation with the revision of a Deployment or ReplicaSet. */
+export const REVISION = 'deployment.kubernetes.io/revision';
 
 function count(wanted = 0, current = 0, ready = 0, detail = ''): Counts {
   return { wanted, current, ready, detail };

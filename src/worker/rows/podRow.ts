@@ -61,12 +61,18 @@ function noteOf(pod: Pod, status: string): string {
   return container?.resources?.limits?.['memory'] ?? '';
 }
 
+/** Returns a Pod's STATUS, its class and the number of its ready containers. */
+export function podState(pod: Pod): Pick<PodRow, 'status' | 'class' | 'ready'> {
+  const ready = pod.status?.containerStatuses?.filter((c) => c.ready).length ?? 0;
+  const status = statusWord(pod);
+  return { status, class: classOf(status, ready === (pod.spec?.containers?.length ?? 0)), ready };
+}
+
 /** Returns the row for a Pod. */
 export function podRow(pod: Pod, wait: PodWait | null): PodRow {
   const statuses = pod.status?.containerStatuses ?? [];
   const containers = pod.spec?.containers?.length ?? 0;
-  const ready = statuses.filter((c) => c.ready).length;
-  const status = statusWord(pod);
+  const { status, class: podClass, ready } = podState(pod);
   const { requests } = podRequests(pod);
   return {
     uid: pod.metadata?.uid ?? '',
@@ -74,7 +80,7 @@ export function podRow(pod: Pod, wait: PodWait | null): PodRow {
     name: pod.metadata?.name ?? '',
     node: pod.spec?.nodeName ?? '',
     status,
-    class: classOf(status, ready === containers),
+    class: podClass,
     ready,
     containers,
     restarts: statuses.reduce((n, c) => n + (c.restartCount ?? 0), 0),

@@ -1,4 +1,5 @@
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
 import type { KubeletActor } from '../../engine/kubelet/KubeletActor.ts';
 import type { Containerd } from '../../engine/kubelet/runtime/Containerd.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
@@ -9,6 +10,13 @@ import type { PodWait } from '../../protocol/rows.ts';
 export interface Worksite {
   readonly kubelet: KubeletActor;
   readonly runtime: Containerd;
+}
+
+/** Returns the kubelet and runtime of the machine with this index. */
+export function worksiteOf({ kubelets, runtimes }: Cluster, machine = -1): Worksite | undefined {
+  const kubelet = kubelets[machine];
+  const runtime = runtimes[machine]?.containerd;
+  return kubelet && runtime && { kubelet, runtime };
 }
 
 const NO_IMAGE = { image: '', bytes: 0 };

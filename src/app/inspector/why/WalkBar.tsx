@@ -10,6 +10,11 @@ import { useWhy } from '../../stores/whyStore.ts';
 /** How long a row stays while the walk plays by itself. */
 const ROW_MS = 1600;
 
+const ROW_NAMES: Partial<Record<WalkRow['point'], string>> = {
+  all: 'walk.nodes',
+  sample: 'walk.sample',
+};
+
 function go(walk: Walk, to: number): void {
   useWhy.setState({ row: Math.max(0, Math.min(to, walk.rows.length - 1)) });
 }
@@ -31,6 +36,7 @@ function Sentence({ r, walk }: { r: WalkRow; walk: Walk }) {
   const { t } = useTranslation('why');
   const { plugin, left } = r;
   if (r.point === 'all') return t('walk.all', { count: left });
+  if (r.point === 'sample') return t('notSampled', { count: r.out.size });
   if (r.point === 'filter') {
     return t('walk.filter', { plugin, count: r.out.size, left, reason: r.reasons.join(', ') });
   }
@@ -59,7 +65,7 @@ function Rows({ walk, row, onChoose }: RowsProps) {
             tabIndex={i === row ? 0 : -1}
             onClick={() => onChoose(i)}
           >
-            {r.plugin || t(r.point === 'all' ? 'walk.nodes' : 'total')}
+            {r.plugin || t(ROW_NAMES[r.point] ?? 'total')}
             {r.point !== 'score' && <small>{r.left}</small>}
           </button>
         </li>

@@ -162,7 +162,12 @@ function Head({ columns }: { columns: WhyModel['columns'] }) {
           ×
         </th>
         {columns.map((c) => (
-          <th key={c.id} scope="col" className={c.chosen ? 'win' : ''} title={c.nodes.join(', ')}>
+          <th
+            key={c.id}
+            scope="col"
+            className={c.chosen ? 'win' : ''}
+            title={c.nodes.slice(0, 30).join(', ')}
+          >
             <span className="cut">
               {c.nodes.length === 1 ? c.nodes[0] : t('nodes', { count: c.nodes.length })}
             </span>

@@ -2,6 +2,7 @@ import type { WheelEvent } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { BySize } from '../../canvas/BySize.tsx';
 import { Canvas } from '../../canvas/Canvas.tsx';
 import { PhoneMap } from '../../canvas/PhoneMap.tsx';
 import type { ExpectedMachines } from '../../canvas/useLayout.ts';
@@ -33,7 +34,11 @@ function FittingMap({ machines }: { machines: ExpectedMachines }) {
   const Map = width < CANVAS_MIN ? PhoneMap : Canvas;
   return (
     <div className="body block-map" ref={setBox} onWheelCapture={leaveWheelToHost}>
-      {width > 0 && <Map machines={machines} />}
+      {width > 0 && (
+        <BySize>
+          <Map machines={machines} />
+        </BySize>
+      )}
     </div>
   );
 }

@@ -10,6 +10,7 @@ import { PANELS } from '../../stores/panels.ts';
 import { keyOfSelection, selectionOfKey } from '../../stores/selectedKey.ts';
 import { readTime, useTime } from '../../stores/timeStore.ts';
 import { useView } from '../../stores/viewStore.ts';
+import { want } from '../../stores/wanted.ts';
 import { openWhy } from '../../stores/whyStore.ts';
 import { podsToExplain } from './podsToExplain.ts';
 
@@ -45,6 +46,7 @@ function find(key: string): string {
 }
 
 async function select(key: string): Promise<void> {
+  want('link', key);
   const deadline = (await session.order({ ask: 'now' })) * 1000 + SELECT_WAIT_US;
   await until(() => find(key) !== '' || readTime().now > deadline);
   if (find(key) === '') report([{ name: 'select', value: key, reason: 'absent' }]);

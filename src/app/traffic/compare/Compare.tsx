@@ -4,10 +4,20 @@ import { useTranslation } from 'react-i18next';
 import type { LabAnswer } from '../../../protocol/labQuestion.ts';
 import { formatNumber } from '../../kit/formatNumber.ts';
 import { RichText } from '../../kit/RichText.tsx';
+import { useKept } from '../../kit/useKept.ts';
 import { useAsked } from '../../session/useAsked.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
 import { proxyModes } from '../../stores/proxyModes.ts';
-import { addressOf, OUTSIDE, senderOf, useClients, useHindrances, useTargets } from './parties.ts';
+import { useRowsOf } from '../../stores/wanted.ts';
+import {
+  addressOf,
+  OUTSIDE,
+  senderKey,
+  senderOf,
+  useClients,
+  useHindrances,
+  useTargets,
+} from './parties.ts';
 import type { Choice } from './CompareForm.tsx';
 import { CompareForm } from './CompareForm.tsx';
 import type { Hindrance } from './hindrance.ts';
@@ -34,13 +44,6 @@ const START: Choice = {
   nth: 0,
   alive: false,
 };
-
-/** The newest answer; the one before stays while another is awaited. */
-function useKept<T>(value: T | undefined): T | undefined {
-  const [kept, keep] = useState(value);
-  if (value !== undefined && value !== kept) keep(value);
-  return value ?? kept;
-}
 
 /** Renders the comparison's conclusion in a sentence. */
 function Sentence({ ways, services }: { ways: readonly Way[]; services: number }) {
@@ -96,18 +99,15 @@ export function Compare({ head, tail }: LabFrame) {
   const [chosen, choose] = useState(START);
   const [panel, open] = useState<'sources' | 'syncs'>();
   const close = (): void => open(undefined);
+  useRowsOf(senderKey(chosen.from));
+  useRowsOf(`Service/${addressOf(chosen.to).to}`);
   const senders = useClients();
   const from = known(senders, chosen.from);
   const hindered = useHindrances();
   const targets = useTargets(from, hindered);
   const choice = { ...chosen, from, to: known(targets, chosen.to) };
-  const {
-    shown,
-    cannot,
-    latencies,
-    syncs = [],
-    asking,
-  } = useComparison(choice, hindered.get(addressOf(choice.to).to));
+  const hindrance = hindered.get(addressOf(choice.to).to);
+  const { shown, cannot, latencies, syncs = [], asking } = useComparison(choice, hindrance);
   const growth = useGrowth(choice);
   const live = useCluster(proxyModes);
   const change = (c: Partial<Choice>): void => choose((old) => ({ ...old, ...c }));

@@ -1,6 +1,7 @@
 import { ArrowRight, Send } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Finder } from '../../session/Finder.tsx';
 import type { Setting } from './settings.ts';
 import { addressOf, OUTSIDE } from './parties.ts';
 import { MODELS, PLACES } from './settings.ts';
@@ -68,6 +69,7 @@ export function CompareForm({ head, tail, choice, senders, services, onChange }:
           label={(x) => (x === OUTSIDE ? t('outside') : x)}
           onPick={(from) => onChange({ from })}
         />
+        <Finder of="pods" onPick={(from) => onChange({ from })} />
         <ArrowRight size={14} aria-hidden />
         <Pick
           name={t('service')}
@@ -79,6 +81,7 @@ export function CompareForm({ head, tail, choice, senders, services, onChange }:
           }}
           onPick={(to) => onChange({ to })}
         />
+        <Finder of="services" onPick={(to) => onChange({ to })} />
       </span>
       <div className="seg" role="radiogroup" aria-label={t('connection')}>
         {([false, true] as const).map((alive) => (

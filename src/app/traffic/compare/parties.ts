@@ -34,6 +34,12 @@ export function senderOf(name: string): LabQuestion['from'] {
   return { at: name.includes('/') ? 'pod' : 'node', name };
 }
 
+/** Returns the key of a sender's Pod or Node. */
+export function senderKey(name: string): string {
+  if (name === '' || name === OUTSIDE) return '';
+  return `${name.includes('/') ? 'Pod' : 'Node'}/${name}`;
+}
+
 const ADDRESSES: Readonly<Record<string, readonly LabQuestion['by'][]>> = {
   NodePort: ['clusterIP', 'nodePort'],
   LoadBalancer: ['clusterIP', 'nodePort', 'loadBalancer'],

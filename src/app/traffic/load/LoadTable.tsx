@@ -2,12 +2,15 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Answers } from '../../../protocol/questions.ts';
 import { duration } from '../../kit/clock.ts';
+import { formatNumber } from '../../kit/formatNumber.ts';
 import { useAsked } from '../../session/useAsked.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
 import { useTime } from '../../stores/timeStore.ts';
 import { podAt } from '../podAt.ts';
 
 type Row = Answers['loads'][number];
+
+const ENDPOINTS_MAX = 12;
 
 /** Returns rows by Pod and mode. A mode's results remain for comparison after a switch. */
 function useRows(): readonly Row[] {
@@ -31,15 +34,20 @@ function Endpoints({ row }: { row: Row }) {
   const { t } = useTranslation('lab');
   const pods = useCluster((s) => s.pods);
   const nameOf = (ip: string): string => podAt(pods, ip) ?? (ip === '' ? t('load.nobody') : ip);
+  const all = Object.entries(row.endpoints);
+  const more = all.length - ENDPOINTS_MAX;
+  const shown =
+    more > 0 ? all.toSorted(([, a], [, b]) => b.failed - a.failed).slice(0, ENDPOINTS_MAX) : all;
   return (
     <ul className="shares">
-      {Object.entries(row.endpoints).map(([ip, { ok, failed }]) => (
+      {shown.map(([ip, { ok, failed }]) => (
         <li key={ip} className={failed > ok ? 'bad' : ''}>
           <i style={{ width: `${(64 * (ok + failed)) / row.calls}px` }} />
           <span className="cut">{nameOf(ip)}</span> {percent(ok + failed, row.calls)}
           {failed > 0 && <b> {t('load.failedOf', { count: failed })}</b>}
         </li>
       ))}
+      {more > 0 && <li className="dim">{t('andMore', { n: formatNumber(more) })}</li>}
     </ul>
   );
 }

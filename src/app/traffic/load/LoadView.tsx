@@ -2,7 +2,9 @@ import { Play } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ObjectRow } from '../../../protocol/rows.ts';
+import { Finder } from '../../session/Finder.tsx';
 import { useCluster } from '../../stores/clusterStore.ts';
+import { useRowsOf } from '../../stores/wanted.ts';
 import type { LabFrame } from '../compare/Compare.tsx';
 import { LoadTable } from './LoadTable.tsx';
 import type { LoadChoice, Scene } from './manifests.ts';
@@ -17,6 +19,8 @@ const RATES = [10, 50, 100, 200];
 const CONNECTIONS = [1, 4, 16];
 const START: LoadChoice = { rate: 50, connections: 4, keepAlive: false };
 
+const nameOf = (s: ObjectRow): string => `${s.namespace}/${s.name}`;
+
 /** Services that choose their Pods by labels. */
 function useTargets(): readonly ObjectRow[] {
   const objects = useCluster((s) => s.objects);
@@ -26,6 +30,7 @@ function useTargets(): readonly ObjectRow[] {
 }
 
 function usePodNamed(namespace: string, name: string): boolean {
+  useRowsOf(`Pod/${namespace}/${name}`);
   return useCluster((s) =>
     [...s.pods.values()].some((p) => p.namespace === namespace && p.name === name),
   );
@@ -69,7 +74,7 @@ function SceneButton({ service, scene }: { service: ObjectRow; scene: Scene }) {
 interface FormProps extends LabFrame {
   readonly targets: readonly ObjectRow[];
   readonly target: ObjectRow;
-  readonly onTarget: (uid: string) => void;
+  readonly onTarget: (name: string) => void;
 }
 
 function LoadForm({ head, tail, targets, target, onTarget }: FormProps) {
@@ -94,15 +99,14 @@ function LoadForm({ head, tail, targets, target, onTarget }: FormProps) {
       {head}
       <select
         aria-label={t('service')}
-        value={target.uid}
+        value={nameOf(target)}
         onChange={(e) => onTarget(e.currentTarget.value)}
       >
         {targets.map((s) => (
-          <option key={s.uid} value={s.uid}>
-            {s.namespace}/{s.name}
-          </option>
+          <option key={s.uid}>{nameOf(s)}</option>
         ))}
       </select>
+      <Finder of="services" onPick={onTarget} />
       <NumberChoice
         name={t('load.rate')}
         value={choice.rate}
@@ -140,7 +144,8 @@ export function LoadView({ head, tail }: LabFrame) {
   const { t } = useTranslation('lab');
   const targets = useTargets();
   const [chosen, choose] = useState('');
-  const target = targets.find((s) => s.uid === chosen) ?? targets[0];
+  useRowsOf(`Service/${chosen}`);
+  const target = targets.find((s) => nameOf(s) === chosen) ?? targets[0];
   if (!target) {
     return (
       <div className="requests">

@@ -1,0 +1,36 @@
+import { useEffect, useRef } from 'react';
+import type { Drawing } from '../drawOn.ts';
+import { drawOn } from '../drawOn.ts';
+import type { Scene } from './paintField.ts';
+import { paintField } from './paintField.ts';
+
+interface Props extends Omit<Scene, 'top'> {
+  readonly scroller: HTMLElement;
+}
+
+/** Draws the part of the field that is scrolled into view. */
+export function FieldCanvas({ scroller, field, names, grid, fateOf, height }: Props) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const drawing = useRef<Drawing>(undefined);
+  const wanted = useRef<Omit<Scene, 'top'>>(undefined);
+  useEffect(() => {
+    let painted: Scene | undefined;
+    const own = drawOn(canvas.current!, (g, fresh) => {
+      const scene = { ...wanted.current!, top: Math.round(scroller.scrollTop) };
+      paintField(g, scene, fresh ? undefined : painted);
+      painted = scene;
+      return false;
+    });
+    drawing.current = own;
+    scroller.addEventListener('scroll', own.ask);
+    return () => {
+      scroller.removeEventListener('scroll', own.ask);
+      own.end();
+    };
+  }, [scroller]);
+  useEffect(() => {
+    wanted.current = { field, names, grid, fateOf, height };
+    drawing.current?.ask();
+  }, [field, names, grid, fateOf, height]);
+  return <canvas ref={canvas} style={{ height }} aria-hidden="true" />;
+}
