@@ -1,7 +1,8 @@
-import { useDeferredValue, useEffect } from 'react';
+import { memo, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCluster } from '../stores/clusterStore.ts';
 import { usePlayback } from '../stores/playback.ts';
+import { useLateSelection } from '../stores/useLateSelection.ts';
 import { useView } from '../stores/viewStore.ts';
 import { CourseNotes } from './CourseNotes.tsx';
 import './inspector.css';
@@ -24,14 +25,26 @@ const Overview = late(
   withTexts(['overview'], async () => (await import('./overview/Overview.tsx')).Overview),
 );
 
+const Content = memo(function Content() {
+  const { t } = useTranslation('inspector');
+  const selected = useSelected();
+  const large = useCluster((s) => s.large);
+  if (selected) return <Subject selected={selected} />;
+  if (large) return <Overview />;
+  return (
+    <div className="inspector-pad">
+      <h2>{t('empty.title')}</h2>
+      <p className="prose">{t('empty.text')}</p>
+      <CourseNotes />
+    </div>
+  );
+});
+
 /** Renders the selected thing, or hints on where to begin. */
 export function Inspector() {
   const { t } = useTranslation('inspector');
-  const selected = useSelected();
   // The buttons of the previous selection must not take a click that is meant for the new one.
-  const id = useView((s) => s.selected);
-  const lags = useDeferredValue(id) !== id;
-  const large = useCluster((s) => s.large);
+  const lags = useLateSelection() !== useView((s) => s.selected);
   // A story's subject is likely to be inspected soon.
   const told = usePlayback((p) => p.story !== undefined);
   useEffect(() => {
@@ -39,17 +52,7 @@ export function Inspector() {
   }, [told]);
   return (
     <section className="inspector" aria-label={t('inspector')} inert={lags}>
-      {selected ? (
-        <Subject selected={selected} />
-      ) : large ? (
-        <Overview />
-      ) : (
-        <div className="inspector-pad">
-          <h2>{t('empty.title')}</h2>
-          <p className="prose">{t('empty.text')}</p>
-          <CourseNotes />
-        </div>
-      )}
+      <Content />
     </section>
   );
 }

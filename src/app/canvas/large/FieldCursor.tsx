@@ -20,7 +20,7 @@ const TIP_PX = 30;
 
 function boxOf(grid: ZoneGrid, node: number): CSSProperties {
   const { x, y } = grid.place(node);
-  return { left: x - 1, top: y - 1, width: grid.pitch, height: grid.pitch };
+  return { left: x - 1, top: y - 1, width: grid.size + 2, height: grid.size + 2 };
 }
 
 function scrollToNode(scroller: HTMLElement, grid: ZoneGrid, node: number): void {

@@ -41,6 +41,11 @@ export class ZoneGrid {
     this.height = Math.ceil(Math.max(...counts) / this.#columns) * this.pitch;
   }
 
+  /** Edge of a node's square without its gap, px. */
+  get size(): number {
+    return this.pitch - Math.min(Math.ceil(this.pitch / 7.5), 4);
+  }
+
   /** Returns the top left corner of a node. */
   place(node: number): Point {
     const { zone, column, row } = this.#locate(node);
@@ -70,7 +75,8 @@ export class ZoneGrid {
 
   #node(zone: number, column: number, row: number): number | undefined {
     const own = row * this.#columns + column;
-    if (row < 0 || column < 0 || column >= this.#columns || own >= (this.#counts[zone] ?? 0)) return undefined;
+    if (row < 0 || column < 0 || column >= this.#columns || own >= (this.#counts[zone] ?? 0))
+      return undefined;
     return this.#counts.slice(0, zone).reduce((sum, n) => sum + n, own);
   }
 }

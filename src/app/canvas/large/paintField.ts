@@ -131,8 +131,7 @@ export function paintField(
     before !== undefined &&
     before.field.highlight?.of === field.highlight?.of &&
     (['names', 'grid', 'fateOf', 'top'] as const).every((k) => before[k] === scene[k]);
-  const { pitch } = grid;
-  const size = pitch - Math.min(Math.ceil(pitch / 10), 5);
+  const { pitch, size } = grid;
   g.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
   if (!isPartial) g.clearRect(0, 0, g.canvas.width / devicePixelRatio, height);
   if (pitch >= NAMED_PITCH) g.font = '600 12px "Kubarium Sans", sans-serif';
