@@ -10,6 +10,7 @@ import { REMOVE } from './procedures/remove.ts';
 import { REMOVE_COLLECTION } from './procedures/removeCollection.ts';
 import { UPDATE } from './procedures/update.ts';
 import type { ApiCall, ApiResponse } from './Request.ts';
+import { requestInfo } from './requestInfo.ts';
 import { storeError } from './status.ts';
 import { firstRead, objectOf, readForm, resourceOfKey, storedForm } from './storage.ts';
 import type { SimTime } from '../sim/time.ts';
@@ -136,6 +137,7 @@ export class Transactor {
       compare: when ? [same, ...when] : [same],
       success: also ? [op, ...also] : [op],
       failure: [{ op: 'range', key }],
+      unmeasured: isRoutine(task.call),
     };
     const data: Committing = value ? { task, outcome, old, value } : { task, outcome, old };
     this.#in.etcd.call(request, 'apiserver.afterCommit', data);
@@ -144,9 +146,9 @@ export class Transactor {
   /** Reserves a slot in the current lease, if the lease lasts for a whole Event TTL. */
   #leased(): boolean {
     const { state, env } = this.#in;
-    const { ends, left } = state.eventLease;
+    const { id, ends, left } = state.eventLease;
     if (left === 0 || ends < env.now + EVENT_SECONDS * SECOND) return false;
-    state.eventLease = { ...state.eventLease, left: left - 1 };
+    state.eventLease = { id, ends, left: left - 1 };
     return true;
   }
 
@@ -195,6 +197,14 @@ export class Transactor {
     const procedure = PROCEDURES[task.procedure]!;
     this.follow(task.call, procedure.done(task as never, result, this.#in.env));
   }
+}
+
+/** Whether a simulated component writes a status, Binding, Event or Lease: a few bytes more. */
+function isRoutine({ request }: ApiCall): boolean {
+  if (typeof request.body === 'string' || !request.user?.username.startsWith('system:'))
+    return false;
+  const { resource, subresource } = requestInfo(request.path);
+  return subresource !== '' || resource === 'events' || resource === 'leases';
 }
 
 /**

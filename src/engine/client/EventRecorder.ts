@@ -88,13 +88,16 @@ export class EventRecorder implements Part {
     const key = combined ? group : `${group} ${r.about.fieldPath ?? ''} ${r.message}`;
     const old = this.state.seen.get(key);
     const stamp = rfc3339(this.#actor.now);
-    const seen: Seen = old
-      ? { ...old, count: old.count + 1 }
-      : { name: this.#name(r), count: 1, first: stamp, written: false };
     const passes = this.#passes(source);
-    this.state.seen.set(key, passes ? { ...seen, written: true } : seen);
+    const seen: Seen = {
+      name: old?.name ?? this.#name(r),
+      count: (old?.count ?? 0) + 1,
+      first: old?.first ?? stamp,
+      written: passes || (old?.written ?? false),
+    };
+    this.state.seen.set(key, seen);
     if (!passes) return;
-    if (seen.written) this.#again(seen, message, r.about.namespace ?? 'default');
+    if (old?.written) this.#again(seen, message, r.about.namespace ?? 'default');
     else this.#create(seen, r, message);
   }
 

@@ -48,6 +48,8 @@ export type EtcdRequest =
       readonly compare: readonly EtcdCompare[];
       readonly success: readonly EtcdOp[];
       readonly failure: readonly EtcdOp[];
+      /** Skips the check of the request's size, which has to read the whole value. */
+      readonly unmeasured?: boolean;
     }
   | { readonly type: 'leaseGrant'; readonly ttlSeconds: number; readonly lease?: number }
   | { readonly type: 'leaseRevoke'; readonly lease: number }

@@ -25,7 +25,12 @@ export function valueSize(value: unknown, exact = true): number {
   const fields = value as Readonly<Record<string, unknown>>;
   let sum = FIELD;
   if (Array.isArray(value)) for (const v of value) sum += valueSize(v, exact);
-  else for (const k in fields) sum += valueSize(fields[k], exact);
+  else {
+    for (const k in fields) {
+      const v = fields[k];
+      sum += !exact && typeof v === 'string' ? 3 * v.length + FIELD : valueSize(v, exact);
+    }
+  }
   return sum;
 }
 
@@ -37,7 +42,8 @@ function putSize(ops: readonly EtcdOp[], exact: boolean): number {
 
 /** Returns the bytes of a request that is too large; undefined for any other. */
 export function excessiveSize(r: EtcdRequest): number | undefined {
-  if (r.type !== 'txn' || putSize(r.success, false) <= REQUEST_BYTES_MAX) return undefined;
+  if (r.type !== 'txn' || r.unmeasured || putSize(r.success, false) <= REQUEST_BYTES_MAX)
+    return undefined;
   const bytes = putSize(r.success, true);
   return bytes > REQUEST_BYTES_MAX ? bytes : undefined;
 }

@@ -34,6 +34,8 @@ function addService(s: Service, env: Record<string, string>): void {
  */
 export class ServiceVariables {
   readonly #services: Informer<Service>;
+  /** Derived: the last result, which the replicas of a workload share. */
+  #last: { readonly key: string; readonly env: Variables } | undefined;
 
   constructor(actor: Actor, api: ApiClient) {
     this.#services = new Informer<Service>(actor, 'services', api, {
@@ -42,7 +44,13 @@ export class ServiceVariables {
     });
   }
 
-  of({ metadata, spec }: Pod): Variables {
+  of(pod: Pod): Variables {
+    const key = `${this.#services.version} ${pod.metadata?.namespace} ${pod.spec?.enableServiceLinks}`;
+    if (this.#last?.key !== key) this.#last = { key, env: this.#compute(pod) };
+    return this.#last.env;
+  }
+
+  #compute({ metadata, spec }: Pod): Variables {
     const env: Record<string, string> = {};
     const master = this.#services.get('default/kubernetes');
     if (master) addService(master, env);

@@ -169,9 +169,7 @@ export class SyncPod implements Part, PodSyncer {
   }
 
   #set(uid: string, change: Partial<Sync>): Sync {
-    const s = { ...this.state.syncs.get(uid)!, ...change };
-    this.state.syncs.set(uid, s);
-    return s;
+    return Object.assign(this.state.syncs.edit(uid)!, change);
   }
 
   #begin(w: PodWorker, type: WorkType): Sync {

@@ -1,4 +1,5 @@
 import type { Pod } from '../api/core/pod/fields.ts';
+import { memoize } from './images/memoize.ts';
 
 /** The kubelet's DNS configuration. Models: KubeletConfiguration clusterDNS, clusterDomain */
 const CLUSTER_DNS = '10.96.0.10';
@@ -46,6 +47,8 @@ function resolvConf(pod: Pod): string {
   return lines.map((l) => `${l}\n`).join('');
 }
 
+const usualResolvConf = memoize((namespace) => resolvConf({ metadata: { namespace } }));
+
 /** Returns a Pod's qualified name, if it has one, and its short name. Models: GeneratePodHostNameAndDomain */
 function namesOf({ spec = {}, metadata }: Pod): readonly string[] {
   const fixed = spec.hostNetwork ? spec.nodeName : spec.hostnameOverride;
@@ -68,12 +71,12 @@ const HOSTS = [
   'fe00::0\tip6-mcastprefix',
   'fe00::1\tip6-allnodes',
   'fe00::2\tip6-allrouters',
-];
+].join('\n');
 
 /** Returns `/etc/hosts` of a Pod. Models: pkg/kubelet/kubelet_pods.go managedHostsFileContent */
 function hostsFile(pod: Pod, ip: string): string {
   const { hostAliases = [] } = pod.spec ?? {};
-  const lines = [...HOSTS, [ip, ...namesOf(pod)].join('	')];
+  const lines = [HOSTS, [ip, ...namesOf(pod)].join('	')];
   if (hostAliases.length > 0) {
     lines.push('', '# Entries added by HostAliases.');
     for (const a of hostAliases) lines.push(`${a.ip}\t${(a.hostnames ?? []).join('\t')}`);
@@ -83,5 +86,8 @@ function hostsFile(pod: Pod, ip: string): string {
 
 /** Returns a Pod's files for name resolution. */
 export function netFiles(pod: Pod, ip: string): Readonly<Record<string, string>> {
-  return { '/etc/resolv.conf': resolvConf(pod), '/etc/hosts': hostsFile(pod, ip) };
+  const { dnsPolicy, dnsConfig, hostNetwork } = pod.spec ?? {};
+  const isUsual = dnsPolicy === 'ClusterFirst' && !dnsConfig && !hostNetwork;
+  const resolver = isUsual ? usualResolvConf(pod.metadata?.namespace ?? '') : resolvConf(pod);
+  return { '/etc/resolv.conf': resolver, '/etc/hosts': hostsFile(pod, ip) };
 }

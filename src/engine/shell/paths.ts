@@ -1,5 +1,6 @@
 /** Returns the absolute form of a path, without `.`, `..` and a trailing slash. */
 export function absolutePath(cwd: string, path: string): string {
+  if (path.startsWith('/') && !/\/(?:[./]|$)/.test(path)) return path;
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
     if (part === '..') parts.pop();

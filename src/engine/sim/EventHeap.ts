@@ -48,15 +48,21 @@ export class EventHeap {
     const slots = this.#slots;
     const freed = slots[0]!;
     const last = --this.#size;
+    const at = times[last]!;
     let i = 0;
     for (let c = 1; c < last; c = 2 * i + 1) {
-      if (c + 1 < last && this.#precedes(c + 1, c)) c++;
-      if (this.#precedes(last, c)) break;
-      times[i] = times[c]!;
+      let least = times[c]!;
+      const right = times[c + 1]!;
+      if (c + 1 < last && (right < least || (right === least && this.#isOlder(c + 1, c)))) {
+        least = right;
+        c++;
+      }
+      if (at < least || (at === least && this.#isOlder(last, c))) break;
+      times[i] = least;
       slots[i] = slots[c]!;
       i = c;
     }
-    times[i] = times[last]!;
+    times[i] = at;
     slots[i] = slots[last]!;
     slots[last] = freed;
     this.firstAt = last > 0 ? times[0]! : Infinity;
@@ -76,10 +82,7 @@ export class EventHeap {
     this.firstAt = Infinity;
   }
 
-  #precedes(i: number, j: number): boolean {
-    const x = this.#times[i]!;
-    const y = this.#times[j]!;
-    if (x !== y) return x < y;
+  #isOlder(i: number, j: number): boolean {
     return this.#entries[this.#slots[i]!]!.seq < this.#entries[this.#slots[j]!]!.seq;
   }
 

@@ -48,7 +48,7 @@ export class PMap<K extends string | number, V> {
   }
 
   get(key: K): V | undefined {
-    return this.#find(key) ? this.#leaf.v![this.#at] : undefined;
+    return this.size > 0 && this.#find(key) ? this.#leaf.v![this.#at] : undefined;
   }
 
   has(key: K): boolean {
@@ -56,8 +56,14 @@ export class PMap<K extends string | number, V> {
   }
 
   set(key: K, value: V): void {
-    if (this.#find(key)) return this.#replace(key, value);
+    const found = this.#find(key);
     const n = this.#ownLeaf(key);
+    if (!found) return this.#add(n, key, value);
+    n.v![this.#at] = value;
+    if (n.ve) n.ve[this.#at] = 0;
+  }
+
+  #add(n: TreeNode<K, V>, key: K, value: V): void {
     // Inner nodes change when the leaf splits or gets a new least key.
     if (n.k.length < WIDTH && (this.#at > 0 || n === this.#root)) {
       return this.#insert(n, this.#at, key, value);
@@ -181,32 +187,33 @@ export class PMap<K extends string | number, V> {
   #find(key: K): boolean {
     const last = this.#leaf.k;
     if (this.#at < last.length && last[this.#at] === key) return true;
-    let n = this.#root;
-    while (n.c) n = n.c[Math.max(0, upper(n.k, key) - 1)]!;
-    const i = upper(n.k, key);
-    const found = i > 0 && n.k[i - 1] === key;
-    this.#leaf = n;
-    this.#at = found ? i - 1 : i;
-    return found;
+    for (let n = this.#root; ;) {
+      const i = upper(n.k, key);
+      if (n.c) n = n.c[i > 0 ? i - 1 : 0]!;
+      else {
+        const found = i > 0 && n.k[i - 1] === key;
+        this.#leaf = n;
+        this.#at = found ? i - 1 : i;
+        return found;
+      }
+    }
   }
 
   /** Returns the leaf that `#find` has just found for a key, ready to be edited. */
   #ownLeaf(key: K): TreeNode<K, V> {
     this.#changed();
     // The nodes above an owned leaf without a hash are owned and have no hash either.
-    if (this.#leaf.e === this.#epoch && this.#leaf.h === null) return this.#leaf;
+    const n = this.#leaf;
+    return n.e === this.#epoch && n.h === null ? n : this.#ownPath(key);
+  }
+
+  #ownPath(key: K): TreeNode<K, V> {
     let n = (this.#root = this.#own(this.#root));
     while (n.c) {
       const i = Math.max(0, upper(n.k, key) - 1);
       n = n.c[i] = this.#own(n.c[i]!);
     }
     return (this.#leaf = n);
-  }
-
-  #replace(key: K, value: V): void {
-    const n = this.#ownLeaf(key);
-    n.v![this.#at] = value;
-    if (n.ve) n.ve[this.#at] = 0;
   }
 
   #insert(leaf: TreeNode<K, V>, i: number, key: K, value: V): void {

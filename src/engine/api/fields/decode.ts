@@ -71,11 +71,12 @@ function readStruct(plan: Plan, given: object, keepsEmpty: boolean): unknown {
   for (const name in from) {
     const slot = slots.get(name);
     if (slot === undefined) return ODD;
+    if (slot.at < last) return inOrder(plan, from, out, keepsEmpty);
     const value = readSlot(slot, from[name], keepsEmpty);
     if (value === undefined) continue;
     if (value === ODD) return ODD;
-    if (slot.at < last) return inOrder(plan, from, out, keepsEmpty);
-    if (next < always.length) next = addMissing(always, next, slot, out);
+    if (next < always.length && always[next]!.at <= slot.at)
+      next = addMissing(always, next, slot, out);
     last = slot.at;
     out[name] = value;
   }
@@ -98,7 +99,7 @@ function inOrder(
   for (const slot of found) {
     const { name } = slot;
     // The value in an always-printed slot may be a filled-in zero.
-    const known = slot.always ? undefined : some[name];
+    const known = slot.always && some[name] === zeroOf(slot.field) ? undefined : some[name];
     const value = known ?? readSlot(slot, from[name], keepsEmpty);
     if (value === undefined) continue;
     if (value === ODD) return ODD;

@@ -62,7 +62,7 @@ function isMapped(text: string): boolean {
 /** Validates an address. Models: util/validation parseIP, strict */
 export function checkIP(text: string, field: string, out: FieldError[]): boolean {
   const before = out.length;
-  if (isLeadingZeros(text) && !isIPv4(text)) {
+  if (!isIPv4(text) && isLeadingZeros(text)) {
     out.push(invalid(field, text, 'must not have leading 0s'));
   } else if (familyOf(text) === undefined) {
     const text2 = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';

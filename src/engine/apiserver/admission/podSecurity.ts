@@ -49,6 +49,7 @@ function isJudged(a: Attributes): boolean {
 }
 
 function refusePod(a: Attributes, env: Environment): Refusal | undefined {
+  if (a.subresource === 'status') return undefined;
   const { enforce } = namespacePolicy(a, env);
   if (enforce.level === 'privileged' || !isJudged(a)) return undefined;
   const pod = a.object as Pod;
@@ -118,7 +119,7 @@ function told(reason: string, names: readonly string[]): string {
 }
 
 function warnPod(a: Attributes, env: Environment): readonly string[] {
-  if (a.operation === 'DELETE') return [];
+  if (a.operation === 'DELETE' || a.subresource === 'status') return [];
   const { warn } = namespacePolicy(a, env);
   if (warn.level === 'privileged') return [];
   const isPod = a.kind.kind === 'Pod';

@@ -28,7 +28,7 @@ function named(d: Denial): string {
 export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   validate(a, env) {
-    const [first] = denials(a, env, 'Deny');
+    const first = denials(a, env, 'Deny').at(0);
     if (!first) return undefined;
     const { group, resource: kind } = a.kind;
     const name = a.name || 'Unknown';

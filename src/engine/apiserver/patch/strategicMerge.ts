@@ -163,7 +163,7 @@ function mergeList(
 ): readonly unknown[] {
   const key = f?.mergeKey;
   if (key === undefined) return patch;
-  if (old.length === 0 && patch.length === 0) return old;
+  if (patch.length === 0 && (old.length === 0 || isMap(old[0]))) return old;
   const maps = isMap(old[0] ?? patch[0]);
   const { server, rest } = maps ? special(old, patch, key) : { server: old, rest: patch };
   const merged = maps

@@ -80,7 +80,9 @@ const shared = new WeakMap<PodTemplateSpec, Pod>();
 export function replicaFromTemplate(owner: KubeObject, template: PodTemplateSpec): Pod {
   const known = shared.get(template);
   if (known?.metadata?.ownerReferences?.[0]?.uid === owner.metadata?.uid && known) return known;
-  const pod = formed(POD, podFromTemplate(owner, template));
+  const made = podFromTemplate(owner, template);
+  const metadata = { ...made.metadata, namespace: owner.metadata?.namespace ?? '' };
+  const pod = formed(POD, { ...made, metadata });
   shared.set(template, pod);
   return pod;
 }

@@ -7,7 +7,7 @@ import { imageOf } from '../images/imageOf.ts';
 import { argvOf } from './argvOf.ts';
 import type { Containerd } from './Containerd.ts';
 import type { LogLine, LogRun, Output } from './containerLog.ts';
-import { isCut, linesOf, withLine } from './containerLog.ts';
+import { isCut, linesOf, withLines } from './containerLog.ts';
 import type { CriAsked, CriCall, ExecCall, NewContainer } from './Cri.ts';
 import { startDaemon, stopDaemon } from './daemons.ts';
 import { environmentIn } from './environmentIn.ts';
@@ -126,9 +126,7 @@ export class Processes implements Part {
   #append(id: string, lines: readonly Output[]): void {
     const at = this.#actor.now;
     const { logs } = this.state;
-    for (const { stream, text } of lines) {
-      logs.set(id, withLine(logs.get(id) ?? [], { stream, text, at }));
-    }
+    if (lines.length > 0) logs.set(id, withLines(logs.get(id) ?? [], lines, at));
   }
 
   /** Returns runc's message when the main process of a container cannot start. */

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LogLine, LogRun } from './containerLog.ts';
-import { linesOf, withLine } from './containerLog.ts';
+import { linesOf, withLines } from './containerLog.ts';
 
 function logOf(lines: readonly LogLine[]): readonly LogRun[] {
-  return lines.reduce<readonly LogRun[]>(withLine, []);
+  return lines.reduce<readonly LogRun[]>((log, line) => withLines(log, [line], line.at), []);
 }
 
 const line = fc.record({

@@ -77,19 +77,20 @@ function continued(log: readonly LogRun[], line: LogLine): number {
   return -1;
 }
 
-/** Returns the log with a line appended. */
-export function withLine(log: readonly LogRun[], line: LogLine): readonly LogRun[] {
-  const i = continued(log, line);
-  if (i < 0) {
-    const { stream, text, at } = line;
-    const all = [...log, { stream, text, at, times: 1, everyUs: 0 }];
-    return all.length > LINES_MAX + OPEN ? all.slice(1) : all;
+/** Returns the log with lines appended that were written at one time. */
+export function withLines(
+  log: readonly LogRun[],
+  lines: readonly Output[],
+  at: number,
+): readonly LogRun[] {
+  const all = log.slice();
+  for (const { stream, text } of lines) {
+    const i = continued(all, { stream, text, at });
+    const r = i < 0 ? undefined : all[i];
+    if (r) all[i] = { stream, text, at: r.at, times: r.times + 1, everyUs: at - lastAt(r) };
+    else all.push({ stream, text, at, times: 1, everyUs: 0 });
   }
-  const r = log[i]!;
-  const { stream, text, at } = r;
-  const longer = log.slice();
-  longer[i] = { stream, text, at, times: r.times + 1, everyUs: line.at - lastAt(r) };
-  return longer;
+  return all.length > log.length ? all.slice(-LINES_MAX - OPEN) : all;
 }
 
 /** Returns whether a log had more lines than are kept. */

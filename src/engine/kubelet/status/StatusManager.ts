@@ -326,6 +326,7 @@ function timed(status: PodStatus, old: PodStatus, now: string): PodStatus {
     if (!isOwnCondition(c.type) && c.type !== 'DisruptionTarget') return c;
     const before = old.conditions?.find((o) => o.type === c.type);
     const since = before?.status === c.status ? before?.lastTransitionTime : undefined;
+    if (since !== undefined && c.lastTransitionTime === since) return c;
     return { ...c, lastTransitionTime: since ?? now };
   });
   return { ...status, conditions, startTime: old.startTime ?? status.startTime ?? now };

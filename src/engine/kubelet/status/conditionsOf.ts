@@ -9,11 +9,13 @@ type Verdict = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
 
 function verdict(type: string, ok: boolean, reason?: string, message?: string): Verdict {
   const status = ok ? 'True' : 'False';
-  return { type, status, ...(reason ? { reason } : {}), ...(message ? { message } : {}) };
+  if (!reason) return { type, status };
+  return message ? { type, status, reason, message } : { type, status, reason };
 }
 
 /** Models: pkg/kubelet/status/generate.go GenerateContainersReadyCondition */
-function containersReady(type: string, pod: Pod, statuses: Statuses, phase: string): Verdict {
+function containersReady(pod: Pod, statuses: Statuses, phase: string): Verdict {
+  const type = 'Ready';
   const counted = [...initContainersOf(pod).filter(isSidecar), ...containersOf(pod)];
   const names = counted.map((c) => c.name ?? '');
   const unknown = names.filter((n) => !statuses.has(n));
@@ -55,12 +57,12 @@ function initialized(pod: Pod, statuses: Statuses, phase: string, was: boolean):
 
 /** Returns both ready conditions, for a change of readiness only. */
 export function readyConditions(pod: Pod, statuses: Statuses, phase: string): readonly Verdict[] {
-  const ready = containersReady('Ready', pod, statuses, phase);
+  const ready = containersReady(pod, statuses, phase);
   const closed = ready.status === 'True' ? gatesClosed(pod) : [];
   const gated = verdict('Ready', false, 'ReadinessGatesNotReady', closed.join(', '));
   return [
     closed.length > 0 ? gated : ready,
-    containersReady('ContainersReady', pod, statuses, phase),
+    verdict('ContainersReady', ready.status === 'True', ready.reason, ready.message),
   ];
 }
 

@@ -79,7 +79,7 @@ function converted(
     containerID: id,
     ...(requests && Object.keys(requests).length > 0 ? { allocatedResources: requests } : {}),
     resources: resourcesOf(c, r),
-    ...(old?.volumeMounts ? { volumeMounts: old.volumeMounts } : {}),
+    ...(old?.volumeMounts ? { volumeMounts: old.volumeMounts } : mounts(c)),
   } as ContainerStatus;
 }
 
@@ -170,9 +170,7 @@ function oneStatus(
   init: boolean,
 ): ContainerStatus {
   const all = i.runtime.containers.filter((r) => r.name === c.name);
-  const status = all[0]
-    ? { ...mounts(c), ...converted(c, all[0], all[1], old) }
-    : absent(c, i, old);
+  const status = all[0] ? converted(c, all[0], all[1], old) : absent(c, i, old);
   if (init) {
     if (all[0]?.state === 'exited' && all[0].exitCode === 0) return status;
     if (!all[0] && cleaned(i, c, status)) {
@@ -195,6 +193,7 @@ export function containerStatuses(
   old: readonly ContainerStatus[] | undefined,
   init: boolean,
 ): readonly ContainerStatus[] {
+  if (containers.length === 0) return [];
   const out = containers.map((c) =>
     oneStatus(
       c,

@@ -25,11 +25,13 @@ const MERGED: Readonly<Record<string, string>> = {
   hostIPs: 'ip',
 };
 
-/** Returns the patch of an object: changed fields, and `null` for removed ones. */
-function objectPatch(old: Rec, now: Rec): Rec {
-  const out: Record<string, unknown> = {};
-  for (const k in now) if (now[k] !== undefined && !equal(old[k], now[k])) out[k] = now[k];
-  for (const k in old) if (old[k] !== undefined && now[k] === undefined) out[k] = null;
+/** Returns changed fields, and `null` for removed ones; undefined when there are none. */
+function objectPatch(old: Rec, now: Rec): Rec | undefined {
+  let out: Record<string, unknown> | undefined;
+  for (const k in now) if (now[k] !== undefined && !equal(old[k], now[k])) (out ??= {})[k] = now[k];
+  // An unset time is stored as `null`.
+  for (const k in old)
+    if ((old[k] ?? null) !== null && now[k] === undefined) (out ??= {})[k] = null;
   return out;
 }
 
@@ -40,12 +42,15 @@ function withKey(list: readonly Rec[], key: string, value: unknown): Rec | undef
 
 function listPatch(old: readonly Rec[], now: readonly Rec[], key: string): readonly Rec[] {
   const out: Rec[] = [];
+  // The server orders a list by the elements that the patch names.
+  const isReordered = old.length !== now.length || now.some((x, i) => x[key] !== old[i]![key]);
   for (const x of now) {
     const before = withKey(old, key, x[key]);
+    const patch = before && objectPatch(before, x);
     if (!before) out.push(x);
-    else if (!equal(before, x)) out.push({ ...objectPatch(before, x), [key]: x[key] });
+    else if (patch || (isReordered && !equal(before, x))) out.push({ ...patch, [key]: x[key] });
   }
-  for (const x of old) {
+  for (const x of isReordered ? old : []) {
     if (!withKey(now, key, x[key])) out.push({ [key]: x[key], $patch: 'delete' });
   }
   return out;

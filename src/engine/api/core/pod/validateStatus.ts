@@ -81,8 +81,9 @@ function checkIPs(
   now.forEach((x, i) => {
     if (!had.has(x.ip)) checkIP(x.ip ?? '', `${path}[${i}]`, out);
   });
+  if (now.length < 2) return;
   const families = new Set(now.map((x) => familyOf(x.ip ?? '')));
-  if (now.length > 2 || (now.length === 2 && families.size < 2)) {
+  if (now.length > 2 || families.size < 2) {
     const value = now.map((x) => ({ IP: x.ip ?? '' }));
     out.push(invalid(path, value, `may specify no more than one IP for each ${what}`));
   }
