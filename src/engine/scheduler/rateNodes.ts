@@ -25,12 +25,18 @@ export function rateNodes(
   if (error) return { scores: [], total: [], best: [], error };
   const scores = f.runScore(cycle, pod, nodes);
   const total = nodes.map(() => 0);
-  for (const { normalized, weight } of scores) {
-    for (let i = 0; i < total.length; i++) total[i]! += normalized[i]! * weight;
-  }
-  let max = -Infinity;
-  for (let i = 0; i < total.length; i++) max = Math.max(max, total[i]!);
-  const best: number[] = [];
-  for (let i = 0; i < total.length; i++) if (total[i] === max) best.push(i);
-  return { scores, total, best };
+  for (const s of scores) addWeighted(total, s);
+  return { scores, total, best: indicesOfHighest(total) };
+}
+
+function addWeighted(total: number[], { normalized, weight }: PluginScores): void {
+  for (let i = 0; i < total.length; i++) total[i]! += normalized[i]! * weight;
+}
+
+function indicesOfHighest(values: readonly number[]): number[] {
+  let max = values[0]!;
+  for (let i = 1; i < values.length; i++) if (values[i]! > max) max = values[i]!;
+  const out: number[] = [];
+  for (let i = 0; i < values.length; i++) if (values[i] === max) out.push(i);
+  return out;
 }

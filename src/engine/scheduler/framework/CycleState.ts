@@ -2,6 +2,8 @@ interface Cloneable {
   clone?(): object;
 }
 
+const NONE: ReadonlySet<string> = new Set();
+
 /** The typed key of a plugin's data. */
 export interface CycleKey<T extends object> {
   readonly name: string;
@@ -22,9 +24,9 @@ export function cycleKey<T extends object>(name: string): CycleKey<T> {
 export class CycleState {
   readonly #data = new Map<string, object>();
   /** Plugins whose PreFilter returned Skip. */
-  skipFilter: ReadonlySet<string> = new Set();
+  skipFilter: ReadonlySet<string> = NONE;
   /** Plugins whose PreScore returned Skip. */
-  skipScore: ReadonlySet<string> = new Set();
+  skipScore: ReadonlySet<string> = NONE;
 
   write<T extends object>(key: CycleKey<T>, data: T): void {
     this.#data.set(key.name, data);

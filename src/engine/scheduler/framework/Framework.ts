@@ -15,10 +15,12 @@ interface Scorer {
   readonly weight: number;
 }
 
-/** A filter of one cycle, with its earlier results for equal inputs. */
-interface ActiveFilter {
-  readonly plugin: Plugin;
-  readonly memo: NodeMemo<PluginStatus | undefined> | undefined;
+/** The filters of one cycle, in order. */
+interface ActiveFilters {
+  /** The leading filters that declare their inputs, and their first rejection of each node. */
+  readonly local: readonly Plugin[];
+  readonly memo: NodeMemo<PluginStatus | undefined>;
+  readonly others: readonly Plugin[];
 }
 
 /** The plugins of a profile by extension point, in order. */
@@ -72,8 +74,8 @@ export class Framework {
   readonly nominator: Nominator;
   /** `percentageOfNodesToScore` of the profile; undefined: the configuration's. */
   readonly percentageOfNodesToScore: number | undefined;
-  /** In the order of `points.filter` and `points.score`. */
-  readonly #filterMemos: readonly NodeMemos<PluginStatus | undefined>[];
+  readonly #filterMemos = new NodeMemos<PluginStatus | undefined>();
+  /** In the order of `points.score`. */
   readonly #scoreMemos: readonly NodeMemos<number>[];
 
   constructor(
@@ -87,7 +89,6 @@ export class Framework {
     this.handle = handle;
     this.nominator = nominator;
     this.percentageOfNodesToScore = percentageOfNodesToScore;
-    this.#filterMemos = points.filter.map(() => new NodeMemos());
     this.#scoreMemos = points.score.map(() => new NodeMemos());
   }
 
@@ -140,13 +141,18 @@ export class Framework {
   }
 
   /** Returns the filters that this cycle does not skip. */
-  activeFilters(cycle: CycleState, pod: PodInfo): readonly ActiveFilter[] {
-    const out: ActiveFilter[] = [];
-    this.points.filter.forEach((plugin, i) => {
-      if (cycle.skipFilter.has(plugin.name)) return;
-      out.push({ plugin, memo: plugin.inputs && this.#filterMemos[i]!.for(plugin.inputs(pod)) });
-    });
-    return out;
+  activeFilters(cycle: CycleState, pod: PodInfo): ActiveFilters {
+    const local: Plugin[] = [];
+    const others: Plugin[] = [];
+    const inputs: unknown[] = [];
+    for (const p of this.points.filter) {
+      if (cycle.skipFilter.has(p.name)) continue;
+      if (p.inputs && others.length === 0) {
+        local.push(p);
+        inputs.push(p.name, p.inputs(pod));
+      } else others.push(p);
+    }
+    return { local, memo: this.#filterMemos.for(inputs), others };
   }
 
   /** Returns a node's first rejection, ignoring nominated Pods. */
@@ -154,19 +160,10 @@ export class Framework {
     cycle: CycleState,
     pod: PodInfo,
     node: NodeInfo,
-    filters: readonly ActiveFilter[],
+    { local, memo, others }: ActiveFilters,
   ): PluginStatus | undefined {
-    for (let i = 0; i < filters.length; i++) {
-      const { plugin, memo } = filters[i]!;
-      let s: PluginStatus | undefined;
-      if (memo?.has(node)) s = memo.get(node);
-      else {
-        s = plugin.filter!(cycle, pod, node);
-        memo?.set(node, s);
-      }
-      if (s) return s.code === 'Error' ? failed(`"${s.plugin}" filter plugin`, s) : s;
-    }
-    return undefined;
+    if (!memo.has(node)) memo.set(node, firstRejection(local, cycle, pod, node));
+    return memo.get(node) ?? firstRejection(others, cycle, pod, node);
   }
 
   /**
@@ -181,8 +178,7 @@ export class Framework {
     filters = this.activeFilters(cycle, pod),
   ): PluginStatus | undefined {
     const nominated = this.nominator.podsFor(node.name);
-    if (nominated.length === 0) return this.runFilters(cycle, pod, node, filters);
-    const above = nominated.filter((p) => p.priority >= pod.priority && p.uid !== pod.uid);
+    const above = nominated.length === 0 ? nominated : nominated.filter(hasPrecedenceOver(pod));
     if (above.length > 0) {
       const withThem = node.clone();
       const cycleWith = cycle.clone();
@@ -257,6 +253,24 @@ export class Framework {
 }
 
 const NO_ONE: ReadonlySet<string> = new Set();
+
+/** Is a function of its own, because a closure in the caller would be allocated for every node. */
+function hasPrecedenceOver(pod: PodInfo): (nominated: PodInfo) => boolean {
+  return (p) => p.priority >= pod.priority && p.uid !== pod.uid;
+}
+
+function firstRejection(
+  filters: readonly Plugin[],
+  cycle: CycleState,
+  pod: PodInfo,
+  node: NodeInfo,
+): PluginStatus | undefined {
+  for (let i = 0; i < filters.length; i++) {
+    const s = filters[i]!.filter!(cycle, pod, node);
+    if (s) return s.code === 'Error' ? failed(`"${s.plugin}" filter plugin`, s) : s;
+  }
+  return undefined;
+}
 
 function failed(what: string, s: PluginStatus): PluginStatus {
   return errorStatus(s.plugin, `running ${what}: ${statusMessage(s)}`);

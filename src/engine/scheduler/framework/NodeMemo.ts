@@ -10,8 +10,7 @@ export class NodeMemo<T> {
   readonly #values: T[] = [];
 
   has(node: NodeInfo): boolean {
-    const generations = this.#generations;
-    return node.index < generations.length && generations[node.index] === node.generation;
+    return this.#generations[node.index] === node.generation;
   }
 
   /** Returns the stored value; requires `has`. */
@@ -32,7 +31,11 @@ export class NodeMemo<T> {
 
   /** Returns the values of nodes; computes and stores the missing ones. */
   map(nodes: readonly NodeInfo[], compute: (node: NodeInfo) => T): T[] {
-    return nodes.map((n) => (this.has(n) ? this.get(n) : this.set(n, compute(n))));
+    const generations = this.#generations;
+    const values = this.#values;
+    return nodes.map((n) =>
+      generations[n.index] === n.generation ? values[n.index]! : this.set(n, compute(n)),
+    );
   }
 
   clear(): void {
@@ -40,7 +43,7 @@ export class NodeMemo<T> {
   }
 }
 
-/** The memos of one plugin at one extension point, by the plugin's `inputs`. Derived. */
+/** The memos of one computation, by the `inputs` of its plugins. Derived. */
 export class NodeMemos<T> {
   /** Most recently used first. */
   readonly #entries: { readonly inputs: unknown; readonly memo: NodeMemo<T> }[] = [];
