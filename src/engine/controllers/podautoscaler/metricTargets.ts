@@ -6,7 +6,7 @@ import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
 import type { MetricCalculation } from '../../api/metrics/ScalingDecision.ts';
 import { canonicalQuantity, milliValue } from '../../api/quantity.ts';
 import type { ApiResponse } from '../../apiserver/Request.ts';
-import { resourceSamples, valueSamples } from './metricsClient.ts';
+import { objectSamples, resourceSamples, valueSamples } from './metricsClient.ts';
 import type { Samples } from './podMetrics.ts';
 import type { Proposal, Workload } from './replicaCalculator.ts';
 import {
@@ -145,7 +145,9 @@ function measureTotal(
   const describedObject = spec.object?.describedObject;
   const isShared = target.averageValue !== undefined;
   const selector = selectorText(metric.selector);
-  const samples = valueSamples(response, describedObject ? 'custom' : 'external', name);
+  const samples = describedObject
+    ? objectSamples(response, name)
+    : valueSamples(response, 'external', name);
   const unable = describedObject
     ? `unable to get metric ${name}: ${describedObject.kind} on ${namespace} ${describedObject.name}/`
     : `unable to get external metric ${namespace}/${name}/${selector}: `;

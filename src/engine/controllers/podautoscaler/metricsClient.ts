@@ -91,3 +91,10 @@ export function valueSamples(
     ]),
   );
 }
+
+/** Returns the one value of an Object metric, or an error. */
+export function objectSamples(response: ApiResponse, resource: string): Samples | string {
+  const count = response.code === 200 ? (response.body as { items: unknown[] }).items.length : 1;
+  if (count === 1) return valueSamples(response, 'custom', resource);
+  return `unable to fetch metrics from custom metrics API: the custom metrics API server returned ${count} results when we asked for exactly one`;
+}

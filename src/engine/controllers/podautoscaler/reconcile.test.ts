@@ -7,13 +7,12 @@ import type {
   MetricSpec,
 } from '../../api/autoscaling/horizontalpodautoscaler/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { quantityValue } from '../../api/quantity.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import { EPOCH, SECOND } from '../../sim/time.ts';
 import type { Past } from './normalize.ts';
 import { reconcile, rescaled, withStatus } from './reconcile.ts';
 
-/** A sync of kube-controller-manager 1.34.3 against a scripted API: its inputs and its writes. */
+/** A sync of kube-controller-manager 1.36.3 against a scripted API: its inputs and its writes. */
 interface Sync {
   readonly at: number;
   readonly current: number;
@@ -38,6 +37,9 @@ const AGES: Readonly<Record<string, readonly [number, number, 'True' | 'False']>
   lostReady: [1000, 100, 'False'],
 };
 
+/** The last 50 histories, with `minReplicas: 0`, come from a second run with this gate. */
+const SCALE_TO_ZERO = { 'kubarium/feature-gates': 'HPAScaleToZero=true' };
+
 const stamp = (seconds: number): string => rfc3339(EPOCH + seconds * SECOND);
 
 function podOf(name: string, state: string, at: number): Pod {
@@ -56,30 +58,37 @@ function podOf(name: string, state: string, at: number): Pod {
 }
 
 function itemsOf(metric: MetricSpec, { at, pods, queue }: Sync): readonly object[] {
-  if (metric.external) return queue === null ? [] : [{ value: String(queue) }];
-  return pods.flatMap(([, cpu, memory], i) => {
+  if (metric.external ?? metric.object) return queue === null ? [] : [{ value: String(queue) }];
+  return pods.flatMap(([, cpu, memory], i): object => {
+    if (cpu === undefined) return [];
+    if (metric.pods) return { describedObject: { name: `p${i}` }, value: `${cpu}m` };
     const containers = [
       { name: 'app', usage: { cpu: `${cpu}m`, memory: `${memory}Mi` } },
       { name: 'side', usage: { cpu: '4500u', memory: '9Mi' } },
     ];
-    return cpu === undefined
-      ? []
-      : { metadata: { name: `p${i}` }, timestamp: stamp(at), window: '15s', containers };
+    return { metadata: { name: `p${i}` }, timestamp: stamp(at), window: '15s', containers };
   });
 }
 
-/** Removes Pod names, which follow Go's map order, and the notation of memory, which 1.36 writes differently. */
-function comparable(result: object): unknown {
-  return JSON.parse(JSON.stringify(result).replace(/Pod p[\d-]+/g, 'Pod'), (key, value: string) =>
-    key === 'averageValue' && !value.endsWith('m') ? quantityValue(value) : value,
+/**
+ * Removes Pod names, which follow Go's map order, and averages over no Pods, for which upstream
+ * divides by zero and reports an overflow.
+ */
+function comparable(result: object, { pods }: Sync): unknown {
+  return JSON.parse(JSON.stringify(result).replace(/Pod p[\d-]+/g, 'Pod'), (key, value: unknown) =>
+    key === 'averageValue' && pods.length === 0 ? undefined : value,
   );
 }
 
-it('[HP2] decides as the real controller did in 200 random histories', () => {
+it('[HP2] decides as the real controller did in 250 random histories', () => {
   const histories = JSON.parse(gunzipSync(readFileSync(FILE)).toString()) as readonly History[];
-  expect(histories.flatMap((h) => h.steps)).toHaveLength(2400);
+  expect(histories.flatMap((h) => h.steps)).toHaveLength(3000);
   for (const [n, { spec, steps }] of histories.entries()) {
-    let hpa: HorizontalPodAutoscaler = { metadata: { namespace: `h${n}` }, spec };
+    const annotations = spec.minReplicas === 0 ? SCALE_TO_ZERO : {};
+    let hpa: HorizontalPodAutoscaler = {
+      metadata: { namespace: `h${n % 200}`, annotations },
+      spec,
+    };
     let past: Past | undefined;
     for (const sync of steps) {
       const { at, current } = sync;
@@ -109,7 +118,9 @@ it('[HP2] decides as the real controller did in 200 random histories', () => {
         [c.type, c.status, c.reason, c.message].join(' '),
       );
       const got = { replicas, desiredReplicas, currentMetrics, conditions };
-      expect(comparable(got), `history ${n} at ${at} s`).toEqual(comparable(sync.result));
+      expect(comparable(got, sync), `history ${n} at ${at} s`).toEqual(
+        comparable(sync.result, sync),
+      );
     }
   }
 });
