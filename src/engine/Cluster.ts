@@ -38,6 +38,7 @@ import { beginTerminalTask, beginTraffic, trafficError } from './traffic.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
 import { NO_USERSPACE } from './network/kubeproxy/RuleSource.ts';
+import { fileError, writeFile } from './machineFiles.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {
@@ -220,6 +221,8 @@ export class Cluster {
         return faultError(this, c.fault);
       case 'configureScheduler':
         return readConfiguration(c.configuration).mistakes.join('\n') || undefined;
+      case 'writeFile':
+        return fileError(this.sim, c);
       case 'traffic':
         return trafficError(this, c);
       case 'addWorker':
@@ -281,6 +284,9 @@ export class Cluster {
         if (configuration) for (const s of this.schedulers) s.scheduler.configure(configuration);
         break;
       }
+      case 'writeFile':
+        writeFile(this.sim, c);
+        break;
       case 'traffic':
         beginTraffic(this, c, root);
         break;

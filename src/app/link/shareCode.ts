@@ -47,6 +47,7 @@ const DOES = new Set([
   'removeWorker',
   'proxyMode',
   'traffic',
+  'writeFile',
 ]);
 
 /**

@@ -65,6 +65,19 @@ export type TrafficFrom =
   | { readonly at: 'pod' | 'node'; readonly name: string }
   | { readonly at: 'outside' };
 
+/** The folder from which a kubelet reads static Pods. */
+export const MANIFEST_FOLDER = '/etc/kubernetes/manifests';
+
+/** A file, directory or link on a machine's disk: the shell's `FileNode`. */
+export interface MachineFile {
+  readonly kind: 'file' | 'directory' | 'link';
+  readonly text: string;
+  readonly mode: number;
+  readonly uid: number;
+  readonly gid: number;
+  readonly modifiedAt: number;
+}
+
 /** An action on a cluster from outside. Recorded with time and sequence as a run's input. */
 export type ClusterCommand =
   | RequestCommand
@@ -86,6 +99,13 @@ export type ClusterCommand =
   | { readonly do: 'configureScheduler'; readonly configuration: unknown }
   /** Sends traffic by a client program: `curl http://web.default.svc`, `nslookup web`. */
   | { readonly do: 'traffic'; readonly from: TrafficFrom; readonly command: readonly string[] }
+  /** Writes to a machine's disk; null removes the entry. */
+  | {
+      readonly do: 'writeFile';
+      readonly machine: string;
+      readonly path: string;
+      readonly file: MachineFile | null;
+    }
   /** Adds a worker. Without a config it gets the next free name and the last worker's settings. */
   | { readonly do: 'addWorker'; readonly machine?: MachineConfig }
   /** Deletes the Node object and removes the machine permanently. */

@@ -4,8 +4,8 @@ import type { ApiRequest, ApiResponse } from './Request.ts';
 import { notFound, warned } from './status.ts';
 
 const COMPONENTS = [
-  ['scheduler', 'kube-scheduler', 10_259],
   ['controller-manager', 'kube-controller-manager', 10_257],
+  ['scheduler', 'kube-scheduler', 10_259],
   ['etcd-0', 'etcd', 2379],
 ] as const;
 
@@ -26,7 +26,8 @@ export function componentStatuses(
   const rows = COMPONENTS.filter(([name]) => wanted === '' || name === wanted).map(
     ([name, binary, port]) => {
       const up = isUp(binary);
-      const message = up ? 'ok' : `dial tcp 127.0.0.1:${port}: connect: connection refused`;
+      const probe = binary === 'etcd' ? '' : `Get "https://127.0.0.1:${port}/healthz": `;
+      const message = up ? 'ok' : `${probe}dial tcp 127.0.0.1:${port}: connect: connection refused`;
       const conditions = [{ type: 'Healthy', status: up ? 'True' : 'False', message }];
       const object = { kind: 'ComponentStatus', apiVersion: 'v1', metadata: { name }, conditions };
       return { cells: [name, up ? 'Healthy' : 'Unhealthy', message, ''], object };

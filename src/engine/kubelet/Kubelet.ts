@@ -30,7 +30,7 @@ import type { Reporter } from './Reporter.ts';
 import { Resizer } from './Resizer.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 import { ServiceVariables } from './ServiceVariables.ts';
-import { isMirror } from './StaticPods.ts';
+import { isInertMirror } from './StaticPods.ts';
 import { StatusManager } from './status/StatusManager.ts';
 import { statusNamed } from './status/statusNamed.ts';
 import { equal } from './status/statusPatch.ts';
@@ -175,7 +175,7 @@ export class Kubelet implements Part {
 
   /** Models: HandlePodAdditions */
   #onAdd(pod: Pod): void {
-    if (isMirror(pod)) return;
+    if (isInertMirror(pod)) return;
     const uid = pod.metadata!.uid!;
     const ends =
       pod.metadata?.deletionTimestamp !== undefined || isTerminalPhase(pod.status?.phase);
@@ -272,7 +272,7 @@ export class Kubelet implements Part {
 
   /** Models: HandlePodUpdates, HandlePodReconcile; pkg/kubelet/config podsDifferSemantically */
   #onUpdate(old: Pod, pod: Pod): void {
-    if (isMirror(pod)) return;
+    if (isInertMirror(pod)) return;
     const uid = pod.metadata!.uid!;
     if (old.metadata!.uid !== uid) {
       this.#onDelete(old);

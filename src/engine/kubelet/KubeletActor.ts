@@ -57,7 +57,11 @@ export class KubeletActor extends Actor {
     const own = { ip: facts.ip, uid: () => node.get(machine)?.metadata?.uid };
     const statics = this.addPart(
       'static',
-      new StaticPods(this, api, pods, { list: facts.staticPods, node: own }),
+      new StaticPods(this, api, pods, {
+        list: facts.staticPods,
+        node: own,
+        disk: () => runtime().files.disk,
+      }),
     );
     this.statsSources = () => statsSources(machine, runtime(), statics.state);
     const { kubelet } = this;

@@ -1,6 +1,6 @@
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
-import type { ApiClient } from '../client/ApiClient.ts';
+import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { hashHex, hashString } from '../sim/hash.ts';
@@ -9,9 +9,16 @@ import { rfc3339 } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
 import type { StaticPod } from './MachineFacts.ts';
 import { imageId } from './images/imageName.ts';
+import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
+import { keyOfObject } from '../client/Informer.ts';
+import { imageCode } from './imageCode.ts';
+import type { Disk } from './runtime/files/Disk.ts';
+import { AREA } from './runtime/files/Disk.ts';
 
 const RELIST_US = SECOND;
-const PODS = '/api/v1/namespaces/kube-system/pods';
+const FOLDER = AREA.host + MANIFEST_FOLDER;
+const SOURCE = 'kubernetes.io/config.source';
+const NONE: readonly string[] = [];
 const MIRROR = 'kubernetes.io/config.mirror';
 
 /** The last observed state of a process. */
@@ -22,10 +29,27 @@ interface Seen {
   readonly since: number;
 }
 
-/** Whether a Pod is the mirror of a static Pod. */
-export function isMirror(p: Pod): boolean {
-  return p.metadata?.annotations?.[MIRROR] !== undefined;
+/** Whether a Pod is the mirror of a manifest that a user has written. */
+function isFileMirror({ metadata }: Pod): boolean {
+  const isMirror = metadata?.annotations?.[MIRROR] !== undefined;
+  return (
+    isMirror &&
+    metadata.annotations?.[SOURCE] === 'file' &&
+    metadata.labels?.['tier'] !== 'control-plane'
+  );
 }
+
+/** Whether a Pod is a mirror for which the runtime has no containers. */
+export function isInertMirror(p: Pod): boolean {
+  return p.metadata?.annotations?.[MIRROR] !== undefined && !isFileMirror(p);
+}
+
+/** Returns the ID of the container of a control-plane process. */
+export function staticContainerId(name: string, machine: string, incarnation: number): string {
+  return hashHex(hashString(`${name}/${machine}/${incarnation}`)).repeat(4);
+}
+
+const podsPath = (p: Pod): string => `/api/v1/namespaces/${p.metadata?.namespace}/pods`;
 
 /** Whether a mirror's status shows the state of its process. The node controller also writes Ready. */
 function reflects(status: PodStatus | undefined, { up, incarnation }: Seen): boolean {
@@ -36,6 +60,7 @@ function reflects(status: PodStatus | undefined, { up, incarnation }: Seen): boo
 }
 
 interface StaticPodsParts {
+  readonly disk: () => Disk;
   readonly list: readonly StaticPod[];
   readonly node: { readonly ip: string; uid(): string | undefined };
 }
@@ -44,6 +69,7 @@ interface StaticPodsParts {
  * Static Pods from the kubelet's manifest folder: the machine's control plane. Each gets a
  * read-only mirror Pod in the API, which is recreated when deleted. The containers are the
  * machine's own processes; they are polled every second, as by the PLEG, and not restarted.
+ * Reduced: a manifest of a user runs as its mirror Pod, so it needs the API server to start.
  * Models: pkg/kubelet/config/file.go, pkg/kubelet/pod/mirror_client.go
  */
 export class StaticPods implements Part {
@@ -53,19 +79,32 @@ export class StaticPods implements Part {
     asked: new PMap<string, true>(),
     /** When the folder was read. */
     readAt: 0,
+    polling: false,
+    /** Pods of the control plane whose manifests were removed. */
+    missing: NONE,
+    /** The API server's last refusal of a mirror Pod. */
+    refusal: null as { readonly at: number; readonly text: string } | null,
   };
   readonly handlers: Handlers = {
     relist: () => this.#relist(),
-    asked: (a: { data: string }) => void this.state.asked.delete(a.data),
+    folderChanged: () => void (this.state.polling || this.#poll()),
+    asked: (a: Answer<string>) => this.#answered(a),
     told: () => undefined,
   };
   readonly #actor: Actor;
+  readonly #disk: () => Disk;
   readonly #api: ApiClient;
   readonly #pods: Informer<Pod>;
   readonly #static: readonly StaticPod[];
   readonly #node: { readonly ip: string; uid(): string | undefined };
 
-  constructor(actor: Actor, api: ApiClient, pods: Informer<Pod>, { list, node }: StaticPodsParts) {
+  constructor(
+    actor: Actor,
+    api: ApiClient,
+    pods: Informer<Pod>,
+    { list, node, disk }: StaticPodsParts,
+  ) {
+    this.#disk = disk;
     this.#actor = actor;
     this.#api = api;
     this.#pods = pods;
@@ -76,14 +115,63 @@ export class StaticPods implements Part {
   onStart(): void {
     this.state.asked.clear();
     this.state.readAt = this.#actor.now;
-    if (this.#static.length > 0) this.#actor.after(RELIST_US, 'static.relist', undefined);
+    this.state.polling = false;
+    if (this.#static.length > 0 || this.#isFolderUsed()) this.#poll();
+  }
+
+  #isFolderUsed(): boolean {
+    return this.#disk().hasBelow(FOLDER);
+  }
+
+  #poll(): void {
+    this.state.polling = true;
+    this.#actor.after(RELIST_US, 'static.relist', undefined);
   }
 
   #relist(): void {
-    this.#actor.after(RELIST_US, 'static.relist', undefined);
+    this.#poll();
+    const isUsed = this.#isFolderUsed();
+    const present = isUsed ? this.#static.filter((s) => this.#followManifest(s)) : this.#static;
     for (const s of this.#static) this.#look(s);
     if (!this.#pods.synced) return;
-    for (const s of this.#static) this.#sync(s);
+    for (const s of present) this.#sync(s);
+    if (isUsed) this.#syncFiles();
+  }
+
+  /** Stops a process while its manifest is missing. Returns whether the manifest is there. */
+  #followManifest({ pod, process }: StaticPod): boolean {
+    const name = pod.metadata!.name!;
+    const { sim } = this.#actor;
+    const path = `${FOLDER}/${pod.spec!.containers![0]!.name}.yaml`;
+    const isPresent = this.#disk().entries.get(path) !== null;
+    const { missing } = this.state;
+    if (isPresent === missing.includes(name)) {
+      this.state.missing = isPresent ? missing.filter((n) => n !== name) : [...missing, name];
+      if (isPresent) sim.start(process());
+    }
+    if (isPresent) return true;
+    if (process().up) sim.stop(process(), 'term');
+    const mirror = this.#pods.get(`kube-system/${name}`);
+    if (mirror && !this.state.asked.has(name)) this.#delete(mirror, name);
+    return false;
+  }
+
+  /** Creates the mirrors of the users' manifests, and deletes those of changed or removed ones. */
+  #syncFiles(): void {
+    const wanted = imageCode().filePods(this.#disk(), this.#actor.machine);
+    const isIdle = (p: Pod): boolean => !this.state.asked.has(p.metadata!.name!);
+    for (const { pod, hash } of wanted) {
+      if (isIdle(pod) && !this.#pods.get(keyOfObject(pod)) && !this.#isOwn(pod))
+        this.#create(pod, hash);
+    }
+    for (const mirror of this.#pods.list().filter((p) => isFileMirror(p) && isIdle(p))) {
+      const { name, annotations } = mirror.metadata!;
+      if (!wanted.some(({ hash }) => hash === annotations![MIRROR])) this.#delete(mirror, name!);
+    }
+  }
+
+  #isOwn(pod: Pod): boolean {
+    return this.#static.some((s) => s.pod.metadata!.name === pod.metadata!.name);
   }
 
   /** Records the current state of the process. */
@@ -99,16 +187,23 @@ export class StaticPods implements Part {
     const name = s.pod.metadata!.name!;
     if (this.state.asked.has(name)) return;
     const mirror = this.#pods.get(`kube-system/${name}`);
-    if (!mirror) this.#create(s, name);
+    if (!mirror) this.#create(s.pod, hashHex(hashString(name)).repeat(2));
     else if (mirror.metadata?.deletionTimestamp !== undefined) this.#delete(mirror, name);
     else this.#tell(s, mirror, name);
   }
 
-  #create({ pod }: StaticPod, name: string): void {
+  #answered({ data: name, response: { code, body } }: Answer<string>): void {
+    this.state.asked.delete(name);
+    const text = (body as { readonly message?: string } | undefined)?.message;
+    if (text && code >= 400 && code < 500 && code !== 409 && text !== this.state.refusal?.text)
+      this.state.refusal = { at: this.#actor.now, text };
+  }
+
+  #create(pod: Pod, hash: string): void {
+    const name = pod.metadata!.name!;
     const uid = this.#node.uid();
     if (uid === undefined) return;
     this.state.asked.set(name, true);
-    const hash = hashHex(hashString(name)).repeat(2);
     const node = this.#actor.machine;
     const owner = { apiVersion: 'v1', kind: 'Node', name: node, uid, controller: true };
     const annotations = {
@@ -116,17 +211,17 @@ export class StaticPods implements Part {
       'kubernetes.io/config.hash': hash,
       [MIRROR]: hash,
       'kubernetes.io/config.seen': rfc3339(this.state.readAt),
-      'kubernetes.io/config.source': 'file',
+      [SOURCE]: 'file',
     };
     const metadata = { ...pod.metadata, annotations, ownerReferences: [owner] };
-    this.#api.create(PODS, { ...pod, metadata }, 'static.asked', name);
+    this.#api.create(podsPath(pod), { ...pod, metadata }, 'static.asked', name);
   }
 
   #delete(mirror: Pod, name: string): void {
     this.state.asked.set(name, true);
     const { uid } = mirror.metadata!;
     const options = { gracePeriodSeconds: 0, preconditions: { uid } };
-    this.#api.delete(`${PODS}/${name}`, options, 'static.asked', name);
+    this.#api.delete(`${podsPath(mirror)}/${name}`, options, 'static.asked', name);
   }
 
   #tell({ pod }: StaticPod, mirror: Pod, name: string): void {
@@ -134,7 +229,7 @@ export class StaticPods implements Part {
     if (reflects(mirror.status, seen)) return;
     const status = this.#statusOf(pod, seen, mirror.status);
     this.state.asked.set(name, true);
-    this.#api.patch(`${PODS}/${name}/status`, { status }, 'static.asked', name);
+    this.#api.patch(`${podsPath(mirror)}/${name}/status`, { status }, 'static.asked', name);
   }
 
   #statusOf(pod: Pod, seen: Seen, old: PodStatus | undefined): PodStatus {
@@ -184,13 +279,13 @@ export class StaticPods implements Part {
     const ended = old?.state?.terminated ?? (seen.incarnation > 1 ? terminated : undefined);
     const restarted = seen.incarnation - 1 !== old?.restartCount;
     const last = seen.up && ended && restarted ? { terminated: ended } : (old?.lastState ?? {});
-    const id = hashHex(hashString(`${c.name}/${this.#actor.machine}/${seen.incarnation}`));
+    const id = staticContainerId(c.name ?? '', this.#actor.machine, seen.incarnation);
     const state = seen.up ? { running: { startedAt: at } } : { terminated };
     return {
       name: c.name,
       image: c.image,
       imageID: imageId(c.image ?? ''),
-      containerID: `containerd://${id.repeat(4)}`,
+      containerID: `containerd://${id}`,
       ready: seen.up,
       started: seen.up,
       restartCount: seen.incarnation - 1,

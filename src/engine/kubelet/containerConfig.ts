@@ -79,7 +79,7 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     image: c.image ?? '',
     command: (c.command ?? []).map((word) => expand(word, env)),
     args: (c.args ?? []).map((word) => expand(word, env)),
-    env: { HOSTNAME: hostnameOf(pod), ...env },
+    env: { HOSTNAME: hostnameOf(pod), ...image.env, ...env },
     files: netFiles(pod, podIP || facts.ip),
     mounts,
     user,

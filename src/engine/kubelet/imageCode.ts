@@ -4,6 +4,7 @@ import { ContainerFiles } from './runtime/files/ContainerFiles.ts';
 import { modelNamed } from './programs/models.ts';
 import { standInNote } from './programs/standIn.ts';
 import { hasProgram, startProgram } from './programs/startProgram.ts';
+import { filePods } from './manifestFolder.ts';
 
 const IMAGE_CODE = {
   findImage,
@@ -15,6 +16,7 @@ const IMAGE_CODE = {
   startProgram,
   modelNamed,
   standInNote,
+  filePods,
 };
 
 /**

@@ -26,6 +26,7 @@ import {
   modesDiffer,
   unboundVolume,
 } from './match.ts';
+import { PROVISIONED_BY, reclaimStep, recyclerName } from './reclaim.ts';
 
 /** Resync period of unbound claims and volumes. Models: PVClaimBinderSyncPeriod */
 const RESYNC_US = 15 * SECOND;
@@ -33,7 +34,7 @@ const CLAIM = 'claim ';
 const VOLUME = 'volume ';
 const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const PROVISIONER_BETA = 'volume.beta.kubernetes.io/storage-provisioner';
-const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
+const RECYCLERS = '/api/v1/namespaces/default/pods';
 
 interface Binding {
   readonly claim: Claim;
@@ -450,30 +451,23 @@ export class PersistentVolumeController extends Controller<Own> {
     this.#reclaim(key, volume);
   }
 
-  /** Models: reclaimVolume; scrubbing (`Recycle`) is not modelled and is reported as such */
   #reclaim(key: string, volume: Volume): void {
-    const policy = volume.spec?.persistentVolumeReclaimPolicy;
-    const failed = (reason: string, message: string): void => {
-      if (volume.status?.phase === 'Failed') return;
-      const tale: Tale = { type: 'Warning', reason, message };
-      const next = inPhase(volume, 'Failed');
-      this.update(key, `${pathOf(volume)}/status`, next, { then: 'written', data: tale });
-    };
-    if (policy === 'Recycle') failed('VolumeFailedRecycle', 'not modelled: reclaim policy Recycle');
-    if (policy !== 'Delete') return;
-    const by = volume.metadata?.annotations?.[PROVISIONED_BY];
-    const external = by !== undefined && !by.startsWith('kubernetes.io/');
-    if (volume.spec?.csi !== undefined || external) return;
-    const path = volume.spec?.hostPath?.path;
-    if (path === undefined) {
-      const why = 'no deletable volume plugin matched';
-      const name = volume.metadata?.name;
-      const text = `error getting deleter volume plugin for volume "${name}": ${why}`;
-      failed('VolumeFailedDelete', text);
-    } else if (/^\/tmp\/.+/.test(path)) this.remove(key, pathOf(volume));
-    else {
-      const text = `host_path deleter only supports /tmp/.+ but received provided ${path}`;
-      failed('VolumeFailedDelete', text);
+    const recycler = this.#pods.get(`default/${recyclerName(volume)}`);
+    if (recycler?.metadata?.deletionTimestamp) return this.enqueueAfter(key, SECOND);
+    const step = reclaimStep(volume, recycler);
+    if (recycler && step.do !== 'wait') this.remove(key, `${RECYCLERS}/${recyclerName(volume)}`);
+    if (step.do === 'scrub') this.create(key, RECYCLERS, step.pod, { tolerate: [409] });
+    if (step.do === 'scrub' || step.do === 'wait') this.enqueueAfter(key, SECOND);
+    else if (step.do === 'delete') this.remove(key, pathOf(volume));
+    else if (step.do === 'unbind') {
+      this.event(volume, 'Normal', 'VolumeRecycled', 'Volume recycled');
+      this.update(key, pathOf(volume), unboundVolume(volume), { then: 'unbound' });
+    } else if (step.do === 'fail' && volume.status?.phase !== 'Failed') {
+      const data: Tale = { type: 'Warning', reason: step.reason, message: step.message };
+      this.update(key, `${pathOf(volume)}/status`, inPhase(volume, 'Failed'), {
+        then: 'written',
+        data,
+      });
     }
   }
 

@@ -30,6 +30,8 @@ export interface Image {
   readonly sockets?: readonly Socket[] | 'declared';
   /** Is undefined for root. `name` is set when the image specifies its user by name. */
   readonly user?: { readonly uid: number; readonly name?: string };
+  /** The variables that the image sets. */
+  readonly env?: Readonly<Record<string, string>>;
   readonly workingDir?: string;
   /** Variables of which `main` needs one. */
   readonly needs?: readonly string[];

@@ -7,6 +7,7 @@ import { BASES, parseImageTable } from './parseImageTable.ts';
 import { SYSTEM_CATALOGUE } from './systemImages.ts';
 import { TUTORIAL_IMAGES } from './tutorialImages.ts';
 import { VENDOR_IMAGES } from './vendorImages.ts';
+import { imageEnv } from './imageEnv.ts';
 
 const TABLE = parseImageTable(OFFICIAL_IMAGES + TUTORIAL_IMAGES + VENDOR_IMAGES);
 
@@ -61,5 +62,7 @@ export const findImage = memoize((name): Image => {
   const key = MIRRORS.reduce((text, [from, to]) => text.replace(from, to), repository);
   const special = tag.split('-').find((word) => TABLE.has(`${key}:${word}`));
   const image = SYSTEM_CATALOGUE.get(key) ?? TABLE.get(special ? `${key}:${special}` : key)?.();
-  return image ? withVariant(image, tag) : { ...STAND_IN, repository };
+  return image
+    ? { ...withVariant(image, tag), env: imageEnv(image, tag) }
+    : { ...STAND_IN, repository };
 });

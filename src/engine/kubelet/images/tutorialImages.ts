@@ -44,6 +44,8 @@ gcr.io/google-samples/whereami|95|debian||python app.py|8080|v1..1|as=server
 gcr.io/kuar-demo/kuard-amd64,gcr.io/kuar-demo/kuard-arm64|12|alpine||/kuard|8080|any|user=nobody:65534
 gcr.io/distroless/static,gcr.io/distroless/static-debian12|0.8|scratch||||any
 gcr.io/distroless/base,gcr.io/distroless/base-debian12|8|scratch||||any
+gcr.io/distroless/nodejs18-debian11,gcr.io/distroless/nodejs20-debian11,gcr.io/distroless/nodejs20-debian12,gcr.io/distroless/nodejs22-debian12|48|scratch|/nodejs/bin/node|||any
+bmuschko/nodejs-hello-world|340|buildpack||node index.js|3000|any|as=server
 quay.io/fluentd_elasticsearch/fluentd|55|debian||/run.sh|-|v2..5
 kicbase/echo-server|2.1|scratch|/bin/echo-server||8080|1.0 latest|as=echo-server
 jmalloc/echo-server|5|scratch|/bin/echo-server||8080|any|as=echo-server

@@ -5,6 +5,7 @@ import type { Socket } from '../images/Image.ts';
 import { parseImageName } from '../images/imageName.ts';
 import { userOf } from '../runtime/environmentIn.ts';
 import type { ProgramHost, Reply, ServerRequest, Start } from './Program.ts';
+import { tagVersion } from '../images/imageEnv.ts';
 
 /** A server that shuts down at SIGTERM. */
 export const GRACEFUL = { us: 50 * MS, code: 0 };
@@ -96,9 +97,7 @@ export function requestLine({ method = 'GET', path }: ServerRequest): string {
 
 /** Returns the version in the image's tag, completed from `newest` or with zeros. */
 export function versionOf({ spec }: ProgramHost, newest: string): string {
-  const given = /^v?([\d.]+)/.exec(parseImageName(spec.image).tag)?.[1];
-  if (given === undefined || newest.startsWith(`${given}.`)) return newest;
-  return `${given}.0.0`.split('.', newest.split('.').length).join('.');
+  return tagVersion(parseImageName(spec.image).tag, newest);
 }
 
 /** Formats a time as Go's package log and nginx do: `2026/01/02 03:04:05`. */

@@ -2,6 +2,7 @@ import type { Socket } from '../images/Image.ts';
 import { bind, failure, filesOf, flagOf, GRACEFUL, socketOf, text, versionOf } from './common.ts';
 import { parseJson, parseStrings } from './parseJson.ts';
 import type { Command, Model, ProgramHost, ServerRequest } from './Program.ts';
+import { NEWEST } from '../images/imageEnv.ts';
 
 /** What a database takes from its variables at the first start. Later starts ignore them. */
 type Accounts = readonly [rootPassword: string, user: string, password: string, database: string];
@@ -54,7 +55,7 @@ function postgresAccounts(command: Pick<Command, 'env'>, host: ProgramHost): Acc
 export const postgres: Model<Accounts> = {
   start(command, host) {
     const { argv, env } = command;
-    const version = versionOf(host, '18.6');
+    const version = versionOf(host, NEWEST.postgres);
     if (argv.includes('--version'))
       return { stdout: `postgres (PostgreSQL) ${version}\n`, exit: 0 };
     const directory = env['PGDATA'] ?? '/var/lib/postgresql/data';
@@ -92,7 +93,7 @@ export const postgres: Model<Accounts> = {
     else if (!databases.includes(database || user)) {
       error = `FATAL:  database "${database || user}" does not exist`;
     }
-    return text(JSON.stringify({ error, version: versionOf(host, '18.6'), databases }));
+    return text(JSON.stringify({ error, version: versionOf(host, NEWEST.postgres), databases }));
   },
 };
 
@@ -106,7 +107,7 @@ function mysqlAccounts(command: Pick<Command, 'env'>, host: ProgramHost): Accoun
 
 function mysqlVersion(host: ProgramHost): string {
   const isMariaDb = host.image.main === 'mariadbd';
-  return isMariaDb ? `${versionOf(host, '12.3.2')}-MariaDB` : versionOf(host, '26.7.0');
+  return isMariaDb ? `${versionOf(host, NEWEST.mariadb)}-MariaDB` : versionOf(host, NEWEST.mysql);
 }
 
 /** MySQL and MariaDB: their first start and logins. */

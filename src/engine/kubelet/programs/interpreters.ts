@@ -2,16 +2,17 @@ import { absolutePath, baseName } from '../../shell/paths.ts';
 import { bind, failure, flagOf, socketOf, unmodelled, versionOf } from './common.ts';
 import type { Command, Model, ProgramHost, Start } from './Program.ts';
 import { fileServer } from './web/WebConfig.ts';
+import { NEWEST } from '../images/imageEnv.ts';
 
 /** The option that prints a version, the text around it, the newest one, and the images tagged with it. */
 const VERSIONS: readonly (readonly [line: RegExp, text: string, newest: string, images: RegExp])[] =
   [
-    [/^node (-v|--version)$/, 'v%', '26.0.0', /\/node$/],
-    [/^python3? (-V|--version)$/, 'Python %', '3.14.7', /\/python$/],
-    [/^ruby (-v|--version)$/, 'ruby % [x86_64-linux]', '4.0.6', /\/ruby$/],
-    [/^php (-v|--version)$/, 'PHP % (cli)', '8.5.9', /\/php$/],
+    [/^node (-v|--version)$/, 'v%', NEWEST.node, /\/node$/],
+    [/^python3? (-V|--version)$/, 'Python %', NEWEST.python, /\/python$/],
+    [/^ruby (-v|--version)$/, 'ruby % [x86_64-linux]', NEWEST.ruby, /\/ruby$/],
+    [/^php (-v|--version)$/, 'PHP % (cli)', NEWEST.php, /\/php$/],
     [/^perl (-v|--version)$/, 'This is perl 5 (v%)', '5.44.0', /\/perl$/],
-    [/^go version$/, 'go version go% linux/amd64', '1.27.0', /\/golang$/],
+    [/^go version$/, 'go version go% linux/amd64', NEWEST.golang, /\/golang$/],
     [/^java --?version$/, 'openjdk version "%"', '25.0.4', /\/(openjdk|eclipse-temurin)$/],
   ];
 

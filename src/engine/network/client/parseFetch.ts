@@ -29,9 +29,9 @@ const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|
   no-progress-meter no-keepalive http1.1 g|globoff`;
 
 const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
-  header= U|user-agent= post-data= post-file= t|tries= no-check-certificate no-verbose no-cache`;
+  header= U|user-agent= post-data= post-file= t|tries= no-check-certificate no-verbose no-cache o=`;
 
-/** The Service `kubernetes`, the only address with HTTPS. */
+/** The Service `kubernetes`. Only the API server has HTTPS. */
 const API_SERVICE = /^(kubernetes(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.96\.0\.1)$/;
 
 const FORM = 'Content-Type: application/x-www-form-urlencoded';
@@ -52,7 +52,9 @@ export function parseUrl(tool: string, text: string): Url {
     throw new ToolError('(3) URL rejected: Malformed input to a URL function', 3);
   }
   const [, scheme = 'http', host = '', port, path = '/'] = m;
-  const tls = scheme === 'https' && API_SERVICE.test(host);
+  const tls = scheme === 'https' && (API_SERVICE.test(host) || port === '6443');
+  if (scheme === 'https' && !tls && /\.(?:com|io|org|net|sh|dev)$/.test(host))
+    throw new NotModelled(`https:// and the internet (${host})`);
   if (!tls && scheme.toLowerCase() !== 'http') throw new NotModelled(`${scheme}://`);
   return {
     host,
@@ -158,6 +160,7 @@ function wget(args: readonly string[], read: ReadFile): FetchCommand {
     args.filter((arg) => arg !== '-nv'),
     WGET_OPTIONS,
   );
+  if ((o.value('o') ?? '-') !== '-') throw new NotModelled('a log file; redirect standard error');
   const body = o.value('post-data') ?? o.values('post-file').map(read)[0];
   const agent = o.values('U').map((value) => `User-Agent: ${value}`);
   const requests = o.operands.map((text): HttpRequest => {

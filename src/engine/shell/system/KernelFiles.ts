@@ -132,6 +132,7 @@ export class KernelFiles implements FileSystem {
     // The host gives the lines that all processes share as those of `self`.
     const shared = files.get('/proc/self/status') ?? '';
     for (const [id, p] of [...processes, ['self', this.#process] as const]) {
+      files.set(`/proc/${id}/mounts`, mounts.join(''));
       for (const [name, text] of Object.entries(filesOfProcess(p))) {
         files.set(`/proc/${id}/${name}`, name === 'status' ? text + shared : text);
       }

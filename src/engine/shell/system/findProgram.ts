@@ -31,11 +31,11 @@ export interface ProgramSearch {
   readonly path: string | undefined;
 }
 
-function atPath(path: string, { host, files }: ProgramSearch): FoundProgram | NoProgram {
+function atPath(path: string, { host, files, cwd }: ProgramSearch): FoundProgram | NoProgram {
   const node = files.find(path);
   if (node && (node.kind !== 'file' || !files.allows(node, ACCESS.execute))) return 'denied';
   if (!node || node.text.startsWith(PROGRAM_MAGIC)) {
-    const name = USUAL_DIRECTORIES.has(dirName(path)) ? baseName(path) : path;
+    const name = USUAL_DIRECTORIES.has(dirName(absolutePath(cwd, path))) ? baseName(path) : path;
     const program = node?.text.slice(PROGRAM_MAGIC.length) ?? name;
     return host.tool(program) ? { path, program, argv: [path] } : 'not found';
   }

@@ -5,6 +5,7 @@ import { parseJson, parseStrings } from '../parseJson.ts';
 import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from '../Program.ts';
 import type { RedisReply } from './commands.ts';
 import { KEY_COMMANDS, matchesPattern, OK } from './commands.ts';
+import { NEWEST } from '../../images/imageEnv.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -13,7 +14,6 @@ interface RedisState {
   readonly entries: readonly (readonly [string, string | readonly string[]])[];
 }
 
-const NEWEST = '8.10.1';
 const KEYS_MAX = 2000;
 
 const DEFAULTS: Settings = {
@@ -76,7 +76,7 @@ function serverCommand(argv: readonly string[], state: RedisState, host: Program
     case 'info': {
       const role = settings['replicaof'] ? 'slave' : 'master';
       return reply(
-        `# Server\r\nredis_version:${versionOf(host, NEWEST)}\r\n\r\n# Replication\r\nrole:${role}\r\n`,
+        `# Server\r\nredis_version:${versionOf(host, NEWEST.redis)}\r\n\r\n# Replication\r\nrole:${role}\r\n`,
       );
     }
     case 'config get':
@@ -137,7 +137,7 @@ function execute(request: ServerRequest, state: RedisState, host: ProgramHost): 
 export const redis: Model<RedisState> = {
   start({ argv, env, cwd }, host) {
     if (/^(-v|--version)$/.test(argv[1] ?? '')) {
-      return { stdout: `Redis server v=${versionOf(host, NEWEST)}\n`, exit: 0 };
+      return { stdout: `Redis server v=${versionOf(host, NEWEST.redis)}\n`, exit: 0 };
     }
     const files = filesOf(host, cwd);
     const [path = '', ...options] = ` ${argv.slice(1).join(' ')}`.split(' --').map((s) => s.trim());

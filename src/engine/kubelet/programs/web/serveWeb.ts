@@ -10,6 +10,7 @@ import type { Outcome } from './WebRequest.ts';
 import { WebRequest } from './WebRequest.ts';
 import type { HttpResponse } from '../../../network/sockets/PodServers.ts';
 import { WELCOME_PAGE } from '../../images/serverFiles.ts';
+import { NEWEST } from '../../images/imageEnv.ts';
 
 /** nginx's default access log. In its image this is a link to the standard output. */
 export const ACCESS_LOG = '/var/log/nginx/access.log';
@@ -31,10 +32,10 @@ const TYPES = new Map(
 
 /** Returns the `Server` header. */
 export function serverName(flavor: WebConfig['flavor'], host: ProgramHost): string {
-  if (flavor === 'nginx') return `nginx/${versionOf(host, '1.31.4')}`;
+  if (flavor === 'nginx') return `nginx/${versionOf(host, NEWEST.nginx)}`;
   if (flavor !== 'apache') return flavor === 'python' ? 'SimpleHTTP/0.6' : '';
   const isOwnImage = host.image.main === 'httpd-foreground';
-  return isOwnImage ? `Apache/${versionOf(host, '2.4.68')} (Unix)` : 'Apache/2.4 (Debian)';
+  return isOwnImage ? `Apache/${versionOf(host, NEWEST.httpd)} (Unix)` : 'Apache/2.4 (Debian)';
 }
 
 function bodyOf({ status, body, notModelled }: Outcome, flavor: WebConfig['flavor']): string {

@@ -134,7 +134,9 @@ function copyTree(c: ToolContext, o: Options, from: string, to: string): boolean
 
 const copy: Tool = (c) => {
   const own = c.name === 'cp' ? 'r|R|recursive a|archive p L|dereference P|d' : '';
-  const o = parseOptions(c.args, `f|force n|no-clobber v|verbose t= T ${own}`);
+  const o = parseOptions(c.args, `f|force i|interactive n|no-clobber v|verbose t= T ${own}`);
+  if (o.has('i') && pairsOf(c, o).some(([, to]) => c.files.find(to)))
+    throw new NotModelled('the question of -i; the target exists');
   return pairsOf(c, o).filter(([from, to]) => !copyTree(c, o, from, to)).length > 0 ? 1 : 0;
 };
 

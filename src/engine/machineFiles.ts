@@ -1,0 +1,26 @@
+import type { ClusterCommand } from './api/ClusterCommand.ts';
+import { MANIFEST_FOLDER } from './api/ClusterCommand.ts';
+import type { ContainerdActor } from './kubelet/runtime/ContainerdActor.ts';
+import { AREA } from './kubelet/runtime/files/Disk.ts';
+import type { Simulation } from './sim/Simulation.ts';
+
+type FileCommand = Extract<ClusterCommand, { do: 'writeFile' }>;
+
+/** Returns why a `writeFile` command is invalid, or undefined. */
+export function fileError(
+  sim: Simulation,
+  { machine, path, file }: FileCommand,
+): string | undefined {
+  if (!sim.find(`${machine}/containerd`)) return `no machine ${machine}`;
+  const isValid = typeof path === 'string' && (file === null || typeof file?.text === 'string');
+  return isValid && path.startsWith('/') ? undefined : 'invalid file';
+}
+
+/** Writes or removes a file of a machine. A removed manifest leaves a null entry for the kubelet. */
+export function writeFile(sim: Simulation, { machine, path, file }: FileCommand): void {
+  const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
+  const isManifest = path.startsWith(`${MANIFEST_FOLDER}/`);
+  containerd.files.write(AREA.host + path, isManifest ? file : (file ?? undefined));
+  const kubelet = sim.find(`${machine}/kubelet`);
+  if (isManifest && kubelet?.up) sim.schedule(kubelet, sim.now, 'static.folderChanged', undefined);
+}
