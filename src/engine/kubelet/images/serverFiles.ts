@@ -1,3 +1,4 @@
+import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
 import type { FileNode } from '../../shell/FileSystem.ts';
 import { directoryNode, fileNode, linkNode } from '../runtime/files/FileTree.ts';
 import type { Image } from './Image.ts';
@@ -104,6 +105,8 @@ export function serverFiles(image: Image, tag: string): Nodes {
         '/etc/apache2/sites-enabled/000-default.conf': fileNode('DocumentRoot /var/www/html\n'),
         '/var/www/html': directoryNode(0o1777),
       };
+    case 'agnhost':
+      return { '/localhost.crt': fileNode(PLACEHOLDER_CERTIFICATE), '/uploads': directoryNode() };
     case 'postgres':
       return { '/var/lib/postgresql/data': directoryNode(0o1777) };
     case 'mysqld':

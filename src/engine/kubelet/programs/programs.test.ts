@@ -62,6 +62,16 @@ describe('[KU60] ports belong to the process', () => {
     expect(await lab.get('paused', ':8080')).toBe('000');
   });
 
+  it("serves agnhost's own files until they are moved", async () => {
+    await lab.start(
+      'files',
+      '{ image: registry.k8s.io/e2e-test-images/agnhost:2.55, args: [test-webserver] }',
+    );
+    expect(await lab.get('files', '/localhost.crt')).toMatch(/^200 .*BEGIN CERTIFICATE/);
+    await lab.sh('files', 'mv -v /localhost.crt /tmp/');
+    expect(await lab.get('files', '/localhost.crt')).toMatch(/^404/);
+  });
+
   it('fails the second server on a port of a Pod or of a node', async () => {
     await lab.start('two', '{ image: nginx }, { name: second, image: nginx }');
     expect(await lab.kubectl('logs two -c second')).toContain(
