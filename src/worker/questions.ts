@@ -30,6 +30,7 @@ import type { CellQuestion } from './why.ts';
 import { movesUnder, schedulerConfiguration, whatWouldHelp, whyAnswer, whyCell } from './why.ts';
 import { currentUsage, loadHistory, scalingDecisions, usageHistory } from './usageAnswers.ts';
 import { checkSize, runHash } from './presetLimits.ts';
+import { experiments } from './experiments.ts';
 
 /** A question about one node. */
 interface OfNode {
@@ -124,6 +125,8 @@ export const QUESTIONS = {
   /** Returns the outcome for applied objects in the copy. */
   forkOutlook,
   endFork,
+  /** The figures of a preset's experiments. */
+  experiments: ({ cluster }: Run) => experiments(cluster),
   /** State hash: 16 hexadecimal digits. */
   hash: ({ cluster }: Run): string => runHash(cluster),
   /** Virtual time, ms. */

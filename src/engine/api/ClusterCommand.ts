@@ -17,7 +17,10 @@ export interface RequestCommand {
   readonly background?: boolean;
 }
 
-/** A fault, or its end. Targets: `worker-1` a machine, `cp-1/etcd` a process. */
+/**
+ * A fault, or its end. Targets: `worker-1` a machine, `cp-1/etcd` a process; for `stop`, `start` and
+ * `restart` also `zone=zone-a`, all machines of a zone.
+ */
 export type Fault =
   /** Ends a machine or a process: SIGTERM, SIGKILL, or (machines mostly) loss of power. */
   | { readonly kind: 'stop'; readonly target: string; readonly how?: 'term' | 'kill' | 'power' }

@@ -18,6 +18,7 @@ import { serve } from './serve.ts';
 import { SIZE, size } from './size.ts';
 import { steady, STEADY } from './steady.ts';
 import { whyTable, WHY_TABLES } from './whyTable.ts';
+import { scale, SCALES } from './scale.ts';
 
 type Bench = (id: string) => void | Promise<void>;
 
@@ -41,6 +42,7 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
 const EXTRA: readonly (readonly [string, Bench])[] = [
   ['latency-chart', latencyChart],
   ['day', day],
+  ...SCALES.map((id) => [id, scale] as const),
   ['serve', serve],
   ['serve-memory', serve],
 ];

@@ -31,6 +31,7 @@ const DEFERRED = [
   'engine/network/kubeproxy/sourceRules.ts',
   'engine/preset/openPreset.ts',
   'lab/ModeLab.ts',
+  'worker/experiments.ts',
   'worker/labAnswer.ts',
   'worker/objectAnswer.ts',
   'worker/overview/listPage.ts',

@@ -1,0 +1,119 @@
+import type { Deployment } from '../engine/api/apps/deployment/fields.ts';
+import type { Node } from '../engine/api/core/node/fields.ts';
+import type { Pod } from '../engine/api/core/pod/fields.ts';
+import { ZONE_LABEL } from '../engine/api/machines.ts';
+import { prefixEnd, prefixOf } from '../engine/apiserver/storage.ts';
+import type { Cluster } from '../engine/Cluster.ts';
+import { isPodReady } from '../engine/controllers/common/pods.ts';
+import type { RuleSource } from '../engine/network/kubeproxy/RuleSource.ts';
+import { sourceNetfilter } from '../engine/network/kubeproxy/sourceRules.ts';
+import { MEASURED_SYNCS, syncMs } from '../engine/network/latency/syncCosts.ts';
+import { IpvsBalancer } from '../engine/network/netfilter/IpvsBalancer.ts';
+import { judgeAtNode } from '../engine/network/netfilter/judgeAtNode.ts';
+import { PMap } from '../engine/sim/PMap.ts';
+import { newestMember } from './newestMember.ts';
+import { schedulerOf } from './schedulerOf.ts';
+
+const ZONE = 'zone-c';
+
+function stored<T>(c: Cluster, prefix: string): T[] {
+  const found: T[] = [];
+  newestMember(c).state.kvs.range(
+    prefix,
+    prefixEnd(prefix),
+    (kv) => void found.push(kv.value as T),
+  );
+  return found;
+}
+
+/** Returns the next free name `single-N`, and the scheduler's decision for the last one. */
+function sampling(c: Cluster) {
+  const pods = stored<Pod>(c, `${prefixOf('pods', 'default')}single-`);
+  const n = Math.max(0, ...pods.map((p) => Number(p.metadata!.name!.slice('single-'.length)) || 0));
+  const d = schedulerOf(c)?.decision(`default/single-${n}`);
+  const last = d?.node
+    ? { key: d.key, node: d.node, nodes: d.nodes, examined: d.nodes - d.notSampled }
+    : undefined;
+  return { next: `single-${n + 1}`, last };
+}
+
+/** Counts the rules that a Pod's first packet to the last Service passes. Changes no kernel. */
+function rulesToLast(source: RuleSource): number {
+  const { clusterIP: dst = '', ports } =
+    source.services.findLast((s) => s.spec?.clusterIP?.includes('.'))?.spec ?? {};
+  const from = { protocol: 'tcp', src: '10.128.0.2', sport: 40_000, inInterface: 'cni0' } as const;
+  const packet = {
+    ...from,
+    dst,
+    dport: ports?.[0]?.port ?? 0,
+    mark: 0,
+    state: 'NEW',
+    dnat: false,
+  } as const;
+  const balancer = new IpvsBalancer({ last: new PMap(), loads: new PMap() });
+  const env = {
+    isLocal: () => false,
+    chance: () => true,
+    recent: { seen: () => false, note: () => undefined },
+  };
+  const { steps } = judgeAtNode(sourceNetfilter(source, packet, balancer), packet, env);
+  return steps.reduce((n, s) => n + s.result.walked, 0);
+}
+
+/** Describes the rules of the first two workers. */
+function proxies(c: Cluster) {
+  const first = c.config.controlPlanes.length;
+  return c.kernels.slice(first, first + 2).flatMap(({ kernel, machine }, i) => {
+    const { source } = kernel.state;
+    if (!source) return [];
+    const { mode, services } = source;
+    const changeMs = syncMs(MEASURED_SYNCS, mode, services.length, { full: false, runs: 1 });
+    const wanted = c.proxies[first + i]!.proxier.state.mode;
+    return {
+      machine,
+      mode,
+      wanted,
+      services: services.length,
+      rules: rulesToLast(source),
+      changeMs,
+    };
+  });
+}
+
+function zone(c: Cluster) {
+  const nodes = stored<Node>(c, prefixOf('nodes', '')).filter(
+    (n) => n.metadata?.labels?.[ZONE_LABEL] === ZONE,
+  );
+  return {
+    name: ZONE,
+    nodes: nodes.length,
+    off: c.machines.filter((m, i) => m.labels[ZONE_LABEL] === ZONE && !c.kernels[i]!.up).length,
+    notReady: nodes.filter((n) =>
+      n.status?.conditions?.some((x) => x.type === 'Ready' && x.status !== 'True'),
+    ).length,
+    tainted: nodes.filter((n) => n.spec?.taints?.some((t) => t.effect === 'NoExecute')).length,
+  };
+}
+
+/** Counts Pods, because the Deployment's status lags behind during a large rollout. */
+function rollout(c: Cluster) {
+  const kv = newestMember(c).state.kvs.get(`${prefixOf('deployments', 'default')}web`);
+  const { replicas = 0, template } = (kv?.value as Deployment | undefined)?.spec ?? {};
+  const image = template?.spec?.containers?.[0]?.image;
+  if (image === undefined) return undefined;
+  const ready = stored<Pod>(c, `${prefixOf('pods', 'default')}web-`).filter(isPodReady);
+  const updated = ready.filter((p) => p.spec!.containers![0]!.image === image).length;
+  return { replicas, image, updated, old: ready.length - updated };
+}
+
+/** Returns the figures of the four experiments of a preset; undefined for another cluster. */
+export function experiments(c: Cluster) {
+  return (
+    c.config.preset && {
+      sampling: sampling(c),
+      proxies: proxies(c),
+      zone: zone(c),
+      rollout: rollout(c),
+    }
+  );
+}
