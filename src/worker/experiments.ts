@@ -4,7 +4,7 @@ import type { Pod } from '../engine/api/core/pod/fields.ts';
 import { ZONE_LABEL } from '../engine/api/machines.ts';
 import { prefixEnd, prefixOf } from '../engine/apiserver/storage.ts';
 import type { Cluster } from '../engine/Cluster.ts';
-import { isPodReady } from '../engine/controllers/common/pods.ts';
+import { isPodReady } from '../engine/controllers/common/podCondition.ts';
 import type { RuleSource } from '../engine/network/kubeproxy/RuleSource.ts';
 import { sourceNetfilter } from '../engine/network/kubeproxy/sourceRules.ts';
 import { MEASURED_SYNCS, syncMs } from '../engine/network/latency/syncCosts.ts';

@@ -7,15 +7,24 @@ import { openFile } from '../stores/editorStore.ts';
 import { templateText } from '../stores/templateText.ts';
 import '../kit/dialog.css';
 import { Verbatim } from '../kit/Verbatim.tsx';
+import { PRESETS } from '../../scenarios/scenarios.ts';
 
-const GROUPS = [...new Set(TEMPLATES.map((x) => x.group))];
+/** A manifest, or a whole cluster. */
+type Entry = Template | { readonly id: string; readonly group: 'large' };
+
+const ENTRIES: readonly Entry[] = [
+  ...TEMPLATES,
+  ...PRESETS.toReversed().map(({ id }) => ({ id, group: 'large' as const })),
+];
+const GROUPS = [...new Set(ENTRIES.map((x) => x.group))];
 
 /** All templates: groups on the left, the chosen one's manifest on the right. */
 export function Gallery({ onClose }: { onClose: () => void }) {
-  const { t } = useTranslation('templates');
-  const [chosen, choose] = useState<Template>(TEMPLATES[0]!);
+  const { t, i18n } = useTranslation('templates');
+  const [chosen, choose] = useState<Entry>(TEMPLATES[0]!);
   const [text, setPreview] = useState('');
   useEffect(() => {
+    if (chosen.group === 'large') return undefined;
     let current = true;
     void templateText(chosen.id).then((x) => {
       if (current) setPreview(x);
@@ -24,8 +33,10 @@ export function Gallery({ onClose }: { onClose: () => void }) {
       current = false;
     };
   }, [chosen]);
-  const open = (x: Template): void => {
-    void templateText(x.id).then((content) => openFile(x.id, content));
+  const open = (x: Entry): void => {
+    if (x.group === 'large')
+      window.open(`?scenario=${x.id}&lang=${i18n.language}`, '_blank', 'noopener');
+    else void templateText(x.id).then((content) => openFile(x.id, content));
     onClose();
   };
   return (
@@ -40,7 +51,7 @@ export function Gallery({ onClose }: { onClose: () => void }) {
                 <section key={g} aria-label={t(`group.${g}`)}>
                   <h3>{t(`group.${g}`)}</h3>
                   <ul>
-                    {TEMPLATES.filter((x) => x.group === g).map((x) => (
+                    {ENTRIES.filter((x) => x.group === g).map((x) => (
                       <li key={x.id}>
                         <button
                           type="button"
@@ -60,9 +71,9 @@ export function Gallery({ onClose }: { onClose: () => void }) {
             </div>
             <div className="gallery-preview">
               <p>{t(`${chosen.id}.about`)}</p>
-              <Verbatim>{text}</Verbatim>
+              {chosen.group !== 'large' && <Verbatim>{text}</Verbatim>}
               <button type="button" className="primary" onClick={() => open(chosen)}>
-                {t('open')}
+                {t(chosen.group === 'large' ? 'openCluster' : 'open')}
               </button>
             </div>
           </div>

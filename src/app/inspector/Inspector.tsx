@@ -22,7 +22,10 @@ const load = withTexts(
 const Subject = late(load, Loading);
 
 const Overview = late(
-  withTexts(['overview'], async () => (await import('./overview/Overview.tsx')).Overview),
+  withTexts(
+    ['overview', 'experiments'],
+    async () => (await import('./overview/Overview.tsx')).Overview,
+  ),
 );
 
 const Content = memo(function Content() {

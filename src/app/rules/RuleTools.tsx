@@ -4,7 +4,7 @@ import { CopyButton } from '../kit/CopyButton.tsx';
 import { Finder } from '../session/Finder.tsx';
 import { session } from '../session/session.ts';
 import { useCluster } from '../stores/clusterStore.ts';
-import { PROXY_MODES, proxyModeOrder } from '../stores/proxyModes.ts';
+import { offeredModes, proxyModeOrder } from '../stores/proxyModes.ts';
 
 /** What the region shows of a node. */
 export type RulesView = 'rules' | 'connections' | 'syncs';
@@ -33,11 +33,11 @@ function ModeOf({ node }: { node: string }) {
       data-id="rules/mode"
       value={mode}
       onChange={(e) => {
-        const next = PROXY_MODES.find((m) => m === e.currentTarget.value);
+        const next = offeredModes().find((m) => m === e.currentTarget.value);
         if (next) void session.order(proxyModeOrder(next, { machine: node }));
       }}
     >
-      {PROXY_MODES.map((m) => (
+      {offeredModes().map((m) => (
         <option key={m}>{m}</option>
       ))}
     </select>

@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
 import { readCluster } from '../stores/clusterStore.ts';
-import { PROXY_MODES } from '../stores/proxyModes.ts';
+import { offeredModes } from '../stores/proxyModes.ts';
 import { useView } from '../stores/viewStore.ts';
 import {
   addWorker,
@@ -70,7 +70,7 @@ function powerEntries(target: string, up: boolean, t: T): readonly MenuEntry[] {
 function proxyEntries(node: string): readonly MenuEntry[] {
   const proxy = readCluster().components[`${node}/kube-proxy`];
   if (!proxy) return [];
-  return PROXY_MODES.map((m, i) => ({
+  return offeredModes().map((m, i) => ({
     id: `node/proxy-${m}`,
     label: `kube-proxy: ${m}`,
     apart: i === 0,

@@ -26,6 +26,7 @@ import { startCluster } from './startCluster.ts';
 import { NARROW, useMedia } from './useMedia.ts';
 import { useKeysOpen, useShortcuts } from './useShortcuts.ts';
 import { withTexts } from '../i18n/withTexts.ts';
+import { usePlayback } from '../stores/playback.ts';
 
 /** Connects the rendered page to the cluster and to the address. */
 async function begin(settings: Settings): Promise<void> {
@@ -53,6 +54,9 @@ const KeysDialog = late(
 
 const LiveNote = late(
   withTexts(['live'], async () => (await import('../live/LiveNote.tsx')).LiveNote),
+);
+const OpeningNote = late(
+  withTexts(['opening'], async () => (await import('./opening/OpeningNote.tsx')).OpeningNote),
 );
 const Block = late(async () => (await import('./block/Block.tsx')).Block);
 const LinkNote = late(
@@ -88,6 +92,7 @@ export function App({ settings }: { settings: Settings }) {
     return { controlPlanes: controlPlanes.length, workers: workers.length };
   }, [settings]);
   const { embed } = settings;
+  const opening = usePlayback((p) => p.opening !== undefined);
   useShortcuts();
   useEffect(() => {
     void begin(settings);
@@ -98,6 +103,7 @@ export function App({ settings }: { settings: Settings }) {
       <Guard what="page">
         <Frame machines={machines} embed={embed} />
       </Guard>
+      {opening && <OpeningNote />}
       <EngineNotes />
       <ShareNote />
       <LinkOverlays />

@@ -6,14 +6,14 @@ import { Mark } from '../kit/Mark.tsx';
 import { proxyMark } from '../kit/proxyMark.ts';
 import { session } from '../session/session.ts';
 import { useCluster } from '../stores/clusterStore.ts';
-import { PROXY_MODES, proxyModeOrder, proxyModes } from '../stores/proxyModes.ts';
+import { offeredModes, proxyModeOrder, proxyModes } from '../stores/proxyModes.ts';
 
 /** The mode of kube-proxy on all nodes, and the others that it can take. */
 export function ProxyMenu() {
   const { t } = useTranslation('shell');
   const modes = useCluster(proxyModes);
   const entries = (): readonly MenuEntry[] =>
-    PROXY_MODES.map((m) => ({
+    offeredModes().map((m) => ({
       id: `proxy/${m}`,
       label: m,
       hint: t(`mode.${m}`),

@@ -1,11 +1,16 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { SCENARIOS, scenarioOf } from '../../scenarios/scenarios.ts';
+import type { Scenario } from '../../scenarios/scenarios.ts';
+import { PRESETS, SCENARIOS, scenarioOf } from '../../scenarios/scenarios.ts';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
 import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { readSettings } from '../link/readSettings.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { startScenario } from './startScenario.ts';
+
+function sizeOf({ controlPlanes, workers, preset }: Scenario) {
+  return { controlPlanes: controlPlanes.length, workers: preset?.nodes ?? workers.length };
+}
 
 /** Machines that the open cluster has, or is going to have. */
 function useSize(): { controlPlanes: number; workers: number } {
@@ -14,8 +19,7 @@ function useSize(): { controlPlanes: number; workers: number } {
   const { nodes } = readCluster();
   const controlPlanes = machines.filter((m) => nodes[m]?.controlPlane).length;
   if (machines.length > 0) return { controlPlanes, workers: count - controlPlanes };
-  const own = scenarioOf(readSettings(window.location.search).scenario);
-  return { controlPlanes: own.controlPlanes.length, workers: own.workers.length };
+  return sizeOf(scenarioOf(readSettings(window.location.search).scenario));
 }
 
 /** Sizes of cluster to begin with; choosing one begins the open profile anew. */
@@ -23,12 +27,16 @@ export function ScenarioMenu() {
   const { t } = useTranslation('shell');
   const title = t('scenarioNodes', useSize());
   const entries = (): readonly MenuEntry[] =>
-    SCENARIOS.map((s) => {
-      const { controlPlanes, workers } = s;
-      const size = { controlPlanes: controlPlanes.length, workers: workers.length };
-      const label = t('scenarioNodes', size);
+    [...SCENARIOS, ...PRESETS].map((s) => {
+      const label = t('scenarioNodes', sizeOf(s));
       const act = (): void => void startScenario(s.id);
-      return { id: `scenario/${s.id}`, label, checked: label === title, act };
+      return {
+        id: `scenario/${s.id}`,
+        label,
+        checked: label === title,
+        act,
+        apart: s === PRESETS[0],
+      };
     });
   return (
     <LazyMenu

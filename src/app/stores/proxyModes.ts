@@ -4,6 +4,7 @@ import type {
   IpvsScheduler,
 } from '../../engine/api/ClusterCommand.ts';
 import type { ClusterView } from './clusterStore.ts';
+import { readCluster } from './clusterStore.ts';
 
 /** Modes that kube-proxy can be given. */
 export const PROXY_MODES: readonly ClusterProxyMode[] = [
@@ -12,6 +13,11 @@ export const PROXY_MODES: readonly ClusterProxyMode[] = [
   'nftables',
   'userspace',
 ];
+
+/** Returns the modes to choose from. A large cluster has no userspace mode. */
+export function offeredModes(): readonly ClusterProxyMode[] {
+  return PROXY_MODES.filter((m) => m !== 'userspace' || !readCluster().totals);
+}
 
 type Rows = Pick<ClusterView, 'components' | 'componentIds'>;
 

@@ -185,11 +185,6 @@ export class Informer<T extends KubeObject> implements Part {
     this.#shared?.rebase(this.state.store.snap());
   }
 
-  /** Calls the handlers for an object that was put into the cache directly. */
-  announce(object: T): void {
-    for (const l of this.#listeners) l.add?.(object);
-  }
-
   /** Lists at a version at least as new as the cache, so that it never goes back in time. */
   #list(): void {
     const { path, query } = this.options;

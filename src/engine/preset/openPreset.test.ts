@@ -63,10 +63,11 @@ function objectsOf(cluster: Cluster, resource: string): unknown[] {
   return list(resource, '', cluster)
     .filter((o) => !/^(coredns|kube-dns|cp-1)/.test(o.metadata!.name!))
     .map((o) => {
-      const generation = resource === 'endpointslices' ? 0 : o.metadata!.generation;
+      // These depend on the order in which Pods became ready.
+      const timing = resource.startsWith('endpoint') && { generation: 0, annotations: {} };
       return JSON.stringify({
         ...o,
-        metadata: { ...o.metadata, resourceVersion: '', generation },
+        metadata: { ...o.metadata, resourceVersion: '', ...timing },
       }).replaceAll(RANDOM, '*');
     })
     .sort()

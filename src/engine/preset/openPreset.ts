@@ -1,10 +1,8 @@
 import type { ClusterConfig, OnProgress } from '../api/ClusterConfig.ts';
 import type { Node } from '../api/core/node/fields.ts';
-import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import type { Informer } from '../client/Informer.ts';
 import { Cluster } from '../Cluster.ts';
 import type { NodeLifecycleController } from '../controllers/nodelifecycle/NodeLifecycleController.ts';
-import type { Actor } from '../sim/Actor.ts';
+import { Controller } from '../controllers/common/Controller.ts';
 import { MS } from '../sim/time.ts';
 import { fillInformers } from './fillInformers.ts';
 import { NodeCopier } from './NodeCopier.ts';
@@ -19,7 +17,7 @@ const PODS_MAX = 150_000;
 const SERVICES_MAX = 10_000;
 const PODS_PER_NODE = 108;
 
-/** Time for the controllers to process the nodes and to update the status of the DaemonSets. */
+/** Time for the status of the DaemonSets to be updated. */
 const SETTLE_US = 200 * MS;
 
 function check({ preset, workers, addons }: ClusterConfig): void {
@@ -37,15 +35,8 @@ function check({ preset, workers, addons }: ClusterConfig): void {
   }
 }
 
-/** Calls a process's handlers for the objects of an informer that are newer than a revision. */
-function announce(actor: Actor, resource: string, after: number): void {
-  const informer = actor.parts.get(resource) as Informer<KubeObject>;
-  for (const o of informer.list())
-    if (Number(o.metadata!.resourceVersion) > after) informer.announce(o);
-}
-
 /** Updates the state that the control plane and kube-proxy derive from their caches. */
-function updateComponents(c: Cluster, nodes: readonly Node[], revision: number): void {
+function updateComponents(c: Cluster, nodes: readonly Node[]): void {
   const { scheduler } = c.schedulers.find((s) => s.elector.leading)!;
   scheduler.lead(false);
   for (const { proxier } of c.proxies) proxier.adoptCaches();
@@ -55,8 +46,10 @@ function updateComponents(c: Cluster, nodes: readonly Node[], revision: number):
     'known'
   >;
   for (const { metadata } of nodes) known.set(metadata!.name!, metadata!.uid!);
-  announce(manager, 'nodes', revision);
-  announce(manager, 'daemonsets', 0);
+  for (const name of ['node-ipam-controller', 'ttl-controller', 'daemonset-controller']) {
+    const controller = manager.parts.get(name);
+    if (controller instanceof Controller) controller.activate();
+  }
   for (const actor of c.sim.actors) for (const part of actor.parts.values()) part.rebuild?.();
   scheduler.lead(true);
 }
@@ -80,7 +73,6 @@ export function openPreset(config: ClusterConfig, progress?: OnProgress): Cluste
     post(c, { path: '/api/v1/namespaces', body: { metadata: { name } } });
   }
   runUntilQuiet(c, sample.cluster.sim.now);
-  const { revision } = c.etcds[0]!.etcd.state;
   const records = new Records(c);
   const nodeCopier = new NodeCopier(sample, c);
   const nodes = workers.map((_, i) => {
@@ -96,7 +88,7 @@ export function openPreset(config: ClusterConfig, progress?: OnProgress): Cluste
   records.commit();
   fillInformers(c);
   progress?.('caches', 0.82);
-  updateComponents(c, nodes, revision);
+  updateComponents(c, nodes);
   progress?.('caches', 0.92);
   c.sim.runUntil(c.sim.now + SETTLE_US);
   return c;

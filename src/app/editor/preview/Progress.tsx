@@ -10,7 +10,13 @@ export function Progress({ seen, onStop }: { seen: LookAhead; onStop: () => void
   if (phase === 'failed') {
     return (
       <p role="alert" className="preview-fault">
-        {t('failed')} <code>{fault}</code>
+        {fault === 'TooLarge' ? (
+          t('tooLarge')
+        ) : (
+          <>
+            {t('failed')} <code>{fault}</code>
+          </>
+        )}
       </p>
     );
   }

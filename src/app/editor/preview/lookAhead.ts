@@ -6,6 +6,7 @@ import { session } from '../../session/session.ts';
 import { namespaceOf, useContextOf } from '../../stores/contextStore.ts';
 import type { DocumentDiff } from './diffOf.ts';
 import { diffOf } from './diffOf.ts';
+import type { KubariumError } from '../../../protocol/Kubarium.ts';
 
 /** Length of a preview in virtual time. */
 export const AHEAD_S = 60;
@@ -83,7 +84,10 @@ export async function lookAhead(
     shownAt = performance.now();
     onProgress(known);
   };
-  const fork = await session.order({ ask: 'fork' });
+  const fork = await session.order({ ask: 'fork' }).catch(({ code, message }: KubariumError) => {
+    tell({ phase: 'failed', fault: code === 'TooLarge' ? code : message }, true);
+  });
+  if (!fork) return;
   try {
     await tryOut(text, fork, tell, signal);
   } catch (error) {

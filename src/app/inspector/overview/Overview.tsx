@@ -5,6 +5,7 @@ import { formatNumber } from '../../kit/formatNumber.ts';
 import { Mark } from '../../kit/Mark.tsx';
 import { useCluster } from '../../stores/clusterStore.ts';
 import { useLargeView } from '../../stores/largeView.ts';
+import { Experiments } from '../experiments/Experiments.tsx';
 import './overview.css';
 
 function StatusRow({ row, all }: { row: StatusCount; all: number }) {
@@ -54,6 +55,7 @@ export function Overview() {
     <div className="inspector-pad">
       <h2>{t('totals')}</h2>
       <Totals />
+      <Experiments />
       <p className="prose">{t('totals.hint')}</p>
     </div>
   );

@@ -2,9 +2,9 @@ import { useTranslation } from 'react-i18next';
 import type { ClusterProxyMode, IpvsScheduler } from '../../../engine/api/ClusterCommand.ts';
 import { session } from '../../session/session.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
-import { PROXY_MODES, proxyModeOrder } from '../../stores/proxyModes.ts';
+import { offeredModes, proxyModeOrder } from '../../stores/proxyModes.ts';
 
-const MODES = PROXY_MODES.filter((m) => m !== 'ipvs');
+const plainModes = () => offeredModes().filter((m) => m !== 'ipvs');
 const SCHEDULERS: readonly IpvsScheduler[] = [
   'rr',
   'wrr',
@@ -48,7 +48,7 @@ export function ProxyChoice() {
       onChange={(e) => choose(e.currentTarget.value)}
     >
       {chosen === '' && <option value="">{t('proxyMixed')}</option>}
-      {MODES.map((m) => (
+      {plainModes().map((m) => (
         <option key={m}>{m}</option>
       ))}
       <optgroup label="ipvs">
