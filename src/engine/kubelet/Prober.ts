@@ -63,6 +63,8 @@ interface Probed {
   /** Version of the results when this result was read. */
   verdicts: number;
   result: Result;
+  /** The last connection. */
+  reached: Reached | undefined;
 }
 
 /** A probe's result: true for success, false for failure, undefined for unknown. */
@@ -270,16 +272,18 @@ export class Prober implements Part, ProbeVerdicts {
     const found = this.#find(key, w);
     if (!found || w.onHold || this.#endsFirst(key, w)) return;
     w.busy = true;
-    if (found.call.call === 'connect') this.#connect(w, found.call, found.asked);
+    if (found.call.call === 'connect') this.#connect(w, found.call, found);
     else this.#cri.ask(found.call, 'prober.answered', found.asked);
   }
 
   /** Connects from the kubelet to the container. An immediate response needs no queue entry. */
-  #connect(w: ProbeWorker, call: Connect, data: Asked): void {
-    const reached = this.#options.reach(call);
+  #connect(w: ProbeWorker, call: Connect, found: Probed): void {
+    const isRepeated = found.reached?.repeat?.() ?? false;
+    if (!isRepeated) found.reached = this.#options.reach(call);
+    const { reached, asked: data } = found;
     if (!reached) return this.#cri.ask(call, 'prober.answered', data);
     const { answer, delayUs } = reached;
-    if (delayUs === 0) this.#judge(w, answer, data);
+    if (delayUs === 0) this.#judge(w, answer, data, found);
     else this.#actor.after(delayUs, 'prober.answered', { ...answer, data });
   }
 
@@ -329,7 +333,7 @@ export class Prober implements Part, ProbeVerdicts {
     const call = callOf(w.containerID, spec, probe);
     const asked = { key, tries: 1 };
     const verdict = `${w.type} ${w.containerID}`;
-    const unknown = { statuses: -1, verdicts: -1, result: undefined };
+    const unknown = { statuses: -1, verdicts: -1, result: undefined, reached: undefined };
     return { status, spec, probe, call, asked, verdict, ...unknown };
   }
 
@@ -349,11 +353,10 @@ export class Prober implements Part, ProbeVerdicts {
 
   #answered(a: CriAnswer<Asked>): void {
     const w = this.state.workers.edit(a.data.key);
-    if (w?.busy) this.#judge(w, a, a.data);
+    if (w?.busy) this.#judge(w, a, a.data, this.#probed.get(a.data.key));
   }
 
-  #judge(w: ProbeWorker, a: Answer, { key, tries }: Asked): void {
-    const found = this.#probed.get(key);
+  #judge(w: ProbeWorker, a: Answer, { key, tries }: Asked, found: Probed | undefined): void {
     const spec = found?.spec ?? containerNamed(w.pod, w.container)!;
     const probe = found?.probe ?? specOf(spec, w.type)!;
     const podIP = (): string => this.#options.statusOf(w.uid)?.podIP ?? '';

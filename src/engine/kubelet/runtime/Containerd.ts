@@ -163,7 +163,6 @@ export class Containerd implements Part {
 
   rebuild(): void {
     this.#byId.clear();
-    this.listeners.rebuild();
     this.state.pods.forEach((p) => this.#index(p));
   }
 

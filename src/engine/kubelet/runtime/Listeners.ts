@@ -9,6 +9,8 @@ import { MS, SECOND } from '../../sim/time.ts';
 import { imageCode } from '../imageCode.ts';
 import type { Reply, ServerRequest, Upstream } from '../programs/Program.ts';
 import { beginRequest } from './beginRequest.ts';
+import type { Output } from './containerLog.ts';
+import { writtenLines } from './containerLog.ts';
 import type { CriAnswer, CriAsked, CriCall } from './Cri.ts';
 import { fakeOf, phaseOf } from './fakes.ts';
 import { AREA } from './files/Disk.ts';
@@ -22,6 +24,8 @@ type Connect = Extract<CriCall, { call: 'connect' }>;
 export interface Reached {
   readonly answer: Pick<CriAnswer, 'status' | 'error'>;
   readonly delayUs: number;
+  /** Connects again with this result. Does nothing and returns false when the result may differ. */
+  readonly repeat?: () => boolean;
 }
 
 /** A request whose server waits for a request of its own. */
@@ -30,13 +34,6 @@ interface Waiting {
   readonly request: ServerRequest;
   /** A client on the network, or the kubelet. */
   readonly client: HttpArrived | CriAsked;
-}
-
-interface CachedProbe {
-  readonly version: number;
-  readonly bound: Bound;
-  readonly reply: Reply;
-  readonly reached: Reached;
 }
 
 const REFUSED: Reached = { answer: { error: 'connection refused' }, delayUs: 0 };
@@ -80,17 +77,12 @@ export class Listeners implements PodServers {
   readonly #actor: Actor;
   readonly #runtime: RuntimeView;
   readonly #programs: Programs;
-  /** Derived. */
-  #probes = new WeakMap<Connect, CachedProbe>();
+  #remote: { readonly version: number } | undefined;
 
   constructor(actor: Actor, runtime: RuntimeView, programs: Programs) {
     this.#actor = actor;
     this.#runtime = runtime;
     this.#programs = programs;
-  }
-
-  rebuild(): void {
-    this.#probes = new WeakMap();
   }
 
   listener(uid: string, { dst, dport }: HttpArrived['packet']): string | undefined {
@@ -121,18 +113,15 @@ export class Listeners implements PodServers {
    * the probe then needs `connect`.
    */
   reach(call: Connect): Reached | undefined {
-    let known = this.#probes.get(call);
-    if (known?.version !== this.#version()) {
-      const bound = this.#probed(call);
-      if (!bound) return REFUSED;
-      if (call.path === undefined) return OPEN;
-      const reply = this.#reply(bound, this.#probeRequest(call));
-      if (reply.upstream) return undefined;
-      known = { version: this.#version(), bound, reply, reached: reachedBy(reply, call.timeoutUs) };
-      if (reply.cacheable) this.#probes.set(call, known);
-    }
-    this.#apply(known.bound, known.reply);
-    return known.reached;
+    const bound = this.#probed(call);
+    if (!bound) return REFUSED;
+    if (call.path === undefined) return OPEN;
+    const reply = this.#reply(bound, this.#probeRequest(call));
+    if (reply.upstream) return undefined;
+    const { answer, delayUs } = reachedBy(reply, call.timeoutUs);
+    this.#apply(bound, reply);
+    if (!reply.cacheable || reply.notModelled) return { answer, delayUs };
+    return { answer, delayUs, repeat: this.#repetition(bound.container, writtenLines(reply)) };
   }
 
   /** Handles the kubelet's call `connect`. */
@@ -165,11 +154,21 @@ export class Listeners implements PodServers {
     else this.#actor.after(delayUs, 'processes.connected', { asked, answer });
   }
 
+  #repetition(container: string, lines: readonly Output[]): () => boolean {
+    const version = this.#version();
+    return () => {
+      if (version !== this.#version()) return false;
+      this.#actor.sim.changes(this.#actor);
+      if (lines.length > 0) this.#runtime.processes.log(container, lines);
+      return true;
+    };
+  }
+
   /** Increases with every change that can affect a reply. */
   #version(): number {
     const { state, files } = this.#runtime;
-    const disks = files.disk.entries.version + files.diskOf(AREA.remote).entries.version;
-    return state.servers.version + state.specs.version + disks;
+    this.#remote ??= files.diskOf(AREA.remote).entries;
+    return state.servers.version + state.specs.version + state.disk.version + this.#remote.version;
   }
 
   /** The kubelet connects to the Pod's address, so any of its containers may answer. */

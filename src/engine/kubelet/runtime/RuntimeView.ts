@@ -1,5 +1,6 @@
 import type { PMap } from '../../sim/PMap.ts';
 import type { Server, Written } from '../programs/Program.ts';
+import type { Output } from './containerLog.ts';
 import type { CriAnswer, CriAsked, NewContainer } from './Cri.ts';
 import type { MachineFiles } from './files/MachineFiles.ts';
 import type { RuntimeContainer, RuntimePod } from './RuntimePod.ts';
@@ -10,6 +11,7 @@ export interface RuntimeView {
     readonly pods: PMap<string, RuntimePod>;
     readonly specs: PMap<string, NewContainer>;
     readonly servers: PMap<string, readonly Server[]>;
+    readonly disk: { readonly version: number };
   };
   readonly files: MachineFiles;
   pod(uid: string): RuntimePod;
@@ -24,6 +26,7 @@ export interface RuntimeView {
     usageFiles(container: string): Readonly<Record<string, string>>;
   };
   readonly processes: {
+    log(container: string, lines: readonly Output[]): void;
     signal(container: string, pid: number, name: 'TERM'): void;
     /** Passes a request to the `nc -l` that waits for it. */
     resume(container: string, pid: number, request: string): void;

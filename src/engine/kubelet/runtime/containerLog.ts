@@ -14,19 +14,13 @@ export function outputLines(stream: Output['stream'], text: string): readonly Ou
     .map((line) => ({ stream, text: line }));
 }
 
-const split = new WeakMap<object, readonly Output[]>();
-
-/** Returns the lines of both streams. They are cached, because each probe repeats the same reply. */
+/** Returns the lines of both streams. */
 export function writtenLines(
   written: Readonly<Partial<Record<Output['stream'], string | undefined>>>,
 ): readonly Output[] {
-  let lines = split.get(written);
-  if (!lines) {
-    const of = (stream: Output['stream']) =>
-      written[stream] ? outputLines(stream, written[stream]) : [];
-    split.set(written, (lines = [...of('stdout'), ...of('stderr')]));
-  }
-  return lines;
+  const of = (stream: Output['stream']) =>
+    written[stream] ? outputLines(stream, written[stream]) : [];
+  return of('stdout').concat(of('stderr'));
 }
 
 /** A line of a container's log. */
