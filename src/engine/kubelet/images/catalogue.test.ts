@@ -10,7 +10,8 @@ const NAMES = {
     public.ecr.aws/docker/library/busybox:1.28 mongo grafana/grafana nginx@sha256:${'ab'.repeat(32)}`,
   standIn: 'myapp web:1 acme/shop:2.3 ghcr.io/acme/api:sha-1f3 localhost:5000/app redhat/ubi7 go',
   slip: 'ngnix nignx:1.27 nginxx busybx redis123 grafana/grafna registry.k8s.io/puase postgress',
-  noTag: `nginx:1.161 nginx:9.99 nginx:1.91 nginx:v1 nginx:lastest nginx:1.27-alpne nginx:1.27.99
+  noTag: `acme/shop:404
+    nginx:1.161 nginx:9.99 nginx:1.91 nginx:v1 nginx:lastest nginx:1.27-alpne nginx:1.27.99
     busybox:2 nginx:no-such mysql:6 centos gcr.io/google-samples/kubernetes-bootcamp:v10`,
   private: 'registry.example.com/app:1 acme.azurecr.io/web 10.0.0.9:5000/nginx jane/app-private',
   missing: 'nonexistent-image acme/does-not-exist:1',

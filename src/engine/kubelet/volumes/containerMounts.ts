@@ -6,6 +6,20 @@ import type { VolumeSources } from './projection.ts';
 import { isProjected, projectedFiles } from './projection.ts';
 import { storageOf } from './storage.ts';
 
+/** Validates the expansion of a `subPathExpr`. An empty variable counts as missing. */
+function subPathError(
+  expression: string,
+  path: string,
+  env: Readonly<Record<string, string>>,
+): string | undefined {
+  const names = new Set([...expression.matchAll(/\$\$|\$\(([^)]+)\)/g)].flatMap((m) => m[1] ?? []));
+  const missing = [...names].filter((name) => !env[name]).sort();
+  if (missing.length > 0) return `missing value for ${missing.join(', ')}`;
+  if (path.startsWith('/')) return `error SubPath \`${path}\` must not be an absolute path`;
+  if (!path.split('/').includes('..')) return undefined;
+  return `unable to provision SubPath \`${path}\`: must not contain '..'`;
+}
+
 /** Returns the mounts of a container, or an error. Models: pkg/kubelet/kubelet_pods.go makeMounts */
 export function containerMounts(
   c: Container,
@@ -19,8 +33,8 @@ export function containerMounts(
     const v = volumes.find(({ name }) => name === m.name);
     if (!v) return `cannot find volume "${m.name}" to mount into container "${c.name}"`;
     const given = m.subPathExpr ? expand(m.subPathExpr, env) : (m.subPath ?? '');
-    const missing = m.subPathExpr && /\$\((\w+)\)/.exec(given)?.[1];
-    if (missing) return `missing value for ${missing}`;
+    const error = m.subPathExpr && subPathError(m.subPathExpr, given, env);
+    if (error) return error;
     const subPath = absolutePath('/', given).slice(1);
     const path = absolutePath('/', m.mountPath ?? '');
     const place = { path, volume: v.name!, ...(subPath && { subPath }) };

@@ -154,3 +154,17 @@ describe('[KU65] projected files', () => {
     expect(JSON.parse(await curl(withToken))).toMatchObject({ kind: 'PodList', items: [{}] });
   });
 });
+
+it.each([
+  ['empty', '', 'missing value for DIR'],
+  ['absolute', '/a', 'must not be an absolute path'],
+  ['upward', 'a/..', "must not contain '..'"],
+])('refuses a subPathExpr with an %s value', async (name, value, error) => {
+  const mounts = 'volumeMounts: [{ name: v, mountPath: /v, subPathExpr: $(DIR) }]';
+  await lab.start(
+    name,
+    `{ ${SLEEPER}, env: [{ name: DIR, value: "${value}" }], ${mounts} }`,
+    'volumes: [{ name: v }]',
+  );
+  expect(await lab.events(name)).toContain(error);
+});
