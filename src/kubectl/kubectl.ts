@@ -152,7 +152,8 @@ function takesValue(w: string): boolean {
   return spec !== undefined && spec.type !== 'bool';
 }
 
-async function invocation(
+/** Parses a verb's words and connects its client. */
+export async function invocation(
   command: Command,
   verb: string,
   words: readonly string[],
@@ -168,9 +169,12 @@ async function invocation(
   }
   if (flags.has('record'))
     env.err('Flag --record has been deprecated, --record will be removed in the future\n');
-  const { namespace, token } = await checkConfig({ verb, flags, env }, command.flags);
-  const as = flags.text('as');
-  const groups = flags.list('as-group');
+  const { namespace, token, user } = await checkConfig({ verb, flags, env }, command.flags);
+  if (user && flags.has('as'))
+    throw new KubectlError('not modelled: --as with a client certificate');
+  // The connection has no TLS, so the administrator impersonates the user of a certificate.
+  const as = user?.name ?? flags.text('as');
+  const groups = user?.groups ?? flags.list('as-group');
   const headers = {
     ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     ...(as === '' ? {} : { 'impersonate-user': as }),

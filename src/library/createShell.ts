@@ -3,7 +3,7 @@ import { durationText } from '../kubectl/cli/goDuration.ts';
 import type { ProfileHost } from '../kubectl/shell/profileClusters.ts';
 import { profileClusters } from '../kubectl/shell/profileClusters.ts';
 import type { ShellFiles } from '../kubectl/shell/HomeFiles.ts';
-import type { ShellIo } from '../kubectl/shell/Shell.ts';
+import type { ShellIo } from '../kubectl/shell/Workstation.ts';
 import { pageConfig } from '../kubectl/shell/pageConfig.ts';
 import { Shell } from '../kubectl/shell/Shell.ts';
 import type { Order } from '../protocol/orders.ts';
@@ -49,6 +49,18 @@ export function createShell(driver: Driver, files?: ShellFiles): Shell {
   return new Shell(driver, { config, clusters, files });
 }
 
+const idleHandlers = new Set<() => void>();
+const runIdleHandlers = (): void => idleHandlers.forEach((handler) => handler());
+
+/** Calls a handler when the process has nothing left to do. Returns a function that removes it. */
+function onIdle(handler: () => void): () => void {
+  if (idleHandlers.add(handler).size === 1) process.on('beforeExit', runIdleHandlers);
+  return () => {
+    idleHandlers.delete(handler);
+    if (idleHandlers.size === 0) process.off('beforeExit', runIdleHandlers);
+  };
+}
+
 /** Runs a command and interrupts it after `us` of cluster time. Returns its exit code. */
 export async function withTimeout(
   driver: Driver,
@@ -58,7 +70,10 @@ export async function withTimeout(
 ): Promise<number> {
   const stop = new AbortController();
   const clear = driver.after(us, () => stop.abort());
-  const code = await command(stop.signal).finally(clear);
+  // A command that only listens, such as port-forward, does not run the clock; Node would exit.
+  const runOut = (): void => void driver.sleep(us, stop.signal).catch(() => stop.abort());
+  const remove = onIdle(runOut);
+  const code = await command(stop.signal).finally(clear).finally(remove);
   if (!stop.signal.aborted) return code;
   io.err(`kubarium: interrupted after ${durationText(us)} of cluster time\n`);
   return TIMED_OUT;

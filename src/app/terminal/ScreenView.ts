@@ -89,7 +89,10 @@ export class ScreenView {
     else if (did === 'end') session.endInput();
     else if (did === 'clear') session.clear();
     else if (did === 'complete' && session.prompt === '> ') this.#editor.insert('  ');
-    else if (did === 'complete' && (!session.isRunning || session.prompt === undefined))
+    else if (
+      did === 'complete' &&
+      (!session.isRunning || session.prompt === undefined || session.shell.isRemote)
+    )
       await this.#complete();
   }
 

@@ -3,6 +3,8 @@ import { textAt } from '../print/read.ts';
 import type { Invocation } from './Command.ts';
 import type { FlagTable } from './flags.ts';
 import { configPath, loadConfig } from './kubeconfig.ts';
+import type { CertificateUser } from '../pki/certificateUser.ts';
+import { certificateUser } from '../pki/certificateUser.ts';
 
 /** Verbs that need no API server and no context. */
 const LOCAL = /^(?:config|completion|options|kustomize|help|plugin)\b/;
@@ -16,6 +18,8 @@ interface Connection {
   readonly namespace: string;
   /** Is absent for the administrator, who has a client certificate. */
   readonly token?: string;
+  /** The user of another client certificate. */
+  readonly user?: CertificateUser;
 }
 
 /** Resolves context, cluster and user as kubectl does before it dials, with its refusals. */
@@ -29,9 +33,11 @@ export async function checkConfig(
   const given = (name: string): string => (Object.hasOwn(own, name) ? '' : flags.text(name));
   const path = configPath(c);
   const chooses =
-    path || config.added?.current || ['context', 'cluster', 'user', 'server'].some(given);
+    path ||
+    config.added?.current ||
+    ['context', 'cluster', 'user', 'server', 'client-certificate'].some(given);
   if (!chooses || LOCAL.test(verb) || flags.bool('client')) return { namespace: config.namespace };
-  if (path !== '' && env.readFile?.(path) === undefined)
+  if (/^[^:]+$/.test(path) && env.readFile?.(path) === undefined)
     throw new KubectlError(`stat ${path}: no such file or directory`);
   const file = await loadConfig(c);
   const name = given('context') || file.current;
@@ -56,10 +62,15 @@ export async function checkConfig(
     throw new KubectlError(`not modelled: another server than ${config.server}`);
   }
   const namespace = textAt(context, 'namespace') || 'default';
-  if (user === config.user) return { namespace };
+  const entry = given('client-certificate')
+    ? { 'client-certificate': given('client-certificate'), 'client-key': given('client-key') }
+    : file.user.get(user)!;
+  const certified = certificateUser(env, entry);
+  if (certified) return { namespace, user: certified };
+  if (user === config.user && !given('client-certificate')) return { namespace };
   const token = given('token') || textAt(file.user.get(user), 'token');
   if (token !== '') return { namespace, token };
   throw new KubectlError(
-    `not modelled: credentials other than a token; use --as=${user} as the administrator`,
+    `not modelled: credentials other than a token or a certificate from this terminal's openssl; use --as=${user} as the administrator`,
   );
 }

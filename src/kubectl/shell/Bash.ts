@@ -38,6 +38,10 @@ const TICK_US = 100_000;
 const FREE_SLICES = 20;
 const SLICE_US = 10e6;
 
+/** Courses read these paths on a node. */
+const OF_NODES = /^\/(?:etc\/kubernetes|var\/lib\/kubelet|mnt)\b/;
+const FILE_TOOLS = /^(?:cat|ls|less|grep|cp|mv|mkdir|tee|openssl)$/;
+
 /** The terminal of a `Bash`. */
 export interface BashTerminal extends Keyboard {
   /** The clock runs by itself. */
@@ -82,7 +86,7 @@ export class Bash {
     };
     this.system = new System({
       fs: w.files,
-      hostname: 'workstation',
+      hostname: w.node?.name ?? 'workstation',
       busybox: false,
       virtualTime: false,
       now: () => this.#now(),
@@ -179,7 +183,12 @@ export class Bash {
     return (c) => {
       const paths =
         c.state === undefined ? c.args.filter((a) => /^[^\s]{0,255}\/[\w.-]+$/.test(a)) : [];
-      for (const path of paths) this.#workstation.files.discover(absolutePath(c.cwd, path));
+      const { files, node } = this.#workstation;
+      for (const path of paths) files.discover?.(absolutePath(c.cwd, path));
+      const missing =
+        FILE_TOOLS.test(c.name) && c.args.find((a) => OF_NODES.test(a) && !c.files.find(a));
+      if (missing && !node && c.state === undefined)
+        c.err(`hint: ${missing} belongs to a node: first run "ssh cp-1" or "ssh worker-1"\n`);
       return tool(c);
     };
   }

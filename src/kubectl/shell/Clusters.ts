@@ -1,5 +1,10 @@
 import type { ProfileRow } from '../../protocol/profiles.ts';
-import type { NodeKernel } from './nodeTools.ts';
+import type { Order, Results } from '../../protocol/orders.ts';
+
+/** Sends an order or a question to the host of the clusters. */
+export type SendOrder = <A extends Order['ask']>(
+  order: Extract<Order, { ask: A }>,
+) => Promise<Results[A]>;
 
 /** The size of a new profile. */
 export interface ProfileSize {
@@ -17,6 +22,6 @@ export interface Clusters {
   start(name: string, size: ProfileSize): Promise<void>;
   /** Deletes a profile that is not open. */
   remove(name: string): Promise<void>;
-  /** Returns a node's kernel state in the open profile, or undefined for an unknown node. */
-  kernel(node: string): Promise<NodeKernel | undefined>;
+  /** Reaches the machines of the open profile. */
+  readonly order: SendOrder;
 }

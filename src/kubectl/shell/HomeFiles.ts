@@ -1,7 +1,8 @@
-import type { FileNode, FileSystem, Mount } from '../../engine/shell/FileSystem.ts';
+import type { FileNode, Mount } from '../../engine/shell/FileSystem.ts';
 import { childPath, dirName, isWithin } from '../../engine/shell/paths.ts';
 import { MemoryFiles } from '../../engine/shell/system/MemoryFiles.ts';
 import { FileError } from '../../engine/shell/ToolError.ts';
+import type { TerminalFiles } from './Workstation.ts';
 
 /**
  * The files that a shell shares with its host: the page's editor, or a real folder. Names are
@@ -29,7 +30,7 @@ export const HOME = '/root';
 const SYSTEM = /^\/(?:(?:usr\/(?:local\/)?)?s?bin|dev|proc|sys)(?:\/|$)/;
 
 /** The host's files within a file system in memory, which also keeps modes and empty directories. */
-export class HomeFiles implements FileSystem {
+export class HomeFiles implements TerminalFiles {
   readonly directory: string;
   readonly #host: ShellFiles | undefined;
   readonly #memory: MemoryFiles;
@@ -88,19 +89,16 @@ export class HomeFiles implements FileSystem {
     return this.#memory.mounts();
   }
 
-  /** Writes a file that the host does not get. */
   provide(path: string, text: string): void {
     this.#keepParents(path);
     this.#private.add(path);
     this.#memory.put(path, { ...this.#plain, text });
   }
 
-  /** Makes a file reachable that the host can read but does not list. */
   discover(path: string): void {
     if (!this.get(dirName(path)) && this.get(path)) this.#keepParents(path);
   }
 
-  /** Shows a file in the host's editor; returns false when it has none. */
   open(path: string, text: string): boolean {
     if (!this.#host?.open) return false;
     this.#host.open(this.#nameOf(path), text);

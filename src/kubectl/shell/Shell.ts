@@ -14,18 +14,7 @@ import type { Completions } from './completions.ts';
 import type { ShellFiles } from './HomeFiles.ts';
 import { HOME, HomeFiles } from './HomeFiles.ts';
 import { pageConfig } from './pageConfig.ts';
-import type { Workstation } from './Workstation.ts';
-
-/** The terminal of a command. Background jobs write to that of the latest command. */
-export interface ShellIo {
-  readonly out: (text: string) => void;
-  readonly err: (text: string) => void;
-  readonly clear: () => void;
-  /** Reads a line; returns undefined at the end of the input. The signal withdraws the request. */
-  readonly ask?: (prompt: string, signal: AbortSignal) => Promise<string | undefined>;
-  /** Is awaited after a file was opened in the editor. */
-  readonly pause?: () => Promise<void>;
-}
+import type { LoginShell, ShellIo, Workstation } from './Workstation.ts';
 
 /** What a shell has besides its way to the API. */
 interface Surroundings {
@@ -71,6 +60,7 @@ export class Shell {
   #io: ShellIo | undefined;
   #foreground: Foreground | undefined;
   #onInterrupt: (() => void) | undefined;
+  #onComplete: LoginShell['complete'] | undefined;
 
   constructor(transport: Transport, around: Surroundings = {}, shared?: Workstation) {
     const { config = pageConfig(), clusters, history = [] } = around;
@@ -83,7 +73,7 @@ export class Shell {
       ports: new LocalPorts(),
       files: new HomeFiles(around.files, transport.now()),
     };
-    for (const [name, text] of shared ? [] : Object.entries(ETC))
+    for (const [name, text] of shared && !shared.node ? [] : Object.entries(ETC))
       this.#workstation.files.provide(`/etc/${name}`, text);
     this.#bash = new Bash(this.#workstation, {
       output: (stream, text) => this.#output(stream, text),
@@ -95,6 +85,8 @@ export class Shell {
       ask: (prompt, signal) => this.#readLine(prompt, signal),
       pause: () => Promise.resolve().then(this.#io?.pause),
       onInterrupt: (handler) => (this.#onInterrupt = handler),
+      onComplete: (handler) => (this.#onComplete = handler),
+      login: (machine) => new Shell(transport, { live: around.live }, machine),
     });
   }
 
@@ -109,9 +101,16 @@ export class Shell {
   /** The namespace, and the directory once it has changed: `default ~/app $ `. */
   get prompt(): string {
     const { cwd } = this.#bash.last;
+    const { node } = this.#workstation;
+    if (node) return `root@${node.name}:${cwd.replace(/^\/root\b/, '~')}# `;
     const place =
       cwd === this.#workstation.files.directory ? '' : ` ${cwd.replace(/^\/root\//, '~/')}`;
     return `${this.#namespace()}${place} $ `;
+  }
+
+  /** An `ssh` session reads the lines. */
+  get isRemote(): boolean {
+    return this.#onComplete !== undefined;
   }
 
   /** Returns another shell with the same files, ports, kubeconfig and history. */
@@ -121,6 +120,7 @@ export class Shell {
 
   /** Returns the words that can complete the end of a line. */
   complete(line: string): Promise<Completions> {
+    if (this.#onComplete) return this.#onComplete(line);
     const { last, toolNames } = this.#bash;
     return completeLine(line, {
       ...this.#workstation,

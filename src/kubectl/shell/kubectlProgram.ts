@@ -6,6 +6,7 @@ import { kubectl } from '../kubectl.ts';
 import { copyHints } from '../manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
+import { ToolError } from '../../engine/shell/ToolError.ts';
 
 /** Reads standard input only for a command that uses it, so that `while read` loops keep theirs. */
 function inputOf(c: ToolContext): string {
@@ -27,7 +28,7 @@ function fileAccess(
   );
   return {
     readFile(path) {
-      w.files.discover(absolutePath(cwd, path));
+      w.files.discover?.(absolutePath(cwd, path));
       return files.find(path)?.kind === 'file' ? files.read(path) : pipes.get(path);
     },
     listFiles: (path) => (files.find(path)?.kind === 'directory' ? files.list(path) : undefined),
@@ -59,10 +60,15 @@ async function withHints(words: readonly string[], env: Env, isAttended: boolean
   return code;
 }
 
-/** Returns kubectl as a program of the terminal. */
+function unloaded(): never {
+  throw new ToolError('its code could not be loaded; check the connection and reload the page');
+}
+
+/** Returns kubectl, or with that name helm, as a program of the terminal. */
 export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram {
   return (c, io) => {
     const { transport, config, ports } = w;
+    const home = w.node?.home ?? w.files;
     const typed: Partial<Env> = {
       ask: (prompt, withdraw) => keyboard.ask(prompt, AbortSignal.any([io.signal, withdraw])),
       onInterrupt: (handler) => keyboard.onInterrupt(handler),
@@ -76,9 +82,12 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       ports,
       stdin: inputOf(c),
       variables: c.env,
-      edit: (name, text) => w.files.open(absolutePath(w.files.directory, name), text),
+      edit: (name, text) => home.open?.(absolutePath(home.directory, name), text) === true,
       pause: () => keyboard.pause(),
     };
-    return withHints(c.args, env, keyboard.isAttended());
+    const { args, name } = c;
+    if (name === 'helm')
+      return import('../helm/helm.ts').then(({ helm }) => helm(args, env), unloaded);
+    return withHints(args, env, keyboard.isAttended());
   };
 }

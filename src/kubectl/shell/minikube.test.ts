@@ -17,12 +17,7 @@ class Rows implements Clusters {
     this.rows = [...this.rows, { name, open: false, ...size(s.controlPlanes, s.workers) }];
     return this.open(name);
   };
-  kernel = (node: string) =>
-    Promise.resolve(
-      node === 'worker-1'
-        ? { tables: [{ table: 'nat', text: '*nat\n' }], connections: 'tcp\n' }
-        : undefined,
-    );
+  order = () => Promise.reject(new Error('no machines'));
   remove = (name: string) => {
     this.rows = this.rows.filter((p) => p.name !== name);
     return Promise.resolve();
@@ -60,9 +55,6 @@ it('[KC15] keeps profiles by minikube, and names what is not there', async () =>
   expect(await run('start -p alone --nodes 1')).toMatch(/^1 not modelled: 1 nodes/);
   expect(await run('delete')).toContain('Removed all traces of the "lab" cluster');
   expect(await run('delete')).toBe('1 not modelled: a page without a cluster\n');
-  expect(await run('ssh -n worker-1 -- sudo iptables-save -t nat')).toBe('0 *nat\n');
-  expect(await run('ssh -n worker-1 -- reboot')).toMatch(/^1 not modelled: reboot on a node/);
-  expect(await run('ssh -n worker-9 -- conntrack -L')).toContain('Could not find node worker-9');
   expect(await run('mount')).toBe('1 not modelled: minikube mount\n');
   expect(await run('start --foo')).toBe('1 Error: unknown flag: --foo\n');
   expect(await run('strat')).toBe('1 Error: unknown command "strat" for "minikube"\n');

@@ -4,7 +4,6 @@ import type { FlagTable, ParsedLine } from '../cli/flags.ts';
 import { parseFlags } from '../cli/flags.ts';
 import { errorText, ExitError } from '../client/errors.ts';
 import type { Clusters } from './Clusters.ts';
-import { NODE_TOOLS, onNode } from './nodeTools.ts';
 import type { ClusterEnv } from './minikubeCluster.ts';
 import { boxed, CLUSTER_VERBS } from './minikubeCluster.ts';
 
@@ -36,7 +35,6 @@ const FLAGS: Readonly<Record<string, FlagTable>> = {
     ha: { type: 'bool' },
     ...Object.fromEntries(IGNORED.map((f) => [f, { type: 'string' }])),
   },
-  ssh: { node: { type: 'string', short: 'n' } },
 };
 
 const HELP = `minikube start [-p NAME] [--nodes N] [--ha]    a new cluster in a profile of its own
@@ -46,7 +44,7 @@ minikube delete [-p NAME]                      forgets a profile
 minikube status, minikube ip [-n NODE]         the nodes, and the address of one
 minikube service NAME [--url], service list    the URLs of NodePorts
 minikube addons list|enable|disable [NAME]     ingress and metrics-server
-minikube ssh [-n NODE] -- COMMAND              looks into a node's kernel: ${NODE_TOOLS.join(', ')}
+minikube ssh [-n NODE] [COMMAND]               a shell on a node
 `;
 
 /** minikube commands that are not modelled. */
@@ -130,28 +128,7 @@ const remove: Verb = async ({ flags }, env) => {
   return 0;
 };
 
-/** Reduced: runs one command per call, and only commands that inspect the kernel. */
-const ssh: Verb = async ({ flags, args }, env) => {
-  const node = flags.text('node') || 'cp-1';
-  const kernel = await env.clusters.kernel(node);
-  if (!kernel) {
-    env.err(
-      `❌  Exiting due to GUEST_NODE_RETRIEVE: retrieving node: Could not find node ${node}\n`,
-    );
-    return 1;
-  }
-  const words = args.slice(1).flatMap((w) => w.trim().split(/\s+/));
-  const said = onNode(words, kernel);
-  if (said === undefined) {
-    env.err(`not modelled: ${words.join(' ') || 'a session'} on a node (try minikube help)\n`);
-    env.err(`Its files are below /host in: kubectl debug node/${node} -it --image=busybox\n`);
-    return 1;
-  }
-  env.out(said);
-  return 0;
-};
-
-const VERBS: Readonly<Record<string, Verb>> = { profile, start, delete: remove, ssh };
+const VERBS: Readonly<Record<string, Verb>> = { profile, start, delete: remove };
 
 /** Runs `minikube` and returns the exit code. Models: minikube cmd/minikube/cmd */
 export async function minikube(

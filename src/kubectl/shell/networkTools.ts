@@ -7,9 +7,8 @@ import type { Tool, ToolContext } from '../../engine/shell/Tool.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import type { AsyncPrograms } from './AsyncPrograms.ts';
 import type { Workstation } from './Workstation.ts';
-
-/** The variable by which `ssh` passes its node to a client program. */
-export const NODE_VARIABLE = 'SSH_NODE';
+import type { LocalServer } from '../client/LocalPorts.ts';
+import { apiServerAt } from '../verbs/portForward.ts';
 
 /** Where Pod and Service addresses and names can be used. */
 export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
@@ -32,9 +31,13 @@ const NO_TIMES = {
 
 type Addressed = Extract<TaskRequest, { host: string }>;
 
-async function fetchLocal(w: Workstation, request: Addressed): Promise<Finding> {
+async function fetchLocal(
+  w: Workstation,
+  request: Addressed,
+  given?: LocalServer,
+): Promise<Finding> {
   await w.ports.started();
-  const server = w.ports.serverAt(request.port);
+  const server = given ?? w.ports.serverAt(request.port);
   const base = { ...NO_TIMES, ip: '127.0.0.1' };
   if (!server || request.kind !== 'http')
     return { ...base, outcome: server || request.kind === 'echo' ? 'ok' : 'refused' };
@@ -56,6 +59,19 @@ async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding>
   throw new ToolError(String(answer.body));
 }
 
+/** Sends an HTTPS request to the API server; without a token it is anonymous. */
+function apiServer({ transport }: Workstation): LocalServer {
+  return apiServerAt((request) => {
+    const { headers = {} } = request;
+    const plain = Object.entries(headers).filter(([name]) =>
+      /^(?:accept|content-type)$/.test(name),
+    );
+    const anonymous = { ...Object.fromEntries(plain), 'impersonate-user': 'system:anonymous' };
+    const hasToken = /^Bearer \S/.test(headers['authorization'] ?? '');
+    return transport.request({ ...request, headers: hasToken ? headers : anonymous });
+  });
+}
+
 function addressOf(request: Addressed, hosts: string): string {
   const entries = hosts.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
   return (
@@ -65,8 +81,12 @@ function addressOf(request: Addressed, hosts: string): string {
 }
 
 function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Finding> {
-  const [node = '', hosts = ''] = [c.env[NODE_VARIABLE], c.files.find('/etc/hosts')?.text];
+  const [node = '', hosts = ''] = [w.node?.name, c.files.find('/etc/hosts')?.text];
   const address = addressOf(request, hosts);
+  const isApi = LOOPBACK.test(address)
+    ? /^(?:cp-|$)/.test(node)
+    : `https://${address}:6443` === w.config.server;
+  if (isApi && 'tls' in request) return fetchLocal(w, request, apiServer(w));
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
   const isName = !/^[\d.]+$/.test(address);
   if (node === '' && c.isTerminal(2) && (isName || INTERNAL.test(address))) {

@@ -1,12 +1,9 @@
-import type { Order, Results } from '../../protocol/orders.ts';
 import { ALL_SCENARIOS, scenarioConfig } from '../../scenarios/scenarios.ts';
-import type { Clusters } from './Clusters.ts';
+import type { Clusters, SendOrder } from './Clusters.ts';
 
 /** What holds the profiles: the page's worker, or the library's driver in Node. */
 export interface ProfileHost {
-  readonly order: <A extends Order['ask']>(
-    order: Extract<Order, { ask: A }>,
-  ) => Promise<Results[A]>;
+  readonly order: SendOrder;
   /** Is called after another profile was opened. */
   readonly onOpen: (name: string) => void;
   readonly onRemove: (name: string) => void;
@@ -36,12 +33,6 @@ export function profileClusters({ order, onOpen, onRemove }: ProfileHost): Clust
       await order({ ask: 'deleteProfile', name });
       onRemove(name);
     },
-    async kernel(node) {
-      const [rules, connections] = await Promise.all([
-        order({ ask: 'rules', node }),
-        order({ ask: 'connections', node }),
-      ]);
-      return rules && { tables: rules.tables, connections: connections?.text ?? '' };
-    },
+    order,
   };
 }

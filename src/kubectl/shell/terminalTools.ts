@@ -1,27 +1,30 @@
-import { dirName } from '../../engine/shell/paths.ts';
+import { baseName, childPath, dirName } from '../../engine/shell/paths.ts';
 import type { Tool, ToolContext, Wait } from '../../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { goDuration } from '../cli/goDuration.ts';
 import type { AsyncProgram, AsyncPrograms } from './AsyncPrograms.ts';
 import { kubectlProgram } from './kubectlProgram.ts';
 import { minikube } from './minikube.ts';
-import { NODE_TOOLS } from './nodeTools.ts';
-import type { Keyboard, Workstation } from './Workstation.ts';
-import { FROM_A_POD, networkTools, NODE_VARIABLE } from './networkTools.ts';
-import { openssl, sshKeygen } from './keyTools.ts';
+import { FIRST_NODE, NODE_TOOLS, nodeProgram } from '../node/nodeTools.ts';
+import type { Keyboard, TerminalFiles, Workstation } from './Workstation.ts';
+import { FROM_A_POD, networkTools } from './networkTools.ts';
+import { openssl, sshKeygen } from '../pki/keyTools.ts';
 import { yq } from './yq.ts';
-
-/** Clears a terminal's screen. */
-const CLEAR = '\x1b[H\x1b[2J';
+import { Files } from '../../engine/shell/Files.ts';
+import { parseOptions } from '../../engine/shell/tools/options.ts';
+import { ssh } from '../node/ssh.ts';
+import { CLEAR } from './Workstation.ts';
 
 const HELP = `This is bash on a machine outside of the cluster.
 
 kubectl, k        Kubernetes' command line: kubectl help
+helm              local charts: helm help
 vi FILE           opens a file in the editor, as vim and nano do
 ls, cat, mkdir    the editor's files are in the home directory
 curl, wget        reach NodePorts, load balancers and kubectl port-forward
 grep, sed, awk, jq, xargs, base64, watch and more: ls /bin
 minikube          profiles, Services and nodes: minikube help
+ssh NODE          a shell on a node: systemctl, journalctl, crictl, etcdctl
 sleep 30          waits on the cluster's clock
 
 Variables, aliases, loops, pipes, here-documents and & work as usual.
@@ -30,13 +33,15 @@ Tab completes. Up and Down recall commands, Ctrl+R searches them, Ctrl+C interru
 
 /** Programs that courses use and the terminal lacks, with what to do instead. */
 const MISSING: Readonly<Record<string, string>> = {
-  helm: 'run "helm template" on your computer and drop its output on the page',
-  'docker podman buildah': 'Pods can use any image name without a build',
-  'kubeadm kind k3d': 'minikube start creates another cluster',
-  'etcdctl etcdutl': 'the panel Control plane shows etcd',
-  'systemctl journalctl crictl ctr': 'the map shows, stops and starts the processes of a node',
-  'apt apt-get yum dnf brew snap git': 'the page reaches no network; drop files on it instead',
+  'docker podman buildah': 'images are not built or run here; a Pod can use any image name',
+  'kubeadm kind k3d vagrant': 'minikube start creates another cluster',
+  'ctr nerdctl': 'crictl lists the containers of a node',
+  'scp rsync': 'use ssh NODE cat FILE > COPY, or ssh NODE "cat > COPY" < FILE',
+  'apt apt-get apt-cache apt-mark apt-key dpkg gpg yum dnf brew snap git':
+    'the page reaches no network; drop files on it instead',
   'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
+  'install lsb_release tree man tmux ip ifconfig netstat ss lsof free modprobe swapoff sysctl su':
+    'help lists the main programs',
   'python python3 node perl go': 'only shell scripts run',
 };
 
@@ -53,18 +58,35 @@ const failing =
     throw error(c.name);
   };
 
-function editor(w: Workstation, keyboard: Keyboard): AsyncProgram {
-  return async (c, io) => {
-    const names = c.args.filter((a) => !/^[-+]./.test(a));
+function openInEditor(files: TerminalFiles, path: string, text: string): void {
+  if (!files.open?.(path, text)) throw new NotModelled('an editor outside of the page');
+}
+
+/** `vi`. A node's file is edited as a copy, which Enter writes back. */
+function editor({ files: own, node }: Workstation, keyboard: Keyboard): AsyncProgram {
+  return async ({ args, cwd, user, now }, io) => {
+    const files = new Files(own, { cwd, user, umask: 0o022 }, now);
+    const names = args.filter((a) => !/^[-+]./.test(a));
     for (const name of names.length > 0 ? names : ['new.yaml']) {
-      if (name.startsWith('/etc/kubernetes/'))
-        throw new NotModelled("the files of a node's control plane");
+      if (!node && name.startsWith('/etc/kubernetes/'))
+        throw new ToolError(`${name} belongs to a node: first run "ssh ${FIRST_NODE}"`);
       if (name === '-') throw new NotModelled('editing standard input; redirect it into a file');
-      c.files.makeDirectories(dirName(name));
-      const text = c.files.find(name) ? c.files.read(name) : '';
-      if (!w.files.open(c.files.realPath(name), text))
-        throw new NotModelled('an editor outside of the page');
-      io.out(`${name} is open in the editor; changes are saved as you type\n`);
+      files.makeDirectories(dirName(name));
+      const text = files.find(name) ? files.read(name) : '';
+      if (node) {
+        const copy = childPath(node.home.directory, `${node.name}:${baseName(name)}`);
+        openInEditor(node.home, copy, text);
+        const answer = await keyboard.ask(
+          `${name} is open in the editor. Press Enter to save it: `,
+          io.signal,
+        );
+        if (answer === undefined) return 1;
+        files.write(name, node.home.get(copy)?.text ?? text);
+        node.home.remove(copy);
+      } else {
+        openInEditor(own, files.realPath(name), text);
+        io.out(`${name} is open in the editor; changes are saved as you type\n`);
+      }
     }
     await keyboard.pause();
     return 0;
@@ -80,20 +102,18 @@ const wait: Tool = (c) => {
 /** Runs the rest of the line: the user is root already, and `$` is a copied prompt. */
 const prefix: Tool = (c) => {
   const at = c.args.findIndex((a) => !a.startsWith('-'));
-  return at < 0 ? 0 : c.exec(['env', ...c.args.slice(at)]);
+  return at < 0 || /^su(?: -)?(?: root)?$/.test(c.args.join(' '))
+    ? 0
+    : c.exec(['env', ...c.args.slice(at)]);
 };
 
-/** Runs the commands of minikube that are other programs: kubectl, and clients on a node. */
+/** Runs the commands of minikube that are other programs: kubectl and ssh. */
 function delegated(c: ToolContext): Wait | undefined {
   const [verb, ...rest] = c.args;
   if (verb === 'kubectl') return c.exec([verb, ...rest.slice(rest[0] === '--' ? 1 : 0)]);
   if (verb !== 'ssh') return undefined;
-  const line = rest.join(' ');
-  const [, node = 'cp-1', client] =
-    /^(?:(?:-n|--node)[= ](\S+) )?(?:-- )?((?:curl|wget|nc|ping) .*)?/.exec(line)!;
-  if (client) return c.exec(['sh', '-c', client], { ...c.env, [NODE_VARIABLE]: node });
-  // The filters after a node's tool run here.
-  return /^[\w =-]+\|/.test(line) ? c.exec(['sh', '-c', `minikube ssh ${line}`]) : undefined;
+  const o = parseOptions(rest, '+n|node=');
+  return c.exec(['ssh', o.value('n') ?? FIRST_NODE, ...o.operands]);
 }
 
 /** Returns the programs that the terminal has in addition to those of a container. */
@@ -105,20 +125,12 @@ export function terminalTools(
   const ownVerb = programs.tool((c, io) => minikube(c.args, { ...w, ...io }));
   const tools: Record<string, Tool> = {
     ...networkTools(w, programs),
-    'kubectl k': programs.tool(kubectlProgram(w, keyboard)),
+    'kubectl k helm': programs.tool(kubectlProgram(w, keyboard)),
     'vi vim nano': programs.tool(editor(w, keyboard)),
     ':w :wq :wq! :x :q': printing(() => ''),
     'sudo $': prefix,
     minikube: (c) => delegated(c) ?? ownVerb(c),
-    ssh: (c) =>
-      c.exec([
-        'minikube',
-        'ssh',
-        '-n',
-        (c.args[0] ?? '').replace(/.*@/, ''),
-        '--',
-        ...c.args.slice(1),
-      ]),
+    ssh: programs.tool(ssh(w, keyboard)),
     kustomize(c) {
       if (c.args[0] !== 'build') throw new NotModelled('commands other than "kustomize build"');
       return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);
@@ -140,11 +152,8 @@ export function terminalTools(
   };
   for (const [names, advice] of Object.entries(MISSING))
     tools[names] = failing((name) => new NotModelled(`${name} (${advice})`));
-  for (const line of NODE_TOOLS) {
-    tools[line.split(' ')[0]!] ??= failing(
-      () => new ToolError(`runs on a node: minikube ssh -n worker-1 -- ${line}`, 127),
-    );
-  }
+  for (const [name, tool] of Object.entries(NODE_TOOLS))
+    tools[name] = programs.tool(nodeProgram(w, tool));
   return new Map(
     Object.entries(tools).flatMap(([names, tool]) => names.split(' ').map((name) => [name, tool])),
   );

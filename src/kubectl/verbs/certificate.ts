@@ -7,6 +7,8 @@ import { listAt, mapAt } from '../print/read.ts';
 import { namesFiles } from '../resources/readFiles.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject, printResult } from './changing.ts';
+import type { CertificateSigningRequest } from '../../engine/api/certificates/certificatesigningrequest/fields.ts';
+import { issueCertificate } from '../pki/issueCertificate.ts';
 
 function decision(type: string, reason: string): Command {
   return {
@@ -28,6 +30,8 @@ function decision(type: string, reason: string): Command {
           body: { ...object, status: { ...mapAt(object, 'status'), conditions } },
         });
         printResult(c, answer as KubeObject, type.toLowerCase());
+        if (type === 'Approved' && conditions !== old)
+          await issueCertificate(c.env, answer as CertificateSigningRequest);
       });
     },
   };

@@ -101,7 +101,7 @@ export const PORT_FORWARD: Command = {
 };
 
 /** Returns a server that passes requests on to the API server, with JSON indented as it is for curl. */
-function apiServerAt(send: Invocation['client']['send']): LocalServer {
+export function apiServerAt(send: Invocation['client']['send']): LocalServer {
   return async ({ method, path: url, headers: given, body }): Promise<LocalResponse> => {
     const [path = '/', search] = url.split('?');
     const query = Object.fromEntries(new URLSearchParams(search));
@@ -134,6 +134,7 @@ export const PROXY: Command = {
   flags: {
     port: { type: 'int', short: 'p', initial: '8001' },
     address: { type: 'string', initial: '127.0.0.1' },
+    // Only localhost can reach the proxy, whatever is accepted besides.
     'accept-hosts': { type: 'string' },
   },
   async run(c) {

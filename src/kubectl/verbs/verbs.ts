@@ -87,6 +87,7 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   'cluster-info': { own: CLUSTER_INFO, verbs: { dump: CLUSTER_DUMP } },
   completion: COMPLETION,
   config: { verbs: CONFIG_VERBS },
+  convert: notModelled('convert, a plugin'),
   cordon: CORDON,
   cp: CP,
   create: CREATE,

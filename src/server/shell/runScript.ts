@@ -1,5 +1,6 @@
 import { isOpen } from '../../kubectl/shell/isOpen.ts';
-import type { Shell, ShellIo } from '../../kubectl/shell/Shell.ts';
+import type { Shell } from '../../kubectl/shell/Shell.ts';
+import type { ShellIo } from '../../kubectl/shell/Workstation.ts';
 import { withTimeout } from '../../library/createShell.ts';
 import type { Driver } from '../../library/Driver.ts';
 

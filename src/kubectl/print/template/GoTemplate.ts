@@ -3,38 +3,90 @@ import type { Control, Operand, Part, Pipe } from './parseTemplate.ts';
 import { parseTemplate } from './parseTemplate.ts';
 import { TEMPLATE_FUNCTIONS } from './templateFunctions.ts';
 import { isInteger, isMap, isTruth, printedText, sortedKeys, typeName } from './templateValues.ts';
+import type { TemplateFunction } from './templateFunctions.ts';
+import { checkLength } from '../../../engine/shell/limits.ts';
+import { NotModelled } from '../../../engine/shell/ToolError.ts';
 
-const NAMES = new Set([...Object.keys(TEMPLATE_FUNCTIONS), 'and', 'or']);
+const DEPTH_MAX = 100;
 
-/**
- * A template of `-o go-template`. Reduced: no templates within templates, no `call`, `js`,
- * `urlquery`. Models: text/template exec.go
- */
-export class GoTemplate {
-  readonly #source: string;
-  readonly #parts: readonly Part[];
+/** Commands and iterations in one execution. */
+const STEPS_MAX = 2_000_000;
 
-  /** Throws if the template is invalid. */
-  constructor(source: string) {
-    this.#source = source;
+/** Whether a missing key is allowed. With `zero` it is, but a field of the missing value is not. */
+type MayMiss = boolean | 'zero';
+
+/** Templates that can call each other by name, with their functions. */
+export class TemplateSet {
+  readonly functions: Readonly<Record<string, TemplateFunction>>;
+  readonly named = new Map<string, (data: unknown, mayMiss: MayMiss) => string>();
+  #depth = 0;
+  #steps = 0;
+
+  constructor(more: Readonly<Record<string, TemplateFunction>> = {}) {
+    this.functions = { ...TEMPLATE_FUNCTIONS, ...more };
+  }
+
+  /** Executes a template by its name. */
+  text(name: string, data: unknown, mayMiss: MayMiss): string {
+    const execute = this.named.get(name);
+    if (!execute) throw new Error(`no template "${name}"`);
+    if (this.#depth >= DEPTH_MAX)
+      throw new NotModelled(`more than ${DEPTH_MAX} nested templates ("${name}")`);
+    if (this.#depth++ === 0) this.#steps = 0;
     try {
-      this.#parts = parseTemplate(source, NAMES);
-    } catch (e) {
-      if (!(e instanceof TemplateMistake)) throw e;
-      throw new Error(`template: output:${this.#line(e.pos)}: ${e.message}`, { cause: e });
+      return execute(data, mayMiss);
+    } finally {
+      this.#depth--;
     }
   }
 
-  /** Executes the template. Throws on failure, including a missing key unless `mayMiss`. */
-  text(data: unknown, mayMiss: boolean): string {
+  /** Accounts for work. Throws when one execution does too much. */
+  spend(steps: number): void {
+    this.#steps += steps;
+    if (this.#steps > STEPS_MAX) throw new NotModelled('a template that takes this long');
+  }
+}
+
+/**
+ * A template of `-o go-template` or of a chart. Reduced: no `block`, `call`, `js`, `urlquery`.
+ * Models: text/template exec.go
+ */
+export class GoTemplate {
+  readonly #source: string;
+  readonly #name: string;
+  readonly #set: TemplateSet;
+
+  /** Adds the template and its definitions to a set. Throws if it is invalid. */
+  constructor(source: string, name = 'output', set = new TemplateSet()) {
+    this.#source = source;
+    this.#name = name;
+    this.#set = set;
     try {
-      return new Run(data, mayMiss).all(this.#parts);
+      const parts = parseTemplate(source, new Set([...Object.keys(set.functions), 'and', 'or']));
+      for (const p of [{ name, body: parts }, ...parts.filter((part) => part.type === 'define')])
+        set.named.set(p.name, (data, mayMiss) =>
+          this.#execute(p.name, p.body, new Run(set, data, mayMiss)),
+        );
+    } catch (e) {
+      if (!(e instanceof TemplateMistake)) throw e;
+      throw new Error(`template: ${name}:${this.#line(e.pos)}: ${e.message}`, { cause: e });
+    }
+  }
+
+  /** Executes the template. Throws on failure. */
+  text(data: unknown, mayMiss: MayMiss): string {
+    return this.#set.text(this.#name, data, mayMiss);
+  }
+
+  #execute(name: string, parts: readonly Part[], run: Run): string {
+    try {
+      return run.all(parts);
     } catch (e) {
       if (!(e instanceof Failure)) throw e;
       const { pos, text } = e.at;
       const column = pos - (this.#source.lastIndexOf('\n', pos - 1) + 1);
-      const place = `output:${this.#line(pos)}:${column}`;
-      throw new Error(`template: ${place}: executing "output" at <${text}>: ${e.message}`, {
+      const place = `${this.#name}:${this.#line(pos)}:${column}`;
+      throw new Error(`template: ${place}: executing "${name}" at <${text}>: ${e.message}`, {
         cause: e,
       });
     }
@@ -66,12 +118,14 @@ interface Variable {
 
 /** One execution of a template. */
 class Run {
-  readonly #mayMiss: boolean;
+  readonly #set: TemplateSet;
+  readonly #mayMiss: MayMiss;
   #dot: unknown;
   #variables: Variable[];
   #out = '';
 
-  constructor(data: unknown, mayMiss: boolean) {
+  constructor(set: TemplateSet, data: unknown, mayMiss: MayMiss) {
+    this.#set = set;
     this.#mayMiss = mayMiss;
     this.#dot = data;
     this.#variables = [{ name: '$', value: data }];
@@ -84,17 +138,26 @@ class Run {
 
   /** Executes parts. Returns `break` or `continue` if one ended them early. */
   #parts(parts: readonly Part[]): 'break' | 'continue' | undefined {
+    this.#set.spend(1 + parts.length);
     for (const p of parts) {
+      checkLength(this.#out.length);
       if (p.type === 'text') this.#out += p.text;
       else if (p.type === 'action') {
         const value = this.#pipe(p.pipe);
         if (p.pipe.variables.length === 0) this.#out += printedText(value);
-      } else {
+      } else if (p.type === 'template') this.#out += this.#include(p);
+      else if (p.type !== 'define') {
         const ended = 'body' in p ? this.#control(p) : p.type;
         if (ended) return ended;
       }
     }
     return undefined;
+  }
+
+  #include({ name, pos, pipe }: Extract<Part, { type: 'template' }>): string {
+    if (this.#set.named.has(name))
+      return this.#set.text(name, pipe && this.#pipe(pipe), this.#mayMiss);
+    throw new Failure(`template "${name}" not defined`, { pos, text: `{{template "${name}"}}` });
   }
 
   #control(p: Control): 'break' | 'continue' | undefined {
@@ -143,6 +206,7 @@ class Run {
     if (Array.isArray(v)) return v.map((item: unknown, i) => [BigInt(i), item]);
     if (isMap(v)) return sortedKeys(v).map((k) => [k, v[k]]);
     if (isInteger(v)) {
+      this.#set.spend(Math.max(0, Number(v)));
       return Array.from({ length: Math.max(0, Number(v)) }, (_, i) => [BigInt(i), BigInt(i)]);
     }
     throw new Failure(`range can't iterate over ${printedText(v)}`, pipe.commands[0]![0]!);
@@ -168,6 +232,8 @@ class Run {
       return this.#call(first.name, rest, last, { pos: first.pos, text });
     }
     if (rest.length > 0 || last.length > 0) {
+      const method = first.type === 'fields' && this.#value(first);
+      if (typeof method === 'function') return method(...rest.map((o) => this.#value(o)), ...last);
       const what =
         first.type === 'fields'
           ? `${first.names.at(-1)!} is not a method but has arguments`
@@ -180,15 +246,19 @@ class Run {
 
   #call(name: string, operands: readonly Operand[], last: readonly unknown[], at: Place): unknown {
     if (name === 'and' || name === 'or') return this.#logic(name, operands, last, at);
-    const f = TEMPLATE_FUNCTIONS[name]!;
+    const f = this.#set.functions[name]!;
     const args = [...operands.map((o) => this.#value(o)), ...last];
     if (args.length < f.least || args.length > f.most) {
       const want = f.most === f.least ? `${f.least}` : `at least ${f.least}`;
       throw new Failure(`wrong number of args for ${name}: want ${want} got ${args.length}`, at);
     }
     try {
-      return f.call(args);
+      const result = f.call(args);
+      if (typeof result === 'string') this.#set.spend(result.length >> 5);
+      else if (Array.isArray(result) && name !== 'index') this.#set.spend(result.length >> 2);
+      return result;
     } catch (e) {
+      if (e instanceof NotModelled) throw e;
       throw new Failure(`error calling ${name}: ${(e as Error).message}`, at);
     }
   }
@@ -224,7 +294,8 @@ class Run {
         return this.#call(o.name, [], [], o);
       case 'fields': {
         const base = o.base ? this.#value(o.base) : this.#dot;
-        return o.names.reduce((v, name) => this.#field(v, name, o), base);
+        const isZero = this.#mayMiss === 'zero' && base !== undefined;
+        return o.names.reduce((v, name) => this.#field(isZero ? (v ?? null) : v, name, o), base);
       }
     }
   }

@@ -34,6 +34,8 @@ export type Part =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'action'; readonly pipe: Pipe }
   | { readonly type: 'break' | 'continue' }
+  | { readonly type: 'define'; readonly name: string; readonly body: readonly Part[] }
+  | { readonly type: 'template'; readonly name: string; readonly pos: number; readonly pipe?: Pipe }
   | Control;
 
 /** Parses a template. Models: text/template/parse parse.go */
@@ -100,11 +102,33 @@ class Parser {
         throw new TemplateMistake(`{{${word}}} outside {{range}}`, pos);
       case 'define':
       case 'template':
+        return this.#named(word, rest, pos);
       case 'block':
         throw new TemplateMistake(`not modelled: {{${word}}}`, pos);
       default:
         return { type: 'action', pipe: this.#whole(all, pos, 'command') };
     }
+  }
+
+  #named(type: 'define' | 'template', [first, ...rest]: readonly Token[], pos: number): Part {
+    if (first?.type !== 'string') throw new TemplateMistake(`missing name in ${type} clause`, pos);
+    const name = first.text;
+    if (type === 'template')
+      return {
+        type,
+        name,
+        pos,
+        ...(rest.length > 0 && { pipe: this.#whole(rest, pos, 'template clause') }),
+      };
+    const known = this.#variables;
+    this.#variables = ['$'];
+    const { parts: body, ending } = this.#list();
+    this.#variables = known;
+    if (ending.word === 'end') return { type, name, body };
+    throw new TemplateMistake(
+      `unexpected ${ending.word === 'eof' ? 'EOF' : '{{else}}'}`,
+      ending.pos,
+    );
   }
 
   #control(type: 'if' | 'with' | 'range', words: readonly Token[], pos: number): Part {

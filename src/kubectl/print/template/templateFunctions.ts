@@ -9,18 +9,27 @@ import {
 } from './templateValues.ts';
 
 /** A function of templates and how many arguments it takes. Throws the reason of its failure. */
-interface TemplateFunction {
+export interface TemplateFunction {
   readonly least: number;
   readonly most: number;
   readonly call: (args: readonly unknown[]) => unknown;
 }
 
-const fixed = (n: number, call: (args: readonly unknown[]) => unknown): TemplateFunction => ({
+/** Returns a function with exactly `n` arguments. */
+export const fixed = (
+  n: number,
+  call: (args: readonly unknown[]) => unknown,
+): TemplateFunction => ({
   least: n,
   most: n,
   call,
 });
-const several = (least: number, call: (args: readonly unknown[]) => unknown): TemplateFunction => ({
+
+/** Returns a function with `least` arguments or more. */
+export const several = (
+  least: number,
+  call: (args: readonly unknown[]) => unknown,
+): TemplateFunction => ({
   least,
   most: Infinity,
   call,

@@ -1,0 +1,113 @@
+import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
+import type { FileNode, Mount } from '../../engine/shell/FileSystem.ts';
+import { dirName } from '../../engine/shell/paths.ts';
+import { MemoryFiles } from '../../engine/shell/system/MemoryFiles.ts';
+import { FileError } from '../../engine/shell/ToolError.ts';
+import type { MachineView } from '../../protocol/machine.ts';
+import type { SendOrder } from '../shell/Clusters.ts';
+import { HOME } from '../shell/HomeFiles.ts';
+import type { TerminalFiles } from '../shell/Workstation.ts';
+import { installedFiles } from './installedFiles.ts';
+
+const DIRECTORIES = [HOME, MANIFEST_FOLDER, '/home', '/mnt', '/opt', '/srv', '/var/log'];
+
+/** Directories whose files would configure a real node. */
+const CONFIGURATION =
+  /^\/(?:etc|usr\/lib)\/(?:systemd|containerd|cni|default|sysctl\.d)\/|^\/var\/lib\/(?:kubelet|etcd)\//;
+
+/** A copy of a machine's disk, which `sync` exchanges with the cluster. */
+export class NodeFiles implements TerminalFiles {
+  readonly directory = HOME;
+  readonly #order: SendOrder;
+  readonly #node: string;
+  readonly #installed: ReadonlyMap<string, string>;
+  readonly #provided = new Map<string, string>();
+  readonly #changes = new Map<string, FileNode | null>();
+  #memory = new MemoryFiles();
+
+  constructor(order: SendOrder, machine: MachineView) {
+    this.#order = order;
+    this.#node = machine.name;
+    this.#installed = installedFiles(machine);
+    this.#load(machine);
+  }
+
+  /** Sends the changes and reads the disk again. Returns whether the machine is reachable. */
+  async sync(): Promise<boolean> {
+    await this.flush();
+    const machine = await this.#order({ ask: 'machine', node: this.#node });
+    if (machine) this.#load(machine);
+    return machine?.reachable === true;
+  }
+
+  /** Sends the changes to the cluster. */
+  async flush(): Promise<void> {
+    const changes = [...this.#changes];
+    this.#changes.clear();
+    await Promise.all(
+      changes.map(([path, file]) =>
+        this.#order({
+          ask: 'command',
+          command: { do: 'writeFile', machine: this.#node, path, file },
+        }),
+      ),
+    );
+  }
+
+  get(path: string): FileNode | undefined {
+    return this.#memory.get(path);
+  }
+
+  list(path: string): readonly string[] {
+    return this.#memory.list(path);
+  }
+
+  put(path: string, file: FileNode): void {
+    const installed = this.#installed.get(path);
+    if (installed === undefined ? CONFIGURATION.test(path) : installed !== file.text)
+      this.#refuse(path);
+    this.#change(path, file);
+  }
+
+  remove(path: string): void {
+    if (this.#installed.has(path) && dirName(path) !== MANIFEST_FOLDER) this.#refuse(path);
+    this.#change(path, null);
+  }
+
+  mounts(): readonly Mount[] {
+    return [{ path: '/', device: '/dev/vda1', type: 'ext4', readOnly: false }];
+  }
+
+  provide(path: string, text: string): void {
+    this.#provided.set(path, text);
+    if (!this.get(path)) this.#setText(path, text);
+  }
+
+  #refuse(path: string): never {
+    throw new FileError(path, "not modelled: changes to a node's configuration");
+  }
+
+  /** A failure is reported by the next `sync`, which finds the machine gone. */
+  #change(path: string, file: FileNode | null): void {
+    if (this.#changes.size === 0) queueMicrotask(() => void this.flush().catch(() => undefined));
+    this.#changes.set(path, file);
+    this.#set(path, file);
+  }
+
+  #load({ files, installedAt }: MachineView): void {
+    this.#memory = new MemoryFiles([], installedAt);
+    for (const path of DIRECTORIES) this.#set(path, this.get('/')!);
+    for (const [path, text] of [...this.#provided, ...this.#installed]) this.#setText(path, text);
+    for (const [path, file] of files) this.#set(path, file);
+  }
+
+  #setText(path: string, text: string): void {
+    this.#set(path, { ...this.get('/')!, kind: 'file', mode: 0o600, text });
+  }
+
+  #set(path: string, file: FileNode | null): void {
+    if (!file) return this.#memory.remove(path);
+    if (!this.get(dirName(path))) this.#set(dirName(path), this.get('/')!);
+    this.#memory.put(path, file);
+  }
+}

@@ -1,0 +1,83 @@
+import type { MachineFile } from '../engine/api/ClusterCommand.ts';
+import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
+
+/** A container as the runtime lists it. Times are in µs. */
+export interface MachineContainer {
+  readonly id: string;
+  readonly name: string;
+  readonly image: string;
+  readonly state: 'created' | 'running' | 'exited';
+  readonly attempt: number;
+  readonly createdAt: number;
+  readonly exitCode: number;
+  readonly reason: string;
+  /** The process of the control plane that it runs: `cp-1/etcd`. */
+  readonly process?: string;
+}
+
+/** A Pod's newest sandbox, with the Pod's containers. */
+export interface MachinePod {
+  readonly id: string;
+  /** `namespace/name`. */
+  readonly key: string;
+  readonly ready: boolean;
+  readonly attempt: number;
+  readonly createdAt: number;
+  readonly containers: readonly MachineContainer[];
+}
+
+/** A machine as a shell on it sees it. */
+export interface MachineView {
+  readonly name: string;
+  /** The start of the cluster, µs. */
+  readonly installedAt: number;
+  /** Is false without power or without a Link to the terminal. */
+  readonly reachable: boolean;
+  /** Names of the running processes: `kubelet`. */
+  readonly running: readonly string[];
+  /** The static Pods that kubeadm has written. */
+  readonly controlPlane: readonly KubeObject[];
+  /** Files that were written, by path; null for a removed one. */
+  readonly files: readonly (readonly [string, MachineFile | null])[];
+  readonly pods: readonly MachinePod[];
+  readonly images: readonly {
+    readonly name: string;
+    readonly id: string;
+    readonly bytes: number;
+  }[];
+}
+
+/** A line of a machine's journal. */
+export interface JournalLine {
+  /** µs. */
+  readonly at: number;
+  readonly unit: string;
+  /** The process that wrote it: `systemd` or the unit's. */
+  readonly by: string;
+  readonly text: string;
+}
+
+/** A range of etcd's keys, [key, end) or one key, at the member on a machine. */
+export interface EtcdRange {
+  readonly node: string;
+  readonly key: string;
+  readonly end?: string | undefined;
+  readonly limit: number;
+  readonly keysOnly: boolean;
+}
+
+/** The members of etcd, and the result of a range. */
+export interface EtcdView {
+  readonly members: readonly {
+    readonly name: string;
+    readonly ip: string;
+    readonly up: boolean;
+    readonly hasLeader: boolean;
+    readonly isLeader: boolean;
+    readonly term: number;
+    readonly commit: number;
+  }[];
+  readonly revision: number;
+  readonly count: number;
+  readonly entries: readonly (readonly [key: string, json: string])[];
+}

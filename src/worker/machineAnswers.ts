@@ -1,0 +1,161 @@
+import type { MachineFile } from '../engine/api/ClusterCommand.ts';
+import { controlPlanePods } from '../engine/bootstrap/controlPlanePods.ts';
+import type { Cluster } from '../engine/Cluster.ts';
+import { imageId } from '../engine/kubelet/images/imageName.ts';
+import { manifestErrors } from '../engine/kubelet/manifestFolder.ts';
+import type { Containerd } from '../engine/kubelet/runtime/Containerd.ts';
+import { AREA } from '../engine/kubelet/runtime/files/Disk.ts';
+import type { StaticPods } from '../engine/kubelet/StaticPods.ts';
+import { staticContainerId } from '../engine/kubelet/StaticPods.ts';
+import { parseRfc3339 } from '../engine/sim/rfc3339.ts';
+import type {
+  EtcdRange,
+  EtcdView,
+  JournalLine,
+  MachinePod,
+  MachineView,
+} from '../protocol/machine.ts';
+import { newestMember } from './newestMember.ts';
+import type { Run } from './Run.ts';
+import type { Pod } from '../engine/api/core/pod/fields.ts';
+import type { KubeEvent } from '../engine/api/core/event/fields.ts';
+import { EPOCH } from '../engine/sim/time.ts';
+
+function runtimeOf(cluster: Cluster, node: string): Containerd | undefined {
+  return cluster.runtimes.find((r) => r.machine === node)?.containerd;
+}
+
+function staticState({ sim }: Cluster, node: string): StaticPods['state'] | undefined {
+  return (sim.find(`${node}/kubelet`)?.parts.get('static') as StaticPods | undefined)?.state;
+}
+
+function runtimePods({ state }: Containerd): readonly MachinePod[] {
+  return state.pods.values().flatMap(({ key, sandboxes: [sandbox], containers: all }) => {
+    const containers = all.map((c) => ({ ...c, image: c.specImage }));
+    return sandbox ? [{ ...sandbox, key, containers }] : [];
+  });
+}
+
+function processPod(cluster: Cluster, node: string, { spec }: Pod): MachinePod {
+  const { name = '', image = '' } = spec!.containers![0]!;
+  const { up, incarnation, name: process } = cluster.sim.find(`${node}/${name}`)!;
+  const { seen, readAt } = staticState(cluster, node)!;
+  const createdAt = seen.get(`${name}-${node}`)?.since ?? readAt;
+  const end = up ? { exitCode: 0, reason: '' } : { exitCode: 137, reason: 'Error' };
+  const id = staticContainerId(name, node, incarnation);
+  const state = up ? 'running' : 'exited';
+  return {
+    id: staticContainerId(name, node, 0),
+    key: `kube-system/${name}-${node}`,
+    ready: true,
+    attempt: 0,
+    createdAt,
+    containers: [{ id, name, image, state, attempt: incarnation - 1, createdAt, process, ...end }],
+  };
+}
+
+/** Returns the machine with a name or address, if there is one. */
+export function machineView(
+  { cluster }: Run,
+  q: { readonly node: string },
+): MachineView | undefined {
+  const { sim, config } = cluster;
+  const machine = cluster.present().find((m) => m.name === q.node || m.ip === q.node);
+  if (!machine) return undefined;
+  const { name } = machine;
+  const runtime = runtimeOf(cluster, name)!;
+  const kernel = sim.find(`${name}/kernel`)!;
+  const isControlPlane = config.controlPlanes.some((m) => m.name === name);
+  const controlPlane = isControlPlane ? controlPlanePods(machine, config.controlPlanes) : [];
+  const files: [string, MachineFile | null][] = [];
+  const { disk, images } = runtime.state;
+  disk.range(`${AREA.host}/`, `${AREA.host}0`, (file, key) => {
+    files.push([key.slice(AREA.host.length), file]);
+  });
+  return {
+    name,
+    installedAt: config.epoch ?? EPOCH,
+    reachable: kernel.up && !sim.silent(cluster.kubectl, kernel),
+    running: sim.actors.filter((a) => a.machine === name && a.up).map((a) => a.name.split('/')[1]!),
+    controlPlane,
+    files,
+    pods: [...runtimePods(runtime), ...controlPlane.map((pod) => processPod(cluster, name, pod))],
+    images: images.keys().map((image) => ({
+      name: image,
+      id: imageId(image).replace(/.*:/, ''),
+      bytes: images.get(image)!,
+    })),
+  };
+}
+
+/** Returns a container's log as the runtime has it. */
+export function containerLog({ cluster }: Run, q: { readonly node: string; readonly id: string }) {
+  return runtimeOf(cluster, q.node)?.processes.logOf(q.id) ?? [];
+}
+
+function unitChanges({ commands }: Run, node: string, unit: string): readonly JournalLine[] {
+  const verbs: Readonly<Record<string, readonly string[]>> = {
+    stop: ['Stopped'],
+    start: ['Started'],
+    restart: ['Stopped', 'Started'],
+  };
+  return commands.flatMap(({ at, command: c }) =>
+    c.do === 'fault' && [node, `${node}/${unit}`].includes(c.fault.target)
+      ? (verbs[c.fault.kind] ?? []).map((verb) => ({
+          at,
+          unit,
+          by: 'systemd',
+          text: `${verb} ${unit}.service.`,
+        }))
+      : [],
+  );
+}
+
+/** Returns the stops and starts of a machine's units, its kubelet's Events and unreadable manifests. */
+export function journal(run: Run, { node }: { readonly node: string }): readonly JournalLine[] {
+  const lines = ['containerd', 'kubelet'].flatMap((unit) => unitChanges(run, node, unit));
+  const add = (at: number, text: string): void =>
+    void lines.push({ at, unit: 'kubelet', by: 'kubelet', text });
+  newestMember(run.cluster).state.kvs.range('/registry/events/', '/registry/events0', (kv) => {
+    const {
+      source,
+      involvedObject: o,
+      type,
+      reason,
+      message,
+      lastTimestamp,
+    } = kv.value as KubeEvent;
+    if (source?.host !== node || source.component !== 'kubelet') return;
+    const object = [o?.namespace, o?.name].filter(Boolean).join('/');
+    const fields = Object.entries({ object, kind: o?.kind, type, reason, message });
+    const pairs = fields.map(([key, value]) => `${key}=${JSON.stringify(value)}`);
+    add(parseRfc3339(lastTimestamp ?? '') ?? 0, `"Event occurred" ${pairs.join(' ')}`);
+  });
+  const disk = runtimeOf(run.cluster, node)?.files.disk;
+  for (const { at, path, error } of disk ? manifestErrors(disk) : [])
+    add(at, `"Could not process manifest file" err=${JSON.stringify(error)} path="${path}"`);
+  const refusal = staticState(run.cluster, node)?.refusal;
+  if (refusal) add(refusal.at, `"Failed syncing a mirror pod" err=${JSON.stringify(refusal.text)}`);
+  return lines.sort((a, b) => a.at - b.at);
+}
+
+/** Reads a range from the store of one member. */
+export function etcdView({ cluster }: Run, q: EtcdRange): EtcdView {
+  const { etcds, config } = cluster;
+  const own = etcds.find((m) => m.machine === q.node)?.etcd;
+  const { kvs = [], count = 0 } = own?.store.range(q.key, q.end, q.limit) ?? {};
+  return {
+    members: etcds.map(({ machine: name, up, etcd: { state } }, i) => ({
+      name,
+      ip: config.controlPlanes[i]!.ip,
+      up,
+      hasLeader: up && state.lead > 0,
+      isLeader: state.role === 'leader',
+      term: state.term,
+      commit: state.commit,
+    })),
+    revision: own?.state.revision ?? 0,
+    count,
+    entries: kvs.map(({ key, value }) => [key, q.keysOnly ? '' : JSON.stringify(value)]),
+  };
+}
