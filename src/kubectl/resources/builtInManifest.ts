@@ -1,4 +1,5 @@
 import AUTOSCALING from '../../scenarios/templates/autoscaling.yaml?raw';
+import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
 import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
 
 const MANIFESTS = new Map([
@@ -12,7 +13,13 @@ const MANIFESTS = new Map([
   ],
 ]);
 
-/** Returns the gallery's equivalent of a manifest that the autoscaling walkthrough downloads. */
+const INGRESS_NGINX =
+  /^https:\/\/raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/.*\/provider\/(cloud|baremetal)\/deploy\.yaml$/;
+
+/** Returns the gallery's equivalent of a manifest that courses download. */
 export function builtInManifest(url: string): string | undefined {
-  return MANIFESTS.get(url);
+  const provider = INGRESS_NGINX.exec(url)?.[1];
+  if (!provider) return MANIFESTS.get(url);
+  const controller = INGRESS.slice(INGRESS.indexOf('apiVersion: v1\nkind: Namespace'));
+  return provider === 'cloud' ? controller : controller.replace('type: LoadBalancer', 'type: NodePort');
 }

@@ -13,6 +13,9 @@ export interface ProgramIo {
 /** Starts a program. `c` may be used only until the function returns its promise. */
 export type AsyncProgram = (c: ToolContext, io: ProgramIo) => Promise<number>;
 
+/** Characters that a process writes in one step, so that long output passes pipes and can be interrupted. */
+const PIECE = 1 << 18;
+
 interface Running {
   readonly output: (readonly [Stream, string])[];
   readonly stop: AbortController;
@@ -39,7 +42,10 @@ export class AsyncPrograms {
   tool(program: AsyncProgram): Tool {
     return (c) => {
       const { output, onDrained, result } = this.#running.get(c.pid) ?? this.#start(c, program);
-      for (const [stream, text] of output.splice(0)) c[stream === 'stdout' ? 'out' : 'err'](text);
+      let [count, length] = [0, 0];
+      while (count < output.length && length < PIECE) length += output[count++]![1].length;
+      for (const [stream, text] of output.splice(0, count)) c[stream === 'stdout' ? 'out' : 'err'](text);
+      if (output.length > 0) return { until: c.now };
       for (const resolve of onDrained.splice(0)) resolve();
       if (result instanceof Error) throw result;
       return result ?? {};
@@ -69,7 +75,11 @@ export class AsyncPrograms {
     const { signal } = running.stop;
     const wake = (): void => void (signal.aborted || this.#wake(pid));
     const to = (stream: Stream) => (text: string) => {
-      running.output.push([stream, text]);
+      for (let start = 0; start < text.length; ) {
+        const end = text.indexOf('\n', start + PIECE) + 1 || text.length;
+        running.output.push([stream, text.slice(start, end)]);
+        start = end;
+      }
       wake();
     };
     const end = (result: number | Error): void => {

@@ -7,6 +7,8 @@ import { kubectl } from '../kubectl.ts';
 import { listAt, textAt } from '../print/read.ts';
 import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
 import { readManifest } from '../manifest/readManifest.ts';
+import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
+import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
 
 /** What the verbs need that use the API of the open profile. */
 export type ClusterEnv = Pick<Env, 'transport' | 'out' | 'err' | 'signal' | 'config'>;
@@ -19,10 +21,7 @@ const ADDONS = new Map([
   ['metrics-server', 'kube-system/deployments/metrics-server'],
 ]);
 
-const TEMPLATES = import.meta.glob<string>(
-  '../../scenarios/templates/{ingress,metrics-server}.yaml',
-  { query: '?raw', import: 'default' },
-);
+const TEMPLATES = new Map([['ingress', INGRESS], ['metrics-server', METRICS_SERVER]]);
 
 /** Returns a table in a box; the first row is its head. */
 export function boxed(rows: readonly (readonly string[])[]): string {
@@ -104,7 +103,7 @@ const addons: Verb = async ({ args: [, action = 'list', name = ''] }, env) => {
     env.out(boxed(rows));
     return 0;
   }
-  const text = await TEMPLATES[`../../scenarios/templates/${name}.yaml`]?.();
+  const text = TEMPLATES.get(name);
   if (text === undefined || (action !== 'enable' && action !== 'disable')) {
     throw new KubectlError(
       `not modelled: minikube addons ${action} ${name} (see minikube addons list)`,

@@ -9,7 +9,7 @@ import { createShell, withTimeout } from '../../library/createShell.ts';
  * A transcript has sessions (`## title`), each on a new cluster, with commands (`$ `, continued by
  * `> `) and their output. `…` matches any text within a line, or any lines when it is alone.
  * The output in jq.txt, awk.txt and offline.txt was recorded from jq 1.8.2, mawk 1.3.4 and
- * kubectl 1.34.3. The expectations of the others are model-written.
+ * kubectl 1.34.3. Other expectations are model-written, unless a session's title names a source.
  */
 const FOLDER = join(import.meta.dirname, 'transcripts');
 const COMMAND_US = 600e6;
@@ -47,7 +47,7 @@ async function replay(steps: readonly string[]): Promise<void> {
   }
 }
 
-describe.each(readdirSync(FOLDER))('[KC11] [KC12] [KC13] [KC14] [KC20] [KC21] %s', (name) => {
+describe.each(readdirSync(FOLDER))('[KC11] [KC12] [KC13] [KC14] [KC20] [KC21] [KC22] [KC23] [KC24] [KC25] %s', (name) => {
   const sessions = readFileSync(join(FOLDER, name), 'utf8').split(/^## /m).slice(1);
   it.each(sessions.map((s) => [s.split('\n')[0], s.split(/^\$ /m).slice(1)]))('%s', (_, steps) =>
     replay(steps),

@@ -11,8 +11,10 @@ import type { Command, Invocation } from '../cli/Command.ts';
 import type { FlagTable } from '../cli/flags.ts';
 import { hasReason, KubectlError, usageError } from '../client/errors.ts';
 import type { KubeRequest } from '../client/Transport.ts';
-import { listAt, textAt } from '../print/read.ts';
+import { listAt, numberAt, textAt } from '../print/read.ts';
 import { TABLE_TABS, tabbed } from '../print/tabWriter.ts';
+import { kindNamed } from '../resources/resourceTypes.ts';
+import { listObjects } from '../resources/targets.ts';
 
 const FLAGS: FlagTable = {
   selector: { type: 'string', short: 'l' },
@@ -44,7 +46,9 @@ function sorted<T>(
   amounts: (item: T) => Amounts,
 ): readonly T[] {
   const by = c.flags.text('sort-by') as keyof Amounts | '';
-  return by === '' ? items : items.toSorted((a, b) => amounts(b)[by] - amounts(a)[by]);
+  if (by === '') return items;
+  const keyed = items.map((item) => ({ item, amount: amounts(item)[by] }));
+  return keyed.sort((a, b) => b.amount - a.amount).map(({ item }) => item);
 }
 
 function print(c: Invocation, head: readonly string[], rows: readonly (readonly string[])[]): void {
@@ -56,11 +60,11 @@ function print(c: Invocation, head: readonly string[], rows: readonly (readonly 
 async function fetchItems<T>(
   c: Invocation,
   collection: string,
-  fieldSelector = '',
+  more: KubeRequest['query'] = {},
 ): Promise<readonly T[]> {
   const [name] = c.args;
   const path = name ? `${collection}/${encodeURIComponent(name)}` : collection;
-  const query = { labelSelector: c.flags.text('selector'), fieldSelector };
+  const query = { labelSelector: c.flags.text('selector'), ...more };
   const body = await c.client.ask({ method: 'GET', path, query } as KubeRequest);
   return name ? [body as T] : (body as { readonly items: readonly T[] }).items;
 }
@@ -80,7 +84,7 @@ async function fetchMetrics<T>(
   const unavailable = new KubectlError('Metrics API not available');
   const groups = listAt(await c.client.ask({ method: 'GET', path: '/apis' }), 'groups');
   if (!groups.some((group) => textAt(group, 'name') === 'metrics.k8s.io')) throw unavailable;
-  return fetchItems<T>(c, RESOURCE_METRICS + collection, fieldSelector).catch((error: unknown) => {
+  return fetchItems<T>(c, RESOURCE_METRICS + collection, { fieldSelector }).catch((error: unknown) => {
     throw hasReason(error, 'ServiceUnavailable') ? unavailable : error;
   });
 }
@@ -126,6 +130,20 @@ function podRows(c: Invocation, pod: PodMetrics): readonly (readonly string[])[]
   ]);
 }
 
+/** The metrics API has no chunks, so above this many Pods `-A` reads one namespace at a time. */
+const PODS_AT_ONCE = 5000;
+
+async function podMetrics(c: Invocation, collection: string, fields: string): Promise<readonly PodMetrics[]> {
+  const isAll = collection === '/pods' && c.args.length === 0;
+  const first = isAll && (await c.client.send({ method: 'GET', path: '/api/v1/pods', query: { limit: '1' } }));
+  if ((numberAt(first, 'body.metadata.remainingItemCount') ?? 0) < PODS_AT_ONCE)
+    return fetchMetrics(c, collection, fields);
+  const parts: (readonly PodMetrics[])[] = [];
+  for (const namespace of await listObjects(c, kindNamed('namespaces'), '', {}))
+    parts.push(await fetchMetrics(c, `/namespaces/${nameOf(namespace)}/pods`, fields));
+  return parts.flat();
+}
+
 /** `kubectl top pod`. Models: kubectl pkg/cmd/top/top_pod.go */
 export const TOP_POD: Command = {
   flags: {
@@ -139,9 +157,9 @@ export const TOP_POD: Command = {
     const everywhere = c.flags.bool('all-namespaces');
     const collection = everywhere ? '/pods' : `/namespaces/${c.namespace}/pods`;
     const fields = c.flags.text('field-selector');
-    const metrics = await fetchMetrics<PodMetrics>(c, collection, fields);
+    const metrics = await podMetrics(c, collection, fields);
     if (metrics.length === 0) {
-      const pods = await fetchItems(c, `/api/v1${collection}`, fields);
+      const pods = await fetchItems(c, `/api/v1${collection}`, { fieldSelector: fields, limit: '1' });
       if (pods.length > 0) throw new KubectlError('metrics not available yet');
       c.env.err(`No resources found${everywhere ? '' : ` in ${c.namespace} namespace.`}\n`);
       return;
