@@ -10,6 +10,7 @@ import { controlPlaneView } from './controlPlaneView.ts';
 import { containerView, imageNotes } from './imageAnswers.ts';
 import { labLatencies, labSyncs, labWays } from './labAnswer.ts';
 import { lastChange } from './lastChange.ts';
+import { containerLog, etcdView, journal, machineView } from './machineAnswers.ts';
 import { loadRows } from './loadRows.ts';
 import { listPage } from './overview/listPage.ts';
 import { nodeField } from './overview/nodeField.ts';
@@ -88,6 +89,12 @@ export const QUESTIONS = {
   rules: ({ cluster }: Run, q: OfNode) => rulesAnswer(cluster, q.node),
   /** The same rules line by line, each with its explanation. */
   rulesExplained: ({ cluster }: Run, q: OfNode) => explainedRules(cluster, q.node),
+  /** The processes, files and containers of a node. */
+  machine: machineView,
+  journal,
+  containerLog,
+  /** Members and keys of etcd. */
+  etcd: etcdView,
   /** The connections that a node's kernel tracks. */
   connections: ({ cluster }: Run, q: OfNode) => connectionsAnswer(cluster, q.node),
   /** The path of one request to a Service in all modes of kube-proxy. */

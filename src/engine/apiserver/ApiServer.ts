@@ -338,7 +338,8 @@ export class ApiServer implements Part {
       verb: r.method,
       object: r.path,
       num: response.code,
-      body: response.body,
+      // The later pages of one long list would keep tens of megabytes in the trace.
+      body: r.query?.['continue'] ? undefined : response.body,
     };
     const client = this.#actor.sim.actor(call.client);
     const data = { id: call.id, response };

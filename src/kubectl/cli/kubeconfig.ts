@@ -49,15 +49,21 @@ export function ownConfig(
 
 /** Reads the kubeconfig of a command. Of several files, the first that has an entry wins. */
 export async function loadConfig(c: Caller): Promise<ConfigFile> {
-  const files = await Promise.all(configPath(c).split(':').map((path) => loadFile(c, path)));
-  const merged = (s: Section): Map<string, Json> => new Map(files.toReversed().flatMap((f) => [...f[s]]));
+  const files = await Promise.all(
+    configPath(c)
+      .split(':')
+      .map((path) => loadFile(c, path)),
+  );
+  const merged = (s: Section): Map<string, Json> =>
+    new Map(files.toReversed().flatMap((f) => [...f[s]]));
   const current = files.find((f) => f.current !== '')?.current ?? '';
   return { current, cluster: merged('cluster'), context: merged('context'), user: merged('user') };
 }
 
 /** A file that does not exist is empty. */
 async function loadFile(c: Caller, path: string): Promise<ConfigFile> {
-  if (path === '' || OWN_FILE.test(path)) return ownConfig(c.env.config, await c.env.config.others?.names());
+  if (path === '' || OWN_FILE.test(path))
+    return ownConfig(c.env.config, await c.env.config.others?.names());
   const [doc] = readManifest(c.env.readFile?.(path) ?? '');
   if (doc && typeof doc.value !== 'object') {
     throw new KubectlError(
@@ -99,7 +105,8 @@ async function saveOwn({ config }: Env, file: ConfigFile): Promise<void> {
 /** Writes the kubeconfig of a command. */
 export async function saveConfig(c: Caller, file: ConfigFile): Promise<void> {
   const path = configPath(c);
-  if (path.includes(':')) throw new KubectlError('not modelled: changing several files in KUBECONFIG');
+  if (path.includes(':'))
+    throw new KubectlError('not modelled: changing several files in KUBECONFIG');
   if (path === '') await saveOwn(c.env, file);
   else if (c.env.writeFile) c.env.writeFile(path, goYaml(configObject(file)));
   else throw new KubectlError(`open ${path}: read-only file system`);

@@ -18,14 +18,14 @@ import {
 } from '../print/template/templateValues.ts';
 import { mergeValues, parseValues } from './values.ts';
 
-function expect<T>(value: unknown, type: string): T {
-  if (typeName(value) === type) return value as T;
+function expect(value: unknown, type: string): unknown {
+  if (typeName(value) === type) return value;
   throw new Error(`wrong type for value; expected ${type}; got ${typeName(value)}`);
 }
 
-const text = (v: unknown): string => expect(v, 'string');
-const list = (v: unknown): readonly unknown[] => expect(v ?? [], '[]interface {}');
-const dict = (v: unknown): Json => expect(v, 'map[string]interface {}');
+const text = (v: unknown): string => expect(v, 'string') as string;
+const list = (v: unknown): readonly unknown[] => expect(v ?? [], '[]interface {}') as unknown[];
+const dict = (v: unknown): Json => expect(v, 'map[string]interface {}') as Json;
 const int = (v: unknown): number => Math.trunc(Number(v)) || 0;
 const present = (all: readonly unknown[]): string[] =>
   all.filter((v) => v !== undefined && v !== null).map(plainText);

@@ -20,6 +20,11 @@ const INGRESS_NGINX =
 export function builtInManifest(url: string): string | undefined {
   const provider = INGRESS_NGINX.exec(url)?.[1];
   if (!provider) return MANIFESTS.get(url);
-  const controller = INGRESS.slice(INGRESS.indexOf('apiVersion: v1\nkind: Namespace'));
-  return provider === 'cloud' ? controller : controller.replace('type: LoadBalancer', 'type: NodePort');
+  const controller = INGRESS.slice(INGRESS.indexOf('apiVersion: v1\nkind: Namespace')).replace(
+    '      labels:\n',
+    '$&        app.kubernetes.io/component: controller\n',
+  );
+  return provider === 'cloud'
+    ? controller
+    : controller.replace('type: LoadBalancer', 'type: NodePort');
 }

@@ -44,7 +44,8 @@ export class AsyncPrograms {
       const { output, onDrained, result } = this.#running.get(c.pid) ?? this.#start(c, program);
       let [count, length] = [0, 0];
       while (count < output.length && length < PIECE) length += output[count++]![1].length;
-      for (const [stream, text] of output.splice(0, count)) c[stream === 'stdout' ? 'out' : 'err'](text);
+      for (const [stream, text] of output.splice(0, count))
+        c[stream === 'stdout' ? 'out' : 'err'](text);
       if (output.length > 0) return { until: c.now };
       for (const resolve of onDrained.splice(0)) resolve();
       if (result instanceof Error) throw result;
@@ -75,7 +76,7 @@ export class AsyncPrograms {
     const { signal } = running.stop;
     const wake = (): void => void (signal.aborted || this.#wake(pid));
     const to = (stream: Stream) => (text: string) => {
-      for (let start = 0; start < text.length; ) {
+      for (let start = 0; start < text.length;) {
         const end = text.indexOf('\n', start + PIECE) + 1 || text.length;
         running.output.push([stream, text.slice(start, end)]);
         start = end;

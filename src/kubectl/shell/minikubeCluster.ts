@@ -21,7 +21,10 @@ const ADDONS = new Map([
   ['metrics-server', 'kube-system/deployments/metrics-server'],
 ]);
 
-const TEMPLATES = new Map([['ingress', INGRESS], ['metrics-server', METRICS_SERVER]]);
+const TEMPLATES = new Map([
+  ['ingress', INGRESS],
+  ['metrics-server', METRICS_SERVER],
+]);
 
 /** Returns a table in a box; the first row is its head. */
 export function boxed(rows: readonly (readonly string[])[]): string {

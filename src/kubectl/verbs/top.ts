@@ -84,9 +84,11 @@ async function fetchMetrics<T>(
   const unavailable = new KubectlError('Metrics API not available');
   const groups = listAt(await c.client.ask({ method: 'GET', path: '/apis' }), 'groups');
   if (!groups.some((group) => textAt(group, 'name') === 'metrics.k8s.io')) throw unavailable;
-  return fetchItems<T>(c, RESOURCE_METRICS + collection, { fieldSelector }).catch((error: unknown) => {
-    throw hasReason(error, 'ServiceUnavailable') ? unavailable : error;
-  });
+  return fetchItems<T>(c, RESOURCE_METRICS + collection, { fieldSelector }).catch(
+    (error: unknown) => {
+      throw hasReason(error, 'ServiceUnavailable') ? unavailable : error;
+    },
+  );
 }
 
 const nameOf = (object: KubeObject): string => object.metadata?.name ?? '';
@@ -133,9 +135,14 @@ function podRows(c: Invocation, pod: PodMetrics): readonly (readonly string[])[]
 /** The metrics API has no chunks, so above this many Pods `-A` reads one namespace at a time. */
 const PODS_AT_ONCE = 5000;
 
-async function podMetrics(c: Invocation, collection: string, fields: string): Promise<readonly PodMetrics[]> {
+async function podMetrics(
+  c: Invocation,
+  collection: string,
+  fields: string,
+): Promise<readonly PodMetrics[]> {
   const isAll = collection === '/pods' && c.args.length === 0;
-  const first = isAll && (await c.client.send({ method: 'GET', path: '/api/v1/pods', query: { limit: '1' } }));
+  const first =
+    isAll && (await c.client.send({ method: 'GET', path: '/api/v1/pods', query: { limit: '1' } }));
   if ((numberAt(first, 'body.metadata.remainingItemCount') ?? 0) < PODS_AT_ONCE)
     return fetchMetrics(c, collection, fields);
   const parts: (readonly PodMetrics[])[] = [];
@@ -159,7 +166,10 @@ export const TOP_POD: Command = {
     const fields = c.flags.text('field-selector');
     const metrics = await podMetrics(c, collection, fields);
     if (metrics.length === 0) {
-      const pods = await fetchItems(c, `/api/v1${collection}`, { fieldSelector: fields, limit: '1' });
+      const pods = await fetchItems(c, `/api/v1${collection}`, {
+        fieldSelector: fields,
+        limit: '1',
+      });
       if (pods.length > 0) throw new KubectlError('metrics not available yet');
       c.env.err(`No resources found${everywhere ? '' : ` in ${c.namespace} namespace.`}\n`);
       return;
