@@ -135,3 +135,56 @@ test('chat-preview', async ({ page }) => {
   await page.waitForTimeout(2500);
   await page.screenshot({ path: 'public/preview.png' });
 });
+
+/** Opens the cluster of 5,000 nodes. Returns a function that runs it and takes the next picture of a series. */
+async function largeSeries(page: Page, series: string, query: string) {
+  test.setTimeout(1_200_000);
+  await page.goto(`/?scenario=large&seed=1&paused=1&pace=100&${query}`);
+  await page.locator('[data-id="field/nodes"]').waitFor();
+  let count = 0;
+  return async (name: string, time?: string): Promise<void> => {
+    if (time) await page.evaluate((t) => window.kubarium.advance(t), time);
+    await page.waitForTimeout(2000);
+    await page.screenshot({ path: `test-results/shots/${series}-${++count}-${name}.png` });
+  };
+}
+
+async function click(page: Page, ...ids: readonly string[]): Promise<void> {
+  for (const id of ids) await page.locator(`[data-id="${id}"]`).first().click();
+}
+
+test('large-rollout', async ({ page }) => {
+  const shot = await largeSeries(page, 'large-rollout', 'lang=en&theme=light');
+  await shot('open');
+  await click(page, 'view/workloads', 'Deployment/default/web');
+  await shot('workloads');
+  await click(page, 'view/zones');
+  await page.evaluate(() => window.kubarium.kubectl('kubectl set image deploy/web web=nginx:1.28'));
+  for (const seconds of [20, 40, 60]) await shot(`after-${seconds}s`, '20s');
+  await click(page, 'button/zoomIn', 'button/zoomIn', 'button/zoomIn');
+  await shot('zoomed');
+  await click(page, 'button/zoomOut', 'button/zoomOut', 'button/zoomOut', 'view/pods');
+  await page.getByRole('row', { name: 'ContainerCreating' }).first().click();
+  await shot('pods');
+  await click(page, 'view/zones');
+  await shot('sampling');
+  await page.getByRole('tab', { name: 'Why' }).click();
+  await click(page, 'button/why');
+  await page.locator('[data-id="button/walk"]').waitFor();
+  await shot('why');
+  await click(page, 'button/walk');
+  await shot('walk');
+});
+
+test('large-zone', async ({ page }) => {
+  const shot = await largeSeries(page, 'large-zone', 'lang=ko&theme=dark');
+  await shot('open');
+  await page.locator('[data-id="zone/zone-b"] button').click();
+  await shot('powered-off', '5s');
+  for (const seconds of [65, 125]) await shot(`after-${seconds}s`, '60s');
+  await click(page, 'view/workloads');
+  await shot('workloads');
+  await click(page, 'view/zones');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await shot('phone');
+});

@@ -73,7 +73,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   lessons: ['engine/api', 'engine/sim', 'protocol', 'kubectl', 'scenarios'],
   tools: [''],
   'app/kit': [],
-  'app/i18n': [],
+  'app/i18n': ['app/kit/formatNumber.ts'],
   'app/stores': [
     'app/kit',
     'protocol',

@@ -1,9 +1,10 @@
-// Response times of a slow page: `npm run bench -- answers`. Each figure is one line of JSON in
-// $KUBARIUM_FIGURES.
+// Response times of a slow page: `npm run bench -- answers large-page`. Each figure is one line of
+// JSON in $KUBARIUM_FIGURES.
 import type { CDPSession, Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure, median } from '../../src/tools/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
+import { heaps } from './heaps.ts';
 import { BUILDS } from './page.config.ts';
 import { fourDeployments, report, wait } from './shared.ts';
 
@@ -17,6 +18,8 @@ const PAUSES = 4;
 const APART_MS = 700;
 /** Timeout for an unresponsive page, ms. */
 const PATIENCE_MS = 60_000;
+
+const FIELD = '[data-id="field/nodes"]';
 
 interface Case {
   readonly id: string;
@@ -96,23 +99,31 @@ async function centre(page: Page, selector: string): Promise<readonly [number, n
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-async function begin(page: Page, c: Case, url: string): Promise<void> {
+async function open(page: Page, scenario: string, url: string): Promise<void> {
   await page.addInitScript(note);
-  await page.goto(`${url}?lang=en&seed=1&scenario=${c.scenario}&paused=1&pace=1`);
+  await page.goto(`${url}?lang=en&seed=1&scenario=${scenario}&paused=1&pace=1`);
   await page.evaluate(() => window.kubarium.ready);
   await page
     .workers()
     .find((w) => w.url().includes('/worker-'))!
     .evaluate(WORKER_NOTE);
-  await page.evaluate((yaml) => window.kubarium.apply(yaml), fourDeployments(c.replicas));
+}
+
+/** Returns the places of two nodes on the map. */
+async function twoNodes(page: Page): Promise<readonly (readonly [number, number])[]> {
+  if ((await page.locator(FIELD).count()) === 0) {
+    return Promise.all([1, 2].map((n) => centre(page, `[data-id="Node/worker-${n}"] button`)));
+  }
+  const [x, y] = await centre(page, FIELD);
+  return [
+    [x, y],
+    [x, y - 50],
+  ];
 }
 
 /** Selects nodes, types into the editor, and presses Pause and Play. */
 async function measure(page: Page, cdp: CDPSession, id: string): Promise<void> {
-  const nodes = [
-    await centre(page, '[data-id="Node/worker-1"] button'),
-    await centre(page, '[data-id="Node/worker-2"] button'),
-  ];
+  const nodes = await twoNodes(page);
   const play = await centre(page, '[data-id="button/play"]');
   await page.evaluate(() => window.noted.pressed.splice(0));
   const editor = await centre(page, '.view-lines');
@@ -165,7 +176,8 @@ for (const c of CASES) {
   for (const pace of PACES) {
     for (const { name, url } of BUILDS) {
       test(`answers ${c.id} ${pace} ${name}`, async ({ page }) => {
-        await begin(page, c, url);
+        await open(page, c.scenario, url);
+        await page.evaluate((yaml) => window.kubarium.apply(yaml), fourDeployments(c.replicas));
         const cdp = await page.context().newCDPSession(page);
         await page.getByRole('radio', { name: pace, exact: true }).check();
         await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -174,3 +186,50 @@ for (const c of CASES) {
     }
   }
 }
+
+/** Returns the times from an action to its result, which needs an answer of the worker, ms. */
+async function timesOf(
+  act: (i: number) => Promise<unknown>,
+  page: Page,
+  result: string,
+): Promise<number[]> {
+  const times: number[] = [];
+  for (let i = 0; i < 7; i++) {
+    const before = await page.evaluate((s) => document.querySelector(s)?.textContent, result);
+    const from = performance.now();
+    await act(i);
+    await page.waitForFunction(([s, old]) => document.querySelector(s)?.textContent !== old, [
+      result,
+      before,
+    ] as const);
+    times.push(performance.now() - from);
+  }
+  return times;
+}
+
+test('large-page', async ({ page }) => {
+  const print = (what: string, value: number, unit: string, target: string): void =>
+    report(figure('large-page', `5,000 nodes: ${what}`, value, { unit, target }));
+  await open(page, 'large', BUILDS[0]!.url);
+  await page.waitForFunction((s) => document.querySelector(s), FIELD);
+  print(
+    'from navigation to the map',
+    (await page.evaluate(() => performance.now())) / 1000,
+    's',
+    '<= 20',
+  );
+  const cdp = await page.context().newCDPSession(page);
+  const bytes = Object.values(await heaps(cdp)).reduce((a, b) => a + b);
+  print('heaps of page and worker', bytes / 1e6, 'MB', '<= 1500');
+  await page.getByRole('radio', { name: 'max', exact: true }).check();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  const nodes = await twoNodes(page);
+  const selections = await timesOf((i) => press(cdp, ...nodes[i % 2]!), page, '.inspector h2');
+  print('from a click on a node to its inspector, median', median(selections), 'ms', '<= 200');
+  const search = page.getByRole('searchbox', { name: 'Search objects' });
+  const searches = await timesOf((i) => search.fill(`team-${i}/`), page, '.object-table td');
+  print('from a search of all objects to its rows, median', median(searches), 'ms', '<= 200');
+  await search.clear();
+  await page.locator(FIELD).waitFor();
+  await measure(page, cdp, '5,000 nodes, max');
+});

@@ -1,8 +1,9 @@
 // Long visits: `npm run bench -- reload memory-max memory-hour`.
-import type { CDPSession, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure } from '../../src/tools/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
+import { heaps } from './heaps.ts';
 import { fourDeployments, report, wait } from './shared.ts';
 
 const MINUTE_MS = 60_000;
@@ -13,34 +14,6 @@ async function play(page: Page, pace: string): Promise<void> {
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole('radio', { name: pace, exact: true }).check();
   await page.evaluate((yaml) => window.kubarium.apply(yaml), fourDeployments(3));
-}
-
-/** Calls a DevTools method in a worker, for which Playwright has no session. */
-async function inWorker(cdp: CDPSession, sessionId: string, method: string): Promise<unknown> {
-  const answer = new Promise((resolve) => {
-    const receive = (e: { readonly message: string }): void => {
-      const { id, result } = JSON.parse(e.message) as { id?: number; result?: unknown };
-      if (id === undefined) return;
-      cdp.off('Target.receivedMessageFromTarget', receive);
-      resolve(result);
-    };
-    cdp.on('Target.receivedMessageFromTarget', receive);
-  });
-  const message = JSON.stringify({ id: 1, method });
-  await cdp.send('Target.sendMessageToTarget', { sessionId, message });
-  return answer;
-}
-
-/** Returns the heaps of page and worker after a collection, bytes. */
-async function heaps(cdp: CDPSession): Promise<Readonly<Record<string, number>>> {
-  const { targetInfos } = await cdp.send('Target.getTargets');
-  const { targetId } = targetInfos.find((t) => t.url.includes('/worker-'))!;
-  const { sessionId } = await cdp.send('Target.attachToTarget', { targetId, flatten: false });
-  await inWorker(cdp, sessionId, 'HeapProfiler.collectGarbage');
-  const worker = (await inWorker(cdp, sessionId, 'Runtime.getHeapUsage')) as { usedSize: number };
-  await cdp.send('Target.detachFromTarget', { sessionId });
-  await cdp.send('HeapProfiler.collectGarbage');
-  return { page: (await cdp.send('Runtime.getHeapUsage')).usedSize, worker: worker.usedSize };
 }
 
 for (const [id, pace, minutes] of [

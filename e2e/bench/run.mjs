@@ -10,8 +10,8 @@ const ROOT = join(HERE, '../..');
 const asked = process.argv.slice(2);
 /** Figures of the page, measured in a browser. */
 const SHORT = ['frame', 'packets', 'why-page', 'paint', 'answers', 'load', 'reload'];
-/** The others take ten minutes and an hour, and run only when they are named. */
-const PAGE = [...SHORT, 'memory-max', 'memory-hour'];
+/** The others take 2 GB, ten minutes and an hour, and run only when they are named. */
+const PAGE = [...SHORT, 'large-page', 'memory-max', 'memory-hour'];
 /** Figures of the built page's files. */
 const BUILT = 'size';
 const run = (command, cwd) => execSync(command, { cwd, stdio: ['ignore', 'ignore', 'inherit'] });

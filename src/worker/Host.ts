@@ -11,6 +11,7 @@ import type { Goal } from './Goals.ts';
 import { Goals } from './Goals.ts';
 import type { Present } from './keep/Keeper.ts';
 import { LEFT, OpenRequests } from './OpenRequests.ts';
+import { isLarge } from './overview/isLarge.ts';
 import { Pacer } from './Pacer.ts';
 import type { Profiles } from './profiles.ts';
 import { profileOrder } from './profiles.ts';
@@ -215,6 +216,7 @@ export class Host {
     this.#goals.fail('Left', LEFT);
     this.#requests.begin(run);
     this.#frames.begin(run.cluster);
+    this.#pacer.large = isLarge(run.cluster);
     this.#crashed = false;
     this.#restart();
   }

@@ -25,6 +25,8 @@ const EVICTION_US = 310 * SECOND;
 /** Pause per chain step in ms, used when the page does not acknowledge shown rows. */
 const HOP_MS = 350;
 
+const REPEATS_MAX = 20;
+
 /** Maximum virtual time to catch up, so that a slow machine falls behind instead of hanging. */
 const DEBT_US_MAX = 1e6;
 
@@ -42,6 +44,10 @@ function mayBeHop(r: TraceRow, sim: Simulation): boolean {
  */
 export class Pacer {
   pace: Pace = 'story';
+  /** In a large cluster thousands of processes repeat a step; the clock waits only for the first. */
+  large = false;
+  /** Rows that the clock waited for, by root and verb. */
+  readonly #repeats = new Map<string, number>();
   #debtUs = 0;
   #last = 0;
   /** Counts of chain rows produced and shown, and when the last ones were produced. */
@@ -59,6 +65,7 @@ export class Pacer {
   /** Clears the backlog of virtual time after a pause or a change of moment. */
   restart(nowMs: number, sim: Simulation): void {
     this.#last = nowMs;
+    this.#repeats.clear();
     this.#debtUs = 0;
     this.#made = sim.trace.marks().caused;
     this.#shown = this.#made;
@@ -109,7 +116,7 @@ export class Pacer {
       else if (sim.actor(actor).blame === root) this.#fault = { root, actor, at: sim.now };
     }
     this.#madeAtUs = sim.now;
-    if (!rows.some((r) => mayBeHop(r, sim))) return false;
+    if (!rows.some((r) => mayBeHop(r, sim) && !this.#isRepeated(r))) return false;
     this.#made = made;
     this.#madeAtMs = nowMs;
     return true;
@@ -122,6 +129,14 @@ export class Pacer {
       sim.actors[actor]?.blame === root &&
       sim.now - at < (sim.caused > 0 ? EVICTION_US : DETECTION_US)
     );
+  }
+
+  #isRepeated({ root, verb }: TraceRow): boolean {
+    if (!this.large) return false;
+    const key = `${root} ${verb}`;
+    const count = (this.#repeats.get(key) ?? 0) + 1;
+    this.#repeats.set(key, count);
+    return count > REPEATS_MAX;
   }
 
   #storySpeed(sim: Simulation): number {

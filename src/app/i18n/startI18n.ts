@@ -1,6 +1,7 @@
 import type { BackendModule } from 'i18next';
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
+import { formatNumber } from '../kit/formatNumber.ts';
 import { FIRST_TEXTS } from './firstTexts.ts';
 import { josa } from './josa.ts';
 import type { Language } from './languages.ts';
@@ -41,6 +42,7 @@ export async function startI18n(lang: Language): Promise<void> {
     parseMissingKeyHandler: (key: string, _: unknown, options?: { ns?: string }) =>
       i18next.hasLoadedNamespace(options?.ns ?? 'shell') ? key : '',
   });
+  i18next.services.formatter?.add('grouped', formatNumber);
   await loadTexts(lang, FIRST_TEXTS);
   document.documentElement.lang = lang;
   // Without them, the system's own font has the syllables that the first picture does not need.

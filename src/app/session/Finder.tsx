@@ -2,10 +2,9 @@ import type { ChangeEvent, KeyboardEvent } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ListRow } from '../../protocol/overview.ts';
-import { useKept } from '../kit/useKept.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { session } from './session.ts';
-import { useAsked } from './useAsked.ts';
+import { useLatestAnswer } from './useLatestAnswer.ts';
 
 const SUGGESTIONS = 20;
 
@@ -28,7 +27,7 @@ export function Finder({ of, onPick }: Props) {
   const large = useCluster((s) => s.large);
   const [search, setSearch] = useState('');
   const question = { ask: 'list', of, search, from: 0, count: SUGGESTIONS } as const;
-  const page = useKept(useAsked(search === '' ? undefined : question, 0).value);
+  const page = useLatestAnswer(search === '' ? undefined : question, 0);
   if (!large) return null;
   const names = page?.rows.map(nameOf) ?? [];
   const pick = (name: string): void => {

@@ -74,6 +74,15 @@ export class StoredObjects {
     return found;
   }
 
+  /** Returns the keys with a prefix that pass a test. It is fastest when the test reads only the key. */
+  paths(prefix: string, test: (path: string, kv: KeyValue) => boolean): string[] {
+    const found: string[] = [];
+    this.#kvs.range(prefix, prefixEnd(prefix), (kv, path) => {
+      if (test(path, kv)) found.push(path);
+    });
+    return found;
+  }
+
   /** Returns the first objects of a resource in a namespace, or in all for ''. */
   list(resource: string, namespace = '', limit = Infinity): readonly Stored[] {
     return this.below(prefixOf(resource, namespace), limit).map((kv) => kv.value as Stored);

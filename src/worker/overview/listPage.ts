@@ -1,5 +1,6 @@
 import { prefixOf } from '../../engine/apiserver/storage.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
+import type { KeyValue } from '../../engine/etcd/EtcdApi.ts';
 import type { ListPage, ListQuestion, ListRow } from '../../protocol/overview.ts';
 import { objectRow } from '../rows/objectRow.ts';
 import type { NodeEntry } from './ClusterIndex.ts';
@@ -43,47 +44,48 @@ function nodes(index: ClusterIndex, words: Words): Paths {
     .map((m) => prefixOf('nodes', '') + m.name);
 }
 
+const PODS = prefixOf('pods', '');
+
+function podTest(index: ClusterIndex, word: string): (path: string, kv: KeyValue) => boolean {
+  const on = matchingNodes(index, word);
+  const all = [...index.statuses.values()].map((s) => s.status);
+  const statuses = new Set(all.filter((s) => s.toLowerCase().startsWith(word)));
+  return (path, kv) =>
+    (statuses.size > 0 && statuses.has(index.unready.get(path) ?? 'Running')) ||
+    path.includes(word, PODS.length) ||
+    (on.size > 0 && on.has((kv.value as Stored).spec?.nodeName ?? ''));
+}
+
 function pods(index: ClusterIndex, words: Words): Paths {
-  const prefix = prefixOf('pods', '');
-  const { unready } = index;
-  let found = index.objects.below(prefix);
-  for (const word of withoutKind(words, 'Pod')) {
-    const on = matchingNodes(index, word);
-    const statuses = new Set(
-      [...index.statuses.values()]
-        .map((s) => s.status)
-        .filter((s) => s.toLowerCase().startsWith(word)),
-    );
-    found = found.filter(
-      ({ key, value }) =>
-        key.includes(word, prefix.length) ||
-        (statuses.size > 0 && statuses.has(unready.get(key) ?? 'Running')) ||
-        (on.size > 0 && on.has((value as Stored).spec?.nodeName ?? '')),
-    );
-  }
+  const tests = withoutKind(words, 'Pod').map((word) => podTest(index, word));
+  const found = index.objects.paths(PODS, (path, kv) => tests.every((test) => test(path, kv)));
+  if (index.unready.size === 0) return found;
   const first: string[] = [];
   const rest: string[] = [];
-  for (const { key } of found) (unready.has(key) ? first : rest).push(key);
+  for (const path of found) (index.unready.has(path) ? first : rest).push(path);
   return first.concat(rest);
 }
 
-function entriesOf({ objects }: ClusterIndex, words: Words, wanted: (kind: string) => boolean) {
-  return objects.kinds
+function ofKinds(
+  { objects }: ClusterIndex,
+  words: Words,
+  wanted: (kind: string) => boolean,
+): Paths {
+  const lists = objects.kinds
     .filter((k) => wanted(k.kind))
-    .flatMap(({ kind, resource }) => {
+    .map(({ kind, resource }) => {
       const prefix = prefixOf(resource, '');
       const rest = withoutKind(words, kind);
-      return objects
-        .below(prefix)
-        .filter((kv) => rest.every((w) => kv.key.includes(w, prefix.length)));
+      return objects.paths(prefix, (path) => rest.every((w) => path.includes(w, prefix.length)));
     });
+  return ([] as string[]).concat(...lists);
 }
 
 /** Workloads that differ from their desired size come first, then the largest. */
 function workloads(index: ClusterIndex, words: Words): Paths {
-  return entriesOf(index, words, (kind) => WORKLOADS.includes(kind))
-    .map(({ key, value }) => {
-      const { wanted, ready, current } = objectRow(value as Stored);
+  return ofKinds(index, words, (kind) => WORKLOADS.includes(kind))
+    .map((key) => {
+      const { wanted, ready, current } = objectRow(index.objects.at(key)!);
       return { key, wanted, settled: Number(ready === wanted && current <= wanted) };
     })
     .sort((a, b) => a.settled - b.settled || b.wanted - a.wanted)
@@ -91,11 +93,11 @@ function workloads(index: ClusterIndex, words: Words): Paths {
 }
 
 function services(index: ClusterIndex, words: Words): Paths {
-  return entriesOf(index, words, (kind) => kind === 'Service').map((kv) => kv.key);
+  return ofKinds(index, words, (kind) => kind === 'Service');
 }
 
 function all(index: ClusterIndex, words: Words): Paths {
-  const others = entriesOf(index, words, (kind) => !NOT_OTHER.has(kind)).map((kv) => kv.key);
+  const others = ofKinds(index, words, (kind) => !NOT_OTHER.has(kind));
   return workloads(index, words).concat(
     services(index, words),
     nodes(index, words),

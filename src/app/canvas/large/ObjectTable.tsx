@@ -3,8 +3,7 @@ import { memo, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ListQuestion, ListRow } from '../../../protocol/overview.ts';
 import { formatNumber } from '../../kit/formatNumber.ts';
-import { useKept } from '../../kit/useKept.ts';
-import { useAsked } from '../../session/useAsked.ts';
+import { useLatestAnswer } from '../../session/useLatestAnswer.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
 import { keyOfRow } from '../../stores/keyOfRow.ts';
 import { sameRow } from '../../stores/patchRecord.ts';
@@ -80,8 +79,11 @@ function useVisibleRows(table: HTMLElement | null, { of, search }: Query) {
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new search begins at the top
   }, [table, search]);
   const version = useCluster((s) => s.totals?.version);
-  const { value } = useAsked({ ask: 'list', of, search, from, count: visible + 3 * STEP }, version);
-  return { page: useKept(value), visible };
+  const page = useLatestAnswer(
+    { ask: 'list', of, search, from, count: visible + 3 * STEP },
+    version,
+  );
+  return { page, visible };
 }
 
 /** Renders a list of any length. The worker searches, and sends only the rows near the visible part. */

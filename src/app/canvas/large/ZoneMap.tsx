@@ -4,9 +4,8 @@ import { useTranslation } from 'react-i18next';
 import type { NodeField, ZoneSummary } from '../../../protocol/overview.ts';
 import { fateOf } from '../../graph/walk.ts';
 import { formatNumber } from '../../kit/formatNumber.ts';
-import { useKept } from '../../kit/useKept.ts';
 import { start, stop } from '../../session/actions.ts';
-import { useAsked } from '../../session/useAsked.ts';
+import { useLatestAnswer } from '../../session/useLatestAnswer.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
 import { useLargeView } from '../../stores/largeView.ts';
 import { useWanted } from '../../stores/wanted.ts';
@@ -119,6 +118,6 @@ export function ZoneMap() {
   const { t } = useTranslation('overview');
   const key = useWanted(({ selection = '' }) => (selection.startsWith('Node/') ? '' : selection));
   const version = useCluster((s) => s.totals?.version);
-  const field = useKept(useAsked({ ask: 'nodeField', key }, version).value);
+  const field = useLatestAnswer({ ask: 'nodeField', key }, version);
   return field ? <Field field={field} subject={key} /> : <p className="note">{t('loading')}</p>;
 }

@@ -42,6 +42,7 @@ function nodeGlyph(field: NodeField, node: number): Glyph {
     field.cells[node * CELL_BYTES + CELL[part]]! > 0;
   const state = stateAt(field, node);
   if (state !== 'ready') return state;
+  if (field.highlight?.of === 'placement' && has('primary')) return 'primary';
   const urgent = URGENT.find(has);
   if (urgent) return urgent;
   if (!field.highlight) return has('leaving') ? 'leaving' : 'good';

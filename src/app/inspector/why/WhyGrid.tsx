@@ -210,7 +210,7 @@ export function WhyGrid({ m }: { m: WhyModel }) {
       <tbody>
         <tr className="group">
           <th colSpan={span} scope="colgroup">
-            {t('filter', { nodes: m.nodes, feasible: m.feasible })}
+            {t('filter', { nodes: m.nodes - m.notSampled, feasible: m.feasible })}
           </th>
         </tr>
         <Filters rows={m.filters} columns={m.columns} />

@@ -163,7 +163,7 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
   const { t } = useTranslation('why');
   const { name, view } = useWhy();
   const pod = usePodRow(name);
-  const nodes = useCluster((s) => s.nodes);
+  const nodes = useCluster((s) => s.totals?.ready ?? s.nodes);
   const live = view === 'table';
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- what the answer depends on; a walk keeps it
   const version = useMemo(() => ({}), [live && pod, live && nodes]);

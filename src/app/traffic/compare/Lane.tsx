@@ -16,6 +16,9 @@ const DECIDES = new Set<Hop['said']['id']>(['list', 'redirect', 'server', 'map',
 /** Pixels of the line before the lit one that stay in sight. */
 const LEAD = 20;
 
+/** Lines drawn around the lit one; a Service can have thousands of endpoints. */
+const LINES_MAX = 200;
+
 /** Name of the Pod that has an address. */
 function usePodAt(address: string): string {
   const ip = address.replace(/:\d+$/, '');
@@ -84,9 +87,10 @@ function reveal(line: HTMLElement | null): void {
 function RuleText({ hop }: { hop: Hop | undefined }) {
   const { t } = useTranslation('lab');
   if (!hop) return null;
+  const from = Math.max(0, hop.lines.findLastIndex((l) => l.lit) - LINES_MAX / 2);
   return (
     <section className="rule-text" aria-label={t('ruleText')}>
-      {hop.lines.map((l) => (
+      {hop.lines.slice(from, from + LINES_MAX).map((l) => (
         <code
           key={l.text}
           ref={l.lit ? reveal : undefined}
