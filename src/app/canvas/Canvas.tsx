@@ -90,6 +90,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
       aria-label={t('cluster')}
       data-id="region/cluster"
       data-level={level}
+      data-brief={[...l.places.values()][0]?.brief}
       data-motion={plain ? 'plain' : 'full'}
       ref={setSection}
       {...keys}

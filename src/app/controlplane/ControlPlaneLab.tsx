@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView } from '../../protocol/controlPlane.ts';
 import { MapSwitch } from '../kit/MapSwitch.tsx';
 import { useAsked } from '../session/useAsked.ts';
+import { useLatestAnswer } from '../session/useLatestAnswer.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { useTime } from '../stores/timeStore.ts';
 import { Leases } from './Leases.tsx';
@@ -15,13 +16,18 @@ import './controlplane.css';
 /** Refresh interval of the view in virtual time, µs. */
 const STEP_US = 50_000;
 
+const QUESTION = { ask: 'controlPlane' } as const;
+
 /** Returns the control plane's internal state, refreshed with the page's clock. */
 function useControlPlane(): ControlPlaneView | undefined {
   const step = useTime((s) => Math.floor(s.now / STEP_US));
   const components = useCluster((s) => s.components);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- it stands for both
   const version = useMemo(() => ({}), [step, components]);
-  return useAsked({ ask: 'controlPlane' }, version).value;
+  // With thousands of Leases the answer is too costly for every step.
+  const large = useCluster((s) => s.large);
+  const throttled = useLatestAnswer(large ? QUESTION : undefined, version);
+  return useAsked(large ? undefined : QUESTION, version).value ?? throttled;
 }
 
 /** Members of etcd with logs and roles, and the Leases: each member may be stopped, cut off, slowed. */

@@ -129,7 +129,7 @@ describe('the overview of a cluster', () => {
     });
     const lost = overview(run.cluster, []).totals.pods.find((s) => s.class === 'unknown');
     expect(list(run, 'pods', 'Running NotReady').total).toBe(lost?.count);
-    run.seek(run.past().from);
+    run.seek(run.past().from, undefined);
     expectSameAsRows(run);
     expect(list(run, 'pods', 'web').total).toBe(0);
   });
