@@ -1,25 +1,38 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
+import { promisify } from 'node:util';
 
 const ROUNDS = 3;
+const ONE_CORE = ['taskset', '-c', '0'];
 
 const median = (values) => values.toSorted((x, y) => x - y)[values.length >> 1];
 
+async function figuresOf([program, ...args], cwd) {
+  const { stdout } = await promisify(execFile)(program, args, { cwd });
+  return stdout.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
+}
+
 /**
- * Runs one bench of two builds by turns, each time in a new process. Prints the second build's
- * median figures, with the first one's as `other` and their quotient as `ratio`.
+ * Runs two commands once. On Linux they share one core, so they alternate every few milliseconds
+ * and a virtual machine's changing speed affects both alike. Elsewhere one follows the other.
  */
-export function byTurns(commands, cwd) {
-  const figures = [[], []];
-  for (let round = 0; round < ROUNDS; round++) {
-    for (const build of round % 2 === 0 ? [0, 1] : [1, 0]) {
-      const printed = execFileSync(process.execPath, commands[build], { cwd, encoding: 'utf8' });
-      for (const line of printed.split('\n').filter(Boolean)) figures[build].push(JSON.parse(line));
-    }
+async function round(commands, cwd) {
+  if (spawnSync(ONE_CORE[0], [...ONE_CORE.slice(1), 'true']).status === 0) {
+    return Promise.all(commands.map((command) => figuresOf([...ONE_CORE, ...command], cwd)));
   }
-  for (const id of new Set(figures[1].map((f) => f.id))) {
-    const [theirs, ours] = figures.map((all) => all.filter((f) => f.id === id));
-    const [other, value] = [theirs, ours].map((all) => median(all.map((f) => f.value)));
-    const ratio = other ? Number((value / other).toFixed(3)) : undefined;
-    console.log(JSON.stringify({ ...ours.find((f) => f.value === value), other, ratio }));
+  return [await figuresOf(commands[0], cwd), await figuresOf(commands[1], cwd)];
+}
+
+/**
+ * Runs one bench of two builds by turns. Prints medians: the first build's figure as `other`, the
+ * second one's as `value`, and the quotient within a round as `ratio`.
+ */
+export async function byTurns(commands, cwd) {
+  const rounds = [];
+  for (let i = 0; i < ROUNDS; i++) rounds.push(await round(commands, cwd));
+  for (const { id, what, unit } of rounds[0][1]) {
+    const pairs = rounds.map((builds) => builds.map((all) => all.find((f) => f.id === id)?.value));
+    const [other, value] = [0, 1].map((build) => median(pairs.map((pair) => pair[build])));
+    const ratio = other ? Number(median(pairs.map(([x, y]) => y / x)).toFixed(3)) : undefined;
+    console.log(JSON.stringify({ id, what, value, unit, other, ratio }));
   }
 }

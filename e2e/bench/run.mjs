@@ -32,8 +32,8 @@ const other = process.env.KUBARIUM_BUILD;
 if (other && asked.length > 0) {
   const builds = [resolve(other, 'dist/node/bench.js'), bench];
   for (const id of engine)
-    byTurns(
-      builds.map((file) => [...flags, file, id]),
+    await byTurns(
+      builds.map((file) => [process.execPath, ...flags, file, id]),
       ROOT,
     );
 } else if (asked.length === 0 || engine.length > 0) {

@@ -86,6 +86,8 @@ export class SeriesRecorder implements Part {
     const name = `${r.regarding.name ?? ''}.${nanoseconds}`;
     this.state.known.set(key, { namespace, name, count: 0, lastAt: now });
     const event: KubeEvent = {
+      kind: 'Event',
+      apiVersion: 'v1',
       metadata: { name, namespace },
       involvedObject: r.regarding,
       reason: r.reason,

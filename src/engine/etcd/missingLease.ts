@@ -6,11 +6,6 @@ export function missingLease(
   r: Extract<EtcdRequest, { type: 'txn' }>,
   leases: PMap<number, unknown>,
 ): boolean {
-  for (const op of r.success) if (lacksLease(op, leases)) return true;
-  for (const op of r.failure) if (lacksLease(op, leases)) return true;
-  return false;
-}
-
-function lacksLease(op: EtcdOp, leases: PMap<number, unknown>): boolean {
-  return op.op === 'put' && (op.lease ?? 0) !== 0 && !leases.has(op.lease!);
+  const lacks = (op: EtcdOp): boolean => op.op === 'put' && !!op.lease && !leases.has(op.lease);
+  return r.success.some(lacks) || r.failure.some(lacks);
 }

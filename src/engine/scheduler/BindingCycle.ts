@@ -173,8 +173,8 @@ export class BindingCycle implements Part {
   #bind(task: BindingTask, pod: Pod): void {
     const { name, namespace, uid } = pod.metadata ?? {};
     const body = {
-      apiVersion: 'v1',
       kind: 'Binding',
+      apiVersion: 'v1',
       metadata: { name, namespace, uid },
       target: { kind: 'Node', name: task.node },
     };

@@ -1,6 +1,7 @@
+import { emptyArray } from './emptyArray.ts';
 import type { SimEvent } from './SimEvent.ts';
 
-const FIRST_CAPACITY = 256;
+const FIRST_CAPACITY = 16;
 
 /**
  * A binary heap of entries by (time, sequence). Only numbers move when it is reordered; an entry
@@ -13,7 +14,7 @@ export class EventHeap {
   #times = new Float64Array(FIRST_CAPACITY);
   /** The slot at each position. The positions from `#size` on hold the free slots. */
   #slots = new Int32Array(FIRST_CAPACITY);
-  #entries: (SimEvent | undefined)[] = [];
+  #entries: (SimEvent | undefined)[] = emptyArray();
 
   /** The entry that `pop` returns next. */
   get first(): SimEvent | undefined {
@@ -77,7 +78,7 @@ export class EventHeap {
   }
 
   clear(): void {
-    this.#entries = [];
+    this.#entries = emptyArray();
     this.#size = 0;
     this.firstAt = Infinity;
   }

@@ -30,7 +30,8 @@ export class EventQueue {
 
   /** Takes the next entry; undefined when there is none, or only later than `until`. */
   pop(until = Infinity): SimEvent | undefined {
-    const heap = this.#next();
+    const soon = this.#soon;
+    const heap = soon.firstAt < this.#later.firstAt ? soon : this.#next();
     if (heap.firstAt > until) return undefined;
     this.#soonUntil = heap.firstAt + SOON_US;
     return heap.pop();

@@ -1,7 +1,8 @@
+import { emptyArray } from './emptyArray.ts';
 import { nextEpoch } from './epoch.ts';
 import type { Hash } from './hash.ts';
 import { chain, hashOnce, hashValue } from './hash.ts';
-import { insertAt, removeAt, upper } from './sortedArrays.ts';
+import { upper } from './upper.ts';
 
 const WIDTH = 64;
 const THIN = 16;
@@ -24,7 +25,14 @@ export interface PMapRoot<K, V> {
 }
 
 /** The root of every empty map. It belongs to no epoch, so the first change copies it. */
-const EMPTY: TreeNode<never, never> = { e: 0, k: [], v: [], ve: null, c: null, h: null };
+const EMPTY: TreeNode<never, never> = {
+  e: 0,
+  k: emptyArray(),
+  v: emptyArray(),
+  ve: null,
+  c: null,
+  h: null,
+};
 
 /**
  * A persistent ordered map: a B+tree whose nodes are edited in place within an epoch and copied
@@ -201,7 +209,8 @@ export class PMap<K extends string | number, V> {
 
   /** Returns the leaf that `#find` has just found for a key, ready to be edited. */
   #ownLeaf(key: K): TreeNode<K, V> {
-    this.#changed();
+    this.#version++;
+    this.#snapped = undefined;
     // The nodes above an owned leaf without a hash are owned and have no hash either.
     const n = this.#leaf;
     return n.e === this.#epoch && n.h === null ? n : this.#ownPath(key);
@@ -218,9 +227,15 @@ export class PMap<K extends string | number, V> {
 
   #insert(leaf: TreeNode<K, V>, i: number, key: K, value: V): void {
     this.size++;
-    insertAt(leaf.k, i, key);
-    insertAt(leaf.v!, i, value);
-    if (leaf.ve) insertAt(leaf.ve, i, 0);
+    leaf.ve?.splice(i, 0, 0);
+    // Serial numbers come and go at the end, where `splice` would allocate for nothing.
+    if (i === leaf.k.length) {
+      leaf.k.push(key);
+      leaf.v!.push(value);
+    } else {
+      leaf.k.splice(i, 0, key);
+      leaf.v!.splice(i, 0, value);
+    }
   }
 
   #changed(): void {
@@ -302,9 +317,14 @@ export class PMap<K extends string | number, V> {
 }
 
 function removeEntry<K, V>(leaf: TreeNode<K, V>, i: number): void {
-  removeAt(leaf.k, i);
-  removeAt(leaf.v!, i);
-  if (leaf.ve) removeAt(leaf.ve, i);
+  leaf.ve?.splice(i, 1);
+  if (i === leaf.k.length - 1) {
+    leaf.k.pop();
+    leaf.v!.pop();
+  } else {
+    leaf.k.splice(i, 1);
+    leaf.v!.splice(i, 1);
+  }
 }
 
 function walk<K extends string | number, V>(

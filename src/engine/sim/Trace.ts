@@ -1,3 +1,4 @@
+import { emptyArray } from './emptyArray.ts';
 import type { SimEvent } from './SimEvent.ts';
 import type { SimTime } from './time.ts';
 
@@ -55,7 +56,7 @@ class Ring {
   readonly #numbers: Float64Array;
   /** from, to. */
   readonly #small: Uint32Array;
-  readonly #kinds: TraceKind[] = [];
+  readonly #kinds: TraceKind[] = emptyArray();
   readonly #verbs: string[];
   readonly #objects: string[];
   readonly #bodies: unknown[];
@@ -68,9 +69,9 @@ class Ring {
     this.#n = rows;
     this.#numbers = new Float64Array(rows * 6);
     this.#small = new Uint32Array(rows * 2);
-    this.#verbs = [];
-    this.#objects = [];
-    this.#bodies = [];
+    this.#verbs = emptyArray();
+    this.#objects = emptyArray();
+    this.#bodies = emptyArray();
   }
 
   add(e: Traced, at: SimTime, until: SimTime, info: TraceInfo): void {

@@ -1,6 +1,8 @@
 import type { PolicyRule, Subject } from '../../api/rbac/policyRule.ts';
 import { RBAC_GROUP } from '../../api/rbac/subjects.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
+import { decode } from '../../api/fields/decode.ts';
+import { requestInfo } from '../requestInfo.ts';
 import { BINDINGS, CLUSTER_ROLES, ROLES } from './bootstrapPolicy.ts';
 
 /** An object of the bootstrap policy and the collection that it belongs in. */
@@ -119,6 +121,10 @@ function bindingOf(line: string): Bootstrap {
   return { path: pathOf(full, 'rolebindings'), body: body as KubeObject };
 }
 
+function decoded({ path, body }: Bootstrap): Bootstrap {
+  return { path, body: decode(requestInfo(path).kind!.fields, body).value as KubeObject };
+}
+
 let made: readonly Bootstrap[] | undefined;
 
 /**
@@ -134,6 +140,6 @@ export function bootstrapObjects(): readonly Bootstrap[] {
     ...BINDINGS.split('\n')
       .filter((l) => l !== '')
       .map(bindingOf),
-  ];
+  ].map(decoded);
   return made;
 }

@@ -22,15 +22,16 @@ export function withSystemFields(o: KubeObject, now: SimTime, prng: Prng): KubeO
   const drawn = !given.name && generateName ? generatedName(generateName, prng) : given.name;
   if (drawn !== undefined) meta['name'] = drawn;
   const uid = newUid(prng);
+  const time = rfc3339(now);
   for (const k in from) {
     if (OWN.has(k)) continue;
     const place = PLACES[k] ?? AFTER;
     if (place > 0 && meta['uid'] === undefined) meta['uid'] = uid;
-    if (place === AFTER && meta[TIME] === undefined) meta[TIME] = rfc3339(now);
+    if (place === AFTER && meta[TIME] === undefined) meta[TIME] = time;
     meta[k] = from[k];
   }
   meta['uid'] ??= uid;
-  meta[TIME] ??= rfc3339(now);
+  meta[TIME] ??= time;
   return withMetadata(o, meta);
 }
 

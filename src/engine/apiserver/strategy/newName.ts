@@ -22,19 +22,17 @@ export function generatedName(prefix: string, prng: Prng): string {
 
 /** Returns a random uid of RFC 4122's version 4. */
 export function newUid(prng: Prng): string {
-  const a = prng.u32();
-  const b = prng.u32();
-  const c = prng.u32();
-  const d = prng.u32();
-  const version = 0x4000 | (b & 0x0fff);
-  const variant = 0x8000 | ((c >>> 16) & 0x3fff);
-  const time = `${four(a >>> 16)}${four(a)}-${four(b >>> 16)}-${four(version)}`;
-  return `${time}-${four(variant)}-${four(c)}${four(d >>> 16)}${four(d)}`;
+  let word = 0;
+  for (let i = 0, digits = 0; i < UID.length; i++) {
+    const form = UID[i];
+    if (form === '-') continue;
+    word = digits++ % 8 === 0 ? prng.u32() | 0 : word << 4;
+    const digit = form === 'x' ? word >>> 28 : form === '4' ? 4 : 8 | ((word >>> 28) & 3);
+    codes[i] = digit + (digit < 10 ? 48 : 87);
+  }
+  return String.fromCharCode(...codes);
 }
 
-/** Returns the lower 16 bits as four hexadecimal digits. */
-function four(n: number): string {
-  return BYTES[(n >>> 8) & 0xff]! + BYTES[n & 0xff]!;
-}
-
-const BYTES = Array.from({ length: 256 }, (_, n) => n.toString(16).padStart(2, '0'));
+/** `x` is a random hexadecimal digit, `y` one from 8 to b. */
+const UID = Array.from('xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx');
+const codes = UID.map((c) => c.charCodeAt(0));

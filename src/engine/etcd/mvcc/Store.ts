@@ -209,9 +209,10 @@ export class Store {
     root: number,
   ): KeyValue | undefined {
     const s = this.#s;
+    const shared = this.#appliedElsewhere(op);
+    if (shared) return this.#store(shared);
     const prev = s.kvs.get(op.key);
-    const shared = sharing.on ? this.#appliedElsewhere(op, revision, prev) : undefined;
-    const kv: KeyValue = shared?.kv ?? {
+    const kv: KeyValue = {
       key: op.key,
       value: op.value,
       createRevision: prev ? prev.createRevision : revision,
@@ -221,25 +222,30 @@ export class Store {
       cause,
       root,
     };
-    if (prev && prev.lease !== kv.lease) s.leaseKeys.delete(`${prev.lease}/${op.key}`);
-    if (kv.lease !== 0 && kv.lease !== prev?.lease) s.leaseKeys.set(`${kv.lease}/${op.key}`, true);
-    s.kvs.set(op.key, kv);
-    s.history.push(shared ?? { revision, type: 'PUT', kv, prev });
+    return this.#store({ revision, type: 'PUT', kv, prev });
+  }
+
+  /** Stores a put and returns the record that it replaces. */
+  #store(change: Change): KeyValue | undefined {
+    const s = this.#s;
+    const { kv, prev } = change;
+    if (kv.lease !== prev?.lease) {
+      if (prev) s.leaseKeys.delete(`${prev.lease}/${kv.key}`);
+      if (kv.lease !== 0) s.leaseKeys.set(`${kv.lease}/${kv.key}`, true);
+    }
+    s.kvs.set(kv.key, kv);
+    s.history.push(change);
     return prev;
   }
 
-  /** Returns the record of an equal change that another member has made already. */
-  #appliedElsewhere(
-    op: Extract<EtcdOp, { op: 'put' }>,
-    revision: number,
-    prev: KeyValue | undefined,
-  ): Change | undefined {
-    for (const { etcd } of this.#peers()) {
-      const c = etcd.state.history.at(this.#s.history.end);
-      if (c?.revision !== revision || c.prev?.modRevision !== prev?.modRevision) continue;
-      if (c.kv.value === op.value && c.kv.key === op.key) return c;
-    }
-    return undefined;
+  /** Returns the record that another member has made of the same put at the next revision. */
+  #appliedElsewhere(op: Extract<EtcdOp, { op: 'put' }>): Change | undefined {
+    if (!sharing.on) return undefined;
+    const { history, revision } = this.#s;
+    const ahead = this.#peers().find((m) => m.etcd.state.revision > revision);
+    const c = ahead?.etcd.state.history.at(history.end);
+    const isSame = c?.revision === revision + 1 && c.kv.value === op.value && c.kv.key === op.key;
+    return isSame ? c : undefined;
   }
 
   #delete(prev: KeyValue, revision: number, cause: number, root: number): void {

@@ -315,9 +315,7 @@ export class Raft {
   #quorumActive(): boolean {
     const s = this.state;
     const active = s.peers.filter((id) => id === s.id || s.progress[id - 1]!.recentActive).length;
-    s.progress = s.progress.map((p, i) =>
-      i + 1 === s.id || !p.recentActive ? p : { ...p, recentActive: false },
-    );
+    for (const id of s.peers) if (id !== s.id) editProgress(s, id).recentActive = false;
     return active >= this.quorum;
   }
 

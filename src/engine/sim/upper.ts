@@ -24,16 +24,3 @@ function upperNumber(keys: readonly number[], key: number): number {
   }
   return lo;
 }
-
-/** Inserts an item before index `i`. Avoids `splice`, which allocates, at the end. */
-export function insertAt<T>(items: T[], i: number, item: T): void {
-  if (i === items.length) items.push(item);
-  else items.splice(i, 0, item);
-}
-
-/** Removes the item at index `i`. */
-export function removeAt(items: unknown[], i: number): void {
-  if (i === items.length - 1) items.pop();
-  else if (i === 0) items.shift();
-  else items.splice(i, 1);
-}
