@@ -1,4 +1,4 @@
-import type { PluginScores } from './framework/Framework.ts';
+import type { PluginScores } from './framework/ScoreColumn.ts';
 import type { PluginStatus } from './framework/PluginStatus.ts';
 
 /** A node on which preemption would have helped. */

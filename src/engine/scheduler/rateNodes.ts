@@ -1,8 +1,9 @@
 import type { CycleState } from './framework/CycleState.ts';
-import type { Framework, PluginScores } from './framework/Framework.ts';
+import type { Framework } from './framework/Framework.ts';
 import type { NodeInfo } from './framework/NodeInfo.ts';
 import type { PluginStatus } from './framework/PluginStatus.ts';
 import type { PodInfo } from './framework/PodInfo.ts';
+import type { PluginScores } from './framework/ScoreColumn.ts';
 
 /** Scores of the feasible nodes, in their order. */
 export interface Rating {
@@ -23,14 +24,8 @@ export function rateNodes(
 ): Rating {
   const error = f.runPreScore(cycle, pod, nodes);
   if (error) return { scores: [], total: [], best: [], error };
-  const scores = f.runScore(cycle, pod, nodes);
-  const total = nodes.map(() => 0);
-  for (const s of scores) addWeighted(total, s);
+  const { scores, total } = f.runScore(cycle, pod, nodes);
   return { scores, total, best: indicesOfHighest(total) };
-}
-
-function addWeighted(total: number[], { normalized, weight }: PluginScores): void {
-  for (let i = 0; i < total.length; i++) total[i]! += normalized[i]! * weight;
 }
 
 function indicesOfHighest(values: readonly number[]): number[] {

@@ -152,9 +152,11 @@ export function runCycle(i: CycleInput): CycleOutcome {
   let rating: Rating = { scores: [], total: [], best: [0] };
   if (found.feasible.length > 1) rating = rateNodes(f, cycle, pod, found.feasible);
   if (rating.error) return failed(i, cycle, rating.error);
-  const best = rating.best.map((n) => found.feasible[n]!.name);
+  const table = filtered(i, found);
+  const names = table.feasible;
+  const best = rating.best.length === names.length ? names : rating.best.map((n) => names[n]!);
   const decision: Decision = {
-    ...filtered(i, found),
+    ...table,
     key: pod.key,
     uid: pod.uid,
     profile: f.profileName,

@@ -13,7 +13,12 @@ const BLUE = parseLabelSelector({ matchLabels: { color: 'blue' } });
 
 function node(name: string, zone: number): Node {
   const labels = { [ZONE]: `z${zone}` };
-  return { metadata: { name, labels }, status: { allocatable: { cpu: '4', pods: '10' } } };
+  const taints = zone === 1 ? [{ key: 'a', effect: 'PreferNoSchedule' as const }] : [];
+  return {
+    metadata: { name, labels },
+    spec: { taints },
+    status: { allocatable: { cpu: '4', pods: '10' } },
+  };
 }
 
 function pod(n: number, blue: boolean): PodInfo {
@@ -45,6 +50,7 @@ function seen(c: Cache): unknown {
   return {
     nodes: inOrder(c.nodes.map((n) => figures(c, n))),
     tally: inOrder([...tally.values]),
+    softlyTainted: c.softlyTainted,
     groups: inOrder(groups),
     domains: inOrder([...c.domains(ZONE).values]),
   };

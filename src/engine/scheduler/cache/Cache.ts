@@ -27,6 +27,7 @@ export interface ImageSizes {
  * Models: pkg/scheduler/backend/cache
  */
 export class Cache implements Snapshot {
+  softlyTainted = 0;
   readonly #nodes = new Map<string, NodeInfo>();
   readonly #orphans = new Map<string, PodInfo[]>();
   readonly #tree: NodeTree;
@@ -56,6 +57,7 @@ export class Cache implements Snapshot {
     const sizes = new Map([...this.#images].map(([name, i]) => [name, i.size]));
     const c = new Cache(sizes, this.#tree.copyZones());
     c.#forked = { from: this, owned: new Set() };
+    c.softlyTainted = this.softlyTainted;
     c.#nextIndex = this.#nextIndex;
     c.#list = this.nodes;
     c.#affinity.copyFrom(this.#affinity);
@@ -135,6 +137,7 @@ export class Cache implements Snapshot {
     this.#domains.clear();
     this.#claims.clear();
     this.#images.clear();
+    this.softlyTainted = 0;
     this.#nextIndex = 0;
     this.#list = undefined;
   }
@@ -152,6 +155,7 @@ export class Cache implements Snapshot {
     this.#nodes.set(n.name, n);
     this.#list = undefined;
     this.#countDomains(n.labels, 1);
+    this.softlyTainted += Number(hasSoftTaint(node));
     this.#setImages(n, undefined);
     const waiting = this.#orphans.get(n.name) ?? [];
     this.#orphans.delete(n.name);
@@ -170,6 +174,7 @@ export class Cache implements Snapshot {
     const before = had.node;
     const labels = had.labels;
     had.setNode(node);
+    this.softlyTainted += Number(hasSoftTaint(node)) - Number(hasSoftTaint(before));
     if (labels !== had.labels && !equal(labels, had.labels)) this.#relabel(had, labels);
     if (zoneKey(before) !== zoneKey(node)) {
       this.#tree.remove(zoneKey(before), name);
@@ -185,6 +190,7 @@ export class Cache implements Snapshot {
     const left = [...n.pods];
     for (const p of left) this.#take(n, p);
     if (left.length > 0) this.#orphans.set(name, left);
+    this.softlyTainted -= Number(hasSoftTaint(n.node));
     this.#dropImages(n.node);
     this.#countDomains(n.labels, -1);
     this.#tree.remove(zoneKey(n.node), name);
@@ -277,6 +283,10 @@ export class Cache implements Snapshot {
       this.#sizes.delete(name);
     }
   }
+}
+
+function hasSoftTaint(node: Node): boolean {
+  return node.spec?.taints?.some((t) => t.effect === 'PreferNoSchedule') ?? false;
 }
 
 function imagesOf(node: Node): readonly { readonly name: string; readonly size: number }[] {

@@ -8,6 +8,8 @@ import { isStatus } from './Plugin.ts';
 import type { PluginStatus } from './PluginStatus.ts';
 import { errorStatus, SKIP, statusMessage, unresolvable } from './PluginStatus.ts';
 import type { PodInfo } from './PodInfo.ts';
+import type { PluginScores } from './ScoreColumn.ts';
+import { ScoreColumn } from './ScoreColumn.ts';
 
 /** A plugin that scores, with the factor of its normalised score. */
 interface Scorer {
@@ -35,15 +37,6 @@ export interface ExtensionPoints {
   readonly reserve: readonly Plugin[];
   readonly preBind: readonly string[];
   readonly bind: readonly string[];
-}
-
-/** Scores of a plugin over the feasible nodes, in their order. */
-export interface PluginScores {
-  readonly plugin: string;
-  readonly weight: number;
-  readonly raw: readonly number[];
-  /** 0 … 100; multiplied by the weight for the total. */
-  readonly normalized: readonly number[];
 }
 
 /** The combined result of all PreFilters. */
@@ -75,8 +68,7 @@ export class Framework {
   /** `percentageOfNodesToScore` of the profile; undefined: the configuration's. */
   readonly percentageOfNodesToScore: number | undefined;
   readonly #filterMemos = new NodeMemos<PluginStatus | undefined>();
-  /** In the order of `points.score`. */
-  readonly #scoreMemos: readonly NodeMemos<number>[];
+  readonly #columns: readonly ScoreColumn[];
 
   constructor(
     profileName: string,
@@ -89,7 +81,7 @@ export class Framework {
     this.handle = handle;
     this.nominator = nominator;
     this.percentageOfNodesToScore = percentageOfNodesToScore;
-    this.#scoreMemos = points.score.map(() => new NodeMemos());
+    this.#columns = points.score.map((s) => new ScoreColumn(s.plugin, s.weight));
   }
 
   /** Runs the PreEnqueue plugins; returns the first rejection. */
@@ -207,23 +199,23 @@ export class Framework {
     return undefined;
   }
 
-  /** Runs all Score plugins that are not skipped. */
-  runScore(cycle: CycleState, pod: PodInfo, nodes: readonly NodeInfo[]): readonly PluginScores[] {
-    const out: PluginScores[] = [];
-    for (let i = 0; i < this.points.score.length; i++) {
-      const { plugin, weight } = this.points.score[i]!;
-      if (cycle.skipScore.has(plugin.name)) continue;
-      const score = (n: NodeInfo) => plugin.score!(cycle, pod, n);
-      const memo = plugin.inputs && this.#scoreMemos[i]!.for(plugin.inputs(pod));
-      const raw = memo ? memo.map(nodes, score) : nodes.map(score);
-      let normalized = raw;
-      if (plugin.normalize) {
-        normalized = raw.slice();
-        plugin.normalize(cycle, pod, normalized, nodes);
-      }
-      out.push({ plugin: plugin.name, weight, raw, normalized });
+  /** Runs all Score plugins that are not skipped, and sums their weighted scores by node. */
+  runScore(cycle: CycleState, pod: PodInfo, nodes: readonly NodeInfo[]) {
+    const scores: PluginScores[] = [];
+    const varying: PluginScores[] = [];
+    let common = 0;
+    for (const column of this.#columns) {
+      if (cycle.skipScore.has(column.plugin.name)) continue;
+      const s = column.scores(cycle, pod, nodes);
+      scores.push(s);
+      if (column.isUniform(s)) common += s.normalized[0]! * s.weight;
+      else varying.push(s);
     }
-    return out;
+    const total = nodes.map(() => common);
+    for (const { normalized, weight } of varying) {
+      for (let i = 0; i < total.length; i++) total[i]! += normalized[i]! * weight;
+    }
+    return { scores, total };
   }
 
   /** Runs the Reserve plugins; releases all reservations after a rejection. */

@@ -74,6 +74,8 @@ export interface Plugin {
   ): undefined | typeof SKIP | PluginStatus;
   /** Raw score of a feasible node. */
   score?(cycle: CycleState, pod: PodInfo, node: NodeInfo): number;
+  /** Whether `score` is known to be 0 on all nodes, so that cycles can share one column. */
+  scoresZero?(pod: PodInfo): boolean;
   /** Brings raw scores to 0 … 100, in place. */
   normalize?(cycle: CycleState, pod: PodInfo, scores: number[], nodes: readonly NodeInfo[]): void;
   reserve?(cycle: CycleState, pod: PodInfo, node: string): PluginStatus | undefined;

@@ -19,6 +19,8 @@ export interface Snapshot {
   /** All nodes, round-robin by zone. */
   readonly nodes: readonly NodeInfo[];
   node(name: string): NodeInfo | undefined;
+  /** The number of nodes with a `PreferNoSchedule` taint. */
+  readonly softlyTainted: number;
   /** Pods with affinity or anti-affinity of any sort. */
   readonly affinityGroups: Iterable<AffinityGroup>;
   /** Calls `visit` for the Pods that match a selector, in no defined order. */

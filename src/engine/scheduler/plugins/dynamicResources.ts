@@ -17,9 +17,9 @@ export function dynamicResources(): Plugin {
     name: 'DynamicResources',
     preEnqueue: () => undefined,
     preFilter: () => SKIP,
-    inputs: () => undefined,
     filter: () => undefined,
     score: () => 0,
+    scoresZero: () => true,
     events: [
       {
         event: {

@@ -12,6 +12,12 @@ function withTag(image: string): string {
   return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image;
 }
 
+function imagesOf({ pod: { spec } }: PodInfo): readonly string[] {
+  return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map((c) =>
+    withTag(c.image ?? ''),
+  );
+}
+
 function sumOfImages(pod: PodInfo, node: NodeInfo, allNodes: number): number {
   const { spec } = pod.pod;
   let sum = 0;
@@ -28,13 +34,11 @@ function sumOfImages(pod: PodInfo, node: NodeInfo, allNodes: number): number {
 export function imageLocality(handle: Handle): Plugin {
   return {
     name: 'ImageLocality',
-    inputs({ pod: { spec } }) {
-      const images = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map((c) => {
-        const state = handle.snapshot.image(withTag(c.image ?? ''));
-        return state ? { name: c.image, size: state.size, nodes: state.nodes } : 'nowhere';
-      });
-      return { images, allNodes: handle.snapshot.nodes.length };
-    },
+    inputs: (pod) => ({
+      images: imagesOf(pod).map((name) => ({ name, ...handle.snapshot.image(name) })),
+      allNodes: handle.snapshot.nodes.length,
+    }),
+    scoresZero: (pod) => !imagesOf(pod).some((name) => handle.snapshot.image(name)),
     score(_, pod, node) {
       if (node.images.size === 0) return 0;
       const { spec } = pod.pod;

@@ -2,7 +2,7 @@ import type { Node } from '../../api/core/node/fields.ts';
 import type { Toleration } from '../../api/core/pod/fields.ts';
 import { ACTION } from '../framework/ClusterEvent.ts';
 import { cycleKey } from '../framework/CycleState.ts';
-import type { Plugin } from '../framework/Plugin.ts';
+import type { Handle, Plugin } from '../framework/Plugin.ts';
 import { unresolvable } from '../framework/PluginStatus.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import { scaleToHighest } from '../framework/scoring.ts';
@@ -23,7 +23,7 @@ function untolerated(node: Node | undefined, pod: PodInfo): boolean {
 }
 
 /** Filters by hard taints and scores by soft ones. Models: plugins/tainttoleration */
-export function taintToleration(): Plugin {
+export function taintToleration(handle: Handle): Plugin {
   return {
     name: NAME,
     inputs: ({ pod }) => pod.spec?.tolerations,
@@ -46,6 +46,7 @@ export function taintToleration(): Plugin {
       }
       return count;
     },
+    scoresZero: () => handle.snapshot.softlyTainted === 0,
     normalize: (_, __, scores) => scaleToHighest(scores, true),
     events: [
       {

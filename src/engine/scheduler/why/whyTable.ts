@@ -1,5 +1,5 @@
 import { findNodes } from '../findNodes.ts';
-import type { PluginScores } from '../framework/Framework.ts';
+import type { PluginScores } from '../framework/ScoreColumn.ts';
 import { fitError } from '../framework/Diagnosis.ts';
 import { isStatus } from '../framework/Plugin.ts';
 import type { PluginStatus } from '../framework/PluginStatus.ts';
