@@ -34,6 +34,8 @@ export interface Origin {
  */
 export class Run {
   readonly cluster: Cluster;
+  /** While false, no keyframes are made. After `dropPast` such a run cannot seek or be recorded. */
+  keepsKeyframes = true;
   #branch: Branch;
   #others: Branch[] = [];
   #ids = 0;
@@ -183,7 +185,7 @@ export class Run {
   command(command: ClusterCommand): number {
     const stamp = this.stamp();
     if (this.inPast) this.#fork(stamp);
-    this.#branch.commands.push({ ...stamp, command });
+    this.#branch.commands.push({ command, ...stamp });
     this.#next++;
     const root = this.cluster.command(command);
     this.#branch.until = this.stamp();
@@ -211,7 +213,7 @@ export class Run {
     this.advanceHead();
     this.#keyframeAt = stamp.step;
     const last = this.#branch.keyframes.at(-1);
-    if (last && !before(last.stamp, stamp)) return;
+    if (!this.keepsKeyframes || (last && !before(last.stamp, stamp))) return;
     const marks = this.cluster.sim.trace.marks();
     const cluster = this.cluster.keyframe();
     const all = [...this.#branch.keyframes, { stamp, cluster, marks, commands: this.#next }];

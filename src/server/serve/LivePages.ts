@@ -120,6 +120,7 @@ export class LivePages {
     const { run, listeners } = this.#live;
     const { kubectl } = run.cluster;
     const shared = kubectl.listener;
+    this.#live.prepareForPage();
     host.resume({
       run,
       profiles: { open: 'lab', aside: new Map() },

@@ -40,7 +40,7 @@ function setOf(...list: readonly (readonly PathElement[])[]): FieldSet {
 }
 
 /** Fields that are never owned. Models: stripMetaManager */
-const STRIPPED = setOf(
+export const STRIPPED = setOf(
   ['f:apiVersion'],
   ['f:kind'],
   ['f:metadata'],

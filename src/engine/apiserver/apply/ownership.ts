@@ -9,8 +9,10 @@ import type { ApiRequest } from '../Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import { rootOf } from './atom.ts';
+import { createdFields } from './createdFields.ts';
+import { EMPTY } from './FieldSet.ts';
 import type { Ownership } from './fieldManager.ts';
-import { updateOwners } from './fieldManager.ts';
+import { STRIPPED, updateOwners } from './fieldManager.ts';
 import type { Manager, Managers } from './Managers.ts';
 import { readManagers, writeManagers } from './Managers.ts';
 import { resetOf } from './resets.ts';
@@ -20,7 +22,8 @@ const NOBODY: Managers = new Map();
 
 function agentOf(r: ApiRequest): string {
   const agent = r.headers?.['user-agent'] ?? '';
-  return agent.split('/')[0]!.slice(0, NAME_MAX);
+  const slash = agent.indexOf('/');
+  return agent.slice(0, slash < 0 ? NAME_MAX : Math.min(slash, NAME_MAX));
 }
 
 /**
@@ -106,6 +109,25 @@ export function withOwnersOf(o: KubeObject, live: KubeObject | undefined): KubeO
   return { ...o, metadata: own ? { ...rest, managedFields: own } : rest };
 }
 
+/** Returns a new object with the request's manager as its only one. */
+function withCreator(c: RequestContext, o: KubeObject, now: SimTime): KubeObject {
+  const { root, reset } = ownershipOf(c, now);
+  const excluded = { drops: reset?.drops ?? EMPTY, stripped: STRIPPED };
+  const form = decode(c.kind.fields, o).value as KubeObject;
+  const fieldsV1 = createdFields(root, zeroObject(c.kind), form, excluded);
+  if (!fieldsV1) return o;
+  const { name: manager, operation, apiVersion } = managerOf(c, 'Update');
+  const entry = {
+    manager,
+    operation,
+    apiVersion,
+    time: rfc3339(now),
+    fieldsType: 'FieldsV1',
+    fieldsV1,
+  };
+  return { ...o, metadata: Object.assign({}, o.metadata, { managedFields: [entry] }) };
+}
+
 /**
  * Updates the managed fields of a new or changed object. Requests that name no manager (components
  * of the cluster) leave the owners as they are; an object without owners gets none by an update.
@@ -118,6 +140,7 @@ export function tracked(
   now: SimTime,
 ): KubeObject {
   if (managerName(c.request) === '' && !changesSpec(next, live, c)) return withOwnersOf(next, live);
+  if (!live && metaOf(next).managedFields === undefined) return withCreator(c, next, now);
   const before = liveOrNew(c, next, live);
   if (live && before.size === 0) {
     return metaOf(next).managedFields === undefined ? next : withManagers(next, NOBODY);

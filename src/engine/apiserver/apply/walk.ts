@@ -8,7 +8,7 @@ import { EMPTY, FieldSetBuilder, isEmpty } from './FieldSet.ts';
 type ListAtom = Atom & { is: 'list' };
 
 /** Indexes a list's items by path element; skips items that have none. */
-function indexed(a: ListAtom, v: unknown): Map<PathElement, unknown[]> {
+export function indexed(a: ListAtom, v: unknown): Map<PathElement, unknown[]> {
   const out = new Map<PathElement, unknown[]>();
   for (const item of Array.isArray(v) ? v : []) {
     const pe = elementOf(a, item);
@@ -20,7 +20,8 @@ function indexed(a: ListAtom, v: unknown): Map<PathElement, unknown[]> {
   return out;
 }
 
-function isNothing(v: unknown): boolean {
+/** Whether a value is absent or empty. */
+export function isNothing(v: unknown): boolean {
   if (v === null || v === undefined) return true;
   return Array.isArray(v) ? v.length === 0 : isMap(v) && Object.keys(v).length === 0;
 }

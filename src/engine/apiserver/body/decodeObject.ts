@@ -44,7 +44,7 @@ export function typeMismatch(
 /** Adds kind and apiVersion, which a body may omit. */
 function typed(o: KubeObject, as: BodyType): KubeObject {
   if (o.kind === as.kind && o.apiVersion !== undefined) return o;
-  return { ...o, kind: as.kind, apiVersion: apiVersionOf(as) };
+  return { kind: as.kind, apiVersion: apiVersionOf(as), ...o };
 }
 
 /**

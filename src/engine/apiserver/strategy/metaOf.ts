@@ -29,7 +29,7 @@ export function inNamespace<T extends KubeObject>(
     const { namespace: _, ...metadata } = meta;
     return { ...o, metadata };
   }
-  if (has === '') return { ...o, metadata: { ...meta, namespace: want } };
+  if (has === '') return { ...o, metadata: Object.assign({}, meta, { namespace: want }) };
   return badRequest(
     'the namespace of the provided object does not match the namespace sent on the request',
   );

@@ -86,6 +86,12 @@ export class LiveCluster {
     this.#dueUs = this.run.cluster.sim.now;
   }
 
+  /** Makes the keyframe that a page's Host needs. Without pages there are none: they slow writes. */
+  prepareForPage(): void {
+    this.#store();
+    this.#dropPast(true);
+  }
+
   /** Records and starts a command. Returns its ticket. */
   command(command: ClusterCommand): number {
     this.#wake();
@@ -229,7 +235,8 @@ export class LiveCluster {
     if (full || this.#stored > PAST_COMMANDS || steps > PAST_STEPS) this.#dropPast();
   }
 
-  #dropPast(): void {
+  #dropPast(keepsKeyframes = this.listeners.size > 0): void {
+    this.run.keepsKeyframes = keepsKeyframes;
     this.run.dropPast();
     this.#stored = 0;
     this.#droppedAt = this.run.cluster.sim.steps;

@@ -46,7 +46,8 @@ export class BodyReader {
       this.#bytes -= length + chunks.splice(0).length * CHUNK_BYTES;
       done(result);
     };
-    const timer = setTimeout(finish, timeoutMs, TIMED_OUT);
+    // Node keeps the list of an unreferenced timer for the next request.
+    const timer = setTimeout(finish, timeoutMs, TIMED_OUT).unref();
     this.#pending.add(finish);
     request.on('data', (chunk: Buffer) => {
       if (!this.#pending.has(finish)) return;
@@ -56,7 +57,7 @@ export class BodyReader {
       if (length > BODY_BYTES_MAX) finish(TOO_LARGE);
       while (this.#bytes > PENDING_BYTES_MAX) this.#pending.values().next().value!(TOO_MANY);
     });
-    request.on('end', () => finish(Buffer.concat(chunks)));
+    request.on('end', () => finish(chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)));
     request.on('close', () => finish(TIMED_OUT));
   }
 }

@@ -4,12 +4,13 @@ const encoded = new WeakMap<object, Buffer>();
 /** The items of the last list and their encoding: clients that poll get the same ones again. */
 let last: { readonly items: readonly object[]; readonly bytes: Buffer } | undefined;
 
+const ESCAPED = /[<>&\u2028\u2029]/g;
+
 /** Prints JSON with Go's escapes. Clients compare some embedded documents byte by byte. */
 export function goJson(value: unknown): string {
-  return JSON.stringify(value).replace(
-    /[<>&\u2028\u2029]/g,
-    (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  const json = JSON.stringify(value);
+  if (json.search(ESCAPED) < 0) return json;
+  return json.replace(ESCAPED, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 function encodeItem(item: object): Buffer {
