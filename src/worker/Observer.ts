@@ -317,7 +317,8 @@ export class Observer {
     for (; n < end && rows.length < max; n++) {
       const row = trace.row(n, false);
       const sent = row ? (this.#sent.get(row.root) ?? 0) : Infinity;
-      if (!row || (behind && sent >= CHAIN_MAX)) {
+      // The newest row is always sent: at Story pace the clock waits until the page has shown it.
+      if (!row || (behind && sent >= CHAIN_MAX && n < end - 1)) {
         omitted++;
         continue;
       }

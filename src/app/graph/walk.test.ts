@@ -29,6 +29,20 @@ const ANSWER = {
 describe('a walk through the table', () => {
   const walk = walkOf(ANSWER, 'now')!;
 
+  it('drops the nodes that were not sampled first, without a refusal', () => {
+    const decision = {
+      nodes: 4,
+      notSampled: 2,
+      refused: [],
+      feasible: ['c', 'd'],
+      scores,
+      best: ['d'],
+    };
+    const sampled = walkOf({ ...ANSWER, decision } as unknown as WhyAnswer, 'then')!;
+    expect(sampled.rows[1]).toMatchObject({ point: 'sample', left: 2 });
+    expect(['a', 'c'].map((node) => fateOf(sampled, 1, node).state)).toEqual(['out', 'in']);
+  });
+
   it('goes from all nodes over the filters that refuse and the plugins that give points', () => {
     expect(walk.rows.map((r) => `${r.point} ${r.plugin} ${r.left}`)).toEqual([
       'all  4',

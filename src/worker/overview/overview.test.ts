@@ -13,14 +13,14 @@ import { relatedGroups } from './relatedGroups.ts';
 const WEB = 'Deployment/default/web';
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 
-function deployment(image: string) {
+function deployment(image: string, replicas = 12) {
   const labels = { app: 'web' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image }] } };
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name: 'web' },
-    spec: { replicas: 12, selector: { matchLabels: labels }, template },
+    spec: { replicas, selector: { matchLabels: labels }, template },
   };
 }
 
@@ -103,6 +103,21 @@ describe('the overview of a cluster', () => {
       secondary: 4,
     });
     expect(whyAnswer(still.cluster, { key: `default/${pod.name}` })?.zones).toContain('zone-b');
+  });
+
+  it('sends the newest row of a chain, for which Story waits, when it omits others', () => {
+    const run = new Run(scenarioConfig('lesson', 1));
+    const observer = new Observer(run.cluster, true);
+    run.command({
+      do: 'request',
+      method: 'POST',
+      path: DEPLOYMENTS,
+      body: deployment('nginx:1.27', 50),
+    });
+    advance(run, 30);
+    const frames = Array.from({ length: 10 }, () => observer.changes());
+    expect(frames.some((f) => f.omitted)).toBe(true);
+    expect(frames.flatMap((f) => f.trace).at(-1)?.n).toBe(run.cluster.sim.trace.marks().caused - 1);
   });
 
   it('follows a failing rollout, a lost zone and a seek', () => {

@@ -12,7 +12,7 @@ import type { Stored } from './StoredObjects.ts';
 import { objectKey } from './StoredObjects.ts';
 
 /** Maximum rows of one sort that accompany a requested object. */
-const SAMPLE_MAX = 12;
+const SAMPLE_MAX = 20;
 
 const EVENTS_MAX = 100;
 

@@ -23,12 +23,15 @@ const ZoneHead = memo(function ZoneHead({ name, nodes, notReady, poweredOff }: Z
   const { t } = useTranslation('overview');
   const isOff = poweredOff === nodes;
   const label = t(isOff ? 'zone.powerOn' : 'zone.powerOff', { name });
-  const problem = notReady > 0 ? 'zone.notReady' : poweredOff > 0 && 'zone.off';
+  const count = (key: string, n: number) => (n > 0 ? [t(key, { n: formatNumber(n) })] : []);
+  const problem = [...count('zone.notReady', notReady), ...count('zone.off', poweredOff)].join(
+    ' · ',
+  );
   return (
     <li data-id={`zone/${name}`}>
       <b>{name || t('canvas:noZone')}</b>
-      <span className={problem ? 'cut failed' : 'cut dim'}>
-        {t(problem || 'zone.nodes', { n: formatNumber(notReady || poweredOff || nodes) })}
+      <span className={problem ? 'cut failed' : 'cut dim'} title={problem}>
+        {problem || count('zone.nodes', nodes)}
       </span>
       {name !== '' && (
         <button

@@ -10,6 +10,7 @@ import type { ZoneGrid } from './ZoneGrid.ts';
 /** Pitches from which a node shows a dot for each Pod, and its name, px. */
 export const DOTS_PITCH = 24;
 const NAMED_PITCH = 80;
+const URGENT_PX = 8;
 
 /** Classes of Pods that decide the glyph of their node, the most urgent first. */
 const URGENT = ['failed', 'waiting', 'progress'] as const;
@@ -57,7 +58,8 @@ function podGlyphs({ cells, highlight }: NodeField, node: number): readonly Glyp
     for (let i = 0; i < n; i++) glyphs.push(glyph);
   };
   for (const c of CLASSES) {
-    if (c !== 'good' || !highlight) add(c, count(c));
+    if (c === 'good' && NODE_STATES[count('state')] === 'off') add('faded', count(c));
+    else if (c !== 'good' || !highlight) add(c, count(c));
     else if (highlight.of === 'placement') {
       add(count('primary') ? 'primary' : count('secondary') ? 'secondary' : 'faded', count(c));
     } else {
@@ -106,6 +108,11 @@ function paintTile(
       size: step - Math.ceil(step / 6),
     });
   });
+  // The most urgent Pod comes first. Among tiny dots it is drawn larger.
+  const urgent = URGENT.find((c) => c === glyphs[0]);
+  if (!urgent || step > URGENT_PX / 2) return;
+  g.clearRect(left, y + margin + head, URGENT_PX + 1, URGENT_PX + 1);
+  paintGlyph(g, urgent, { x: left, y: y + margin + head, size: URGENT_PX });
 }
 
 function paintFate(g: CanvasRenderingContext2D, { state, share }: Fate, at: Square): void {
