@@ -60,24 +60,20 @@ function rulesToLast(source: RuleSource): number {
   return steps.reduce((n, s) => n + s.result.walked, 0);
 }
 
-/** Describes the rules of the first two workers. */
-function proxies(c: Cluster) {
-  const first = c.config.controlPlanes.length;
-  return c.kernels.slice(first, first + 2).flatMap(({ kernel, machine }, i) => {
-    const { source } = kernel.state;
-    if (!source) return [];
-    const { mode, services } = source;
-    const changeMs = syncMs(MEASURED_SYNCS, mode, services.length, { full: false, runs: 1 });
-    const wanted = c.proxies[first + i]!.proxier.state.mode;
-    return {
-      machine,
-      mode,
-      wanted,
-      services: services.length,
-      rules: rulesToLast(source),
-      changeMs,
-    };
-  });
+/** Compares two modes for the Services of the first worker that has rules. */
+function proxy(c: Cluster) {
+  const i = c.kernels.findIndex((k, n) => n >= c.config.controlPlanes.length && k.kernel.state.source);
+  const source = c.kernels[i]?.kernel.state.source;
+  if (!source) return undefined;
+  const services = source.services.length;
+  const modes = (['iptables', 'nftables'] as const).map((mode) => ({
+    mode,
+    rules: rulesToLast({ ...source, mode }),
+    changeMs: syncMs(MEASURED_SYNCS, mode, services, { full: false, runs: 1 }),
+    fullMs: syncMs(MEASURED_SYNCS, mode, services, { full: true, runs: 1 }),
+  }));
+  const { machine, proxier } = c.proxies[i]!;
+  return { machine, services, modes, inForce: source.mode, wanted: proxier.state.mode };
 }
 
 function zone(c: Cluster) {
@@ -111,7 +107,7 @@ export function experiments(c: Cluster) {
   return (
     c.config.preset && {
       sampling: sampling(c),
-      proxies: proxies(c),
+      proxy: proxy(c),
       zone: zone(c),
       rollout: rollout(c),
     }

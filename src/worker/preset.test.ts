@@ -19,17 +19,18 @@ it('[LG8] opens with progress, shows its experiments, seeks and replays a shared
   page.call('POST', PODS, { ...POD, metadata: { name: 'single-1' } });
   page.order({
     ask: 'command',
-    command: { do: 'proxyMode', mode: 'nftables', machine: 'worker-2' },
+    command: { do: 'proxyMode', mode: 'nftables', machine: 'worker-1' },
   });
   page.order({ ask: 'advance', us: 2 * SECOND });
-  const { sampling, proxies, rollout } = page.order({ ask: 'experiments' })!;
+  const { sampling, proxy, rollout } = page.order({ ask: 'experiments' })!;
   expect(sampling.last).toMatchObject({ nodes: 111, examined: 101 });
-  expect(proxies.map((p) => [p.mode, p.rules > 50])).toEqual([
+  expect(proxy).toMatchObject({ machine: 'worker-1', inForce: 'nftables' });
+  expect(proxy!.modes.map((p) => [p.mode, p.rules > 50])).toEqual([
     ['iptables', true],
     ['nftables', false],
   ]);
   expect(rollout).toMatchObject({ replicas: 41, updated: 41, old: 0 });
-  expect(page.order({ ask: 'rules', node: 'worker-1' })).toMatchObject({
+  expect(page.order({ ask: 'rules', node: 'worker-2' })).toMatchObject({
     mode: 'iptables',
     omitted: 32,
   });

@@ -40,46 +40,33 @@ function Sampling({ next, last }: Figures['sampling']) {
   );
 }
 
-function Proxies({ proxies }: Pick<Figures, 'proxies'>) {
+function ProxyModes({ machine, services, modes, inForce, wanted }: NonNullable<Figures['proxy']>) {
   const { t } = useTranslation('experiments');
-  const last = proxies.at(-1);
-  if (!last) return null;
-  const { machine, wanted } = last;
   const mode = wanted === 'nftables' ? 'iptables' : 'nftables';
   const rows = {
-    mode: proxies.map((p) => p.mode),
-    services: proxies.map((p) => formatNumber(p.services)),
-    rules: proxies.map((p) => formatNumber(p.rules)),
-    change: proxies.map((p) => `${formatNumber(Math.round(p.changeMs))} ms`),
+    rules: modes.map((m) => formatNumber(m.rules)),
+    change: modes.map((m) => `${formatNumber(Math.round(m.changeMs))} ms`),
+    full: modes.map((m) => t('seconds', { n: (m.fullMs / 1000).toFixed(1) })),
   };
   return (
-    <Experiment
-      id="proxy"
-      action={t('proxy.act', { machine, mode })}
-      act={() => setProxyMode(machine, mode)}
-    >
+    <Experiment id="proxy" action={t('proxy.act', { machine, mode })} act={() => setProxyMode(machine, mode)}>
       <table aria-label={t('proxy')}>
         <thead>
           <tr>
-            {[t('proxy.node'), ...proxies.map((p) => p.machine)].map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
+            <th scope="col">{t('proxy.services', { n: formatNumber(services) })}</th>
+            {modes.map((m) => <th key={m.mode} scope="col">{m.mode}</th>)}
           </tr>
         </thead>
         <tbody>
           {Object.entries(rows).map(([key, cells]) => (
             <tr key={key}>
               <th scope="row">{t(`proxy.${key}`)}</th>
-              {proxies.map((p, i) => (
-                <td key={p.machine}>{cells[i]}</td>
-              ))}
+              {modes.map((m, i) => <td key={m.mode}>{cells[i]}</td>)}
             </tr>
           ))}
         </tbody>
       </table>
-      {wanted !== last.mode && <p className="dim">{t('proxy.writing', { machine })}</p>}
+      <p className="dim">{t(wanted === inForce ? 'proxy.inForce' : 'proxy.writing', { machine, mode: inForce })}</p>
     </Experiment>
   );
 }
@@ -122,7 +109,7 @@ export function Experiments() {
     <section className="experiments" aria-label={t('experiments')}>
       <h2>{t('experiments')}</h2>
       <Sampling {...value.sampling} />
-      <Proxies proxies={value.proxies} />
+      {value.proxy && <ProxyModes {...value.proxy} />}
       <Zone {...value.zone} />
       {value.rollout && <Rollout {...value.rollout} />}
     </section>
