@@ -62,7 +62,9 @@ function rulesToLast(source: RuleSource): number {
 
 /** Compares two modes for the Services of the first worker that has rules. */
 function proxy(c: Cluster) {
-  const i = c.kernels.findIndex((k, n) => n >= c.config.controlPlanes.length && k.kernel.state.source);
+  const i = c.kernels.findIndex(
+    (k, n) => n >= c.config.controlPlanes.length && k.kernel.state.source,
+  );
   const source = c.kernels[i]?.kernel.state.source;
   if (!source) return undefined;
   const services = source.services.length;

@@ -254,6 +254,15 @@ describe('a preset', () => {
     expect(named.sort()).toEqual(list('pods', 'default', large).map((p) => p.metadata!.name));
   });
 
+  it('[LG9] taints the first node of a lost zone before the last one is marked', () => {
+    const large = openPreset(configOf({ nodes: 180, pods: 720, services: 1 }));
+    fault({ kind: 'stop', target: 'zone=zone-b', how: 'power' }, large);
+    run(62, large);
+    const nodes = list('nodes', '', large).map((n) => JSON.stringify(n));
+    expect(nodes.filter((n) => n.includes('NodeStatusUnknown')).length).toBeLessThan(50);
+    expect(nodes.some((n) => n.includes('NoExecute'))).toBe(true);
+  });
+
   it('[LG7] spreads Pods evenly and refuses what exceeds a limit', () => {
     const largest = { nodes: 5000, pods: 150_000, services: 10_000 };
     const replicas = workloadsOf(largest).map((w) => w.replicas);

@@ -3,11 +3,15 @@ import { workerMachine } from '../../engine/api/machines.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import { Cluster } from '../../engine/Cluster.ts';
 import { SECOND } from '../../engine/sim/time.ts';
+import { openPreset } from '../../engine/preset/openPreset.ts';
+import { scenarioConfig } from '../../scenarios/scenarios.ts';
 
 const IMAGE = 'nginx:1.27';
 const PATH = '/api/v1/namespaces/default/pods';
 /** Pods that are created in one step of the clock. */
 const BATCH = 50;
+/** A cluster with more Pods starts as a preset. */
+const FILLED_MAX = 10_000;
 
 /** Workers with room for what a bench puts on them, the image on disk. */
 function worker(i: number): MachineConfig {
@@ -31,8 +35,12 @@ let idle: { readonly nodes: number; readonly pods: number; readonly cluster: Clu
 export function idleCluster(nodes: number, pods: number): Cluster {
   if (idle?.nodes !== nodes || idle.pods !== pods) {
     idle = undefined;
-    const cluster = benchCluster(nodes);
-    fill(cluster, pods);
+    const preset = { nodes, pods, services: Math.ceil(pods / 15), probes: true };
+    const cluster =
+      pods > FILLED_MAX
+        ? openPreset({ ...scenarioConfig('large', 1), preset })
+        : benchCluster(nodes);
+    if (pods <= FILLED_MAX) fill(cluster, pods);
     // Run until each kubelet has synced each of its Pods once more.
     cluster.sim.runUntil(cluster.sim.now + 90 * SECOND);
     idle = { nodes, pods, cluster };

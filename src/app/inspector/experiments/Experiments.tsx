@@ -49,24 +49,36 @@ function ProxyModes({ machine, services, modes, inForce, wanted }: NonNullable<F
     full: modes.map((m) => t('seconds', { n: (m.fullMs / 1000).toFixed(1) })),
   };
   return (
-    <Experiment id="proxy" action={t('proxy.act', { machine, mode })} act={() => setProxyMode(machine, mode)}>
+    <Experiment
+      id="proxy"
+      action={t('proxy.act', { machine, mode })}
+      act={() => setProxyMode(machine, mode)}
+    >
       <table aria-label={t('proxy')}>
         <thead>
           <tr>
             <th scope="col">{t('proxy.services', { n: formatNumber(services) })}</th>
-            {modes.map((m) => <th key={m.mode} scope="col">{m.mode}</th>)}
+            {modes.map((m) => (
+              <th key={m.mode} scope="col">
+                {m.mode}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
           {Object.entries(rows).map(([key, cells]) => (
             <tr key={key}>
               <th scope="row">{t(`proxy.${key}`)}</th>
-              {modes.map((m, i) => <td key={m.mode}>{cells[i]}</td>)}
+              {modes.map((m, i) => (
+                <td key={m.mode}>{cells[i]}</td>
+              ))}
             </tr>
           ))}
         </tbody>
       </table>
-      <p className="dim">{t(wanted === inForce ? 'proxy.inForce' : 'proxy.writing', { machine, mode: inForce })}</p>
+      <p className="dim">
+        {t(wanted === inForce ? 'proxy.inForce' : 'proxy.writing', { machine, mode: inForce })}
+      </p>
     </Experiment>
   );
 }

@@ -125,13 +125,18 @@ export abstract class Controller<S extends object = object> implements Part {
     return this.state.active;
   }
 
+  /** Returns the queue of a key, for a controller with several. */
+  protected queueOf(_key: string): WorkQueue {
+    return this.queue;
+  }
+
   /** Adds a key with the cause of the current step. */
   protected enqueue(key: string): void {
-    if (this.state.active) this.queue.add(key);
+    if (this.state.active) this.queueOf(key).add(key);
   }
 
   protected enqueueAfter(key: string, delayUs: number): void {
-    if (this.state.active) this.queue.addAfter(key, Math.max(0, delayUs));
+    if (this.state.active) this.queueOf(key).addAfter(key, Math.max(0, delayUs));
   }
 
   /** Sends a request for the current sync; the key is not finished before its response. */
@@ -230,8 +235,9 @@ export abstract class Controller<S extends object = object> implements Part {
       return;
     }
     this.state.turns.delete(key);
-    if (now.failed) this.queue.addRateLimited(key);
-    else this.queue.forget(key);
-    this.queue.done(key);
+    const queue = this.queueOf(key);
+    if (now.failed) queue.addRateLimited(key);
+    else queue.forget(key);
+    queue.done(key);
   }
 }

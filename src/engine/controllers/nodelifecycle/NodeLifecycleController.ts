@@ -19,6 +19,7 @@ import type { TaintChange } from './nodeTaints.ts';
 import { changedTaints, hasNoExecute, noExecuteChange, noScheduleChange } from './nodeTaints.ts';
 import type { Zone } from './zones.ts';
 import { NEW_ZONE, periodOf, waiting, withdrawn, zoneOf, zoneState } from './zones.ts';
+import { WorkQueue } from '../../client/WorkQueue.ts';
 
 const MONITOR_US = 5 * SECOND;
 /** Interval at which queued nodes are checked. */
@@ -52,6 +53,8 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
   readonly #nodes: Informer<Node>;
   readonly #leases: Informer<Lease>;
   readonly #pods: Informer<Pod>;
+  /** Has its own workers, so that taints do not wait until all Pods of a lost zone are marked. */
+  readonly #lostNodes: WorkQueue;
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
     super(actor, api, {
@@ -72,6 +75,10 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
         change: (s: Step<Tainting>) => this.#change(s),
       },
     });
+    this.#lostNodes = new WorkQueue(actor, `${this.name}Lost`, {
+      then: `${this.name}.work`,
+      workers: 8,
+    });
     this.#nodes = informers.of('v1', 'nodes');
     this.#leases = informers.of('coordination.k8s.io/v1', 'leases');
     this.#pods = informers.of('v1', 'pods');
@@ -88,6 +95,11 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
   override onStart(): void {
     super.onStart();
     this.state.taintTimer = false;
+    this.#lostNodes.onStart();
+  }
+
+  protected override queueOf(key: string): WorkQueue {
+    return key.startsWith('lost ') ? this.#lostNodes : this.queue;
   }
 
   protected begin(): void {
