@@ -219,6 +219,23 @@ describe('a preset', () => {
     },
   );
 
+  it('[LG3] answers health checks with the number of local endpoints', () => {
+    const local = {
+      type: 'LoadBalancer',
+      externalTrafficPolicy: 'Local',
+      healthCheckNodePort: 30_999,
+    };
+    const spec = { ...local, selector: { app: 'web' }, ports: [{ port: 80 }] };
+    post(c, {
+      path: '/api/v1/namespaces/default/services',
+      body: { metadata: { name: 'lb' }, spec },
+    });
+    run(4);
+    const answers = c.proxies.map((p) => p.proxier.health.answer(30_999, '/')!);
+    expect(answers.map((a) => a.status)).toEqual([503, 200, 200, 200]);
+    expect(JSON.parse(answers[1]!.body)).toMatchObject({ localEndpoints: 1 });
+  });
+
   it('[LG6] keeps one tree of EndpointSlices for all nodes', () => {
     fault({ kind: 'restart', target: 'worker-3', how: 'power' });
     rollOut();
@@ -257,7 +274,7 @@ describe('a preset', () => {
   it('[LG9] taints the first node of a lost zone before the last one is marked', () => {
     const large = openPreset(configOf({ nodes: 180, pods: 720, services: 1 }));
     fault({ kind: 'stop', target: 'zone=zone-b', how: 'power' }, large);
-    run(62, large);
+    run(68, large);
     const nodes = list('nodes', '', large).map((n) => JSON.stringify(n));
     expect(nodes.filter((n) => n.includes('NodeStatusUnknown')).length).toBeLessThan(50);
     expect(nodes.some((n) => n.includes('NoExecute'))).toBe(true);

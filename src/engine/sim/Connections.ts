@@ -73,6 +73,8 @@ export class Connections {
   readonly #unacked = new PMap<string, Unacked>();
   /** The latest of all floors. */
   #calmAt = 0;
+  /** Derived: is false when no connection has broken since `settle` removed the broken ones. */
+  #mayBeBroken = false;
 
   /** Whether no connection has any state. */
   get calm(): boolean {
@@ -146,6 +148,7 @@ export class Connections {
       return this.#inOrder(way, now, prng);
     }
     const timer = now >= stall.since + stall.stream.breaksUs ? 0 : stall.timer;
+    if (timer === 0) this.#mayBeBroken = true;
     const rtoUs = Math.min(stall.rtoUs * 2, RTO_US_MAX);
     this.#stalls.set(key, { ...stall, rtoUs, timer });
     return -1;
@@ -182,7 +185,8 @@ export class Connections {
   /** Drops expired floors and, once all Links are healthy (`whole`), broken connections. */
   settle(now: SimTime, whole: boolean): void {
     if (now > this.#calmAt && this.#floors.size > 0) this.#floors.clear();
-    if (!whole) return;
+    if (!whole || !this.#mayBeBroken) return;
+    this.#mayBeBroken = false;
     for (const k of this.#stalls.keys()) if (this.broken(k)) this.#stalls.delete(k);
   }
 
@@ -200,6 +204,7 @@ export class Connections {
     this.#stalls.load(saved.stalls as never);
     this.#unacked.load(saved.unacked as never);
     this.#calmAt = saved.calmAt;
+    this.#mayBeBroken = true;
   }
 
   sum(): Hash {

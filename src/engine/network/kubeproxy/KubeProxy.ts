@@ -25,7 +25,7 @@ import { MODE_RULES } from './modeRules.ts';
 import type { RuleSource } from './RuleSource.ts';
 import { NO_USERSPACE, sharedList } from './RuleSource.ts';
 import { portsText, serviceNames, servicesOfChange } from './servicePorts.ts';
-import { portsWith } from './sourceRules.ts';
+import { healthCheckedPorts, udpPorts } from './sourceRules.ts';
 
 /** KubeProxyConfiguration minSyncPeriod of each mode. Models: pkg/proxy/apis/config/v1alpha1/defaults.go */
 const MIN_SYNC_US: Readonly<Record<ProxyMode, number>> = {
@@ -433,9 +433,8 @@ export class KubeProxy implements Part {
     s.source = undefined;
     s.replacedSource = kernel.state.source;
     kernel.writeSource(source);
-    if (kernel.state.connections.size > 0)
-      staleUdp(kernel, portsWith(source, 'udp'), this.#actor.now);
-    this.health.sync(portsWith(source, 'health'));
+    if (kernel.state.connections.size > 0) staleUdp(kernel, udpPorts(source), this.#actor.now);
+    this.health.sync(healthCheckedPorts(source));
     this.#tell(source.mode, services);
   }
 

@@ -38,6 +38,9 @@ interface Remembered {
 /** Models that are kept to be shared. */
 const MODELS_MAX = 64;
 
+/** Endpoints that are kept of a Service whose endpoints differ by node, over all nodes. */
+const ENDPOINTS_MAX = 100_000;
+
 function sameList<T>(x: readonly T[], y: readonly T[]): boolean {
   return x.length === y.length && x.every((v, i) => v === y[i]);
 }
@@ -79,7 +82,10 @@ export class ProxyModels {
     }
     const key = found.dependsOnPlace ? `${place.node} ${place.zone}` : '';
     let known = found.byPlace.get(key);
-    if (!known) found.byPlace.set(key, (known = this.#make(s, slices, key === '' ? ANY : place)));
+    if (known) return known;
+    known = this.#make(s, slices, key === '' ? ANY : place);
+    if (found.byPlace.size * known.endpoints > ENDPOINTS_MAX) found.byPlace.clear();
+    found.byPlace.set(key, known);
     return known;
   }
 

@@ -99,9 +99,36 @@ function modelOf(
   return models.of(new Map(views), { node: config.nodeName, zone });
 }
 
-/** Returns the ports of the Services that have a UDP port, or a health check node port. */
-export function portsWith(source: RuleSource, trait: 'udp' | 'health'): readonly ProxiedPort[] {
-  return modelOf(source, indexOf(source.services).positions.get(trait) ?? []).ports;
+/** Returns the ports of the Services that have a UDP port. */
+export function udpPorts(source: RuleSource): readonly ProxiedPort[] {
+  return modelOf(source, indexOf(source.services).positions.get('udp') ?? []).ports;
+}
+
+const byNode = new WeakMap<EndpointSlice, Map<string | undefined, EndpointSlice[]>>();
+
+/** Returns a slice for each of a slice's endpoints on a node. */
+function localSlices(slice: EndpointSlice, node: string): readonly EndpointSlice[] {
+  let parts = byNode.get(slice);
+  if (!parts) {
+    byNode.set(slice, (parts = new Map()));
+    for (const e of slice.endpoints ?? []) append(parts, e.nodeName, { ...slice, endpoints: [e] });
+  }
+  return parts.get(node) ?? [];
+}
+
+/** Returns the ports of the Services with a health check, with only the node's own endpoints. */
+export function healthCheckedPorts({
+  services,
+  slices,
+  config,
+  zone,
+}: RuleSource): readonly ProxiedPort[] {
+  const { keys, positions } = indexOf(services);
+  const node = config.nodeName;
+  return [...new Set(positions.get('health'))].flatMap((i) => {
+    const own = (slicesByService(slices).get(keys[i]!) ?? []).flatMap((s) => localSlices(s, node));
+    return models.portsOf({ service: services[i]!, slices: own }, { node, zone });
+  });
 }
 
 /** Returns the rules of a node for its first `count` Services. */
