@@ -166,10 +166,10 @@ export class TerminalSession {
   #command(input: string): void {
     this.#begun = isOpen(input) ? `${input}\n` : '';
     if (this.#begun !== '') return;
-    const pause = async (): Promise<void> => {
+    const pause = async (always = false): Promise<void> => {
       const isLast =
         ENDS_WITH_EDITOR.test(input) && this.#queue.every((l) => /^\s*(?:#|$)/.test(l));
-      if (!isLast) await this.#ask(EDITING);
+      if (always || !isLast) await this.#ask(EDITING);
     };
     void this.#run(input, { ask: (prompt, signal) => this.#ask(prompt, signal), pause });
   }

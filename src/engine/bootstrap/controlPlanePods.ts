@@ -34,14 +34,17 @@ function etcd(m: MachineConfig, members: readonly MachineConfig[]): Component {
     image: 'registry.k8s.io/etcd:3.6.8-0',
     flags: [
       `--advertise-client-urls=${client}`,
+      `--cert-file=${PKI}/etcd/server.crt`,
       '--data-dir=/var/lib/etcd',
       `--initial-advertise-peer-urls=https://${m.ip}:2380`,
       `--initial-cluster=${peers}`,
+      `--key-file=${PKI}/etcd/server.key`,
       `--listen-client-urls=https://127.0.0.1:2379,${client}`,
       '--listen-metrics-urls=http://127.0.0.1:2381',
       `--listen-peer-urls=https://${m.ip}:2380`,
       `--name=${m.name}`,
       '--snapshot-count=10000',
+      `--trusted-ca-file=${PKI}/etcd/ca.crt`,
     ],
     requests: { cpu: '100m', memory: '100Mi' },
     host: '127.0.0.1',
@@ -170,7 +173,7 @@ function podOf(c: Component, node: string): Pod {
 
 /**
  * The static Pods of a control-plane machine as kubeadm writes them into its kubelet's manifest
- * folder, without certificates and their flags, which are not modelled.
+ * folder, with only those flags for certificates that `etcdctl` needs.
  * Models: cmd/kubeadm/app/phases/controlplane, phases/etcd, util/staticpod
  */
 export function controlPlanePods(

@@ -169,6 +169,8 @@ export class KubeletServer implements Part {
     if (typeof id !== 'string') return id;
     const runtime = this.#options.runtime();
     if (!runtime.container(id)) {
+      if (pod === '' && this.#actor.sim.find(`${this.#actor.machine}/${c.container}`))
+        return { code: 200, body: 'not modelled: the logs of the control plane\n' };
       return { code: 200, body: `unable to retrieve container logs for containerd://${id}` };
     }
     const stamps = of('timestamps') === 'true';

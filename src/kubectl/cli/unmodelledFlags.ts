@@ -21,7 +21,7 @@ const UNMODELLED: Readonly<Record<string, string>> = {
   proxy:
     'accept-paths api-prefix append-server-path disable-filter keepalive reject-methods reject-paths unix-socket www www-prefix',
   replace: 'subresource',
-  run: 'cascade detach-keys filename force grace-period kustomize recursive timeout',
+  run: 'cascade detach-keys filename kustomize recursive',
   'set env': 'resolve',
   top: 'show-swap',
   wait: 'local',

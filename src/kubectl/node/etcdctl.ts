@@ -79,6 +79,7 @@ async function get(call: Call): Promise<void> {
 
 const VERBS: Readonly<Record<string, (call: Call) => void | Promise<void>>> = {
   get,
+  version: ({ out }) => out('etcdctl version: 3.6.8\nAPI version: 3.6\n'),
   'member list'(call) {
     serving(call, 'hasLeader');
     const rows = call.view.members.map((m) => [
@@ -144,7 +145,7 @@ export const etcdctl: NodeTool = async (run) => {
     throw new NotModelled(`etcdctl ${name} (there are ${Object.keys(VERBS).join(', ')})`);
   if (!/^(?:simple|table)$/.test(o.value('w') ?? 'simple'))
     throw new NotModelled(`-w ${o.value('w')}`);
-  if (name !== 'snapshot status' && !['cacert', 'cert', 'key'].every(setting)) {
+  if (name !== 'snapshot status' && name !== 'version' && !['cacert', 'cert', 'key'].every(setting)) {
     run.err(
       'hint: etcd requires --cacert, --cert and --key; the files are in /etc/kubernetes/pki/etcd\n',
     );

@@ -7,12 +7,13 @@ import { etcdctl } from './etcdctl.ts';
 import { KERNEL_TOOLS } from './kernelTools.ts';
 import type { NodeTool } from './NodeTool.ts';
 import { SYSTEMD_TOOLS } from './systemd.ts';
+import { kubelet } from './processTools.ts';
 
 /** The node of `minikube ssh` without a name. */
 export const FIRST_NODE = 'cp-1';
 
 /** The programs of a node, by name. */
-export const NODE_TOOLS = { ...KERNEL_TOOLS, ...SYSTEMD_TOOLS, crictl, etcdctl, etcdutl: etcdctl };
+export const NODE_TOOLS = { ...KERNEL_TOOLS, ...SYSTEMD_TOOLS, kubelet, crictl, etcdctl, etcdutl: etcdctl };
 
 /** Returns the machine with a name or address. Throws ssh's error when it cannot be reached. */
 export async function connect({ clusters }: Workstation, node: string) {

@@ -11,6 +11,7 @@ import { AsyncPrograms } from './AsyncPrograms.ts';
 import { HOME } from './HomeFiles.ts';
 import { terminalTools } from './terminalTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
+import { pathHint } from '../node/pathHint.ts';
 
 const ROOT = { uid: 0, gid: 0, groups: [] };
 
@@ -37,10 +38,6 @@ const TICK_US = 100_000;
 /** Without a live clock a long computation takes cluster time, so that timeouts can end it. */
 const FREE_SLICES = 20;
 const SLICE_US = 10e6;
-
-/** Courses read these paths on a node. */
-const OF_NODES = /^\/(?:etc\/kubernetes|var\/lib\/kubelet|mnt)\b/;
-const FILE_TOOLS = /^(?:cat|ls|less|grep|cp|mv|mkdir|tee|openssl)$/;
 
 /** The terminal of a `Bash`. */
 export interface BashTerminal extends Keyboard {
@@ -185,10 +182,7 @@ export class Bash {
         c.state === undefined ? c.args.filter((a) => /^[^\s]{0,255}\/[\w.-]+$/.test(a)) : [];
       const { files, node } = this.#workstation;
       for (const path of paths) files.discover?.(absolutePath(c.cwd, path));
-      const missing =
-        FILE_TOOLS.test(c.name) && c.args.find((a) => OF_NODES.test(a) && !c.files.find(a));
-      if (missing && !node && c.state === undefined)
-        c.err(`hint: ${missing} belongs to a node: first run "ssh cp-1" or "ssh worker-1"\n`);
+      if (c.state === undefined) c.err(pathHint(c, node !== undefined));
       return tool(c);
     };
   }

@@ -83,7 +83,7 @@ export class Shell {
       isAttended: () => this.#io?.ask !== undefined,
       isForeground: (pid) => this.#bash.system.process(pid)?.job === this.#bash.session,
       ask: (prompt, signal) => this.#readLine(prompt, signal),
-      pause: () => Promise.resolve().then(this.#io?.pause),
+      pause: (always) => Promise.resolve(always).then(this.#io?.pause),
       onInterrupt: (handler) => (this.#onInterrupt = handler),
       onComplete: (handler) => (this.#onComplete = handler),
       login: (machine) => new Shell(transport, { live: around.live }, machine),

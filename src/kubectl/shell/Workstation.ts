@@ -27,8 +27,8 @@ export interface ShellIo {
   readonly clear: () => void;
   /** Reads a line; returns undefined at the end of the input. The signal withdraws the request. */
   readonly ask?: (prompt: string, signal: AbortSignal) => Promise<string | undefined>;
-  /** Is awaited after a file was opened in the editor. */
-  readonly pause?: () => Promise<void>;
+  /** Is awaited after a file was opened in the editor. With `always` it waits after the last command too. */
+  readonly pause?: (always?: boolean) => Promise<void>;
 }
 
 /** What `ssh` uses of the shell on a node; see `Shell`. */
@@ -63,7 +63,7 @@ export interface Keyboard {
   /** Reads a line; returns undefined at the end of the input. */
   ask(prompt: string, signal: AbortSignal): Promise<string | undefined>;
   /** Holds back further commands while a file is edited. */
-  pause(): Promise<void>;
+  pause(always?: boolean): Promise<void>;
   /** Passes the next Ctrl-C to a handler instead of ending the program. */
   onInterrupt(handler: (() => void) | undefined): void;
   /** Passes completion to the shell of an `ssh` session. */

@@ -8,6 +8,14 @@ import type { AsyncProgram } from './AsyncPrograms.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
 
+/** Errors that follow from differences between this cluster and those of courses. */
+const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/Metrics API not available/, 'run "minikube addons enable metrics-server" and wait a minute'],
+  [/no context exists|cluster ".*" does not exist/, '"kubectl config get-contexts" lists the names used here'],
+  [/version "gateway\.networking|type "(?:gateway|httproute)/, 'not modelled: a Gateway controller. The file with the CRDs of the Gateway API can be dropped on the page'],
+  [/commands in the static Pods/, 'etcdctl is on the node: ssh cp-1'],
+];
+
 /** Reads standard input only for a command that uses it, so that `while read` loops keep theirs. */
 function inputOf(c: ToolContext): string {
   const own = c.args.slice(0, c.args.includes('--') ? c.args.indexOf('--') : undefined);
@@ -49,9 +57,8 @@ async function withHints(words: readonly string[], env: Env, isAttended: boolean
   });
   if (code === 0 || env.signal.aborted) return code;
   for (const [source, text] of manifests) env.err(copyHints(text, source).join(''));
-  if (isAttended && lastError.includes('Metrics API not available')) {
-    env.err('hint: run "minikube addons enable metrics-server" and wait a minute\n');
-  }
+  const advice = ADVICE.find(([error]) => error.test(lastError));
+  if (isAttended && advice) env.err(`hint: ${advice[1]}\n`);
   if (words.some((w) => /^[–—]|(?:^|=)[“”‘’]/.test(w))) {
     env.err(
       'hint: the command has a long dash or typographic quotes; type them again as -- or "\n',

@@ -14,6 +14,7 @@ import { Files } from '../../engine/shell/Files.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { ssh } from '../node/ssh.ts';
 import { CLEAR } from './Workstation.ts';
+import { nodePs } from '../node/processTools.ts';
 
 const HELP = `This is bash on a machine outside of the cluster.
 
@@ -76,11 +77,9 @@ function editor({ files: own, node }: Workstation, keyboard: Keyboard): AsyncPro
       if (node) {
         const copy = childPath(node.home.directory, `${node.name}:${baseName(name)}`);
         openInEditor(node.home, copy, text);
-        const answer = await keyboard.ask(
-          `${name} is open in the editor. Press Enter to save it: `,
-          io.signal,
-        );
-        if (answer === undefined) return 1;
+        io.out(`${name} is open in the editor; Enter saves it on the node\n`);
+        await keyboard.pause(true);
+        if (io.signal.aborted) return 1;
         files.write(name, node.home.get(copy)?.text ?? text);
         node.home.remove(copy);
       } else {
@@ -88,7 +87,7 @@ function editor({ files: own, node }: Workstation, keyboard: Keyboard): AsyncPro
         io.out(`${name} is open in the editor; changes are saved as you type\n`);
       }
     }
-    await keyboard.pause();
+    if (!node) await keyboard.pause();
     return 0;
   };
 }
@@ -101,6 +100,7 @@ const wait: Tool = (c) => {
 
 /** Runs the rest of the line: the user is root already, and `$` is a copied prompt. */
 const prefix: Tool = (c) => {
+  if (c.args[0] === '-u') throw new NotModelled('other users than root');
   const at = c.args.findIndex((a) => !a.startsWith('-'));
   return at < 0 || /^su(?: -)?(?: root)?$/.test(c.args.join(' '))
     ? 0
@@ -154,6 +154,10 @@ export function terminalTools(
     tools[names] = failing((name) => new NotModelled(`${name} (${advice})`));
   for (const [name, tool] of Object.entries(NODE_TOOLS))
     tools[name] = programs.tool(nodeProgram(w, tool));
+  if (w.node) {
+    tools['ps'] = programs.tool(nodeProgram(w, nodePs));
+    tools['pgrep pidof pkill killall top'] = failing((name) => new NotModelled(`${name} on a node (use ps, systemctl or crictl)`));
+  }
   return new Map(
     Object.entries(tools).flatMap(([names, tool]) => names.split(' ').map((name) => [name, tool])),
   );

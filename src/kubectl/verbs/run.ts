@@ -24,7 +24,11 @@ export const RUN: Command = {
     ...OVERRIDE_FLAGS,
     'leave-stdin-open': { type: 'bool' },
     'pod-running-timeout': { type: 'duration', initial: '1m0s' },
-    wait: { type: 'bool' },
+    // kubectl accepts these four and does not use them.
+    wait: { type: 'bool', hidden: true },
+    force: { type: 'bool', hidden: true },
+    'grace-period': { type: 'int', hidden: true },
+    timeout: { type: 'duration', hidden: true },
     port: { type: 'string' },
     privileged: { type: 'bool' },
     quiet: { type: 'bool', short: 'q' },

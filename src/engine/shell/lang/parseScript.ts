@@ -24,8 +24,9 @@ function listOf(items: readonly Command[]): Command {
 }
 
 function isAtEnd(error: bash.ParseError, source: string): boolean {
+  if (endsInBackslash(source)) return true;
   if (error.message.includes('redirect target')) return false;
-  return error.pos >= source.length || error.message.startsWith('unterminated');
+  return source.slice(error.pos).replace(/^\\\n\s*/, '') === '' || error.message.startsWith('unterminated');
 }
 
 /** Returns bash's message for an error of the parser. */
@@ -259,7 +260,10 @@ export function parseScript(source: string): Script {
   return { body, incomplete, delimiter };
 }
 
+function endsInBackslash(source: string): boolean {
+  return (/\\*\n$/.exec(source.slice(-100))?.[0].length ?? 1) % 2 === 0;
+}
+
 function endsInContinuation(source: string, tree: bash.ParsedScript): boolean {
-  const backslashes = /\\*\n$/.exec(source.slice(-100))?.[0].length ?? 1;
-  return backslashes % 2 === 0 && !source.slice(tree.commands.at(-1)?.end).includes('#');
+  return endsInBackslash(source) && !source.slice(tree.commands.at(-1)?.end).includes('#');
 }

@@ -1,0 +1,19 @@
+import type { ToolContext } from '../../engine/shell/Tool.ts';
+
+const FILE_TOOLS = /^(?:cat|ls|less|head|tail|find|grep|cp|mv|mkdir|tee|openssl)$/;
+
+/** Paths that courses use on a node. */
+const OF_NODES = /^\/(?:etc\/kubernetes|var\/lib\/kubelet|mnt)\b/;
+
+/** Files that a real node has and a simulated one lacks. */
+const UNMODELLED =
+  /^\/(?:(?:etc|opt|usr\/lib)\/(?:cni|systemd|containerd|os-release)|etc\/kubernetes\/[\w-]+\.conf|var\/lib\/etcd|var\/log\/(?:pods|containers|syslog))\b/;
+
+/** Returns a line for standard error when a program's arguments name such a path; otherwise ''. */
+export function pathHint({ name, args, files }: ToolContext, isNode: boolean): string {
+  const paths = FILE_TOOLS.test(name) ? args : [];
+  const lacking = paths.find((path) => UNMODELLED.test(path) && files.find(path)?.kind !== 'file');
+  if (lacking) return `${name}: not modelled: the content of ${lacking}\n`;
+  const remote = !isNode && paths.find((path) => OF_NODES.test(path) && !files.find(path));
+  return remote ? `hint: ${remote} belongs to a node: first run "ssh cp-1" or "ssh worker-1"\n` : '';
+}
