@@ -112,3 +112,28 @@ it('names the add-on that kubectl top needs', async () => {
     'minikube addons enable metrics-server',
   );
 });
+
+it('[KC23] edits, completes and interrupts within a shell on a node', async () => {
+  const desk = new Desk();
+  expect(await desk.type('ssh worker-1\rvi /mnt/a\rcat /mnt/a\r')).toMatch(
+    /node\nPress Enter to continue:$/,
+  );
+  desk.files.set('worker-1:a', 'changed\n');
+  expect(await desk.type('\r')).toMatch(/\nchanged\nroot@worker-1:~#$/);
+  expect(await desk.type('cd /etc/kub\t\r')).toMatch(/root@worker-1:\/etc\/kubernetes#$/);
+  await desk.type('echo on; sleep 1d\r', 'on\n');
+  await desk.type('\x03');
+  await desk.type('half\x03');
+  expect(await desk.type('echo $? $(hostname)\r')).toContain('\n130 worker-1\n');
+  expect(await desk.type('\x04')).toMatch(/default \$$/);
+});
+
+it('[KC22] ends a list between two chunks by Ctrl-C', async () => {
+  const desk = new Desk();
+  await desk.type(
+    'kubectl get clusterroles -o custom-columns=N:.metadata.name --chunk-size=1\r',
+    'N\nadmin\n',
+  );
+  expect(await desk.type('\x03')).not.toMatch(/^view$/m);
+  expect(await desk.type('echo $?\r')).toContain('\n130\n');
+});

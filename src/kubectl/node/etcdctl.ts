@@ -145,7 +145,11 @@ export const etcdctl: NodeTool = async (run) => {
     throw new NotModelled(`etcdctl ${name} (there are ${Object.keys(VERBS).join(', ')})`);
   if (!/^(?:simple|table)$/.test(o.value('w') ?? 'simple'))
     throw new NotModelled(`-w ${o.value('w')}`);
-  if (name !== 'snapshot status' && name !== 'version' && !['cacert', 'cert', 'key'].every(setting)) {
+  if (
+    name !== 'snapshot status' &&
+    name !== 'version' &&
+    !['cacert', 'cert', 'key'].every(setting)
+  ) {
     run.err(
       'hint: etcd requires --cacert, --cert and --key; the files are in /etc/kubernetes/pki/etcd\n',
     );

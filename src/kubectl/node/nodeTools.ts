@@ -13,7 +13,14 @@ import { kubelet } from './processTools.ts';
 export const FIRST_NODE = 'cp-1';
 
 /** The programs of a node, by name. */
-export const NODE_TOOLS = { ...KERNEL_TOOLS, ...SYSTEMD_TOOLS, kubelet, crictl, etcdctl, etcdutl: etcdctl };
+export const NODE_TOOLS = {
+  ...KERNEL_TOOLS,
+  ...SYSTEMD_TOOLS,
+  kubelet,
+  crictl,
+  etcdctl,
+  etcdutl: etcdctl,
+};
 
 /** Returns the machine with a name or address. Throws ssh's error when it cannot be reached. */
 export async function connect({ clusters }: Workstation, node: string) {

@@ -15,5 +15,7 @@ export function pathHint({ name, args, files }: ToolContext, isNode: boolean): s
   const lacking = paths.find((path) => UNMODELLED.test(path) && files.find(path)?.kind !== 'file');
   if (lacking) return `${name}: not modelled: the content of ${lacking}\n`;
   const remote = !isNode && paths.find((path) => OF_NODES.test(path) && !files.find(path));
-  return remote ? `hint: ${remote} belongs to a node: first run "ssh cp-1" or "ssh worker-1"\n` : '';
+  return remote
+    ? `hint: ${remote} belongs to a node: first run "ssh cp-1" or "ssh worker-1"\n`
+    : '';
 }

@@ -70,7 +70,8 @@ export function ssh(w: Workstation, keyboard: Keyboard): AsyncProgram {
       isTyped
         ? keyboard.ask(prompt, AbortSignal.any([signal, streams.signal]))
         : lines.pop()?.replace('\n', '');
-    const pause: ShellIo['pause'] = (always) => streams.drained().then(() => keyboard.pause(always));
+    const pause: ShellIo['pause'] = (always) =>
+      streams.drained().then(() => keyboard.pause(always));
     const io = { ...streams, ask, pause, clear: () => streams.out(CLEAR) };
     return connect(w, target.replace(/.*@/, '')).then(async ({ order, machine }) => {
       const files = new NodeFiles(order, machine);

@@ -11,8 +11,14 @@ import { ToolError } from '../../engine/shell/ToolError.ts';
 /** Errors that follow from differences between this cluster and those of courses. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/Metrics API not available/, 'run "minikube addons enable metrics-server" and wait a minute'],
-  [/no context exists|cluster ".*" does not exist/, '"kubectl config get-contexts" lists the names used here'],
-  [/version "gateway\.networking|type "(?:gateway|httproute)/, 'not modelled: a Gateway controller. The file with the CRDs of the Gateway API can be dropped on the page'],
+  [
+    /no context exists|cluster ".*" does not exist/,
+    '"kubectl config get-contexts" lists the names used here',
+  ],
+  [
+    /version "gateway\.networking|type "(?:gateway|httproute)/,
+    'not modelled: a Gateway controller. The file with the CRDs of the Gateway API can be dropped on the page',
+  ],
   [/commands in the static Pods/, 'etcdctl is on the node: ssh cp-1'],
 ];
 

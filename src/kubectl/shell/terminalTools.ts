@@ -156,7 +156,9 @@ export function terminalTools(
     tools[name] = programs.tool(nodeProgram(w, tool));
   if (w.node) {
     tools['ps'] = programs.tool(nodeProgram(w, nodePs));
-    tools['pgrep pidof pkill killall top'] = failing((name) => new NotModelled(`${name} on a node (use ps, systemctl or crictl)`));
+    tools['pgrep pidof pkill killall top'] = failing(
+      (name) => new NotModelled(`${name} on a node (use ps, systemctl or crictl)`),
+    );
   }
   return new Map(
     Object.entries(tools).flatMap(([names, tool]) => names.split(' ').map((name) => [name, tool])),

@@ -11,6 +11,9 @@ import { MS } from '../../sim/time.ts';
 /** The provisioner's name in a StorageClass, such as `standard` in a new cluster. */
 const PROVISIONER = 'kubarium/local-path';
 
+/** It also serves classes that were written for the provisioners of kind, k3s and minikube. */
+const NAMES = new Set([PROVISIONER, 'rancher.io/local-path', 'k8s.io/minikube-hostpath']);
+
 /** Annotation that requests provisioning; written by the persistent volume controller. */
 const ASKED = 'volume.kubernetes.io/storage-provisioner';
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
@@ -57,7 +60,7 @@ export class VolumeProvisioner implements Part {
 
   #seen(c: PersistentVolumeClaim): void {
     const key = keyOfObject(c);
-    if (c.metadata?.annotations?.[ASKED] !== PROVISIONER) return;
+    if (!NAMES.has(c.metadata?.annotations?.[ASKED] ?? '')) return;
     if (c.spec?.volumeName || c.metadata.deletionTimestamp || this.state.making.has(key)) return;
     if (c.spec?.selector) {
       const error = `failed to provision volume with StorageClass "${c.spec.storageClassName}": claim.Spec.Selector is not supported`;

@@ -26,7 +26,10 @@ function listOf(items: readonly Command[]): Command {
 function isAtEnd(error: bash.ParseError, source: string): boolean {
   if (endsInBackslash(source)) return true;
   if (error.message.includes('redirect target')) return false;
-  return source.slice(error.pos).replace(/^\\\n\s*/, '') === '' || error.message.startsWith('unterminated');
+  return (
+    source.slice(error.pos).replace(/^\\\n\s*/, '') === '' ||
+    error.message.startsWith('unterminated')
+  );
 }
 
 /** Returns bash's message for an error of the parser. */
