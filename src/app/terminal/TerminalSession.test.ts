@@ -120,7 +120,9 @@ it('[KC23] edits, completes and interrupts within a shell on a node', async () =
   );
   desk.files.set('worker-1:a', 'changed\n');
   expect(await desk.type('\r')).toMatch(/\nchanged\nroot@worker-1:~#$/);
-  expect(await desk.type('cd /etc/kub\t\r')).toMatch(/root@worker-1:\/etc\/kubernetes#$/);
+  await desk.type('cd /etc/kub');
+  await desk.type('\t');
+  expect(await desk.type('\r')).toMatch(/root@worker-1:\/etc\/kubernetes#$/);
   await desk.type('echo on; sleep 1d\r', 'on\n');
   await desk.type('\x03');
   await desk.type('half\x03');

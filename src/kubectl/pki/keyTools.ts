@@ -3,12 +3,13 @@ import { checkCount } from '../../engine/shell/limits.ts';
 import { dirName } from '../../engine/shell/paths.ts';
 import { randomUuid } from '../../engine/shell/system/KernelFiles.ts';
 import { formatTime } from '../../engine/shell/text/formatTime.ts';
-import type { Tool, ToolContext } from '../../engine/shell/Tool.ts';
+import type { Tool, ToolContext, Wait } from '../../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
 import type { Placeholder } from './placeholders.ts';
 import { DAY_US, fromPem, toPem } from './placeholders.ts';
+import { readLine } from '../../engine/shell/tools/input.ts';
 
 const KEY = 'PRIVATE KEY';
 const REQUEST = 'CERTIFICATE REQUEST';
@@ -70,15 +71,36 @@ function sign(c: ToolContext, o: Options, request: Placeholder): void {
   output(c, o, CERTIFICATE, { ...request, issuer: authority.subject, from: c.now, until });
 }
 
-function req(c: ToolContext, o: Options): void {
+const QUESTIONS = [
+  ['C', 'Country Name (2 letter code)'],
+  ['ST', 'State or Province Name'],
+  ['L', 'Locality Name'],
+  ['O', 'Organization Name'],
+  ['OU', 'Organizational Unit Name'],
+  ['CN', 'Common Name'],
+  ['emailAddress', 'Email Address'],
+] as const;
+
+/** Reads the parts of a subject line by line. Is undefined until all are there. */
+function askSubject(c: ToolContext): string | undefined {
+  const before = c.state as readonly string[] | undefined;
+  const answers = (c.state = before ? [...before, (readLine(c) ?? '').trim()] : []);
+  const next = QUESTIONS[answers.length];
+  if (next) return void c.err(`${next[1]} []:`);
+  return answers
+    .map((text, i) => (/^\.?$/.test(text) ? '' : `/${QUESTIONS[i]![0]}=${text}`))
+    .join('');
+}
+
+function req(c: ToolContext, o: Options): Wait | void {
   if (!['new', 'newkey', 'x509'].some((name) => o.has(name)))
     return output(c, o, REQUEST, read(c, REQUEST, o.value('in')));
-  if (!o.has('subj') && !o.has('x509'))
-    throw new NotModelled('the questions for a subject; add -subj /CN=NAME/O=GROUP');
+  const subject = o.value('subj') ?? askSubject(c);
+  if (subject === undefined) return { input: 'line' };
   const { key } = o.has('key')
     ? read(c, KEY, o.value('key'))
     : writeKey(c, o.value('keyout') ?? 'privkey.pem');
-  const request = { key, subject: o.value('subj') };
+  const request = { key, subject };
   return o.has('x509') ? sign(c, o, request) : output(c, o, REQUEST, request);
 }
 
@@ -92,11 +114,11 @@ function rand(c: ToolContext, o: Options): void {
   c.files.write(o.value('out') ?? '/dev/stdout', `${text}\n`);
 }
 
-const VERBS: Readonly<Record<string, (c: ToolContext, o: Options) => unknown>> = {
+const VERBS: Readonly<Record<string, (c: ToolContext, o: Options) => Wait | void>> = {
   rand,
   req,
-  genrsa: (c, o) => writeKey(c, o.value('out')),
-  genpkey: (c, o) => writeKey(c, o.value('out')),
+  genrsa: (c, o) => void writeKey(c, o.value('out')),
+  genpkey: (c, o) => void writeKey(c, o.value('out')),
   x509: (c, o) =>
     o.has('req')
       ? sign(c, o, read(c, REQUEST, o.value('in')))
@@ -107,14 +129,8 @@ const VERBS: Readonly<Record<string, (c: ToolContext, o: Options) => unknown>> =
 export const openssl: Tool = (c) => {
   const [verb = '', ...rest] = c.args;
   if (!Object.hasOwn(VERBS, verb)) throw new NotModelled(`openssl ${verb}`);
-  VERBS[verb]!(
-    c,
-    parseOptions(
-      rest.map((word) => word.replace(/^-(?=\w)/, '--')),
-      OPTIONS,
-    ),
-  );
-  return 0;
+  const words = rest.map((word) => word.replace(/^-(?=\w)/, '--'));
+  return VERBS[verb]!(c, parseOptions(words, OPTIONS)) ?? 0;
 };
 
 /** `ssh-keygen`: writes placeholders, for exercises about Secrets. */

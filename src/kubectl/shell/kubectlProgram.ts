@@ -19,7 +19,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     /version "gateway\.networking|type "(?:gateway|httproute)/,
     'not modelled: a Gateway controller. The file with the CRDs of the Gateway API can be dropped on the page',
   ],
-  [/commands in the static Pods/, 'etcdctl is on the node: ssh cp-1'],
+  [/commands in the static Pods/, 'their manifests and etcdctl are on the node: ssh cp-1'],
 ];
 
 /** Reads standard input only for a command that uses it, so that `while read` loops keep theirs. */

@@ -61,7 +61,7 @@ export class VolumeProvisioner implements Part {
   #seen(c: PersistentVolumeClaim): void {
     const key = keyOfObject(c);
     if (!NAMES.has(c.metadata?.annotations?.[ASKED] ?? '')) return;
-    if (c.spec?.volumeName || c.metadata.deletionTimestamp || this.state.making.has(key)) return;
+    if (c.spec?.volumeName || c.metadata?.deletionTimestamp || this.state.making.has(key)) return;
     if (c.spec?.selector) {
       const error = `failed to provision volume with StorageClass "${c.spec.storageClassName}": claim.Spec.Selector is not supported`;
       return this.#tell(c, 'ProvisioningFailed', error);
