@@ -141,7 +141,10 @@ const task = v.strictObject({
 });
 
 const start = v.strictObject({
-  cluster: v.optional(v.picklist(ALL_SCENARIOS.map((s) => s.id)), 'lesson'),
+  cluster: v.optional(
+    v.picklist(ALL_SCENARIOS.filter((s) => !s.preset).map((s) => s.id)),
+    'lesson',
+  ),
   seed: v.optional(
     v.pipe(
       v.number(),
