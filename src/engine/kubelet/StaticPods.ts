@@ -87,7 +87,7 @@ export class StaticPods implements Part {
   };
   readonly handlers: Handlers = {
     relist: () => this.#relist(),
-    folderChanged: () => void (this.state.polling || this.#poll()),
+    folderChanged: () => this.#folderChanged(),
     asked: (a: Answer<string>) => this.#answered(a),
     told: () => undefined,
   };
@@ -128,8 +128,19 @@ export class StaticPods implements Part {
     this.#actor.after(RELIST_US, 'static.relist', undefined);
   }
 
+  /** The effects of a change belong to its command; later polls are background activity. */
+  #folderChanged(): void {
+    this.#syncAll();
+    this.#actor.sim.because(0, 0);
+    if (!this.state.polling) this.#poll();
+  }
+
   #relist(): void {
     this.#poll();
+    this.#syncAll();
+  }
+
+  #syncAll(): void {
     const isUsed = this.#isFolderUsed();
     const present = isUsed ? this.#static.filter((s) => this.#followManifest(s)) : this.#static;
     for (const s of this.#static) this.#look(s);

@@ -8,13 +8,13 @@ type Json = Readonly<Record<string, unknown>>;
  * Models: sigs.k8s.io/yaml, go.yaml.in/yaml/v2 emitterc.go
  */
 export function goYaml(value: unknown, width = BEST_WIDTH): string {
-  if (isMap(value)) return mapLines(value, 0, '', width).join('');
-  if (isList(value)) return listLines(value, 0, '', width).join('');
+  if (isMap(value)) return mapLines(value, 0, '', width);
+  if (isList(value)) return listLines(value, 0, '', width);
   return `${scalar(value, 0, 0, width)}\n`;
 }
 
 /** Lines of a mapping; `lead` precedes its first key, as `- ` in a list. */
-function mapLines(m: Json, indent: number, lead: string, width: number): string[] {
+function mapLines(m: Json, indent: number, lead: string, width: number): string {
   const out: string[] = [];
   let first = lead;
   for (const k of Object.keys(m).sort(naturalOrder)) {
@@ -25,28 +25,28 @@ function mapLines(m: Json, indent: number, lead: string, width: number): string[
     out.push(`${start}${keyText(k)}:`);
     entry(out, v, indent, width);
   }
-  return out;
+  return out.join('');
 }
 
 /** Writes the value after a key and its colon. */
 function entry(out: string[], v: unknown, indent: number, width: number): void {
   const column = out.at(-1)!.length;
-  if (isMap(v)) out.push('\n', ...mapLines(v, indent + 2, '', width));
-  else if (isList(v)) out.push('\n', ...listLines(v, indent, '', width));
+  if (isMap(v)) out.push('\n', mapLines(v, indent + 2, '', width));
+  else if (isList(v)) out.push('\n', listLines(v, indent, '', width));
   else out.push(` ${scalar(v, indent + 2, column + 1, width)}\n`);
 }
 
-function listLines(l: readonly unknown[], indent: number, lead: string, width: number): string[] {
+function listLines(l: readonly unknown[], indent: number, lead: string, width: number): string {
   const out: string[] = [];
   let first = lead;
   for (const v of l) {
     const start = `${first === '' ? ' '.repeat(indent) : first}- `;
     first = '';
-    if (isMap(v)) out.push(...mapLines(v, indent + 2, start, width));
-    else if (isList(v)) out.push(...listLines(v, indent + 2, start, width));
+    if (isMap(v)) out.push(mapLines(v, indent + 2, start, width));
+    else if (isList(v)) out.push(listLines(v, indent + 2, start, width));
     else out.push(`${start}${scalar(v, indent + 2, start.length, width)}\n`);
   }
-  return out;
+  return out.join('');
 }
 
 function isMap(v: unknown): v is Json {

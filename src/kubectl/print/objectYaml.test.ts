@@ -7,6 +7,7 @@ import { LAST_APPLIED } from '../apply/lastApplied.ts';
 import type { Transport } from '../client/Transport.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { manifestYaml, objectYaml } from './objectYaml.ts';
+import { goYaml } from './goYaml.ts';
 
 /** Texts that YAML 1.1 reads as something else where they have no quotes. */
 const ODD = ['no', 'on', 'y', 'Yes', '~', '1_000', '0o7', '0x1F', '1:30', '1e3', '.5', '2026-01-02']
@@ -89,4 +90,9 @@ describe('an object opened in the editor', () => {
       expect(lasting(r!.after)).toEqual(lasting(r!.before));
     }
   });
+});
+
+it('prints a list of 200,000 lines', () => {
+  const items = Array.from({ length: 200_000 }, () => 1);
+  expect(goYaml({ items })).toBe(`items:\n${'- 1\n'.repeat(items.length)}`);
 });
