@@ -86,7 +86,10 @@ function askSubject(c: ToolContext): string | undefined {
   const before = c.state as readonly string[] | undefined;
   const answers = (c.state = before ? [...before, (readLine(c) ?? '').trim()] : []);
   const next = QUESTIONS[answers.length];
-  if (next) return void c.err(`${next[1]} []:`);
+  if (next) {
+    c.err(`${next[1]} []:`);
+    return undefined;
+  }
   return answers
     .map((text, i) => (/^\.?$/.test(text) ? '' : `/${QUESTIONS[i]![0]}=${text}`))
     .join('');
