@@ -156,7 +156,11 @@ it.runIf(COMPONENTS.every(has))(
       DEPLOYMENTS,
       `{metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, template: ${template}}}`,
     );
-    for (const program of COMPONENTS) start(server, `${program} --secure-port=0`);
+    start(server, 'kube-scheduler --secure-port=0');
+    start(
+      server,
+      `kube-controller-manager --secure-port=0 --flex-volume-plugin-dir=${server.home}/flex`,
+    );
     await server.until(DEPLOYMENTS, /"availableReplicas":2/);
     expect(String((await server.send('/metrics')).bytes)).toContain(
       'resource="replicasets",verb="POST"',
