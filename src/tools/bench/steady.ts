@@ -3,6 +3,7 @@ import { SECOND } from '../../engine/sim/time.ts';
 import { keyframeSteps } from '../../worker/Run.ts';
 import { idleCluster } from './benchCluster.ts';
 import { cpuSeconds, figure, median, print } from './Figure.ts';
+import { presetGap } from '../../worker/past/thinned.ts';
 
 interface Size {
   readonly nodes: number;
@@ -16,7 +17,7 @@ const SIZES: Readonly<Record<string, Size>> = {
   'steady-10': { nodes: 10, pods: 100, seconds: 1000, target: 4000 },
   'steady-100': { nodes: 100, pods: 1000, seconds: 200, target: 800 },
   'steady-1000': { nodes: 1000, pods: 10_000, seconds: 20, target: 70 },
-  'steady-5000': { nodes: 5000, pods: 150_000, seconds: 4, target: 3 },
+  'steady-5000': { nodes: 5000, pods: 150_000, seconds: 20, target: 3 },
 };
 
 /** Ids of the steady figures. */
@@ -29,7 +30,7 @@ const ROUNDS = 5;
 function run(c: Cluster, seconds: number): number {
   return cpuSeconds(() => {
     const until = c.sim.now + seconds * SECOND;
-    const every = keyframeSteps(c.sim.actors.length);
+    const every = c.config.preset ? presetGap(c.config.preset) : keyframeSteps(c.sim.actors.length);
     let key = c.sim.steps;
     while (c.sim.step(until)) {
       if (c.sim.steps - key < every) continue;
