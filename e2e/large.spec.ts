@@ -10,7 +10,7 @@ test('a large cluster is explored by keyboard: map, search, lists and the lab', 
   });
   await page.goto('/?lang=en&seed=1&scenario=large-500&paused=1&pace=1');
   await page.evaluate(() => window.kubarium.ready);
-  const heading = page.getByRole('region', { name: 'Inspector' }).locator('h2');
+  const heading = page.getByRole('region', { name: 'Inspector' }).locator('.subject-head h2');
   await page.locator('[data-id="field/nodes"]').press('ArrowRight');
   await page.keyboard.press('Enter');
   await expect(heading).toHaveText('worker-4');

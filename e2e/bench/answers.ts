@@ -223,8 +223,9 @@ test('large-page', async ({ page }) => {
   print('heaps of page and worker', bytes / 1e6, 'MB', '<= 1500');
   await page.getByRole('radio', { name: 'max', exact: true }).check();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const nodes = await twoNodes(page);
-  const selections = await timesOf((i) => press(cdp, ...nodes[i % 2]!), page, '.inspector h2');
+  const [x, y] = await centre(page, FIELD);
+  // Each click is on another node, whose rows the page does not have yet.
+  const selections = await timesOf((i) => press(cdp, x, y - 20 * i), page, '.inspector h2');
   print('from a click on a node to its inspector, median', median(selections), 'ms', '<= 200');
   const search = page.getByRole('searchbox', { name: 'Search objects' });
   const searches = await timesOf((i) => search.fill(`team-${i}/`), page, '.object-table td');

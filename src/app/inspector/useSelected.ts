@@ -1,7 +1,9 @@
 import type { ComponentRow, NodeRow, ObjectRow, PodRow } from '../../protocol/rows.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { keyOfRow } from '../stores/keyOfRow.ts';
+import { keyOfSelection } from '../stores/selectedKey.ts';
 import { useLateSelection } from '../stores/useLateSelection.ts';
+import { useRowsOf } from '../stores/wanted.ts';
 
 /** The selected thing, with the row that the picture draws of it. `key`: `Pod/default/web`. */
 export type Selected =
@@ -13,6 +15,8 @@ export type Selected =
 /** Returns the selection, or undefined when there is none or it no longer exists. */
 export function useSelected(): Selected | undefined {
   const id = useLateSelection();
+  // Keeps the previous selection's row until the next one is rendered.
+  useRowsOf(keyOfSelection(id));
   const pod = useCluster((s) => s.pods.get(id));
   const object = useCluster((s) => s.objects[id]);
   const component = useCluster((s) => s.components[id]);
