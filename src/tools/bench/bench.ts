@@ -14,7 +14,6 @@ import {
   scheduleThroughput,
   SCHEDULE_THROUGHPUTS,
 } from './scheduleThroughput.ts';
-import { serve } from './serve.ts';
 import { SIZE, size } from './size.ts';
 import { steady, STEADY } from './steady.ts';
 import { whyTable, WHY_TABLES } from './whyTable.ts';
@@ -37,6 +36,9 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
   ...WHY_TABLES.map((id) => [id, whyTable] as const),
   ...STEADY.slice(3).map((id) => [id, steady] as const),
 ];
+
+/** Loads late, so that its libraries are not on the heap of the other measurements. */
+const serve: Bench = async (id) => (await import('./serve.ts')).serve(id);
 
 /** Benchmarks that run only when named. */
 const EXTRA: readonly (readonly [string, Bench])[] = [
