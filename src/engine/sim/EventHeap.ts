@@ -1,98 +1,72 @@
 import { emptyArray } from './emptyArray.ts';
 import type { SimEvent } from './SimEvent.ts';
 
-const FIRST_CAPACITY = 16;
-
-/**
- * A binary heap of entries by (time, sequence). Only numbers move when it is reordered; an entry
- * stays in its slot, which saves the garbage collector's write barriers.
- */
+/** A binary heap of entries by (time, sequence). A typed array repeats the times, for fast reads. */
 export class EventHeap {
   /** Time of the first entry; Infinity when there is none. Only the heap changes it. */
   firstAt = Infinity;
-  #size = 0;
-  #times = new Float64Array(FIRST_CAPACITY);
-  /** The slot at each position. The positions from `#size` on hold the free slots. */
-  #slots = new Int32Array(FIRST_CAPACITY);
-  #entries: (SimEvent | undefined)[] = emptyArray();
+  #times = new Float64Array(16);
+  #entries: SimEvent[] = emptyArray();
 
-  /** The entry that `pop` returns next. */
-  get first(): SimEvent | undefined {
-    return this.#entries[this.#slots[0]!];
+  /** All entries, beginning with the one that `pop` returns next. */
+  get entries(): readonly SimEvent[] {
+    return this.#entries;
   }
 
   push(e: SimEvent): void {
-    if (this.#size === this.#times.length) this.#grow();
-    const times = this.#times;
-    const slots = this.#slots;
     const entries = this.#entries;
+    if (entries.length === this.#times.length) this.#grow();
+    const times = this.#times;
     const { at, seq } = e;
-    let i = this.#size++;
-    const slot = i < entries.length ? slots[i]! : i;
-    entries[slot] = e;
+    let i = entries.push(e) - 1;
     while (i > 0) {
       const p = (i - 1) >> 1;
       const above = times[p]!;
-      if (above < at || (above === at && entries[slots[p]!]!.seq < seq)) break;
+      if (above < at || (above === at && entries[p]!.seq < seq)) break;
       times[i] = above;
-      slots[i] = slots[p]!;
+      entries[i] = entries[p]!;
       i = p;
     }
     times[i] = at;
-    slots[i] = slot;
+    entries[i] = e;
     this.firstAt = times[0]!;
   }
 
   pop(): SimEvent | undefined {
-    if (this.#size === 0) return undefined;
+    const entries = this.#entries;
+    const last = entries.pop();
+    const n = entries.length;
+    if (n === 0) {
+      this.firstAt = Infinity;
+      return last;
+    }
+    const first = entries[0];
     const times = this.#times;
-    const slots = this.#slots;
-    const freed = slots[0]!;
-    const last = --this.#size;
-    const at = times[last]!;
+    const at = times[n]!;
     let i = 0;
-    for (let c = 1; c < last; c = 2 * i + 1) {
-      let least = times[c]!;
-      const right = times[c + 1]!;
-      if (c + 1 < last && (right < least || (right === least && this.#isOlder(c + 1, c)))) {
-        least = right;
-        c++;
-      }
-      if (at < least || (at === least && this.#isOlder(last, c))) break;
+    for (let c = 1; c < n; c = 2 * i + 1) {
+      const right = c + 1 < n ? times[c + 1]! : Infinity;
+      if (right < times[c]! || (right === times[c] && entries[c + 1]!.seq < entries[c]!.seq)) c++;
+      const least = times[c]!;
+      if (at < least || (at === least && last!.seq < entries[c]!.seq)) break;
       times[i] = least;
-      slots[i] = slots[c]!;
+      entries[i] = entries[c]!;
       i = c;
     }
     times[i] = at;
-    slots[i] = slots[last]!;
-    slots[last] = freed;
-    this.firstAt = last > 0 ? times[0]! : Infinity;
-    const e = this.#entries[freed];
-    this.#entries[freed] = undefined;
-    return e;
-  }
-
-  /** Returns all entries, in no particular order. */
-  entries(): SimEvent[] {
-    return this.#entries.filter((e) => e !== undefined);
+    entries[i] = last!;
+    this.firstAt = times[0]!;
+    return first;
   }
 
   clear(): void {
     this.#entries = emptyArray();
-    this.#size = 0;
     this.firstAt = Infinity;
   }
 
-  #isOlder(i: number, j: number): boolean {
-    return this.#entries[this.#slots[i]!]!.seq < this.#entries[this.#slots[j]!]!.seq;
-  }
-
   #grow(): void {
-    const times = new Float64Array(this.#size * 2);
+    const times = new Float64Array(this.#times.length * 2);
     times.set(this.#times);
     this.#times = times;
-    const slots = new Int32Array(times.length);
-    slots.set(this.#slots);
-    this.#slots = slots;
   }
 }
