@@ -49,9 +49,15 @@ const PATIENT = { timeout: 60_000 };
 
 const there = (selector: string): string => `!!document.querySelector(${JSON.stringify(selector)})`;
 
-/** Skips the test when WebKitGTK has opened a view 1 px high, in which its driver hangs. */
+/** Waits until the view has its size. Skips the test when it stays 1 px high, where the driver hangs. */
 async function requireWindow(tab: Tab): Promise<void> {
-  if (Number(await tab.evaluate('innerHeight')) > 1) return;
+  const sized = `new Promise((done) => {
+    const check = () => innerHeight > 1 && done(true);
+    addEventListener('resize', check);
+    setTimeout(() => done(innerHeight > 1), 10_000);
+    check();
+  })`;
+  if (await tab.evaluate(sized)) return;
   process.stdout.write('skipped: the browser opened no usable window\n');
   test.skip(true, 'no usable window');
 }
