@@ -56,6 +56,14 @@ async function switchTo(page: Page, mode: string): Promise<void> {
   await page.locator(`[data-id="proxy/${mode}"]`).click();
 }
 
+/** Starts the load and waits until its Pod exists, so that the next `advance` cannot overtake it. */
+async function startLoad(page: Page): Promise<void> {
+  const button = page.locator('[data-id="button/load"]');
+  const label = (await button.textContent())!;
+  await button.click();
+  await expect(button).not.toHaveText(label);
+}
+
 /** What a rule of each mode is recognised by. */
 const MODES = [
   ['iptables', /KUBE-SVC-[A-Z0-9]{16}/],
@@ -197,7 +205,7 @@ for (const [scene, lang] of BROKEN) {
     const button = page.locator(`[data-id="scene/${scene}"]`);
     await button.click();
     await expect(button).toHaveAttribute('aria-pressed', 'true');
-    await page.locator('[data-id="button/load"]').click();
+    await startLoad(page);
     await advance(page, '10s');
     const failed: Record<string, number> = {};
     for (const [mode, rule] of MODES) {
@@ -231,7 +239,7 @@ test('an endpoint that crash-loops fails its share while it counts as ready, and
   await open(page, 'en');
   await page.locator('[data-id="tab/traffic"]').click();
   await page.locator('[data-id="lab/load"]').click();
-  await page.locator('[data-id="button/load"]').click();
+  await startLoad(page);
   await switchTo(page, 'ipvs');
   await advance(page, '15s');
   const failed = (mode: string) =>
@@ -259,9 +267,10 @@ test('an endpoint leaves while connections stand; ipvs spreads by its scheduler'
   await page.locator('[data-id="lab/proxy"]').selectOption('ipvs rr');
   await advance(page, '5s');
   await page.getByRole('checkbox', { name: 'keep-alive' }).check();
-  await page.locator('[data-id="button/load"]').click();
+  await startLoad(page);
   await advance(page, '10s');
   await page.locator('[data-id="scene/leaves"]').click();
+  await expect(page.locator('[data-id="scene/leaves"]')).toHaveAttribute('aria-pressed', 'true');
   await advance(page, '3s');
   await expect(page.locator('[data-id="scene/standing"]')).toContainText(
     /[1-4] connections? to web/,
