@@ -9,6 +9,8 @@ import { PMap } from './sim/PMap.ts';
 import type { Simulation } from './sim/Simulation.ts';
 import type { Finished } from './network/client/NetClients.ts';
 import type { KernelActor } from './network/kernel/KernelActor.ts';
+import { DOCKER_PATH } from './api/DockerCall.ts';
+import { sendDockerCall } from './kubelet/runtime/docker/dockerd.ts';
 
 /** Steps that a request may take at most when it is waited for. */
 const STEPS_MAX = 2_000_000;
@@ -34,6 +36,8 @@ export class KubectlActor extends Actor implements Part {
   readonly handlers: Handlers = {
     answered: (a: Answer<number>) => this.listener?.answered(a.data, a.response),
     fetched: (f: Finished) => this.#fetched(f),
+    dockerAnswered: (body: { data: number }) =>
+      this.listener?.answered(body.data, { code: 200, body }),
     streamed: (s: StreamStep) => this.#streamed(s),
   };
   listener: KubectlListener | undefined;
@@ -51,7 +55,8 @@ export class KubectlActor extends Actor implements Part {
 
   /** Sends a request, within a command; the listener gets its answer under the ticket. */
   submit(request: ClientRequest, ticket: number): void {
-    this.#api.request(request, 'kubectl.answered', ticket);
+    if (request.path === DOCKER_PATH) sendDockerCall(this, request.body, ticket);
+    else this.#api.request(request, 'kubectl.answered', ticket);
   }
 
   /** Opens a watch or a followed log, within a command. */

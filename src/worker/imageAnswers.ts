@@ -1,12 +1,14 @@
 import type { Cluster } from '../engine/Cluster.ts';
 import { imageCode } from '../engine/kubelet/imageCode.ts';
-import { imageNameError } from '../engine/kubelet/images/imageName.ts';
+import { fullImageName, imageNameError } from '../engine/kubelet/images/imageName.ts';
 import type { ContainerView, ImageNote } from '../protocol/imageAnswers.ts';
 
-/** Returns a note for each well-formed name that is not an image of the catalogue. */
-export function imageNotes(images: readonly string[]): readonly ImageNote[] {
+/** Returns a note for each well-formed name that is neither in the catalogue nor built with `docker`. */
+export function imageNotes(cluster: Cluster, images: readonly string[]): readonly ImageNote[] {
+  const { docker } = cluster.runtimes[0]!.containerd.state;
+  const built = docker.images.flatMap(({ tags, from }) => tags.filter((tag) => tag !== from));
   return images.flatMap((image) => {
-    if (imageNameError(image) !== undefined) return [];
+    if (imageNameError(image) !== undefined || built.includes(fullImageName(image))) return [];
     const { kind, ...more } = imageCode().lookUpImage(image);
     return kind === 'known' ? [] : [{ image, kind, ...more }];
   });

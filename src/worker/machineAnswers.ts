@@ -20,6 +20,7 @@ import type { Run } from './Run.ts';
 import type { Pod } from '../engine/api/core/pod/fields.ts';
 import type { KubeEvent } from '../engine/api/core/event/fields.ts';
 import { EPOCH } from '../engine/sim/time.ts';
+import { DOCKER_UID } from '../engine/kubelet/runtime/docker/DockerState.ts';
 
 function runtimeOf(cluster: Cluster, node: string): Containerd | undefined {
   return cluster.runtimes.find((r) => r.machine === node)?.containerd;
@@ -30,9 +31,9 @@ function staticState({ sim }: Cluster, node: string): StaticPods['state'] | unde
 }
 
 function runtimePods({ state }: Containerd): readonly MachinePod[] {
-  return state.pods.values().flatMap(({ key, sandboxes: [sandbox], containers: all }) => {
+  return state.pods.values().flatMap(({ uid, key, sandboxes: [sandbox], containers: all }) => {
     const containers = all.map((c) => ({ ...c, image: c.specImage }));
-    return sandbox ? [{ ...sandbox, key, containers }] : [];
+    return sandbox && !uid.startsWith(DOCKER_UID) ? [{ ...sandbox, key, containers }] : [];
   });
 }
 

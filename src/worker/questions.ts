@@ -61,7 +61,8 @@ export const QUESTIONS = {
   /** A part of the objects that match a search. */
   list: ({ cluster }: Run, q: ListQuestion) => listPage(cluster, q),
   /** Which of these image names are stand-ins or cannot be pulled. */
-  imageNotes: (_: Run, q: { readonly images: readonly string[] }) => imageNotes(q.images),
+  imageNotes: (run: Run, q: { readonly images: readonly string[] }) =>
+    imageNotes(run.cluster, q.images),
   /** The ports of a container, by its ID. */
   container: ({ cluster }: Run, q: { readonly id: string }) => containerView(cluster, q.id),
   trace: ({ cluster }: Run, q: TraceQuestion) => traceRows(cluster, q),

@@ -250,12 +250,13 @@ export class ContainerStarter implements Part {
 
   #create(uid: string): void {
     const s = this.state.starts.get(uid)!;
-    const { facts, services, volumes, cri } = this.#p;
+    const { facts, services, volumes, cri, images } = this.#p;
     const container = containerConfig(s.container, {
       ...s,
       facts,
       services: services.of(s.pod),
       volumes: volumes.objectsOf(uid),
+      built: images.builtImage(s.container.image ?? ''),
       now: this.#actor.now,
     });
     if (typeof container === 'string') this.#fail(uid, 'CreateContainerConfigError', container);

@@ -12,6 +12,7 @@ import type { Containerd } from './runtime/Containerd.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
 import { imageCode } from './imageCode.ts';
+import type { BuiltImage } from '../api/DockerCall.ts';
 
 /** A pull that waits or runs. */
 interface Pull {
@@ -78,6 +79,11 @@ export class ImageManager implements Part {
   /** Returns the back-off of a Pod's failed pulls, µs; 0 for none. */
   heldBack(uid: string): { readonly from: number; readonly until: number } {
     return this.#backOff.longest(`${uid}_`);
+  }
+
+  /** Returns the node's image of a name if `docker` has built it. */
+  builtImage(name: string): BuiltImage | undefined {
+    return this.#runtime().state.builtImages[fullImageName(name)];
   }
 
   /** Deletes all state of a removed Pod. */

@@ -38,6 +38,7 @@ import { SyncPod } from './SyncPod.ts';
 import { VolumeManager } from './VolumeManager.ts';
 import type { MissingFeature } from './runtime/Cri.ts';
 import type { PodRequest } from './runtime/Programs.ts';
+import { DOCKER_UID } from './runtime/docker/DockerState.ts';
 
 /** Interval of the housekeeping, which removes the remains of Pods. */
 const HOUSEKEEPING_US = 2 * SECOND;
@@ -308,7 +309,7 @@ export class Kubelet implements Part {
   /** Stops the runtime's Pods that have no worker. Models: HandlePodCleanups */
   #endOrphans(): void {
     for (const uid of this.#runtime().state.pods.keys()) {
-      if (this.workers.get(uid)) continue;
+      if (this.workers.get(uid) || uid.startsWith(DOCKER_UID)) continue;
       const { key, containers } = this.#runtime().pod(uid);
       const [namespace = '', name = ''] = key.split('/');
       const running = containers.filter((c) => c.state === 'running');

@@ -7,7 +7,7 @@ import { SECOND } from '../sim/time.ts';
 import { CriClient } from './CriClient.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { LogLine } from './runtime/containerLog.ts';
-import { LINES_MAX } from './runtime/containerLog.ts';
+import { LINES_MAX, lineText } from './runtime/containerLog.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import { fetchFromPod, fetchResult } from './podHttp.ts';
 import type { StatsSources } from './usage/nodeStats.ts';
@@ -179,7 +179,9 @@ export class KubeletServer implements Part {
     const tail = of('tailLines');
     const all = wanted.length === lines.length && Number(tail || Infinity) > lines.length;
     const headers = all && runtime.processes.isLogCut(id) ? { headers: { Warning: CUT } } : {};
-    const text = wanted.map((l) => `${stamps ? `${rfc3339Micro(l.at)} ` : ''}${l.text}\n`).join('');
+    const text = wanted
+      .map((l) => `${stamps ? `${rfc3339Micro(l.at)} ` : ''}${lineText(l)}`)
+      .join('');
     const limit = Number(of('limitBytes'));
     return { code: 200, ...headers, body: limit > 0 ? text.slice(0, limit) : text };
   }

@@ -12,11 +12,14 @@ import { portOf } from './ports.ts';
 import type { Fetched } from './references.ts';
 import type { NewContainer } from './runtime/Cri.ts';
 import { containerMounts } from './volumes/containerMounts.ts';
+import type { BuiltImage } from '../api/DockerCall.ts';
+import { imageCode } from './imageCode.ts';
 
 interface ConfigSources extends EnvironmentSources {
   readonly attempt: number;
   /** The objects behind the Pod's volumes. */
   readonly volumes: Fetched;
+  readonly built: BuiltImage | undefined;
   readonly now: number;
 }
 
@@ -38,7 +41,7 @@ function userFor(c: AnyContainer, pod: Pod, image: Image): User | string {
     }
   }
   const groups = fsGroup === undefined ? supplementalGroups : [fsGroup, ...supplementalGroups];
-  return { uid, gid: runAsGroup ?? (uid === own?.uid ? uid : 0), groups };
+  return { uid, gid: runAsGroup ?? (uid === own?.uid ? (own.gid ?? uid) : 0), groups };
 }
 
 function declaredPorts(c: AnyContainer): readonly number[] {
@@ -63,16 +66,18 @@ function isTask(c: AnyContainer, pod: Pod): boolean {
  * Models: kuberuntime_container.go generateContainerConfig
  */
 export function containerConfig(c: AnyContainer, sources: ConfigSources): NewContainer | string {
-  const { pod, podIP = '', facts, attempt, volumes, now } = sources;
+  const { pod, podIP = '', facts, attempt, volumes, built, now } = sources;
   const env = environmentOf(c, sources);
   if (typeof env === 'string') return env;
   const mounts = containerMounts(c, { pod, facts, fetched: volumes }, env, now);
   if (typeof mounts === 'string') return mounts;
-  const image = imageOf(c.image ?? '');
+  const image = built ? imageCode().builtFacts(built) : imageOf(c.image ?? '');
+  if (typeof image === 'string') return image;
   const user = userFor(c, pod, image);
   if (typeof user === 'string') return user;
   const workingDir = c.workingDir || image.workingDir;
-  return {
+  const pidsOf = pod.spec?.shareProcessNamespace ? '' : c.targetContainerName || undefined;
+  const spec: NewContainer = {
     podUid: pod.metadata!.uid!,
     name: c.name ?? '',
     attempt,
@@ -90,6 +95,7 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     ...(c.tty && { tty: true }),
     ...(c.securityContext && { security: c.securityContext }),
     ...(isTask(c, pod) && { isTask: true }),
+    ...(pidsOf !== undefined && { pidsOf }),
     ports: declaredPorts(c),
     terminationMessagePath: absolutePath('/', c.terminationMessagePath ?? '/dev/termination-log'),
     logAsMessage: c.terminationMessagePolicy === 'FallbackToLogsOnError',
@@ -99,4 +105,5 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     ...(pod.spec?.resources?.limits && { podLimits: pod.spec.resources.limits }),
     ...(c.resources && { resources: c.resources as NonNullable<NewContainer['resources']> }),
   };
+  return built ? imageCode().onBaseImage(spec, built) : spec;
 }

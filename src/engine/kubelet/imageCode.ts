@@ -5,9 +5,12 @@ import { modelNamed } from './programs/models.ts';
 import { standInNote } from './programs/standIn.ts';
 import { hasProgram, startProgram } from './programs/startProgram.ts';
 import { filePods } from './manifestFolder.ts';
+import { builtFacts, onBaseImage } from './images/builtImage.ts';
 
 const IMAGE_CODE = {
   findImage,
+  builtFacts,
+  onBaseImage,
   lookUpImage,
   pullError,
   hasCredentialsFor,

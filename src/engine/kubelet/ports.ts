@@ -14,9 +14,10 @@ export function portOf(
   return /^\d+$/.test(port ?? '') ? Number(port) : undefined;
 }
 
-/** Returns the path and headers of a probe's or hook's request. */
-export function requestOf({ path = '/', httpHeaders = [] }: NonNullable<Probe['httpGet']>) {
+/** Returns the host, path and headers of a probe's or hook's request. */
+export function requestOf({ host, path = '/', httpHeaders = [] }: NonNullable<Probe['httpGet']>) {
   return {
+    ...(host && { host }),
     path: path.startsWith('/') ? path : `/${path}`,
     headers: Object.fromEntries(httpHeaders.map((h) => [h.name ?? '', h.value ?? ''])),
   };

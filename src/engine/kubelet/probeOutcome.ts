@@ -39,7 +39,7 @@ type Answer = Omit<CriAnswer, 'data'>;
 function openOutcome(probe: Probe, c: Container, podIP: Text, a: Answer): ProbeOutcome {
   if (a.error === undefined) return SUCCESS;
   const address = addressOf(probe, c, podIP());
-  if (!probe.grpc) return failure(refused(address));
+  if (!probe.grpc) return failure(dialError(address, a.error));
   const seconds = probe.timeoutSeconds ?? 1;
   return failure(
     `timeout: failed to connect service "${address}" within ${seconds}s: context deadline exceeded`,
@@ -56,8 +56,7 @@ function httpOutcome(probe: Probe, c: Container, podIP: Text, a: Answer): ProbeO
   const { scheme = 'HTTP', path = '/' } = probe.httpGet!;
   const address = addressOf(probe, c, podIP());
   const url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? '' : '/'}${path}`;
-  if (a.error === 'connection refused') return failure(`Get "${url}": ${refused(address)}`);
-  if (a.error !== 'timeout') return failure(`Get "${url}": ${a.error}`);
+  if (a.error !== 'timeout') return failure(`Get "${url}": ${dialError(address, a.error)}`);
   return failure(
     `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
   );
@@ -70,8 +69,11 @@ function addressOf(probe: Probe, c: Container, podIP: string): string {
   return `${host}:${port}`;
 }
 
-function refused(address: string): string {
-  return `dial tcp ${address}: connect: connection refused`;
+function dialError(address: string, error: string): string {
+  if (error === 'timeout') return `dial tcp ${address}: i/o timeout`;
+  return /^(?:connection refused|no route)/.test(error)
+    ? `dial tcp ${address}: connect: ${error}`
+    : error;
 }
 
 /** Converts the runtime's response to a probe result. */

@@ -1,5 +1,5 @@
 import type { FileSystem, User } from './FileSystem.ts';
-import type { Environment, Tool } from './Tool.ts';
+import type { Environment, ProcessInfo, Tool } from './Tool.ts';
 
 /** An output stream of a session. */
 export type Stream = 'stdout' | 'stderr';
@@ -16,10 +16,27 @@ export interface NewSession {
   readonly tty?: boolean;
 }
 
+/** A process of another container. */
+export interface ForeignProcess extends Omit<ProcessInfo, 'busy' | 'isCaller'> {
+  readonly env: Environment;
+  readonly fs?: FileSystem;
+  readonly signal?: (name: string) => void;
+}
+
+/** A PID namespace that several systems share. Within each system the main process keeps the pid 1. */
+export interface PidNamespace {
+  /** The pid by which programs see the main process. */
+  readonly mainPid: number;
+  /** New processes get higher pids. */
+  readonly lastPid: number;
+  readonly others: readonly ForeignProcess[];
+}
+
 /** The surroundings of a `System`: a container, or the page's terminal. */
 export interface SystemHost {
   readonly fs: FileSystem;
   readonly hostname: string;
+  readonly pidNamespace?: PidNamespace | undefined;
   /** `sh` is BusyBox's ash instead of dash, and tools use BusyBox's messages. */
   readonly busybox: boolean;
   /** `sh` is bash, as on Red Hat's systems. */

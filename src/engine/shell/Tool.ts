@@ -31,6 +31,8 @@ export interface ProcessInfo {
   readonly user: User;
   readonly startedAt: number;
   readonly busy: boolean;
+  /** It is the process that lists the table. */
+  readonly isCaller: boolean;
 }
 
 /** Differences between a new process and its parent. */
@@ -94,6 +96,8 @@ export interface ToolContext<S = unknown> {
   reap(pid: number): number | undefined;
   /** Replaces the program of this process. The tool must return the result. */
   exec(argv: readonly string[], env?: Environment): Wait;
+  /** Changes the command line that `ps` shows and that the next step gets. */
+  setTitle(argv: readonly string[]): void;
   processes(): readonly ProcessInfo[];
   /** Sends a signal (`TERM`; `0` only tests). Returns the reason of a failure. */
   kill(pid: number, signal: string): string | undefined;

@@ -21,6 +21,7 @@ const ENVIRONMENT = {
   USER: 'root',
   SHELL: '/bin/bash',
   TERM: 'xterm',
+  XDG_RUNTIME_DIR: '/run/user/0',
   PS1: '',
   PS2: '',
 };

@@ -22,8 +22,14 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/commands in the static Pods/, 'their manifests and etcdctl are on the node: ssh cp-1'],
 ];
 
+const isDocker = ({ name }: ToolContext): boolean => name === 'docker' || name === 'podman';
+
 /** Reads standard input only for a command that uses it, so that `while read` loops keep theirs. */
 function inputOf(c: ToolContext): string {
+  if (isDocker(c)) {
+    const reads = /^(?:image )?load$| (?:-|-f-|-t?it?|--interactive|--password-stdin)(?: |$)/;
+    return !c.isTerminal(0) && reads.test(c.args.join(' ')) ? c.readAll() : '';
+  }
   const own = c.args.slice(0, c.args.includes('--') ? c.args.indexOf('--') : undefined);
   const asFile = own.some((w) => /^(?:-f=?|--(?:filename|patch-file)=)?-$|\/dev\/stdin$/.test(w));
   const passedOn =
@@ -77,7 +83,7 @@ function unloaded(): never {
   throw new ToolError('its code could not be loaded; check the connection and reload the page');
 }
 
-/** Returns kubectl, or with that name helm, as a program of the terminal. */
+/** Returns kubectl, or by their names helm, docker and podman, as a program of the terminal. */
 export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram {
   return (c, io) => {
     const { transport, config, ports } = w;
@@ -98,7 +104,12 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       edit: (name, text) => home.open?.(absolutePath(home.directory, name), text) === true,
       pause: () => keyboard.pause(),
     };
-    const { args, name } = c;
+    const { args, name, cwd, user, now } = c;
+    if (isDocker(c)) {
+      const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
+      const run = { ...env, args, files, isPodman: name === 'podman' };
+      return import('../docker/docker.ts').then(({ docker }) => docker(run), unloaded);
+    }
     if (name === 'helm')
       return import('../helm/helm.ts').then(({ helm }) => helm(args, env), unloaded);
     return withHints(args, env, keyboard.isAttended());

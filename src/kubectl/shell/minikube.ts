@@ -28,6 +28,7 @@ const IGNORED = [
 ];
 
 const FLAGS: Readonly<Record<string, FlagTable>> = {
+  'docker-env': { unset: { type: 'bool', short: 'u' } },
   ip: { node: { type: 'string', short: 'n' } },
   service: { namespace: { type: 'string', short: 'n' }, url: { type: 'bool' } },
   start: {
@@ -44,14 +45,13 @@ minikube delete [-p NAME]                      forgets a profile
 minikube status, minikube ip [-n NODE]         the nodes, and the address of one
 minikube service NAME [--url], service list    the URLs of NodePorts
 minikube addons list|enable|disable [NAME]     ingress and metrics-server
+minikube image load|build|ls, docker-env       images for the nodes
 minikube ssh [-n NODE] [COMMAND]               a shell on a node
 `;
 
 /** minikube commands that are not modelled. */
 const NOT_MODELLED =
-  'cache config cp dashboard docker-env image logs mount node pause podman-env stop unpause'.split(
-    ' ',
-  );
+  'cache config cp dashboard image logs mount node pause podman-env stop unpause'.split(' ');
 
 const HEAD =
   'Profile,Driver,Runtime,IP,Version,Status,Nodes,Active Profile,Active Kubecontext'.split(',');

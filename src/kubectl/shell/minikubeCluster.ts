@@ -139,6 +139,15 @@ export const CLUSTER_VERBS: Readonly<Record<string, Verb>> = {
     }
     return code;
   },
+  async 'docker-env'({ flags }, env) {
+    const name = 'MINIKUBE_ACTIVE_DOCKERD';
+    env.out(
+      flags.bool('unset')
+        ? `unset ${name}\n`
+        : `export ${name}="${env.config.context}"\n# After "eval $(minikube docker-env)" the nodes get each image that docker builds or tags.\n`,
+    );
+    return 0;
+  },
   async tunnel(_, env) {
     env.out(
       '👉  No tunnel is needed: curl in this terminal reaches the EXTERNAL-IP of a Service.\n',

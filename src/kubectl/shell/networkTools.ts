@@ -9,6 +9,8 @@ import type { AsyncPrograms } from './AsyncPrograms.ts';
 import type { Workstation } from './Workstation.ts';
 import type { LocalServer } from '../client/LocalPorts.ts';
 import { apiServerAt } from '../verbs/portForward.ts';
+import { DOCKER_NODE } from '../../engine/api/DockerCall.ts';
+import { call, ignoreRefusal } from '../docker/DockerRun.ts';
 
 /** Where Pod and Service addresses and names can be used. */
 export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
@@ -39,8 +41,8 @@ async function fetchLocal(
   await w.ports.started();
   const server = given ?? w.ports.serverAt(request.port);
   const base = { ...NO_TIMES, ip: '127.0.0.1' };
-  if (!server || request.kind !== 'http')
-    return { ...base, outcome: server || request.kind === 'echo' ? 'ok' : 'refused' };
+  if (!server && request.kind !== 'echo') return fetchPublished(w, request);
+  if (!server || request.kind !== 'http') return { ...base, outcome: 'ok' };
   const { method, path, body, host, port }: HttpRequest = request;
   const startedAt = w.transport.now();
   const headers = { Host: `${host}:${port}`, ...request.headers };
@@ -51,6 +53,30 @@ async function fetchLocal(
     outcome: response ? 'ok' : 'closed',
     totalUs: w.transport.now() - startedAt,
   };
+}
+
+/** Forwards a request for localhost to the container of `docker run -p` that has its port. */
+async function fetchPublished(w: Workstation, request: Addressed): Promise<Finding> {
+  const local = { ip: '127.0.0.1', localIP: '127.0.0.1' };
+  for (const { ip, ports } of (await call(w, 'containers', {}).catch(ignoreRefusal)) ?? []) {
+    const port = ports.find(({ host }) => host === request.port)?.container;
+    if (ip === '' || port === undefined) continue;
+    const http = request.kind === 'http' && {
+      address: '',
+      headers: { Host: `${request.host}:${request.port}`, ...request.headers },
+    };
+    const finding = await fetchRemote(w, {
+      request: { ...request, ...http, host: ip, port },
+      node: DOCKER_NODE,
+      hosts: '',
+    });
+    return {
+      ...finding,
+      ...local,
+      outcome: finding.outcome === 'refused' ? 'reset' : finding.outcome,
+    };
+  }
+  return { ...NO_TIMES, ...local, outcome: 'refused' };
 }
 
 async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding> {

@@ -20,6 +20,7 @@ const HELP = `This is bash on a machine outside of the cluster.
 
 kubectl, k        Kubernetes' command line: kubectl help
 helm              local charts: helm help
+docker, podman    build and run images: docker help
 vi FILE           opens a file in the editor, as vim and nano do
 ls, cat, mkdir    the editor's files are in the home directory
 curl, wget        reach NodePorts, load balancers and kubectl port-forward
@@ -34,8 +35,8 @@ Tab completes. Up and Down recall commands, Ctrl+R searches them, Ctrl+C interru
 
 /** Programs that courses use and the terminal lacks, with what to do instead. */
 const MISSING: Readonly<Record<string, string>> = {
-  'docker podman buildah': 'images are not built or run here; a Pod can use any image name',
-  'kubeadm kind k3d vagrant': 'minikube start creates another cluster',
+  'buildah skopeo docker-compose': 'see docker help',
+  'kubeadm k3d vagrant': 'minikube start creates another cluster',
   'ctr nerdctl': 'crictl lists the containers of a node',
   'scp rsync': 'use ssh NODE cat FILE > COPY, or ssh NODE "cat > COPY" < FILE',
   'apt apt-get apt-cache apt-mark apt-key dpkg gpg yum dnf brew snap git':
@@ -107,10 +108,18 @@ const prefix: Tool = (c) => {
     : c.exec(['env', ...c.args.slice(at)]);
 };
 
-/** Runs the commands of minikube that are other programs: kubectl and ssh. */
+/** Runs the commands of minikube that are other programs. */
 function delegated(c: ToolContext): Wait | undefined {
   const [verb, ...rest] = c.args;
   if (verb === 'kubectl') return c.exec([verb, ...rest.slice(rest[0] === '--' ? 1 : 0)]);
+  if (verb === 'image') {
+    const [action, ...args] = rest;
+    if (action === 'load' || action === 'pull') return c.exec(['docker', 'nodes', 'load', ...args]);
+    if (action === 'build')
+      return c.exec(['docker', ...rest], { ...c.env, MINIKUBE_ACTIVE_DOCKERD: 'minikube' });
+    if (action === 'ls' || action === 'list')
+      return c.exec(['ssh', FIRST_NODE, 'crictl', 'images', ...args]);
+  }
   if (verb !== 'ssh') return undefined;
   const o = parseOptions(rest, '+n|node=');
   return c.exec(['ssh', o.value('n') ?? FIRST_NODE, ...o.operands]);
@@ -125,12 +134,19 @@ export function terminalTools(
   const ownVerb = programs.tool((c, io) => minikube(c.args, { ...w, ...io }));
   const tools: Record<string, Tool> = {
     ...networkTools(w, programs),
-    'kubectl k helm': programs.tool(kubectlProgram(w, keyboard)),
+    'kubectl k helm docker podman': programs.tool(kubectlProgram(w, keyboard)),
     'vi vim nano': programs.tool(editor(w, keyboard)),
     ':w :wq :wq! :x :q': printing(() => ''),
     'sudo $': prefix,
     minikube: (c) => delegated(c) ?? ownVerb(c),
     ssh: programs.tool(ssh(w, keyboard)),
+    kind(c) {
+      if (c.args[0] !== 'load')
+        throw new NotModelled(
+          'commands other than "kind load" (minikube start creates another cluster)',
+        );
+      return c.exec(['docker', 'nodes', 'load', ...c.args.slice(2)]);
+    },
     kustomize(c) {
       if (c.args[0] !== 'build') throw new NotModelled('commands other than "kustomize build"');
       return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);

@@ -17,6 +17,8 @@ const DEFERRED = [
   'engine/apiserver/body/yamlBody.ts',
   'engine/kubelet/imageCode.ts',
   'engine/machineFiles.ts',
+  'engine/kubelet/runtime/docker/dockerd.ts',
+  'engine/kubelet/runtime/hostConnection.ts',
   'engine/kubelet/runtime/process/containerSystem.ts',
   'engine/network/client/clientOutput.ts',
   'engine/network/client/parseCommand.ts',

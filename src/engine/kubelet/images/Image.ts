@@ -29,7 +29,7 @@ export interface Image {
    */
   readonly sockets?: readonly Socket[] | 'declared';
   /** Is undefined for root. `name` is set when the image specifies its user by name. */
-  readonly user?: { readonly uid: number; readonly name?: string };
+  readonly user?: { readonly uid: number; readonly gid?: number; readonly name?: string };
   /** The variables that the image sets. */
   readonly env?: Readonly<Record<string, string>>;
   readonly workingDir?: string;

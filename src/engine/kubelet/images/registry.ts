@@ -71,8 +71,8 @@ function refusal(name: ImageName, isPrivate: boolean): string | undefined {
 export function pullError(
   image: string,
   hasCredentials: boolean,
+  kind = lookUpImage(image).kind,
 ): { readonly code: 'Unknown' | 'NotFound'; readonly text: string } | undefined {
-  const { kind } = lookUpImage(image);
   if (kind === 'known' || kind === 'standIn') return undefined;
   if (kind === 'private' && hasCredentials) return undefined;
   const name = parseImageName(image);

@@ -11,6 +11,7 @@ import { SAMPLE_MODELS } from './samples.ts';
 import { standIn } from './standIn.ts';
 import { httpd } from './web/httpd.ts';
 import { nginx } from './web/nginx.ts';
+import { registryServer } from './registryServer.ts';
 
 /** Keys are names of programs, or the `model` of images; several are separated by spaces. */
 const MODELS: Readonly<Record<string, Model>> = {
@@ -22,6 +23,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   postgres,
   'mysqld mariadbd': mysqld,
   memcached,
+  registry: registryServer,
   agnhost,
   'gb-frontend': guestbook,
   nc: netcat,

@@ -18,11 +18,10 @@ import { standInText } from '../../api/core/pod/standIn.ts';
 import type { Answer as ApiAnswer } from '../../client/ApiClient.ts';
 import type { Finished } from '../../network/client/NetClients.ts';
 import type { FileNode } from '../../shell/FileSystem.ts';
-import { ARGUMENT_MAX } from '../environment.ts';
 import { fullImageName } from '../images/imageName.ts';
 import { imageOf } from '../images/imageOf.ts';
 import type { Server, Written } from '../programs/Program.ts';
-import { argvOf } from './argvOf.ts';
+import { argvOf, sizeError } from './argvOf.ts';
 import { AREA } from './files/Disk.ts';
 import { MachineFiles } from './files/MachineFiles.ts';
 import { writtenLines } from './containerLog.ts';
@@ -37,6 +36,11 @@ import type { Scrapes } from '../usage/MetricsServer.ts';
 import { MetricsServer } from '../usage/MetricsServer.ts';
 import type { NodeStats } from '../usage/nodeStats.ts';
 import { SECOND } from '../../sim/time.ts';
+import type { BuiltImage } from '../../api/DockerCall.ts';
+import type { DockerAsked } from './docker/dockerd.ts';
+import { finishPull, serveDocker } from './docker/dockerd.ts';
+import { DOCKER_UID, NO_DOCKER } from './docker/DockerState.ts';
+import { onHostAnswer } from './hostConnection.ts';
 
 const START_FAILED =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ';
@@ -70,6 +74,9 @@ export class Containerd implements Part {
     owners: new PMap<string, string>(),
     /** Full names, with sizes. */
     images: new PMap<string, number>(),
+    /** Those of `images` that `docker` has built. */
+    builtImages: {} as Readonly<Record<string, BuiltImage>>,
+    docker: NO_DOCKER,
     /** Failures that annotations limit to a number of times. */
     tries: new PMap<string, number>(),
     /** Pulls in progress, by uid of the requesting Pod. */
@@ -90,7 +97,9 @@ export class Containerd implements Part {
     scrapes: new PMap<string, Scrapes>(),
   };
   readonly handlers: Handlers = {
-    cri: (a: CriAsked) => this.#begin(a),
+    cri: (a: CriAsked) => this.begin(a),
+    docker: (a: DockerAsked) => serveDocker(this.#actor, this, a),
+    hostAnswered: (d: Finished) => onHostAnswer(this.#actor, this, d),
     project: (p: Projection) => this.files.project(p.id, p.volume, p.files),
     removeHostPath: (path: string) => this.files.disk.removeAll(AREA.host + path),
     upstream: (d: Finished) => this.listeners.onUpstream(d),
@@ -100,7 +109,7 @@ export class Containerd implements Part {
     scrape: (id: string) => this.#metricsServer().scrape(id),
     scraped: (d: { id: string; stats: NodeStats }) => this.#metricsServer().store(d.id, d.stats),
     metrics: (call: MetricsCall) => this.#metricsServer().respond(call),
-    finish: (a: CriAsked) => this.#finish(a),
+    finish: (a: CriAsked) => this.answer(a, this.execute(a.request)),
     /** Makes a resource scarce; an empty `available` ends the shortage. */
     starve: (d: { resource: string; available: string }) => this.#starve(d.resource, d.available),
     /** Terminates a container from outside. */
@@ -262,10 +271,12 @@ export class Containerd implements Part {
   }
 
   #tell(podUid: string): void {
+    if (podUid.startsWith(DOCKER_UID)) return;
     this.#sendToKubelet('pleg.changed', { podUid } satisfies Told);
   }
 
-  #begin(a: CriAsked): void {
+  /** Starts a CRI call. */
+  begin(a: CriAsked): void {
     const r = a.request;
     if (r.call === 'stopContainer' && r.graceUs > 0) this.programs.onContainerStop(r.id);
     // Only probes have a time limit. What they check in a stand-in is unknown, so they pass.
@@ -285,17 +296,14 @@ export class Containerd implements Part {
     }
   }
 
-  #finish(a: CriAsked): void {
-    this.answer(a, this.#do(a.request));
-  }
-
   /** Sends the response to a CRI call. */
   answer(a: CriAsked, answer: Answer): void {
     const client = this.#actor.sim.actor(a.client);
     this.#actor.send(client, a.then, { ...answer, data: a.data });
   }
 
-  #do(r: CriCall): Answer {
+  /** Applies a CRI call whose duration has passed. */
+  execute(r: CriCall): Answer {
     switch (r.call) {
       case 'runPodSandbox':
         return this.#sandbox(r);
@@ -408,14 +416,11 @@ export class Containerd implements Part {
     this.state.pulls.delete(r.podUid);
     const full = fullImageName(r.image);
     const fake = optionsOf(r.annotations['fake/pull'] ?? '');
-    const failed = pullError(r);
     if (fake['fail'] !== undefined && this.#failsAgain(`pull/${r.podUid}${full}`, fake['times'])) {
       const text = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": failed to do request: Head "https://registry-1.docker.io/v2/": dial tcp: lookup registry-1.docker.io: i/o timeout`;
       return { error: fake['fail'] || text, errorCode: 'Unknown' };
     }
-    if (failed) return { error: failed.text, errorCode: failed.code };
-    this.state.images.set(full, imageOf(r.image).sizeBytes);
-    return {};
+    return finishPull(this.#actor, this, r);
   }
 
   #create(spec: NewContainer): Answer {
@@ -426,7 +431,7 @@ export class Containerd implements Part {
       const error = `failed to generate container "${id}" spec: failed to generate spec: no command specified`;
       return { error, errorCode: 'Unknown' };
     }
-    this.files.prepare(spec);
+    this.files.prepare(id, spec);
     this.state.owners.set(id, spec.podUid);
     this.state.specs.set(id, spec);
     const container: RuntimeContainer = {
@@ -434,7 +439,7 @@ export class Containerd implements Part {
       podUid: spec.podUid,
       name: spec.name,
       attempt: spec.attempt,
-      specImage: spec.image,
+      specImage: spec.built?.name ?? spec.image,
       standIn: standInText(spec.annotations, spec.name),
       state: 'created',
       createdAt: this.#actor.now,
@@ -473,10 +478,4 @@ export class Containerd implements Part {
     this.programs.onContainerStart(id, spec);
     return {};
   }
-}
-
-function sizeError(spec: NewContainer): string | undefined {
-  const argv = argvOf(spec);
-  const fits = [...argv, ...Object.values(spec.env)].every((text) => text.length < ARGUMENT_MAX);
-  return fits ? undefined : `exec ${argv[0]!.slice(0, 255)}: argument list too long`;
 }

@@ -4,6 +4,7 @@ import type { Annotations } from './fakes.ts';
 import type { ContainerResources } from './RuntimePod.ts';
 import type { User } from '../../shell/FileSystem.ts';
 import type { ContainerMount, ProjectedFiles } from './files/ContainerMount.ts';
+import type { BuiltImage } from '../../api/DockerCall.ts';
 
 /** The spec from which a container is created. */
 export interface NewContainer {
@@ -11,6 +12,10 @@ export interface NewContainer {
   readonly name: string;
   readonly attempt: number;
   readonly image: string;
+  /** The image that `docker` has built; `image` is then its base. */
+  readonly built?: { readonly name: string; readonly files: BuiltImage['files'] };
+  /** The name of the container whose PID namespace it joins; '' for the Pod's. */
+  readonly pidsOf?: string;
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -84,6 +89,8 @@ export type CriCall =
   | {
       readonly call: 'connect';
       readonly id: string;
+      /** Replaces the Pod's address. */
+      readonly host?: string;
       readonly port: number;
       /** Path of an HTTP request. Is undefined for a plain connection. */
       readonly path?: string;

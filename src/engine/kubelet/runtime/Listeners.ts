@@ -17,6 +17,7 @@ import { AREA } from './files/Disk.ts';
 import type { Bound, Programs } from './Programs.ts';
 import { isSystemImage } from './Programs.ts';
 import type { RuntimeView } from './RuntimeView.ts';
+import { connectToHost } from './hostConnection.ts';
 
 type Connect = Extract<CriCall, { call: 'connect' }>;
 
@@ -109,10 +110,11 @@ export class Listeners implements PodServers {
   }
 
   /**
-   * Returns the result of a probe. It is undefined when the server has to send a request first;
+   * Returns the result of a probe. It is undefined when it needs a request on the network;
    * the probe then needs `connect`.
    */
   reach(call: Connect): Reached | undefined {
+    if (this.#leavesPod(call)) return undefined;
     const bound = this.#probed(call);
     if (!bound) return REFUSED;
     if (call.path === undefined) return OPEN;
@@ -126,6 +128,7 @@ export class Listeners implements PodServers {
 
   /** Handles the kubelet's call `connect`. */
   connect(client: CriAsked, call: Connect): void {
+    if (this.#leavesPod(call)) return connectToHost(this.#actor, this.#runtime, client);
     const reached = this.reach(call);
     if (reached) return this.#answer(client, reached);
     const bound = this.#probed(call)!;
@@ -171,12 +174,19 @@ export class Listeners implements PodServers {
     return state.servers.version + state.specs.version + state.disk.version + this.#remote.version;
   }
 
+  /** Returns whether a call has a `host` other than the loopback address of a Pod on the host network. */
+  #leavesPod({ id, host }: Connect): boolean {
+    if (host === undefined) return false;
+    const ip = this.#runtime.pod(this.#runtime.container(id)?.podUid ?? '').sandboxes[0]?.ip;
+    return ip !== '' || !/^(?:localhost$|127\.)/.test(host);
+  }
+
   /** The kubelet connects to the Pod's address, so any of its containers may answer. */
   #probed(call: Connect): Bound | undefined {
     const { port } = call;
     const { id = '', podUid = '' } = this.#runtime.container(call.id) ?? {};
     const bound = this.#programs.findIn(id, port) ?? this.#programs.find(podUid, port);
-    return bound?.socket.loopback ? undefined : bound;
+    return bound?.socket.loopback && !call.host ? undefined : bound;
   }
 
   #probeRequest({ id, port, path = '/', headers }: Connect): ServerRequest {

@@ -7,9 +7,9 @@ import { imageOf } from '../images/imageOf.ts';
 import { argvOf } from './argvOf.ts';
 import type { Containerd } from './Containerd.ts';
 import type { LogLine, LogRun, Output } from './containerLog.ts';
-import { isCut, linesOf, withLines } from './containerLog.ts';
+import { isCut, linesOf, lineText, withLines } from './containerLog.ts';
 import type { CriAsked, CriCall, ExecCall, NewContainer } from './Cri.ts';
-import { startDaemon, stopDaemon } from './daemons.ts';
+import { isDaemon, startDaemon, stopDaemon } from './daemons.ts';
 import { environmentIn } from './environmentIn.ts';
 import type { FakeRun } from './fakes.ts';
 import { fakeOf, fakeRun, optionsOf, phaseOf } from './fakes.ts';
@@ -145,7 +145,9 @@ export class Processes implements Part {
     const fake = fakeOf(spec.annotations, 'run', spec.name, spec.attempt);
     if (fake !== undefined) return this.#startScripted(id, fakeRun(fake, spec.attempt));
     const argv = argvOf(spec);
-    if (!this.#runsOwnProgram(id, spec)) return this.#run(id, { kind: 'start', argv });
+    const hasOwnPids = spec.pidsOf === undefined || isDaemon(spec.image);
+    if (!hasOwnPids || !this.#runsOwnProgram(id, spec))
+      return this.#run(id, { kind: 'start', argv });
     const { programs } = this.#runtime;
     const command = { argv, env: environmentIn(spec), cwd: spec.workingDir ?? '/' };
     const launch = programs.launch({ container: id, pid: 1, ...command });
@@ -164,9 +166,9 @@ export class Processes implements Part {
     this.#store(id, { ...state, filesChanged: true }, this.#actor.now + FILE_CHANGE_US);
   }
 
-  /** Sends SIGTERM to a process, after the present step. */
-  signal(id: string, pid: number, name: 'TERM'): void {
-    const scripted = pid === 1 ? this.state.scripted.get(id) : undefined;
+  /** Sends a signal to a process, after the present step. */
+  signal(id: string, pid: number, name: string): void {
+    const scripted = pid === 1 && name === 'TERM' ? this.state.scripted.get(id) : undefined;
     if (!scripted) return this.#later(id, { kind: 'signal', pid, name });
     if (!scripted.onTerm) return;
     const { us, code } = scripted.onTerm;
@@ -184,7 +186,7 @@ export class Processes implements Part {
     if (c?.state !== 'running') return;
     const { partial, tasks } = this.state.systems.get(id) ?? EMPTY_SYSTEM;
     for (const stream of ['stdout', 'stderr'] as const) {
-      if (partial[stream]) this.#append(id, [{ stream, text: partial[stream] }]);
+      if (partial[stream]) this.#append(id, [{ stream, text: partial[stream], partial: true }]);
     }
     const spec = this.#runtime.state.specs.get(id)!;
     const written = message || this.#runtime.files.text(id, spec.terminationMessagePath);
@@ -201,7 +203,7 @@ export class Processes implements Part {
       state: 'exited',
       exitCode,
       reason: reason || (exitCode === 0 ? 'Completed' : 'Error'),
-      message: (written + last.map((l) => `${l.text}\n`).join('')).slice(0, 4096),
+      message: written.slice(-4096) + last.map(lineText).join('').slice(-2048),
       finishedAt: this.#actor.now,
     });
     const kernel = this.#actor.sim.find(`${this.#actor.machine}/kernel`);
@@ -317,7 +319,7 @@ export class Processes implements Part {
     const sessions = this.#sessions;
     sessions.open(key, 1, this.#runtime.state.specs.get(c.id)?.tty ?? false);
     for (const line of replays ? this.logOf(c.id) : [])
-      sessions.write(key, line.stream, `${line.text}\n`);
+      sessions.write(key, line.stream, lineText(line));
     const prompt = this.state.systems.get(c.id)?.partial.stdout;
     if (prompt) sessions.write(key, 'stdout', prompt);
     if (c.state !== 'running') sessions.end(key, c.exitCode);

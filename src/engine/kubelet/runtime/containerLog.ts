@@ -4,6 +4,13 @@ import { dateText } from '../../sim/dateText.ts';
 export interface Output {
   readonly stream: 'stdout' | 'stderr';
   readonly text: string;
+  /** No line feed follows. */
+  readonly partial?: true;
+}
+
+/** Returns a line as it was written. */
+export function lineText({ text, partial }: Output): string {
+  return partial ? text : `${text}\n`;
 }
 
 /** Splits a text that is not empty into lines. */
@@ -64,7 +71,7 @@ function continued(log: readonly LogRun[], line: LogLine): number {
     const r = log[i]!;
     const last = lastAt(r);
     const inTime = r.times === 1 ? line.at > last : line.at === last + r.everyUs;
-    if (inTime && r.text === line.text && r.stream === line.stream) return i;
+    if (inTime && !r.partial && r.text === line.text && r.stream === line.stream) return i;
     // Lines of one moment keep their order.
     if (last === line.at) return -1;
   }
@@ -78,11 +85,11 @@ export function withLines(
   at: number,
 ): readonly LogRun[] {
   const all = log.slice();
-  for (const { stream, text } of lines) {
-    const i = continued(all, { stream, text, at });
+  for (const { stream, text, partial } of lines) {
+    const i = partial ? -1 : continued(all, { stream, text, at });
     const r = i < 0 ? undefined : all[i];
     if (r) all[i] = { stream, text, at: r.at, times: r.times + 1, everyUs: at - lastAt(r) };
-    else all.push({ stream, text, at, times: 1, everyUs: 0 });
+    else all.push({ stream, text, at, times: 1, everyUs: 0, ...(partial && { partial }) });
   }
   return all.length > log.length ? all.slice(-LINES_MAX - OPEN) : all;
 }
@@ -95,10 +102,15 @@ export function isCut(log: readonly LogRun[]): boolean {
 /** Returns the newest lines of a log, oldest first. */
 export function linesOf(log: readonly LogRun[]): readonly LogLine[] {
   const lines: LogLine[] = [];
-  for (const { stream, text, at, times, everyUs } of log) {
+  for (const { stream, text, at, times, everyUs, partial } of log) {
     for (let i = Math.max(0, times - LINES_MAX); i < times; i++) {
       const time = at + i * everyUs;
-      lines.push({ stream, text: text.replace(TIME_MARK, () => accessLogTime(time)), at: time });
+      lines.push({
+        stream,
+        text: text.replace(TIME_MARK, () => accessLogTime(time)),
+        at: time,
+        ...(partial && { partial }),
+      });
     }
   }
   return lines.sort((a, b) => a.at - b.at).slice(-LINES_MAX);

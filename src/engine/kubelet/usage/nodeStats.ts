@@ -75,7 +75,11 @@ export function nodeStats(sources: StatsSources, at: number): NodeStats {
     at,
     ...total,
     availableBytes: Math.max(0, cgroups.memoryBytes - total.memoryBytes),
-    containers: [...statics, ...all.filter((_, i) => ranAt(tracks[i]!.container, at))],
+    // The key of a container of `docker` has no namespace.
+    containers: [
+      ...statics,
+      ...all.filter(({ key }, i) => key[0] !== '/' && ranAt(tracks[i]!.container, at)),
+    ],
   };
 }
 

@@ -442,7 +442,8 @@ function limitsLookup(r: TaskRequest): boolean {
 }
 
 function tcp(t: NetTask, dport: number) {
-  return { protocol: 'tcp' as const, src: t.source.ip, sport: t.sport, dst: t.ip, dport };
+  const src = t.source.from === 'host' && t.ip.startsWith('127.') ? '127.0.0.1' : t.source.ip;
+  return { protocol: 'tcp' as const, src, sport: t.sport, dst: t.ip, dport };
 }
 
 function arrivedAt(f: Flight, client: ClientRef): Arrived {

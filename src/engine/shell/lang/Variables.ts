@@ -200,7 +200,7 @@ export class Variables implements ArithmeticScope {
     if (name === 'SECONDS') return this.#volatile((c.now - state.secondsSince) / SECOND);
     if (name === 'PIPESTATUS') return indexed(state.pipeStatus.map(String));
     if (name === 'UID' || name === 'EUID') return String(c.user.uid);
-    if (name === 'BASHPID') return String(c.pid);
+    if (name === 'BASHPID') return String(c.table.visiblePid(c.pid));
     if (name === 'BASH_SOURCE' && state.source === 'file') return state.name;
     if (name === 'OSTYPE') return 'linux-gnu';
     return name === 'BASH_VERSION' ? '5.2.15(1)-release' : undefined;

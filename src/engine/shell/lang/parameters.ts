@@ -23,7 +23,7 @@ function scalar(sh: Shell, name: string, index: string | undefined): string | un
   const { state } = sh;
   if (name === '?') return String(state.status);
   if (name === '#') return String(state.args.length);
-  if (name === '$') return String(state.pid);
+  if (name === '$') return String(sh.c.table.visiblePid(state.pid));
   if (name === '!') return state.lastJob === 0 ? undefined : String(state.lastJob);
   if (name === '-') {
     const letters = Object.keys(OPTION_LETTERS).filter((l) => sh.has(OPTION_LETTERS[l]!));

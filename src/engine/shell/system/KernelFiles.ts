@@ -2,6 +2,9 @@ import type { FileNode, FileSystem, Mount } from '../FileSystem.ts';
 import { baseName, dirName } from '../paths.ts';
 import type { ProcessTable } from './ProcessTable.ts';
 import type { Process } from './SystemState.ts';
+import type { ForeignProcess } from '../SystemHost.ts';
+import { Files } from '../Files.ts';
+import { FileError } from '../ToolError.ts';
 
 /** The beginning of the file of a built-in program; its name follows. */
 export const PROGRAM_MAGIC = '\u007FELF ';
@@ -41,7 +44,7 @@ export function randomUuid(source: { random(): number }): string {
 const isGenerated = (path: string): boolean => /^\/(proc|sys)(\/|$)/.test(path);
 const holdsPrograms = (path: string): boolean => path === '/bin' || path === '/usr/bin';
 
-function filesOfProcess(p: Process): Readonly<Record<string, string>> {
+function filesOfProcess(p: ForeignProcess): Readonly<Record<string, string>> {
   const name = baseName(p.argv[0] ?? '');
   const ids = `Uid:${`\t${p.user.uid}`.repeat(4)}\nGid:${`\t${p.user.gid}`.repeat(4)}`;
   const env = Object.entries(p.env).map(([key, value]) => `${key}=${value}\0`);
@@ -50,6 +53,7 @@ function filesOfProcess(p: Process): Readonly<Record<string, string>> {
     comm: `${name}\n`,
     environ: env.join(''),
     status: `Name:\t${name}\nPid:\t${p.pid}\nPPid:\t${p.parent}\n${ids}\nGroups:\t${p.user.groups.join(' ')}\n`,
+    root: '',
     'fd/0': '',
     'fd/1': '',
     'fd/2': '',
@@ -76,6 +80,11 @@ export class KernelFiles implements FileSystem {
     if (DIRECTORIES[path]) return this.#node('directory', 0o755);
     if (isDevice(path)) return this.#node('file', 0o666);
     if (isGenerated(path)) {
+      const root = this.#inRootOf(path);
+      if (root)
+        return root.path === '/'
+          ? { ...this.#node('directory', 0o700), uid: root.uid }
+          : root.fs.get(root.path);
       const text = this.#generate().get(path);
       if (text !== undefined) return this.#node('file', 0o444, text);
       return this.list(path).length > 0 ? this.#node('directory', 0o555) : undefined;
@@ -87,6 +96,8 @@ export class KernelFiles implements FileSystem {
 
   list(path: string): readonly string[] {
     const { host } = this.#table;
+    const root = this.#inRootOf(path);
+    if (root) return root.fs.list(root.path);
     const names = new Set([...host.fs.list(path), ...(DIRECTORIES[path] ?? [])]);
     if (holdsPrograms(path)) for (const name of host.toolNames?.() ?? []) names.add(name);
     for (const file of isGenerated(path) ? this.#generate().keys() : []) {
@@ -99,19 +110,36 @@ export class KernelFiles implements FileSystem {
   put(path: string, node: FileNode): void {
     if (isDevice(path)) return;
     this.#spend(10);
-    this.#table.host.fs.put(path, node);
+    const at = this.#writable(path);
+    at.fs.put(at.path, node);
     this.#table.filesChanged();
   }
 
   remove(path: string): void {
     this.#spend(10);
-    this.#table.host.fs.remove(path);
+    const at = this.#writable(path);
+    at.fs.remove(at.path);
     this.#table.filesChanged();
   }
 
   mounts(): readonly Mount[] {
     const own = this.#table.host.fs.mounts();
     return own.toSpliced(1, 0, ...MOUNTS.filter((m) => !own.some((o) => o.path === m.path)));
+  }
+
+  /** Resolves a path below `/proc/PID/root`. */
+  #inRootOf(path: string): { fs: FileSystem; path: string; uid: number } | undefined {
+    const [, pid, inner = '/'] = /^\/proc\/(\d+)\/root(\/.*)?$/.exec(path) ?? [];
+    const p = pid ? this.#table.visible().find((other) => other.pid === Number(pid)) : undefined;
+    const fs = p?.own ? this.#table.host.fs : p?.fs;
+    return fs && { fs, path: inner, uid: p!.user.uid };
+  }
+
+  #writable(path: string): { fs: FileSystem; path: string } {
+    const root = this.#inRootOf(path);
+    if (root && new Files(root.fs, this.#process, 0).mountOf(root.path)?.readOnly)
+      throw new FileError(path, 'Read-only file system');
+    return root ?? { fs: this.#table.host.fs, path };
   }
 
   #node(kind: FileNode['kind'], mode: number, text = ''): FileNode {
@@ -121,7 +149,8 @@ export class KernelFiles implements FileSystem {
 
   #generate(): ReadonlyMap<string, string> {
     if (this.#generated) return this.#generated;
-    const { host, processes } = this.#table;
+    const { host } = this.#table;
+    const processes = this.#table.visible().map((p) => [p.pid, p] as const);
     const files = new Map(Object.entries(host.kernelFiles?.() ?? {}));
     const mounts = this.mounts().map(
       (m) => `${m.device} ${m.path} ${m.type} ${m.readOnly ? 'ro' : 'rw'},relatime 0 0\n`,

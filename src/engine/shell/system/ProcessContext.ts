@@ -185,19 +185,25 @@ export class ProcessContext implements ToolContext {
     return { until: this.now };
   }
 
+  setTitle(argv: readonly string[]): void {
+    this.process.argv = argv;
+  }
+
   processes(): readonly ProcessInfo[] {
-    return Array.from(this.table.processes.values(), (p) => {
-      const { pid, parent, argv, user, startedAt } = p;
-      const busy = p === this.process || p.pausedUntil !== undefined || Boolean(p.wait?.cores);
-      return { pid, parent, argv, user, startedAt, busy };
+    return this.table.visible().map(({ pid, parent, argv, user, startedAt, own }) => {
+      const isCaller = own === this.process;
+      const busy = isCaller || own?.pausedUntil !== undefined || Boolean(own?.wait?.cores);
+      return { pid, parent, argv, user, startedAt, busy, isCaller };
     });
   }
 
   kill(pid: number, signal: string): string | undefined {
-    const target = this.table.processes.get(pid);
+    const target = this.table.visible().find((p) => p.pid === pid);
     if (!target) return 'No such process';
     if (this.user.uid !== 0 && this.user.uid !== target.user.uid) return 'Operation not permitted';
-    if (signal !== '0') this.table.signal(target, signal);
+    if (signal === '0') return undefined;
+    if (!target.signal) throw new NotModelled('signals to the pause process');
+    target.signal(signal);
     if (!this.table.processes.has(this.pid)) throw new Killed(this.pid);
     return undefined;
   }

@@ -1,5 +1,5 @@
 import { PROCESSES_MAX } from '../limits.ts';
-import type { SystemHost } from '../SystemHost.ts';
+import type { ForeignProcess, SystemHost } from '../SystemHost.ts';
 import type { Wait } from '../Tool.ts';
 import { ToolError } from '../ToolError.ts';
 import { signalCode } from './signals.ts';
@@ -48,7 +48,8 @@ export class ProcessTable {
     if (fields.parent && this.processes.size >= PROCESSES_MAX) {
       throw new ToolError("can't fork: Resource temporarily unavailable", 2);
     }
-    const pid = this.#lastPid === 1 ? SECOND_PID : this.#lastPid + 1;
+    const last = Math.max(this.#lastPid, this.host.pidNamespace?.lastPid ?? 0);
+    const pid = this.#lastPid === 0 ? 1 : Math.max(SECOND_PID, last + 1);
     this.#lastPid = pid;
     const p: Process = {
       pid,
@@ -69,6 +70,23 @@ export class ProcessTable {
     for (const d of Object.values(p.fds)) this.#count(d, 1);
     this.processes.set(pid, p);
     return p;
+  }
+
+  /** Returns the pid by which programs see a process. */
+  visiblePid(pid: number): number {
+    return pid === 1 ? (this.host.pidNamespace?.mainPid ?? 1) : pid;
+  }
+
+  /** Returns all processes of the PID namespace, with the pids that programs see. */
+  visible(): readonly (ForeignProcess & { readonly own?: Process })[] {
+    const all = Array.from(this.processes.values(), (own) => ({
+      ...own,
+      own,
+      pid: this.visiblePid(own.pid),
+      parent: this.visiblePid(own.parent),
+      signal: (name: string) => this.signal(own, name),
+    }));
+    return [...all, ...(this.host.pidNamespace?.others ?? [])].sort((a, b) => a.pid - b.pid);
   }
 
   /** Adds a pipe and returns its id. It is removed with its last descriptor. */
@@ -129,7 +147,11 @@ export class ProcessTable {
       if (!p.signals.includes(name)) p.signals = [...p.signals, name];
       p.wait = undefined;
       p.pausedUntil = undefined;
-    } else if (reaction !== 'ignore' && p.pid !== 1 && !IGNORED_BY_DEFAULT.has(name)) {
+    } else if (
+      reaction !== 'ignore' &&
+      this.visiblePid(p.pid) !== 1 &&
+      !IGNORED_BY_DEFAULT.has(name)
+    ) {
       if (name === 'STOP' || name === 'TSTP') p.stopped = true;
       else this.exit(p, signalCode(name));
     }

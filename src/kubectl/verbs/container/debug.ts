@@ -77,9 +77,9 @@ function configured(c: Invocation, base: Json): Json {
 }
 
 async function addEphemeral(c: Invocation, object: KubeObject): Promise<Debugger> {
-  if (c.flags.has('target'))
-    c.env.err(
-      "Warning: not modelled: the target's processes and files are not visible; the network is shared\n",
+  if (c.flags.has('target') && !c.flags.bool('quiet'))
+    c.env.out(
+      `Targeting container "${c.flags.text('target')}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
     );
   const name = containerName(c);
   const patch = { spec: { ephemeralContainers: [configured(c, { name })] } };

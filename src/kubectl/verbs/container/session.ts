@@ -1,5 +1,5 @@
 import type { SessionInput, SessionOutput } from '../../../engine/apiserver/Request.ts';
-import type { Invocation } from '../../cli/Command.ts';
+import type { Env, Invocation } from '../../cli/Command.ts';
 import type { FlagTable } from '../../cli/flags.ts';
 import { ExitError } from '../../client/errors.ts';
 import type { KubeRequest } from '../../client/Transport.ts';
@@ -15,7 +15,8 @@ export const STREAM_FLAGS: FlagTable = {
   tty: { type: 'bool', short: 't' },
 };
 
-interface SessionOptions {
+/** The streams of a session. */
+export interface SessionOptions {
   /** Without it, the session attaches to the main process. */
   readonly command?: readonly string[];
   readonly stdin: boolean;
@@ -32,7 +33,7 @@ export function checkExit(code: number): void {
 }
 
 /** Prints output, except for a last line that is a prompt, which it returns. */
-function print({ env }: Invocation, answer: SessionOutput, tty: boolean): string {
+function print(env: Env, answer: SessionOutput, tty: boolean): string {
   const { chunks } = answer;
   if (!tty) {
     for (const [stream, text] of chunks) (stream === 'stdout' ? env.out : env.err)(text);
@@ -44,18 +45,14 @@ function print({ env }: Invocation, answer: SessionOutput, tty: boolean): string
   return text.slice(end);
 }
 
-/**
- * Exchanges input and output with a process in a container; returns its exit code. Each request is
- * answered when the process has ended, waits for input, or has written something.
- */
-export async function runSession(
+/** Connects the terminal to a process in a Pod; returns its exit code. */
+export function runSession(
   c: Invocation,
   { pod, container }: ContainerTarget,
   o: SessionOptions,
 ): Promise<number> {
   const { env, client } = c;
-  const ask = o.stdin ? env.ask : undefined;
-  const tty = o.tty && ask !== undefined;
+  const tty = o.tty && o.stdin && env.ask !== undefined;
   if (o.tty && o.stdin && !tty)
     env.err('Unable to use a TTY - input is not a terminal or the right kind of file\n');
   const streams = {
@@ -68,6 +65,29 @@ export async function runSession(
   const query = o.command ? { ...streams, command: o.command } : streams;
   const request = (body: SessionInput): KubeRequest =>
     streamRequest(pod, o.command ? 'exec' : 'attach', { query, body });
+  return exchange(
+    env,
+    { ...o, tty },
+    {
+      request: (input) => client.ask(request(input)) as Promise<SessionOutput>,
+      notify: (input) => client.notify(request(input)),
+    },
+  );
+}
+
+/** The connection to a process. `notify` needs no response. */
+interface Channel {
+  request(input: SessionInput): Promise<SessionOutput>;
+  notify(input: SessionInput): void;
+}
+
+/**
+ * Exchanges input and output with a process; returns its exit code. Each request is answered when
+ * the process has ended, waits for input, or has written something.
+ */
+export async function exchange(env: Env, o: SessionOptions, channel: Channel): Promise<number> {
+  const { tty } = o;
+  const ask = o.stdin ? env.ask : undefined;
   let input: SessionInput = {
     ...(o.replay ? { replay: true } : {}),
     ...(o.stdin && !ask ? { stdin: env.stdin, eof: true } : {}),
@@ -82,13 +102,13 @@ export async function runSession(
       );
       if (tty && open) env.onInterrupt?.(() => step.abort());
       const answer = await Promise.race([
-        client.ask(request({ ...open, ...input, wait: true })) as Promise<SessionOutput>,
+        channel.request({ ...open, ...input, wait: true }),
         interrupted,
       ]);
       input = {};
       if (answer) {
         open = answer.exitCode === undefined ? { session: answer.session } : undefined;
-        const prompt = print(c, answer, tty);
+        const prompt = print(env, answer, tty);
         if (answer.exitCode !== undefined) return answer.exitCode;
         if (answer.waitsForInput && ask) {
           env.err(greeting);
@@ -102,6 +122,6 @@ export async function runSession(
     }
   } finally {
     env.onInterrupt?.(undefined);
-    if (open && env.signal.aborted) client.notify(request({ ...open, close: true }));
+    if (open && env.signal.aborted) channel.notify({ ...open, close: true });
   }
 }

@@ -215,7 +215,7 @@ export const POD_SPEC = struct('v1.PodSpec', {
   hostNetwork: bool(),
   hostPID: bool({ notModelled: true }),
   hostIPC: bool({ notModelled: true }),
-  shareProcessNamespace: bool({ pointer: true, notModelled: true }),
+  shareProcessNamespace: bool({ pointer: true }),
   securityContext: obj(() => POD_SECURITY_CONTEXT),
   imagePullSecrets: list(
     obj(() => LOCAL_OBJECT_REFERENCE),

@@ -74,8 +74,10 @@ export class MachineFiles {
     return !isMounted && !this.disk.get(AREA.layer + id + directory);
   }
 
-  /** Creates the missing roots of a new container's volumes, and applies `fsGroup`. */
-  prepare({ mounts = [] }: NewContainer): void {
+  /** Writes the files of a built image, creates the missing roots of volumes, and applies `fsGroup`. */
+  prepare(id: string, { mounts = [], built }: NewContainer): void {
+    for (const path in built?.files)
+      this.disk.entries.set(AREA.layer + id + path, built.files[path]!);
     for (const mount of mounts) {
       if (mount.files) continue;
       this.#prepareRoot(mount.source, mount);

@@ -4,7 +4,7 @@ import type { KernelActor } from '../../../network/kernel/KernelActor.ts';
 import type { LoadRequest } from '../../../network/load/parseFortio.ts';
 import type { FileSystem } from '../../../shell/FileSystem.ts';
 import { System } from '../../../shell/system/System.ts';
-import type { Stream, SystemHost } from '../../../shell/SystemHost.ts';
+import type { PidNamespace, Stream, SystemHost } from '../../../shell/SystemHost.ts';
 import type { Tool } from '../../../shell/Tool.ts';
 import { ToolError } from '../../../shell/ToolError.ts';
 import type { Actor } from '../../../sim/Actor.ts';
@@ -13,7 +13,7 @@ import type { Output } from '../containerLog.ts';
 import { LINES_MAX } from '../containerLog.ts';
 import type { ExecCall } from '../Cri.ts';
 import type { Programs } from '../Programs.ts';
-import type { RuntimeView } from '../RuntimeView.ts';
+import type { RuntimeProcesses } from './pidNamespace.ts';
 import { cgroupFiles } from './cgroupFiles.ts';
 import { privilegeLines } from './capabilities.ts';
 import type { Container } from './Container.ts';
@@ -21,11 +21,13 @@ import type { ContainerSystemState } from './ContainerSystemState.ts';
 import { containerTool, containerToolNames } from './containerTools.ts';
 import { usesBusybox } from './imageTools.ts';
 import type { Sessions } from './Sessions.ts';
+import { pidNamespaceOf } from './pidNamespace.ts';
+import { fileNode } from '../files/FileTree.ts';
 
 /** The parts of the runtime that a container's processes use. */
 export interface ProcessRuntime {
   readonly actor: Actor;
-  readonly runtime: RuntimeView & { readonly programs: Programs };
+  readonly runtime: RuntimeProcesses & { readonly programs: Programs };
   readonly sessions: Sessions;
 }
 
@@ -34,6 +36,9 @@ const LINE_MAX = 16_384;
 
 /** NotModelled events of one container. */
 const REPORTS_MAX = 8;
+
+/** Lists the tools that a package manager has added. As a file it becomes part of a built image. */
+const INSTALLED = '/lib/installed-tools';
 
 const RANDOM_RANGE = 1 << 30;
 
@@ -44,6 +49,7 @@ export class ContainerHost implements SystemHost, Container {
   readonly fs: FileSystem;
   readonly hostname: string;
   readonly busybox: boolean;
+  readonly pidNamespace: PidNamespace | undefined;
   readonly virtualTime = true;
   /** New lines for the log. */
   readonly lines: Output[] = [];
@@ -59,7 +65,8 @@ export class ContainerHost implements SystemHost, Container {
   constructor(parts: ProcessRuntime, id: string, state: ContainerSystemState) {
     this.#parts = parts;
     this.#id = id;
-    this.state = state;
+    this.pidNamespace = pidNamespaceOf(parts.runtime, id, state);
+    this.state = this.pidNamespace ? { ...state, mainPid: this.pidNamespace.mainPid } : state;
     this.facts = parts.runtime.programs.hostOf(id);
     this.fs = this.facts.fs;
     this.hostname = this.facts.hostname;
@@ -68,7 +75,7 @@ export class ContainerHost implements SystemHost, Container {
   }
 
   get installed(): readonly string[] {
-    return this.state.installed;
+    return this.#parts.runtime.files.text(this.#id, INSTALLED).match(/\S+/g) ?? [];
   }
 
   get shIsBash(): boolean {
@@ -117,11 +124,17 @@ export class ContainerHost implements SystemHost, Container {
     const stream = this.facts.spec.tty ? 'stdout' : from;
     const { partial } = this.state;
     const lines = (partial[stream] + text).split('\n').slice(-LINES_MAX - 2);
-    const rest = lines.at(-1)!.length < LINE_MAX ? lines.pop()! : '';
+    const isLong = lines.at(-1)!.length >= LINE_MAX;
+    const rest = isLong ? '' : lines.pop()!;
     this.state = { ...this.state, partial: { ...partial, [stream]: rest } };
-    for (const line of lines) {
+    for (const [i, line] of lines.entries()) {
       for (let at = 0; at === 0 || at < line.length; at += LINE_MAX) {
-        this.lines.push({ stream, text: line.slice(at, at + LINE_MAX) });
+        const continues = at + LINE_MAX < line.length || (isLong && i === lines.length - 1);
+        this.lines.push({
+          stream,
+          text: line.slice(at, at + LINE_MAX),
+          ...(continues && { partial: true }),
+        });
       }
     }
   }
@@ -152,7 +165,7 @@ export class ContainerHost implements SystemHost, Container {
   }
 
   install(tools: readonly string[]): void {
-    this.state = { ...this.state, installed: [...new Set([...this.installed, ...tools])] };
+    this.fs.put(INSTALLED, fileNode([...new Set([...this.installed, ...tools]), ''].join('\n')));
     this.#tools.clear();
   }
 

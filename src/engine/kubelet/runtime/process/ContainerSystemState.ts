@@ -10,8 +10,8 @@ export interface ContainerSystemState {
   readonly partial: Readonly<Record<Stream, string>>;
   /** The network task of each process that waits for one. */
   readonly tasks: Readonly<Record<number, number>>;
-  /** Tools that a package manager has added. */
-  readonly installed: readonly string[];
+  /** The pid by which others see process 1 in a shared PID namespace. */
+  readonly mainPid?: number;
   /** Features that NotModelled events have named. */
   readonly reported: readonly string[];
   /** Another container or the kubelet has changed a file since the last run. */
@@ -24,6 +24,5 @@ export const EMPTY_SYSTEM: ContainerSystemState = {
   ticks: [],
   partial: { stdout: '', stderr: '' },
   tasks: {},
-  installed: [],
   reported: [],
 };

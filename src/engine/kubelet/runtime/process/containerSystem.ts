@@ -2,7 +2,7 @@ import type { SessionInput } from '../../../apiserver/Request.ts';
 import { Files } from '../../../shell/Files.ts';
 import { findProgram } from '../../../shell/system/findProgram.ts';
 import type { NewSession } from '../../../shell/SystemHost.ts';
-import { argvOf } from '../argvOf.ts';
+import { mainArgv } from './pidNamespace.ts';
 import type { Output } from '../containerLog.ts';
 import { LINES_MAX } from '../containerLog.ts';
 import type { CriAsked, ExecCall } from '../Cri.ts';
@@ -48,11 +48,10 @@ function newSession(
 
 /** Enters a main process that runs without the interpreter, so that `ps` and `kill` find it. */
 function addMainProcess(host: ContainerHost): void {
-  const { spec, image, servers } = host.facts;
-  const all = argvOf(spec);
+  const { spec, servers } = host.facts;
   const reactions = Object.fromEntries(SERVER_SIGNALS.map((name) => [name, 'handle'] as const));
   const startedAt = servers[0]?.startedAt ?? host.now();
-  const session = newSession(host, all.slice(Math.max(0, all.indexOf(image.main))));
+  const session = newSession(host, mainArgv(spec));
   host.system.start(session, { program: MAIN_PROCESS, wait: {}, reactions, startedAt });
 }
 
@@ -83,6 +82,12 @@ function deliver(host: ContainerHost, sessions: Sessions, key: string, input: Se
 
 function apply(host: ContainerHost, sessions: Sessions, change: SystemChange): void {
   const { system } = host;
+  if (
+    (change.kind === 'call' || change.kind === 'signal') &&
+    !system.process(1) &&
+    host.exitCode === undefined
+  )
+    addMainProcess(host);
   if (change.kind === 'start') {
     const { tty, input = false } = host.facts.spec;
     system.start({ ...newSession(host, change.argv, tty), stdin: input });
@@ -93,7 +98,6 @@ function apply(host: ContainerHost, sessions: Sessions, change: SystemChange): v
   } else if (change.kind === 'call') {
     const { key, asked } = change;
     const call = asked.request as ExecCall;
-    if (!system.process(1)) addMainProcess(host);
     if (sessions.all.has(key)) sessions.answer(key);
     else openSession(host, sessions, key, call);
     sessions.update(key, { asked });

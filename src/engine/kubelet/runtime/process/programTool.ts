@@ -34,6 +34,9 @@ export function programTool(container: Container): Tool<Running> {
       c.out(stdout ?? '');
       c.err(stderr ?? '');
       if (exec) return c.exec(exec);
+      // An entry point script replaces itself with the server.
+      const at = c.args.indexOf(container.facts.image.main);
+      if (at >= 0 && c.name.includes('entrypoint')) c.setTitle(c.args.slice(at));
       if (onTerm) for (const signal of SERVER_SIGNALS) c.onSignal(signal, 'handle');
       c.state = {
         onTerm,

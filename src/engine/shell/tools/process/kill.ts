@@ -60,9 +60,7 @@ export function sendSignals(c: ToolContext, args: readonly string[]): number {
 }
 
 function pidsNamed(c: ToolContext, names: readonly string[]): number[] {
-  return c
-    .processes()
-    .flatMap((p) => (p.pid !== c.pid && names.includes(commandName(p)) ? p.pid : []));
+  return c.processes().flatMap((p) => (!p.isCaller && names.includes(commandName(p)) ? p.pid : []));
 }
 
 const pgrep: Tool = (c) => {
@@ -73,7 +71,7 @@ const pgrep: Tool = (c) => {
   const regex = compileRegex(o.has('x') ? `^(${pattern})$` : pattern, 'extended');
   const found = c
     .processes()
-    .filter((p) => p.pid !== c.pid && regex.test(o.has('f') ? p.argv.join(' ') : commandName(p)))
+    .filter((p) => !p.isCaller && regex.test(o.has('f') ? p.argv.join(' ') : commandName(p)))
     .slice(o.has('n') ? -1 : 0, o.has('o') ? 1 : undefined);
   if (signal !== '')
     return sendAll(

@@ -31,7 +31,7 @@ const COLUMNS = new Map<string, Column>([
   ['time', ['TIME', 8, () => '00:00:00']],
   ['bsdtime', ['TIME', 6, () => '0:00']],
   ['c', ['C', 2, () => 0]],
-  ['%cpu', ['%CPU', 4, (p, c) => (p.busy && p.pid !== c.pid ? '100' : '0.0')]],
+  ['%cpu', ['%CPU', 4, (p) => (p.busy && !p.isCaller ? '100' : '0.0')]],
   ['%mem', ['%MEM', 4, () => '0.0']],
   ['vsz', ['VSZ', 6, () => 0]],
   ['rss', ['RSS', 5, () => 0]],

@@ -1,0 +1,117 @@
+import type { MachineFile } from './ClusterCommand.ts';
+
+/**
+ * The path of a request command that goes to the container engine of `docker` and `podman`. Its body is
+ * a `DockerCall`. No HTTP client can send it: it has no slash.
+ */
+export const DOCKER_PATH = 'docker';
+
+/** The machine whose runtime runs the containers of `docker`. */
+export const DOCKER_NODE = 'cp-1';
+
+/** Files by path. */
+export type FileSet = Readonly<Record<string, MachineFile>>;
+
+/** The settings of an image, which a container can replace. */
+export interface ImageConfig {
+  readonly entrypoint: readonly string[];
+  readonly cmd: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly workingDir: string;
+  /** `NAME`, `UID` or `UID:GID`; empty for root. */
+  readonly user: string;
+  /** `80/tcp`. */
+  readonly exposed: readonly string[];
+}
+
+/** An image of the catalogue with the changes of a build. */
+export interface BuiltImage {
+  /** The digest of the other fields. */
+  readonly id: string;
+  /** The full name of the base image. */
+  readonly from: string;
+  readonly config: ImageConfig;
+  /** Null hides a file of the base image. */
+  readonly files: Readonly<Record<string, MachineFile | null>>;
+  /** The base image and the instructions after it, with the bytes that each has added. */
+  readonly history: readonly { readonly by: string; readonly bytes: number }[];
+}
+
+/** An image as it is listed. `createdAt` is in µs, and 0 for one that was not built here. */
+export interface ImageRow extends Omit<BuiltImage, 'files'> {
+  readonly tags: readonly string[];
+  readonly createdAt: number;
+}
+
+/** The options of `docker create`. */
+export interface ContainerOptions {
+  readonly image: string;
+  /** An empty name is replaced by a generated one. */
+  readonly name: string;
+  readonly config: ImageConfig;
+  readonly ports: readonly { readonly host: number; readonly container: number }[];
+  readonly stdin?: boolean;
+  readonly tty?: boolean;
+  readonly autoRemove?: boolean;
+}
+
+/** A container as it is listed. Times are in µs. */
+export interface ContainerRow extends ContainerOptions {
+  readonly id: string;
+  readonly imageId: string;
+  readonly ip: string;
+  readonly state: 'created' | 'running' | 'exited';
+  readonly createdAt: number;
+  readonly startedAt: number;
+  readonly finishedAt: number;
+  readonly exitCode: number;
+}
+
+/** Names an image or a container by its name or by the start of its ID. */
+interface Ref {
+  readonly ref: string;
+}
+
+/** The operations of the container engine. */
+export interface DockerApi {
+  images(q: object): readonly ImageRow[];
+  image(q: Ref): ImageRow;
+  pull(q: Ref & { hasCredentials: boolean }): { name: string; id: string; isStandIn: boolean };
+  /** Returns the full name. */
+  tag(q: Ref & { name: string }): string;
+  removeImage(q: Ref & { force: boolean }): { untagged: readonly string[]; deleted: string };
+  save(q: Ref): BuiltImage;
+  load(q: { image: BuiltImage }): void;
+  /** Returns the image's ID. */
+  push(q: Ref): string;
+  /** Copies an image to the runtimes of all running nodes. */
+  loadIntoNodes(q: Ref): void;
+  containers(q: object): readonly ContainerRow[];
+  container(q: Ref): ContainerRow;
+  /** Returns the container's ID. */
+  create(q: ContainerOptions): string;
+  start(q: Ref): void;
+  remove(q: Ref & { force: boolean }): void;
+  logs(q: Ref): readonly { stream: 'stdout' | 'stderr'; text: string; at: number }[];
+  /** Returns a file or a tree, by paths relative to it: '' and `/name`. Is empty for a missing one. */
+  read(q: Ref & { path: string }): FileSet;
+  /** Writes a tree of `read`. If `path` is a directory, the root is `name` in it. */
+  write(q: Ref & { path: string; name: string; files: FileSet; owner: string }): void;
+  /** Stores a container's files as an image, and returns its ID. */
+  commit(q: Ref & { config: ImageConfig; by: string }): string;
+}
+
+/** A request to the container engine. `stop` and `session` are answered by the runtime, later. */
+export type DockerCall =
+  | { readonly call: keyof DockerApi; readonly query: object }
+  | (Ref & { readonly call: 'stop'; readonly graceUs: number })
+  | (Ref & {
+      readonly call: 'session';
+      /** Is undefined for an attachment to the main process. */
+      readonly command?: readonly string[];
+      readonly stdin: boolean;
+      readonly tty: boolean;
+      /** A `SessionInput`. */
+      readonly input: object;
+    });

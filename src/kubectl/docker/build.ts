@@ -1,0 +1,84 @@
+import { ToolError } from '../../engine/shell/ToolError.ts';
+import { parseOptions } from '../../engine/shell/tools/options.ts';
+import { readContext } from './buildContext.ts';
+import { Builder } from './Builder.ts';
+import type { Instruction } from './Dockerfile.ts';
+import { parseDockerfile } from './Dockerfile.ts';
+import type { DockerRun, DockerVerb } from './DockerRun.ts';
+import { counted, parsePairs } from './DockerRun.ts';
+import { shortId } from './format.ts';
+import { tagImage } from './images.ts';
+
+/** There is no cache, and only one platform. */
+const OPTIONS =
+  't|tag= f|file= build-arg= target= q|quiet no-cache pull rm load all progress= format= platform=';
+
+function readDockerfile(
+  { files, stdin, isPodman }: DockerRun,
+  directory: string,
+  given: string | undefined,
+): string {
+  if (directory === '-' || given === '-') return stdin;
+  const names = [...(isPodman ? ['Containerfile'] : []), 'Dockerfile', 'dockerfile'];
+  const found = names.map((name) => `${directory}/${name}`).find((path) => files.find(path));
+  return files.read(given ?? found ?? `${directory}/Dockerfile`);
+}
+
+function upToStage(
+  all: readonly Instruction[],
+  target: string | undefined,
+): readonly Instruction[] {
+  if (target === undefined) return all;
+  const start = all.findIndex(
+    ({ name, text }) => name === 'FROM' && text.split(/\s+/)[2] === target,
+  );
+  if (start < 0) throw new ToolError(`target stage "${target}" could not be found`);
+  const end = all.findIndex(({ name }, i) => i > start && name === 'FROM');
+  return end < 0 ? all : all.slice(0, end);
+}
+
+/** `build`. */
+export const build: DockerVerb = async (run) => {
+  const { files, isPodman } = run;
+  const o = parseOptions(run.args, OPTIONS);
+  const [directory = '.'] = counted(o.operands, isPodman ? 0 : 1, 1);
+  if (directory !== '-' && files.find(directory)?.kind !== 'directory')
+    throw new ToolError(`unable to prepare context: path "${directory}" not found`);
+  if ((o.value('platform') ?? 'linux/amd64') !== 'linux/amd64')
+    run.err('not modelled: platforms other than linux/amd64\n');
+  const instructions = upToStage(
+    parseDockerfile(readDockerfile(run, directory, o.value('f'))),
+    o.value('target'),
+  );
+  const out = o.has('q') ? () => undefined : run.out;
+  const context = directory === '-' ? {} : readContext(files, directory);
+  const builder = new Builder(
+    { ...run, out },
+    context,
+    parsePairs(o.values('build-arg'), run.variables),
+  );
+  let id: string | undefined;
+  try {
+    for (const [i, instruction] of instructions.entries()) {
+      const { line, name, flags, text } = instruction;
+      const step = `${i + 1}/${instructions.length}`;
+      run.signal.throwIfAborted();
+      out(`${isPodman ? `STEP ${step}` : `Step ${step} `}: ${[name, ...flags, text].join(' ')}\n`);
+      await builder.execute(instruction).catch((error: unknown) => {
+        throw error instanceof ToolError
+          ? new ToolError(`line ${line}: ${error.message}`, error.code)
+          : error;
+      });
+    }
+    id = builder.image;
+  } finally {
+    await builder.cleanUp(id);
+  }
+  out(
+    isPodman
+      ? `COMMIT ${o.value('t') ?? ''}\n--> ${shortId(id)}\n`
+      : `Successfully built ${shortId(id)}\n`,
+  );
+  for (const name of o.values('t')) out(`Successfully tagged ${await tagImage(run, id, name)}\n`);
+  if (isPodman || o.has('q')) run.out(`${isPodman ? '' : 'sha256:'}${id}\n`);
+};

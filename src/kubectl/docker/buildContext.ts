@@ -1,0 +1,57 @@
+import type { FileSet } from '../../engine/api/DockerCall.ts';
+import type { Files } from '../../engine/shell/Files.ts';
+import { readTree } from '../../engine/shell/fileSets.ts';
+import { absolutePath, baseName, isWithin } from '../../engine/shell/paths.ts';
+import { matchesPattern } from '../../engine/shell/text/patterns.ts';
+import { ToolError } from '../../engine/shell/ToolError.ts';
+
+const partsOf = (path: string): readonly string[] =>
+  absolutePath('/', path).split('/').filter(Boolean);
+
+/** Returns the numbers of leading components of a path that a pattern matches. `**` is any number of them. */
+function matchedLengths(pattern: string, path: string): readonly number[] {
+  const names = partsOf(path);
+  const all = [...names.keys(), names.length];
+  return partsOf(pattern).reduce(
+    (ends, part) =>
+      all.filter((n) =>
+        part === '**'
+          ? n >= (ends[0] ?? Infinity)
+          : ends.includes(n - 1) && matchesPattern(part, names[n - 1]!),
+      ),
+    [0],
+  );
+}
+
+/** Returns the files of a build's directory, without those of its `.dockerignore`. */
+export function readContext(files: Files, directory: string): FileSet {
+  const rules = files.find(`${directory}/.dockerignore`)?.text.match(/^[^#\s].*/gm) ?? [];
+  const isKept = (path: string): boolean =>
+    rules
+      .findLast((rule) => matchedLengths(rule.trim().replace(/^!/, ''), path).some((n) => n > 0))
+      ?.startsWith('!') ?? true;
+  return Object.fromEntries(
+    Object.entries(readTree(files, directory)).filter(([path]) => isKept(path)),
+  );
+}
+
+/** Returns the trees that a source of `COPY` selects. A directory has no name: only its content is copied. */
+export function selectSources(
+  context: FileSet,
+  pattern: string,
+): readonly { name: string; files: FileSet }[] {
+  const entries = Object.entries(context);
+  const roots = entries.filter(([path]) =>
+    matchedLengths(pattern, path).includes(partsOf(path).length),
+  );
+  if (roots.length === 0 && !/[*?[]/.test(pattern))
+    throw new ToolError(`"${absolutePath('/', pattern)}": not found`);
+  return roots.map(([root, { kind }]) => ({
+    name: kind === 'directory' ? '' : baseName(root),
+    files: Object.fromEntries(
+      entries
+        .filter(([path]) => isWithin(path, root))
+        .map(([path, node]) => [path.slice(root.length), node]),
+    ),
+  }));
+}

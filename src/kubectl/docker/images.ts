@@ -1,0 +1,147 @@
+import type { ImageRow } from '../../engine/api/DockerCall.ts';
+import { matchesPattern } from '../../engine/shell/text/patterns.ts';
+import { parseOptions } from '../../engine/shell/tools/options.ts';
+import type { DockerRun, DockerVerb } from './DockerRun.ts';
+import { call, counted, forEachRef, ignoreRefusal, report } from './DockerRun.ts';
+import { printRows, shortId, shownName, since, sizeText } from './format.ts';
+import { isLoggedIn, registryOf } from './login.ts';
+
+const PUSH_HINT = `hint: "minikube image load NAME" gives an image to the nodes. For a registry, run
+  docker run -d -p 5000:5000 registry:3
+and tag the image as localhost:5000/NAME.
+`;
+
+const ONE_LAYER = 'not modelled: the layers of the base image; it is shown as one\n';
+
+/** Returns the size of an image. */
+export function bytesOf({ history }: ImageRow): number {
+  return history.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
+async function pullImage(run: DockerRun, ref: string) {
+  const pulled = await call(run, 'pull', { ref, hasCredentials: isLoggedIn(run, ref) });
+  if (pulled.isStandIn)
+    run.err(`not modelled: ${ref} is not in the catalogue; its program is a stand-in\n`);
+  return pulled;
+}
+
+/** Returns an image, which is pulled if it is missing. */
+export async function ensureImage(run: DockerRun, ref: string): Promise<ImageRow> {
+  const present = await call(run, 'image', { ref }).catch(ignoreRefusal);
+  if (present) return present;
+  run.err(run.isPodman ? `Trying to pull ${ref}...\n` : `Unable to find image '${ref}' locally\n`);
+  return call(run, 'image', { ref: (await pullImage(run, ref)).id });
+}
+
+/** Names an image and returns the name as it is shown. After `minikube docker-env` the nodes get it too. */
+export async function tagImage(run: DockerRun, ref: string, given: string): Promise<string> {
+  const name = await call(run, 'tag', {
+    ref,
+    name: run.isPodman && !registryOf(given) ? `localhost/${given}` : given,
+  });
+  if (run.variables?.['MINIKUBE_ACTIVE_DOCKERD']) await call(run, 'loadIntoNodes', { ref: name });
+  return shownName(run, name);
+}
+
+async function removeImage(run: DockerRun, ref: string, force: boolean): Promise<void> {
+  const { untagged, deleted } = await call(run, 'removeImage', { ref, force });
+  for (const name of untagged) run.out(`Untagged: ${shownName(run, name)}\n`);
+  if (deleted) run.out(`Deleted: ${run.isPodman ? '' : 'sha256:'}${deleted}\n`);
+}
+
+/** Removes the images that no container uses: all, or those without a name. */
+export async function pruneImages(run: DockerRun, all: boolean): Promise<void> {
+  const used = new Set((await call(run, 'containers', {})).map((c) => c.imageId));
+  for (const { id, tags } of await call(run, 'images', {})) {
+    if (!used.has(id) && (all || tags.length === 0)) await removeImage(run, id, true);
+  }
+}
+
+/** The verbs below `docker image`, by their names. */
+export const IMAGE_VERBS: Readonly<Record<string, DockerVerb>> = {
+  async 'images, image ls, image list'(run) {
+    const o = parseOptions(run.args, 'a|all q|quiet format=');
+    const [pattern = '*'] = o.operands;
+    const rows = (await call(run, 'images', {})).flatMap((image) =>
+      (image.tags.length > 0 ? image.tags : ['<none>:<none>']).flatMap((full) => {
+        const [name = '', Repository = '', Tag = ''] = /^(.*):(.*)$/.exec(shownName(run, full))!;
+        const isWanted = [name, Repository].some(
+          (text) => matchesPattern(pattern, text) || text.endsWith(`/${pattern}`),
+        );
+        const CreatedSince = image.createdAt ? `${since(run, image.createdAt)} ago` : 'N/A';
+        return isWanted
+          ? { Repository, Tag, ID: shortId(image.id), CreatedSince, Size: sizeText(bytesOf(image)) }
+          : [];
+      }),
+    );
+    printRows(
+      run,
+      o,
+      {
+        Repository: 'REPOSITORY',
+        Tag: 'TAG',
+        ID: 'IMAGE ID',
+        CreatedSince: 'CREATED',
+        Size: 'SIZE',
+      },
+      rows,
+    );
+  },
+  async 'pull, image pull'(run) {
+    const [ref = ''] = counted(parseOptions(run.args, 'q|quiet tls-verify?').operands, 1);
+    const { name, id } = await pullImage(run, ref);
+    run.out(`${run.isPodman ? id : name}\n`);
+  },
+  async 'push, image push'(run) {
+    const [ref = ''] = counted(parseOptions(run.args, 'tls-verify?').operands, 1);
+    try {
+      const id = await call(run, 'push', { ref });
+      run.out(
+        run.isPodman
+          ? 'Writing manifest to image destination\n'
+          : `${/:([^/]+)$/.exec(ref)?.[1] ?? 'latest'}: digest: sha256:${id}\n`,
+      );
+      return 0;
+    } catch (error) {
+      const code = report(run, error);
+      run.err(PUSH_HINT);
+      return code;
+    }
+  },
+  async 'tag, image tag'(run) {
+    const [ref = '', name = ''] = counted(parseOptions(run.args, '').operands, 2);
+    await tagImage(run, ref, name);
+  },
+  async 'rmi, image rm, image remove'(run) {
+    const o = parseOptions(run.args, `f|force${run.isPodman ? ' a|all' : ''}`);
+    const refs = o.has('a')
+      ? (await call(run, 'images', {})).flatMap(({ id, tags }) => (tags.length > 0 ? tags : id))
+      : counted(o.operands, 1, Infinity);
+    return forEachRef(run, refs, (ref) => removeImage(run, ref, o.has('f')));
+  },
+  async 'history, image history'(run) {
+    const o = parseOptions(run.args, 'no-trunc format=');
+    const { id, history } = await call(run, 'image', { ref: counted(o.operands, 1)[0]! });
+    const rows = history.toReversed().map(({ by, bytes }, i) => ({
+      ID: i === 0 ? shortId(id) : '<missing>',
+      CreatedBy: by.length > 45 && !o.has('no-trunc') ? `${by.slice(0, 44)}…` : by,
+      Size: sizeText(bytes),
+    }));
+    printRows(run, o, { ID: 'IMAGE', CreatedBy: 'CREATED BY', Size: 'SIZE' }, rows);
+    run.err(ONE_LAYER);
+  },
+  async 'image tree'(run) {
+    const image = await call(run, 'image', { ref: counted(run.args, 1)[0]! });
+    const layers = image.history.filter(
+      ({ by, bytes }) => bytes > 0 || /^(?:RUN|COPY|ADD) /.test(by),
+    );
+    const lines = layers.map(
+      ({ by, bytes }, i) =>
+        `${i < layers.length - 1 ? '├' : '└'}── Size: ${sizeText(bytes).padStart(7)} ${by}\n`,
+    );
+    run.out(
+      `Image ID: ${shortId(image.id)}\nTags:     [${image.tags.join(' ')}]\nSize:     ${sizeText(bytesOf(image))}\nImage Layers\n${lines.join('')}`,
+    );
+    run.err(ONE_LAYER);
+  },
+};
