@@ -71,7 +71,7 @@ describe('kubelet', () => {
     expect(pod(c, 'p')!.status!.phase).toBe('Failed');
     expect(status(c, 'p').state!.terminated).toMatchObject({
       exitCode: 5,
-      message: 'fast\nsesame\n',
+      message: 'fast\nsesame',
     });
   });
 

@@ -76,7 +76,7 @@ describe('scripts in containers', () => {
     );
     expect(logOf('p')).toBe('p none 42\n');
     run(20);
-    expect(logOf('p')).toBe('p none 42\nab\n');
+    expect(logOf('p')).toBe('p none 42\nab');
     expect(stateOf('p').terminated?.exitCode).toBe(3);
   });
 

@@ -11,9 +11,9 @@ import type { PMap } from '../../../sim/PMap.ts';
 /** The runtime with the processes of all containers. */
 export type RuntimeProcesses = RuntimeView & {
   readonly processes: {
- readonly state: { readonly systems: PMap<string, ContainerSystemState> };
- signal(container: string, pid: number, name: string): void;
- };
+    readonly state: { readonly systems: PMap<string, ContainerSystemState> };
+    signal(container: string, pid: number, name: string): void;
+  };
 };
 
 /** runc's threads use this many pids for each container. */
