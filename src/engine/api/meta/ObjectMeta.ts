@@ -12,7 +12,7 @@ const OWNER_REFERENCE = struct('v1.OwnerReference', {
 });
 
 /** The fields that one manager owns. Models: meta/v1 ManagedFieldsEntry */
-const MANAGED_FIELDS_ENTRY = struct('v1.ManagedFieldsEntry', {
+export const MANAGED_FIELDS_ENTRY = struct('v1.ManagedFieldsEntry', {
   manager: str(),
   operation: str({ go: 'v1.ManagedFieldsOperationType' }),
   apiVersion: str(),

@@ -8,10 +8,11 @@ export interface ParsedJson {
   readonly value: unknown;
   /** Paths of repeated keys, in the text's order; the last value counts. */
   readonly duplicates: readonly string[];
-  /** Paths of all keys, in the text's order. */
+  /** Paths of all keys, in the text's order. May be empty when there are no duplicates. */
   readonly paths: readonly string[];
 }
 
+const NONE: readonly string[] = [];
 const SPACE = ' \t\r\n';
 const END = 'unexpected end of JSON input';
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -44,9 +45,42 @@ function shown(c: string): string {
  * Models: encoding/json scanner, sigs.k8s.io/json UnmarshalStrict
  */
 export function parseGoJson(text: string): ParsedJson {
+  const native = parseNatively(text);
+  if (native !== undefined) return { value: native, duplicates: NONE, paths: NONE };
   const reader = new Reader(text);
   const value = reader.document();
   return { value, duplicates: reader.duplicates, paths: reader.paths };
+}
+
+/** Returns undefined for a text that is invalid, nests too deeply or may repeat a key. */
+function parseNatively(text: string): unknown {
+  try {
+    const value: unknown = JSON.parse(text);
+    return countKeys(value, 1) === countKeyColons(text) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Counts the keys at all levels. Returns Infinity beyond the maximum depth. */
+function countKeys(value: unknown, depth: number): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  if (depth > DEPTH_MAX) return Infinity;
+  const fields = value as Readonly<Record<string, unknown>>;
+  let n = 0;
+  if (Array.isArray(value)) for (const item of value) n += countKeys(item, depth + 1);
+  else for (const key in fields) n += 1 + countKeys(fields[key], depth + 1);
+  return n;
+}
+
+/** Counts the colons that may follow a key. No text has more keys than that. */
+function countKeyColons(text: string): number {
+  let n = 0;
+  for (let i = text.indexOf(':'); i >= 0; i = text.indexOf(':', i + 1)) {
+    const escaped = text[i - 2] === '\\' && text[i - 3] !== '\\';
+    if (text[i - 1] === '"' ? !escaped : text[i - 1]! <= ' ') n++;
+  }
+  return n;
 }
 
 class Reader {

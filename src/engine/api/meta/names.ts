@@ -2,6 +2,7 @@ const LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const UNDERSCORED = /^_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?(\._?[a-z0-9]([-_a-z0-9]*[a-z0-9])?)*$/;
 const QUALIFIED = /^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/;
+const NOT_ASCII = /[\u0080-\uffff]/;
 
 const LABEL_FORMAT = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
 const SUBDOMAIN_FORMAT = `${LABEL_FORMAT}(\\.${LABEL_FORMAT})*`;
@@ -63,6 +64,7 @@ const NONE: readonly string[] = [];
 
 /** Returns the length in UTF-8 bytes, as Go counts. */
 export function byteLength(s: string): number {
+  if (!NOT_ASCII.test(s)) return s.length;
   let n = 0;
   for (const c of s) {
     const p = c.codePointAt(0)!;
@@ -87,6 +89,7 @@ function check(value: string, max: number, pattern: RegExp, text: string): reado
 
 /** Validates an RFC 1123 label (at most 63 bytes): namespaces, containers, volumes. */
 export function dns1123Label(value: string): readonly string[] {
+  if (value.length <= 63 && LABEL.test(value)) return NONE;
   const dots = value.includes('.') && SUBDOMAIN.test(value);
   return check(value, 63, LABEL, dots ? 'must not contain dots' : LABEL_TEXT);
 }

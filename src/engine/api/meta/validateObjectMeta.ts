@@ -1,6 +1,6 @@
 import type { FieldError } from './FieldError.ts';
 import { forbidden, invalid, required, tooLong } from './FieldError.ts';
-import { byteLength, dns1123Label, labelValue, qualifiedName } from './names.ts';
+import { byteLength, dns1123Label, labelValue, maskTrailingDash, qualifiedName } from './names.ts';
 import type { ObjectMeta, OwnerReference } from './ObjectMeta.ts';
 
 const ANNOTATION_BYTES_MAX = 256 * 1024;
@@ -115,11 +115,6 @@ function checkCommon(meta: ObjectMeta, out: FieldError[]): void {
   }
 }
 
-/** Masks a prefix's trailing dash, which a name may not have, and the character before it. */
-function masked(prefix: string): string {
-  return prefix.length > 1 && prefix.endsWith('-') ? `${prefix.slice(0, -2)}a` : prefix;
-}
-
 /** Accepts any name, for kinds whose rules skip metadata; it is checked if nothing else fails. */
 export function anyName(): readonly string[] {
   return NONE;
@@ -137,7 +132,7 @@ export function validateObjectMeta(
   const out: FieldError[] = [];
   const { name, generateName, namespace, generation } = meta;
   if (generateName) {
-    for (const m of nameOf(masked(generateName))) {
+    for (const m of nameOf(maskTrailingDash(generateName))) {
       out.push(invalid('metadata.generateName', generateName, m));
     }
   }

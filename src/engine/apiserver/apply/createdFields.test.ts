@@ -5,8 +5,7 @@ import { KINDS } from '../../api/kinds.ts';
 import { Prng } from '../../sim/Prng.ts';
 import { rootOf } from './atom.ts';
 import { createdFields } from './createdFields.ts';
-import { STRIPPED, updateOwners } from './fieldManager.ts';
-import { EMPTY } from './FieldSet.ts';
+import { updateOwners } from './fieldManager.ts';
 import { writeManagers } from './Managers.ts';
 import { zeroObject } from './ownership.ts';
 import { resetOf } from './resets.ts';
@@ -42,10 +41,7 @@ it('returns the fields of `updateOwners` in the same order, for random objects o
         { managers: new Map(), by },
         { root, reset, time: undefined },
       );
-      const fields = createdFields(root, zero, value, {
-        drops: reset?.drops ?? EMPTY,
-        stripped: STRIPPED,
-      });
+      const fields = createdFields(kind, value as object);
       expect(JSON.stringify(fields), kind.kind).toBe(
         JSON.stringify(writeManagers(managers)?.[0]?.fieldsV1),
       );

@@ -1,24 +1,25 @@
-import { decode } from '../../api/fields/decode.ts';
+import { decode, formed, withFormField } from '../../api/fields/decode.ts';
 import type { Kind } from '../../api/Kind.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../api/meta/ObjectMeta.ts';
+import { MANAGED_FIELDS_ENTRY, OBJECT_META } from '../../api/meta/ObjectMeta.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { param } from '../query.ts';
 import type { ApiRequest } from '../Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
+import { withMetadata } from '../storage.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import { rootOf } from './atom.ts';
 import { createdFields } from './createdFields.ts';
-import { EMPTY } from './FieldSet.ts';
 import type { Ownership } from './fieldManager.ts';
-import { STRIPPED, updateOwners } from './fieldManager.ts';
+import { updateOwners } from './fieldManager.ts';
 import type { Manager, Managers } from './Managers.ts';
 import { readManagers, writeManagers } from './Managers.ts';
 import { resetOf } from './resets.ts';
 
 const NAME_MAX = 128;
-const NOBODY: Managers = new Map();
+const NO_MANAGERS: Managers = new Map();
 
 function agentOf(r: ApiRequest): string {
   const agent = r.headers?.['user-agent'] ?? '';
@@ -85,10 +86,10 @@ function isReset(entries: readonly ManagedFieldsEntry[] | undefined): boolean {
 
 /** Models: managedfields internal decodeLiveOrNew */
 function liveOrNew(c: RequestContext, next: KubeObject, live: KubeObject | undefined): Managers {
-  const of = readManagers(live && metaOf(live).managedFields) ?? NOBODY;
+  const of = readManagers(live && metaOf(live).managedFields) ?? NO_MANAGERS;
   if (c.info.subresource !== '') return of;
   const given = metaOf(next).managedFields;
-  if (isReset(given)) return NOBODY;
+  if (isReset(given)) return NO_MANAGERS;
   const own = readManagers(given);
   return own && own.size > 0 ? own : of;
 }
@@ -111,21 +112,19 @@ export function withOwnersOf(o: KubeObject, live: KubeObject | undefined): KubeO
 
 /** Returns a new object with the request's manager as its only one. */
 function withCreator(c: RequestContext, o: KubeObject, now: SimTime): KubeObject {
-  const { root, reset } = ownershipOf(c, now);
-  const excluded = { drops: reset?.drops ?? EMPTY, stripped: STRIPPED };
   const form = decode(c.kind.fields, o).value as KubeObject;
-  const fieldsV1 = createdFields(root, zeroObject(c.kind), form, excluded);
+  const fieldsV1 = createdFields(c.kind, form);
   if (!fieldsV1) return o;
   const { name: manager, operation, apiVersion } = managerOf(c, 'Update');
-  const entry = {
+  const entry = formed(MANAGED_FIELDS_ENTRY, {
     manager,
     operation,
     apiVersion,
     time: rfc3339(now),
     fieldsType: 'FieldsV1',
     fieldsV1,
-  };
-  return { ...o, metadata: Object.assign({}, o.metadata, { managedFields: [entry] }) };
+  });
+  return withMetadata(o, withFormField(OBJECT_META, metaOf(o), 'managedFields', [entry]));
 }
 
 /**
@@ -143,9 +142,9 @@ export function tracked(
   if (!live && metaOf(next).managedFields === undefined) return withCreator(c, next, now);
   const before = liveOrNew(c, next, live);
   if (live && before.size === 0) {
-    return metaOf(next).managedFields === undefined ? next : withManagers(next, NOBODY);
+    return metaOf(next).managedFields === undefined ? next : withManagers(next, NO_MANAGERS);
   }
-  if (!live && isBroken(metaOf(next).managedFields)) return withManagers(next, NOBODY);
+  if (!live && isBroken(metaOf(next).managedFields)) return withManagers(next, NO_MANAGERS);
   const by = managerOf(c, 'Update');
   const form = decode(c.kind.fields, next).value as KubeObject;
   const bare = withOwnersOf(form, undefined);

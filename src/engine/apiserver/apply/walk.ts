@@ -23,7 +23,9 @@ export function indexed(a: ListAtom, v: unknown): Map<PathElement, unknown[]> {
 /** Whether a value is absent or empty. */
 export function isNothing(v: unknown): boolean {
   if (v === null || v === undefined) return true;
-  return Array.isArray(v) ? v.length === 0 : isMap(v) && Object.keys(v).length === 0;
+  if (!isMap(v)) return Array.isArray(v) && v.length === 0;
+  for (const _ in v) return false;
+  return true;
 }
 
 function collect(f: Field, v: unknown, path: readonly PathElement[], out: FieldSetBuilder): void {

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { FieldValidation } from '../options/writeOptions.ts';
 import type { ApiResponse } from '../Request.ts';
 import { badRequest } from '../status.ts';
+import { emptyLike } from '../storage.ts';
 import { decodeCustomObject } from './decodeCustomObject.ts';
 import type { BodyType, DecodedObject } from './readAs.ts';
 import { complaints, readAs, strictText } from './readAs.ts';
@@ -41,10 +42,17 @@ export function typeMismatch(
   return { got, version: short, why };
 }
 
+function cannotHandle({ kind, version }: BodyType, why: string): ApiResponse {
+  return badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`);
+}
+
 /** Adds kind and apiVersion, which a body may omit. */
 function typed(o: KubeObject, as: BodyType): KubeObject {
   if (o.kind === as.kind && o.apiVersion !== undefined) return o;
-  return { kind: as.kind, apiVersion: apiVersionOf(as), ...o };
+  const out = emptyLike(o);
+  out['kind'] = as.kind;
+  out['apiVersion'] = apiVersionOf(as);
+  return Object.assign(out, o);
 }
 
 /**
@@ -68,11 +76,10 @@ export function decodeObject<T = KubeObject>(
     );
   }
   const { value, unknown, error } = readAs(as, body.data);
-  const cannot = `${as.kind} in version "${as.version}" cannot be handled as a ${as.kind}`;
-  if (error !== undefined) return badRequest(`${cannot}: ${error}`);
+  if (error !== undefined) return cannotHandle(as, error);
   if (level === 'Strict' && unknown.length + body.duplicates.length > 0) {
     const text = body.yaml ? strictText(body, unknown) : complaints(body, unknown).join(', ');
-    return badRequest(`${cannot}: strict decoding error: ${text}`);
+    return cannotHandle(as, `strict decoding error: ${text}`);
   }
   const warnings = level === 'Ignore' ? NONE : complaints(body, unknown);
   return { object: typed(value as KubeObject, as) as T, warnings };

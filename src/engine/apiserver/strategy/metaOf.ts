@@ -1,8 +1,11 @@
+import { withFormField } from '../../api/fields/decode.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';
+import { OBJECT_META } from '../../api/meta/ObjectMeta.ts';
 import type { ApiResponse } from '../Request.ts';
 import type { RequestInfo } from '../requestInfo.ts';
 import { badRequest } from '../status.ts';
+import { withMetadata } from '../storage.ts';
 
 /** Returns the metadata of an object; empty when it has none. */
 export function metaOf(o: KubeObject): ObjectMeta {
@@ -29,7 +32,7 @@ export function inNamespace<T extends KubeObject>(
     const { namespace: _, ...metadata } = meta;
     return { ...o, metadata };
   }
-  if (has === '') return { ...o, metadata: Object.assign({}, meta, { namespace: want }) };
+  if (has === '') return withMetadata(o, withFormField(OBJECT_META, meta, 'namespace', want)) as T;
   return badRequest(
     'the namespace of the provided object does not match the namespace sent on the request',
   );

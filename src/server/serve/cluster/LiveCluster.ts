@@ -11,10 +11,13 @@ import { GAP_MAX_US, skipTime, switchComponents } from './openRun.ts';
 /** How far the clock may run ahead of the wall to answer a request at once. */
 const LEAD_US = 20 * MS;
 
+/** The further lead in which a slice completes the requests that it has begun. */
+const BATCH_US = 5 * MS;
+
 /** The longest run of the engine between two turns of the event loop, and the pause when idle. */
 const SLICE_MS = 10;
 
-/** The past is forgotten after this many commands or steps. */
+/** While a page is open, the past is forgotten after this many commands or steps. */
 const PAST_COMMANDS = 2000;
 const PAST_STEPS = 20_000;
 
@@ -36,7 +39,10 @@ export interface LiveOptions {
   readonly log: (line: string) => void;
 }
 
-/** Runs a cluster by the wall clock and passes it the requests of real clients. */
+/**
+ * Runs a cluster by the wall clock, in slices, and passes it the requests of real clients. Requests
+ * that arrive while the clock is too far ahead wait for the same slice and share one commit of etcd.
+ */
 export class LiveCluster {
   readonly run: Run;
   /** Further receivers of responses: one for each open page. */
@@ -48,8 +54,10 @@ export class LiveCluster {
   readonly #streams = new Map<number, (step: StreamStep) => void>();
   /** Tickets of the requests for which the clock hurries. */
   readonly #urgent = new Set<number>();
+  /** Callbacks that run before the next slice. */
+  readonly #arrivals: (() => void)[] = [];
   /** Callbacks that run after the slice, when its commands are in the data file. */
-  #deliveries: (() => void)[] = [];
+  readonly #deliveries: (() => void)[] = [];
   #speed: number;
   /** The virtual time that is due at the wall time `#wallMs`. */
   #dueUs: number;
@@ -58,8 +66,8 @@ export class LiveCluster {
   #receivedBytes = 0;
   #droppedAt = 0;
   #lifecycle = -1;
-  readonly #idle = setTimeout(() => this.#tick(), SLICE_MS);
-  readonly #soon = setTimeout(() => this.#tick(), 1);
+  readonly #idle = setTimeout(() => this.#wake(), SLICE_MS);
+  readonly #soon = setTimeout(() => this.#wake(), 1);
   #woken = false;
   #closed = false;
 
@@ -86,10 +94,16 @@ export class LiveCluster {
     this.#dueUs = this.run.cluster.sim.now;
   }
 
-  /** Makes the keyframe that a page's Host needs. Without pages there are none: they slow writes. */
+  /** Starts the keyframes and the trace that a page's Host needs. Without pages they are off. */
   prepareForPage(): void {
     this.#store();
     this.#dropPast(true);
+  }
+
+  /** Calls `work` at the start of the next slice. */
+  enqueue(work: () => void): void {
+    this.#arrivals.push(work);
+    this.#wake();
   }
 
   /** Records and starts a command. Returns its ticket. */
@@ -134,7 +148,18 @@ export class LiveCluster {
     const background = request.method === 'GET' || ROUTINE.test(request.path);
     if (!background) this.onWrite?.();
     const timeoutUs = Math.round(MINUTE * Math.max(1, this.#speed));
-    return { do: 'request', timeoutUs, background, ...request };
+    const { method, path, query, headers, body, user } = request;
+    return {
+      do: 'request',
+      method,
+      path,
+      query,
+      headers,
+      body,
+      user,
+      timeoutUs,
+      background,
+    } as RequestCommand;
   }
 
   #answered(ticket: number, response: ApiResponse): void {
@@ -154,31 +179,38 @@ export class LiveCluster {
     this.#deliveries.push(() => onStep(step));
   }
 
+  /** Schedules a slice for when the clock's lead permits it. */
   #wake(): void {
     if (this.#woken) return;
     this.#woken = true;
-    setImmediate(() => {
-      this.#woken = false;
-      this.#tick();
-    });
+    const excessUs = this.run.cluster.sim.now - this.#dueUs - LEAD_US;
+    const waitMs =
+      Math.min(excessUs, BATCH_US) / MS / Math.max(this.#speed, 1) -
+      Math.abs(Date.now() - this.#wallMs);
+    if (waitMs > 0) setTimeout(() => this.#tick(), Math.ceil(waitMs));
+    else setImmediate(() => this.#tick());
   }
 
   #tick(): void {
     if (this.#closed) return;
+    this.#drain(this.#arrivals);
+    this.#woken = false;
     const reached = this.#advance();
     this.#supervise();
     this.#store();
-    const deliveries = this.#deliveries;
-    this.#deliveries = [];
-    for (const deliver of deliveries) {
+    this.#drain(this.#deliveries);
+    if (reached) (this.#urgent.size > 0 ? this.#soon : this.#idle).refresh();
+    else this.#wake();
+  }
+
+  #drain(callbacks: (() => void)[]): void {
+    for (const callback of callbacks.splice(0)) {
       try {
-        deliver();
+        callback();
       } catch (error) {
-        this.#options.log(`a response failed: ${textOf(error)}`);
+        this.#options.log(`a request failed: ${textOf(error)}`);
       }
     }
-    if (!reached) this.#wake();
-    else (this.#urgent.size > 0 ? this.#soon : this.#idle).refresh();
   }
 
   /** Moves the due time with the wall clock. Only at speed 1 is lost time made up for. */
@@ -188,7 +220,7 @@ export class LiveCluster {
     const elapsedUs = Math.max(0, wallMs - this.#wallMs) * MS;
     this.#wallMs = wallMs;
     const speed = this.#urgent.size > 0 ? Math.max(this.#speed, 1) : this.#speed;
-    this.#dueUs = Math.max(this.#dueUs, now - LEAD_US) + Math.round(elapsedUs * speed);
+    this.#dueUs = Math.max(this.#dueUs, now - LEAD_US - BATCH_US) + Math.round(elapsedUs * speed);
     if (this.#speed !== 1) this.#dueUs = Math.min(this.#dueUs, now + Math.round(speed * SECOND));
     else if (this.#dueUs - now > GAP_MAX_US) {
       skipTime(this.run, this.#dueUs);
@@ -201,7 +233,11 @@ export class LiveCluster {
   #advance(): boolean {
     this.#readClock();
     if (this.#speed === 0 && this.#urgent.size === 0) return true;
-    for (let n = 1; this.run.step(this.#dueUs + (this.#urgent.size > 0 ? LEAD_US : 0)); n++) {
+    for (
+      let n = 1;
+      this.run.step(this.#dueUs + (this.#urgent.size > 0 ? LEAD_US + BATCH_US : 0));
+      n++
+    ) {
       if (n % 64 === 0 && Date.now() - this.#wallMs > SLICE_MS) return false;
     }
     this.run.idleUntil(this.#dueUs);
@@ -232,11 +268,13 @@ export class LiveCluster {
     this.#stored += commands.length;
     this.#options.file?.append(this.run, commands, this.#deliveries.length > 0);
     const steps = this.run.cluster.sim.steps - this.#droppedAt;
-    if (full || this.#stored > PAST_COMMANDS || steps > PAST_STEPS) this.#dropPast();
+    if (full || this.listeners.size === 0 || this.#stored > PAST_COMMANDS || steps > PAST_STEPS)
+      this.#dropPast();
   }
 
-  #dropPast(keepsKeyframes = this.listeners.size > 0): void {
-    this.run.keepsKeyframes = keepsKeyframes;
+  #dropPast(hasPage = this.listeners.size > 0): void {
+    this.run.keepsKeyframes = hasPage;
+    this.run.cluster.sim.trace.level = hasPage ? 'all' : 'off';
     this.run.dropPast();
     this.#stored = 0;
     this.#droppedAt = this.run.cluster.sim.steps;

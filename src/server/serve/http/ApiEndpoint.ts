@@ -63,7 +63,8 @@ function withBody(request: ApiRequest, body: Buffer): ApiRequest | ApiResponse {
   if (body.length === 0) return request;
   const binary =
     mediaType(request.headers?.['content-type']) === 'application/vnd.kubernetes.protobuf';
-  if (!binary) return { body: body.toString(), ...request };
+  const { method, path, query, headers, user } = request;
+  if (!binary) return { method, path, query, headers, user, body: body.toString() } as ApiRequest;
   try {
     return {
       ...request,
@@ -96,7 +97,8 @@ export class ApiEndpoint {
     this.#log = log;
     this.server = createServer(
       { ...tls, ...LIMITS, requestCert: true, rejectUnauthorized: false },
-      (message, response) => this.#contain(response, () => this.#onRequest(message, response)),
+      (message, response) =>
+        live.enqueue(() => this.#contain(response, () => this.#onRequest(message, response))),
     );
     this.server.maxConnections = CONNECTIONS_MAX;
     this.server.on('clientError', refuseMalformed);
@@ -137,10 +139,12 @@ export class ApiEndpoint {
   }
 
   #onRequest(message: IncomingMessage, response: ServerResponse): void {
+    if (message.destroyed) return;
     const request = this.#authenticate(message);
     if ('code' in request) return respond(response, request);
     if (request.method === 'GET') return this.#get(request, response);
-    const timeoutMs = Math.min(BODY_MS, (goDuration(param(request, 'timeout')) || Infinity) / 1000);
+    const timeout = param(request, 'timeout');
+    const timeoutMs = Math.min(BODY_MS, ((timeout && goDuration(timeout)) || Infinity) / 1000);
     this.#bodies.read(message, timeoutMs, (body) =>
       this.#contain(response, () => {
         const whole = Buffer.isBuffer(body) ? withBody(request, body) : body;

@@ -38,6 +38,8 @@ export class BodyReader {
   /** Calls `done` once, with the body or the refusal. The rest of a refused body is discarded. */
   read(request: IncomingMessage, timeoutMs: number, done: Done): void {
     if (Number(request.headers['content-length']) > BODY_BYTES_MAX) return done(TOO_LARGE);
+    // Node buffers some kilobytes, so a small body is usually complete already.
+    if (request.complete) return done((request.read() as Buffer | null) ?? Buffer.alloc(0));
     const chunks: Buffer[] = [];
     let length = 0;
     const finish: Done = (result) => {
@@ -46,7 +48,6 @@ export class BodyReader {
       this.#bytes -= length + chunks.splice(0).length * CHUNK_BYTES;
       done(result);
     };
-    // Node keeps the list of an unreferenced timer for the next request.
     const timer = setTimeout(finish, timeoutMs, TIMED_OUT).unref();
     this.#pending.add(finish);
     request.on('data', (chunk: Buffer) => {

@@ -8,6 +8,14 @@ import type { Environment } from '../../../engine/apiserver/Task.ts';
 /** Further combinations of labels are counted without their resource. */
 const SERIES_MAX = 5000;
 
+interface Series {
+  readonly code: number;
+  readonly verb: string;
+  readonly group: string;
+  readonly resource: string;
+  count: number;
+}
+
 function family(
   name: string,
   type: string,
@@ -24,26 +32,34 @@ function family(
 export class Metrics {
   /** The number of open watches. */
   watches = 0;
-  readonly #requests = new Map<string, number>();
+  /** By resource. */
+  readonly #requests = new Map<string, Series[]>();
+  #size = 0;
 
   /** Counts a finished request. */
   count(request: ApiRequest, code: number): void {
     const info = requestInfo(request.path);
     const verb = request.method === 'GET' ? verbOf(request, info) : request.method;
-    const named = info.kind !== undefined || (code < 400 && this.#requests.size < SERIES_MAX);
-    const key = named ? `${code} ${verb} ${info.group} ${info.resource}` : `${code} ${verb}  `;
-    this.#requests.set(key, (this.#requests.get(key) ?? 0) + 1);
+    const named = info.kind !== undefined || (code < 400 && this.#size < SERIES_MAX);
+    const { group, resource } = named ? info : { group: '', resource: '' };
+    const all = this.#requests.get(resource) ?? [];
+    const series = all.find((s) => s.code === code && s.verb === verb && s.group === group);
+    if (series) return void series.count++;
+    this.#requests.set(resource, [...all, { code, verb, group, resource, count: 1 }]);
+    this.#size++;
   }
 
   /** Returns the metrics in Prometheus' text format. */
   text(env: Environment): string {
-    const requests = [...this.#requests].map(([key, n]) => {
-      const [code, verb = '', group, resource] = key.split(' ');
-      return [
-        `code="${code}",group="${group}",resource="${resource}",verb="${verb.toUpperCase()}"`,
-        n,
-      ] as const;
-    });
+    const requests = [...this.#requests.values()]
+      .flat()
+      .map(
+        (s) =>
+          [
+            `code="${s.code}",group="${s.group}",resource="${s.resource}",verb="${s.verb.toUpperCase()}"`,
+            s.count,
+          ] as const,
+      );
     const objects = KINDS.map(
       (k) => [`resource="${qualified(k)}"`, env.list(k.resource, '').length] as const,
     );

@@ -12,16 +12,16 @@ const SIZE_MAX = 1024 * 1024;
 function validate(o: ConfigMap): readonly FieldError[] {
   const out: FieldError[] = [];
   let size = 0;
-  for (const [k, v] of Object.entries(o.data ?? {})) {
+  for (const k in o.data) {
     for (const m of configMapKey(k)) out.push(invalid(`data[${k}]`, k, m));
     if (o.binaryData && k in o.binaryData) {
       out.push(invalid(`data[${k}]`, k, `duplicate of key present in binaryData`));
     }
-    size += byteLength(v);
+    size += byteLength(o.data[k]!);
   }
-  for (const [k, v] of Object.entries(o.binaryData ?? {})) {
+  for (const k in o.binaryData) {
     for (const m of configMapKey(k)) out.push(invalid(`binaryData[${k}]`, k, m));
-    size += Math.floor(((v?.length ?? 0) * 3) / 4);
+    size += Math.floor(((o.binaryData[k]?.length ?? 0) * 3) / 4);
   }
   if (size > SIZE_MAX) out.push(tooLong('[]', SIZE_MAX));
   return out;
