@@ -1,5 +1,6 @@
 import type { EtcdWatchReply, KeyValue } from '../etcd/EtcdApi.ts';
-import type { Actor, Handler, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Handler } from '../sim/Mailbox.ts';
 import { PLog } from '../sim/PLog.ts';
 import { PMap } from '../sim/PMap.ts';
 import { SECOND } from '../sim/time.ts';

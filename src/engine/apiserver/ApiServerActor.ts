@@ -29,7 +29,7 @@ export class ApiServerActor extends Actor {
     this.apiServer = this.addPart('apiserver', new ApiServer(this, member, tokens));
     const etcd = this.parts.get('etcdClient') as EtcdClient;
     this.compactor = new Compactor(this, etcd);
-    this.loopback = new Loopback(this, () => this.apiServer.ready);
+    this.loopback = new Loopback(this, this.apiServer);
     this.apiServer.loopback = (request) => this.loopback.ask(request);
     const { cache } = this.apiServer;
     const parts = { etcd, cache, loopback: this.loopback };

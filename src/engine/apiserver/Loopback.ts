@@ -2,10 +2,13 @@ import type { Lease } from '../api/coordination/lease/fields.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
-import { MINUTE, SECOND } from '../sim/time.ts';
+import { MINUTE, MS, SECOND } from '../sim/time.ts';
 import { bootstrapObjects } from './rbac/bootstrapObjects.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { KubeObject } from '../api/meta/ObjectMeta.ts';
+import { requestInfo } from './requestInfo.ts';
+import type { WatchCache } from './WatchCache.ts';
 import type { HttpCall } from './overHttp.ts';
 import { apiRequestOf, httpResponseOf } from './overHttp.ts';
 
@@ -31,9 +34,18 @@ const PRIORITY_CLASSES = [
 ];
 
 const USER: UserInfo = { username: 'system:apiserver', groups: ['system:masters'] };
+const PRIORITIES = '/apis/scheduling.k8s.io/v1/priorityclasses';
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases';
 const LEASE_SECONDS = 3600;
 const RENEW_US = 10 * SECOND;
+
+/** Servers that start together differ by up to this time, so the first creates the objects. */
+const SPREAD_US = 100 * MS;
+
+interface Server {
+  readonly ready: boolean;
+  readonly cache: WatchCache;
+}
 
 /**
  * An API server's requests to itself: creates the initial namespaces and PriorityClasses, and its
@@ -60,11 +72,11 @@ export class Loopback implements Part {
     namespaces: () => this.#namespaces(),
   };
   readonly #actor: Actor;
-  readonly #isReady: () => boolean;
+  readonly #server: Server;
 
-  constructor(actor: Actor, isReady: () => boolean) {
+  constructor(actor: Actor, server: Server) {
     this.#actor = actor;
-    this.#isReady = isReady;
+    this.#server = server;
     actor.addPart('api', this);
   }
 
@@ -78,13 +90,13 @@ export class Loopback implements Part {
     this.state.policy = false;
     this.state.waiting.clear();
     this.state.fromNetwork.clear();
-    this.#actor.after(SECOND, 'api.namespaces', undefined);
+    this.#actor.after(SECOND - this.#actor.prng.int(SPREAD_US), 'api.namespaces', undefined);
     this.#actor.after(2 * SECOND, 'api.renew', undefined);
   }
 
   /** Whether requests are served. */
   get ready(): boolean {
-    return this.#isReady();
+    return this.#server.ready;
   }
 
   /** Sends a loopback request. The optional handler `then` receives the response. */
@@ -110,23 +122,24 @@ export class Loopback implements Part {
   }
 
   #namespaces(): void {
-    if (!this.#isReady()) {
+    if (!this.ready) {
       this.#actor.after(SECOND, 'api.namespaces', undefined);
       return;
     }
-    for (const name of NAMESPACES) {
-      this.ask({ method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name } } });
-    }
-    for (const body of this.state.lease ? [] : PRIORITY_CLASSES) {
-      this.ask({ method: 'POST', path: '/apis/scheduling.k8s.io/v1/priorityclasses', body });
-    }
+    for (const name of NAMESPACES) this.#ensure('/api/v1/namespaces', { metadata: { name } });
     if (!this.state.policy) {
       this.state.policy = true;
-      for (const b of bootstrapObjects()) {
-        this.ask({ method: 'POST', path: b.path, body: b.body });
-      }
+      for (const c of PRIORITY_CLASSES) this.#ensure(PRIORITIES, c);
+      for (const { path, body } of bootstrapObjects()) this.#ensure(path, body);
     }
     this.#actor.after(MINUTE, 'api.namespaces', undefined);
+  }
+
+  /** Creates an object that the watch cache lacks. */
+  #ensure(path: string, body: KubeObject): void {
+    const { resource, namespace } = requestInfo(path);
+    if (this.#server.cache.get(resource, namespace, body.metadata!.name!)) return;
+    this.ask({ method: 'POST', path, body });
   }
 
   #renew(): void {

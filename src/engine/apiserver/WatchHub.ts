@@ -18,7 +18,7 @@ import type { RequestContext } from './RequestContext.ts';
 import { partialOf } from './respond/partialMetadata.ts';
 import { tableOf } from './respond/table.ts';
 import { expired, plainError } from './status.ts';
-import { objectOf, placeOf, prefixOf, REGISTRY, resourceOfKey } from './storage.ts';
+import { objectOf, placeOf, prefixOf, REGISTRY } from './storage.ts';
 import { ParsedChange } from './ParsedChange.ts';
 import type { WatchCache } from './WatchCache.ts';
 import type { Watcher } from './Watchers.ts';
@@ -44,17 +44,18 @@ interface Surroundings {
   reply(call: ApiCall, r: ApiResponse): void;
 }
 
-const blank = new WeakMap<Kind, KubeObject>();
+const lastBookmarks = new WeakMap<Kind, KubeObject>();
 
-/** Returns an object of a kind with nothing but a version, as bookmarks hold it. */
-function bookmarkOf(kind: Kind, revision: number, initial: boolean): KubeObject {
-  let empty = blank.get(kind);
-  if (!empty) blank.set(kind, (empty = decode(kind.fields, {}).value as KubeObject));
-  const metadata = {
-    resourceVersion: String(revision),
-    ...(initial ? { annotations: { [INITIAL_END]: 'true' } } : {}),
-  };
-  return { ...empty, kind: kind.kind, apiVersion: apiVersionOf(kind), metadata };
+/** Returns an object of a kind with nothing but a version; the same one for all watchers. */
+function bookmarkOf(kind: Kind, revision: number): KubeObject {
+  const resourceVersion = String(revision);
+  const last = lastBookmarks.get(kind);
+  if (last?.metadata!.resourceVersion === resourceVersion) return last;
+  const empty = last ?? (decode(kind.fields, {}).value as KubeObject);
+  const metadata = { resourceVersion };
+  const bookmark = { ...empty, kind: kind.kind, apiVersion: apiVersionOf(kind), metadata };
+  lastBookmarks.set(kind, bookmark);
+  return bookmark;
 }
 
 /** Converts a custom resource's event to another version. */
@@ -134,7 +135,9 @@ export class WatchHub {
       if (inView(w, kind, object)) this.#tell(id, kind, { type: 'ADDED', object }, kv);
     });
     if (!mark) return;
-    const object = bookmarkOf(kind, cache.revision, true);
+    const plain = bookmarkOf(kind, cache.revision);
+    const metadata = { ...plain.metadata, annotations: { [INITIAL_END]: 'true' } };
+    const object = { ...plain, metadata };
     this.#tell(id, kind, { type: 'BOOKMARK', object }, undefined);
   }
 
@@ -163,7 +166,7 @@ export class WatchHub {
     }
   }
 
-  #kindOf(key: string, resource = resourceOfKey(key)): Kind | undefined {
+  #kindOf(key: string, resource: string): Kind | undefined {
     return storedKind(resource) ?? customKindOfKey(key, this.#in.cache);
   }
 
@@ -228,10 +231,10 @@ export class WatchHub {
   /** Sends a bookmark, unless the watcher is ahead of this server. */
   #mark(id: number, w: Watcher): void {
     if (this.#in.cache.revision < w.after) return;
-    const kind = this.#kindOf(w.prefix);
+    const kind = this.#kindOf(w.prefix, w.resource);
     if (!kind) return;
-    const object = bookmarkOf(kind, this.#in.cache.revision, false);
-    this.#tell(id, kind, { type: 'BOOKMARK', object }, undefined);
+    const object = bookmarkOf(kind, this.#in.cache.revision);
+    this.#send(id, w, kind, { given: { type: 'BOOKMARK', object }, kv: undefined });
   }
 
   /** Closes a watch that the client cancelled. */

@@ -64,9 +64,9 @@ interface Waiting {
 
 interface WaitingRead extends Waiting {
   /** ReadIndex round it belongs to; 0 until one was started for it. */
-  readonly round: number;
+  round: number;
   /** Index at which it may be answered; -1 until confirmed. */
-  readonly index: number;
+  index: number;
 }
 
 /** A write to disk under way. */
@@ -190,18 +190,14 @@ export class Etcd implements Part, RaftHost {
     const s = this.state;
     if (context !== s.readRound) return;
     s.readRound = 0;
-    for (const [id, w] of entries(s.waitingReads)) {
-      if (w.round === context) s.waitingReads.set(id, { ...w, index });
-    }
+    for (const w of this.#reads()) if (w.round === context) w.index = index;
     this.#answerReads();
     this.#startReads();
   }
 
   leaderChanged(): void {
     this.state.readRound = 0;
-    for (const [id, w] of entries(this.state.waitingReads)) {
-      if (w.index < 0) this.state.waitingReads.set(id, { ...w, round: 0 });
-    }
+    for (const w of this.#reads()) if (w.index < 0) w.round = 0;
     if (this.state.lead === this.state.id) this.#extendLeases();
   }
 
@@ -209,7 +205,8 @@ export class Etcd implements Part, RaftHost {
     this.#actor.after(TICK_US, 'etcd.tick', undefined);
     this.raft.tick();
     this.#giveUp();
-    if (this.state.role === 'leader') this.#expireLeases();
+    // The lessor checks every 500 ms.
+    if (this.state.role === 'leader' && this.state.electionElapsed % 5 === 0) this.#expireLeases();
     this.#startReads();
     this.#ready();
   }
@@ -390,22 +387,25 @@ export class Etcd implements Part, RaftHost {
     if (s.waitingReads.size === 0) return;
     if (s.readRound !== 0 && this.#actor.now < s.readDeadline) return;
     const context = ++s.serial;
-    let any = false;
-    for (const [id, w] of entries(s.waitingReads)) {
-      if (w.index >= 0) continue;
-      s.waitingReads.set(id, { ...w, round: context });
-      any = true;
-    }
-    if (!any) return;
+    const unconfirmed = this.#reads().filter((w) => w.index < 0);
+    if (unconfirmed.length === 0) return;
+    for (const w of unconfirmed) w.round = context;
     s.readRound = context;
     s.readDeadline = this.#actor.now + 5 * TICK_US;
     if (!this.raft.readIndex(context)) s.readRound = 0;
   }
 
+  /** Returns the waiting reads for editing. */
+  #reads(): readonly WaitingRead[] {
+    const { waitingReads } = this.state;
+    return waitingReads.keys().map((id) => waitingReads.edit(id)!);
+  }
+
   #answerReads(): void {
     const s = this.state;
     if (s.waitingReads.size === 0) return;
-    for (const [id, w] of entries(s.waitingReads)) {
+    for (const id of s.waitingReads.keys()) {
+      const w = s.waitingReads.get(id)!;
       if (w.index < 0 || w.index > s.applied) continue;
       s.waitingReads.delete(id);
       const request = w.call.request;
@@ -477,13 +477,6 @@ export class Etcd implements Part, RaftHost {
     const answer = { id: call.id, response };
     this.#actor.send(sim.actor(call.client), 'etcdClient.response', answer, { trace });
   }
-}
-
-/** Copies a map's entries, so that the map may change during iteration. */
-function entries<V>(map: PMap<number, V>): [number, V][] {
-  const out: [number, V][] = [];
-  map.forEach((v, k) => void out.push([k, v]));
-  return out;
 }
 
 function traceOf(m: Message): TraceInfo {

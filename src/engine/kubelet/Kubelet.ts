@@ -111,9 +111,9 @@ export class Kubelet implements Part {
     });
     this.prober = new Prober(actor, cri, reporter, {
       statusOf: (uid) => this.status.get(uid),
-      statuses: () => this.status.state.said.version,
+      inputs: () => [this.status.state.said, this.#pods.state.store],
       podOf: (uid) => this.podOf(uid),
-      reach: (call) => runtime().listeners.reach(call),
+      runtime,
       onResult: (type, uid, id, result) => this.#onProbe(type, uid, id, result),
     });
     const hooks = new HookRunner(actor, cri, reporter);

@@ -222,7 +222,9 @@ export class PodWorkers implements Part {
   done(uid: string, type: WorkType, outcome: SyncOutcome): void {
     const w = this.state.workers.get(uid);
     if (!w) return;
-    this.#change(uid, { syncing: false, lastSyncAt: this.#actor.now });
+    const own = this.#edit(uid);
+    own.syncing = false;
+    own.lastSyncAt = this.#actor.now;
     if (outcome.changed && !outcome.failed) this.#pleg.requestRelist(uid);
     if (type === 'terminated' && !outcome.failed) {
       this.#change(uid, { finished: true, working: false, pending: false });
@@ -254,7 +256,7 @@ export class PodWorkers implements Part {
 
   #dueAt(uid: string, time: number): void {
     const late = (((time - this.state.phase) % TICK_US) + TICK_US) % TICK_US;
-    const at = late === 0 ? time : time + TICK_US - late;
+    const at = (late === 0 ? time : time + TICK_US - late) + START_US;
     this.#edit(uid).dueAt = at;
     this.#actor.at(at, 'podWorkers.due', { uid, at });
   }
@@ -263,8 +265,13 @@ export class PodWorkers implements Part {
   #due(uid: string, at: number): void {
     const w = this.state.workers.get(uid);
     if (!w || w.dueAt !== at || w.finished) return;
-    this.#edit(uid).dueAt = 0;
+    const isIdle = !w.working;
+    const own = this.#edit(uid);
+    own.dueAt = 0;
+    // The time includes the worker's start, which therefore needs no entry of its own.
+    own.working = true;
     this.update(w.pod);
+    if (isIdle) this.#begin(uid);
   }
 }
 

@@ -4,6 +4,7 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { parseRfc3339 } from '../sim/rfc3339.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
+import { sharing } from '../sim/sharing.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import type { ProbeVerdicts } from './podActions.ts';
@@ -23,7 +24,8 @@ import type { ProbeOutcome } from './probeOutcome.ts';
 import { probeOutcome } from './probeOutcome.ts';
 import type { Reporter } from './Reporter.ts';
 import type { CriAnswer, CriCall } from './runtime/Cri.ts';
-import type { Reached } from './runtime/Listeners.ts';
+import type { Containerd } from './runtime/Containerd.ts';
+import type { Periodic } from './runtime/ProbeLogs.ts';
 
 /** The three kinds of probes. */
 export type ProbeType = 'readiness' | 'liveness' | 'startup';
@@ -38,9 +40,12 @@ interface ProbeWorker {
   containerID: string;
   onHold: boolean;
   last: boolean | undefined;
-  /** Number of consecutive probes with the last result. */
+  /** Number of consecutive probes with the last result, up to its threshold. */
   run: number;
+  /** Time at which a new ticker begins; 0 once it runs. */
   tickAt: number;
+  /** Id of the running ticker. */
+  ticker?: number;
   /** A probe is under way. */
   busy: boolean;
   /** An extra probe outside the ticker was requested. */
@@ -49,23 +54,13 @@ interface ProbeWorker {
   missed: boolean;
 }
 
-/** Cached target and call of a probe; valid while the Pod's status is unchanged. */
-interface Probed {
-  readonly status: PodStatus;
-  readonly spec: AnyContainer;
-  readonly probe: Probe;
-  readonly call: CriCall;
-  readonly asked: Asked;
-  /** Key of its result. */
-  readonly verdict: string;
-  /** Version of the Pod statuses when this status was read. */
-  statuses: number;
-  /** Version of the results when this result was read. */
-  verdicts: number;
-  result: Result;
-  /** The last connection. */
-  reached: Reached | undefined;
+/** The data of all ticks from one start of a worker's ticker to the next. */
+interface Ticker extends Periodic {
+  readonly id: number;
+  readonly uid: string;
 }
+
+type Versioned = { readonly version: number };
 
 /** A probe's result: true for success, false for failure, undefined for unknown. */
 type Result = boolean | undefined;
@@ -73,16 +68,13 @@ type Result = boolean | undefined;
 /** The prober's dependencies in the kubelet. */
 export interface ProberOptions {
   readonly statusOf: (uid: string) => PodStatus | undefined;
-  /** Returns a version that increases when any of these statuses changes. */
-  readonly statuses: () => number;
   readonly podOf: (uid: string) => Pod | undefined;
-  /** Returns the result of a connection to a container; undefined when it needs a CRI call. */
-  readonly reach: (call: Connect) => Reached | undefined;
+  /** Returns the maps that these two read. */
+  readonly inputs: () => readonly Versioned[];
+  readonly runtime: () => Containerd;
   /** Called when a result changes. */
   readonly onResult: (type: ProbeType, uid: string, containerID: string, result: Result) => void;
 }
-
-type Connect = Extract<CriCall, { call: 'connect' }>;
 
 /** The response of the runtime or of a connection. */
 type Answer = Omit<CriAnswer, 'data'>;
@@ -118,16 +110,19 @@ export class Prober implements Part, ProbeVerdicts {
     startedAt: 0,
   };
   readonly handlers: Handlers = {
-    tick: (key: string, e: SimEvent) => this.#tick(key, e.at),
+    tick: (key: string, e: SimEvent) => this.#firstTick(key, e),
+    again: (ticker: Ticker, e: SimEvent) => this.#tick(ticker, e),
     answered: (a: CriAnswer<Asked>) => this.#answered(a),
-    trigger: (key: string) => this.#triggered(key),
+    trigger: (key: string, e: SimEvent) => this.#triggered(key, e),
   };
   readonly #actor: Actor;
   readonly #cri: CriClient;
   readonly #reporter: Reporter;
   readonly #options: ProberOptions;
-  /** Derived: cached probe targets by worker key. */
-  readonly #probed = new Map<string, Probed>();
+  /** Derived: tickers whose probe succeeds without changing any state, at a version of the inputs. */
+  readonly #steady = new Set<Ticker>();
+  #steadyAt = -1;
+  #inputs: readonly Versioned[] | undefined;
 
   constructor(actor: Actor, cri: CriClient, reporter: Reporter, options: ProberOptions) {
     this.#actor = actor;
@@ -141,11 +136,14 @@ export class Prober implements Part, ProbeVerdicts {
     this.state.workers.clear();
     this.state.results.clear();
     this.state.startedAt = this.#actor.now;
-    this.#probed.clear();
+  }
+
+  onStop(): void {
+    for (const key of this.state.workers.keys()) this.#interrupt(key);
   }
 
   rebuild(): void {
-    this.#probed.clear();
+    this.#steady.clear();
   }
 
   /** Increases when a result is added, changed or removed. Used for memoization. */
@@ -221,19 +219,49 @@ export class Prober implements Part, ProbeVerdicts {
     const w = this.state.workers.get(key);
     if (!w) return undefined;
     this.state.workers.delete(key);
-    this.#probed.delete(key);
+    this.#interrupt(key);
     if (w.containerID) this.state.results.delete(`${w.type} ${w.containerID}`);
     return undefined;
   }
 
-  #tick(key: string, at: number): void {
-    const w = this.state.workers.edit(key);
-    if (w?.tickAt !== at) return;
-    const next = at + w.periodUs;
-    w.tickAt = next;
+  /** Is called before a ticker stops or loses its phase. */
+  #interrupt(key: string): void {
+    this.#steady.clear();
+    this.#options.runtime().processes.probeLogs.end(key);
+  }
+
+  #firstTick(key: string, e: SimEvent): void {
+    if (this.state.workers.get(key)?.tickAt === e.at) this.#startTicker(key, e);
+  }
+
+  #startTicker(key: string, e: SimEvent): void {
+    const w = this.state.workers.edit(key)!;
+    w.tickAt = 0;
+    w.ticker = e.seq;
+    this.#tick({ id: e.seq, key, uid: w.uid, periodUs: w.periodUs }, e);
+  }
+
+  #tick(ticker: Ticker, e: SimEvent): void {
+    const { key, id, uid, periodUs } = ticker;
+    const isSteady = this.#isSteady(ticker);
+    if (!isSteady && this.state.workers.get(key)?.ticker !== id) return;
+    this.#actor.at(e.at + periodUs, 'prober.again', ticker);
+    if (isSteady) return this.#trace(uid, true);
+    const w = this.state.workers.edit(key)!;
+    const { last, run } = w;
     if (w.busy) w.missed = true;
-    this.#actor.at(next, 'prober.tick', key);
-    if (!w.busy) this.#probe(key, w);
+    if (w.busy || !this.#probe(key, w, ticker))
+      this.#options.runtime().processes.probeLogs.end(key);
+    else if (last && w.last && w.run === run && !w.onHold && !w.wanted) this.#steady.add(ticker);
+  }
+
+  #isSteady(ticker: Ticker): boolean {
+    this.#inputs ??= [...this.#options.inputs(), ...this.#options.runtime().listeners.inputs()];
+    let version = 0;
+    for (const input of this.#inputs) version += input.version;
+    if (version !== this.#steadyAt) this.#steady.clear();
+    this.#steadyAt = version;
+    return this.#steady.has(ticker) && sharing.on;
   }
 
   /** Requests an extra probe, which also resets the ticker. */
@@ -241,64 +269,42 @@ export class Prober implements Part, ProbeVerdicts {
     const old = this.state.workers.get(key);
     if (!old || old.wanted) return;
     this.state.workers.edit(key)!.wanted = true;
+    this.#steady.clear();
     if (!old.busy) this.#actor.after(1, 'prober.trigger', key);
   }
 
-  #triggered(key: string): void {
+  #triggered(key: string, e: SimEvent): void {
     const old = this.state.workers.get(key);
     if (!old?.wanted || old.busy) return;
-    const w = this.state.workers.edit(key)!;
-    const at = this.#actor.now + w.periodUs;
-    w.wanted = false;
-    w.tickAt = at;
-    this.#actor.at(at, 'prober.tick', key);
-    this.#probe(key, w);
+    this.state.workers.edit(key)!.wanted = false;
+    this.#interrupt(key);
+    this.#startTicker(key, e);
   }
 
-  #set(
-    w: ProbeWorker,
-    containerID: string,
-    result: Result,
-    key = `${w.type} ${containerID}`,
-  ): void {
+  #set(w: ProbeWorker, containerID: string, result: Result): void {
+    const key = `${w.type} ${containerID}`;
     const value = result ?? null;
     if (this.state.results.get(key) === value) return;
     this.state.results.set(key, value);
     this.#options.onResult(w.type, w.uid, containerID, result);
   }
 
-  /** Models: worker.doProbe, up to the probe itself */
-  #probe(key: string, w: ProbeWorker): void {
-    const found = this.#find(key, w);
-    if (!found || w.onHold || this.#endsFirst(key, w)) return;
-    w.busy = true;
-    if (found.call.call === 'connect') this.#connect(w, found.call, found);
-    else this.#cri.ask(found.call, 'prober.answered', found.asked);
-  }
-
-  /** Connects from the kubelet to the container. An immediate response needs no queue entry. */
-  #connect(w: ProbeWorker, call: Connect, found: Probed): void {
-    const isRepeated = found.reached?.repeat?.() ?? false;
-    if (!isRepeated) found.reached = this.#options.reach(call);
-    const { reached, asked: data } = found;
-    if (!reached) return this.#cri.ask(call, 'prober.answered', data);
-    const { answer, delayUs } = reached;
-    if (delayUs === 0) this.#judge(w, answer, data, found);
-    else this.#actor.after(delayUs, 'prober.answered', { ...answer, data });
-  }
-
-  #find(key: string, w: ProbeWorker): Probed | undefined {
-    const old = this.#probed.get(key);
-    const statuses = this.#options.statuses();
-    if (old?.statuses === statuses) return old;
+  /**
+   * Runs a probe and returns `Reached.repeats`. An immediate response needs no queue entry.
+   * Models: worker.doProbe
+   */
+  #probe(key: string, w: ProbeWorker, ticker?: Ticker): boolean {
     const status = this.#options.statusOf(w.uid);
-    if (!status) return undefined;
-    const found = old?.status === status ? old : this.#look(key, w, status);
-    if (found) {
-      found.statuses = statuses;
-      this.#probed.set(key, found);
-    } else this.#probed.delete(key);
-    return found;
+    const call = status && this.#look(key, w, status);
+    if (!call) return false;
+    w.busy = true;
+    const data: Asked = { key, tries: 1 };
+    const { listeners } = this.#options.runtime();
+    const reached = call.call === 'connect' ? listeners.reach(call, ticker) : undefined;
+    if (!reached) this.#cri.ask(call, 'prober.answered', data);
+    else if (reached.delayUs === 0) this.#judge(w, reached.answer, data);
+    else this.#actor.after(reached.delayUs, 'prober.answered', { ...reached.answer, data });
+    return reached?.repeats ?? false;
   }
 
   /** Only readiness is probed in a terminating Pod. */
@@ -310,8 +316,8 @@ export class Prober implements Part, ProbeVerdicts {
     return true;
   }
 
-  /** Returns the probe's target, or undefined when the container is not to be probed now. */
-  #look(key: string, w: ProbeWorker, status: PodStatus): Probed | undefined {
+  /** Returns the probe's call, or undefined when the container is not to be probed now. */
+  #look(key: string, w: ProbeWorker, status: PodStatus): CriCall | undefined {
     if (isTerminalPhase(status.phase)) return this.#stop(key);
     const c = statusNamed(status, w.container);
     if (!c?.containerID) return undefined;
@@ -330,11 +336,7 @@ export class Prober implements Part, ProbeVerdicts {
     const age = Math.floor((this.#actor.now - startedAt) / SECOND);
     if (age < (probe.initialDelaySeconds ?? 0)) return undefined;
     if ((c.started ?? false) === (w.type === 'startup')) return undefined;
-    const call = callOf(w.containerID, spec, probe);
-    const asked = { key, tries: 1 };
-    const verdict = `${w.type} ${w.containerID}`;
-    const unknown = { statuses: -1, verdicts: -1, result: undefined, reached: undefined };
-    return { status, spec, probe, call, asked, verdict, ...unknown };
+    return callOf(w.containerID, spec, probe);
   }
 
   /** Resets the results after the container was started or restarted. */
@@ -353,12 +355,12 @@ export class Prober implements Part, ProbeVerdicts {
 
   #answered(a: CriAnswer<Asked>): void {
     const w = this.state.workers.edit(a.data.key);
-    if (w?.busy) this.#judge(w, a, a.data, this.#probed.get(a.data.key));
+    if (w?.busy) this.#judge(w, a, a.data);
   }
 
-  #judge(w: ProbeWorker, a: Answer, { key, tries }: Asked, found: Probed | undefined): void {
-    const spec = found?.spec ?? containerNamed(w.pod, w.container)!;
-    const probe = found?.probe ?? specOf(spec, w.type)!;
+  #judge(w: ProbeWorker, a: Answer, { key, tries }: Asked): void {
+    const spec = containerNamed(w.pod, w.container)!;
+    const probe = specOf(spec, w.type)!;
     const podIP = (): string => this.#options.statusOf(w.uid)?.podIP ?? '';
     const outcome = probeOutcome(probe, spec, podIP, a);
     if (outcome.result === 'error' && tries < TRIES_MAX) {
@@ -366,21 +368,19 @@ export class Prober implements Part, ProbeVerdicts {
       this.#cri.ask(call, 'prober.answered', { key, tries: tries + 1 } satisfies Asked);
       return;
     }
-    this.#trace(w, outcome.result === 'success');
+    this.#trace(w.uid, outcome.result === 'success');
     if (outcome.result !== 'success') this.#tell(w, outcome);
     const { missed } = w;
     w.busy = false;
     w.missed = false;
-    if (outcome.result !== 'error') {
-      this.#count(w, outcome.result === 'success', probe, found);
-    }
+    if (outcome.result !== 'error') this.#count(w, outcome.result === 'success', probe);
     if (missed || w.wanted) this.#after(key, missed);
   }
 
   /** Traces a probe as background activity, whatever created the Pod, because probes never end. */
-  #trace(w: ProbeWorker, success: boolean): void {
+  #trace(uid: string, success: boolean): void {
     const { sim, id, now } = this.#actor;
-    const info = { kind: 'work', verb: 'Probed', object: w.uid, num: success ? 1 : 0 } as const;
+    const info = { kind: 'work', verb: 'Probed', object: uid, num: success ? 1 : 0 } as const;
     const { seq } = sim.current;
     sim.trace.add({ seq, cause: sim.cause, root: 0, from: id, to: id }, now, now, info);
   }
@@ -399,21 +399,17 @@ export class Prober implements Part, ProbeVerdicts {
   }
 
   /** Counts consecutive results and stores the result when it reaches its threshold. */
-  #count(w: ProbeWorker, result: boolean, probe: Probe, found: Probed | undefined): void {
-    w.run = w.last === result ? w.run + 1 : 1;
-    w.last = result;
+  #count(w: ProbeWorker, result: boolean, probe: Probe): void {
     const needed = (result ? probe.successThreshold : probe.failureThreshold) ?? (result ? 1 : 3);
+    w.run = w.last === result ? Math.min(w.run + 1, needed) : 1;
+    w.last = result;
     if (w.run < needed) return;
     const holds = (w.type === 'liveness' && !result) || w.type === 'startup';
     if (holds) {
       w.onHold = true;
       w.run = 0;
     }
-    if (found?.verdicts === this.version && found.result === result) return;
-    this.#set(w, w.containerID, result, found?.verdict);
-    if (!found) return;
-    found.verdicts = this.version;
-    found.result = result;
+    this.#set(w, w.containerID, result);
   }
 
   /** Handles a trigger or tick that arrived during the probe. */

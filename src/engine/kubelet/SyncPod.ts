@@ -1,5 +1,6 @@
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
-import type { Actor, Handler, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Handler } from '../sim/Mailbox.ts';
 import { PMap } from '../sim/PMap.ts';
 import { SECOND } from '../sim/time.ts';
 import type { ContainerKiller, KillOrder } from './ContainerKiller.ts';
@@ -26,6 +27,7 @@ import { statusNamed } from './status/statusNamed.ts';
 import type { Step } from './syncSteps.ts';
 import { resetSteps, stepsOf } from './syncSteps.ts';
 import type { VolumeManager } from './VolumeManager.ts';
+import { needsRefresh } from './VolumeManager.ts';
 
 /** Models: pkg/kubelet/pod_workers.go backOffOnTransientErrorPeriod */
 const NETWORK_RETRY_US = SECOND;
@@ -51,6 +53,7 @@ interface Settled {
   readonly pod: Pod;
   readonly runtime: RuntimePod;
   readonly status: PodStatus;
+  readonly refreshes: boolean;
   /** Versions of its other inputs. */
   readonly verdicts: number;
   readonly reasons: number;
@@ -202,8 +205,9 @@ export class SyncPod implements Part, PodSyncer {
   /** Models: Kubelet.SyncPod */
   #sync(w: PodWorker): void {
     const { uid, pod } = w;
-    this.#p.volumes.refresh(uid, pod);
-    if (this.#isSettled(w)) {
+    const last = this.#settled.get(uid);
+    if (last?.pod !== pod || last.refreshes) this.#p.volumes.refresh(uid, pod);
+    if (last && this.#isSettled(w, last)) {
       this.#p.workers.done(uid, 'sync', {});
       return;
     }
@@ -255,6 +259,7 @@ export class SyncPod implements Part, PodSyncer {
       pod: s.pod,
       runtime: s.runtime,
       status,
+      refreshes: needsRefresh(s.pod),
       verdicts: this.#p.prober.version,
       reasons: this.state.reasons.version,
       resizes: resizes.version,
@@ -262,10 +267,8 @@ export class SyncPod implements Part, PodSyncer {
   }
 
   /** Whether the inputs equal those of an earlier sync that had nothing to do. */
-  #isSettled(w: PodWorker): boolean {
-    const s = this.#settled.get(w.uid);
+  #isSettled(w: PodWorker, s: Settled): boolean {
     return (
-      s !== undefined &&
       s.pod === w.pod &&
       s.status === this.#p.status.get(w.uid) &&
       s.runtime === this.#p.pleg.get(w.uid) &&

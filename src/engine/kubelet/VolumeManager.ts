@@ -129,7 +129,7 @@ export class VolumeManager implements Part {
 
   /** Updates a Pod's projected volumes. Immutable objects are not read again. */
   refresh(uid: string, pod: Pod): void {
-    const m = pod.spec?.volumes?.some(followsChanges) ? this.state.pods.get(uid) : undefined;
+    const m = needsRefresh(pod) ? this.state.pods.get(uid) : undefined;
     if (!m?.mounted) return;
     const { now, sim } = this.#actor;
     const isEdited = m.pod !== pod && !equal(editableOf(m.pod), editableOf(pod));
@@ -280,6 +280,11 @@ export class VolumeManager implements Part {
 
 function followsChanges(v: Volume): boolean {
   return !isTokenVolume(v) && isProjected(v);
+}
+
+/** Whether a Pod has a volume that `refresh` updates. */
+export function needsRefresh(pod: Pod): boolean {
+  return pod.spec?.volumes?.some(followsChanges) ?? false;
 }
 
 function editableOf({ metadata }: Pod): readonly unknown[] {

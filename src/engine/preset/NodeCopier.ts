@@ -111,7 +111,7 @@ export class NodeCopier {
     });
     for (const write of this.#writes) write(actors);
     actors.forEach((actor, n) => {
-      ({ up: actor.up, incarnation: actor.incarnation } = this.#sample.actors[n]!);
+      ({ up: actor.mailbox.up, incarnation: actor.mailbox.incarnation } = this.#sample.actors[n]!);
       connect(actor, apiServers[(i + n) % apiServers.length]!, this.#watchers[n]!);
     });
     for (const { event, data } of this.#timers)

@@ -23,7 +23,7 @@ const PERIODS_US: Readonly<Record<string, number>> = {
   'nodeLease.renew': 10 * SECOND,
   'nodeStatus.look': 10 * SECOND,
   'podWorkers.due': 75 * SECOND,
-  'prober.tick': 10 * SECOND,
+  'prober.again': 10 * SECOND,
 };
 
 /** Returns the fields of the worker's running processes. */

@@ -1,13 +1,12 @@
 import type { Stream } from './Connections.ts';
+import type { Handler } from './Mailbox.ts';
+import { Mailbox } from './Mailbox.ts';
 import type { Prng } from './Prng.ts';
 import type { SimEvent } from './SimEvent.ts';
 import type { Simulation } from './Simulation.ts';
 import type { StateRecord } from './state.ts';
 import type { SimTime } from './time.ts';
 import type { TraceInfo } from './Trace.ts';
-
-/** A step of a component. `data` is the entry's plain data; its shape depends on the handler. */
-export type Handler = (data: never, e: SimEvent) => void;
 
 /** Handlers by name. */
 export type Handlers = Readonly<Record<string, Handler>>;
@@ -43,9 +42,6 @@ export interface SendOptions {
   readonly trace?: TraceInfo;
 }
 
-/** For each binary, the index that a handler's name has in the tables of all its processes. */
-const handlerIndexes = new Map<string, Map<string, number>>();
-
 /**
  * A process of the cluster: steps on virtual time, messages over Links, state as plain data.
  * Subclasses construct their parts, then everything is wired: nothing else holds state.
@@ -58,26 +54,30 @@ export abstract class Actor {
   /** The machine it runs on. */
   readonly machine: string;
   readonly sim: Simulation;
-  /** Whether the process is running. */
-  up = false;
-  /** How many times the process was started. */
-  incarnation = 0;
+  readonly mailbox: Mailbox;
   /** Root of the command that ended it or cut it off; 0 for none. Used only by the trace. */
   blame = 0;
   readonly parts = new Map<string, Part>();
   /** The parts' names, in the order in which they were added. */
   readonly partNames: readonly string[] = [];
-  readonly #indexes: Map<string, number>;
-  /** The handlers that have been called so far. */
-  readonly #table: (Handler | undefined)[] = [];
 
   constructor(sim: Simulation, machine: string, binary: string) {
     this.sim = sim;
     this.machine = machine;
     this.name = `${machine}/${binary}`;
-    this.id = sim.register(this);
-    this.#indexes = handlerIndexes.get(binary) ?? new Map<string, number>();
-    handlerIndexes.set(binary, this.#indexes);
+    this.id = sim.actors.length;
+    this.mailbox = new Mailbox(this.id, machine, binary, (what) => this.#handlerNamed(what));
+    sim.register(this);
+  }
+
+  /** Whether the process is running. */
+  get up(): boolean {
+    return this.mailbox.up;
+  }
+
+  /** How many times the process was started. */
+  get incarnation(): number {
+    return this.mailbox.incarnation;
   }
 
   /** Adds a part; its handlers are reachable as `<name>.<handler>`. */
@@ -97,33 +97,31 @@ export abstract class Actor {
 
   /** Queues a step of this actor after a delay in µs. `what` is `<part>.<handler>`. */
   after(delayUs: number, what: string, data: unknown): void {
-    this.sim.schedule(this, this.sim.now + delayUs, what, data);
+    const { sim } = this;
+    sim.schedule(this, sim.now + delayUs, what, data);
   }
 
   /** Queues a step of this actor at a time. */
   at(at: SimTime, what: string, data: unknown): void {
-    this.sim.schedule(this, at < this.sim.now ? this.sim.now : at, what, data);
+    const { sim } = this;
+    sim.schedule(this, at < sim.now ? sim.now : at, what, data);
   }
 
   /** Sends a message over the Link between the two machines; returns the entry's sequence. */
   send(to: Actor, what: string, data: unknown, options?: SendOptions): number {
-    return this.sim.send(this, to, { what, data }, options);
+    return this.sim.send(this.mailbox, to.mailbox, { what, data }, options);
   }
 
   /** Calls a handler of this actor at once, within the present step. */
   call(what: string, data: unknown, e: SimEvent): void {
-    const index = this.#indexes.get(what);
-    const h = (index === undefined ? undefined : this.#table[index]) ?? this.#resolve(what);
-    (h as (data: unknown, e: SimEvent) => void)(data, e);
+    this.mailbox.call(what, data, e);
   }
 
-  #resolve(what: string): Handler {
+  #handlerNamed(what: string): Handler {
     const dot = what.lastIndexOf('.');
     const handlers = this.parts.get(what.slice(0, dot))?.handlers ?? {};
     const name = what.slice(dot + 1);
     if (!Object.hasOwn(handlers, name)) throw new Error(`${this.name} has no handler ${what}`);
-    const index = this.#indexes.get(what) ?? this.#indexes.size;
-    this.#indexes.set(what, index);
-    return (this.#table[index] = handlers[name]!);
+    return handlers[name]!;
   }
 }

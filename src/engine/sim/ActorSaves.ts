@@ -29,10 +29,17 @@ export class ActorSaves {
   /** Open slots of the newest keyframes, by the actor's id. */
   readonly #open: (ActorSlot | undefined)[] = [];
   readonly #last: (SavedActor | undefined)[] = [];
+  #isAnyOpen = false;
 
   /** Returns the slots of all processes as they are now. */
   take(actors: readonly Actor[]): ActorSlot[] {
+    this.#isAnyOpen = true;
     return actors.map((a) => (this.#open[a.id] ??= { name: a.name, saved: undefined }));
+  }
+
+  /** Whether a process has to be saved before it changes. */
+  isOpen(id: number): boolean {
+    return this.#open[id] !== undefined;
   }
 
   /** Saves a process that is about to change into its open slot. */
@@ -43,7 +50,8 @@ export class ActorSaves {
 
   /** Saves all processes that have open slots. */
   close(actors: readonly Actor[]): void {
-    for (const a of actors) this.touch(a);
+    if (this.#isAnyOpen) for (const a of actors) this.touch(a);
+    this.#isAnyOpen = false;
   }
 
   /** Drops the processes from index `n` on. */
@@ -78,8 +86,8 @@ function savedActor(a: Actor, last: SavedActor | undefined): SavedActor {
 
 /** Restores a process. Returns false when the snapshot lacks parts that the process has. */
 export function loadActor(a: Actor, saved: SavedActor): boolean {
-  a.up = saved.up;
-  a.incarnation = saved.incarnation;
+  a.mailbox.up = saved.up;
+  a.mailbox.incarnation = saved.incarnation;
   a.blame = saved.blame;
   const { names = a.partNames, parts } = saved;
   let whole = true;

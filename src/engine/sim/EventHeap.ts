@@ -1,72 +1,96 @@
 import { emptyArray } from './emptyArray.ts';
 import type { SimEvent } from './SimEvent.ts';
+import { NOTHING } from './SimEvent.ts';
 
-/** A binary heap of entries by (time, sequence). A typed array repeats the times, for fast reads. */
+/**
+ * A binary heap of entries by (time, sequence). An entry stays in its slot, and only numbers move:
+ * each move of a reference would cost a write barrier of the garbage collector.
+ */
 export class EventHeap {
   /** Time of the first entry; Infinity when there is none. Only the heap changes it. */
   firstAt = Infinity;
-  #times = new Float64Array(16);
-  #entries: SimEvent[] = emptyArray();
+  #size = 0;
+  #times = new Float64Array(0);
+  /** The slots in heap order, followed by the free ones. */
+  #order = new Int32Array(0);
+  readonly #slots: SimEvent[] = emptyArray();
 
-  /** All entries, beginning with the one that `pop` returns next. */
-  get entries(): readonly SimEvent[] {
-    return this.#entries;
+  /** Sequence of the first entry; Infinity when there is none. */
+  get firstSeq(): number {
+    return this.#size === 0 ? Infinity : this.#seqAt(0);
+  }
+
+  /** Returns all entries, in no particular order. */
+  entries(): SimEvent[] {
+    const all = this.#slots.slice(0, this.#size);
+    for (let i = 0; i < all.length; i++) all[i] = this.#slots[this.#order[i]!]!;
+    return all;
   }
 
   push(e: SimEvent): void {
-    const entries = this.#entries;
-    if (entries.length === this.#times.length) this.#grow();
+    if (this.#size === this.#slots.length) this.#grow();
     const times = this.#times;
-    const { at, seq } = e;
-    let i = entries.push(e) - 1;
+    const order = this.#order;
+    const { at } = e;
+    let i = this.#size++;
+    const slot = order[i]!;
+    this.#slots[slot] = e;
     while (i > 0) {
       const p = (i - 1) >> 1;
       const above = times[p]!;
-      if (above < at || (above === at && entries[p]!.seq < seq)) break;
+      if (above < at || (above === at && this.#seqAt(p) < e.seq)) break;
       times[i] = above;
-      entries[i] = entries[p]!;
+      order[i] = order[p]!;
       i = p;
     }
     times[i] = at;
-    entries[i] = e;
+    order[i] = slot;
     this.firstAt = times[0]!;
   }
 
   pop(): SimEvent | undefined {
-    const entries = this.#entries;
-    const last = entries.pop();
-    const n = entries.length;
-    if (n === 0) {
-      this.firstAt = Infinity;
-      return last;
-    }
-    const first = entries[0];
+    if (this.#size === 0) return undefined;
+    const n = --this.#size;
     const times = this.#times;
+    const order = this.#order;
+    const slot = order[0]!;
     const at = times[n]!;
     let i = 0;
     for (let c = 1; c < n; c = 2 * i + 1) {
       const right = c + 1 < n ? times[c + 1]! : Infinity;
-      if (right < times[c]! || (right === times[c] && entries[c + 1]!.seq < entries[c]!.seq)) c++;
+      if (right < times[c]! || (right === times[c] && this.#seqAt(c + 1) < this.#seqAt(c))) c++;
       const least = times[c]!;
-      if (at < least || (at === least && last!.seq < entries[c]!.seq)) break;
+      if (at < least || (at === least && this.#seqAt(n) < this.#seqAt(c))) break;
       times[i] = least;
-      entries[i] = entries[c]!;
+      order[i] = order[c]!;
       i = c;
     }
     times[i] = at;
-    entries[i] = last!;
-    this.firstAt = times[0]!;
+    order[i] = order[n]!;
+    order[n] = slot;
+    this.firstAt = n === 0 ? Infinity : times[0]!;
+    const first = this.#slots[slot];
+    this.#slots[slot] = NOTHING;
     return first;
   }
 
   clear(): void {
-    this.#entries = emptyArray();
+    this.#slots.fill(NOTHING);
+    this.#size = 0;
     this.firstAt = Infinity;
   }
 
+  #seqAt(i: number): number {
+    return this.#slots[this.#order[i]!]!.seq;
+  }
+
   #grow(): void {
-    const times = new Float64Array(this.#times.length * 2);
+    const times = new Float64Array(Math.max(16, 2 * this.#size));
+    const order = new Int32Array(times.length);
     times.set(this.#times);
+    order.set(this.#order);
+    for (let i = this.#size; i < order.length; i++) order[i] = this.#slots.push(NOTHING) - 1;
     this.#times = times;
+    this.#order = order;
   }
 }

@@ -38,7 +38,7 @@ export class EventQueue {
   }
 
   save(): QueueRoot {
-    return { entries: this.#later.entries.concat(this.#soon.entries) };
+    return { entries: this.#later.entries().concat(this.#soon.entries()) };
   }
 
   load(saved: QueueRoot): void {
@@ -56,6 +56,6 @@ export class EventQueue {
     const soon = this.#soon;
     const later = this.#later;
     if (soon.firstAt !== later.firstAt) return soon.firstAt < later.firstAt ? soon : later;
-    return (soon.entries[0]?.seq ?? Infinity) < (later.entries[0]?.seq ?? Infinity) ? soon : later;
+    return soon.firstSeq < later.firstSeq ? soon : later;
   }
 }

@@ -44,6 +44,8 @@ export class PMap<K extends string | number, V> {
   /** The leaf and index of the last search. A write usually follows a read of the same key. */
   #leaf: TreeNode<K, V> = EMPTY;
   #at = 0;
+  /** The key of the last search, if it was absent and the map has not changed since. */
+  #missed: K | undefined;
   /** Number of entries; only the map changes it. */
   size = 0;
   #version = 0;
@@ -195,6 +197,7 @@ export class PMap<K extends string | number, V> {
   #find(key: K): boolean {
     const last = this.#leaf.k;
     if (this.#at < last.length && last[this.#at] === key) return true;
+    if (key === this.#missed) return false;
     for (let n = this.#root; ;) {
       const i = upper(n.k, key);
       if (n.c) n = n.c[i > 0 ? i - 1 : 0]!;
@@ -202,6 +205,7 @@ export class PMap<K extends string | number, V> {
         const found = i > 0 && n.k[i - 1] === key;
         this.#leaf = n;
         this.#at = found ? i - 1 : i;
+        this.#missed = found ? undefined : key;
         return found;
       }
     }
@@ -209,8 +213,7 @@ export class PMap<K extends string | number, V> {
 
   /** Returns the leaf that `#find` has just found for a key, ready to be edited. */
   #ownLeaf(key: K): TreeNode<K, V> {
-    this.#version++;
-    this.#snapped = undefined;
+    this.#changed();
     // The nodes above an owned leaf without a hash are owned and have no hash either.
     const n = this.#leaf;
     return n.e === this.#epoch && n.h === null ? n : this.#ownPath(key);
@@ -241,6 +244,7 @@ export class PMap<K extends string | number, V> {
   #changed(): void {
     this.#version++;
     this.#snapped = undefined;
+    this.#missed = undefined;
   }
 
   #own(n: TreeNode<K, V>): TreeNode<K, V> {

@@ -7,6 +7,7 @@ import type { ConnectionsRoot, Stream, Unacked } from './Connections.ts';
 import { TCP } from './Connections.ts';
 import type { Hash } from './hash.ts';
 import { chain, hashHex, hashString, hashValue } from './hash.ts';
+import type { Mailbox } from './Mailbox.ts';
 import { Network } from './Network.ts';
 import type { PMapRoot } from './PMap.ts';
 import type { PrngState } from './Prng.ts';
@@ -37,7 +38,7 @@ export interface Keyframe {
 const RETRY = -1;
 
 /** Returns a connection's name. */
-function keyOf(from: Actor, to: Actor, stream: Stream): string {
+function keyOf(from: Mailbox, to: Mailbox, stream: Stream): string {
   return `${from.id}>${to.id}${stream.name}`;
 }
 
@@ -61,6 +62,7 @@ export class Simulation {
   #caused = 0;
   #lifecycle = 0;
   readonly #actors: Actor[] = [];
+  readonly #mailboxes: Mailbox[] = [];
   readonly #saves = new ActorSaves();
   readonly #byName = new Map<string, Actor>();
 
@@ -112,19 +114,20 @@ export class Simulation {
     return this.#actors;
   }
 
-  /** Called by `Actor`: gives it its index. */
-  register(actor: Actor): number {
+  /** Is called by the constructor of `Actor`. */
+  register(actor: Actor): void {
     if (this.#byName.has(actor.name)) throw new Error(`${actor.name} exists`);
     this.#byName.set(actor.name, actor);
     this.#actors.push(actor);
+    this.#mailboxes.push(actor.mailbox);
     this.#lifecycle++;
-    return this.#actors.length - 1;
   }
 
   /** Drops the processes registered after the first `n`; a keyframe without them is loaded next. */
   truncate(n: number): void {
     this.#saves.close(this.#actors);
     this.#saves.truncate(n);
+    this.#mailboxes.splice(n);
     for (const a of this.#actors.splice(n)) this.#byName.delete(a.name);
   }
 
@@ -141,8 +144,8 @@ export class Simulation {
   start(actor: Actor): void {
     if (actor.up) return;
     this.#saves.touch(actor);
-    actor.up = true;
-    actor.incarnation++;
+    actor.mailbox.up = true;
+    actor.mailbox.incarnation++;
     actor.blame = 0;
     this.#lifecycle++;
     for (const p of actor.parts.values()) p.onStart?.();
@@ -153,7 +156,7 @@ export class Simulation {
     if (!actor.up) return;
     this.#saves.touch(actor);
     for (const p of actor.parts.values()) p.onStop?.(how);
-    actor.up = false;
+    actor.mailbox.up = false;
     actor.blame = this.#root;
     if (how === 'power' && !this.network.perfect) this.#forgetUnsent(actor);
     this.#lifecycle++;
@@ -169,15 +172,24 @@ export class Simulation {
    * command's chain ends.
    */
   schedule(actor: Actor, at: SimTime, what: string, data: unknown): number {
-    const tick = this.#root !== 0 && data === undefined && this.#current.what === what;
-    if (!tick || this.#current.to !== actor.id) {
-      return this.#push(at, actor, what, data);
-    }
-    const root = this.#root;
-    this.#root = 0;
-    const seq = this.#push(at, actor, what, data);
-    this.#root = root;
-    return seq;
+    const { id, incarnation } = actor.mailbox;
+    const last = this.#current;
+    const isTick = this.#root !== 0 && data === undefined && last.what === what && last.to === id;
+    const root = isTick ? 0 : this.#root;
+    if (root !== 0) this.#caused++;
+    this.queue.push({
+      at,
+      seq: ++this.#seq,
+      to: id,
+      inc: incarnation,
+      what,
+      data,
+      cause: this.#cause,
+      root,
+      from: id,
+      bounce: undefined,
+    });
+    return this.#seq;
   }
 
   /**
@@ -185,8 +197,8 @@ export class Simulation {
    * one connection arrive in their order; lost ones are retransmitted.
    */
   send(
-    from: Actor,
-    to: Actor,
+    from: Mailbox,
+    to: Mailbox,
     { what, data }: Pick<SimEvent, 'what' | 'data'>,
     o?: SendOptions,
   ): number {
@@ -223,7 +235,7 @@ export class Simulation {
   /** Closes the connection between two processes and drops its undelivered messages. */
   hangUp(a: Actor, b: Actor): void {
     if (this.network.perfect) return;
-    for (const key of [keyOf(a, b, TCP), keyOf(b, a, TCP)]) {
+    for (const key of [keyOf(a.mailbox, b.mailbox, TCP), keyOf(b.mailbox, a.mailbox, TCP)]) {
       this.#drop(this.network.connections.close(key));
     }
   }
@@ -301,15 +313,15 @@ export class Simulation {
       return true;
     }
     if (e.root !== 0) this.#caused--;
-    const actor = this.#actors[e.to]!;
+    const mailbox = this.#mailboxes[e.to]!;
     this.#current = e;
     this.#cause = e.seq;
     this.#root = e.root;
-    if (!actor.up || actor.incarnation !== e.inc) this.#undeliverable(e, actor);
+    if (!mailbox.up || mailbox.incarnation !== e.inc) this.#undeliverable(e, this.#actors[e.to]!);
     else {
-      this.#saves.touch(actor);
+      if (this.#saves.isOpen(e.to)) this.#saves.touch(this.#actors[e.to]!);
       try {
-        actor.call(e.what, e.data, e);
+        mailbox.call(e.what, e.data, e);
       } catch (error) {
         this.faults.push({ event: e, error, survived: false });
       }
@@ -411,7 +423,7 @@ export class Simulation {
    * Sends a message while some Links are not perfect, or were not until just now. `e.at` is when it
    * leaves.
    */
-  #carry(e: SimEvent, from: Actor, to: Actor, o: SendOptions | undefined): number {
+  #carry(e: SimEvent, from: Mailbox, to: Mailbox, o: SendOptions | undefined): number {
     const { connections } = this.network;
     connections.settle(this.#now, this.network.links.size === 0);
     const stream = o?.stream ?? TCP;
@@ -471,25 +483,5 @@ export class Simulation {
   #forgetUnsent(actor: Actor): void {
     const { connections } = this.network;
     for (const key of connections.from(actor.id)) this.#drop(connections.close(key));
-  }
-
-  /** Queues a step of an actor for itself. */
-  #push(at: SimTime, actor: Actor, what: string, data: unknown): number {
-    const seq = ++this.#seq;
-    const root = this.#root;
-    if (root !== 0) this.#caused++;
-    this.queue.push({
-      at,
-      seq,
-      to: actor.id,
-      inc: actor.incarnation,
-      what,
-      data,
-      cause: this.#cause,
-      root,
-      from: actor.id,
-      bounce: undefined,
-    });
-    return seq;
   }
 }

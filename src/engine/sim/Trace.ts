@@ -65,6 +65,7 @@ class Ring {
   /** End of the stored rows, including those after `written`. */
   #newest = 0;
 
+  /** `rows` is a power of two. */
   constructor(rows: number) {
     this.#n = rows;
     this.#numbers = new Float64Array(rows * 6);
@@ -75,7 +76,7 @@ class Ring {
   }
 
   add(e: Traced, at: SimTime, until: SimTime, info: TraceInfo): void {
-    const i = this.written % this.#n;
+    const i = this.written & (this.#n - 1);
     const f = this.#numbers;
     const u = this.#small;
     let k = i * 6;

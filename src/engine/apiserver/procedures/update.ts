@@ -107,7 +107,7 @@ function askedOf(
     : applyPatch(c.request, data.patch, target(c, e, old), bodyOf(c, e));
   if ('code' in patched) return patched;
   const object = isApply(data.patch) ? patched.object : asStored(c, e, patched.object);
-  return placed(c, { ...patched, object });
+  return placed(c, { object, warnings: patched.warnings });
 }
 
 /** Checks that the sent or patched object has the path's namespace and name. */
@@ -117,7 +117,7 @@ function placed(c: RequestContext, patched: Asked): Asked | ApiResponse {
   const refusal = checkName(object, c.info.name);
   if (refusal) return warned(refusal, patched.warnings);
   const when = c.request.method === 'PATCH' ? ' after mutating admission happens' : '';
-  return onceOwned({ ...patched, object }, when);
+  return onceOwned({ object, warnings: patched.warnings }, when);
 }
 
 /** Treats the uid in a PUT's object as a precondition. */

@@ -230,7 +230,7 @@ export class Store {
     const s = this.#s;
     const { kv, prev } = change;
     if (kv.lease !== prev?.lease) {
-      if (prev) s.leaseKeys.delete(`${prev.lease}/${kv.key}`);
+      if (prev?.lease) s.leaseKeys.delete(`${prev.lease}/${kv.key}`);
       if (kv.lease !== 0) s.leaseKeys.set(`${kv.lease}/${kv.key}`, true);
     }
     s.kvs.set(kv.key, kv);

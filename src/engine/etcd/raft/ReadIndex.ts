@@ -52,10 +52,12 @@ export class ReadIndex {
   confirm(from: number, context: number): void {
     const s = this.#state;
     if (s.reads.length === 0) return;
-    const acked = s.reads.map((r) =>
-      r.context <= context && !r.acks.includes(from) ? { ...r, acks: [...r.acks, from] } : r,
-    );
-    s.reads = acked.filter((r) => r.acks.length < this.#host.quorum);
-    for (const r of acked) if (r.acks.length >= this.#host.quorum) this.#host.answerRead(r);
+    const { reads } = s;
+    const isNew = (r: PendingRead): boolean => r.context <= context && !r.acks.includes(from);
+    const done = reads.filter((r) => isNew(r) && r.acks.length + 1 >= this.#host.quorum);
+    s.reads = reads
+      .filter((r) => !done.includes(r))
+      .map((r) => (isNew(r) ? { ...r, acks: [...r.acks, from] } : r));
+    for (const r of done) this.#host.answerRead(r);
   }
 }

@@ -9,11 +9,11 @@ import { MS, SECOND } from '../../sim/time.ts';
 import { imageCode } from '../imageCode.ts';
 import type { Reply, ServerRequest, Upstream } from '../programs/Program.ts';
 import { beginRequest } from './beginRequest.ts';
-import type { Output } from './containerLog.ts';
 import { writtenLines } from './containerLog.ts';
 import type { CriAnswer, CriAsked, CriCall } from './Cri.ts';
 import { fakeOf, phaseOf } from './fakes.ts';
 import { AREA } from './files/Disk.ts';
+import type { Periodic } from './ProbeLogs.ts';
 import type { Bound, Programs } from './Programs.ts';
 import { isSystemImage } from './Programs.ts';
 import type { RuntimeView } from './RuntimeView.ts';
@@ -25,8 +25,8 @@ type Connect = Extract<CriCall, { call: 'connect' }>;
 export interface Reached {
   readonly answer: Pick<CriAnswer, 'status' | 'error'>;
   readonly delayUs: number;
-  /** Connects again with this result. Does nothing and returns false when the result may differ. */
-  readonly repeat?: () => boolean;
+  /** Is true when further probes get the same result and change nothing until `inputs` change. */
+  readonly repeats?: boolean;
 }
 
 /** A request whose server waits for a request of its own. */
@@ -38,7 +38,7 @@ interface Waiting {
 }
 
 const REFUSED: Reached = { answer: { error: 'connection refused' }, delayUs: 0 };
-const OPEN: Reached = { answer: { status: 0 }, delayUs: 0 };
+const OPEN: Reached = { answer: { status: 0 }, delayUs: 0, repeats: true };
 const OK: HttpResponse = { status: 200, server: '', body: 'OK\n' };
 const CLOSED: HttpResponse = { status: 0, server: '', body: '' };
 
@@ -78,7 +78,6 @@ export class Listeners implements PodServers {
   readonly #actor: Actor;
   readonly #runtime: RuntimeView;
   readonly #programs: Programs;
-  #remote: { readonly version: number } | undefined;
 
   constructor(actor: Actor, runtime: RuntimeView, programs: Programs) {
     this.#actor = actor;
@@ -113,7 +112,7 @@ export class Listeners implements PodServers {
    * Returns the result of a probe. It is undefined when it needs a request on the network;
    * the probe then needs `connect`.
    */
-  reach(call: Connect): Reached | undefined {
+  reach(call: Connect, probe?: Periodic): Reached | undefined {
     if (this.#leavesPod(call)) return undefined;
     const bound = this.#probed(call);
     if (!bound) return REFUSED;
@@ -121,9 +120,21 @@ export class Listeners implements PodServers {
     const reply = this.#reply(bound, this.#probeRequest(call));
     if (reply.upstream) return undefined;
     const { answer, delayUs } = reachedBy(reply, call.timeoutUs);
-    this.#apply(bound, reply);
-    if (!reply.cacheable || reply.notModelled) return { answer, delayUs };
-    return { answer, delayUs, repeat: this.#repetition(bound.container, writtenLines(reply)) };
+    const { probeLogs, state } = this.#runtime.processes;
+    // An attached session needs each line when it is written.
+    const isFixed = reply.cacheable && !reply.notModelled && state.sessions.size === 0;
+    const repeats = probe !== undefined && isFixed === true && delayUs === 0;
+    if (!repeats || !probeLogs.continues(probe, bound.container, writtenLines(reply))) {
+      this.#apply(bound, reply);
+    }
+    return { answer, delayUs, repeats };
+  }
+
+  /** Returns the maps whose changes can affect `reach`. */
+  inputs(): readonly { readonly version: number }[] {
+    const { state, files, processes } = this.#runtime;
+    const remote = files.diskOf(AREA.remote).entries;
+    return [state.servers, state.specs, state.disk, remote, processes.state.sessions];
   }
 
   /** Handles the kubelet's call `connect`. */
@@ -155,23 +166,6 @@ export class Listeners implements PodServers {
   #answer(asked: CriAsked, { answer, delayUs }: Reached): void {
     if (delayUs === 0) this.#runtime.answer(asked, answer);
     else this.#actor.after(delayUs, 'processes.connected', { asked, answer });
-  }
-
-  #repetition(container: string, lines: readonly Output[]): () => boolean {
-    const version = this.#version();
-    return () => {
-      if (version !== this.#version()) return false;
-      this.#actor.sim.changes(this.#actor);
-      if (lines.length > 0) this.#runtime.processes.log(container, lines);
-      return true;
-    };
-  }
-
-  /** Increases with every change that can affect a reply. */
-  #version(): number {
-    const { state, files } = this.#runtime;
-    this.#remote ??= files.diskOf(AREA.remote).entries;
-    return state.servers.version + state.specs.version + state.disk.version + this.#remote.version;
   }
 
   /** Returns whether a call has a `host` other than the loopback address of a Pod on the host network. */

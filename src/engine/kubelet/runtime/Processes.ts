@@ -21,6 +21,8 @@ import type { ContainerSystemState } from './process/ContainerSystemState.ts';
 import { EMPTY_SYSTEM } from './process/ContainerSystemState.ts';
 import type { Session } from './process/Sessions.ts';
 import { containerOfSession, Sessions } from './process/Sessions.ts';
+import type { Series } from './ProbeLogs.ts';
+import { ProbeLogs } from './ProbeLogs.ts';
 import type { RuntimeContainer } from './RuntimePod.ts';
 
 type Stop = Extract<CriCall, { call: 'stopContainer' }>;
@@ -44,6 +46,7 @@ export class Processes implements Part {
     systems: new PMap<string, ContainerSystemState>(),
     sessions: new PMap<string, Session>(),
     logs: new PMap<string, readonly LogRun[]>(),
+    series: new PMap<string, Series>(),
     /** Calls that stop a container and wait for its end. */
     stopping: new PMap<string, readonly { readonly asked: CriAsked }[]>(),
     execs: 0,
@@ -70,6 +73,7 @@ export class Processes implements Part {
     wake: (d: { id: string }) => this.#continueConverted(d.id),
     netDone: (d: Finished) => this.#continueConverted((d.data as ProcessRef).id),
   };
+  readonly probeLogs: ProbeLogs;
   readonly #actor: Actor;
   readonly #runtime: Containerd;
   readonly #sessions: Sessions;
@@ -80,6 +84,7 @@ export class Processes implements Part {
   constructor(actor: Actor, runtime: Containerd) {
     this.#actor = actor;
     this.#runtime = runtime;
+    this.probeLogs = new ProbeLogs(actor, this.state);
     this.#sessions = new Sessions(actor, this.state.sessions, (a, answer) =>
       runtime.answer(a, answer),
     );
@@ -106,12 +111,12 @@ export class Processes implements Part {
 
   /** Returns the log of a container, oldest line first. */
   logOf(id: string): readonly LogLine[] {
-    return linesOf(this.state.logs.get(id) ?? []);
+    return linesOf(this.probeLogs.runsOf(id));
   }
 
   /** Returns whether a container has written more than is kept. */
   isLogCut(id: string): boolean {
-    return isCut(this.state.logs.get(id) ?? []);
+    return isCut(this.probeLogs.runsOf(id));
   }
 
   /** Writes a server's output to the container's log and to the sessions that are attached. */

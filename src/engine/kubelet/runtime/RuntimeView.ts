@@ -1,6 +1,6 @@
 import type { PMap } from '../../sim/PMap.ts';
 import type { Server, Written } from '../programs/Program.ts';
-import type { Output } from './containerLog.ts';
+import type { ProbeLogs } from './ProbeLogs.ts';
 import type { CriAnswer, CriAsked, NewContainer } from './Cri.ts';
 import type { MachineFiles } from './files/MachineFiles.ts';
 import type { RuntimeContainer, RuntimePod } from './RuntimePod.ts';
@@ -26,7 +26,8 @@ export interface RuntimeView {
     usageFiles(container: string): Readonly<Record<string, string>>;
   };
   readonly processes: {
-    log(container: string, lines: readonly Output[]): void;
+    readonly probeLogs: ProbeLogs;
+    readonly state: { readonly sessions: { readonly size: number; readonly version: number } };
     signal(container: string, pid: number, name: 'TERM'): void;
     /** Passes a request to the `nc -l` that waits for it. */
     resume(container: string, pid: number, request: string): void;

@@ -94,6 +94,11 @@ export function withLines(
   return all.length > log.length ? all.slice(-LINES_MAX - OPEN) : all;
 }
 
+/** Returns the log with entries appended. */
+export function withRuns(log: readonly LogRun[], runs: readonly LogRun[]): readonly LogRun[] {
+  return log.concat(runs).slice(-LINES_MAX - OPEN);
+}
+
 /** Returns whether a log had more lines than are kept. */
 export function isCut(log: readonly LogRun[]): boolean {
   return log.reduce((sum, r) => sum + r.times, 0) > LINES_MAX;

@@ -1,0 +1,43 @@
+import type { SimEvent } from './SimEvent.ts';
+
+/** A step of a component. `data` is the entry's plain data; its shape depends on the handler. */
+export type Handler = (data: never, e: SimEvent) => void;
+
+/** For each binary, the index that a handler's name has in the tables of all its processes. */
+const handlerIndexes = new Map<string, Map<string, number>>();
+
+/**
+ * The fields of an `Actor` that the event loop reads for every entry. They have a class of their
+ * own because V8 reads a field slowly where it meets twenty subclasses.
+ */
+export class Mailbox {
+  readonly id: number;
+  readonly machine: string;
+  up = false;
+  incarnation = 0;
+  readonly #indexes: Map<string, number>;
+  /** The handlers that have been called so far. */
+  readonly #table: (Handler | undefined)[] = [];
+  readonly #find: (what: string) => Handler;
+
+  constructor(id: number, machine: string, binary: string, find: (what: string) => Handler) {
+    this.id = id;
+    this.machine = machine;
+    this.#find = find;
+    this.#indexes = handlerIndexes.get(binary) ?? new Map<string, number>();
+    handlerIndexes.set(binary, this.#indexes);
+  }
+
+  /** Calls the handler `<part>.<handler>`. */
+  call(what: string, data: unknown, e: SimEvent): void {
+    const index = this.#indexes.get(what);
+    const handler = (index === undefined ? undefined : this.#table[index]) ?? this.#add(what);
+    handler(data as never, e);
+  }
+
+  #add(what: string): Handler {
+    const index = this.#indexes.get(what) ?? this.#indexes.size;
+    this.#indexes.set(what, index);
+    return (this.#table[index] = this.#find(what));
+  }
+}
