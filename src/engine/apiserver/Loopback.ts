@@ -90,7 +90,7 @@ export class Loopback implements Part {
     this.state.policy = false;
     this.state.waiting.clear();
     this.state.fromNetwork.clear();
-    this.#actor.after(SECOND - this.#actor.prng.int(SPREAD_US), 'api.namespaces', undefined);
+    this.#actor.after(SECOND + this.#actor.prng.int(SPREAD_US), 'api.namespaces', undefined);
     this.#actor.after(2 * SECOND, 'api.renew', undefined);
   }
 
