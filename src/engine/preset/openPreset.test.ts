@@ -271,13 +271,13 @@ describe('a preset', () => {
     expect(named.sort()).toEqual(list('pods', 'default', large).map((p) => p.metadata!.name));
   });
 
-  it('[LG9] taints the first node of a lost zone before the last one is marked', () => {
-    const large = openPreset(configOf({ nodes: 180, pods: 720, services: 1 }));
+  it('[LG9] taints a node of a lost zone every 10 s while the others are being marked', () => {
+    const large = openPreset(configOf({ nodes: 90, pods: 2700, services: 1 }));
     fault({ kind: 'stop', target: 'zone=zone-b', how: 'power' }, large);
-    run(68, large);
+    run(85, large);
     const nodes = list('nodes', '', large).map((n) => JSON.stringify(n));
-    expect(nodes.filter((n) => n.includes('NodeStatusUnknown')).length).toBeLessThan(50);
-    expect(nodes.some((n) => n.includes('NoExecute'))).toBe(true);
+    expect(nodes.filter((n) => n.includes('NodeStatusUnknown')).length).toBeLessThan(30);
+    expect(nodes.filter((n) => n.includes('NoExecute')).length).toBeOneOf([3, 4, 5]);
   });
 
   it('[LG7] spreads Pods evenly and refuses what exceeds a limit', () => {

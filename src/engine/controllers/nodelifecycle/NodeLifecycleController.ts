@@ -71,7 +71,7 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
         monitor: () => this.#monitor(),
         taints: () => this.#taintWaiting(),
         marked: (s: Step<Node>) => this.#marked(s.key, s.data),
-        podMarked: (s: Step<Pod>) => this.#podMarked(s.data),
+        podMarked: (s: Step<readonly Pod[]>) => this.#podMarked(s),
         change: (s: Step<Tainting>) => this.#change(s),
       },
     });
@@ -265,7 +265,7 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
     const [what, name] = split(key);
     if (what === 'pod') {
       const pod = this.#pods.get(name);
-      if (pod) this.#markNotReady(key, pod);
+      if (pod) this.#markNotReady(key, [pod]);
       return;
     }
     const node = this.#nodes.get(name);
@@ -341,20 +341,27 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
     this.#taintBasedEviction(old, 'Unknown');
     if (readyOf(old)?.status !== 'True') return;
     this.#nodeEvent(old, 'NodeNotReady', `Node ${name} status is now: NodeNotReady`);
-    for (const pod of this.#pods.byIndex('node', name)) this.#markNotReady(key, pod);
+    this.#markNotReady(key, this.#pods.byIndex('node', name));
   }
 
-  #markNotReady(key: string, pod: Pod): void {
-    const ready = podConditionOf(pod, 'Ready');
-    if (!ready || ready.status === 'False') return;
+  /**
+   * Updates Pods one after the other, which leaves room for taints within the client's rate limit.
+   * Models: pkg/controller/util/node MarkPodsNotReady
+   */
+  #markNotReady(key: string, pods: readonly Pod[]): void {
+    const data = pods.filter((p) => (podConditionOf(p, 'Ready')?.status ?? 'False') !== 'False');
+    const [pod] = data;
+    if (!pod) return;
+    const ready = podConditionOf(pod, 'Ready')!;
     const conditions = withPodCondition(pod, { ...ready, status: 'False' }, this.actor.now);
     const body = { ...pod, status: { ...pod.status, conditions } } as Pod;
     const path = `/api/v1/namespaces/${pod.metadata?.namespace}/pods/${pod.metadata?.name}/status`;
-    this.update(key, path, body, { then: 'podMarked', data: pod, tolerate: [404] });
+    this.update(key, path, body, { then: 'podMarked', failed: 'podMarked', data, tolerate: [404] });
   }
 
-  #podMarked(pod: Pod): void {
-    this.event(pod, 'Warning', 'NodeNotReady', 'Node is not ready');
+  #podMarked({ key, response, data: [pod, ...rest] }: Step<readonly Pod[]>): void {
+    if (response.code !== 404) this.event(pod!, 'Warning', 'NodeNotReady', 'Node is not ready');
+    this.#markNotReady(key, rest);
   }
 }
 
