@@ -34,13 +34,17 @@ export class ScoreColumn {
     const { plugin } = this;
     const isZero = plugin.scoresZero?.(pod);
     if (isZero && this.#zeros?.raw.length === nodes.length) return this.#zeros;
-    const score = (n: NodeInfo) => plugin.score!(cycle, pod, n);
-    const memo = plugin.inputs && this.#memos.for(plugin.inputs(pod));
-    const raw = memo ? memo.map(nodes, score) : nodes.map(score);
+    const raw = isZero ? nodes.map(() => 0) : this.#raw(cycle, pod, nodes);
     const normalized = plugin.normalize ? raw.slice() : raw;
     plugin.normalize?.(cycle, pod, normalized, nodes);
     const scores = { plugin: plugin.name, weight: this.#weight, raw, normalized };
     if (isZero) this.#zeros = scores;
     return scores;
+  }
+
+  #raw(cycle: CycleState, pod: PodInfo, nodes: readonly NodeInfo[]): number[] {
+    const { plugin } = this;
+    const score = (n: NodeInfo) => plugin.score!(cycle, pod, n);
+    return plugin.inputs ? this.#memos.for(plugin.inputs(pod)).map(nodes, score) : nodes.map(score);
   }
 }

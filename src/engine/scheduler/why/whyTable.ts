@@ -1,6 +1,7 @@
 import { findNodes } from '../findNodes.ts';
 import type { PluginScores } from '../framework/ScoreColumn.ts';
 import { fitError } from '../framework/Diagnosis.ts';
+import type { NodeInfo } from '../framework/NodeInfo.ts';
 import { isStatus } from '../framework/Plugin.ts';
 import type { PluginStatus } from '../framework/PluginStatus.ts';
 import { SKIP } from '../framework/PluginStatus.ts';
@@ -45,8 +46,9 @@ function put(groups: Groups, s: PluginStatus, node: number): void {
   else groups.set(s, [node]);
 }
 
-/** Runs every filter on every node independently. */
-function independent(fork: SchedulerFork, pod: PodInfo) {
+/** Runs every filter independently on the nodes of these indices. */
+function independent(fork: SchedulerFork, pod: PodInfo, indices: readonly number[]) {
+  const { nodes } = fork.cache;
   const f = fork.framework(pod)!;
   const cycle = f.newCycle();
   const skipped: string[] = [];
@@ -61,14 +63,20 @@ function independent(fork: SchedulerFork, pod: PodInfo) {
     .filter((p) => !dead.has(p.name))
     .map((p) => {
       const groups: Groups = new Map();
-      fork.cache.nodes.forEach((n, i) => {
-        const s = p.filter!(cycle, pod, n);
+      for (const i of indices) {
+        const s = p.filter!(cycle, pod, nodes[i]!);
         if (s) put(groups, s, i);
-      });
+      }
       const refused = [...groups].map(([status, nodes]) => ({ status, nodes }));
       return { plugin: p.name, refused };
     });
   return { skipped, preFilter, filters };
+}
+
+function indicesIn(all: readonly NodeInfo[], some: readonly NodeInfo[]): number[] {
+  const positions = new Int32Array(all.reduce((max, n) => Math.max(max, n.index), 0) + 1);
+  all.forEach((n, i) => (positions[n.index] = i));
+  return some.map((n) => positions[n.index]!);
 }
 
 /** The whole table of a Pod on a fork; undefined when no profile schedules it. */
@@ -76,21 +84,24 @@ export function whyTable(fork: SchedulerFork, pod: PodInfo): WhyTable | undefine
   const f = fork.framework(pod);
   if (!f) return undefined;
   const { nodes } = fork.cache;
-  const index = new Map(nodes.map((n, i) => [n.name, i]));
   const gate = f.runPreEnqueue(pod);
   const cycle = f.newCycle();
   const found = findNodes(f, cycle, pod);
-  const fits = new Set(found.feasible.map((n) => n.name));
+  const feasible = indicesIn(nodes, found.feasible);
+  const fits = new Uint8Array(nodes.length);
+  for (const i of feasible) fits[i] = 1;
+  // A node that fits has passed every filter.
+  const others = [...nodes.keys()].filter((i) => !fits[i]);
   const rating = found.feasible.length > 0 ? rateNodes(f, cycle, pod, found.feasible) : undefined;
   return {
     nodes: nodes.map((n) => n.name),
     ...(gate ? { gate } : {}),
-    ...independent(fork, pod),
-    first: nodes.map((n) => (fits.has(n.name) ? undefined : found.diagnosis.statusOf(n.name))),
-    feasible: found.feasible.map((n) => index.get(n.name)!),
+    ...independent(fork, pod, others),
+    first: nodes.map((n, i) => (fits[i] ? undefined : found.diagnosis.statusOf(n.name))),
+    feasible,
     scores: rating?.scores ?? [],
     total: rating?.total ?? [],
-    best: rating?.best.map((i) => index.get(found.feasible[i]!.name)!) ?? [],
+    best: rating?.best.map((i) => feasible[i]!) ?? [],
     message: rating ? '' : fitError(found.diagnosis, nodes.length),
   };
 }

@@ -74,7 +74,9 @@ export function requestedOf(
 
 /** Whether a Pod requests none of the resources. */
 export function asksNothing(pod: PodInfo, resources: readonly string[]): boolean {
-  return resources.every((name) => podAmount(pod, name, true) === 0);
+  for (let i = 0; i < resources.length; i++)
+    if (podAmount(pod, resources[i]!, true) !== 0) return false;
+  return true;
 }
 
 type Scorer = (pod: PodInfo, node: NodeInfo) => number;
@@ -89,14 +91,14 @@ function most({ requested, allocatable }: Allocation): number {
 }
 
 function weightedMean(strategy: ScoringStrategy, of: (a: Allocation) => number): Scorer {
-  const { resources } = strategy;
+  const resources = strategy.resources.map(({ name, weight }) => ({ name, weight, real: false }));
   const amount = { allocatable: 0, allocated: 0, requested: 0 };
   return (pod, node) => {
     let sum = 0;
     let weight = 0;
     for (let i = 0; i < resources.length; i++) {
       const r = resources[i]!;
-      readAmount(amount, pod, node, { name: r.name, real: false });
+      readAmount(amount, pod, node, r);
       if (amount.allocatable === 0) continue;
       sum += of(amount) * r.weight;
       weight += r.weight;

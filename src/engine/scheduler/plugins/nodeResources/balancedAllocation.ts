@@ -30,6 +30,7 @@ function evenness(shares: readonly number[], n: number): number {
  */
 export function balancedAllocation(_: Handle, args: BalancedAllocationArgs): Plugin {
   const resources = args.resources.map((r) => r.name);
+  const read = resources.map((name) => ({ name, real: true }));
   const amount = { allocatable: 0, allocated: 0, requested: 0 };
   const before = resources.map(() => 0);
   const after = resources.map(() => 0);
@@ -40,8 +41,8 @@ export function balancedAllocation(_: Handle, args: BalancedAllocationArgs): Plu
     score(__, pod, node) {
       if (asksNothing(pod, resources)) return 0;
       let n = 0;
-      for (const name of resources) {
-        readAmount(amount, pod, node, { name, real: true });
+      for (let i = 0; i < read.length; i++) {
+        readAmount(amount, pod, node, read[i]!);
         const { allocatable, allocated, requested } = amount;
         if (allocatable === 0) continue;
         before[n] = Math.min(1, allocated / allocatable);
