@@ -13,6 +13,7 @@ import type { Present } from './keep/Keeper.ts';
 import { LEFT, OpenRequests } from './OpenRequests.ts';
 import { isLarge } from './overview/isLarge.ts';
 import { Pacer } from './Pacer.ts';
+import { checkRoom } from './presetLimits.ts';
 import type { Profiles } from './profiles.ts';
 import { profileOrder } from './profiles.ts';
 import { QUESTIONS } from './questions.ts';
@@ -277,7 +278,9 @@ export class Host {
   }
 
   #start(id: number, o: Extract<Order, { ask: 'start' }>): unknown {
-    const run = new Run(o.input?.config ?? o.config, undefined, openingProgress(this.#post));
+    const config = o.input?.config ?? o.config;
+    checkRoom(config, this.#profiles.aside);
+    const run = new Run(config, undefined, openingProgress(this.#post));
     run.cluster.sim.trace.level = 'all';
     this.#running = o.paused !== true && !o.input;
     if (o.pace !== undefined) this.#pacer.pace = o.pace;

@@ -3,11 +3,12 @@ import type { ClusterConfig, OnProgress } from '../engine/api/ClusterConfig.ts';
 import type { ClusterKeyframe } from '../engine/Cluster.ts';
 import { Cluster } from '../engine/Cluster.ts';
 import type { PastRow } from '../protocol/rows.ts';
+import { isChange, lastChange } from './lastChange.ts';
 import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
 import type { Moment, RunRecord } from './past/RunRecord.ts';
 import { branchOf, branchRecord } from './past/RunRecord.ts';
-import { GAP_STEPS, presetGap, thinned, thinnedPreset, thinSpans } from './past/thinned.ts';
+import { GAP_STEPS, presetGap, thinned, thinSpans, withPresetKeyframe } from './past/thinned.ts';
 import { openPreset } from '../engine/preset/openPreset.ts';
 
 /**
@@ -20,6 +21,12 @@ export function keyframeSteps(processes: number): number {
 
 /** Branches that are kept beside the present one. */
 const BRANCHES_MAX = 5;
+
+/** A seek in a preset leaves a keyframe this long before its target, for further steps back, µs. */
+const LEAD_US = 3_000_000;
+
+/** Such a keyframe, or one for Undo, is made only when it saves this share of the usual gap. */
+const WORTH = 1 / 16;
 
 /** Where a run continues from. */
 export interface Origin {
@@ -42,6 +49,8 @@ export class Run {
   /** Index of the next recorded command; equals their count at the head. */
   #next = 0;
   #keyframeAt = 0;
+  /** Virtual time at which an extra keyframe is due. */
+  #extraAt = Infinity;
   #version = 0;
   /** Commands are replayed by time, because their step numbers are from another engine. */
   #byTime = false;
@@ -126,7 +135,7 @@ export class Run {
         sim.idleUntil(m.at);
         this.advanceHead();
         return true;
-      }
+      } else if (this.cluster.config.preset) this.#keepIfDue();
     }
     return false;
   }
@@ -170,10 +179,32 @@ export class Run {
     const { sim } = this.cluster;
     if (this.#next < this.#branch.commands.length && !this.#repeat(until)) return false;
     if (!sim.step(until)) return false;
-    const { preset } = this.cluster.config;
-    const gap = preset ? presetGap(preset) : keyframeSteps(sim.actors.length);
-    if (sim.steps - this.#keyframeAt >= gap && !this.inPast) this.keep();
+    this.#keepIfDue();
     return true;
+  }
+
+  /** Makes the periodic keyframes. A preset has few, so it also makes them while it replays. */
+  #keepIfDue(): void {
+    const { sim, config } = this.cluster;
+    const gap = config.preset ? presetGap(config.preset) : keyframeSteps(sim.actors.length);
+    if (sim.steps - this.#keyframeAt >= gap && (config.preset || !this.inPast)) this.keep();
+    if (sim.now < this.#extraAt) return;
+    this.#extraAt = Infinity;
+    this.#keepExtra();
+  }
+
+  #keepExtra(): void {
+    const { sim, config } = this.cluster;
+    if (config.preset && sim.steps - this.#keyframeAt >= WORTH * presetGap(config.preset))
+      this.keep();
+  }
+
+  /** Undo seeks to 1 µs before a change. Makes a keyframe for it and lets this time pass. */
+  #prepareUndo(): void {
+    const { sim } = this.cluster;
+    sim.runUntil(sim.now);
+    this.#keepExtra();
+    sim.runUntil(sim.now + 1);
   }
 
   /** Advances the clock to a time before which nothing is scheduled. */
@@ -183,9 +214,9 @@ export class Run {
 
   /** Executes a command and returns its root. In the past this starts a branch. */
   command(command: ClusterCommand): number {
-    const stamp = this.stamp();
-    if (this.inPast) this.#fork(stamp);
-    this.#branch.commands.push({ command, ...stamp });
+    if (this.inPast) this.#fork(this.stamp());
+    if (this.cluster.config.preset && isChange(command)) this.#prepareUndo();
+    this.#branch.commands.push({ command, ...this.stamp() });
     this.#next++;
     const root = this.cluster.command(command);
     this.#branch.until = this.stamp();
@@ -212,24 +243,35 @@ export class Run {
     const stamp = this.stamp();
     this.advanceHead();
     this.#keyframeAt = stamp.step;
-    const last = this.#branch.keyframes.at(-1);
+    const { preset } = this.cluster.config;
+    const old = this.#branch.keyframes;
+    const last = preset ? old.findLast((k) => !before(stamp, k.stamp)) : old.at(-1);
     if (!this.keepsKeyframes || (last && !before(last.stamp, stamp))) return;
     const marks = this.cluster.sim.trace.marks();
     const cluster = this.cluster.keyframe();
-    const all = [...this.#branch.keyframes, { stamp, cluster, marks, commands: this.#next }];
-    const { preset } = this.cluster.config;
-    this.#branch.keyframes = preset ? thinnedPreset(all, preset) : thinned(all);
+    const made = { stamp, cluster, marks, commands: this.#next };
+    this.#branch.keyframes = preset
+      ? withPresetKeyframe(old, made, preset, lastChange(this))
+      : thinned([...old, made]);
     if (preset) for (const b of this.#others) b.keyframes = b.keyframes.slice(0, 1);
   }
 
-  /** Loads the newest keyframe at or before a time; further steps replay the rest. */
+  /**
+   * Loads the newest keyframe at or before a time; further steps replay the rest. A preset continues
+   * from its current moment when that is nearer.
+   */
   seek(at: number, branch: number | undefined): boolean {
     const to = this.#find(branch ?? this.#branch.id);
     const frame = to?.keyframes.findLast((k) => k.stamp.at <= at) ?? to?.keyframes[0];
     if (!to || !frame) return false;
     if (!this.inPast) this.keep();
+    const { sim, config } = this.cluster;
+    const isNearer =
+      to === this.#branch && this.inPast && frame.stamp.at <= sim.now && sim.now < at;
     this.#leave(to);
-    this.#load(frame);
+    if (config.preset && isNearer) this.#version++;
+    else this.#load(frame);
+    this.#extraAt = at - LEAD_US;
     return true;
   }
 
@@ -287,6 +329,7 @@ export class Run {
   /** Executes the next recorded command. */
   #do(c: RecordedCommand): void {
     const { sim } = this.cluster;
+    if (sim.now < c.at && isChange(c.command)) this.#keepExtra();
     sim.idleUntil(c.at);
     if (c.step !== sim.steps && this.#divergedAt < 0) this.#divergedAt = c.at;
     this.#next++;

@@ -1,3 +1,4 @@
+import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import type { Cluster } from '../engine/Cluster.ts';
 import { hashHex, hashValue } from '../engine/sim/hash.ts';
 import { newestMember } from './newestMember.ts';
@@ -5,6 +6,9 @@ import { Refusal } from './Refusal.ts';
 
 /** The largest presets, in Pods, for operations that process the whole state at once. */
 const PODS_MAX = { snapshot: 2000, preview: 15_000, hash: 2000 };
+
+/** Pods of the presets of all profiles together. A browser ends a tab whose heap reaches 4 GB. */
+const ALL_PODS_MAX = 180_000;
 
 /** Number of etcd's newest changes that the short hash covers. */
 const HASHED_CHANGES = 200;
@@ -20,6 +24,22 @@ export function checkSize(cluster: Cluster, operation: 'snapshot' | 'preview'): 
   throw new Refusal(
     'TooLarge',
     `no ${operation} of a preset with more than ${PODS_MAX[operation]} Pods; ${instead} instead`,
+  );
+}
+
+/** Throws the refusal `TooLarge` when a new cluster does not fit beside those of other profiles. */
+export function checkRoom(
+  { preset }: ClusterConfig,
+  others: Iterable<readonly [string, { readonly cluster: Cluster }]>,
+): void {
+  const large = [...others].filter(([, run]) => run.cluster.config.preset);
+  if (!preset || large.length === 0) return;
+  const pods = large.reduce((n, [, run]) => n + run.cluster.config.preset!.pods, preset.pods);
+  if (pods <= ALL_PODS_MAX) return;
+  const names = large.map(([name]) => name).join(', ');
+  throw new Refusal(
+    'TooLarge',
+    `all presets together may have ${ALL_PODS_MAX} Pods; profiles with one: ${names}`,
   );
 }
 

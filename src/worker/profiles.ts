@@ -1,5 +1,6 @@
 import type { ProfileOrder, ProfileRow } from '../protocol/profiles.ts';
 import { newestMember } from './newestMember.ts';
+import { checkRoom } from './presetLimits.ts';
 import { Run } from './Run.ts';
 
 /** The visitor's clusters: minikube's profiles, each a cluster of its own. */
@@ -54,6 +55,7 @@ export function profileOrder(p: Profiles, run: Run, o: ProfileOrder): ProfileRes
   if (o.ask === 'startProfile') {
     if (!NAME.test(o.name)) return { refusal: `not a name of a profile: ${o.name}` };
     if (there || o.name === p.open) return { refusal: `profile ${o.name} exists` };
+    checkRoom(o.config, [...p.aside, [p.open, run]]);
   } else if (!there) return { refusal: `no other profile ${o.name}` };
   if (o.ask === 'deleteProfile') {
     p.aside.delete(o.name);

@@ -33,6 +33,7 @@ function take(m: ToWorker): void {
   try {
     if (m.type === 'order' && isKeepOrder(m.order)) void visits.receive(m.id, m.order).catch(fail);
     else host.receive(m);
+    if (m.type === 'pause') visits.pause();
   } catch (error) {
     fail(error);
   }

@@ -82,7 +82,7 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
     ...(paused ? { paused } : {}),
     ...(asked.has('pace') ? { pace } : {}),
   });
-  void session.order({ ask: 'arrive' });
+  void session.order({ ask: 'arrive' }).then(() => usePlayback.setState({ progress: undefined }));
   if (!resumed) return usePlayback.setState({ playing: !paused });
   usePlayback.setState({ playing: resumed.running });
   useView.getState().setPace(resumed.pace);

@@ -235,7 +235,7 @@ class Session {
   /** Handles a frame. Requests a new base after a version gap. */
   #frame(f: Frame, taken: () => void): void {
     this.#now = f.now;
-    if (f.base) usePlayback.setState({ opening: undefined });
+    if (f.base) usePlayback.setState({ opening: undefined, noRoom: false });
     const next = f.base || (f.epoch === this.#epoch && f.version === this.#version + 1);
     if (!next) {
       this.send({ type: 'base' });

@@ -1,9 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { clockParts } from '../kit/clock.ts';
 import { session } from '../session/session.ts';
+import { useCluster } from '../stores/clusterStore.ts';
 import { useTime } from '../stores/timeStore.ts';
 import type { ShareState } from './shareStore.ts';
 import { tellShare, useShare } from './shareStore.ts';
+import '../kit/progressBar.css';
 import './share.css';
 
 /** Formats a virtual time in µs as a time of day. */
@@ -12,9 +14,19 @@ const time = (us: number): string => clockParts(us)[0];
 function Repeating({ until }: { until: number }) {
   const { t } = useTranslation('share');
   const now = useTime((s) => Math.floor(s.now / 1e6));
+  const from = useCluster((s) => s.past?.from ?? 0);
+  const text = t('repeating', { now: time(now * 1e6), until: time(until) });
   return (
     <output className="share-tell">
-      <p>{t('repeating', { now: time(now * 1e6), until: time(until) })}</p>
+      <div>
+        <p>{text}</p>
+        <progress
+          className="progress-bar"
+          aria-label={text}
+          max={until - from}
+          value={now * 1e6 - from}
+        />
+      </div>
       <button type="button" onClick={() => session.pause()}>
         {t('stop')}
       </button>

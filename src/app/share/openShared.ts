@@ -3,6 +3,7 @@ import { ALL_SCENARIOS, scenarioConfig } from '../../scenarios/scenarios.ts';
 import { writeSelection } from '../link/selection.ts';
 import type { SharedRun, ShareProblem } from '../link/shareCode.ts';
 import { decodeShare, ShareError } from '../link/shareCode.ts';
+import { reportNoRoom } from '../session/reportNoRoom.ts';
 import { session } from '../session/session.ts';
 import { director } from '../stores/Director.ts';
 import { openFile } from '../stores/editorStore.ts';
@@ -74,7 +75,11 @@ export async function openShared(code: string): Promise<boolean> {
     return false;
   }
   if (run.file.text !== '') openFile(run.file.name.replace(/\.ya?ml$/, ''), run.file.text);
-  void repeat(run);
+  void repeat(run).catch((error: unknown) => {
+    if (!reportNoRoom(error)) throw error;
+    tellShare({ is: 'none' });
+    usePlayback.setState({ playing: useTime.getState().running });
+  });
   writeSelection(run.selected);
   return true;
 }

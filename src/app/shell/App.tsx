@@ -92,7 +92,7 @@ export function App({ settings }: { settings: Settings }) {
     return { controlPlanes: controlPlanes.length, workers: workers.length };
   }, [settings]);
   const { embed } = settings;
-  const opening = usePlayback((p) => p.opening !== undefined);
+  const opening = usePlayback((p) => p.opening !== undefined || p.noRoom === true);
   useShortcuts();
   useEffect(() => {
     void begin(settings);

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { clockParts } from '../kit/clock.ts';
 import { session } from '../session/session.ts';
 import { usePlayback } from '../stores/playback.ts';
+import '../kit/progressBar.css';
 import './way.css';
 
 /** Renders the progress towards another moment. Stop halts the clock where it is. */
@@ -15,7 +16,7 @@ export function Way() {
     <span className="way-to">
       <label>
         {t('way', { time: clockParts(until)[0] })}
-        <progress max={100} value={share} />
+        <progress className="progress-bar" max={100} value={share} />
       </label>
       <span className="mono">{share} %</span>
       <button type="button" className="btn" data-id="button/stop" onClick={() => session.pause()}>

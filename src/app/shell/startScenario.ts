@@ -1,6 +1,7 @@
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { followLink } from '../keep/tab.ts';
 import { readSettings } from '../link/readSettings.ts';
+import { reportNoRoom } from '../session/reportNoRoom.ts';
 import { session } from '../session/session.ts';
 import { chooseNamespace } from '../stores/contextStore.ts';
 import { usePlayback } from '../stores/playback.ts';
@@ -8,7 +9,8 @@ import { useView } from '../stores/viewStore.ts';
 
 /** Begins the open profile anew with another scenario's cluster; the address then names it. */
 export async function startScenario(id: string): Promise<void> {
-  const url = new URL(window.location.href);
+  const { href } = window.location;
+  const url = new URL(href);
   url.searchParams.set('scenario', id);
   window.history.replaceState(null, '', url);
   followLink();
@@ -16,5 +18,11 @@ export async function startScenario(id: string): Promise<void> {
   chooseNamespace('default');
   const { seed } = readSettings(url.search);
   const paused = !usePlayback.getState().playing;
-  await session.order({ ask: 'start', config: scenarioConfig(id, seed), paused });
+  try {
+    await session.order({ ask: 'start', config: scenarioConfig(id, seed), paused });
+  } catch (error) {
+    if (!reportNoRoom(error)) throw error;
+    window.history.replaceState(null, '', href);
+    followLink();
+  }
 }

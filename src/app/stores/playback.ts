@@ -20,10 +20,12 @@ export interface Playback {
   readonly reading: boolean;
   /** The target of the seek in progress in µs, or 0. */
   readonly seeking: number;
-  /** The seek's progress, unless it finishes almost at once. */
+  /** The progress of a seek or of a reload's replay, unless it finishes almost at once. */
   readonly progress: Progress | undefined;
   /** Is set while a preset cluster is opened. */
   readonly opening?: Opening | undefined;
+  /** Is true after a preset was refused for lack of memory. */
+  readonly noRoom?: boolean;
 }
 
 export const usePlayback = create<Playback>(() => ({

@@ -31,16 +31,6 @@ export function podTokens(sample: Sample, pod: Pod): readonly Token[] {
   return [...identifiersOf(sample, pod), ...podTimers(sample, pod).map((e) => e.at)];
 }
 
-const DIGITS = Array.from({ length: 64 }, () => 0);
-
-function newRuntimeId(prng: Prng): string {
-  for (let i = 0, bits = 0; i < DIGITS.length; i++, bits >>>= 4) {
-    if (i % 8 === 0) bits = prng.u32();
-    DIGITS[i] = '0123456789abcdef'.charCodeAt(bits & 15);
-  }
-  return String.fromCharCode(...DIGITS);
-}
-
 /** Copies a running Pod: its object, its entries in the kubelet and the runtime, and its timers. */
 export class PodCopier {
   readonly #stencil: Stencil;
@@ -80,7 +70,7 @@ export class PodCopier {
     const { name, uid } = this.#sample.metadata!;
     stencil.set(name!, this.#newName(prng));
     stencil.set(uid!, newUid(prng));
-    for (const id of this.#ids) stencil.set(id, newRuntimeId(prng));
+    for (const id of this.#ids) stencil.set(id, prng.hex(8));
     for (const { event } of this.#timers) stencil.set(event.at, timeOfCopy(event, sim));
     const pod = records.put('pods', this.#pod.value);
     stencil.setObject(this.#sample, pod);

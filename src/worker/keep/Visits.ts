@@ -17,6 +17,9 @@ type Resume = Extract<KeepOrder, { ask: 'resume' }>;
 const FIRST_MS = 400;
 const SLICE_MS = 4;
 
+/** Interval of progress messages while a preset is replayed, ms. */
+const PROGRESS_MS = 250;
+
 const NOT_KEPT = 'the browser does not store the clusters';
 
 /** The part of the host that gives access to its clusters. */
@@ -31,6 +34,8 @@ interface Clusters {
 interface Way {
   readonly run: Run;
   readonly version: number;
+  /** Virtual time at which it began, µs. */
+  readonly from: number;
   readonly to: Moment;
   readonly then: Present;
 }
@@ -43,6 +48,7 @@ export class Visits {
   #store: Promise<Store> | undefined;
   #keeper: Keeper | undefined;
   #way: Way | undefined;
+  #progressAt = -Infinity;
   /** Orders that wait for the replay to finish. */
   #arrivals: number[] = [];
   /** The first storage failure, and the orders that wait for one. */
@@ -79,6 +85,13 @@ export class Visits {
   /** Is true while the steps up to the kept moment are replayed. */
   get busy(): boolean {
     return this.#way !== undefined;
+  }
+
+  /** Ends the replay of a preset at its current moment. The recorded future stays. */
+  pause(): void {
+    if (!this.#way?.run.cluster.config.preset) return;
+    this.#way = undefined;
+    this.#arrive();
   }
 
   /** Does a little of the work, between two slices of the host. */
@@ -138,16 +151,21 @@ export class Visits {
         !run.cluster.config.preset &&
         run.moment().commands === last.moment.commands);
     this.#clusters.resume(there ? then : { ...then, running: false });
-    if (!there) this.#way = { run, version: run.version, to: last.moment, then };
+    if (!there)
+      this.#way = { run, version: run.version, from: run.stamp().at, to: last.moment, then };
     return { written: last.written, running, pace, open };
   }
 
   /** Continues the replay, unless the user has moved to another moment. */
-  #goOn({ run, version, to, then }: Way): void {
+  #goOn({ run, version, from, to, then }: Way): void {
     const p = this.#clusters.present;
     const left = p?.run !== run || run.version !== version || p.running;
     const began = this.#clock();
-    if (!left && !run.goTo(to, () => this.#clock() - began > SLICE_MS)) return;
+    if (!left && !run.goTo(to, () => this.#clock() - began > SLICE_MS)) {
+      if (!run.cluster.config.preset || began - this.#progressAt < PROGRESS_MS) return;
+      this.#progressAt = began;
+      return this.#post({ type: 'progress', from, now: run.stamp().at, until: to.at });
+    }
     this.#way = undefined;
     if (!left && then.running) this.#clusters.resume(then);
     this.#arrive();

@@ -1,5 +1,6 @@
 import type { PastRow } from '../../protocol/rows.ts';
 import type { KeyframeAt } from './Branch.ts';
+import { before } from './Branch.ts';
 import type { Preset } from '../../engine/api/ClusterConfig.ts';
 
 /** Maximum steps between keyframes within the last day. Replaying them takes about a second. */
@@ -48,14 +49,23 @@ export function presetGap({ nodes }: Preset): number {
 /** Keyframes times nodes that are kept of a preset. A keyframe takes about 25 kB for each node. */
 const PRESET_BUDGET = 15_000;
 
-/** Limits the keyframes of a preset to its budget. The gaps between the rest grow with their age. */
-export function thinnedPreset(
-  all: readonly KeyframeAt[],
+/**
+ * Inserts a keyframe of a preset and keeps the budget. The first and the last one stay, and the one
+ * from which Undo replays, before `changedAt`. Other gaps grow with their distance from the new one.
+ */
+export function withPresetKeyframe(
+  old: readonly KeyframeAt[],
+  made: KeyframeAt,
   { nodes }: Preset,
+  changedAt: number,
 ): readonly KeyframeAt[] {
+  const all = old.toSpliced(old.findLastIndex((k) => before(k.stamp, made.stamp)) + 1, 0, made);
   if (all.length <= 1 + Math.min(RECENT, PRESET_BUDGET / nodes)) return all;
+  const undo = all.findLast((k) => k.stamp.at < changedAt);
   const loss = (i: number): number =>
-    gapOver(all, i) / (all.at(-1)!.stamp.step - all[i]!.stamp.step + 1);
+    all[i] === made || all[i] === undo
+      ? Infinity
+      : gapOver(all, i) / (Math.abs(made.stamp.step - all[i]!.stamp.step) + 1);
   let least = 1;
   for (let i = 2; i < all.length - 1; i++) if (loss(i) < loss(least)) least = i;
   return all.toSpliced(least, 1);

@@ -1,13 +1,26 @@
 import { useTranslation } from 'react-i18next';
 import { usePlayback } from '../../stores/playback.ts';
 import '../../kit/progressBar.css';
+import '../../share/share.css';
 import './opening.css';
 
-/** Renders the progress of opening a preset cluster. */
+function NoRoom() {
+  const { t } = useTranslation('opening');
+  return (
+    <div role="alert" className="share-tell bad">
+      <p>{t('noRoom')}</p>
+      <button type="button" onClick={() => usePlayback.setState({ noRoom: false })}>
+        {t('close')}
+      </button>
+    </div>
+  );
+}
+
+/** Renders the progress of opening a preset cluster, or its refusal. */
 export function OpeningNote() {
   const { t } = useTranslation('opening');
   const opening = usePlayback((p) => p.opening);
-  if (!opening) return null;
+  if (!opening) return <NoRoom />;
   return (
     <div className="opening">
       <section aria-label={t('opening')}>
