@@ -16,9 +16,10 @@ interface TileProps {
 const PodTile = memo(function PodTile({ uid, selected, say }: TileProps) {
   const item = useRef<HTMLLIElement>(null);
   useEffect(() => {
-    const write = (): void => {
+    const write = (): false => {
       const pod = readCluster().pods.get(uid);
       if (pod) item.current?.setAttribute('aria-label', say(pod));
+      return false;
     };
     write();
     return rowListeners.listen(uid, write);

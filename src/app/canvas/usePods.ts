@@ -37,8 +37,9 @@ function watched<T>(node: string, read: Read<T>) {
   const listen = (f: () => void): (() => void) => {
     look();
     return rowListeners.listen(`on/${node}`, () => {
+      const before = value;
       look();
-      f();
+      return value !== before && f();
     });
   };
   return { listen, value: () => value };

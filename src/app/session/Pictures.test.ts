@@ -5,9 +5,21 @@ import { Pictures } from './Pictures.ts';
 
 const SCREEN_MS = 16;
 
+let mutate: () => void;
+
+class FakeObserver {
+  readonly observe = vi.fn();
+  readonly disconnect = vi.fn();
+
+  constructor(callback: (records: [], observer: FakeObserver) => void) {
+    mutate = () => callback([], this);
+  }
+}
+
 /** Stubs a browser with fake timers. With `hidden` it never paints. */
 function browser(hidden: boolean): void {
-  vi.useFakeTimers();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'queueMicrotask'] });
+  vi.stubGlobal('MutationObserver', FakeObserver);
   vi.stubGlobal('window', globalThis);
   vi.stubGlobal('document', { hidden });
   const frame = (f: () => void): unknown => (hidden ? 0 : setTimeout(f, SCREEN_MS));
@@ -66,6 +78,22 @@ describe('pictures', () => {
     pictures.draw(slow);
     vi.advanceTimersByTime(1000);
     expect(next).toHaveBeenCalledTimes(2);
+  });
+
+  it('waits for a paint only when the document has changed', () => {
+    const next = vi.fn();
+    const pictures = new Pictures(next);
+    pictures.draw((taken) => taken());
+    vi.runAllTimers();
+    pictures.draw((taken) => taken());
+    vi.runAllTicks();
+    expect(next).toHaveBeenCalledTimes(2);
+    pictures.draw((taken) => taken());
+    mutate();
+    vi.runAllTicks();
+    expect(next).toHaveBeenCalledTimes(2);
+    vi.runAllTimers();
+    expect(next).toHaveBeenCalledTimes(3);
   });
 
   it('goes on in a hidden tab, which paints nothing', () => {

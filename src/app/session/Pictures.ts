@@ -2,6 +2,7 @@ import { recordPicture, useMotion } from '../stores/motion.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
 import { readTime } from '../stores/timeStore.ts';
 import { afterPaint } from './afterPaint.ts';
+import { DomChanges } from './DomChanges.ts';
 
 /** A frame of the screen: work that fits into it needs no rest, ms. */
 const SCREEN_MS = 16;
@@ -15,6 +16,11 @@ const BLOCKING_MS = 40;
 /** More input is expected for this long after a press, ms. */
 const INPUT_MS = 1000;
 
+/** Calls back after React's microtask and the mutation observers that it triggers. */
+function afterRender(f: () => void): void {
+  queueMicrotask(() => queueMicrotask(f));
+}
+
 /**
  * Throttles frames: allows the next one after the last was painted, plus a pause as long as that
  * took, so that a slow page has half of its time for input. At a fast pace, slow pictures also give way
@@ -22,6 +28,7 @@ const INPUT_MS = 1000;
  */
 export class Pictures {
   readonly #next: () => void;
+  readonly #dom = new DomChanges();
   #resting: number | undefined;
   /** When the pause after the last picture ends, and until when input is expected, ms. */
   #restedAt = 0;
@@ -41,7 +48,7 @@ export class Pictures {
   /** Draws a picture: `draw` calls its argument once it is ready for the next one. */
   draw(draw: (taken: () => void) => void): void {
     const from = performance.now();
-    draw(() => rowListeners.settle(() => afterPaint(() => this.#painted(from))));
+    draw(() => rowListeners.settle(() => afterRender(() => this.#rendered(from))));
   }
 
   /** Ends the pause early, because the user is waiting for the next picture. */
@@ -69,7 +76,15 @@ export class Pictures {
     else this.hurry();
   }
 
+  /** Waits for the paint. Waiting itself makes the browser render, so it is skipped where possible. */
+  #rendered(from: number): void {
+    if (this.#dom.changed || performance.now() - from > SCREEN_MS)
+      afterPaint(() => this.#painted(from));
+    else this.#next();
+  }
+
   #painted(from: number): void {
+    this.#dom.reset();
     const took = (this.#tookMs = performance.now() - from);
     if (!document.hidden) recordPicture(took);
     const rest = Math.min(took - SCREEN_MS, REST_MS);

@@ -25,3 +25,12 @@ it('tells few changes at once and many in portions, each once, and says when it 
   expect(settled).toBe(2);
   for (const stop of stops) stop();
 });
+
+it('notifies more listeners at once when they render nothing', () => {
+  const listener = vi.fn((): false => false);
+  const keys = Array.from({ length: 50 }, (_, i) => `on/worker-${i}`);
+  const stops = keys.map((k) => rowListeners.listen(k, listener));
+  rowListeners.tell(keys);
+  expect(listener).toHaveBeenCalledTimes(keys.length);
+  for (const stop of stops) stop();
+});

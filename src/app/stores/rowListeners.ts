@@ -1,10 +1,14 @@
-type Listener = () => void;
+/** Returns false when it has caused no rendering. */
+type Listener = () => unknown;
 
-/** Keys notified per task; the page handles input between tasks. */
+/** Keys per task whose listeners render; the page handles input between tasks. */
 const PORTION = 16;
 
 /** A node's list counts as this many keys, because it renders new rows. */
 const LIST_WEIGHT = 4;
+
+/** The weight of a key whose listeners render nothing. */
+const LIGHT_WEIGHT = 1 / 8;
 
 /**
  * Listeners for changes of a single row. With thousands of rows on the page, a frame must not check
@@ -44,9 +48,11 @@ class RowListeners {
     let n = 0;
     for (const key of this.#waiting) {
       if (n >= PORTION) break;
-      n += key.startsWith('on/') ? LIST_WEIGHT : 1;
       this.#waiting.delete(key);
-      for (const f of this.#byKey.get(key) ?? []) f();
+      let renders = false;
+      for (const f of this.#byKey.get(key) ?? []) if (f() !== false) renders = true;
+      if (renders) n += key.startsWith('on/') ? LIST_WEIGHT : 1;
+      else n += LIGHT_WEIGHT;
     }
     if (this.#waiting.size > 0) {
       setTimeout(() => this.#portion());

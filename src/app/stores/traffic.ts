@@ -57,6 +57,8 @@ export class Traffic {
   #frozenAt = 0;
   #lostMs = 0;
   #n = 0;
+  /** Number of flights on each line. */
+  readonly #onLine = new Map<string, number>();
 
   /** The animation clock's start in ms since the Unix epoch, and its value if it is paused. */
   get clock(): { readonly zero: number; readonly stands: number | undefined } {
@@ -103,11 +105,9 @@ export class Traffic {
     const first = rows[0]?.at ?? 0;
     const span = Math.max(1, (rows.at(-1)?.at ?? 0) - first);
     const arrived = this.frozen ? (rows.at(-1)?.at ?? 0) : -Infinity;
-    if (this.frozen) this.flights = this.flights.filter((f) => f.lit);
+    if (this.frozen) this.#remove((f) => !f.lit);
     const more: Flight[] = [];
     const flow = new Map<string, number>();
-    const onLine = new Map<string, number>();
-    for (const f of this.flights) count(onLine, f.line);
     for (const row of rows) {
       if (row.verb === 'Probed' && !fast) {
         for (const f of this.onProbe) f(row.object, row.num === 1);
@@ -121,10 +121,13 @@ export class Traffic {
         continue;
       }
       const start = this.frozen ? now - HALF_MS : now + ((row.at - first) / span) * 33;
-      if (count(onLine, line) <= LINE_MAX) more.push(this.#flight(row, line, start));
+      if (this.flights.length + more.length >= FLIGHTS_MAX) continue;
+      if ((this.#onLine.get(line) ?? 0) >= LINE_MAX) continue;
+      count(this.#onLine, line);
+      more.push(this.#flight(row, line, start));
     }
     this.flow = flow;
-    this.flights = [...this.flights, ...more].slice(0, FLIGHTS_MAX);
+    this.flights = this.flights.concat(more);
     this.#changed();
   }
 
@@ -146,13 +149,16 @@ export class Traffic {
     const lit = pairs.map((p) => {
       return { n: ++this.#n, ...p, line: `${p.from}>${p.to}`, row, message: undefined, ...course };
     });
-    this.flights = [...this.flights.filter((f) => !f.lit), ...lit];
+    this.#remove((f) => f.lit);
+    for (const f of lit) count(this.#onLine, f.line);
+    this.flights = this.flights.concat(lit);
     this.#changed();
   }
 
   /** Removes all flights after a change of moment. */
   clear(): void {
     this.flights = [];
+    this.#onLine.clear();
     this.flow = new Map();
     this.#changed();
   }
@@ -160,16 +166,23 @@ export class Traffic {
   /** Takes the lit marks away. */
   clearLit(): void {
     if (!this.flights.some((f) => f.lit)) return;
-    this.flights = this.flights.filter((f) => !f.lit);
+    this.#remove((f) => f.lit);
     this.#changed();
   }
 
   /** Removes flights that have arrived. */
   #land(): void {
     const now = this.now();
-    if (this.flights.some((f) => now > f.until)) {
-      this.flights = this.flights.filter((f) => now <= f.until);
+    this.#remove((f) => now > f.until);
+  }
+
+  #remove(isGone: (f: Flight) => boolean): void {
+    const kept: Flight[] = [];
+    for (const f of this.flights) {
+      if (isGone(f)) count(this.#onLine, f.line, -1);
+      else kept.push(f);
     }
+    if (kept.length < this.flights.length) this.flights = kept;
   }
 
   #changed(): void {
@@ -177,10 +190,8 @@ export class Traffic {
   }
 }
 
-function count(onLine: Map<string, number>, line: string): number {
-  const n = (onLine.get(line) ?? 0) + 1;
-  onLine.set(line, n);
-  return n;
+function count(onLine: Map<string, number>, line: string, by = 1): void {
+  onLine.set(line, (onLine.get(line) ?? 0) + by);
 }
 
 export const traffic = new Traffic();

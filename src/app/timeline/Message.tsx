@@ -8,6 +8,7 @@ import type { PacketHop } from '../kit/PacketHops.tsx';
 import { PacketHops } from '../kit/PacketHops.tsx';
 import { useAsked } from '../session/useAsked.ts';
 import { Verbatim } from '../kit/Verbatim.tsx';
+import './message.css';
 
 interface Carried {
   readonly hops?: readonly PacketHop[];

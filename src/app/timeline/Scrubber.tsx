@@ -8,6 +8,7 @@ import { director } from '../stores/Director.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { readTime, useTime } from '../stores/timeStore.ts';
 import { BranchMenu } from './BranchMenu.tsx';
+import './scrubber.css';
 
 /** A key moves by this share of the past. */
 const STEPS = 1000;

@@ -17,7 +17,10 @@ export function TileMarks({ l }: { l: Layout }) {
       return { x, y, zoom };
     });
     const stops = [...l.places.keys()].map((name) =>
-      rowListeners.listen(`on/${name}`, () => screen.change(name)),
+      rowListeners.listen(`on/${name}`, () => {
+        screen.change(name);
+        return false;
+      }),
     );
     stops.push(
       flow.subscribe((now, was) => {
