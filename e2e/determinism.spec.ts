@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { decodeSnapshot } from '../src/worker/snapshot.ts';
 import { Run } from '../src/worker/Run.ts';
 import './fixtures/kubarium.ts';
+import { PRESET_HASH, presetHashInNode } from './fixtures/presetHash.ts';
 import { test } from './fixtures/test.ts';
 
 const POD = `apiVersion: v1
@@ -44,3 +45,9 @@ for (const pace of [1, 'max'] as const) {
     expect(hashInNode(bytes)).toBe(hash);
   });
 }
+
+test("a preset has Node's hash", async ({ page }) => {
+  await page.goto('/?lang=en&paused=1');
+  expect(presetHashInNode()).toMatch(/^[0-9a-f]{16}$/);
+  expect(await page.evaluate(PRESET_HASH)).toBe(presetHashInNode());
+});

@@ -21,5 +21,6 @@ export default defineConfig({
   outputDir: '../../test-results/bench',
   reporter: 'line',
   timeout: 300_000,
+  use: { ...tests.use, baseURL: process.env['KUBARIUM_TURN'] === 'other' ? other.url : own.url! },
   webServer: BUILDS,
 });

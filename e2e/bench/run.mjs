@@ -3,13 +3,14 @@ import { execFileSync, execSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { byTurns } from './byTurns.mjs';
+import { byTurns, parseFigures, runBoth } from './byTurns.mjs';
 
 const HERE = import.meta.dirname;
 const ROOT = join(HERE, '../..');
 const asked = process.argv.slice(2);
 /** Figures of the page, measured in a browser. */
-const SHORT = ['frame', 'packets', 'why-page', 'paint', 'answers', 'load', 'reload'];
+const DRAWING = ['frame', 'packets', 'why-page', 'paint'];
+const SHORT = [...DRAWING, 'answers', 'load', 'reload'];
 /** The others take 2 GB, ten minutes and an hour, and run only when they are named. */
 const PAGE = [...SHORT, 'large-page', 'memory-max', 'memory-hour'];
 /** Figures of the built page's files. */
@@ -31,21 +32,28 @@ const flags = ['--expose-gc', '--max-old-space-size=12000'];
 const other = process.env.KUBARIUM_BUILD;
 if (other && asked.length > 0) {
   const builds = [resolve(other, 'dist/node/bench.js'), bench];
-  for (const id of engine)
-    await byTurns(
-      builds.map((file) => [process.execPath, ...flags, file, id]),
-      ROOT,
-    );
+  for (const id of engine) {
+    const commands = builds.map((file) => [process.execPath, ...flags, file, id]);
+    await byTurns(() => runBoth(commands, ROOT));
+  }
 } else if (asked.length === 0 || engine.length > 0) {
   execFileSync(process.execPath, [...flags, bench, ...engine], { cwd: ROOT, stdio: 'inherit' });
 }
 const page = asked.length === 0 ? SHORT : asked.filter((id) => PAGE.includes(id));
-if (page.length > 0) {
+// The other figures of the page alternate between the builds themselves.
+const compared = other ? page.filter((id) => DRAWING.includes(id)) : [];
+for (const id of compared)
+  await byTurns(() => ['other', 'own'].map((turn) => parseFigures(measurePage([id], turn))));
+const rest = page.filter((id) => !compared.includes(id));
+if (rest.length > 0) process.stdout.write(measurePage(rest, 'own'));
+
+function measurePage(ids, turn) {
   const figures = join(tmpdir(), `kubarium-figures-${process.pid}`);
-  const env = { ...process.env, KUBARIUM_FIGURES: figures };
-  const grep = page.map((id) => `(^| )${id}( |$)`).join('|');
+  const env = { ...process.env, KUBARIUM_FIGURES: figures, KUBARIUM_TURN: turn };
+  const grep = ids.map((id) => `(^| )${id}( |$)`).join('|');
   const args = ['playwright', 'test', '-c', 'e2e/bench/page.config.ts', '-g', grep];
   execFileSync('npx', args, { cwd: ROOT, env, stdio: ['ignore', 'ignore', 'inherit'] });
-  process.stdout.write(readFileSync(figures, 'utf8'));
+  const text = readFileSync(figures, 'utf8');
   rmSync(figures);
+  return text;
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { PRESET_HASH, presetHashInNode } from '../fixtures/presetHash.ts';
 import { startFirefox } from './firefox.ts';
 import type { Tab } from './Tab.ts';
 import { click, ENTER, type } from './Tab.ts';
@@ -90,7 +91,7 @@ async function firstMinute(tab: Tab, address: string): Promise<void> {
 }
 
 for (const { name, programs, needs, start } of ENGINES) {
-  test(`the first minute in ${name}`, async ({ baseURL }, info) => {
+  test(`the first minute and a preset's hash in ${name}`, async ({ baseURL }, info) => {
     const program = programs.find((p) => existsSync(p));
     const missing = program === undefined || !needs();
     if (missing) process.stdout.write(`${name}: skipped: not installed\n`);
@@ -98,6 +99,7 @@ for (const { name, programs, needs, start } of ENGINES) {
     const tab = await start(program!);
     try {
       await firstMinute(tab, baseURL!);
+      expect(await tab.evaluate(PRESET_HASH)).toBe(presetHashInNode());
     } catch (error) {
       if (info.expectedStatus === 'skipped') throw error;
       // A crashed browser returns no screenshot; the test's error reports the crash.
