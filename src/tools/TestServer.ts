@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
+import { WebSocket } from 'ws';
 import { parse } from 'yaml';
 import type { Credentials } from '../server/serve/auth/credentials.ts';
 import { loadCredentials } from '../server/serve/auth/credentials.ts';
@@ -63,10 +64,11 @@ export class TestServer {
     return new TestServer(served, await loadCredentials(home), home, logged);
   }
 
-  /** Stops the server and deletes its folder. */
+  /** Stops the server and deletes its folder. Throws when the server has logged an error. */
   stop(): void {
     this.served.close();
     rmSync(this.home, { recursive: true, force: true });
+    if (this.logged.length > 0) throw new Error(this.logged.join('\n'));
   }
 
   /** Begins a request on a connection of its own. */
@@ -122,6 +124,21 @@ export class TestServer {
     options: RequestOptions = {},
   ): Promise<TestResponse<T>> {
     return this.send(path, { method: 'POST', ...options }, JSON.stringify(parse(yaml)));
+  }
+
+  /** Opens a WebSocket, sends the texts, and returns all messages until the server closes it. */
+  async messages(path: string, protocol: string, sent: string[] = []): Promise<string[]> {
+    const { authority, adminToken } = this.credentials;
+    const headers = { authorization: `Bearer ${adminToken}` };
+    const socket = new WebSocket(this.served.apiUrl + path, protocol, {
+      ca: authority.cert,
+      headers,
+    });
+    const messages: string[] = [];
+    socket.on('open', () => sent.forEach((part) => socket.send(Buffer.from(part))));
+    socket.on('message', (data: Buffer) => messages.push(String(data)));
+    await once(socket, 'close');
+    return messages;
   }
 
   /** Watches a collection and returns the object of the first event whose JSON matches. */

@@ -101,6 +101,9 @@ export class ApiEndpoint {
         live.enqueue(() => this.#contain(response, () => this.#onRequest(message, response))),
     );
     this.server.maxConnections = CONNECTIONS_MAX;
+    // Node pauses its parser until the previous response has left, and then refuses the TLS records that it
+    // has already read (HPE_PAUSED). With a listener they wait in the socket's buffer.
+    this.server.on('secureConnection', (socket) => socket.on('data', () => undefined));
     this.server.on('clientError', refuseMalformed);
     this.server.on('upgrade', (message, socket: Duplex, head: Buffer) => {
       socket.on('error', () => socket.destroy());

@@ -1,6 +1,10 @@
 import type { IncomingMessage } from 'node:http';
 import { parse } from 'node:querystring';
-import type { ApiRequest, UserInfo } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, ApiResponse, UserInfo } from '../../../engine/apiserver/Request.ts';
+import { failure } from '../../../engine/apiserver/status.ts';
+
+/** The engine caches and traces tens of thousands of paths, so their length is limited. */
+const PATH_MAX = 2048;
 
 /** Whether the Host header names loopback. This keeps out pages that rebind a name of their own. */
 export function hasLoopbackHost(request: IncomingMessage): boolean {
@@ -8,7 +12,7 @@ export function hasLoopbackHost(request: IncomingMessage): boolean {
 }
 
 /** Returns the request for the engine, without its body and its credentials. */
-export function parseRequest(request: IncomingMessage, user: UserInfo): ApiRequest {
+export function parseRequest(request: IncomingMessage, user: UserInfo): ApiRequest | ApiResponse {
   const { url = '/', method = 'GET' } = request;
   const headers: Record<string, string> = {};
   for (const name in request.headers) {
@@ -18,10 +22,14 @@ export function parseRequest(request: IncomingMessage, user: UserInfo): ApiReque
       headers[name] = request.headersDistinct[name]!.join('\n');
   }
   const mark = url.indexOf('?');
+  if ((mark < 0 ? url.length : mark) > PATH_MAX)
+    return failure(414, 'BadRequest', `the path is longer than ${PATH_MAX} bytes`);
   if (mark < 0) return { method, path: url, headers, user };
   const query = { ...parse(url.slice(mark + 1), '&', '=', { maxKeys: 0 }) } as Record<
     string,
     string | string[]
   >;
-  return { method, path: url.slice(0, mark), query, headers, user };
+  // A slice would keep the whole URL in memory.
+  const path = Buffer.from(url, 'latin1').toString('latin1', 0, mark);
+  return { method, path, query, headers, user };
 }

@@ -4,6 +4,7 @@ import type {
 } from '../../../engine/api/admissionregistration/webhookFields.ts';
 import { CelError } from '../../../engine/api/apiextensions/cel/CelError.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
+import { semanticEqual } from '../../../engine/api/meta/semanticEqual.ts';
 import type { Attributes } from '../../../engine/apiserver/admission/Attributes.ts';
 import { patchObject } from '../../../engine/apiserver/admission/mutation.ts';
 import {
@@ -32,6 +33,10 @@ interface Invocation {
   readonly key: string;
 }
 
+const RESOURCES = {
+  mutating: 'mutatingwebhookconfigurations',
+  validating: 'validatingwebhookconfigurations',
+};
 const OPTIONS = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' };
 
 function internalError(message: string): WebhookResult {
@@ -57,7 +62,8 @@ function resultOf(
   }
   if (phase === 'validating' || !answer.patch || !a.object) return a;
   const object = patchObject(a.kind, a.object, answer.patch);
-  return typeof object === 'string' ? internalError(object) : { object };
+  if (typeof object === 'string') return internalError(object);
+  return semanticEqual(object, a.object) ? a : { object };
 }
 
 /** Returns a new object as mutating webhooks get it: before its uid and generated name are set. */
@@ -86,7 +92,7 @@ export class Webhooks {
   /** Implements `HostServices.webhooks`. */
   admit(phase: Phase, a: Attributes): WebhookResult {
     const configurations: readonly MutatingWebhookConfiguration[] = this.#env.list(
-      `${phase}webhookconfigurations`,
+      RESOURCES[phase],
       '',
     );
     if (configurations.length === 0 || a.kind.group === 'admissionregistration.k8s.io') return a;
@@ -104,8 +110,10 @@ export class Webhooks {
     const results = new Map<MutatingWebhook, KubeObject | undefined>();
     let { object } = a;
     for (const invocation of [...first, ...again]) {
-      if (results.has(invocation.hook) && results.get(invocation.hook) === object) continue;
+      const changedSince = (results.get(invocation.hook) ?? object) !== object;
+      if (again.includes(invocation) && !changedSince) continue;
       const result = this.#invoke(invocation, { ...a, object });
+      if (!result) continue;
       if ('code' in result) return result;
       ({ object } = result);
       results.set(invocation.hook, object);
@@ -113,16 +121,17 @@ export class Webhooks {
     return { object };
   }
 
-  #invoke(invocation: Invocation, a: Attributes): WebhookResult {
+  /** Returns undefined when the webhook does not match the request. */
+  #invoke(invocation: Invocation, a: Attributes): WebhookResult | undefined {
     const { hook, key } = invocation;
     if (
       !a.call ||
       !hook.rules?.length ||
       !isAbout({ ...hook, resourceRules: hook.rules }, a, this.#env)
     )
-      return a;
+      return undefined;
     const meant = !hook.matchConditions || isMeant(hook, namesOf(hook, a, this.#env));
-    if (!meant) return a;
+    if (!meant) return undefined;
     const answer =
       meant instanceof CelError ? { error: meant.message } : a.call.admission?.answers[key];
     if (answer) return resultOf(invocation, answer as WebhookAnswer, a);
