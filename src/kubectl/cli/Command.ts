@@ -34,6 +34,8 @@ export interface Env {
   readonly ask?: (prompt: string, withdraw: AbortSignal) => Promise<string | undefined>;
   /** Passes the next Ctrl-C to a handler instead of ending the command. */
   readonly onInterrupt?: (handler: (() => void) | undefined) => void;
+  /** Runs a command in a Pod of the control plane, which has no container in the runtime. */
+  readonly execInControlPlane?: (pod: unknown, command: readonly string[]) => Promise<number>;
   readonly ports?: LocalPorts;
 }
 

@@ -5,6 +5,7 @@ import { CHANGE_VERBS } from './changeVerbs.ts';
 import { NO_NETWORK } from './Chart.ts';
 import { CHART_VERBS } from './chartVerbs.ts';
 import { READ_VERBS } from './readVerbs.ts';
+import { REPO_VERBS } from './repoVerbs.ts';
 
 const printing = (text: string): Command => ({
   flags: {},
@@ -17,7 +18,7 @@ const VERBS = new Map(
     ...CHART_VERBS,
     ...CHANGE_VERBS,
     ...READ_VERBS,
-    'repo list': printing('no repositories to show\n'),
+    ...REPO_VERBS,
     version: printing('v4, simulated by Kubarium\n'),
   }),
 );
@@ -25,6 +26,7 @@ const VERBS = new Map(
 const ALIASES = new Map(
   Object.entries({
     ls: 'list',
+    rm: 'remove',
     hist: 'history',
     delete: 'uninstall',
     del: 'uninstall',

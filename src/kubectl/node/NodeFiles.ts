@@ -1,6 +1,6 @@
 import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
 import type { FileNode, Mount } from '../../engine/shell/FileSystem.ts';
-import { dirName } from '../../engine/shell/paths.ts';
+import { dirName, isWithin } from '../../engine/shell/paths.ts';
 import { MemoryFiles } from '../../engine/shell/system/MemoryFiles.ts';
 import { FileError } from '../../engine/shell/ToolError.ts';
 import type { MachineView } from '../../protocol/machine.ts';
@@ -8,12 +8,15 @@ import type { SendOrder } from '../shell/Clusters.ts';
 import { HOME } from '../shell/HomeFiles.ts';
 import type { TerminalFiles } from '../shell/Workstation.ts';
 import { installedFiles } from './installedFiles.ts';
+import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST, ETCD_PATHS, etcdDirectory } from '../../engine/api/etcdFiles.ts';
+import { Files } from '../../engine/shell/Files.ts';
+import type { NodeRun } from './NodeTool.ts';
 
 const DIRECTORIES = [HOME, MANIFEST_FOLDER, '/home', '/mnt', '/opt', '/srv', '/var/log'];
 
 /** Directories whose files would configure a real node. */
 const CONFIGURATION =
-  /^\/(?:etc|usr\/lib)\/(?:systemd|containerd|cni|default|sysctl\.d)\/|^\/var\/lib\/(?:kubelet|etcd)\//;
+  /^\/(?:etc|usr\/lib)\/(?:systemd|containerd|cni|default|sysctl\.d)\/|^\/var\/lib\/kubelet\//;
 
 /** A copy of a machine's disk, which `sync` exchanges with the cluster. */
 export class NodeFiles implements TerminalFiles {
@@ -64,13 +67,14 @@ export class NodeFiles implements TerminalFiles {
 
   put(path: string, file: FileNode): void {
     const installed = this.#installed.get(path);
-    if (installed === undefined ? CONFIGURATION.test(path) : installed !== file.text)
+    if (installed !== undefined && path === ETCD_MANIFEST) this.#checkEtcd(installed, file.text);
+    else if (installed === undefined ? CONFIGURATION.test(path) : installed !== file.text && !isWithin(path, ETCD_DIRECTORY))
       this.#refuse(path);
     this.#change(path, file);
   }
 
   remove(path: string): void {
-    if (this.#installed.has(path) && dirName(path) !== MANIFEST_FOLDER) this.#refuse(path);
+    if (this.#installed.has(path) && dirName(path) !== MANIFEST_FOLDER && !isWithin(path, ETCD_DIRECTORY)) this.#refuse(path);
     this.#change(path, null);
   }
 
@@ -81,6 +85,15 @@ export class NodeFiles implements TerminalFiles {
   provide(path: string, text: string): void {
     this.#provided.set(path, text);
     if (!this.get(path)) this.#setText(path, text);
+  }
+
+  /** Of etcd's manifest only the data directory can change. */
+  #checkEtcd(installed: string, text: string): void {
+    if (text.replace(ETCD_PATHS, '').trim() !== installed.replace(ETCD_PATHS, '').trim()) this.#refuse(ETCD_MANIFEST);
+    const directory = etcdDirectory(text);
+    if (directory !== undefined && this.get(directory + ETCD_DATABASE)) return;
+    const reason = directory === undefined ? '--data-dir is outside of the volume etcd-data' : `${directory} holds no restored snapshot`;
+    throw new FileError(ETCD_MANIFEST, `not modelled: an etcd without data; ${reason}`);
   }
 
   #refuse(path: string): never {
@@ -110,4 +123,13 @@ export class NodeFiles implements TerminalFiles {
     if (!this.get(dirName(path))) this.#set(dirName(path), this.get('/')!);
     this.#memory.put(path, file);
   }
+}
+
+/** Runs an action on the files of a node, also from outside of `ssh`. */
+export async function onNodeDisk<T>({ order, machine, transport, nodeFiles }: Pick<NodeRun, 'order' | 'machine' | 'transport' | 'nodeFiles'>, action: (files: Files) => T | Promise<T>): Promise<T> {
+  if (nodeFiles) return action(nodeFiles);
+  const disk = new NodeFiles(order, machine);
+  const result = await action(new Files(disk, { cwd: HOME, user: { uid: 0, gid: 0, groups: [] }, umask: 0o022 }, transport.now()));
+  await disk.flush();
+  return result;
 }

@@ -11,6 +11,8 @@ export interface NodeRun extends ProgramIo {
   readonly args: readonly string[];
   readonly env: Environment;
   readonly files: Files;
+  /** Is `files` within `ssh`, and undefined outside of it. */
+  readonly nodeFiles?: Files;
   /** The machine at the start of the program. */
   readonly machine: MachineView;
   readonly transport: Transport;

@@ -4,6 +4,8 @@ import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { hashHex, hashString } from '../../engine/sim/hash.ts';
 import type { EtcdView } from '../../protocol/machine.ts';
 import type { NodeRun, NodeTool } from './NodeTool.ts';
+import { snapshotText } from '../../engine/api/etcdFiles.ts';
+import { readSnapshot, RESTORE_OPTIONS, restoreSnapshot } from './etcdRestore.ts';
 
 type Member = EtcdView['members'][number];
 
@@ -14,12 +16,15 @@ interface Call extends NodeRun {
   readonly endpoints: readonly { readonly url: string; readonly member: Member | undefined }[];
 }
 
+/** The version in etcd's manifest. */
+export const ETCD_VERSION = '3.6.8';
+
 const OPTIONS =
   'endpoints= cacert= cert= key= w|write-out= cluster prefix keys-only print-value-only limit=';
 const END_OF_KEYS = '\uffff';
 const VALUES_MAX = 1000;
 const KEYS_MAX = 50_000;
-const SNAPSHOT = /^not modelled: the data of an etcd snapshot; revision (\d+), (\d+) keys$/m;
+const SNAPSHOT_KEYS_MAX = 5000;
 const DEADLINE = 'context deadline exceeded';
 
 const idOf = (m: Member): string => hashHex(hashString(m.name));
@@ -79,7 +84,7 @@ async function get(call: Call): Promise<void> {
 
 const VERBS: Readonly<Record<string, (call: Call) => void | Promise<void>>> = {
   get,
-  version: ({ out }) => out('etcdctl version: 3.6.8\nAPI version: 3.6\n'),
+  version: ({ out }) => out(`etcdctl version: ${ETCD_VERSION}\nAPI version: 3.6\n`),
   'member list'(call) {
     serving(call, 'hasLeader');
     const rows = call.view.members.map((m) => [
@@ -115,29 +120,27 @@ const VERBS: Readonly<Record<string, (call: Call) => void | Promise<void>>> = {
   async 'snapshot save'(call) {
     const path = call.o.operands[2];
     if (path === undefined) throw new ToolError('snapshot save expects one argument <filename>');
-    const { revision, count } = await summary(call, serving(call, 'up').name);
-    const text = `not modelled: the data of an etcd snapshot; revision ${revision}, ${count} keys\n`;
-    call.files.write(path, text);
-    call.err(`etcdctl: ${text}`);
-    call.out(`Placeholder saved at ${path}\n`);
+    const range = { key: '', end: END_OF_KEYS, limit: SNAPSHOT_KEYS_MAX, keysOnly: false };
+    const { revision, count, entries } = await call.order({ ask: 'etcd', node: serving(call, 'up').name, ...range });
+    if (count > SNAPSHOT_KEYS_MAX) throw new NotModelled(`a snapshot of more than ${SNAPSHOT_KEYS_MAX} keys`);
+    call.files.write(path, snapshotText({ revision, entries }));
+    call.out(`Snapshot saved at ${path}\n`);
   },
   'snapshot status'(call) {
-    const found = SNAPSHOT.exec(call.files.read(call.o.operands[2] ?? ''));
-    if (!found) throw new ToolError('invalid database');
-    print(call, 'REVISION,TOTAL KEYS', [found.slice(1)]);
+    const { hash, revision, entries, bytes } = readSnapshot(call, call.o);
+    print(call, 'HASH,REVISION,TOTAL KEYS,TOTAL SIZE', [[hash, revision, entries.length, `${Math.round(bytes / 1000)} kB`]]);
   },
+  'snapshot restore': (call) => restoreSnapshot(call, call.o, call.view.members.length),
 };
 
 function summary({ order }: NodeRun, node: string): Promise<EtcdView> {
   return order({ ask: 'etcd', node, key: '', end: END_OF_KEYS, limit: 1, keysOnly: true });
 }
 
-/** `etcdctl` and `etcdutl`, for reading. Certificates are required, and their files are not read. */
+/** `etcdctl` and `etcdutl`, for reading and snapshots. Certificates are required, and their files are not read. */
 export const etcdctl: NodeTool = async (run) => {
   const { args, env, machine } = run;
-  if (args.includes('restore'))
-    throw new NotModelled('snapshot restore (the timeline returns to an earlier moment)');
-  const o = parseOptions(args, OPTIONS);
+  const o = parseOptions(args, `${OPTIONS} ${RESTORE_OPTIONS}`);
   const setting = (name: string): string | undefined =>
     o.value(name) ?? env[`ETCDCTL_${name.toUpperCase()}`];
   const name = o.operands[0] === 'get' ? 'get' : o.operands.slice(0, 2).join(' ');
@@ -146,8 +149,7 @@ export const etcdctl: NodeTool = async (run) => {
   if (!/^(?:simple|table)$/.test(o.value('w') ?? 'simple'))
     throw new NotModelled(`-w ${o.value('w')}`);
   if (
-    name !== 'snapshot status' &&
-    name !== 'version' &&
+!/^(?:snapshot (?:status|restore)|version)$/.test(name) &&
     !['cacert', 'cert', 'key'].every(setting)
   ) {
     run.err(

@@ -4,6 +4,7 @@ import type { MachineView } from '../../protocol/machine.ts';
 import { CLUSTER_CA, DAY_US, toPem } from '../pki/placeholders.ts';
 import { goYaml } from '../print/goYaml.ts';
 import { mapAt, textAt } from '../print/read.ts';
+import { DATABASE_IN_USE, ETCD_DATABASE, ETCD_DIRECTORY } from '../../engine/api/etcdFiles.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const ETCD_CA = '/CN=etcd-ca';
@@ -45,6 +46,7 @@ export function installedFiles({
     ...controlPlane.map(manifestOf),
   ]);
   if (controlPlane.length === 0) return files;
+  files.set(ETCD_DIRECTORY + ETCD_DATABASE, DATABASE_IN_USE);
   const pairs = {
     ca: pair(CLUSTER_CA),
     apiserver: pair('/CN=kube-apiserver'),

@@ -8,15 +8,22 @@ import { KERNEL_TOOLS } from './kernelTools.ts';
 import type { NodeTool } from './NodeTool.ts';
 import { SYSTEMD_TOOLS } from './systemd.ts';
 import { kubelet } from './processTools.ts';
+import { kubeadm } from './kubeadm.ts';
 
 /** The node of `minikube ssh` without a name. */
 export const FIRST_NODE = 'cp-1';
+
+/** Returns the note for a program that was started outside of `ssh` and runs on the first node. */
+export function firstNodeHint(name: string): string {
+  return `hint: ${name} runs on ${FIRST_NODE}; "ssh NODE" opens a shell on another node\n`;
+}
 
 /** The programs of a node, by name. */
 export const NODE_TOOLS = {
   ...KERNEL_TOOLS,
   ...SYSTEMD_TOOLS,
   kubelet,
+  kubeadm,
   crictl,
   etcdctl,
   etcdutl: etcdctl,
@@ -40,7 +47,7 @@ export function nodeProgram(w: Workstation, tool: NodeTool): AsyncProgram {
     const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
     const connection = await connect(w, w.node?.name ?? FIRST_NODE);
     if (!w.node)
-      io.err(`hint: ${name} runs on ${FIRST_NODE}; "ssh NODE" opens a shell on another node\n`);
-    return (await tool({ ...io, ...connection, args, env, files, transport: w.transport })) ?? 0;
+      io.err(firstNodeHint(name));
+    return (await tool({ ...io, ...connection, args, env, files, ...(w.node && { nodeFiles: files }), transport: w.transport })) ?? 0;
   };
 }

@@ -7,7 +7,7 @@ const OF_NODES = /^\/(?:etc\/kubernetes|var\/lib\/kubelet|mnt)\b/;
 
 /** Files that a real node has and a simulated one lacks. */
 const UNMODELLED =
-  /^\/(?:(?:etc|opt|usr\/lib)\/(?:cni|systemd|containerd|os-release)|etc\/kubernetes\/[\w-]+\.conf|var\/lib\/etcd|var\/log\/(?:pods|containers|syslog))\b/;
+  /^\/(?:(?:etc|opt|usr\/lib)\/(?:cni|systemd|containerd|os-release)|etc\/kubernetes\/[\w-]+\.conf|var\/log\/(?:pods|containers|syslog))\b/;
 
 /** Returns a line for standard error when a program's arguments name such a path; otherwise ''. */
 export function pathHint({ name, args, files }: ToolContext, isNode: boolean): string {
@@ -18,4 +18,13 @@ export function pathHint({ name, args, files }: ToolContext, isNode: boolean): s
   return remote
     ? `hint: ${remote} belongs to a node: first run "ssh cp-1" or "ssh worker-1"\n`
     : '';
+}
+
+const PORTABLE_TOOLS = /^(?:cat|ls|less|more|head|tail|find|tree|stat|grep|sed|awk|yq|cp|mv|rm|tee|openssl|vim?|nano)$/;
+const OF_KUBEADM = /^\/(?:etc\/kubernetes|var\/lib\/(?:kubelet|etcd))/;
+
+/** Returns whether a program outside of `ssh` names files that kubeadm installs, and none of its own machine. */
+export function needsNodeFiles({ name, args, files }: ToolContext): boolean {
+  if (!PORTABLE_TOOLS.test(name) || !args.some((path) => OF_KUBEADM.test(path) && !files.find(path))) return false;
+  return args.every((path) => files.find(path)?.kind !== 'file');
 }

@@ -2,6 +2,9 @@ import { NotModelled } from '../../engine/shell/ToolError.ts';
 import { listAt, textAt, textsAt } from '../print/read.ts';
 import type { NodeTool } from './NodeTool.ts';
 
+/** The version of the programs of Kubernetes on a node. */
+export const NODE_VERSION = 'v1.36.3';
+
 const DAEMONS = new Map([
   ['containerd', '/usr/bin/containerd'],
   ['kubelet', '/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml'],
@@ -22,5 +25,5 @@ export const nodePs: NodeTool = async ({ machine, out, err }) => {
 /** `kubelet --version`. */
 export const kubelet: NodeTool = async ({ args, out }) => {
   if (args.join() !== '--version') throw new NotModelled('a second kubelet; use systemctl');
-  out('Kubernetes v1.36.3\n');
+  out(`Kubernetes ${NODE_VERSION}\n`);
 };

@@ -11,7 +11,9 @@ import { AsyncPrograms } from './AsyncPrograms.ts';
 import { HOME } from './HomeFiles.ts';
 import { terminalTools } from './terminalTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
-import { pathHint } from '../node/pathHint.ts';
+import { needsNodeFiles, pathHint } from '../node/pathHint.ts';
+import { FIRST_NODE, firstNodeHint } from '../node/nodeTools.ts';
+import { shellWord } from '../../engine/shell/text/escapes.ts';
 
 const ROOT = { uid: 0, gid: 0, groups: [] };
 
@@ -183,6 +185,11 @@ export class Bash {
         c.state === undefined ? c.args.filter((a) => /^[^\s]{0,255}\/[\w.-]+$/.test(a)) : [];
       const { files, node } = this.#workstation;
       for (const path of paths) files.discover?.(absolutePath(c.cwd, path));
+      if (c.state === undefined && !node && needsNodeFiles(c)) {
+        c.err(firstNodeHint(c.name));
+        const words = c.args.map((word) => (/^\/[\w./*-]+$/.test(word) ? word : shellWord(word)));
+        return c.exec(['ssh', ...(c.name === 'tee' ? [] : ['-n']), FIRST_NODE, c.name, ...words]);
+      }
       if (c.state === undefined) c.err(pathHint(c, node !== undefined));
       return tool(c);
     };

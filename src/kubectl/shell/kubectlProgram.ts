@@ -7,6 +7,7 @@ import { copyHints } from '../manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
+import { execInControlPlane } from '../node/controlPlaneExec.ts';
 
 /** Errors that follow from differences between this cluster and those of courses. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
@@ -19,7 +20,6 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     /version "gateway\.networking|type "(?:gateway|httproute)/,
     'not modelled: a Gateway controller. The file with the CRDs of the Gateway API can be dropped on the page',
   ],
-  [/commands in the static Pods/, 'their manifests and etcdctl are on the node: ssh cp-1'],
 ];
 
 const isDocker = ({ name }: ToolContext): boolean => name === 'docker' || name === 'podman';
@@ -102,6 +102,7 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       stdin: inputOf(c),
       variables: c.env,
       edit: (name, text) => home.open?.(absolutePath(home.directory, name), text) === true,
+      execInControlPlane: (pod, command) => execInControlPlane(w, io, pod, command),
       pause: () => keyboard.pause(),
     };
     const { args, name, cwd, user, now } = c;

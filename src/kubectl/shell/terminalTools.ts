@@ -15,6 +15,7 @@ import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { ssh } from '../node/ssh.ts';
 import { CLEAR } from './Workstation.ts';
 import { nodePs } from '../node/processTools.ts';
+import { UNMODELLED_PROGRAMS } from '../../engine/shell/tools/unmodelledTools.ts';
 
 const HELP = `This is bash on a machine outside of the cluster.
 
@@ -36,13 +37,14 @@ Tab completes. Up and Down recall commands, Ctrl+R searches them, Ctrl+C interru
 /** Programs that courses use and the terminal lacks, with what to do instead. */
 const MISSING: Readonly<Record<string, string>> = {
   'buildah skopeo docker-compose': 'see docker help',
-  'kubeadm k3d vagrant': 'minikube start creates another cluster',
+  'k3d vagrant': 'minikube start creates another cluster',
   'ctr nerdctl': 'crictl lists the containers of a node',
   'scp rsync': 'use ssh NODE cat FILE > COPY, or ssh NODE "cat > COPY" < FILE',
   'apt apt-get apt-cache apt-mark apt-key dpkg gpg yum dnf brew snap git':
     'the page reaches no network; drop files on it instead',
   'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
-  'install lsb_release tree man tmux ip ifconfig netstat ss lsof free modprobe swapoff sysctl su':
+  'kubectx kubens': 'see kubectl config use-context and set-context',
+  [`lsb_release man tmux ip ifconfig netstat ss lsof free uptime modprobe swapoff sysctl ${UNMODELLED_PROGRAMS.join(' ')}`]:
     'help lists the main programs',
   'python python3 node perl go': 'only shell scripts run',
 };

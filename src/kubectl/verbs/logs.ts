@@ -236,14 +236,14 @@ async function followLog(c: Invocation, s: Source): Promise<void> {
   const stamps = c.flags.bool('timestamps');
   let place: Place = { stamp: '', count: 0 };
   const show = async (whole: boolean): Promise<void> => {
-    const lines = (await readLog(c, s, { whole, stamps: true })).split('\n').slice(0, -1);
+    const lines = (await readLog(c, s, { whole, stamps: true })).match(/[^\n]+\n?/g) ?? [];
     const fresh = linesAfter(lines, place);
     const stamp = stampOf(lines.at(-1) ?? '');
     if (fresh.length === 0) return;
     const before = stamp === place.stamp ? place.count : 0;
     place = { stamp, count: before + fresh.filter((l) => stampOf(l) === stamp).length };
     const shown = stamps ? fresh : fresh.map((l) => l.slice(l.indexOf(' ') + 1));
-    writeLog(c, s, shown.map((l) => `${l}\n`).join(''));
+    writeLog(c, s, shown.join(''));
   };
   await show(false);
   for (;;) {

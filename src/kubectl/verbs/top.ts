@@ -12,7 +12,7 @@ import type { FlagTable } from '../cli/flags.ts';
 import { hasReason, KubectlError, usageError } from '../client/errors.ts';
 import type { KubeRequest } from '../client/Transport.ts';
 import { listAt, numberAt, textAt } from '../print/read.ts';
-import { TABLE_TABS, tabbed } from '../print/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../print/tabWriter.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 
@@ -51,9 +51,17 @@ function sorted<T>(
   return keyed.sort((a, b) => b.amount - a.amount).map(({ item }) => item);
 }
 
-function print(c: Invocation, head: readonly string[], rows: readonly (readonly string[])[]): void {
-  const lines = c.flags.bool('no-headers') ? rows : [head, ...rows];
-  c.env.out(tabbed(lines.map((cells) => `${cells.join('\t')}\t\n`).join(''), TABLE_TABS));
+type Rows = readonly (readonly string[])[];
+
+/** Returns a function that prints rows, the first time below their head. */
+function printer(c: Invocation, head: readonly string[]): (rows: Rows) => void {
+  const writer = new TabWriter(TABLE_TABS);
+  const write = (cells: readonly string[]): void => writer.write(`${cells.join('\t')}\t\n`);
+  if (!c.flags.bool('no-headers')) write(head);
+  return (rows) => {
+    rows.forEach(write);
+    c.env.out(writer.flush());
+  };
 }
 
 /** Returns the named object of a collection, or the selected ones. */
@@ -114,7 +122,7 @@ export const TOP_NODE: Command = {
     });
     const columns = ['CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'];
     const unknown = [...nodes.keys()].map((name) => [name, ...columns.map(() => '<unknown>')]);
-    print(c, ['NAME', ...columns], [...rows, ...unknown]);
+    printer(c, ['NAME', ...columns])([...rows, ...unknown]);
   },
 };
 
@@ -135,20 +143,20 @@ function podRows(c: Invocation, pod: PodMetrics): readonly (readonly string[])[]
 /** The metrics API has no chunks, so above this many Pods `-A` reads one namespace at a time. */
 const PODS_AT_ONCE = 5000;
 
-async function podMetrics(
+async function* podMetrics(
   c: Invocation,
   collection: string,
   fields: string,
-): Promise<readonly PodMetrics[]> {
+): AsyncGenerator<readonly PodMetrics[], void, void> {
   const isAll = collection === '/pods' && c.args.length === 0;
   const first =
     isAll && (await c.client.send({ method: 'GET', path: '/api/v1/pods', query: { limit: '1' } }));
   if ((numberAt(first, 'body.metadata.remainingItemCount') ?? 0) < PODS_AT_ONCE)
-    return fetchMetrics(c, collection, fields);
-  const parts: (readonly PodMetrics[])[] = [];
-  for (const namespace of await listObjects(c, kindNamed('namespaces'), '', {}))
-    parts.push(await fetchMetrics(c, `/namespaces/${nameOf(namespace)}/pods`, fields));
-  return parts.flat();
+    return yield await fetchMetrics(c, collection, fields);
+  for (const namespace of await listObjects(c, kindNamed('namespaces'), '', {})) {
+    yield await fetchMetrics(c, `/namespaces/${nameOf(namespace)}/pods`, fields);
+    await c.env.drained?.();
+  }
 }
 
 /** `kubectl top pod`. Models: kubectl pkg/cmd/top/top_pod.go */
@@ -164,8 +172,20 @@ export const TOP_POD: Command = {
     const everywhere = c.flags.bool('all-namespaces');
     const collection = everywhere ? '/pods' : `/namespaces/${c.namespace}/pods`;
     const fields = c.flags.text('field-selector');
-    const metrics = await podMetrics(c, collection, fields);
-    if (metrics.length === 0) {
+    const names = [
+      ...(everywhere ? ['NAMESPACE'] : []),
+      ...(c.flags.bool('containers') ? ['POD'] : []),
+      'NAME',
+    ];
+    const print = printer(c, [...names, 'CPU(cores)', 'MEMORY(bytes)']);
+    const needsAll = c.flags.has('sort-by') || c.flags.bool('sum');
+    let [metrics, count] = [[] as PodMetrics[], 0];
+    for await (const part of podMetrics(c, collection, fields)) {
+      count += part.length;
+      if (needsAll) metrics = metrics.concat(part);
+      else if (part.length > 0) print(part.flatMap((m) => podRows(c, m)));
+    }
+    if (count === 0) {
       const pods = await fetchItems(c, `/api/v1${collection}`, {
         fieldSelector: fields,
         limit: '1',
@@ -174,17 +194,12 @@ export const TOP_POD: Command = {
       c.env.err(`No resources found${everywhere ? '' : ` in ${c.namespace} namespace.`}\n`);
       return;
     }
-    const names = [
-      ...(everywhere ? ['NAMESPACE'] : []),
-      ...(c.flags.bool('containers') ? ['POD'] : []),
-      'NAME',
-    ];
     const rows = sorted(c, metrics, (m) => amountsOf(m.containers)).flatMap((m) => podRows(c, m));
     if (c.flags.bool('sum')) {
       const blank = names.map(() => '');
       const sum = cellsOf(amountsOf(metrics.flatMap((m) => m.containers)));
       rows.push([...blank, '________', '________'], [...blank, ...sum]);
     }
-    print(c, [...names, 'CPU(cores)', 'MEMORY(bytes)'], rows);
+    if (needsAll) print(rows);
   },
 };

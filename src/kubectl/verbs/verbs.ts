@@ -43,6 +43,7 @@ import { CONFIG_VERBS } from './config.ts';
 import { COMPLETION, KUSTOMIZE, OPTIONS, PLUGIN_LIST } from './local.ts';
 import { SET_SUBJECT } from './set/subject.ts';
 import { CLUSTER_DUMP } from './dump.ts';
+import { RECONCILE } from './reconcile.ts';
 
 const ROLLOUT: CommandGroup = {
   verbs: {
@@ -81,7 +82,7 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
     },
   },
   attach: ATTACH,
-  auth: { verbs: { 'can-i': CAN_I, reconcile: notModelled('auth reconcile'), whoami: WHO_AM_I } },
+  auth: { verbs: { 'can-i': CAN_I, reconcile: RECONCILE, whoami: WHO_AM_I } },
   autoscale: AUTOSCALE,
   certificate: { verbs: CERTIFICATE_VERBS },
   'cluster-info': { own: CLUSTER_INFO, verbs: { dump: CLUSTER_DUMP } },

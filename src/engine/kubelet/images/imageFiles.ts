@@ -7,7 +7,7 @@ import { memoize } from './memoize.ts';
 import { serverFiles } from './serverFiles.ts';
 
 const COMMON = '/etc /home /lib /usr /var/spool';
-const DISTRIBUTION = `${COMMON} /media /mnt /opt /run /srv /usr/lib /usr/local/bin /usr/share /usr/src /var/cache /var/lib /var/local /var/log`;
+const DISTRIBUTION = `${COMMON} /media /mnt /opt /run /sbin /srv /usr/sbin /usr/lib /usr/local/bin /usr/share /usr/src /var/cache /var/lib /var/local /var/log`;
 
 /** The usual directories of applications, which commands for a stand-in may expect. */
 const APPLICATION = ['/app', '/code', '/data', '/opt/app', '/usr/src/app', '/workspace'];
@@ -33,6 +33,10 @@ const RELEASES: Readonly<Partial<Record<Image['base'], readonly [string, string]
 function accountFiles({ user, main, tools }: Image): Record<string, FileNode> {
   const accounts = new Map([
     ['daemon', 1],
+    ['bin', 2],
+    ['sys', 3],
+    ['sync', 4],
+    ['mail', 8],
     ['www-data', 33],
     ['nobody', 65_534],
   ]);
@@ -57,7 +61,8 @@ function releaseFile({ base, repository }: Image, tag: string): Record<string, F
   const [name, newest] = release;
   const version = (repository.endsWith(`/${base}`) && /^[\d.]+/.exec(tag)?.[0]) || newest;
   const text = `PRETTY_NAME="${name} ${version}"\nNAME="${name}"\nVERSION_ID="${version}"\nID=${base}\n`;
-  return { '/etc/os-release': fileNode(text) };
+  return {
+ '/etc/os-release': fileNode(text), '/etc/issue': fileNode(`${name} ${version} \\n \\l\n\n`), ...(base === 'alpine' && { '/etc/alpine-release': fileNode(`${version}\n`) }), ...(base === 'debian' && { '/etc/debian_version': fileNode(`${version}\n`) }) };
 }
 
 /** Returns the files of an image, without its programs. */

@@ -111,6 +111,8 @@ export interface ShellState {
   /** `$!` and `$_`. */
   lastJob: number;
   lastArgument: string;
+  /** `BASH_COMMAND`. */
+  command?: string;
   /** The moment at which `$SECONDS` was 0. */
   secondsSince: number;
   /** The position of `getopts` inside a group of options. */

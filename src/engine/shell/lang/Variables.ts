@@ -202,6 +202,8 @@ export class Variables implements ArithmeticScope {
     if (name === 'UID' || name === 'EUID') return String(c.user.uid);
     if (name === 'BASHPID') return String(c.table.visiblePid(c.pid));
     if (name === 'BASH_SOURCE' && state.source === 'file') return state.name;
+    if (name === 'BASH_COMMAND') return state.command;
+    if (name === 'BASH_VERSINFO') return indexed(['5', '2', '15', '1', 'release']);
     if (name === 'OSTYPE') return 'linux-gnu';
     return name === 'BASH_VERSION' ? '5.2.15(1)-release' : undefined;
   }

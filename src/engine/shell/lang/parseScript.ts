@@ -40,7 +40,7 @@ function errorText(error: bash.ParseError, source: string): string {
   }
   if (isAtEnd(error, source)) return 'syntax error: unexpected end of file';
   const named = /^unexpected token '(.*)'/.exec(error.message)?.[1];
-  const next = /^ *([;&|<>]+|[^\s;&|<>]+)/.exec(source.slice(error.pos, error.pos + 40))?.[1];
+  const next = /^ *([;&|<>]+|[^\s;&|<>#][^\s;&|<>]*)/.exec(source.slice(error.pos, error.pos + 40))?.[1];
   if (!named && !next && !error.message.includes('redirect')) {
     return `syntax error: ${error.message}`;
   }
@@ -50,6 +50,7 @@ function errorText(error: bash.ParseError, source: string): string {
 class ScriptConverter {
   openDelimiter: string | undefined;
   readonly #source: string;
+  readonly #keepsSource: boolean;
   readonly #words: WordConverter = new WordConverter(this);
   #depth: number;
   #position = 0;
@@ -57,6 +58,7 @@ class ScriptConverter {
 
   constructor(source: string, depth: number) {
     this.#source = source;
+    this.#keepsSource = source.includes('BASH_COMMAND');
     this.#depth = depth;
     this.#checkDepth();
   }
@@ -182,6 +184,7 @@ class ScriptConverter {
     return {
       kind: 'simple',
       line: this.#lineAt(n.pos),
+      ...(this.#keepsSource && { source: this.#source.slice(n.pos, n.end) }),
       assignments: n.prefix.flatMap((a) => (a.type === 'Assignment' ? convert.assignment(a) : [])),
       words: all.map((w) => (w.type === 'Word' ? convert.word(w) : convert.assignment(w))),
       redirects: n.redirects.map((r) => this.#redirect(r)),

@@ -136,7 +136,10 @@ export function trace(sh: Shell, line: string): void {
 
 /** Expands and starts a simple command. */
 export function startSimple(sh: Shell, command: Simple, x: Expander): void {
-  sh.state.line = command.line;
+  if (!sh.state.frames.some((f) => f.kind === 'trap')) {
+    sh.state.line = command.line;
+    if (command.source) sh.state.command = command.source;
+  }
   const aliased = expandAlias(sh, command);
   if (aliased) return sh.start(aliased);
   const argv: Argument[] = [];

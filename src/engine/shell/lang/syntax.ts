@@ -63,6 +63,8 @@ export type Command =
   | {
       readonly kind: 'simple';
       readonly line: number;
+      /** Is set in scripts that use `BASH_COMMAND`. */
+      readonly source?: string;
       readonly assignments: readonly Assignment[];
       /** Arguments of `export`, `local` and their like may be assignments. */
       readonly words: readonly (Word | Assignment)[];

@@ -1,4 +1,5 @@
 import type { ToolContext } from '../Tool.ts';
+import { ToolError } from '../ToolError.ts';
 
 type Database = 'passwd' | 'group';
 
@@ -17,4 +18,11 @@ export function accountName(c: ToolContext, database: Database, id: number): str
 /** Returns the name of a user or group, or the id of one without a name. */
 export function nameOrId(c: ToolContext, database: Database, id: number): string {
   return accountName(c, database, id) ?? String(id);
+}
+
+/** Returns the id of a user or group that is given by its name or id. */
+export function accountId(c: ToolContext, database: Database, key: string): number {
+  const id = account(c, database, key)?.[2] ?? key;
+  if (/^\d+$/.test(id)) return Number(id);
+  throw new ToolError(`invalid ${database === 'group' ? 'group' : 'user'} '${key}'`);
 }

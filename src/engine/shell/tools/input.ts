@@ -11,9 +11,9 @@ export function splitLines(c: ToolContext, text: string, delimiter = '\n'): stri
 }
 
 /** Returns lines as a text. */
-export function joinLines(lines: readonly string[]): string {
+export function joinLines(lines: readonly string[], delimiter = '\n'): string {
   checkLength(lines.reduce((sum, line) => sum + line.length, 0));
-  return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
+  return lines.length === 0 ? '' : lines.join(delimiter) + delimiter;
 }
 
 /** Takes the available text, and returns whether the input ends after it. */
@@ -45,8 +45,8 @@ export function orStandardInput(names: readonly string[]): readonly string[] {
 }
 
 /** Returns the lines of all file operands. Blocks like `readAll`. */
-export function readLines(c: ToolContext, names: readonly string[]): string[] {
-  return orStandardInput(names).flatMap((name) => splitLines(c, readOperand(c, name)));
+export function readLines(c: ToolContext, names: readonly string[], delimiter = '\n'): string[] {
+  return orStandardInput(names).flatMap((name) => splitLines(c, readOperand(c, name), delimiter));
 }
 
 /**

@@ -30,6 +30,10 @@ import { top } from './process/top.ts';
 import { xargs } from './process/xargs.ts';
 import { sed } from './sed/sed.ts';
 import { runTest } from './testTool.ts';
+import { install } from './files/install.ts';
+import { tree } from './files/tree.ts';
+import { DUMP_TOOLS } from './filters/dumps.ts';
+import { RESHAPING_TOOLS } from './filters/reshaping.ts';
 
 const test: Tool = (c) => runTest(c, c.name, c.args);
 
@@ -38,11 +42,13 @@ const TOOLS = new Map<string, Tool>(
     ...COLUMN_TOOLS,
     ...COPYING_TOOLS,
     ...DISK_TOOLS,
+    ...DUMP_TOOLS,
     ...EDITING_TOOLS,
     ...ENCODING_TOOLS,
     ...IDENTITY_TOOLS,
     ...NAME_TOOLS,
     ...PRINTING_TOOLS,
+    ...RESHAPING_TOOLS,
     ...RUNNING_TOOLS,
     ...SIGNAL_TOOLS,
     ...SORTING_TOOLS,
@@ -71,6 +77,7 @@ const TOOLS = new Map<string, Tool>(
     gunzip: gzip,
     gzip,
     head,
+    install,
     jq,
     ls,
     ps,
@@ -79,6 +86,7 @@ const TOOLS = new Map<string, Tool>(
     tail,
     tar,
     top,
+    tree,
     xargs,
     zcat: gzip,
   }),

@@ -35,7 +35,7 @@ export async function attach(
     c.env.err(`error: Unable to use a TTY - container ${target.container} did not allocate one\n`);
   const greeting = c.flags.bool('quiet')
     ? ''
-    : "If you don't see a command prompt, try pressing enter.\n";
+    : "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n";
   await runSession(c, target, { stdin, tty, replay, greeting });
 }
 

@@ -1,5 +1,5 @@
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { KubectlError, usageError } from '../../client/errors.ts';
+import { hasReason, KubectlError, usageError } from '../../client/errors.ts';
 import { attach } from './attach.ts';
 import { checkExit, runSession, STREAM_FLAGS } from './session.ts';
 import { containerTarget } from './target.ts';
@@ -24,7 +24,14 @@ export const EXEC: Command = {
     if (command.length === 0)
       throw new KubectlError('you must specify at least one command for the container');
     const options = { command, stdin: c.flags.bool('stdin'), tty: c.flags.bool('tty') };
-    checkExit(await runSession(c, await containerTarget(c, target), options));
+    const found = await containerTarget(c, target);
+    const code = await runSession(c, found, options).catch((error: unknown) => {
+      if (!hasReason(error, 'InternalError')) throw error;
+      const { message } = error as Error;
+      if (c.env.execInControlPlane && message.endsWith('static Pods of the control plane')) return c.env.execInControlPlane(found.pod, command);
+      throw new KubectlError(message.replace('container not found', 'unable to upgrade connection: $&'));
+    });
+    checkExit(code);
   },
 };
 

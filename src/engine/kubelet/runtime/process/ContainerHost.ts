@@ -23,11 +23,13 @@ import { usesBusybox } from './imageTools.ts';
 import type { Sessions } from './Sessions.ts';
 import { pidNamespaceOf } from './pidNamespace.ts';
 import { fileNode } from '../files/FileTree.ts';
+import type { MachineResources } from './machineSize.ts';
+import { sizeFiles } from './machineSize.ts';
 
 /** The parts of the runtime that a container's processes use. */
 export interface ProcessRuntime {
   readonly actor: Actor;
-  readonly runtime: RuntimeProcesses & { readonly programs: Programs };
+  readonly runtime: RuntimeProcesses & { readonly programs: Programs; readonly cgroups: MachineResources };
   readonly sessions: Sessions;
 }
 
@@ -107,6 +109,7 @@ export class ContainerHost implements SystemHost, Container {
         ...runtime.container(this.#id)?.resources?.limits,
       }),
       ...runtime.cgroups.usageFiles(this.#id),
+      ...sizeFiles(runtime.cgroups),
       '/proc/self/status': privilegeLines(this.facts.spec),
     };
   }

@@ -15,6 +15,8 @@ import { ifconfig, ip, netstat } from './interfaceTools.ts';
 import { packageManager } from './packageManager.ts';
 import { MAIN_PROCESS, mainProcess, programTool } from './programTool.ts';
 import { stress } from './stress.ts';
+import { addGroup, addUser } from './accountTools.ts';
+import { free } from './machineSize.ts';
 
 type ToolFactory = (container: Container) => Tool;
 
@@ -53,9 +55,7 @@ const FACTORIES = new Map<string, ToolFactory>([
     (name) => [name, packageManager] as const,
   ),
   ...Object.entries({ fortio, nslookup, ip, ifconfig, netstat, ss: netstat }),
-  ['busybox', () => busybox],
-  ['stress', () => stress],
-  ['stress-ng', () => stress],
+  ...Object.entries({ busybox, free, stress, 'stress-ng': stress, useradd: addUser, adduser: addUser, groupadd: addGroup, addgroup: addGroup }).map(([name, tool]) => [name, () => tool] as const),
 ]);
 
 /** Adds the reason to a failure that a cluster with access to the internet would not have. */

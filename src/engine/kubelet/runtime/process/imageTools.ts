@@ -1,5 +1,6 @@
 import { baseName } from '../../../shell/paths.ts';
 import type { Image } from '../../images/Image.ts';
+import { UNMODELLED_PROGRAMS } from '../../../shell/tools/unmodelledTools.ts';
 
 // Which programs the base images contain. These lists are model-written.
 
@@ -11,19 +12,22 @@ const PROCPS = 'ps pgrep pkill kill watch top free uptime sysctl vmstat';
 const ONLY_BUSYBOX =
   names(`${PROCPS} ash busybox killall less usleep xxd wget nslookup nc telnet ping
   ip ifconfig netstat route arp traceroute vi bc hexdump strings unzip crond crontab lsof pstree tree
-  time adduser addgroup`);
+  time`);
 
 /** Programs that an image has only if the catalogue lists them or a package has added them. */
 const OPTIONAL =
   names(`bash jq envsubst column uuidgen curl dig host ss redis-cli psql pg_isready mysql
-  mysqladmin mariadb mariadb-admin stress stress-ng fortio tcpdump iperf iperf3 nmap iptables socat vim`);
+  mysqladmin mariadb mariadb-admin stress stress-ng fortio tcpdump iperf iperf3 nmap iptables socat vim
+  nano git openssl htop`);
 
 /** Programs that come with another one. */
 const COMPANIONS: Readonly<Record<string, ReadonlySet<string>>> = {
   ps: names(PROCPS),
   dig: names('host nslookup'),
   nginx: names('envsubst'),
+  vim: names('vi'),
   psql: names('pg_isready'),
+  curl: names('openssl'),
   mysql: names('mysqladmin'),
   mariadb: names('mariadb-admin'),
   fortio: names('ss jq tcpdump iperf iperf3 nmap iptables socat vim'),
@@ -36,17 +40,16 @@ const OF_BASES = new Map<string, readonly Image['base'][]>([
   ...['apt', 'apt-get', 'apt-cache', 'dpkg', 'dash', 'service'].map(
     (name) => [name, ['debian', 'ubuntu']] as const,
   ),
-  ...['useradd', 'groupadd', 'lscpu', 'lsblk', 'findmnt'].map(
+  ...['useradd', 'groupadd', 'usermod', 'numfmt', 'join', 'tput', 'lscpu', 'lsblk', 'findmnt'].map(
     (name) => [name, ['debian', 'ubuntu', 'rhel']] as const,
   ),
 ]);
 
 /** Programs that real images have and that are not modelled. */
 export const UNMODELLED_TOOLS =
-  names(`service free uptime sysctl vmstat route arp traceroute vi vim hexdump
-  strings unzip crond crontab lsof pstree tree time adduser addgroup useradd groupadd tcpdump iperf iperf3
-  nmap iptables socat rpm dpkg apt-cache lscpu lsblk findmnt od split expand factor cksum install mkfifo
-  mknod chroot nsenter unshare umount su passwd flock setsid renice dmesg logger stty who shred`);
+  names(`service uptime sysctl vmstat route arp traceroute vi vim nano strings unzip crond crontab lsof pstree
+  time usermod tcpdump iperf iperf3 nmap iptables socat rpm dpkg apt-cache lscpu lsblk findmnt git openssl htop
+  ${UNMODELLED_PROGRAMS.join(' ')}`);
 
 /** Returns whether an image's tools are BusyBox's. */
 export function usesBusybox({ base }: Image): boolean {

@@ -164,6 +164,9 @@ const BUILTINS: Readonly<Record<string, Builtin>> = {
     state.args = state.args.slice(n);
     return 0;
   },
+  compgen: () => {
+    throw new NotModelled('programmable completion');
+  },
   ulimit: () => {
     throw new NotModelled('resource limits of processes');
   },

@@ -2,8 +2,10 @@ import { toBytes } from '../../text/bytes.ts';
 import { formatTime } from '../../text/formatTime.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { FileError, ToolError } from '../../ToolError.ts';
-import { readOperand } from '../input.ts';
+import { printLines, readOperand } from '../input.ts';
 import { parseOptions } from '../options.ts';
+import type { Options } from '../options.ts';
+import { childPath } from '../../paths.ts';
 
 /** A line of the comparison, and how many lines of each file precede it. */
 interface Edit {
@@ -77,23 +79,42 @@ function hunkText(hunk: readonly Edit[], isUnified: boolean): string {
   return `${from}${letter}${to}\n${sides.filter(Boolean).join('---\n')}`;
 }
 
-/** `diff` of two files. */
-export const diff: Tool = (c) => {
-  const o = parseOptions(c.args, 'u|unified U= q|brief i w');
-  const texts = readBoth(c, o.operands);
+function diffFiles(c: ToolContext, o: Options, names: readonly string[], title: string): number {
+  const texts = readBoth(c, names);
   if (texts[0] === texts[1]) return 0;
   const key = (line: string): string =>
     (o.has('i') ? line.toLowerCase() : line).replace(/\s/g, o.has('w') ? '' : '$&');
   const isUnified = c.busybox || o.has('u') || o.has('U');
   const hunks = hunksOf(editsOf(c, texts, key), isUnified ? o.number('U', 3) : 0);
   if (hunks.length === 0) return 0;
-  const [first, second] = o.operands.map(
+  const [first, second] = names.map(
     (n) => n + (c.busybox ? '' : formatTime('\t%F %T.%N %z', c.files.find(n)?.modifiedAt ?? c.now)),
   );
   const header = isUnified ? `--- ${first}\n+++ ${second}\n` : '';
-  if (o.has('q')) c.out(`Files ${o.operands.join(' and ')} differ\n`);
-  else c.out(header + hunks.map((hunk) => hunkText(hunk, isUnified)).join(''));
+  if (o.has('q')) c.out(`Files ${names.join(' and ')} differ\n`);
+  else c.out(title + header + hunks.map((hunk) => hunkText(hunk, isUnified)).join(''));
   return 1;
+}
+
+function diffPaths(c: ToolContext, o: Options, paths: readonly string[], isTop: boolean): number {
+  if (paths.length !== 2 || paths.some((path) => c.files.find(path)?.kind !== 'directory')) {
+    const words = ['diff', ...c.args.filter((arg) => !o.operands.includes(arg)), ...paths];
+    return diffFiles(c, o, paths, isTop || c.busybox ? '' : `${words.join(' ')}\n`);
+  }
+  if (!isTop && !o.has('r')) return printLines(c, [`Common subdirectories: ${paths.join(' and ')}`]);
+  let code = 0;
+  for (const name of [...new Set(paths.flatMap((path) => c.files.list(path)))].sort()) {
+    const [first, second] = paths.filter((path) => c.files.find(childPath(path, name), false));
+    if (!second) c.out(`Only in ${first}: ${name}\n`);
+    code |= second ? diffPaths(c, o, paths.map((path) => childPath(path, name)), false) : 1;
+  }
+  return code;
+}
+
+/** `diff` of two files or directories. */
+export const diff: Tool = (c) => {
+  const o = parseOptions(c.args, 'u|unified U= q|brief r|recursive i w');
+  return diffPaths(c, o, o.operands, true);
 };
 
 /** `cmp`. */

@@ -40,11 +40,12 @@ function keyValue(line: string, { from, to, flags }: Key, separator = ''): strin
 const sort: Tool = (c) => {
   const o = parseOptions(
     c.args,
-    'b f|ignore-case g h|human-numeric-sort n|numeric-sort r|reverse V|version-sort u|unique s|stable k|key= t|field-separator= o|output=',
+    'b f|ignore-case g h|human-numeric-sort n|numeric-sort r|reverse V|version-sort u|unique s|stable k|key= t|field-separator= o|output= z',
   );
   const general = o.given.map(([name]) => name).join('');
   const keys = (o.has('k') ? o.values('k') : ['1']).map((key) => parseKey(key, general));
-  const lines = readLines(c, o.operands);
+  const delimiter = o.has('z') ? '\0' : '\n';
+  const lines = readLines(c, o.operands, delimiter);
   c.spend(lines.length * keys.length * 5);
   const rows = lines.map((line) => ({
     line,
@@ -59,7 +60,7 @@ const sort: Tool = (c) => {
   const kept = o.has('u')
     ? rows.filter((row, i) => i === 0 || byKeys(row, rows[i - 1]!) !== 0)
     : rows;
-  c.files.write(o.value('o') ?? '/dev/stdout', joinLines(kept.map((row) => row.line)));
+  c.files.write(o.value('o') ?? '/dev/stdout', joinLines(kept.map((row) => row.line), delimiter));
   return 0;
 };
 

@@ -19,6 +19,7 @@ import {
   typeOf,
   withPath,
 } from './values.ts';
+import { formatTime } from '../../text/formatTime.ts';
 
 /** A function with one result for each combination of its arguments' values. */
 export type SimpleFunction = (input: Value, ...args: Value[]) => Value;
@@ -158,6 +159,14 @@ export const FUNCTIONS: Readonly<Record<string, SimpleFunction>> = {
       String,
     ),
   'todate/0': (v) => rfc3339(Math.floor(number(v)) * 1e6),
+  '_strftime/1': (v, format) => formatTime(text(format), Math.floor(number(v)) * 1e6),
+  'pow/2'(_, base, exponent) {
+    const n = number(exponent);
+    if (!Number.isInteger(n) || Math.abs(n) > 1024) throw new NotModelled(`the exponent ${n}`);
+    let product = 1;
+    for (let i = Math.abs(n); i > 0; i--) product *= number(base);
+    return n < 0 ? 1 / product : product;
+  },
   'fromdate/0'(v) {
     const at = /:\d\dZ$/.test(text(v)) ? parseRfc3339(text(v)) : undefined;
     if (at !== undefined) return at / 1e6;

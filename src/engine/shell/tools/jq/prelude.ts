@@ -98,6 +98,11 @@ def sub($re; to): sub($re; to; "");
 def gsub($re; to): gsub($re; to; "");
 def todateiso8601: todate;
 def fromdateiso8601: fromdate;
+def gmtime: _strftime("%Y %-m %-d %-H %-M %-S %w %-j") | split(" ") | map(tonumber) | .[1] -= 1 | .[7] -= 1;
+def mktime: .[1] += 1 | map(floor | tostring | if length < 2 then "0" + . else . end)
+  | (.[:3] | join("-")) + "T" + (.[3:6] | join(":")) + "Z" | fromdate;
+def strftime($format): if type == "array" then mktime else . end | _strftime($format);
+def strptime($format): if $format == "%Y-%m-%dT%H:%M:%SZ" then fromdate | gmtime else error("not modelled: the format " + $format) end;
 def env: $ENV;
 def input: first(inputs, error("No more inputs"));
 `;

@@ -111,6 +111,7 @@ export const RUNNING_TOOLS: Readonly<Record<string, Tool>> = {
   timeout,
   watch,
   nice: (c) => c.exec(checked(c, parseOptions(c.args, '+n=').operands)),
+  setsid: (c) => c.exec(checked(c, parseOptions(c.args, '+').operands)),
   stdbuf: (c) => c.exec(checked(c, parseOptions(c.args, '+i= o= e=').operands)),
   nohup: (c) => {
     c.onSignal('HUP', 'ignore');

@@ -46,6 +46,7 @@ export class SedRun {
   #output = '';
   #appended = '';
   #replaced = false;
+  #delimiter = '\n';
 
   constructor(c: ToolContext, commands: readonly SedCommand[], quiet: boolean, state: SedState) {
     this.#c = c;
@@ -55,14 +56,15 @@ export class SedRun {
   }
 
   /** Returns the output for a text, whose last line is `$`. */
-  run(text: string): string {
-    this.#lines = splitLines(this.#c, text).reverse();
+  run(text: string, delimiter: string): string {
+    this.#delimiter = delimiter;
+    this.#lines = splitLines(this.#c, text, delimiter).reverse();
     while (this.#lines.length > 0 && this.#state.exitCode === undefined) {
       const before = this.#output.length;
       this.#space = this.#nextLine();
       this.#replaced = false;
       if (this.#cycle() && !this.#quiet) this.#print(this.#space);
-      const lacksNewline = this.#lines.length === 0 && !text.endsWith('\n') && !this.#appended;
+      const lacksNewline = this.#lines.length === 0 && !text.endsWith(delimiter) && !this.#appended;
       if (lacksNewline && this.#output.length > before) return this.#output.slice(0, -1);
       this.#output += this.#appended;
       this.#appended = '';
@@ -76,7 +78,7 @@ export class SedRun {
   }
 
   #print(line: string): void {
-    this.#output += `${line}\n`;
+    this.#output += line + this.#delimiter;
   }
 
   #matches(address: Address): boolean {

@@ -6,7 +6,7 @@ import { parseSed } from './parseSed.ts';
 import type { SedState } from './SedRun.ts';
 import { SedRun } from './SedRun.ts';
 
-const OPTIONS = 'n|quiet|silent E|r|regexp-extended e|expression= f|file= i|in-place? u|unbuffered';
+const OPTIONS = 'n|quiet|silent E|r|regexp-extended e|expression= f|file= i|in-place? u|unbuffered z|null-data';
 
 const newState = (): SedState => ({ line: 0, hold: '', ranges: {} });
 
@@ -19,7 +19,7 @@ export const sed: Tool = (c) => {
   if (source === undefined) throw new ToolError('no script specified');
   const commands = parseSed(source, o.has('E'));
   const run = (s: SedState, text: string): string =>
-    new SedRun(c, commands, o.has('n'), s).run(text);
+    new SedRun(c, commands, o.has('n'), s).run(text, o.has('z') ? '\0' : '\n');
   const unreadable = c.busybox ? '%' : "can't read %";
   const failure = c.busybox ? 1 : 2;
   if (o.has('i')) {
@@ -34,7 +34,7 @@ export const sed: Tool = (c) => {
     return isWritten ? code * failure : c.busybox ? 1 : 4;
   }
   const looksAhead = commands.some((k) => k.from === '$' || k.to === '$' || /n/i.test(k.letter));
-  if (looksAhead || names.length > 0) {
+  if (looksAhead || o.has('z') || names.length > 0) {
     let all = '';
     const code = forOperands(c, orStandardInput(names), unreadable, (name) => {
       all += (all === '' || all.endsWith('\n') ? '' : '\n') + readOperand(c, name);

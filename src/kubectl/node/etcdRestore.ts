@@ -1,0 +1,31 @@
+import { ETCD_DATABASE, parseSnapshot, snapshotText } from '../../engine/api/etcdFiles.ts';
+import { dirName } from '../../engine/shell/paths.ts';
+import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
+import type { Options } from '../../engine/shell/tools/options.ts';
+import { onNodeDisk } from './NodeFiles.ts';
+import type { NodeRun } from './NodeTool.ts';
+
+/** The options of `snapshot restore`. Only the first has an effect: the member stays the same. */
+export const RESTORE_OPTIONS = 'data-dir= name= initial-cluster= initial-cluster-token= initial-advertise-peer-urls= bump-revision= mark-compacted skip-hash-check';
+
+/** Reads the snapshot that a command line names. */
+export function readSnapshot({ files }: NodeRun, { operands: [, verb, path] }: Options) {
+  if (path === undefined) throw new ToolError(`snapshot ${verb} requires exactly one argument`);
+  const text = files.read(path);
+  const snapshot = parseSnapshot(text);
+  if (!snapshot) throw new ToolError('invalid database');
+  return { ...snapshot, bytes: text.length };
+}
+
+/** `snapshot restore` writes a data directory on the node. */
+export async function restoreSnapshot(run: NodeRun, o: Options, members: number): Promise<void> {
+  const { revision, entries } = readSnapshot(run, o);
+  if (members > 1) throw new NotModelled('restoring several members; "minikube start -p one" creates a cluster with one');
+  const directory = o.value('data-dir') ?? `${o.value('name') ?? 'default'}.etcd`;
+  await onNodeDisk(run, (files) => {
+    if (files.find(directory) && files.list(directory).length > 0) throw new ToolError(`data-dir "${directory}" not empty or could not be read`);
+    files.makeDirectories(dirName(directory + ETCD_DATABASE));
+    files.write(directory + ETCD_DATABASE, snapshotText({ revision, entries }));
+  });
+  run.err(`restored snapshot to ${directory}\nhint: etcd uses it when the volume etcd-data in /etc/kubernetes/manifests/etcd.yaml has this path\n`);
+}
