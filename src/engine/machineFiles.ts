@@ -3,6 +3,10 @@ import { MANIFEST_FOLDER } from './api/ClusterCommand.ts';
 import type { ContainerdActor } from './kubelet/runtime/ContainerdActor.ts';
 import { AREA } from './kubelet/runtime/files/Disk.ts';
 import type { Simulation } from './sim/Simulation.ts';
+import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST } from './api/etcdFiles.ts';
+import type { EtcdActor } from './etcd/EtcdActor.ts';
+import { followDataDirectory } from './restoreEtcd.ts';
+import { isWithin } from './shell/paths.ts';
 
 type FileCommand = Extract<ClusterCommand, { do: 'writeFile' }>;
 
@@ -16,11 +20,17 @@ export function fileError(
   return isValid && path.startsWith('/') ? undefined : 'invalid file';
 }
 
-/** Writes or removes a file of a machine. A removed manifest leaves a null entry for the kubelet. */
+/** Writes or removes a file of a machine. A null entry hides a file that kubeadm has installed. */
 export function writeFile(sim: Simulation, { machine, path, file }: FileCommand): void {
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
   const isManifest = path.startsWith(`${MANIFEST_FOLDER}/`);
-  containerd.files.write(AREA.host + path, isManifest ? file : (file ?? undefined));
+  containerd.files.write(
+    AREA.host + path,
+    isManifest || isWithin(path, ETCD_DIRECTORY) ? file : (file ?? undefined),
+  );
+  const etcd = sim.find(`${machine}/etcd`) as EtcdActor | undefined;
+  if (etcd && (path === ETCD_MANIFEST || path.endsWith(ETCD_DATABASE)))
+    followDataDirectory(etcd, containerd.files);
   const kubelet = sim.find(`${machine}/kubelet`);
   if (isManifest && kubelet?.up) sim.schedule(kubelet, sim.now, 'static.folderChanged', undefined);
 }

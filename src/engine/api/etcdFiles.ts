@@ -11,7 +11,8 @@ export const ETCD_DIRECTORY = '/var/lib/etcd';
 export const ETCD_DATABASE = '/member/snap/db';
 
 /** The text of the database that etcd runs on. */
-export const DATABASE_IN_USE = 'not modelled: the file of a running etcd; use "etcdctl snapshot save"\n';
+export const DATABASE_IN_USE =
+  'not modelled: the file of a running etcd; use "etcdctl snapshot save"\n';
 
 /** The content of a snapshot: keys with their values as JSON. */
 export interface EtcdSnapshot {
@@ -31,16 +32,25 @@ export function snapshotText(snapshot: EtcdSnapshot): string {
 }
 
 /** Returns the content of a snapshot's file; undefined for a damaged one or any other text. */
-export function parseSnapshot(text: string): (EtcdSnapshot & { readonly hash: string }) | undefined {
+export function parseSnapshot(
+  text: string,
+): (EtcdSnapshot & { readonly hash: string }) | undefined {
   const [magic, hash, body = ''] = text.split('\n');
-  return magic === MAGIC && hash === hashOf(body) ? { ...(JSON.parse(body) as EtcdSnapshot), hash } : undefined;
+  return magic === MAGIC && hash === hashOf(body)
+    ? { ...(JSON.parse(body) as EtcdSnapshot), hash }
+    : undefined;
 }
 
 /** The three places of etcd's manifest that name its data: the flag, the mount and the volume. */
-export const ETCD_PATHS = /(--data-dir=)(\/\S+)|(mountPath: |path: )(\/\S+)(?=\n(?: +type: \w+\n)? +name: etcd-data\n)/g;
+export const ETCD_PATHS =
+  /(--data-dir=)(\/\S+)|(mountPath: |path: )(\/\S+)(?=\n(?: +type: \w+\n)? +name: etcd-data\n)/g;
 
 /** Returns the node's directory that holds etcd's data by a manifest; undefined when it is outside of the volume. */
 export function etcdDirectory(manifest: string): string | undefined {
-  const [flag = '', mount = '', host] = [...manifest.matchAll(ETCD_PATHS)].map((m) => (m[2] ?? m[4]!).replace(/\/$/, ''));
-  return host !== undefined && `${flag}/`.startsWith(`${mount}/`) ? host + flag.slice(mount.length) : undefined;
+  const [flag = '', mount = '', host] = [...manifest.matchAll(ETCD_PATHS)].map((m) =>
+    (m[2] ?? m[4]!).replace(/\/$/, ''),
+  );
+  return host !== undefined && `${flag}/`.startsWith(`${mount}/`)
+    ? host + flag.slice(mount.length)
+    : undefined;
 }

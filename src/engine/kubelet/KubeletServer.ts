@@ -13,6 +13,7 @@ import { fetchFromPod, fetchResult } from './podHttp.ts';
 import type { StatsSources } from './usage/nodeStats.ts';
 import { nodeStats } from './usage/nodeStats.ts';
 import { statsResponse } from './usage/statsEndpoints.ts';
+import { isDaemon } from './runtime/daemons.ts';
 
 /** The part of the container runtime that the server reads. */
 interface ContainerLogs {
@@ -175,12 +176,17 @@ export class KubeletServer implements Part {
     }
     const stamps = of('timestamps') === 'true';
     const lines = runtime.processes.logOf(id);
+    if (lines.length === 0 && isDaemon(status?.image ?? ''))
+      return { code: 200, body: `not modelled: the log of ${c.container}\n` };
     const wanted = chosen(lines, of, this.#actor.now);
     const tail = of('tailLines');
     const all = wanted.length === lines.length && Number(tail || Infinity) > lines.length;
     const headers = all && runtime.processes.isLogCut(id) ? { headers: { Warning: CUT } } : {};
     const text = wanted
-      .map((l) => `${stamps ? `${rfc3339Micro(l.at)} ` : ''}${lineText(l)}`)
+      .map(
+        (l, i) =>
+          `${stamps && !wanted[i - 1]?.partial ? `${rfc3339Micro(l.at)} ` : ''}${lineText(l)}`,
+      )
       .join('');
     const limit = Number(of('limitBytes'));
     return { code: 200, ...headers, body: limit > 0 ? text.slice(0, limit) : text };

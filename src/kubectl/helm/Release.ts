@@ -52,7 +52,10 @@ export async function readReleases(c: Invocation, name?: string): Promise<readon
 export async function historyOf(c: Invocation, name = c.args[0]): Promise<readonly Release[]> {
   if (name === undefined) throw new Error(`"helm ${c.verb}" requires at least 1 argument`);
   const all = await readReleases(c, name);
-  if (all.length === 0) throw new Error(`${c.verb === 'uninstall' ? `uninstall: Release not loaded: ${name}: ` : ''}release: not found`);
+  if (all.length === 0)
+    throw new Error(
+      `${c.verb === 'uninstall' ? `uninstall: Release not loaded: ${name}: ` : ''}release: not found`,
+    );
   return all;
 }
 

@@ -28,7 +28,8 @@ async function add(c: Invocation): Promise<void> {
   if (!/^https?:\/\/./.test(url)) throw new Error(`could not find protocol handler for: ${url}`);
   const all = readRepositories(c);
   if (all.has(name) && !c.flags.bool('force-update')) {
-    if (all.get(name) !== url) throw new Error(`repository name (${name}) already exists, please specify a different name`);
+    if (all.get(name) !== url)
+      throw new Error(`repository name (${name}) already exists, please specify a different name`);
     return c.env.out(`"${name}" already exists with the same configuration, skipping\n`);
   }
   writeRepositories(c, all.set(name, url));
@@ -67,7 +68,10 @@ async function index({ args, env, flags }: Invocation): Promise<void> {
     const name = textAt(metadata, 'name');
     entries.set(name, [...(entries.get(name) ?? []), { ...metadata, created, digest, urls }]);
   }
-  env.writeFile?.(childPath(directory, 'index.yaml'), goYaml({ apiVersion: 'v1', entries: Object.fromEntries(entries), generated: created }));
+  env.writeFile?.(
+    childPath(directory, 'index.yaml'),
+    goYaml({ apiVersion: 'v1', entries: Object.fromEntries(entries), generated: created }),
+  );
 }
 
 /** The verbs of `helm repo` that need no network. */

@@ -8,7 +8,13 @@ import type { SendOrder } from '../shell/Clusters.ts';
 import { HOME } from '../shell/HomeFiles.ts';
 import type { TerminalFiles } from '../shell/Workstation.ts';
 import { installedFiles } from './installedFiles.ts';
-import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST, ETCD_PATHS, etcdDirectory } from '../../engine/api/etcdFiles.ts';
+import {
+  ETCD_DATABASE,
+  ETCD_DIRECTORY,
+  ETCD_MANIFEST,
+  ETCD_PATHS,
+  etcdDirectory,
+} from '../../engine/api/etcdFiles.ts';
 import { Files } from '../../engine/shell/Files.ts';
 import type { NodeRun } from './NodeTool.ts';
 
@@ -68,13 +74,22 @@ export class NodeFiles implements TerminalFiles {
   put(path: string, file: FileNode): void {
     const installed = this.#installed.get(path);
     if (installed !== undefined && path === ETCD_MANIFEST) this.#checkEtcd(installed, file.text);
-    else if (installed === undefined ? CONFIGURATION.test(path) : installed !== file.text && !isWithin(path, ETCD_DIRECTORY))
+    else if (
+      installed === undefined
+        ? CONFIGURATION.test(path)
+        : installed !== file.text && !isWithin(path, ETCD_DIRECTORY)
+    )
       this.#refuse(path);
     this.#change(path, file);
   }
 
   remove(path: string): void {
-    if (this.#installed.has(path) && dirName(path) !== MANIFEST_FOLDER && !isWithin(path, ETCD_DIRECTORY)) this.#refuse(path);
+    if (
+      this.#installed.has(path) &&
+      dirName(path) !== MANIFEST_FOLDER &&
+      !isWithin(path, ETCD_DIRECTORY)
+    )
+      this.#refuse(path);
     this.#change(path, null);
   }
 
@@ -89,10 +104,14 @@ export class NodeFiles implements TerminalFiles {
 
   /** Of etcd's manifest only the data directory can change. */
   #checkEtcd(installed: string, text: string): void {
-    if (text.replace(ETCD_PATHS, '').trim() !== installed.replace(ETCD_PATHS, '').trim()) this.#refuse(ETCD_MANIFEST);
+    if (text.replace(ETCD_PATHS, '').trim() !== installed.replace(ETCD_PATHS, '').trim())
+      this.#refuse(ETCD_MANIFEST);
     const directory = etcdDirectory(text);
     if (directory !== undefined && this.get(directory + ETCD_DATABASE)) return;
-    const reason = directory === undefined ? '--data-dir is outside of the volume etcd-data' : `${directory} holds no restored snapshot`;
+    const reason =
+      directory === undefined
+        ? '--data-dir is outside of the volume etcd-data'
+        : `${directory} holds no restored snapshot`;
     throw new FileError(ETCD_MANIFEST, `not modelled: an etcd without data; ${reason}`);
   }
 
@@ -126,10 +145,24 @@ export class NodeFiles implements TerminalFiles {
 }
 
 /** Runs an action on the files of a node, also from outside of `ssh`. */
-export async function onNodeDisk<T>({ order, machine, transport, nodeFiles }: Pick<NodeRun, 'order' | 'machine' | 'transport' | 'nodeFiles'>, action: (files: Files) => T | Promise<T>): Promise<T> {
+export async function onNodeDisk<T>(
+  {
+    order,
+    machine,
+    transport,
+    nodeFiles,
+  }: Pick<NodeRun, 'order' | 'machine' | 'transport' | 'nodeFiles'>,
+  action: (files: Files) => T | Promise<T>,
+): Promise<T> {
   if (nodeFiles) return action(nodeFiles);
   const disk = new NodeFiles(order, machine);
-  const result = await action(new Files(disk, { cwd: HOME, user: { uid: 0, gid: 0, groups: [] }, umask: 0o022 }, transport.now()));
+  const result = await action(
+    new Files(
+      disk,
+      { cwd: HOME, user: { uid: 0, gid: 0, groups: [] }, umask: 0o022 },
+      transport.now(),
+    ),
+  );
   await disk.flush();
   return result;
 }

@@ -13,19 +13,31 @@ import { NODE_VERSION } from './processTools.ts';
  * Runs a command of `kubectl exec` in a static Pod of the control plane, and returns its exit code. These
  * images have no shell. Reduced: etcdctl sees the whole disk of the node.
  */
-export async function execInControlPlane(w: Workstation, io: ProgramIo, pod: unknown, [word = '', ...args]: readonly string[]): Promise<number> {
+export async function execInControlPlane(
+  w: Workstation,
+  io: ProgramIo,
+  pod: unknown,
+  [word = '', ...args]: readonly string[],
+): Promise<number> {
   const [component, name] = [textAt(pod, 'metadata.labels.component'), baseName(word)];
   if (name !== component && !(component === 'etcd' && /^etcd[cu]tl$/.test(name))) {
-    throw new KubectlError(`Internal error occurred: OCI runtime exec failed: exec failed: unable to start container process: exec: "${word}": executable file not found in $PATH`);
+    throw new KubectlError(
+      `Internal error occurred: OCI runtime exec failed: exec failed: unable to start container process: exec: "${word}": executable file not found in $PATH`,
+    );
   }
   try {
     if (name === component) {
-      if (args.join() !== '--version') throw new NotModelled('arguments other than --version; "kubectl describe" shows the flags');
+      if (args.join() !== '--version')
+        throw new NotModelled('arguments other than --version; "kubectl describe" shows the flags');
       io.out(name === 'etcd' ? `etcd Version: ${ETCD_VERSION}\n` : `Kubernetes ${NODE_VERSION}\n`);
       return 0;
     }
     const node = { ...(await connect(w, textAt(pod, 'spec.nodeName'))), transport: w.transport };
-    return (await onNodeDisk(node, (files) => etcdctl({ ...io, ...node, args, env: {}, files, nodeFiles: files }))) ?? 0;
+    return (
+      (await onNodeDisk(node, (files) =>
+        etcdctl({ ...io, ...node, args, env: {}, files, nodeFiles: files }),
+      )) ?? 0
+    );
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
     io.err(`${name}: ${error.message}\n`);

@@ -6,7 +6,8 @@ import { onNodeDisk } from './NodeFiles.ts';
 import type { NodeRun } from './NodeTool.ts';
 
 /** The options of `snapshot restore`. Only the first has an effect: the member stays the same. */
-export const RESTORE_OPTIONS = 'data-dir= name= initial-cluster= initial-cluster-token= initial-advertise-peer-urls= bump-revision= mark-compacted skip-hash-check';
+export const RESTORE_OPTIONS =
+  'data-dir= name= initial-cluster= initial-cluster-token= initial-advertise-peer-urls= bump-revision= mark-compacted skip-hash-check';
 
 /** Reads the snapshot that a command line names. */
 export function readSnapshot({ files }: NodeRun, { operands: [, verb, path] }: Options) {
@@ -20,12 +21,18 @@ export function readSnapshot({ files }: NodeRun, { operands: [, verb, path] }: O
 /** `snapshot restore` writes a data directory on the node. */
 export async function restoreSnapshot(run: NodeRun, o: Options, members: number): Promise<void> {
   const { revision, entries } = readSnapshot(run, o);
-  if (members > 1) throw new NotModelled('restoring several members; "minikube start -p one" creates a cluster with one');
+  if (members > 1)
+    throw new NotModelled(
+      'restoring several members; "minikube start -p one" creates a cluster with one',
+    );
   const directory = o.value('data-dir') ?? `${o.value('name') ?? 'default'}.etcd`;
   await onNodeDisk(run, (files) => {
-    if (files.find(directory) && files.list(directory).length > 0) throw new ToolError(`data-dir "${directory}" not empty or could not be read`);
+    if (files.find(directory) && files.list(directory).length > 0)
+      throw new ToolError(`data-dir "${directory}" not empty or could not be read`);
     files.makeDirectories(dirName(directory + ETCD_DATABASE));
     files.write(directory + ETCD_DATABASE, snapshotText({ revision, entries }));
   });
-  run.err(`restored snapshot to ${directory}\nhint: etcd uses it when the volume etcd-data in /etc/kubernetes/manifests/etcd.yaml has this path\n`);
+  run.err(
+    `restored snapshot to ${directory}\nhint: etcd uses it when the volume etcd-data in /etc/kubernetes/manifests/etcd.yaml has this path\n`,
+  );
 }

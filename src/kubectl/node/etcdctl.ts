@@ -121,14 +121,21 @@ const VERBS: Readonly<Record<string, (call: Call) => void | Promise<void>>> = {
     const path = call.o.operands[2];
     if (path === undefined) throw new ToolError('snapshot save expects one argument <filename>');
     const range = { key: '', end: END_OF_KEYS, limit: SNAPSHOT_KEYS_MAX, keysOnly: false };
-    const { revision, count, entries } = await call.order({ ask: 'etcd', node: serving(call, 'up').name, ...range });
-    if (count > SNAPSHOT_KEYS_MAX) throw new NotModelled(`a snapshot of more than ${SNAPSHOT_KEYS_MAX} keys`);
+    const { revision, count, entries } = await call.order({
+      ask: 'etcd',
+      node: serving(call, 'up').name,
+      ...range,
+    });
+    if (count > SNAPSHOT_KEYS_MAX)
+      throw new NotModelled(`a snapshot of more than ${SNAPSHOT_KEYS_MAX} keys`);
     call.files.write(path, snapshotText({ revision, entries }));
     call.out(`Snapshot saved at ${path}\n`);
   },
   'snapshot status'(call) {
     const { hash, revision, entries, bytes } = readSnapshot(call, call.o);
-    print(call, 'HASH,REVISION,TOTAL KEYS,TOTAL SIZE', [[hash, revision, entries.length, `${Math.round(bytes / 1000)} kB`]]);
+    print(call, 'HASH,REVISION,TOTAL KEYS,TOTAL SIZE', [
+      [hash, revision, entries.length, `${Math.round(bytes / 1000)} kB`],
+    ]);
   },
   'snapshot restore': (call) => restoreSnapshot(call, call.o, call.view.members.length),
 };
@@ -149,7 +156,7 @@ export const etcdctl: NodeTool = async (run) => {
   if (!/^(?:simple|table)$/.test(o.value('w') ?? 'simple'))
     throw new NotModelled(`-w ${o.value('w')}`);
   if (
-!/^(?:snapshot (?:status|restore)|version)$/.test(name) &&
+    !/^(?:snapshot (?:status|restore)|version)$/.test(name) &&
     !['cacert', 'cert', 'key'].every(setting)
   ) {
     run.err(

@@ -16,23 +16,37 @@ const ADVICE = new Map([
 ]);
 
 function checkExpiration({ machine, transport, out }: NodeRun): void {
-  const certificates = [['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED']];
+  const certificates = [
+    ['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'],
+  ];
   const authorities = [['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED']];
   for (const [path, text] of installedFiles(machine)) {
     const name = /pki\/(.*)\.crt$/.exec(path)?.[1]?.replace('/', '-');
     if (!name) continue;
     const { until = 0, subject, issuer } = fromPem('CERTIFICATE', text)!;
     const days = Math.floor((until - transport.now()) / DAY_US);
-    const row = [name, formatTime('%b %d, %Y %R UTC', until), days < 365 ? `${days}d` : `${Math.floor(days / 365)}y`];
+    const row = [
+      name,
+      formatTime('%b %d, %Y %R UTC', until),
+      days < 365 ? `${days}d` : `${Math.floor(days / 365)}y`,
+    ];
     if (subject === issuer) authorities.push([...row, 'no']);
     else certificates.push([...row, issuer === CLUSTER_CA ? 'ca' : 'etcd-ca', 'no']);
   }
-  out([certificates, authorities].map((rows) => `${alignRows(rows, '', '   ').join('\n')}\n`).join('\n'));
+  out(
+    [certificates, authorities]
+      .map((rows) => `${alignRows(rows, '', '   ').join('\n')}\n`)
+      .join('\n'),
+  );
 }
 
 function listImages({ machine, out }: NodeRun): void {
-  const own = machine.controlPlane.flatMap((pod) => listAt(pod, 'spec.containers')).map((c) => textAt(c, 'image'));
-  const added = machine.images.map(({ name }) => name).filter((name) => /^registry\.k8s\.io\/(?:kube-proxy|coredns|pause)/.test(name));
+  const own = machine.controlPlane
+    .flatMap((pod) => listAt(pod, 'spec.containers'))
+    .map((c) => textAt(c, 'image'));
+  const added = machine.images
+    .map(({ name }) => name)
+    .filter((name) => /^registry\.k8s\.io\/(?:kube-proxy|coredns|pause)/.test(name));
   out(`${[...own, ...added].join('\n')}\n`);
 }
 
@@ -43,10 +57,21 @@ export const kubeadm: NodeTool = async (run) => {
   if (verb === 'version') {
     const format = parseOptions(args, 'o|output=').value('o');
     if (format !== undefined && format !== 'short') throw new NotModelled(`-o ${format}`);
-    return out(format ? `${NODE_VERSION}\n` : `kubeadm version: &version.Info{Major:"1", Minor:"36", GitVersion:"${NODE_VERSION}", Platform:"linux/amd64"}\n`);
+    return out(
+      format
+        ? `${NODE_VERSION}\n`
+        : `kubeadm version: &version.Info{Major:"1", Minor:"36", GitVersion:"${NODE_VERSION}", Platform:"linux/amd64"}\n`,
+    );
   }
-  const read = new Map([['certs check-expiration', checkExpiration], ['config images list', listImages]]).get(args.join(' '));
-  if (!read) throw new NotModelled(`kubeadm ${verb} (${ADVICE.get(verb) ?? 'there are version, certs check-expiration and config images list'})`);
-  if (run.machine.controlPlane.length === 0) throw new ToolError('run this on a node of the control plane');
+  const read = new Map([
+    ['certs check-expiration', checkExpiration],
+    ['config images list', listImages],
+  ]).get(args.join(' '));
+  if (!read)
+    throw new NotModelled(
+      `kubeadm ${verb} (${ADVICE.get(verb) ?? 'there are version, certs check-expiration and config images list'})`,
+    );
+  if (run.machine.controlPlane.length === 0)
+    throw new ToolError('run this on a node of the control plane');
   return read(run);
 };

@@ -46,8 +46,17 @@ export function nodeProgram(w: Workstation, tool: NodeTool): AsyncProgram {
   return async ({ name, args, env, cwd, user, now }, io) => {
     const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
     const connection = await connect(w, w.node?.name ?? FIRST_NODE);
-    if (!w.node)
-      io.err(firstNodeHint(name));
-    return (await tool({ ...io, ...connection, args, env, files, ...(w.node && { nodeFiles: files }), transport: w.transport })) ?? 0;
+    if (!w.node) io.err(firstNodeHint(name));
+    return (
+      (await tool({
+        ...io,
+        ...connection,
+        args,
+        env,
+        files,
+        ...(w.node && { nodeFiles: files }),
+        transport: w.transport,
+      })) ?? 0
+    );
   };
 }

@@ -20,11 +20,16 @@ export function pathHint({ name, args, files }: ToolContext, isNode: boolean): s
     : '';
 }
 
-const PORTABLE_TOOLS = /^(?:cat|ls|less|more|head|tail|find|tree|stat|grep|sed|awk|yq|cp|mv|rm|tee|openssl|vim?|nano)$/;
+const PORTABLE_TOOLS =
+  /^(?:cat|ls|less|more|head|tail|find|tree|stat|grep|sed|awk|yq|cp|mv|rm|tee|openssl|vim?|nano)$/;
 const OF_KUBEADM = /^\/(?:etc\/kubernetes|var\/lib\/(?:kubelet|etcd))/;
 
 /** Returns whether a program outside of `ssh` names files that kubeadm installs, and none of its own machine. */
 export function needsNodeFiles({ name, args, files }: ToolContext): boolean {
-  if (!PORTABLE_TOOLS.test(name) || !args.some((path) => OF_KUBEADM.test(path) && !files.find(path))) return false;
+  if (
+    !PORTABLE_TOOLS.test(name) ||
+    !args.some((path) => OF_KUBEADM.test(path) && !files.find(path))
+  )
+    return false;
   return args.every((path) => files.find(path)?.kind !== 'file');
 }

@@ -62,7 +62,11 @@ function releaseFile({ base, repository }: Image, tag: string): Record<string, F
   const version = (repository.endsWith(`/${base}`) && /^[\d.]+/.exec(tag)?.[0]) || newest;
   const text = `PRETTY_NAME="${name} ${version}"\nNAME="${name}"\nVERSION_ID="${version}"\nID=${base}\n`;
   return {
- '/etc/os-release': fileNode(text), '/etc/issue': fileNode(`${name} ${version} \\n \\l\n\n`), ...(base === 'alpine' && { '/etc/alpine-release': fileNode(`${version}\n`) }), ...(base === 'debian' && { '/etc/debian_version': fileNode(`${version}\n`) }) };
+    '/etc/os-release': fileNode(text),
+    '/etc/issue': fileNode(`${name} ${version} \\n \\l\n\n`),
+    ...(base === 'alpine' && { '/etc/alpine-release': fileNode(`${version}\n`) }),
+    ...(base === 'debian' && { '/etc/debian_version': fileNode(`${version}\n`) }),
+  };
 }
 
 /** Returns the files of an image, without its programs. */

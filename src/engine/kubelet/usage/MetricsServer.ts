@@ -44,12 +44,17 @@ function nodeMetrics([last, before]: Scrapes): readonly NodeMetrics[] {
 /** A Pod has metrics when each of its containers has two samples. */
 function podMetrics([last, before]: Scrapes, wanted: string): readonly PodMetrics[] {
   if (!last || !before) return [];
-  const earlier = byPod(before);
-  return [...byPod(last)].flatMap(([key, all]) => {
+  const prefix = wanted && `${wanted}/`;
+  const selected = (stats: NodeStats) =>
+    byPod({ ...stats, containers: stats.containers.filter((c) => c.key.startsWith(prefix)) });
+  const pods = selected(last);
+  if (pods.size === 0) return [];
+  const earlier = selected(before);
+  return [...pods].flatMap(([key, all]) => {
     const [namespace = '', name = ''] = key.split('/');
     const windows = all.map((c) => last.at - Math.max(before.at, c.startedAt));
     const isYoung = all.some((c) => last.at - c.startedAt < WINDOW_MIN_US);
-    if (isYoung || (wanted !== '' && wanted !== namespace)) return [];
+    if (isYoung) return [];
     const containers = all.map((c, i) => {
       const old = earlier.get(key)?.find((o) => o.name === c.name && o.startedAt === c.startedAt);
       return { name: c.name, usage: usageOf(c, old?.cpuUs ?? 0, windows[i]!) };

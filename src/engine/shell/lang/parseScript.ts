@@ -40,7 +40,9 @@ function errorText(error: bash.ParseError, source: string): string {
   }
   if (isAtEnd(error, source)) return 'syntax error: unexpected end of file';
   const named = /^unexpected token '(.*)'/.exec(error.message)?.[1];
-  const next = /^ *([;&|<>]+|[^\s;&|<>#][^\s;&|<>]*)/.exec(source.slice(error.pos, error.pos + 40))?.[1];
+  const next = /^ *([;&|<>]+|[^\s;&|<>#][^\s;&|<>]*)/.exec(
+    source.slice(error.pos, error.pos + 40),
+  )?.[1];
   if (!named && !next && !error.message.includes('redirect')) {
     return `syntax error: ${error.message}`;
   }

@@ -28,8 +28,11 @@ export const EXEC: Command = {
     const code = await runSession(c, found, options).catch((error: unknown) => {
       if (!hasReason(error, 'InternalError')) throw error;
       const { message } = error as Error;
-      if (c.env.execInControlPlane && message.endsWith('static Pods of the control plane')) return c.env.execInControlPlane(found.pod, command);
-      throw new KubectlError(message.replace('container not found', 'unable to upgrade connection: $&'));
+      if (c.env.execInControlPlane && message.endsWith('static Pods of the control plane'))
+        return c.env.execInControlPlane(found.pod, command);
+      throw new KubectlError(
+        message.replace('container not found', 'unable to upgrade connection: $&'),
+      );
     });
     checkExit(code);
   },

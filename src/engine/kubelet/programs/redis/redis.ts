@@ -6,6 +6,7 @@ import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from '../Prog
 import type { RedisReply } from './commands.ts';
 import { KEY_COMMANDS, matchesPattern, OK } from './commands.ts';
 import { NEWEST } from '../../images/imageEnv.ts';
+import { byteLength } from '../../../shell/text/bytes.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -133,6 +134,29 @@ function execute(request: ServerRequest, state: RedisState, host: ProgramHost): 
   return { ...result, config };
 }
 
+/** Returns a reply in Redis' wire format. */
+function serialize(value: RedisReply): string {
+  if (value === null) return '$-1\r\n';
+  if (typeof value === 'number') return `:${value}\r\n`;
+  if (typeof value === 'string') return `$${byteLength(value)}\r\n${value}\r\n`;
+  if ('status' in value) return `+${value.status}\r\n`;
+  return 'error' in value
+    ? `-${value.error}\r\n`
+    : `*${value.length}\r\n${value.map(serialize).join('')}`;
+}
+
+/** Runs a command that `nc` or `telnet` has sent as text. */
+function executeInline(request: ServerRequest, state: RedisState, host: ProgramHost): Reply {
+  const line = request.body?.trim() ?? '';
+  const path = JSON.stringify(line.split(/\s+/));
+  const result = /[\n"']/.test(line)
+    ? reply({ error: 'not modelled: quotes and several lines; use redis-cli' })
+    : execute({ ...request, path }, state, host);
+  return result.response
+    ? { ...result, ...text(serialize((parseJson(result.response.body) ?? null) as RedisReply), 0) }
+    : result;
+}
+
 /** Redis: settings, strings, lists, and a dump file. */
 export const redis: Model<RedisState> = {
   start({ argv, env, cwd }, host) {
@@ -166,8 +190,11 @@ export const redis: Model<RedisState> = {
     const error = `Could not create server TCP listening socket *:${socket.port}: bind: Address already in use`;
     return bind(host, start, () => `1:M # Warning: ${error}`);
   },
-  respond: (request, { config = EMPTY }, host) =>
-    request.headers['Protocol'] === 'redis' ? execute(request, config, host) : text('', 0),
+  respond(request, { config = EMPTY }, host) {
+    const protocol = request.headers['Protocol'];
+    if (protocol === 'raw') return executeInline(request, config, host);
+    return protocol === 'redis' ? execute(request, config, host) : text('', 0);
+  },
   onStop({ config = EMPTY }, host) {
     if (config.settings['save'] !== '') save(config, host);
   },

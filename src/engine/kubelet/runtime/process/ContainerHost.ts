@@ -29,7 +29,10 @@ import { sizeFiles } from './machineSize.ts';
 /** The parts of the runtime that a container's processes use. */
 export interface ProcessRuntime {
   readonly actor: Actor;
-  readonly runtime: RuntimeProcesses & { readonly programs: Programs; readonly cgroups: MachineResources };
+  readonly runtime: RuntimeProcesses & {
+    readonly programs: Programs;
+    readonly cgroups: MachineResources;
+  };
   readonly sessions: Sessions;
 }
 

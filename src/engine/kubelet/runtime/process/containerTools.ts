@@ -55,7 +55,16 @@ const FACTORIES = new Map<string, ToolFactory>([
     (name) => [name, packageManager] as const,
   ),
   ...Object.entries({ fortio, nslookup, ip, ifconfig, netstat, ss: netstat }),
-  ...Object.entries({ busybox, free, stress, 'stress-ng': stress, useradd: addUser, adduser: addUser, groupadd: addGroup, addgroup: addGroup }).map(([name, tool]) => [name, () => tool] as const),
+  ...Object.entries({
+    busybox,
+    free,
+    stress,
+    'stress-ng': stress,
+    useradd: addUser,
+    adduser: addUser,
+    groupadd: addGroup,
+    addgroup: addGroup,
+  }).map(([name, tool]) => [name, () => tool] as const),
 ]);
 
 /** Adds the reason to a failure that a cluster with access to the internet would not have. */

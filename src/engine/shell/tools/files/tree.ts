@@ -9,12 +9,14 @@ export const tree: Tool = (c) => {
   let [directories, files] = [0, 0];
   const list = (path: string, indent: string, depth: number): void => {
     directories++;
-    const names = depth > 0 ? c.files.list(path).filter((name) => o.has('a') || !name.startsWith('.')) : [];
+    const names =
+      depth > 0 ? c.files.list(path).filter((name) => o.has('a') || !name.startsWith('.')) : [];
     for (const name of names) {
       const { kind, text } = c.files.stat(childPath(path, name), false);
       const isLast = name === names.at(-1);
       c.out(`${indent}${isLast ? '└' : '├'}── ${name}${kind === 'link' ? ` -> ${text}` : ''}\n`);
-      if (kind === 'directory') list(childPath(path, name), `${indent}${isLast ? ' ' : '│'}   `, depth - 1);
+      if (kind === 'directory')
+        list(childPath(path, name), `${indent}${isLast ? ' ' : '│'}   `, depth - 1);
       else files++;
     }
   };
@@ -22,5 +24,8 @@ export const tree: Tool = (c) => {
     c.out(`${root}\n`);
     list(root, '', o.number('L', Infinity));
   }
-  return printLines(c, ['', `${directories} director${directories === 1 ? 'y' : 'ies'}, ${files} file${files === 1 ? '' : 's'}`]);
+  return printLines(c, [
+    '',
+    `${directories} director${directories === 1 ? 'y' : 'ies'}, ${files} file${files === 1 ? '' : 's'}`,
+  ]);
 };

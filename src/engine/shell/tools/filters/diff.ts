@@ -101,12 +101,20 @@ function diffPaths(c: ToolContext, o: Options, paths: readonly string[], isTop: 
     const words = ['diff', ...c.args.filter((arg) => !o.operands.includes(arg)), ...paths];
     return diffFiles(c, o, paths, isTop || c.busybox ? '' : `${words.join(' ')}\n`);
   }
-  if (!isTop && !o.has('r')) return printLines(c, [`Common subdirectories: ${paths.join(' and ')}`]);
+  if (!isTop && !o.has('r'))
+    return printLines(c, [`Common subdirectories: ${paths.join(' and ')}`]);
   let code = 0;
   for (const name of [...new Set(paths.flatMap((path) => c.files.list(path)))].sort()) {
     const [first, second] = paths.filter((path) => c.files.find(childPath(path, name), false));
     if (!second) c.out(`Only in ${first}: ${name}\n`);
-    code |= second ? diffPaths(c, o, paths.map((path) => childPath(path, name)), false) : 1;
+    code |= second
+      ? diffPaths(
+          c,
+          o,
+          paths.map((path) => childPath(path, name)),
+          false,
+        )
+      : 1;
   }
   return code;
 }

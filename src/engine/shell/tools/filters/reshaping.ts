@@ -15,7 +15,8 @@ const split: Tool = (c) => {
   const items = o.has('b') ? toBytes(text) : [...(text.match(/[^\n]+\n?|\n/g) ?? [])];
   const symbols = o.has('d') ? '0123456789' : 'abcdefghijklmnopqrstuvwxyz';
   const { length: base } = symbols;
-  if (items.length > size * base * (base - 1)) throw new NotModelled('suffixes of more than two characters');
+  if (items.length > size * base * (base - 1))
+    throw new NotModelled('suffixes of more than two characters');
   for (let i = 0; i * size < items.length; i++) {
     const part = items.slice(i * size, (i + 1) * size);
     const suffix = `${symbols[Math.floor(i / base)]}${symbols[i % base]}${o.value('additional-suffix') ?? ''}`;
@@ -74,7 +75,8 @@ const numfmt: Tool = (c) => {
   const convert = (line: string): string =>
     line.replace(/\S+/, (word) => {
       const hasUnit = /[a-z]$/i.test(word);
-      if (hasUnit && !from) throw new ToolError(`rejecting suffix in input: '${word}' (consider using --from)`, 2);
+      if (hasUnit && !from)
+        throw new ToolError(`rejecting suffix in input: '${word}' (consider using --from)`, 2);
       const bytes = parseSize(hasUnit && from !== 'iec' ? `${word}B` : word);
       const text = to ? humanSize(bytes, false) : String(bytes);
       return (to === 'iec-i' ? text.replace(/[A-Z]$/, '$&i') : text) + (o.value('suffix') ?? '');

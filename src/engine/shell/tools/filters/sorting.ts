@@ -60,7 +60,13 @@ const sort: Tool = (c) => {
   const kept = o.has('u')
     ? rows.filter((row, i) => i === 0 || byKeys(row, rows[i - 1]!) !== 0)
     : rows;
-  c.files.write(o.value('o') ?? '/dev/stdout', joinLines(kept.map((row) => row.line), delimiter));
+  c.files.write(
+    o.value('o') ?? '/dev/stdout',
+    joinLines(
+      kept.map((row) => row.line),
+      delimiter,
+    ),
+  );
   return 0;
 };
 

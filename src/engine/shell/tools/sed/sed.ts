@@ -6,7 +6,8 @@ import { parseSed } from './parseSed.ts';
 import type { SedState } from './SedRun.ts';
 import { SedRun } from './SedRun.ts';
 
-const OPTIONS = 'n|quiet|silent E|r|regexp-extended e|expression= f|file= i|in-place? u|unbuffered z|null-data';
+const OPTIONS =
+  'n|quiet|silent E|r|regexp-extended e|expression= f|file= i|in-place? u|unbuffered z|null-data';
 
 const newState = (): SedState => ({ line: 0, hold: '', ranges: {} });
 
