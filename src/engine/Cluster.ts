@@ -4,7 +4,7 @@ import { CoreDnsActor } from './addons/coredns/CoreDnsActor.ts';
 import { IngressControllerActor } from './addons/ingress/IngressControllerActor.ts';
 import { OverlayCniActor } from './addons/overlaycni/OverlayCniActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
-
+import { replaceData } from './etcd/replaceData.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { addonsReady } from './bootstrap/addonsReady.ts';
@@ -285,7 +285,7 @@ export class Cluster {
         break;
       }
       case 'writeFile':
-        writeFile(this.sim, c);
+        writeFile(this.sim, c, (entries) => replaceData(this.etcds, entries));
         break;
       case 'traffic':
         beginTraffic(this, c, root);

@@ -4,7 +4,7 @@ import type { ContainerdActor } from './kubelet/runtime/ContainerdActor.ts';
 import { AREA } from './kubelet/runtime/files/Disk.ts';
 import type { Simulation } from './sim/Simulation.ts';
 import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST } from './api/etcdFiles.ts';
-import type { EtcdActor } from './etcd/EtcdActor.ts';
+import type { ReplaceData } from './restoreEtcd.ts';
 import { followDataDirectory } from './restoreEtcd.ts';
 import { isWithin } from './shell/paths.ts';
 
@@ -21,16 +21,20 @@ export function fileError(
 }
 
 /** Writes or removes a file of a machine. A null entry hides a file that kubeadm has installed. */
-export function writeFile(sim: Simulation, { machine, path, file }: FileCommand): void {
+export function writeFile(
+  sim: Simulation,
+  { machine, path, file }: FileCommand,
+  replace: ReplaceData,
+): void {
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
   const isManifest = path.startsWith(`${MANIFEST_FOLDER}/`);
   containerd.files.write(
     AREA.host + path,
     isManifest || isWithin(path, ETCD_DIRECTORY) ? file : (file ?? undefined),
   );
-  const etcd = sim.find(`${machine}/etcd`) as EtcdActor | undefined;
+  const etcd = sim.find(`${machine}/etcd`);
   if (etcd && (path === ETCD_MANIFEST || path.endsWith(ETCD_DATABASE)))
-    followDataDirectory(etcd, containerd.files);
+    followDataDirectory(containerd.files, replace);
   const kubelet = sim.find(`${machine}/kubelet`);
   if (isManifest && kubelet?.up) sim.schedule(kubelet, sim.now, 'static.folderChanged', undefined);
 }
