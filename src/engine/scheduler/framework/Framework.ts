@@ -211,11 +211,7 @@ export class Framework {
       if (column.isUniform(s)) common += s.normalized[0]! * s.weight;
       else varying.push(s);
     }
-    const total = nodes.map(() => common);
-    for (const { normalized, weight } of varying) {
-      for (let i = 0; i < total.length; i++) total[i]! += normalized[i]! * weight;
-    }
-    return { scores, total };
+    return { scores, total: weightedSums(nodes, varying, common) };
   }
 
   /** Runs the Reserve plugins; releases all reservations after a rejection. */
@@ -249,6 +245,18 @@ const NO_ONE: ReadonlySet<string> = new Set();
 /** Is a function of its own, because a closure in the caller would be allocated for every node. */
 function hasPrecedenceOver(pod: PodInfo): (nominated: PodInfo) => boolean {
   return (p) => p.priority >= pod.priority && p.uid !== pod.uid;
+}
+
+function weightedSums(
+  nodes: readonly NodeInfo[],
+  columns: readonly PluginScores[],
+  base: number,
+): number[] {
+  const total = nodes.map(() => base);
+  for (const { normalized, weight } of columns) {
+    for (let i = 0; i < total.length; i++) total[i]! += normalized[i]! * weight;
+  }
+  return total;
 }
 
 function firstRejection(

@@ -79,6 +79,16 @@ function indicesIn(all: readonly NodeInfo[], some: readonly NodeInfo[]): number[
   return some.map((n) => positions[n.index]!);
 }
 
+/** Copies a list. V8 marks the results of `map` as sparse, and posts those six times slower. */
+function dense<T>(list: readonly T[] = []): readonly T[] {
+  return [...list];
+}
+
+function denseScores(s: PluginScores): PluginScores {
+  const raw = dense(s.raw);
+  return { ...s, raw, normalized: s.normalized === s.raw ? raw : dense(s.normalized) };
+}
+
 /** The whole table of a Pod on a fork; undefined when no profile schedules it. */
 export function whyTable(fork: SchedulerFork, pod: PodInfo): WhyTable | undefined {
   const f = fork.framework(pod);
@@ -94,14 +104,14 @@ export function whyTable(fork: SchedulerFork, pod: PodInfo): WhyTable | undefine
   const others = [...nodes.keys()].filter((i) => !fits[i]);
   const rating = found.feasible.length > 0 ? rateNodes(f, cycle, pod, found.feasible) : undefined;
   return {
-    nodes: nodes.map((n) => n.name),
+    nodes: dense(nodes.map((n) => n.name)),
     ...(gate ? { gate } : {}),
     ...independent(fork, pod, others),
-    first: nodes.map((n, i) => (fits[i] ? undefined : found.diagnosis.statusOf(n.name))),
-    feasible,
-    scores: rating?.scores ?? [],
-    total: rating?.total ?? [],
-    best: rating?.best.map((i) => feasible[i]!) ?? [],
+    first: dense(nodes.map((n, i) => (fits[i] ? undefined : found.diagnosis.statusOf(n.name)))),
+    feasible: dense(feasible),
+    scores: rating?.scores.map(denseScores) ?? [],
+    total: dense(rating?.total),
+    best: dense(rating?.best.map((i) => feasible[i]!)),
     message: rating ? '' : fitError(found.diagnosis, nodes.length),
   };
 }
