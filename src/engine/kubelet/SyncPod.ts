@@ -28,6 +28,7 @@ import type { Step } from './syncSteps.ts';
 import { resetSteps, stepsOf } from './syncSteps.ts';
 import type { VolumeManager } from './VolumeManager.ts';
 import { needsRefresh } from './VolumeManager.ts';
+import { hostPorts } from './admission.ts';
 
 /** Models: pkg/kubelet/pod_workers.go backOffOnTransientErrorPeriod */
 const NETWORK_RETRY_US = SECOND;
@@ -371,6 +372,7 @@ export class SyncPod implements Part, PodSyncer {
       const text = 'Pod sandbox changed, it will be killed and re-created.';
       this.#p.reporter.tell(s.pod, { type: 'Normal', reason: 'SandboxChanged', message: text });
     }
+    const ports = hostPorts(s.pod);
     this.#p.cri.ask(
       {
         call: 'runPodSandbox',
@@ -378,6 +380,7 @@ export class SyncPod implements Part, PodSyncer {
         key: `${namespace}/${name}`,
         attempt,
         hostNetwork: s.pod.spec?.hostNetwork ?? false,
+        ports: ports.length > 0 ? ports : undefined,
         annotations,
       },
       'workers.sandbox',

@@ -20,7 +20,8 @@ function active(p: Pod): boolean {
   return !isTerminalPhase(p.status?.phase);
 }
 
-function hostPorts(p: Pod) {
+/** Returns the ports of a Pod that have a `hostPort`. */
+export function hostPorts(p: Pod) {
   const containers = [...initContainersOf(p).filter(isSidecar), ...containersOf(p)];
   return containers.flatMap((c) => c.ports?.filter((x) => x.hostPort) ?? []);
 }

@@ -8,7 +8,7 @@ import type { DockerRun, DockerVerb } from './DockerRun.ts';
 import { call, counted, forEachRef, send } from './DockerRun.ts';
 import { printRows, shortId, since } from './format.ts';
 import { pruneImages, tagImage } from './images.ts';
-import { runProcess, STOP_SECONDS } from './running.ts';
+import { runningContainer, runProcess, STOP_SECONDS } from './running.ts';
 
 const HEAD = {
   ID: 'CONTAINER ID',
@@ -118,7 +118,9 @@ export const CONTAINER_VERBS: Readonly<Record<string, DockerVerb>> = {
   restart: changing('a|all t|time|timeout=', (run, ref, o) =>
     stop(run, ref, o).then(() => start(run, ref)),
   ),
-  kill: changing('a|all', (run, ref) => send(run, { call: 'stop', ref, graceUs: 0 })),
+  kill: changing('', (run, ref) =>
+    runningContainer(run, ref).then(() => send(run, { call: 'stop', ref, graceUs: 0 })),
+  ),
   rm: changing('a|all f|force v|volumes', (run, ref, o) =>
     call(run, 'remove', { ref, force: o.has('f') }),
   ),

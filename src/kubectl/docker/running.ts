@@ -118,7 +118,8 @@ async function runContainer(run: DockerRun): Promise<number> {
   }
 }
 
-async function runningContainer(run: DockerRun, ref = '') {
+/** Returns a container, or throws when it does not run. */
+export async function runningContainer(run: DockerRun, ref = '') {
   const container = await call(run, 'container', { ref });
   if (container.state !== 'running')
     throw new DaemonError(`container ${container.id} is not running`);

@@ -16,7 +16,7 @@ const HINTS: Readonly<Record<OddText['code'], string>> = {
 
 /** Returns one line for each likely cause of a refused manifest. Real kubectl prints none. */
 export function copyHints(text: string, source: string): readonly string[] {
-  return oddText(text.split(/\r\n?|\n/)).map(
+  return oddText(text.replace(/^\uFEFF/, '').split(/\r\n?|\n/)).map(
     ({ code, line }) => `hint: ${source}, line ${line}: ${HINTS[code]}\n`,
   );
 }

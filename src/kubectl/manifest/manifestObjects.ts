@@ -79,6 +79,8 @@ function objectsOf(doc: ManifestDocument, source: string, rule: NamespaceRule): 
     const field = mistakes[0]!.startsWith('kind') ? 'kind' : 'apiVersion';
     return { infos: [], unusable: [{ doc, error: new KubectlError(text), field, fatal: true }] };
   }
+  const undecodable = metadataMistake(doc, source);
+  if (undecodable) return { infos: [], unusable: [undecodable] };
   const infos: Info[] = [];
   const unusable: Unusable[] = [];
   for (const { object, prefix } of flattened(doc.value as KubeObject)) {
@@ -87,6 +89,22 @@ function objectsOf(doc: ManifestDocument, source: string, rule: NamespaceRule): 
     else infos.push(info);
   }
   return { infos, unusable };
+}
+
+/** Finds a number or a boolean where the metadata needs text. Models: cli-runtime metadataValidatingDecoder */
+function metadataMistake(doc: ManifestDocument, source: string): Unusable | undefined {
+  for (const name of ['annotations', 'labels', 'name', 'namespace'] as const) {
+    const value = (doc.value as KubeObject).metadata?.[name];
+    const entries = name.endsWith('s') ? Object.entries(value ?? {}) : [['', value] as const];
+    const [key, wrong] = entries.find(([, v]) => /^(?:number|boolean)$/.test(typeof v)) ?? [];
+    if (key === undefined) continue;
+    const type = typeof wrong === 'number' ? 'number' : 'bool';
+    const error = new KubectlError(
+      `unable to decode ${quoted(source)}: json: cannot unmarshal ${type} into Go struct field ObjectMeta.metadata.${name} of type string`,
+    );
+    return { doc, error, field: `metadata.${name}${key && `[${key}]`}`, fatal: false };
+  }
+  return undefined;
 }
 
 function kindMistakes(value: unknown): readonly string[] {

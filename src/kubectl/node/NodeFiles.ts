@@ -18,7 +18,16 @@ import {
 import { Files } from '../../engine/shell/Files.ts';
 import type { NodeRun } from './NodeTool.ts';
 
-const DIRECTORIES = [HOME, MANIFEST_FOLDER, '/home', '/mnt', '/opt', '/srv', '/var/log'];
+const DIRECTORIES = [
+  HOME,
+  MANIFEST_FOLDER,
+  '/home',
+  '/mnt',
+  '/opt',
+  '/srv',
+  '/usr/local/bin',
+  '/var/log',
+];
 
 /** Directories whose files would configure a real node. */
 const CONFIGURATION =

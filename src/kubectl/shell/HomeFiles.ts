@@ -42,7 +42,17 @@ export class HomeFiles implements TerminalFiles {
     this.#host = host;
     this.directory = host?.directory ?? HOME;
     this.#memory = new MemoryFiles(
-      [this.directory, HOME, '/etc', '/home', '/opt', '/var/tmp'],
+      [
+        this.directory,
+        HOME,
+        '/etc',
+        '/home',
+        '/opt',
+        '/srv',
+        '/usr/local/bin',
+        '/var/log',
+        '/var/tmp',
+      ],
       now,
     );
     this.#plain = { kind: 'file', text: '', mode: 0o644, uid: 0, gid: 0, modifiedAt: now };

@@ -21,6 +21,8 @@ const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1\]?)$/;
 /** The ranges of Services and Pods. */
 const INTERNAL = /^10\.(?:9[6-9]|10\d|11[01]|244)\./;
 
+const NODE_PORTS = { first: 30_000, last: 32_767 };
+
 const NO_TIMES = {
   asked: [],
   server: '',
@@ -55,7 +57,7 @@ async function fetchLocal(
   };
 }
 
-/** Forwards a request for localhost to the container of `docker run -p` that has its port. */
+/** Forwards a request for localhost to a container of `docker run -p`, or to a NodePort as Docker Desktop does. */
 async function fetchPublished(w: Workstation, request: Addressed): Promise<Finding> {
   const local = { ip: '127.0.0.1', localIP: '127.0.0.1' };
   for (const { ip, ports } of (await call(w, 'containers', {}).catch(ignoreRefusal)) ?? []) {
@@ -76,7 +78,10 @@ async function fetchPublished(w: Workstation, request: Addressed): Promise<Findi
       outcome: finding.outcome === 'refused' ? 'reset' : finding.outcome,
     };
   }
-  return { ...NO_TIMES, ...local, outcome: 'refused' };
+  if (request.port < NODE_PORTS.first || request.port > NODE_PORTS.last)
+    return { ...NO_TIMES, ...local, outcome: 'refused' };
+  const own = request.kind === 'http' ? { address: local.ip } : { host: local.ip };
+  return fetchRemote(w, { request: { ...request, ...own }, node: DOCKER_NODE, hosts: '' });
 }
 
 async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding> {

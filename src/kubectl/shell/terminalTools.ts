@@ -174,6 +174,9 @@ export function terminalTools(
     tools[name] = programs.tool(nodeProgram(w, tool));
   if (w.node) {
     tools['ps'] = programs.tool(nodeProgram(w, nodePs));
+    tools['docker podman'] = failing(
+      (name) => new NotModelled(`${name} within ssh (crictl lists the containers of a node)`),
+    );
     tools['pgrep pidof pkill killall top'] = failing(
       (name) => new NotModelled(`${name} on a node (use ps, systemctl or crictl)`),
     );

@@ -17,6 +17,7 @@ const DEFERRED = [
   'engine/apiserver/body/yamlBody.ts',
   'engine/kubelet/imageCode.ts',
   'engine/machineFiles.ts',
+  'engine/network/cni/portmap.ts',
   'engine/etcd/replaceData.ts',
   'engine/kubelet/runtime/docker/dockerd.ts',
   'engine/kubelet/runtime/hostConnection.ts',

@@ -347,7 +347,7 @@ export class Containerd implements Part {
     }
     const old = this.state.pods.get(r.podUid) ?? { ...NO_POD, uid: r.podUid, key: r.key };
     const id = this.#newId();
-    const net = r.hostNetwork ? { ip: '' } : this.#cni.add(r.podUid);
+    const net = r.hostNetwork ? { ip: '' } : this.#cni.add(r.podUid, r.ports);
     if ('error' in net) {
       const error = `failed to setup network for sandbox "${id}": ${net.error}`;
       return { error, errorCode: 'Unknown' };

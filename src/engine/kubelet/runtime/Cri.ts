@@ -5,6 +5,7 @@ import type { ContainerResources } from './RuntimePod.ts';
 import type { User } from '../../shell/FileSystem.ts';
 import type { ContainerMount, ProjectedFiles } from './files/ContainerMount.ts';
 import type { BuiltImage } from '../../api/DockerCall.ts';
+import type { PortMapping } from '../../network/cni/portmap.ts';
 
 /** The spec from which a container is created. */
 export interface NewContainer {
@@ -60,6 +61,7 @@ export type CriCall =
       readonly key: string;
       readonly attempt: number;
       readonly hostNetwork: boolean;
+      readonly ports?: readonly PortMapping[] | undefined;
       readonly annotations: Annotations;
     }
   | { readonly call: 'updateRuntimeConfig'; readonly podCIDR: string }

@@ -2,6 +2,9 @@ import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { ipv4Text } from '../netfilter/ranges.ts';
 import { nextAddress, rangeOf } from './hostLocal.ts';
+import type { MappedPort, PortMapping } from './portmap.ts';
+
+const NO_PORTS: readonly MappedPort[] = [];
 
 /** The result of CNI ADD. */
 export type CniResult = { readonly ip: string } | { readonly error: string };
@@ -18,6 +21,7 @@ export class Cni implements Part {
     /** Owner (a Pod's uid) of each reserved address. */
     leases: new PMap<string, string>(),
     lastReserved: '',
+    hostPorts: NO_PORTS,
   };
   readonly handlers: Handlers = {};
   readonly #actor: Actor;
@@ -52,7 +56,7 @@ export class Cni implements Part {
   }
 
   /** CNI ADD: an address for a new sandbox. */
-  add(owner: string): CniResult {
+  add(owner: string, ports?: readonly PortMapping[]): CniResult {
     const { podCIDR, leases, lastReserved } = this.state;
     const range = rangeOf(podCIDR);
     if (!range) return { error: 'cni plugin not initialized' };
@@ -64,13 +68,18 @@ export class Cni implements Part {
     }
     leases.set(ip, owner);
     this.state.lastReserved = ip;
+    if (ports)
+      this.state.hostPorts = [...ports.map((port) => ({ ...port, ip })), ...this.state.hostPorts];
     this.#tell();
     return { ip };
   }
 
   /** CNI DEL: releases the address, unless another sandbox has it by now. */
   remove(ip: string, owner: string): void {
-    if (this.state.leases.get(ip) === owner) this.state.leases.delete(ip);
+    const { leases, hostPorts } = this.state;
+    if (leases.get(ip) !== owner) return;
+    leases.delete(ip);
+    if (hostPorts.length > 0) this.state.hostPorts = hostPorts.filter((port) => port.ip !== ip);
   }
 
   /** Notifies the network agent, if it runs, of a new address. */

@@ -12,6 +12,7 @@ import { OUTSIDE } from './Fabric.ts';
 import type { End, Flight } from './Flight.ts';
 import { HopList } from './HopList.ts';
 import type { HopCosts } from './HopList.ts';
+import { withHostPorts } from '../cni/portmap.ts';
 
 /** A packet's role in its connection. */
 export type Flag = 'open' | 'answer' | 'data' | 'reset' | 'close';
@@ -203,10 +204,11 @@ export class Walker {
 
   #judge(m: NetMachine, p: Tuple, inInterface: string, state: CtState): NodeJudgement {
     const packet: HookPacket = { ...p, inInterface, mark: 0, state, dnat: false };
-    const { podCIDR } = m.cni.state;
+    const { podCIDR, hostPorts } = m.cni.state;
     const redirectTo = inInterface === 'cni0' ? gatewayOf(podCIDR) : m.ip;
     const env = m.kernel.env((ip) => isOwn(m, ip), redirectTo);
-    return judgeAtNode(m.kernel.netfilterFor(packet), packet, env);
+    const rules = m.kernel.netfilterFor(packet);
+    return judgeAtNode(hostPorts.length > 0 ? withHostPorts(rules, hostPorts) : rules, packet, env);
   }
 
   /**

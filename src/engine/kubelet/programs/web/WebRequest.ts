@@ -315,7 +315,8 @@ export class WebRequest {
 
   #proxy(template: string): Outcome {
     const { upstream: result, method, body } = this.#request;
-    if (typeof result === 'object') return result;
+    if (typeof result === 'object')
+      return { ...result, headers: { 'Content-Type': 'text/plain', ...result.headers } };
     const url = this.expand(template);
     const context = `while connecting to upstream "${url}"`;
     if (result === 'timeout') return { status: 504, error: `upstream timed out ${context}` };
