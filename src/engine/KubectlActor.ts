@@ -110,6 +110,6 @@ export class KubectlActor extends Actor implements Part {
 }
 
 /** Returns a recorded request as a client sends it. */
-export function requestOf({ do: _, ...r }: RequestCommand): ClientRequest {
+export function requestOf(r: RequestCommand): ClientRequest {
   return r.headers ? r : { ...r, headers: { 'content-type': 'application/json' } };
 }

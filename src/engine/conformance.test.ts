@@ -178,7 +178,7 @@ describe('custom resources', () => {
   function define(size: string): void {
     const template =
       '{type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true}';
-    const schema = `served: true, schema: {openAPIV3Schema: {type: object, properties: {size: ${size}, template: ${template}}}}`;
+    const schema = `served: true, schema: {openAPIV3Schema: {type: object, properties: {size: ${size}, code: {type: integer}, constructor: {type: string}, template: ${template}}}}`;
     apply(
       '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.example.com',
       `
@@ -203,6 +203,19 @@ describe('custom resources', () => {
     expect(message(thing('template: {metadata: {odd: 1}}'))).toContain(
       '.template.metadata.odd: field not declared',
     );
+  });
+
+  it('stores fields with the names `code` and `constructor`', () => {
+    create(things(), '{metadata: {name: car}, code: 404, constructor: a}');
+    expect(patch(`${things()}/car`, 'code: 500').body).toMatchObject({
+      code: 500,
+      constructor: 'a',
+    });
+    const applied = apply(
+      `${things()}/bus`,
+      '{"apiVersion":"example.com/v1","kind":"Thing","metadata":{"name":"bus"},"code":1,"constructor":"b"}',
+    );
+    expect(applied).toMatchObject({ code: 201, body: { code: 1, constructor: 'b' } });
   });
 
   it('[AS28] reads a stored object with a default that its schema got later', () => {
@@ -308,6 +321,20 @@ describe('requests', () => {
     expect(message(response)).toContain(
       'unknown field "odd", duplicate field "data", unknown field "last"',
     );
+  });
+
+  it('keeps map keys that are members of JavaScript objects', () => {
+    const body =
+      '{"metadata":{"name":"keys"},"data":{"constructor":"a","__proto__":"b"},"binaryData":{"c":""}}';
+    expect(JSON.stringify(send('POST', `${CORE}/configmaps`, { body }).body)).toContain(
+      '"data":{"__proto__":"b","constructor":"a"}',
+    );
+  });
+
+  it('limits warnings to 4,096 characters', () => {
+    const unknown = Array.from({ length: 99 }, (_, i) => [String(i).padEnd(300, 'x'), 1]);
+    const body = { metadata: { name: 'warned' }, ...Object.fromEntries(unknown) };
+    expect(send('POST', `${CORE}/configmaps`, { body }).headers?.['Warning']).toHaveLength(16);
   });
 
   it('impersonates several groups and extras, and takes a review with a status', () => {

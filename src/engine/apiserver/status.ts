@@ -247,11 +247,30 @@ export function deleted(k: Kind, name: string, uid: string): ApiResponse {
   return { code: 200, body };
 }
 
+/** Distinguishes a response from an object. A custom resource may have a field `code` too. */
+export function isResponse(result: object): result is ApiResponse {
+  return 'code' in result && !('apiVersion' in result);
+}
+
+/** Characters of all warnings, and of each one when there are more. Models: endpoints/filters/warning.go */
+const WARNINGS_MAX = 4096;
+const WARNING_MAX = 256;
+
+function truncated(warnings: readonly string[]): readonly string[] {
+  if (warnings.reduce((sum, w) => sum + w.length, 0) <= WARNINGS_MAX) return warnings;
+  const kept: string[] = [];
+  for (let i = 0, length = 0; i < warnings.length && length < WARNINGS_MAX; i++) {
+    kept.push(warnings[i]!.slice(0, WARNING_MAX));
+    length += kept[i]!.length;
+  }
+  return kept;
+}
+
 /** Returns a response with warnings added to those it has. */
 export function warned(r: ApiResponse, warnings: readonly string[]): ApiResponse {
   if (warnings.length === 0) return r;
   const old = r.headers?.['Warning'] ?? [];
-  const all = [...(typeof old === 'string' ? [old] : old), ...warnings.map(warningText)];
+  const all = [...(typeof old === 'string' ? [old] : old), ...truncated(warnings).map(warningText)];
   return { ...r, headers: { ...r.headers, Warning: [...new Set(all)] } };
 }
 

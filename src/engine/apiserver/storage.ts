@@ -49,7 +49,9 @@ export function withMetadata(o: KubeObject, metadata: object): KubeObject {
 
 /** Returns an empty object that `decode` recognizes as the same struct. */
 export function emptyLike(o: object): Record<string, unknown> {
-  return new (o.constructor as new () => Record<string, unknown>)();
+  // A custom resource may have a field of this name.
+  const Form: unknown = o.constructor;
+  return typeof Form === 'function' ? new (Form as new () => Record<string, unknown>)() : {};
 }
 
 /** Adds a revision to a stored value as its resourceVersion; keeps the metadata's field order. */

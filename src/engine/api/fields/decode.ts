@@ -253,7 +253,9 @@ function readMap(of: Reader, v: Record<string, unknown>, keepsEmpty: boolean): u
     last = k;
   }
   if (same) return v;
-  const out: Record<string, unknown> = {};
-  for (const k of Object.keys(v).sort()) out[k] = read(of, v[k], keepsEmpty);
-  return out;
+  return Object.fromEntries(
+    Object.keys(v)
+      .sort()
+      .map((k) => [k, read(of, v[k], keepsEmpty)]),
+  );
 }

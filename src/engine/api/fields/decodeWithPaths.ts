@@ -228,16 +228,16 @@ function decodeMap(f: Field, v: Record<string, unknown>, c: Context, owner: Stru
   const keys = all.filter((k) => v[k] !== undefined);
   let same = keys.length === all.length;
   for (let i = 1; same && i < keys.length; i++) same = keys[i - 1]! < keys[i]!;
-  const out: Record<string, unknown> = {};
+  const entries: [string, unknown][] = [];
   for (const k of same ? keys : keys.sort()) {
     c.at.push([k]);
     let item = decodeField(f.of!, v[k], c, owner);
     c.at.pop();
     if (item === DROP) item = zeroOf(f.of!);
     if (item !== v[k]) same = false;
-    out[k] = item;
+    entries.push([k, item]);
   }
-  return same ? v : out;
+  return same ? v : Object.fromEntries(entries);
 }
 
 const INT_MAX: Readonly<Record<string, number>> = { int32: 2_147_483_647, int64: 2 ** 63 };

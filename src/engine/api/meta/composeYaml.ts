@@ -34,7 +34,12 @@ function compose(text: string, lexemes: Iterable<string>): ComposedYaml {
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
   const tokens: CST.Token[] = [];
-  for (const lexeme of lexemes) for (const token of parser.next(lexeme)) tokens.push(token);
+  for (const lexeme of lexemes) {
+    for (const token of parser.next(lexeme)) tokens.push(token);
+    // The stack holds the document, the open collections and a scalar.
+    if (parser.stack.length > DEPTH_MAX + 2)
+      return { documents: [], lines, deepAt: parser.stack[DEPTH_MAX + 1]!.offset };
+  }
   for (const token of parser.end()) tokens.push(token);
   const deepAt = tooDeep(tokens);
   if (deepAt !== undefined) return { documents: [], lines, deepAt };

@@ -52,8 +52,8 @@ export function parseGoJson(text: string): ParsedJson {
   return { value, duplicates: reader.duplicates, paths: reader.paths };
 }
 
-/** Returns undefined for a text that is invalid, nests too deeply or may repeat a key. */
-function parseNatively(text: string): unknown {
+/** Parses with `JSON.parse`. Returns undefined for a text that is invalid, nests too deeply or may repeat a key. */
+export function parseNatively(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
     return countKeys(value, 1) === countKeyColons(text) ? value : undefined;

@@ -2,6 +2,7 @@ import type { LineCounter, YAMLMap, YAMLParseError } from 'yaml';
 import { isMap, isScalar, visit } from 'yaml';
 import { bindAliases, composeYaml } from '../../api/meta/composeYaml.ts';
 import { TOO_DEEP } from '../../api/meta/depth.ts';
+import { parseNatively } from '../../api/meta/goJson.ts';
 
 /** The result of parsing YAML. */
 export interface ParsedYaml {
@@ -30,6 +31,9 @@ function wordsFor(e: YAMLParseError): string {
 
 /** Reads the first document. Models: sigs.k8s.io/yaml, go.yaml.in/yaml/v2 */
 export function parseYaml(text: string): ParsedYaml {
+  // Clients send JSON for server-side apply.
+  const json = text.startsWith('{"') ? parseNatively(text) : undefined;
+  if (json !== undefined) return { value: json, duplicates: [], error: undefined };
   const { documents, lines, deepAt } = composeYaml(text);
   if (deepAt !== undefined) {
     const { line } = lines.linePos(deepAt);

@@ -7,7 +7,7 @@ import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOp
 import type { ApiResponse } from '../Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
-import { alreadyExists, plainError, warned, withMessage } from '../status.ts';
+import { alreadyExists, isResponse, plainError, warned, withMessage } from '../status.ts';
 import { keyOf } from '../storage.ts';
 import { allocated } from '../strategy/allocated.ts';
 import { beforeCreate, withSystemFields } from '../strategy/beforeCreate.ts';
@@ -42,7 +42,7 @@ function decodeNew(
   if ('code' in decoded) return decoded;
   const given = alternative ? alternative.toStored(decoded.object) : decoded.object;
   const object = inNamespace(given, kind, c.info);
-  if ('code' in object) return warned(object, decoded.warnings);
+  if (isResponse(object)) return warned(object, decoded.warnings);
   return onceOwned({ object, warnings: decoded.warnings });
 }
 
@@ -70,9 +70,9 @@ export function prepareNew(
   const admitted = admit({ ...asked, name: name || generateName || asked.name }, env);
   if ('code' in admitted) return admitted;
   const ready = allocated(kind, admitted.object!, { old: undefined, env, dryRun });
-  if ('code' in ready) return ready;
+  if (isResponse(ready)) return ready;
   const object = beforeCreate(kind, ready, c.info.alternative?.validate);
-  if ('code' in object) return object;
+  if (isResponse(object)) return object;
   return (
     validateAdmission(attributes(c, 'CREATE', object, { old: undefined, dryRun }), env) ?? object
   );
@@ -100,7 +100,7 @@ export function beginCreate(c: RequestContext, env: Environment): Task | ApiResp
   if ('code' in decoded) return decoded;
   const given = decoded.object;
   const object = prepareNew(c, given, env);
-  if ('code' in object) return warned(object, decoded.warnings);
+  if (isResponse(object)) return warned(object, decoded.warnings);
   if (metaOf(given).resourceVersion && !isDryRun(c.request)) {
     return plainError('resourceVersion should not be set on objects to be created');
   }
@@ -120,7 +120,7 @@ export const CREATE: Procedure<Creating> = {
     if (tries > 0 && tries < TRIES_MAX) {
       const { name: _, ...metadata } = metaOf(object);
       const again = prepareNew(c, { ...object, metadata }, env);
-      if ('code' in again) return answer(again, warnings);
+      if (isResponse(again)) return answer(again, warnings);
       return { do: 'next', task: taskFor(c, again, warnings, tries + 1) };
     }
     const exists = alreadyExists(c.kind, metaOf(object).name!);

@@ -16,8 +16,9 @@ import type { ApiResponse } from '../Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import {
-  conflict,
   MODIFIED,
+  conflict,
+  isResponse,
   notFound,
   plainError,
   unsupportedMediaType,
@@ -113,7 +114,7 @@ function askedOf(
 /** Checks that the sent or patched object has the path's namespace and name. */
 function placed(c: RequestContext, patched: Asked): Asked | ApiResponse {
   const object = inNamespace(patched.object, c.kind, c.info);
-  if ('code' in object) return warned(object, patched.warnings);
+  if (isResponse(object)) return warned(object, patched.warnings);
   const refusal = checkName(object, c.info.name);
   if (refusal) return warned(refusal, patched.warnings);
   const when = c.request.method === 'PATCH' ? ' after mutating admission happens' : '';
@@ -173,7 +174,7 @@ function change(task: Task<Updating>, old: KubeObject, env: Environment): Outcom
   if ('code' in asked) return answer(asked);
   const { warnings } = asked;
   const merged = e.merge?.(asked.object, old, c.kind, env.now) ?? asked.object;
-  if ('code' in merged) return answer(merged, warnings);
+  if (isResponse(merged)) return answer(merged, warnings);
   const defaulted = e.status === true ? merged : c.kind.defaults(merged);
   const owned = withOwners(c, e, task, {
     o: { asked: asked.object, defaulted, old },
@@ -187,11 +188,11 @@ function change(task: Task<Updating>, old: KubeObject, env: Environment): Outcom
   const ready = main
     ? allocated(c.kind, admitted.object!, { old, env, dryRun: task.dryRun })
     : admitted.object!;
-  if ('code' in ready) return answer(ready, warnings);
+  if (isResponse(ready)) return answer(ready, warnings);
   const strict = main && c.info.alternative?.validateUpdate;
   const rules = strict ? { ...e, validate: strict } : e;
   const changed = beforeUpdate(c.kind, ready, old, { rules, now: env.now });
-  if ('code' in changed) return answer(changed, warnings);
+  if (isResponse(changed)) return answer(changed, warnings);
   const object = changed === old ? old : asRead(c, e, changed);
   const told = attributes(c, 'UPDATE', object, { old, dryRun: task.dryRun });
   const refusal = validateAdmission(told, env);
@@ -269,7 +270,7 @@ function createApplied(c: RequestContext, env: Environment): Outcome {
   if ('code' in asked) return answer(asked);
   const { resourceVersion: _, ...metadata } = metaOf(asked.object);
   const object = prepareNew(c, { ...asked.object, metadata }, env, true);
-  if ('code' in object) return answer(object, asked.warnings);
+  if (isResponse(object)) return answer(object, asked.warnings);
   const created = attributes(c, 'CREATE', object, { old: undefined, dryRun: isDryRun(c.request) });
   const warnings = joined(
     asked.warnings,
@@ -289,7 +290,7 @@ function createInstead(task: Task<Updating>, env: Environment): Outcome {
     return answer(notFound(c.kind, c.info.name));
   }
   const object = prepareNew(c, data.object, env);
-  if ('code' in object) return answer(object, data.warnings);
+  if (isResponse(object)) return answer(object, data.warnings);
   return {
     do: 'put',
     object,

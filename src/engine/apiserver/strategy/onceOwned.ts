@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import { equalJson } from '../patch/json.ts';
+import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
 import { metaOf } from './metaOf.ts';
 
 /** An object with warnings for the client. */
@@ -15,11 +14,22 @@ interface Warned {
 export function onceOwned<T extends Warned>(given: T, when = ''): T {
   const owners = metaOf(given.object).ownerReferences ?? [];
   if (owners.length < 2) return given;
-  const isAgain = (o: object, i: number): boolean =>
-    owners.slice(0, i).some((before) => equalJson(o, before));
-  const again = owners.filter(isAgain);
+  const unique = new Map<string, OwnerReference>();
+  const again: OwnerReference[] = [];
+  for (const o of owners) {
+    const key = JSON.stringify([
+      o.apiVersion,
+      o.kind,
+      o.name,
+      o.uid,
+      o.controller,
+      o.blockOwnerDeletion,
+    ]);
+    if (unique.has(key)) again.push(o);
+    else unique.set(key, o);
+  }
   if (again.length === 0) return given;
-  const ownerReferences = owners.filter((o, i) => !isAgain(o, i));
+  const ownerReferences = [...unique.values()];
   const metadata = { ...metaOf(given.object), ownerReferences };
   const uids = again.map((o) => o.uid).join(', ');
   const text = `.metadata.ownerReferences contains duplicate entries${when}; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${uids}`;

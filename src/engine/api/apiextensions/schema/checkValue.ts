@@ -3,7 +3,7 @@ import { invalid, notSupported, required, tooLong, tooMany } from '../../meta/Fi
 import { failsFormat } from './formats.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 import type { JsonMap } from './walkSchema.ts';
-import { isMap, otherSchema } from './walkSchema.ts';
+import { isMap, isSet, otherSchema } from './walkSchema.ts';
 
 /** Path of errors without a field, as Go prints a nil path. */
 export const NOWHERE = '<nil>';
@@ -82,9 +82,9 @@ function checkMap(v: JsonMap, s: SchemaProps, path: string, out: FieldError[]): 
     if (other && !Object.hasOwn(properties, k)) checkValue(x, other, below(k), out);
   }
   for (const [k, p] of Object.entries(properties)) {
-    if (v[k] !== undefined) checkValue(v[k], p, below(k), out);
+    if (isSet(v, k)) checkValue(v[k], p, below(k), out);
   }
-  for (const k of s.required ?? []) if (v[k] === undefined) out.push(required(below(k)));
+  for (const k of s.required ?? []) if (!isSet(v, k)) out.push(required(below(k)));
 }
 
 function mistakes(v: unknown, s: SchemaProps, path: string): readonly FieldError[] {

@@ -1,4 +1,4 @@
-import { isMap, otherSchema } from './walkSchema.ts';
+import { isMap, isSet, otherSchema } from './walkSchema.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 
 /** Whether a value is a null that the schema does not allow; it counts as absent. */
@@ -21,7 +21,7 @@ export function defaultValue(v: unknown, s: SchemaProps | undefined): unknown {
   const other = otherSchema(s);
   for (const [k, p] of Object.entries(own)) {
     if (isNoValue(out[k], p)) delete out[k];
-    if (out[k] === undefined && p.default !== undefined) out[k] = p.default;
+    if (!isSet(out, k) && p.default !== undefined) out[k] = p.default;
   }
   for (const k in out) {
     const below = Object.hasOwn(own, k) ? own[k] : other;

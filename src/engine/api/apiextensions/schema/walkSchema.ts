@@ -51,3 +51,8 @@ export function withMeta(s: SchemaProps): SchemaProps {
   }
   return all;
 }
+
+/** Whether a property is set. Inherited members such as `constructor` do not count. */
+export function isSet(map: JsonMap, name: string): boolean {
+  return Object.hasOwn(map, name) && map[name] !== undefined;
+}

@@ -14,7 +14,7 @@ function validate(o: ConfigMap): readonly FieldError[] {
   let size = 0;
   for (const k in o.data) {
     for (const m of configMapKey(k)) out.push(invalid(`data[${k}]`, k, m));
-    if (o.binaryData && k in o.binaryData) {
+    if (o.binaryData && Object.hasOwn(o.binaryData, k)) {
       out.push(invalid(`data[${k}]`, k, `duplicate of key present in binaryData`));
     }
     size += byteLength(o.data[k]!);

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { composeYaml } from './composeYaml.ts';
+import { DEPTH_MAX } from './depth.ts';
+
+it('stops reading where a text nests too deeply', () => {
+  const { deepAt, lines } = composeYaml('[\n'.repeat(100_000));
+  expect(deepAt).toBe(2 * DEPTH_MAX);
+  expect(lines.lineStarts.length).toBeLessThan(DEPTH_MAX + 5);
+  expect(composeYaml(`${'- '.repeat(DEPTH_MAX)}a`).deepAt).toBeUndefined();
+});
