@@ -30,6 +30,9 @@ export class NodeInfo {
   name: string;
   node: Node;
   labels: Labels;
+  /** Copies of the spec's fields that every cycle reads. */
+  unschedulable = false;
+  taints: NonNullable<Node['spec']>['taints'];
   /** In upstream's order: a removed Pod's place is taken by the last one. */
   readonly pods: PodInfo[] = [];
   usedPorts = new UsedPorts();
@@ -55,6 +58,8 @@ export class NodeInfo {
     this.node = node;
     this.name = node.metadata?.name ?? '';
     this.labels = node.metadata?.labels ?? NO_LABELS;
+    this.unschedulable = node.spec?.unschedulable === true;
+    this.taints = node.spec?.taints;
     this.generation = ++lastGeneration;
   }
 

@@ -18,8 +18,8 @@ export function nodeUnschedulable(): Plugin {
   return {
     name: NAME,
     inputs: toleratesCordon,
-    filter(_, pod, { node }) {
-      if (node.spec?.unschedulable !== true || toleratesCordon(pod)) return undefined;
+    filter(_, pod, node) {
+      if (!node.unschedulable || toleratesCordon(pod)) return undefined;
       return REFUSED;
     },
     events: [

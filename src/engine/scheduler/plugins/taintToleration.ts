@@ -27,7 +27,7 @@ export function taintToleration(handle: Handle): Plugin {
   return {
     name: NAME,
     inputs: ({ pod }) => pod.spec?.tolerations,
-    filter: (_, pod, { node }) => (untolerated(node, pod) ? REFUSED : undefined),
+    filter: (_, pod, { taints }) => (taints && untoleratedTaint(taints, pod.pod.spec?.tolerations) ? REFUSED : undefined),
     preScore(cycle, { pod }) {
       const soft = (pod.spec?.tolerations ?? []).filter(
         (t) => !t.effect || t.effect === 'PreferNoSchedule',
@@ -35,8 +35,7 @@ export function taintToleration(handle: Handle): Plugin {
       cycle.write(STATE, { soft });
       return undefined;
     },
-    score(cycle, _, { node }) {
-      const taints = node.spec?.taints;
+    score(cycle, _, { taints }) {
       if (!taints) return 0;
       const { soft } = cycle.read(STATE)!;
       let count = 0;
