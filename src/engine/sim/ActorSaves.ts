@@ -27,14 +27,18 @@ export interface ActorSlot {
  */
 export class ActorSaves {
   /** Open slots of the newest keyframes, by the actor's id. */
-  readonly #open: (ActorSlot | undefined)[] = [];
+  #open: (ActorSlot | undefined)[] = [];
+  /** The slots of the next keyframe, made ahead so that `take` only copies a list. */
+  readonly #next: ActorSlot[] = [];
   readonly #last: (SavedActor | undefined)[] = [];
   #isAnyOpen = false;
 
   /** Returns the slots of all processes as they are now. */
   take(actors: readonly Actor[]): ActorSlot[] {
     this.#isAnyOpen = true;
-    return actors.map((a) => (this.#open[a.id] ??= { name: a.name, saved: undefined }));
+    for (const a of actors.slice(this.#next.length)) this.#next.push(openSlot(a));
+    this.#open = this.#next.slice();
+    return this.#next.slice();
   }
 
   /** Whether a process has to be saved before it changes. */
@@ -57,13 +61,19 @@ export class ActorSaves {
   /** Drops the processes from index `n` on. */
   truncate(n: number): void {
     this.#open.length = Math.min(this.#open.length, n);
+    this.#next.length = Math.min(this.#next.length, n);
     this.#last.length = Math.min(this.#last.length, n);
   }
 
   #close(a: Actor, slot: ActorSlot): void {
     slot.saved = this.#last[a.id] = savedActor(a, this.#last[a.id]);
     this.#open[a.id] = undefined;
+    this.#next[a.id] = openSlot(a);
   }
+}
+
+function openSlot({ name }: Actor): ActorSlot {
+  return { name, saved: undefined };
 }
 
 function savedActor(a: Actor, last: SavedActor | undefined): SavedActor {

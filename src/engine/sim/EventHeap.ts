@@ -10,6 +10,8 @@ export class EventHeap {
   /** Time of the first entry; Infinity when there is none. Only the heap changes it. */
   firstAt = Infinity;
   #size = 0;
+  /** The slots from this one on are free and in their initial order. */
+  #used = 0;
   #times = new Float64Array(0);
   /** The slots in heap order, followed by the free ones. */
   #order = new Int32Array(0);
@@ -20,15 +22,20 @@ export class EventHeap {
     return this.#size === 0 ? Infinity : this.#seqAt(0);
   }
 
-  /** Returns all entries, in no particular order. */
-  entries(): SimEvent[] {
-    const all = this.#slots.slice(0, this.#size);
-    for (let i = 0; i < all.length; i++) all[i] = this.#slots[this.#order[i]!]!;
+  /** Returns all entries and `more`, in no particular order. Copies the slots and closes the gaps. */
+  entries(more: readonly SimEvent[] = []): SimEvent[] {
+    if (this.#used - this.#size > this.#size / 16) this.#compact();
+    const all = this.#slots.slice(0, this.#used + more.length);
+    more.forEach((e, i) => (all[this.#used + i] = e));
+    for (const gap of this.#order.slice(this.#size, this.#used).sort().reverse()) {
+      all[gap] = all.at(-1)!;
+      all.pop();
+    }
     return all;
   }
 
   push(e: SimEvent): void {
-    if (this.#size === this.#slots.length) this.#grow();
+    if (this.#size === this.#used && this.#used++ === this.#slots.length) this.#grow();
     const times = this.#times;
     const order = this.#order;
     const { at } = e;
@@ -82,6 +89,16 @@ export class EventHeap {
 
   #seqAt(i: number): number {
     return this.#slots[this.#order[i]!]!.seq;
+  }
+
+  /** Moves the entries to the first slots. */
+  #compact(): void {
+    const old = this.#slots.slice(0, this.#used);
+    for (let i = 0; i < old.length; i++) {
+      this.#slots[i] = old[this.#order[i]!]!;
+      this.#order[i] = i;
+    }
+    this.#used = this.#size;
   }
 
   #grow(): void {

@@ -16,6 +16,7 @@ it('returns entries by time and sequence, near or far, also after a load', () =>
     queue.push(e);
     pending.push(e);
     pending.sort((x, y) => x.at - y.at || x.seq - y.seq);
+    if (i % 11 === 0) expect(queue.sorted().map((x) => x.seq)).toEqual(pending.map((x) => x.seq));
     if (i % 700 === 0) queue.load(queue.save());
     while (pending.length > 0 && prng.chance(i < 1500 ? 2 : 3, 5)) {
       now = queue.peekAt();

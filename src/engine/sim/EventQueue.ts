@@ -38,7 +38,7 @@ export class EventQueue {
   }
 
   save(): QueueRoot {
-    return { entries: this.#later.entries().concat(this.#soon.entries()) };
+    return { entries: this.#later.entries(this.#soon.entries()) };
   }
 
   load(saved: QueueRoot): void {

@@ -27,7 +27,8 @@ export function taintToleration(handle: Handle): Plugin {
   return {
     name: NAME,
     inputs: ({ pod }) => pod.spec?.tolerations,
-    filter: (_, pod, { taints }) => (taints && untoleratedTaint(taints, pod.pod.spec?.tolerations) ? REFUSED : undefined),
+    filter: (_, pod, { taints }) =>
+      taints && untoleratedTaint(taints, pod.pod.spec?.tolerations) ? REFUSED : undefined,
     preScore(cycle, { pod }) {
       const soft = (pod.spec?.tolerations ?? []).filter(
         (t) => !t.effect || t.effect === 'PreferNoSchedule',
