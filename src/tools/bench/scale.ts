@@ -3,6 +3,8 @@ import { SECOND } from '../../engine/sim/time.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { Run } from '../../worker/Run.ts';
 import { cpuSeconds, figure, heapMB, print } from './Figure.ts';
+import type { ScalePoint } from './scaleChart.ts';
+import { scaleChart } from './scaleChart.ts';
 
 interface Size extends Preset {
   readonly targets?: { readonly open?: string; readonly heap?: string; readonly steady: string };
@@ -37,7 +39,7 @@ function speedOf(run: Run): number {
   );
 }
 
-function measure({ targets, ...preset }: Size): void {
+function measure({ targets, ...preset }: Size): ScalePoint {
   const report = (id: string, what: string, value: number, o: Parameters<typeof figure>[3]): void =>
     print(
       figure(
@@ -49,18 +51,21 @@ function measure({ targets, ...preset }: Size): void {
     );
   let run!: Run;
   const open = cpuSeconds(() => (run = new Run({ ...scenarioConfig('large', 1), preset })));
+  const [heap, first, steady, later] = [heapMB(), speedOf(run), speedOf(run), heapMB()];
   report('open', 'CPU to open', open, { unit: 's', target: targets?.open });
-  report('heap', 'heap when open', heapMB(), { unit: 'MB', target: targets?.heap });
-  report('first', `virtual seconds a CPU second, first ${ROUND} s`, speedOf(run), { unit: 's/s' });
-  report('steady', `the same, next ${ROUND} s`, speedOf(run), {
+  report('heap', 'heap when open', heap, { unit: 'MB', target: targets?.heap });
+  report('first', `virtual seconds a CPU second, first ${ROUND} s`, first, { unit: 's/s' });
+  report('steady', `the same, next ${ROUND} s`, steady, {
     unit: 's/s',
     target: targets?.steady,
   });
-  report('heap-later', 'heap after both, with keyframes', heapMB(), { unit: 'MB' });
+  report('heap-later', 'heap after both, with keyframes', later, { unit: 'MB' });
   if (run.cluster.sim.faults[0]) throw run.cluster.sim.faults[0].error;
+  return { pods: preset.pods, open, heap, first, steady, later };
 }
 
-/** Measures time and memory of preset clusters. */
+/** Measures time and memory of preset clusters. With all sizes it also draws the curves. */
 export function scale(id: string): void {
-  for (const size of SIZES) if (id === 'scale' || id === `scale-${size.pods}`) measure(size);
+  if (id === 'scale') scaleChart(SIZES.map(measure));
+  else measure(SIZES.find((size) => id === `scale-${size.pods}`)!);
 }
