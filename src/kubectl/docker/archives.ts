@@ -62,27 +62,30 @@ export const loadIntoNodes: DockerVerb = async (run) => {
   }
 };
 
+/** `save`. */
+export const save: DockerVerb = async (run) => {
+  const o = parseOptions(run.args, 'o|output= format= q|quiet');
+  const saved: SavedImage[] = [];
+  for (const ref of counted(o.operands, 1, Infinity)) {
+    const { tags } = await call(run, 'image', { ref });
+    const RepoTags = tags.filter((tag) => `/${tag}:`.includes(`/${ref}:`));
+    saved.push({ RepoTags, Image: await call(run, 'save', { ref }) });
+  }
+  const node = {
+    kind: 'file',
+    text: JSON.stringify(saved),
+    mode: 0o644,
+    uid: 0,
+    gid: 0,
+    modifiedAt: 0,
+  } as const;
+  emit(run, o.value('o'), [{ path: MANIFEST, node }]);
+  run.err('not modelled: the formats of Docker and OCI; this archive can be loaded only here\n');
+};
+
 /** The verbs that copy images and files. */
 export const ARCHIVE_VERBS: Readonly<Record<string, DockerVerb>> = {
-  async 'save, image save'(run) {
-    const o = parseOptions(run.args, 'o|output= format= q|quiet');
-    const saved: SavedImage[] = [];
-    for (const ref of counted(o.operands, 1, Infinity)) {
-      const { tags } = await call(run, 'image', { ref });
-      const RepoTags = tags.filter((tag) => `/${tag}:`.includes(`/${ref}:`));
-      saved.push({ RepoTags, Image: await call(run, 'save', { ref }) });
-    }
-    const node = {
-      kind: 'file',
-      text: JSON.stringify(saved),
-      mode: 0o644,
-      uid: 0,
-      gid: 0,
-      modifiedAt: 0,
-    } as const;
-    emit(run, o.value('o'), [{ path: MANIFEST, node }]);
-    run.err('not modelled: the formats of Docker and OCI; this archive can be loaded only here\n');
-  },
+  'save, image save': save,
   async 'load, image load'(run) {
     const path = parseOptions(run.args, 'i|input= q|quiet').value('i');
     for (const name of await loadArchive(run, path ? run.files.read(path) : run.stdin))

@@ -1,4 +1,4 @@
-import { ToolError } from '../../engine/shell/ToolError.ts';
+import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { readContext } from './buildContext.ts';
 import { Builder } from './Builder.ts';
@@ -8,10 +8,11 @@ import type { DockerRun, DockerVerb } from './DockerRun.ts';
 import { counted, parsePairs } from './DockerRun.ts';
 import { shortId } from './format.ts';
 import { tagImage } from './images.ts';
+import { save } from './archives.ts';
 
 /** There is no cache, and only one platform. */
 const OPTIONS =
-  't|tag= f|file= build-arg= target= q|quiet no-cache pull rm load all progress= format= platform=';
+  't|tag= f|file= build-arg= target= o|output= q|quiet no-cache pull rm load all progress= format= platform=';
 
 function readDockerfile(
   { files, stdin, isPodman }: DockerRun,
@@ -46,6 +47,9 @@ export const build: DockerVerb = async (run) => {
     throw new ToolError(`unable to prepare context: path "${directory}" not found`);
   if ((o.value('platform') ?? 'linux/amd64') !== 'linux/amd64')
     run.err('not modelled: platforms other than linux/amd64\n');
+  const { type, dest } = parsePairs((o.value('o') ?? 'type=docker').split(','));
+  if (type !== 'docker' && type !== 'oci')
+    throw new NotModelled('outputs other than type=docker and type=oci');
   const instructions = upToStage(
     parseDockerfile(readDockerfile(run, directory, o.value('f'))),
     o.value('target'),
@@ -80,5 +84,6 @@ export const build: DockerVerb = async (run) => {
       : `Successfully built ${shortId(id)}\n`,
   );
   for (const name of o.values('t')) out(`Successfully tagged ${await tagImage(run, id, name)}\n`);
+  if (dest) await save({ ...run, args: ['-o', dest, ...(o.has('t') ? o.values('t') : [id])] });
   if (isPodman || o.has('q')) run.out(`${isPodman ? '' : 'sha256:'}${id}\n`);
 };

@@ -16,6 +16,7 @@ import { ssh } from '../node/ssh.ts';
 import { CLEAR } from './Workstation.ts';
 import { nodePs } from '../node/processTools.ts';
 import { UNMODELLED_PROGRAMS } from '../../engine/shell/tools/unmodelledTools.ts';
+import { scp } from '../node/scp.ts';
 
 const HELP = `This is bash on a machine outside of the cluster.
 
@@ -39,12 +40,12 @@ const MISSING: Readonly<Record<string, string>> = {
   'buildah skopeo docker-compose': 'see docker help',
   'k3d vagrant': 'minikube start creates another cluster',
   'ctr nerdctl': 'crictl lists the containers of a node',
-  'scp rsync': 'use ssh NODE cat FILE > COPY, or ssh NODE "cat > COPY" < FILE',
+  rsync: 'scp copies files to and from nodes',
   'apt apt-get apt-cache apt-mark apt-key dpkg gpg yum dnf brew snap git':
     'the page reaches no network; drop files on it instead',
   'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
   'kubectx kubens': 'see kubectl config use-context and set-context',
-  [`lsb_release man tmux ip ifconfig netstat ss lsof free uptime modprobe swapoff sysctl ${UNMODELLED_PROGRAMS.join(' ')}`]:
+  [`lsb_release file zip unzip man tmux ip ifconfig netstat ss lsof free uptime modprobe swapoff sysctl ${UNMODELLED_PROGRAMS.join(' ')}`]:
     'help lists the main programs',
   'python python3 node perl go': 'only shell scripts run',
 };
@@ -142,6 +143,7 @@ export function terminalTools(
     'sudo $': prefix,
     minikube: (c) => delegated(c) ?? ownVerb(c),
     ssh: programs.tool(ssh(w, keyboard)),
+    scp: programs.tool(scp(w)),
     kind(c) {
       if (c.args[0] !== 'load')
         throw new NotModelled(

@@ -41,7 +41,12 @@ async function run(c: Invocation): Promise<void> {
   let count = 0;
   for (const t of targets.targets) {
     try {
-      for (const one of await expand(c, t, forCreate ? deadline : 0)) {
+      let found = await expand(c, t, forCreate ? deadline : 0);
+      if (found.length === 0 && !forDelete && asked !== 0) {
+        await c.client.transport.sleep(START_US, c.env.signal);
+        found = await expand(c, t, 0);
+      }
+      for (const one of found) {
         count++;
         await waitForOne(c, one, conditions, deadline).catch((e: unknown) => {
           c.env.signal.throwIfAborted();
@@ -57,6 +62,9 @@ async function run(c: Invocation): Promise<void> {
   if (error) throw error;
   if (count === 0 && !forDelete) throw new KubectlError('no matching resources found');
 }
+
+/** About the time that a real kubectl takes to start, in which controllers create the Pods of the command before. */
+const START_US = 200_000;
 
 /** Resolves a target into objects, waiting until `until` for one that does not exist yet. */
 async function expand(c: Invocation, t: Target, until: number): Promise<readonly Target[]> {

@@ -145,6 +145,14 @@ export class IngressController implements Part {
     const host = a.headers['Host'] ?? '';
     const route = routeOf(this.state.configured, host, a.path);
     if (!route) return this.#respond(a, nginxPage(404));
+    if (
+      this.#o.services.get(`${route.namespace}/${route.backend.service?.name}`)?.spec?.type ===
+      'ExternalName'
+    )
+      return this.#respond(a, {
+        ...nginxPage(503),
+        body: 'not modelled: a backend of the type ExternalName\n',
+      });
     const upstreams = this.#inTurn(route);
     if (upstreams.length === 0) return this.#respond(a, nginxPage(503));
     const arrived = { ...a, path: route.rewritten ?? a.path };

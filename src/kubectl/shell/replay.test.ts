@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { SECOND } from '../../engine/sim/time.ts';
+import { bootDriver } from '../../library/bootDriver.ts';
+import { createShell } from '../../library/createShell.ts';
+import { Run } from '../../worker/Run.ts';
+import { decodeSnapshot, encodeSnapshot } from '../../worker/snapshot.ts';
+
+const SCRIPT = `set -e
+printf 'FROM busybox\\nRUN echo a > /a\\nCMD while sleep 1; do cat /a; done' | minikube image build -t loop:1 -
+docker run -d loop:1
+kubectl run loop --image=loop:1
+sleep 5
+etcdctl --cacert a --cert b --key c snapshot save /tmp/b.db
+kubectl delete pod loop --now
+rm -r /var/lib/etcd
+etcdutl snapshot restore /tmp/b.db --data-dir /var/lib/etcd
+sleep 20
+kubectl exec loop -- cat /a`;
+
+it('[KC26] [KC27] reaches the same state after docker and a restore of etcd by replay, seek and snapshot', async () => {
+  const driver = bootDriver({ controlPlanes: 1, nodes: 1 });
+  let output = '';
+  const add = (text: string): void => void (output += text);
+  const io = { out: add, err: add, clear: () => undefined };
+  expect(await createShell(driver).run(SCRIPT, io, new AbortController().signal), output).toBe(0);
+
+  const { run } = driver;
+  const { config, sim } = run.cluster;
+  const end = sim.now + 5 * SECOND;
+  const hashAtEnd = (other: Run): string => {
+    while (other.step(end));
+    other.idleUntil(end);
+    expect(other.cluster.sim.faults).toEqual([]);
+    return other.cluster.sim.hash();
+  };
+  const loaded = new Run(
+    config,
+    decodeSnapshot(encodeSnapshot({ config, commands: [], cluster: run.cluster.save() })),
+  );
+  const replayed = new Run(config);
+  replayed.repeat(JSON.parse(JSON.stringify(run.commands)) as typeof run.commands, run.stamp());
+  const hash = hashAtEnd(run);
+  run.advanceHead();
+  expect(run.seek(end - 30 * SECOND, undefined)).toBe(true);
+  expect([loaded, replayed, run].map(hashAtEnd)).toEqual([hash, hash, hash]);
+});
