@@ -30,7 +30,9 @@ export async function ensureImage(run: DockerRun, ref: string): Promise<ImageRow
   const present = await call(run, 'image', { ref }).catch(ignoreRefusal);
   if (present) return present;
   run.err(run.isPodman ? `Trying to pull ${ref}...\n` : `Unable to find image '${ref}' locally\n`);
-  return call(run, 'image', { ref: (await pullImage(run, ref)).id });
+  const { id, name } = await pullImage(run, ref);
+  if (!run.isPodman) run.err(`Status: Pulled ${shownName(run, name)}\n`);
+  return call(run, 'image', { ref: id });
 }
 
 /** Names an image and returns the name as it is shown. After `minikube docker-env` the nodes get it too. */

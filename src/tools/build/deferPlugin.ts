@@ -17,6 +17,8 @@ const DEFERRED = [
   'engine/apiserver/body/yamlBody.ts',
   'engine/kubelet/imageCode.ts',
   'engine/machineFiles.ts',
+  'engine/traffic.ts',
+  'engine/kubelet/podHttp.ts',
   'engine/network/cni/portmap.ts',
   'engine/etcd/replaceData.ts',
   'engine/kubelet/runtime/docker/dockerd.ts',
