@@ -160,7 +160,7 @@ test('large-rollout', async ({ page }) => {
   await shot('workloads');
   await click(page, 'view/zones');
   await page.evaluate(() => window.kubarium.kubectl('kubectl set image deploy/web web=nginx:1.28'));
-  for (const seconds of [20, 40, 60]) await shot(`after-${seconds}s`, '20s');
+  for (const seconds of [70, 140, 210, 280]) await shot(`after-${seconds}s`, '70s');
   await click(page, 'button/zoomIn', 'button/zoomIn', 'button/zoomIn');
   await shot('zoomed');
   await click(page, 'button/zoomOut', 'button/zoomOut', 'button/zoomOut', 'view/pods');
@@ -179,6 +179,7 @@ test('large-rollout', async ({ page }) => {
 test('large-zone', async ({ page }) => {
   const shot = await largeSeries(page, 'large-zone', 'lang=ko&theme=dark');
   await shot('open');
+  await page.locator('.experiment summary').nth(2).click();
   await page.locator('[data-id="zone/zone-b"] button').click();
   await shot('powered-off', '5s');
   for (const seconds of [65, 125]) await shot(`after-${seconds}s`, '60s');

@@ -103,12 +103,12 @@ export function App({ settings }: { settings: Settings }) {
       <Guard what="page">
         <Frame machines={machines} embed={embed} />
       </Guard>
+      {settings.live === '' ? <KeepNote /> : <LiveNote />}
       {opening && <OpeningNote />}
       <EngineNotes />
       <ShareNote />
       <LinkOverlays />
       <Keys />
-      {settings.live === '' ? <KeepNote /> : <LiveNote />}
       <LateNotice />
       {!embed && <StorageNotice />}
     </>
