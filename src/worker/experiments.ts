@@ -14,8 +14,6 @@ import { PMap } from '../engine/sim/PMap.ts';
 import { newestMember } from './newestMember.ts';
 import { schedulerOf } from './schedulerOf.ts';
 
-const ZONE = 'zone-c';
-
 function stored<T>(c: Cluster, prefix: string): T[] {
   const found: T[] = [];
   newestMember(c).state.kvs.range(
@@ -78,19 +76,25 @@ function proxy(c: Cluster) {
   return { machine, services, modes, inForce: source.mode, wanted: proxier.state.mode };
 }
 
-function zone(c: Cluster) {
-  const nodes = stored<Node>(c, prefixOf('nodes', '')).filter(
-    (n) => n.metadata?.labels?.[ZONE_LABEL] === ZONE,
-  );
+function zoneFigures(c: Cluster, all: readonly Node[], name: string) {
+  const nodes = all.filter((n) => n.metadata?.labels?.[ZONE_LABEL] === name);
   return {
-    name: ZONE,
+    name,
     nodes: nodes.length,
-    off: c.machines.filter((m, i) => m.labels[ZONE_LABEL] === ZONE && !c.kernels[i]!.up).length,
+    off: c.machines.filter((m, i) => m.labels[ZONE_LABEL] === name && !c.kernels[i]!.up).length,
     notReady: nodes.filter((n) =>
       n.status?.conditions?.some((x) => x.type === 'Ready' && x.status !== 'True'),
     ).length,
     tainted: nodes.filter((n) => n.spec?.taints?.some((t) => t.effect === 'NoExecute')).length,
   };
+}
+
+/** Returns the figures of the zone that has lost most nodes; of zone-c while all are equal. */
+function zone(c: Cluster) {
+  const nodes = stored<Node>(c, prefixOf('nodes', ''));
+  return ['zone-c', 'zone-b', 'zone-a']
+    .map((name) => zoneFigures(c, nodes, name))
+    .reduce((x, y) => (y.off + y.notReady > x.off + x.notReady ? y : x));
 }
 
 /** Counts Pods, because the Deployment's status lags behind during a large rollout. */

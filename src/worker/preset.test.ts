@@ -24,7 +24,7 @@ it('[LG8] opens with progress, shows its experiments, seeks and replays a shared
     command: { do: 'proxyMode', mode: 'nftables', machine: 'worker-1' },
   });
   page.order({ ask: 'advance', us: 2 * SECOND });
-  const { sampling, proxy, rollout } = page.order({ ask: 'experiments' })!;
+  const { sampling, proxy, rollout, zone } = page.order({ ask: 'experiments' })!;
   expect(sampling.last).toMatchObject({ nodes: 111, examined: 101 });
   expect(proxy).toMatchObject({ machine: 'worker-1', inForce: 'nftables' });
   expect(proxy!.modes.map((p) => [p.mode, p.rules > 50])).toEqual([
@@ -47,6 +47,10 @@ it('[LG8] opens with progress, shows its experiments, seeks and replays a shared
   expect(page.hash()).toBe(last);
   expect(page.order({ ask: 'start', config, input })).toEqual({ divergedAt: -1 });
   expect(page.hash()).toBe(last);
+  expect(zone).toMatchObject({ name: 'zone-c', off: 0 });
+  const fault = { kind: 'stop', target: 'zone=zone-b', how: 'power' } as const;
+  page.order({ ask: 'command', command: { do: 'fault', fault } });
+  expect(page.order({ ask: 'experiments' })!.zone).toMatchObject({ name: 'zone-b', off: 37 });
 });
 
 it('[LG8] is stored as its configuration and commands', () => {
