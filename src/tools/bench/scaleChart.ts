@@ -70,7 +70,7 @@ function draw({ title, lines }: Panel, points: readonly ScalePoint[]): string[] 
 export function scaleChart(points: readonly ScalePoint[]): void {
   const size = `${PANELS.length * (WIDTH + GAP)} ${TOP + HEIGHT + 48}`;
   const svg = [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size}" font-family="system-ui, sans-serif" font-size="12" fill="#5a6573">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size}" font-family="Pretendard, system-ui, sans-serif" font-size="12" fill="#5a6573">`,
     '<rect width="100%" height="100%" rx="10" fill="#fff"/>',
     ...PANELS.flatMap((panel, i) => [
       `<g transform="translate(${50 + i * (WIDTH + GAP)} ${TOP + HEIGHT})">`,
