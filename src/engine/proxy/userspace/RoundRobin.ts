@@ -86,9 +86,16 @@ export class RoundRobin {
   }
 
   /** Removes expired affinity entries; called at every sync. */
-  forgetStale(name: string, now: number): void {
-    const s = this.state.services.get(name);
-    if (!s) return;
+  forgetStale(now: number): void {
+    const names: string[] = [];
+    this.state.services.forEach((s, name) => {
+      if (Object.keys(s.clients).length > 0) names.push(name);
+    });
+    for (const name of names) this.#forgetStaleOf(name, now);
+  }
+
+  #forgetStaleOf(name: string, now: number): void {
+    const s = this.state.services.get(name)!;
     const all = Object.entries(s.clients);
     const kept = all.filter(([, c]) => Math.floor((now - c.lastUsed) / MICROS) < s.ttlSeconds);
     if (kept.length === all.length) return;

@@ -91,7 +91,7 @@ export class UserspaceProxier {
     this.#ensureJumps();
     for (const [service, ports] of changes) this.#service(service, ports, edits, draw);
     this.state.tables = editRules(this.state.tables, edits.calls);
-    this.state.services.forEach((_, name) => this.balancer.forgetStale(name, now));
+    this.balancer.forgetStale(now);
     return { ...edits, checks: PORTAL_JUMPS.length + this.state.rules };
   }
 
