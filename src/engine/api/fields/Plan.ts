@@ -7,8 +7,10 @@ export interface Plan {
   readonly slots: ReadonlyMap<string, Slot>;
   /** Slots in the struct's order. */
   readonly order: readonly Slot[];
-  /** Slots that are printed even when unset, in order. */
-  readonly always: readonly Slot[];
+  /** The value of each slot when it is unset; undefined where it is then left out. */
+  readonly unset: readonly unknown[];
+  /** The first field of the last input. Inputs repeat their order, so this saves a lookup. */
+  next: Slot | undefined;
 }
 
 /** One field of a struct, as decoding needs it. */
@@ -22,6 +24,8 @@ export interface Slot {
   /** True when a zero value is kept: for pointers, and for types without a zero value. */
   readonly kept: boolean;
   readonly always: boolean;
+  /** The field that followed this one in the last input. */
+  next: Slot | undefined;
 }
 
 /** Codes of value types: a switch over small numbers is one jump. */
@@ -55,8 +59,8 @@ export interface Reader {
 /** Types that Go's encoder never omits: structs, including intOrString, and raw values. */
 const WITHOUT_ZERO: ReadonlySet<Field['type']> = new Set(['struct', 'any', 'intOrString']);
 
-const plans = new Map<Struct, Plan>();
-const zeros = new Map<Field, unknown>();
+const plans = new WeakMap<Struct, Plan>();
+const zeros = new WeakMap<Field, unknown>();
 
 function readerOf(field: Field): Reader {
   const of = field.of && readerOf(field.of);
@@ -73,11 +77,12 @@ export function planOf(s: Struct): Plan {
     const always = field.always === true || (field.required === true && !pointer);
     const kept = pointer || WITHOUT_ZERO.has(field.type);
     const text = field.type === 'string';
-    return { name, at, field, reader: readerOf(field), text, kept, always };
+    return { name, at, field, reader: readerOf(field), text, kept, always, next: undefined };
   });
   const Form = function () {} as unknown as Plan['Form'];
   const slots = new Map(order.map((x) => [x.name, x]));
-  const plan = { Form, slots, order, always: order.filter((x) => x.always) };
+  const unset = order.map((x) => (x.always ? zeroOf(x.field) : undefined));
+  const plan = { Form, slots, order, unset, next: undefined };
   plans.set(s, plan);
   return plan;
 }
@@ -105,7 +110,7 @@ export function zeroOf(f: Field): unknown {
   switch (f.type) {
     case 'struct': {
       let zero = zeros.get(f);
-      if (zero === undefined) zeros.set(f, (zero = zeroStruct(planOf(f.struct!()))));
+      if (zero === undefined) zeros.set(f, (zero = formOf(planOf(f.struct!()))));
       return zero;
     }
     case 'string':
@@ -124,8 +129,10 @@ export function zeroOf(f: Field): unknown {
   }
 }
 
-function zeroStruct(plan: Plan): Record<string, unknown> {
+/** Returns a decoded struct with the values of its slots, by default its zero value. */
+export function formOf(plan: Plan, values = plan.unset): Record<string, unknown> {
   const out = new plan.Form();
-  for (const slot of plan.always) out[slot.name] = zeroOf(slot.field);
+  for (let i = 0; i < values.length; i++)
+    if (values[i] !== undefined) out[plan.order[i]!.name] = values[i];
   return out;
 }

@@ -4,7 +4,7 @@ import type { Decoded } from './decodeWithPaths.ts';
 import { decodeWithPaths } from './decodeWithPaths.ts';
 import type { Struct, TypeOf } from './Field.ts';
 import type { Plan, Reader, Slot } from './Plan.ts';
-import { CODES, planOf, zeroOf } from './Plan.ts';
+import { CODES, formOf, planOf } from './Plan.ts';
 
 /** Signals that a value has a problem to report; it is then decoded again with paths. */
 const ODD = Symbol('odd');
@@ -64,84 +64,25 @@ function readStruct(plan: Plan, given: object, keepsEmpty: boolean): unknown {
   if (given.constructor === plan.Form) return given;
   if (Array.isArray(given)) return ODD;
   const from = given as Record<string, unknown>;
-  const { slots, always } = plan;
-  const out = new plan.Form();
-  let last = -1;
-  let next = 0;
+  const values = plan.unset.slice();
+  let previous: Pick<Slot, 'next'> = plan;
   for (const name in from) {
-    const slot = slots.get(name);
+    let slot = previous.next;
+    if (slot?.name !== name) slot = previous.next = plan.slots.get(name);
     if (slot === undefined) return ODD;
-    if (slot.at < last) return inOrder(plan, from, out, keepsEmpty);
-    const value = readSlot(slot, from[name], keepsEmpty);
-    if (value === undefined) continue;
+    previous = slot;
+    const raw = from[name];
+    const value =
+      slot.text && typeof raw === 'string' && raw !== '' ? raw : readSlot(slot, raw, keepsEmpty);
     if (value === ODD) return ODD;
-    if (next < always.length && always[next]!.at <= slot.at)
-      next = addMissing(always, next, slot, out);
-    last = slot.at;
-    out[name] = value;
+    if (value !== undefined) values[slot.at] = value;
   }
-  for (; next < always.length; next++) out[always[next]!.name] = zeroOf(always[next]!.field);
-  return out;
-}
-
-/** Like `readStruct`, for fields in another order; `some` are already decoded. */
-function inOrder(
-  plan: Plan,
-  from: Record<string, unknown>,
-  some: Readonly<Record<string, unknown>>,
-  keepsEmpty: boolean,
-): unknown {
-  const found = foundIn(plan, from);
-  if (!found) return ODD;
-  const { always } = plan;
-  const out = new plan.Form();
-  let next = 0;
-  for (const slot of found) {
-    const { name } = slot;
-    // The value in an always-printed slot may be a filled-in zero.
-    const known = slot.always && some[name] === zeroOf(slot.field) ? undefined : some[name];
-    const value = known ?? readSlot(slot, from[name], keepsEmpty);
-    if (value === undefined) continue;
-    if (value === ODD) return ODD;
-    next = addMissing(always, next, slot, out);
-    out[name] = value;
-  }
-  for (; next < always.length; next++) out[always[next]!.name] = zeroOf(always[next]!.field);
-  return out;
-}
-
-/** Returns the slots of the given fields in struct order; undefined when a field is unknown. */
-function foundIn(plan: Plan, from: Record<string, unknown>): readonly Slot[] | undefined {
-  const found: Slot[] = [];
-  for (const name in from) {
-    const slot = plan.slots.get(name);
-    if (slot === undefined) return undefined;
-    let i = found.length;
-    for (; i > 0 && found[i - 1]!.at > slot.at; i--) found[i] = found[i - 1]!;
-    found[i] = slot;
-  }
-  return found;
-}
-
-/** Writes zeros for the unset slots before `slot`; returns the index of the next one. */
-function addMissing(
-  always: readonly Slot[],
-  from: number,
-  slot: Slot,
-  out: Record<string, unknown>,
-): number {
-  let next = from;
-  while (next < always.length && always[next]!.at <= slot.at) {
-    const missing = always[next++]!;
-    if (missing !== slot) out[missing.name] = zeroOf(missing.field);
-  }
-  return next;
+  return formOf(plan, values);
 }
 
 /** Returns a field's value; undefined when it is left out. */
 function readSlot(slot: Slot, v: unknown, keepsEmpty: boolean): unknown {
   if (v === undefined || v === null) return undefined;
-  if (slot.text && typeof v === 'string') return v === '' && !slot.kept ? undefined : v;
   const value = read(slot.reader, v, keepsEmpty);
   if (slot.kept || value === ODD) return value;
   if (value === '' || value === 0 || value === false) return undefined;

@@ -136,8 +136,18 @@ export function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name;
 }
 
+/** Cache of valid qualified names; most objects use the same few. */
+const qualified = new Set<string>();
+
 /** Validates a qualified name: keys of labels and annotations, names of resources. */
 export function qualifiedName(value: string): readonly string[] {
+  if (qualified.has(value)) return NONE;
+  const errors = qualifiedNameErrors(value);
+  if (errors.length === 0 && qualified.size < 1000) qualified.add(value);
+  return errors;
+}
+
+function qualifiedNameErrors(value: string): readonly string[] {
   const slash = value.indexOf('/');
   const name = slash < 0 ? value : value.slice(slash + 1);
   if (slash < 0 && value.length <= 63 && QUALIFIED.test(value)) return NONE;

@@ -1,5 +1,5 @@
 import type { FieldError } from './FieldError.ts';
-import { forbidden, invalid, required, tooLong } from './FieldError.ts';
+import { forbidden, invalid, invalidEach, required, tooLong } from './FieldError.ts';
 import { byteLength, dns1123Label, labelValue, maskTrailingDash, qualifiedName } from './names.ts';
 import type { ObjectMeta, OwnerReference } from './ObjectMeta.ts';
 
@@ -24,12 +24,14 @@ function once(map: Texts | undefined, check: (map: Texts) => FieldError[]): read
 
 /** Validates labels. Models: meta/v1/validation ValidateLabels */
 export function validateLabels(labels: Texts | undefined, field: string): readonly FieldError[] {
-  return once(labels, (map) =>
-    Object.entries(map).flatMap(([k, v]) => [
-      ...qualifiedName(k).map((m) => invalid(field, k, m)),
-      ...labelValue(v).map((m) => invalid(field, v, m)),
-    ]),
-  );
+  return once(labels, (map) => {
+    const out: FieldError[] = [];
+    for (const k in map) {
+      invalidEach(out, field, k, qualifiedName(k));
+      invalidEach(out, field, map[k], labelValue(map[k]!));
+    }
+    return out;
+  });
 }
 
 /** Validates annotations. Models: apimachinery pkg/api/validation ValidateAnnotations */
@@ -108,10 +110,11 @@ export function standardFinalizer(name: string, field: string): readonly FieldEr
 
 function checkCommon(meta: ObjectMeta, out: FieldError[]): void {
   const { labels, annotations, ownerReferences } = meta;
-  if (labels) out.push(...validateLabels(labels, 'metadata.labels'));
-  if (annotations) out.push(...validateAnnotations(annotations, 'metadata.annotations'));
+  if (labels) for (const e of validateLabels(labels, 'metadata.labels')) out.push(e);
+  if (annotations)
+    for (const e of validateAnnotations(annotations, 'metadata.annotations')) out.push(e);
   if (ownerReferences) {
-    out.push(...validateOwners(ownerReferences, 'metadata.ownerReferences'));
+    for (const e of validateOwners(ownerReferences, 'metadata.ownerReferences')) out.push(e);
   }
 }
 

@@ -74,7 +74,7 @@ export function atomOf(f: Field, value?: unknown): Atom {
   return a;
 }
 
-const roots = new Map<Struct, Field>();
+const roots = new WeakMap<Struct, Field>();
 
 /** Returns a kind's struct as a field, so that the whole object is walked like its parts. */
 export function rootOf(s: Struct): Field {

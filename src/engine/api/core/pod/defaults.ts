@@ -35,7 +35,7 @@ function withServiceAccount(s: PodSpec): PodSpec {
  * Models: pkg/apis/core/v1/defaults.go SetDefaults_PodSpec, SetDefaults_Container …
  */
 export function defaultPodSpec(spec: PodSpec): PodSpec {
-  let s = mapList(withAccount(spec), 'initContainers', defaultContainer);
+  let s = mapList(spec, 'initContainers', defaultContainer);
   s = mapList(s, 'containers', defaultContainer);
   s = mapList(s, 'ephemeralContainers', defaultContainer);
   s = mapList(s, 'volumes', defaultVolume);
@@ -43,13 +43,6 @@ export function defaultPodSpec(spec: PodSpec): PodSpec {
   s = mapField(s, 'resources', defaultResources);
   s = withServiceAccount(withoutField(s, 'schedulingGroup'));
   return setDefaults(s, SPEC_DEFAULTS);
-}
-
-/** Sets both `serviceAccountName` and its deprecated alias. Models: core/v1/conversion.go */
-function withAccount(spec: PodSpec): PodSpec {
-  const name = spec.serviceAccountName || spec.serviceAccount;
-  if (!name) return spec;
-  return withField(withField(spec, 'serviceAccountName', name), 'serviceAccount', name);
 }
 
 /** Applies the defaults of a template. */

@@ -2,7 +2,7 @@ import type { Kind } from '../../Kind.ts';
 import { kind } from '../../Kind.ts';
 import { dns1123Subdomain } from '../../meta/names.ts';
 import { semanticEqual } from '../../meta/semanticEqual.ts';
-import { withField } from '../../meta/setDefaults.ts';
+import { withField, withoutField } from '../../meta/setDefaults.ts';
 import { metaWithGeneration, withGeneration } from '../../meta/specStrategy.ts';
 import { defaultPodOnly, defaultPodSpec } from './defaults.ts';
 import type { Pod, PodCondition, PodSpec, PodStatus } from './fields.ts';
@@ -31,6 +31,15 @@ function withGrace(s: PodSpec): PodSpec {
   return (s.terminationGracePeriodSeconds ?? 0) < 0
     ? { ...s, terminationGracePeriodSeconds: 1 }
     : s;
+}
+
+/** The last spec and its result: the replicas of a template have the same spec. */
+let last: { readonly given: PodSpec; readonly defaulted: PodSpec } | undefined;
+
+function defaultSpec(given: PodSpec): PodSpec {
+  if (last?.given !== given)
+    last = { given, defaulted: withGrace(defaultPodOnly(defaultPodSpec(given))) };
+  return last.defaulted;
 }
 
 function prepareForCreate(o: Pod): Pod {
@@ -66,15 +75,15 @@ function withSameIP(s: PodStatus): PodStatus {
 
 /** Keeps the owner references, which old kubelets corrupted. */
 function prepareForStatusUpdate(o: Pod, old: Pod): Pod {
-  const { ownerReferences: _, ...rest } = o.metadata ?? {};
   const owners = old.metadata?.ownerReferences;
-  const metadata =
-    o.metadata === old.metadata || owners === o.metadata?.ownerReferences
-      ? (o.metadata ?? {})
-      : { ...rest, ...(owners ? { ownerReferences: owners } : {}) };
+  const meta = o.metadata ?? {};
+  const metadata = owners
+    ? withField(meta, 'ownerReferences', owners)
+    : withoutField(meta, 'ownerReferences');
   const qos = old.status?.qosClass ?? 'BestEffort';
   const given = withSameIP(o.status ?? {});
   const status = given.qosClass ? given : { ...given, qosClass: qos };
+  if (metadata === o.metadata && status === o.status && o.spec === old.spec) return o;
   return { ...o, metadata, spec: old.spec ?? {}, status };
 }
 
@@ -96,7 +105,7 @@ export const POD_KIND: Kind = kind<Pod>({
   namespaced: true,
   fields: POD,
   validateName: dns1123Subdomain,
-  defaults: (o) => withField(o, 'spec', withGrace(defaultPodOnly(defaultPodSpec(o.spec ?? {})))),
+  defaults: (o) => withField(o, 'spec', defaultSpec(o.spec ?? {})),
   prepareForCreate,
   prepareForUpdate,
   prepareForStatusUpdate,

@@ -3,12 +3,11 @@ import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate, forbidden, invalid, invalidEach } from '../../meta/FieldError.ts';
 import { checkIP, familyOf } from '../../meta/ip.ts';
 import { dns1123Subdomain, qualifiedName } from '../../meta/names.ts';
-import type { Container, ContainerStatus } from './containerFields.ts';
+import type { ContainerStatus } from './containerFields.ts';
 import type { Pod, PodSpec, PodStatus } from './fields.ts';
 import { mayRestartAll } from './mayRestartAll.ts';
 import { checkPodAnnotationUpdate } from './validateAnnotations.ts';
 
-const SYSTEM_CONDITIONS = new Set(['PodScheduled', 'Ready', 'Initialized']);
 const NEGATIVE = 'must be a non-negative integer';
 const REVIVED = 'may not be transitioned to non-terminated state';
 
@@ -16,11 +15,11 @@ type Statuses = readonly ContainerStatus[] | undefined;
 
 function checkConditions(s: PodStatus, out: FieldError[]): void {
   s.conditions?.forEach((c, i) => {
-    const at = `status.conditions[${i}]`;
     const generation = c.observedGeneration ?? 0;
-    if (generation < 0) out.push(invalid(`${at}.observedGeneration`, generation, NEGATIVE));
+    if (generation < 0)
+      out.push(invalid(`status.conditions[${i}].observedGeneration`, generation, NEGATIVE));
     const type = c.type ?? '';
-    if (!SYSTEM_CONDITIONS.has(type)) invalidEach(out, `${at}.Type`, type, qualifiedName(type));
+    for (const m of qualifiedName(type)) out.push(invalid(`status.conditions[${i}].Type`, type, m));
   });
 }
 
@@ -35,7 +34,10 @@ function checkNominated(o: Pod, old: Pod, out: FieldError[]): void {
 }
 
 /** Whether rules or policies let a container run again after an exit code. */
-function mayRestart(c: Container | undefined, spec: PodSpec, code: number): boolean {
+function mayRestart(name: string, spec: PodSpec, code: number): boolean {
+  const c = [...(spec.containers ?? []), ...(spec.initContainers ?? [])].find(
+    (x) => x.name === name,
+  );
   if (!c) return false;
   if (mayRestartAll(spec)) return true;
   for (const r of c.restartPolicyRules ?? []) {
@@ -49,7 +51,8 @@ function mayRestart(c: Container | undefined, spec: PodSpec, code: number): bool
 }
 
 interface CheckTransitionsInput {
-  readonly restarts: (name: string, code: number) => boolean;
+  /** Only its containers may run again. */
+  readonly spec: PodSpec;
   readonly out: FieldError[];
 }
 
@@ -58,14 +61,15 @@ function checkTransitions(
   now: Statuses,
   old: Statuses,
   path: string,
-  { restarts, out }: CheckTransitionsInput,
+  { spec, out }: CheckTransitionsInput,
 ): void {
   if (now === old) return;
   old?.forEach((s, i) => {
     const ended = s.state?.terminated;
     if (!ended) return;
     const next = now?.find((n) => n.name === s.name);
-    if (!next || next.state?.terminated || restarts(s.name ?? '', ended.exitCode ?? 0)) return;
+    if (!next || next.state?.terminated || mayRestart(s.name ?? '', spec, ended.exitCode ?? 0))
+      return;
     out.push(forbidden(`${path}[${i}].state`, REVIVED));
   });
 }
@@ -90,8 +94,9 @@ function checkIPs(
 }
 
 function checkClaims(s: PodStatus, spec: PodSpec, out: FieldError[]): void {
+  if (!s.resourceClaimStatuses) return;
   const seen = new Set<string>();
-  s.resourceClaimStatuses?.forEach((c, i) => {
+  s.resourceClaimStatuses.forEach((c, i) => {
     const at = `status.resourceClaimStatuses[${i}]`;
     const name = c.name ?? '';
     if (!spec.resourceClaims?.some((r) => r.name === name)) {
@@ -119,17 +124,22 @@ export function validatePodStatus(o: Pod, old: Pod): readonly FieldError[] {
   if ((s.qosClass ?? '') !== (was.qosClass ?? '')) {
     out.push(invalid('status.qosClass', s.qosClass ?? '', IMMUTABLE));
   }
-  const all = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
-  const restarts = (name: string, code: number): boolean =>
-    mayRestart(
-      all.find((c) => c.name === name),
-      spec,
-      code,
-    );
-  const transitions = ['containerStatuses', 'initContainerStatuses'] as const;
-  for (const k of transitions) checkTransitions(s[k], was[k], `status.${k}`, { restarts, out });
-  const k = 'ephemeralContainerStatuses';
-  checkTransitions(s[k], was[k], `status.${k}`, { restarts: () => false, out });
+  checkTransitions(s.containerStatuses, was.containerStatuses, 'status.containerStatuses', {
+    spec,
+    out,
+  });
+  checkTransitions(
+    s.initContainerStatuses,
+    was.initContainerStatuses,
+    'status.initContainerStatuses',
+    { spec, out },
+  );
+  checkTransitions(
+    s.ephemeralContainerStatuses,
+    was.ephemeralContainerStatuses,
+    'status.ephemeralContainerStatuses',
+    { spec: {}, out },
+  );
   checkClaims(s, o.spec ?? {}, out);
   checkIPs(s.podIPs, was.podIPs, 'status.podIPs', { what: 'IP family', out });
   const first = s.hostIPs?.[0]?.ip ?? '';
