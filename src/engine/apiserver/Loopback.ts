@@ -39,8 +39,8 @@ const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases';
 const LEASE_SECONDS = 3600;
 const RENEW_US = 10 * SECOND;
 
-/** Servers that start together differ by up to this time, so the first creates the objects. */
-const SPREAD_US = 100 * MS;
+/** Delay from one server to the next, so that the first creates the objects, as with kubeadm. */
+const STAGGER_US = 20 * MS;
 
 interface Server {
   readonly ready: boolean;
@@ -48,7 +48,7 @@ interface Server {
 }
 
 /**
- * An API server's requests to itself: creates the initial namespaces and PriorityClasses, and its
+ * An API server's requests to itself: creates the missing namespaces, priorities and roles, and its
  * identity Lease in kube-system. It also passes on the requests that arrive at port 6443.
  * Models: pkg/controlplane/controller/systemnamespaces, pkg/registry/scheduling/rest, apiserver
  * pkg/reconcilers; the hash of the lease's name is ours.
@@ -90,7 +90,9 @@ export class Loopback implements Part {
     this.state.policy = false;
     this.state.waiting.clear();
     this.state.fromNetwork.clear();
-    this.#actor.after(SECOND + this.#actor.prng.int(SPREAD_US), 'api.namespaces', undefined);
+    const { sim, id } = this.#actor;
+    const earlier = sim.actors.slice(0, id).filter((a) => a.parts.has('apiserver')).length;
+    this.#actor.after(SECOND + earlier * STAGGER_US, 'api.namespaces', undefined);
     this.#actor.after(2 * SECOND, 'api.renew', undefined);
   }
 

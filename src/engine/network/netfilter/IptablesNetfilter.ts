@@ -40,7 +40,8 @@ const NO_IPVS: IpvsLookups = { inSet: () => false, cameThrough: () => false };
 type Verdict = 'ACCEPT' | 'DROP' | 'REJECT' | 'NAT' | undefined;
 
 function ctstateMatches(states: string, p: HookPacket): boolean {
-  return states.split(',').some((s) => (s === 'DNAT' ? p.dnat : s === p.state));
+  // No state's name is a part of another's.
+  return states.includes(p.state) || (p.dnat && states.includes('DNAT'));
 }
 
 function interfaceMatches(name: string, p: HookPacket): boolean {

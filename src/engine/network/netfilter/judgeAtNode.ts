@@ -37,7 +37,7 @@ class Passage {
     const result = this.#netfilter.at(hook, this.packet, this.#env);
     this.steps.push({ hook, result });
     const { to, mark } = result;
-    this.packet = { ...this.packet, mark };
+    if (mark !== this.packet.mark) this.packet = { ...this.packet, mark };
     if (to) {
       this.to = to;
       this.packet = { ...this.packet, dst: to.ip, dport: to.port, dnat: true };
