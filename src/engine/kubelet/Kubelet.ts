@@ -67,6 +67,7 @@ export class Kubelet implements Part {
   readonly handlers: Handlers = {
     deadline: (uid: string) => this.#deadline(uid),
     cleanup: (uid: string) => this.#cleanup(uid),
+    cleaned: (a: { data: string }) => this.#restartReturned(a.data),
     removed: () => undefined,
     orphanStopped: (a: { data: string }) => this.#removeOrphan(a.data),
     notModelled: (d: MissingFeature) => this.#notModelled(d),
@@ -354,7 +355,7 @@ export class Kubelet implements Part {
   #cleanup(uid: string): void {
     if (!this.state.gone.has(uid)) return;
     this.state.gone.delete(uid);
-    this.#cri.ask({ call: 'removePod', podUid: uid }, 'kubelet.removed', undefined);
+    this.#cri.ask({ call: 'removePod', podUid: uid }, 'kubelet.cleaned', uid);
     this.prober.removePod(uid);
     this.#volumes.forget(uid);
     this.#images.forget(uid);
@@ -363,6 +364,12 @@ export class Kubelet implements Part {
     this.#sync.forget(uid);
     this.status.forget(uid);
     this.workers.forget(uid);
+  }
+
+  /** Starts a Pod that a restore of etcd brought back before its cleanup. Models: HandlePodCleanups */
+  #restartReturned(uid: string): void {
+    const pod = this.#pods.list().find((p) => p.metadata!.uid === uid);
+    if (pod && !this.workers.get(uid)) this.#onAdd(pod);
   }
 
   /** Models: the probe cases of syncLoopIteration */
