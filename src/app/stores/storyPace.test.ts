@@ -147,7 +147,8 @@ describe('Story pace', () => {
     expect(hops().at(-1)).toMatchObject({ failed: true });
     expect(codes()).not.toContain('raft.commit');
     await v.fault({ kind: 'start', target: first });
-    await v.watch(22);
+    await v.watch(25);
+    expect(v.secondsTo('is the leader of term')).toBeLessThan(10);
     expect(codes()).toEqual(expect.arrayContaining(['work.Elected', 'work.BecameLeader']));
   });
 

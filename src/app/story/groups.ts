@@ -9,6 +9,8 @@ const APART_US = 3e6;
 const NEWS = /Running, ready|OOMKilled|Ready=True|^([1-9]\d*)\/\1 ready$/;
 /** Calls to the runtime that are worth a sentence. */
 const LIFECYCLE = new Set(['RunPodSandbox', 'PullImage', 'CreateContainer', 'StopContainer']);
+/** Events that only repeat a node's start or its conditions. */
+const NODE_EVENTS = /^(?:Starting|NodeNotReady|NodeHas(?:Sufficient|No)\w+)$/;
 /** Kinds whose writes are bookkeeping. */
 const DERIVED = new Set(['ControllerRevision', 'Endpoints']);
 
@@ -28,7 +30,7 @@ function saysLittle({ code, verb, params }: NewHop): boolean {
   if (code === 'request.PUT' || code === 'request.PATCH') return note === '' || kind === 'Node';
   if (code === 'call.containerd') return !LIFECYCLE.has(verb);
   if (code === 'watch') return verb === 'MODIFIED';
-  if (code === 'event') return reason === 'NodeNotReady';
+  if (code === 'event') return NODE_EVENTS.test(String(reason));
   return (
     ['storeAgain', 'request.binding', 'raft.commit', 'answered.stream'].includes(code) ||
     DERIVED.has(String(kind))
