@@ -6,12 +6,13 @@ import { childPath, dirName } from './paths.ts';
 type Tree = Readonly<Record<string, FileNode>>;
 
 /** Returns a file or a directory with its content, parents first. The root has the key '', others `/name`. */
-export function readTree(files: Files, root: string): Tree {
+export function readTree(files: Files, root: string, isWanted?: (key: string) => boolean): Tree {
   const top = files.find(root);
   const entries = top ? [['', top] as [string, FileNode]] : [];
   for (const [path, node] of entries) {
     checkCount(entries.length);
     for (const name of node.kind === 'directory' ? files.list(root + path) : []) {
+      if (isWanted?.(`${path}/${name}`) === false) continue;
       entries.push([`${path}/${name}`, files.stat(`${root}${path}/${name}`, false)]);
     }
   }

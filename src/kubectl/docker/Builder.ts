@@ -38,13 +38,17 @@ function assignments([first = '', ...rest]: readonly string[]): Variables {
 /** Runs each instruction of a Dockerfile in a container and commits that, as Docker's classic builder does. */
 export class Builder {
   readonly #run: DockerRun;
-  readonly #context: FileSet;
+  readonly #context: (sources: readonly string[]) => FileSet;
   readonly #buildArgs: Variables;
   readonly #stages: Stage[] = [];
   readonly #committed = new Set<string>();
   #globalArgs: Variables = {};
 
-  constructor(run: DockerRun, context: FileSet, buildArgs: Variables) {
+  constructor(
+    run: DockerRun,
+    context: (sources: readonly string[]) => FileSet,
+    buildArgs: Variables,
+  ) {
     this.#run = run;
     this.#context = context;
     this.#buildArgs = buildArgs;
@@ -213,7 +217,7 @@ export class Builder {
       ? await this.#inContainer((await this.#imageNamed(o.value('from')!)).id, IDLE, (ref) =>
           call(this.#run, 'read', { ref, path: '/' }),
         )
-      : this.#context;
+      : this.#context(patterns);
     const sources = patterns.flatMap((pattern) => selectSources(context, pattern));
     const path =
       absolutePath(this.#stage.config.workingDir, target) +

@@ -55,7 +55,8 @@ export const build: DockerVerb = async (run) => {
     o.value('target'),
   );
   const out = o.has('q') ? () => undefined : run.out;
-  const context = directory === '-' ? {} : readContext(files, directory);
+  const context = (sources: readonly string[]) =>
+    directory === '-' ? {} : readContext(files, directory, sources);
   const builder = new Builder(
     { ...run, out },
     context,

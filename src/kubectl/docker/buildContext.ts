@@ -23,15 +23,20 @@ function matchedLengths(pattern: string, path: string): readonly number[] {
   );
 }
 
-/** Returns the files of a build's directory, without those of its `.dockerignore`. */
-export function readContext(files: Files, directory: string): FileSet {
+/** Returns the files of a build's directory that `sources` may select, without those of its `.dockerignore`. */
+export function readContext(files: Files, directory: string, sources: readonly string[]): FileSet {
   const rules = files.find(`${directory}/.dockerignore`)?.text.match(/^[^#\s].*/gm) ?? [];
   const isKept = (path: string): boolean =>
     rules
       .findLast((rule) => matchedLengths(rule.trim().replace(/^!/, ''), path).some((n) => n > 0))
       ?.startsWith('!') ?? true;
+  const tops = sources.map((source) => partsOf(source)[0] ?? '*');
+  // An exception can keep a file in an ignored directory.
+  const hasExceptions = rules.some((rule) => rule.startsWith('!'));
+  const isWanted = (path: string): boolean =>
+    tops.some((top) => matchesPattern(top, partsOf(path)[0]!)) && (hasExceptions || isKept(path));
   return Object.fromEntries(
-    Object.entries(readTree(files, directory)).filter(([path]) => isKept(path)),
+    Object.entries(readTree(files, directory, isWanted)).filter(([path]) => isKept(path)),
   );
 }
 
