@@ -25,6 +25,9 @@ import { traceRole } from './traceRole.ts';
 /** Tick of Raft's clock: the heartbeat interval. */
 const TICK_US = 100 * MS;
 
+/** Ticks between two checks for expired leases. Models: etcd server/lease lessor.runLoop */
+const LEASE_CHECK_TICKS = 5;
+
 /** Timeout of a proposal. Models: etcdserver ReqTimeout */
 export const REQUEST_TIMEOUT_US = 7_000 * MS;
 
@@ -205,8 +208,8 @@ export class Etcd implements Part, RaftHost {
     this.#actor.after(TICK_US, 'etcd.tick', undefined);
     this.raft.tick();
     this.#giveUp();
-    // The lessor checks every 500 ms.
-    if (this.state.role === 'leader' && this.state.electionElapsed % 5 === 0) this.#expireLeases();
+    if (this.state.role === 'leader' && this.state.electionElapsed % LEASE_CHECK_TICKS === 0)
+      this.#expireLeases();
     this.#startReads();
     this.#ready();
   }

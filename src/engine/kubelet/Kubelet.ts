@@ -36,7 +36,7 @@ import { statusNamed } from './status/statusNamed.ts';
 import { equal } from './status/statusPatch.ts';
 import { SyncPod } from './SyncPod.ts';
 import { VolumeManager } from './VolumeManager.ts';
-import type { MissingFeature } from './runtime/Cri.ts';
+import type { CriAnswer, MissingFeature } from './runtime/Cri.ts';
 import type { PodRequest } from './runtime/Programs.ts';
 import { DOCKER_UID } from './runtime/docker/DockerState.ts';
 
@@ -67,7 +67,7 @@ export class Kubelet implements Part {
   readonly handlers: Handlers = {
     deadline: (uid: string) => this.#deadline(uid),
     cleanup: (uid: string) => this.#cleanup(uid),
-    cleaned: (a: { data: string }) => this.#restartReturned(a.data),
+    cleaned: (a: CriAnswer<string>) => this.#restartReturned(a.data),
     removed: () => undefined,
     orphanStopped: (a: { data: string }) => this.#removeOrphan(a.data),
     notModelled: (d: MissingFeature) => this.#notModelled(d),

@@ -54,6 +54,7 @@ interface Settled {
   readonly pod: Pod;
   readonly runtime: RuntimePod;
   readonly status: PodStatus;
+  /** Is true when a volume follows a ConfigMap, a Secret or the Pod's fields. */
   readonly refreshes: boolean;
   /** Versions of its other inputs. */
   readonly verdicts: number;

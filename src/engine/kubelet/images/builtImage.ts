@@ -30,7 +30,7 @@ export function baseImage(from: string): BuiltImage {
   });
 }
 
-/** Returns the size of an image with its base. */
+/** Returns the size of an image with its base, in bytes. */
 export function sizeOf({ history }: BuiltImage): number {
   return history.reduce((sum, { bytes }) => sum + bytes, 0);
 }

@@ -1,5 +1,6 @@
 import type { Actor } from '../../sim/Actor.ts';
 import type { PMap } from '../../sim/PMap.ts';
+import { equal } from '../status/statusPatch.ts';
 import type { LogRun, Output } from './containerLog.ts';
 import { withRuns } from './containerLog.ts';
 
@@ -9,7 +10,7 @@ export interface Periodic {
   readonly periodUs: number;
 }
 
-/** Lines that a probe adds to a container's log at every interval after `since`. */
+/** Lines that a probe adds to a container's log at every interval after `since`; times in µs. */
 export interface Series {
   readonly container: string;
   readonly lines: readonly Output[];
@@ -47,7 +48,7 @@ export class ProbeLogs {
     const { now, sim } = this.#actor;
     const old = this.#state.series.get(key);
     const isDue = old?.container === container && (now - old.since) % periodUs === 0;
-    if (isDue && JSON.stringify(old.lines) === JSON.stringify(lines)) return true;
+    if (isDue && equal(old.lines, lines)) return true;
     this.end(key);
     sim.changes(this.#actor);
     if (lines.length > 0) this.#state.series.set(key, { container, lines, since: now, periodUs });
