@@ -71,7 +71,8 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
         monitor: () => this.#monitor(),
         taints: () => this.#taintWaiting(),
         marked: (s: Step<Node>) => this.#marked(s.key, s.data),
-        podMarked: (s: Step<readonly Pod[]>) => this.#podMarked(s),
+        // A request in stored state can have a single Pod.
+        podMarked: (s: Step<Pod | Pod[]>) => this.#podMarked({ ...s, data: [s.data].flat() }),
         change: (s: Step<Tainting>) => this.#change(s),
       },
     });

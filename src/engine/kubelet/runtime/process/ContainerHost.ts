@@ -80,7 +80,11 @@ export class ContainerHost implements SystemHost, Container {
   }
 
   get installed(): readonly string[] {
-    return this.#parts.runtime.files.text(this.#id, INSTALLED).match(/\S+/g) ?? [];
+    return (
+      this.#parts.runtime.files.text(this.#id, INSTALLED).match(/\S+/g) ??
+      this.state.installed ??
+      []
+    );
   }
 
   get shIsBash(): boolean {

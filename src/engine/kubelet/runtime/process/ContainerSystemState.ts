@@ -12,6 +12,8 @@ export interface ContainerSystemState {
   readonly tasks: Readonly<Record<number, number>>;
   /** The pid by which others see process 1 in a shared PID namespace. */
   readonly mainPid?: number;
+  /** Tools that a package manager has added. Only in stored state; new ones are listed in a file. */
+  readonly installed?: readonly string[];
   /** Features that NotModelled events have named. */
   readonly reported: readonly string[];
   /** Another container or the kubelet has changed a file since the last run. */
