@@ -39,6 +39,8 @@ import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPath
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
 import { NO_USERSPACE } from './network/kubeproxy/RuleSource.ts';
 import { fileError, writeFile } from './machineFiles.ts';
+import { componentLog } from './componentLog.ts';
+import { DaemonContainer } from './kubelet/runtime/DaemonContainer.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {
@@ -375,31 +377,25 @@ export class Cluster {
     const servers = (): readonly Actor[] => this.readyServers();
     const taints = machine.taints.length > 0 ? [...machine.taints] : undefined;
     const facts = { ...machine, taints, staticPods: this.#staticPods(machine) };
-    const containerd = () => runtime.containerd;
-    const kubelet = new KubeletActor(this.sim, machine.name, {
-      servers,
-      runtime: containerd,
-      facts,
-    });
+    const options = { servers, runtime: () => runtime.containerd, facts, componentLog };
+    const kubelet = new KubeletActor(this.sim, machine.name, options);
     (this.machines as MachineConfig[]).push(machine);
     (this.runtimes as ContainerdActor[]).push(runtime);
     (this.kubelets as KubeletActor[]).push(kubelet);
     const kernel = new KernelActor(this.sim, machine.name, this.fabric, () => runtime.servers);
     (this.kernels as KernelActor[]).push(kernel);
-    const fileOf = (process: string, path: string): string =>
-      runtime.containerd.processes.fileOf(`${machine.name}/${process}`, path);
+    const inside = (program: string) => new DaemonContainer(runtime, program);
     const proxy = new KubeProxyActor(this.sim, machine.name, servers, {
       ip: machine.ip,
       clusterCIDR: this.#podCIDR,
       cores: Math.max(1, Math.floor(milliValue(machine.cpu) / 1000)),
       kernel: () => kernel,
-      file: () => fileOf('kube-proxy', '/var/lib/kube-proxy/config.conf'),
+      file: () => inside('kube-proxy').file('/var/lib/kube-proxy/config.conf'),
       models: this.#models,
       onDemand: this.config.preset !== undefined,
     });
     (this.proxies as KubeProxyActor[]).push(proxy);
-    const corefile = (): string => fileOf('coredns', '/etc/coredns/Corefile');
-    const dns = new CoreDnsActor(this.sim, machine.name, servers, corefile);
+    const dns = new CoreDnsActor(this.sim, machine.name, servers, inside('coredns'));
     (this.dns as CoreDnsActor[]).push(dns);
     const agent = new OverlayCniActor(this.sim, machine.name, servers, {
       cni: () => runtime.cni,
@@ -407,7 +403,8 @@ export class Cluster {
       models: this.#policyModels,
     });
     (this.agents as OverlayCniActor[]).push(agent);
-    const ingress = new IngressControllerActor(this.sim, machine.name, servers);
+    const nginx = inside('nginx-ingress-controller');
+    const ingress = new IngressControllerActor(this.sim, machine.name, servers, nginx);
     (this.ingresses as IngressControllerActor[]).push(ingress);
     const isControlPlane = this.config.controlPlanes.includes(machine);
     const actors = this.sim.actors.slice(isControlPlane ? 0 : runtime.id);

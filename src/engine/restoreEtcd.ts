@@ -15,8 +15,8 @@ import type { MachineFiles } from './kubelet/runtime/files/MachineFiles.ts';
 /** Holds the path of the data directory in use, once that has changed. */
 const ACTIVE = `${AREA.host}/run/etcd-data-dir`;
 
-/** Replaces etcd's data and returns the data before; undefined when it cannot. */
-export type ReplaceData = (entries: EtcdSnapshot['entries']) => EtcdSnapshot | undefined;
+/** Replaces etcd's data and returns the data before. */
+export type ReplaceData = (entries: EtcdSnapshot['entries']) => EtcdSnapshot;
 
 /** Moves etcd to the data directory of its manifest, if a snapshot was restored there. The directory before keeps its data. */
 export function followDataDirectory(files: MachineFiles, replace: ReplaceData): void {
@@ -25,8 +25,8 @@ export function followDataDirectory(files: MachineFiles, replace: ReplaceData): 
   if (directory === undefined) return;
   const database = (path: string): string => AREA.host + path + ETCD_DATABASE;
   const snapshot = parseSnapshot(files.disk.get(database(directory))?.text ?? '');
-  const before = snapshot && replace(snapshot.entries);
-  if (!before) return;
+  if (!snapshot) return;
+  const before = replace(snapshot.entries);
   files.write(
     database(files.disk.get(ACTIVE)?.text ?? ETCD_DIRECTORY),
     fileNode(snapshotText(before)),

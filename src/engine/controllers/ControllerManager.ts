@@ -33,6 +33,7 @@ import { StatefulSetController } from './statefulset/StatefulSetController.ts';
 import { TTLController } from './ttl/TTLController.ts';
 import { TTLAfterFinishedController } from './ttlafterfinished/TTLAfterFinishedController.ts';
 import { TaintEvictionController } from './tainteviction/TaintEvictionController.ts';
+import { TokensController } from './serviceaccount/TokensController.ts';
 
 /** Delay from synced informers to running controllers, which poll their caches every 100 ms. */
 const START_US = 100 * MS;
@@ -88,6 +89,11 @@ export class ControllerManager extends Actor implements Part {
     this.state.working = false;
   }
 
+  /** An older snapshot lacks the state of controllers that were added since. */
+  rebuild(): void {
+    if (this.state.working) for (const c of this.#controllers) c.state.active = true;
+  }
+
   #informersFilled(): void {
     if (this.#informers.synced) this.after(START_US, 'manager.begin', undefined);
   }
@@ -139,5 +145,6 @@ function controllersOf(
     new TTLController(actor, api, informers),
     new TTLAfterFinishedController(actor, api, informers),
     new RootCACertPublisher(actor, api, informers),
+    new TokensController(actor, api, informers),
   ];
 }

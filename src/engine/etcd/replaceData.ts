@@ -1,5 +1,6 @@
 import type { EtcdActor } from './EtcdActor.ts';
 import type { EtcdOp } from './EtcdApi.ts';
+import type { StoreRoots } from './mvcc/Store.ts';
 
 type Entries = readonly (readonly [key: string, json: string])[];
 
@@ -29,22 +30,37 @@ function differences({ etcd }: EtcdActor, entries: Entries): readonly EtcdOp[] {
   ];
 }
 
+/** Gives stopped members the same store and an empty log. The new term makes them ignore messages under way. */
+function resetMembers(members: readonly EtcdActor[], roots: StoreRoots): void {
+  const index = Math.max(...members.map((m) => m.etcd.state.log.end));
+  const term = Math.max(...members.map((m) => m.etcd.state.term)) + 1;
+  for (const { etcd } of members) {
+    const s = etcd.state;
+    etcd.store.load(roots);
+    s.log.reset(index + 1);
+    s.commit = s.applied = s.stable = index;
+    s.term = s.savedTerm = s.snapTerm = term;
+    s.vote = s.savedVote = 0;
+  }
+}
+
 /**
- * Restarts a cluster's only member with the data of a snapshot, and returns the data before. Does nothing
- * to several members. Reduced: revisions continue, and watchers get the differences.
+ * Restarts all members with the data of a snapshot, and returns the data before.
+ * Reduced: revisions continue, and watchers get the differences.
  */
 export function replaceData(
-  [member, ...others]: readonly EtcdActor[],
+  members: readonly EtcdActor[],
   entries: Entries,
-): { revision: number; entries: Entries } | undefined {
-  if (!member || others.length > 0) return undefined;
-  const { sim, etcd, up } = member;
+): { revision: number; entries: Entries } {
+  const newest = members.reduce((a, b) => (b.etcd.state.applied > a.etcd.state.applied ? b : a));
+  const { sim, etcd } = newest;
   const { revision, kvs } = etcd.state;
   const before = kvs.values().map(({ key, value }) => [key, JSON.stringify(value)] as const);
-  const writes = differences(member, entries);
-  sim.changes(member);
-  if (up) sim.stop(member, 'term');
-  for (const op of writes) etcd.store.txn({ success: [op] }, 0, 0);
-  if (up) sim.start(member);
+  const running = members.filter((member) => member.up);
+  for (const member of members) sim.changes(member);
+  for (const member of running) sim.stop(member, 'term');
+  for (const op of differences(newest, entries)) etcd.store.txn({ success: [op] }, 0, 0);
+  resetMembers(members, etcd.store.roots());
+  for (const member of running) sim.start(member);
   return { revision, entries: before };
 }

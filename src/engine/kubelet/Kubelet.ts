@@ -30,7 +30,7 @@ import type { Reporter } from './Reporter.ts';
 import { Resizer } from './Resizer.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 import { ServiceVariables } from './ServiceVariables.ts';
-import { isInertMirror } from './StaticPods.ts';
+import { isInertMirror } from '../api/core/pod/mirror.ts';
 import { StatusManager } from './status/StatusManager.ts';
 import { statusNamed } from './status/statusNamed.ts';
 import { equal } from './status/statusPatch.ts';

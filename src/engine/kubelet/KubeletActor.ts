@@ -7,6 +7,7 @@ import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { Kubelet } from './Kubelet.ts';
 import type { MachineFacts } from './MachineFacts.ts';
+import type { KubeletServerOptions } from './KubeletServer.ts';
 import { KubeletServer } from './KubeletServer.ts';
 import { NodeLease } from './NodeLease.ts';
 import { NodeStatus } from './NodeStatus.ts';
@@ -17,7 +18,7 @@ import { StaticPods } from './StaticPods.ts';
 import type { StatsSources } from './usage/nodeStats.ts';
 import { statsSources } from './usage/nodeStats.ts';
 
-interface KubeletOptions {
+interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'> {
   readonly servers: () => readonly Actor[];
   readonly runtime: () => Containerd;
   readonly facts: MachineFacts;
@@ -33,7 +34,11 @@ export class KubeletActor extends Actor {
   readonly statsSources: () => StatsSources;
 
   /** `servers` returns the API servers behind the cluster's address. */
-  constructor(sim: Simulation, machine: string, { servers, runtime, facts }: KubeletOptions) {
+  constructor(
+    sim: Simulation,
+    machine: string,
+    { servers, runtime, facts, componentLog }: KubeletOptions,
+  ) {
     super(sim, machine, 'kubelet');
     const user = { username: `system:node:${machine}`, groups: ['system:nodes'] };
     const api = new ApiClient(this, { user, userAgent: 'kubelet', servers });
@@ -67,6 +72,7 @@ export class KubeletActor extends Actor {
     const { kubelet } = this;
     this.server = new KubeletServer(this, {
       runtime,
+      componentLog,
       stats: this.statsSources,
       podOf: (uid) => kubelet.podOf(uid),
       statusOf: (uid, name) => kubelet.statusOf(uid, name),

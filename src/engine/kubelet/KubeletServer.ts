@@ -25,8 +25,9 @@ interface ContainerLogs {
 /** The server's dependencies in the kubelet. */
 export interface KubeletServerOptions {
   readonly runtime: () => ContainerLogs;
-  /** Is absent in the replay of recorded logs. */
+  /** These two are absent in the replay of recorded logs. */
   readonly stats?: () => StatsSources;
+  readonly componentLog?: ((process: Actor, startedAt: number) => readonly LogLine[]) | undefined;
   readonly podOf: (uid: string) => Pod | undefined;
   readonly statusOf: (uid: string, container: string) => ContainerStatus | undefined;
 }
@@ -159,6 +160,13 @@ export class KubeletServer implements Part {
     if (error) this.#reply(c, error);
   }
 
+  /** Returns the log of a container that represents a process of the simulation. */
+  #componentLog({ name, state }: ContainerStatus): readonly LogLine[] | undefined {
+    const process = this.#actor.sim.find(`${this.#actor.machine}/${name}`);
+    const startedAt = parseRfc3339((state?.running ?? state?.terminated)?.startedAt ?? '');
+    return process && this.#options.componentLog?.(process, startedAt ?? this.#actor.now);
+  }
+
   #read(c: KubeletCall): ApiResponse {
     const of = (name: string): string => {
       const v = c.query[name];
@@ -169,15 +177,16 @@ export class KubeletServer implements Part {
     const id = containerId(pod, c.container, status, of('previous') === 'true');
     if (typeof id !== 'string') return id;
     const runtime = this.#options.runtime();
-    if (!runtime.container(id)) {
-      if (pod === '' && this.#actor.sim.find(`${this.#actor.machine}/${c.container}`))
-        return { code: 200, body: 'not modelled: the logs of the control plane\n' };
+    const written = runtime.container(id) ? runtime.processes.logOf(id) : undefined;
+    const isComponent = written
+      ? written.length === 0 && isDaemon(status?.image ?? '')
+      : pod === '';
+    if (isComponent && of('previous') === 'true')
+      return { code: 200, body: `not modelled: the previous log of ${c.container}\n` };
+    const lines = (isComponent && this.#componentLog(status!)) || written;
+    if (!lines)
       return { code: 200, body: `unable to retrieve container logs for containerd://${id}` };
-    }
     const stamps = of('timestamps') === 'true';
-    const lines = runtime.processes.logOf(id);
-    if (lines.length === 0 && isDaemon(status?.image ?? ''))
-      return { code: 200, body: `not modelled: the log of ${c.container}\n` };
     const wanted = chosen(lines, of, this.#actor.now);
     const tail = of('tailLines');
     const all = wanted.length === lines.length && Number(tail || Infinity) > lines.length;

@@ -14,12 +14,11 @@ import { keyOfObject } from '../client/Informer.ts';
 import { imageCode } from './imageCode.ts';
 import type { Disk } from './runtime/files/Disk.ts';
 import { AREA } from './runtime/files/Disk.ts';
+import { isFileMirror, MIRROR, SOURCE } from '../api/core/pod/mirror.ts';
 
 const RELIST_US = SECOND;
 const FOLDER = AREA.host + MANIFEST_FOLDER;
-const SOURCE = 'kubernetes.io/config.source';
 const NONE: readonly string[] = [];
-const MIRROR = 'kubernetes.io/config.mirror';
 
 /** The last observed state of a process. */
 interface Seen {
@@ -27,21 +26,6 @@ interface Seen {
   readonly incarnation: number;
   /** Time at which this state was first observed. */
   readonly since: number;
-}
-
-/** Whether a Pod is the mirror of a manifest that a user has written. */
-function isFileMirror({ metadata }: Pod): boolean {
-  const isMirror = metadata?.annotations?.[MIRROR] !== undefined;
-  return (
-    isMirror &&
-    metadata.annotations?.[SOURCE] === 'file' &&
-    metadata.labels?.['tier'] !== 'control-plane'
-  );
-}
-
-/** Whether a Pod is a mirror for which the runtime has no containers. */
-export function isInertMirror(p: Pod): boolean {
-  return p.metadata?.annotations?.[MIRROR] !== undefined && !isFileMirror(p);
 }
 
 /** Returns the ID of the container of a control-plane process. */

@@ -1,6 +1,6 @@
 import { ETCD_DATABASE, parseSnapshot, snapshotText } from '../../engine/api/etcdFiles.ts';
 import { dirName } from '../../engine/shell/paths.ts';
-import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
+import { ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
 import { onNodeDisk } from './NodeFiles.ts';
 import type { NodeRun } from './NodeTool.ts';
@@ -21,10 +21,6 @@ export function readSnapshot({ files }: NodeRun, { operands: [, verb, path] }: O
 /** `snapshot restore` writes a data directory on the node. */
 export async function restoreSnapshot(run: NodeRun, o: Options, members: number): Promise<void> {
   const { revision, entries } = readSnapshot(run, o);
-  if (members > 1)
-    throw new NotModelled(
-      'restoring several members; "minikube start -p one" creates a cluster with one',
-    );
   const directory = o.value('data-dir') ?? `${o.value('name') ?? 'default'}.etcd`;
   await onNodeDisk(run, (files) => {
     if (files.find(directory) && files.list(directory).length > 0)
@@ -35,4 +31,8 @@ export async function restoreSnapshot(run: NodeRun, o: Options, members: number)
   run.err(
     `restored snapshot to ${directory}\nhint: etcd uses it when the volume etcd-data in /etc/kubernetes/manifests/etcd.yaml has this path\n`,
   );
+  if (members > 1)
+    run.err(
+      `not modelled: members with different data. Here all ${members} members change with this one;\na real cluster needs the restore on each of them, with --name and --initial-cluster\n`,
+    );
 }

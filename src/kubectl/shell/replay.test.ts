@@ -11,14 +11,20 @@ docker run -d loop:1
 kubectl run loop --image=loop:1
 sleep 5
 etcdctl --cacert a --cert b --key c snapshot save /tmp/b.db
+ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /tmp
+sleep 10
 kubectl delete pod loop --now
 rm -r /var/lib/etcd
 etcdutl snapshot restore /tmp/b.db --data-dir /var/lib/etcd
-sleep 20
+ssh cp-3 mv /tmp/etcd.yaml /etc/kubernetes/manifests
+sleep 30
+for n in 1 2 3; do
+  ssh cp-$n etcdctl --cacert a --cert b --key c get /registry/pods/default/loop --keys-only | grep loop
+done
 kubectl exec loop -- cat /a`;
 
-it('[KC26] [KC27] reaches the same state after docker and a restore of etcd by replay, seek and snapshot', async () => {
-  const driver = bootDriver({ controlPlanes: 1, nodes: 1 });
+it('[KC26] [KC27] reaches the same state after docker and a restore of three etcd members, one of them behind, by replay, seek and snapshot', async () => {
+  const driver = bootDriver({ controlPlanes: 3, nodes: 1 });
   let output = '';
   const add = (text: string): void => void (output += text);
   const io = { out: add, err: add, clear: () => undefined };

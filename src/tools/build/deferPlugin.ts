@@ -16,6 +16,7 @@ const DEFERRED = [
   'engine/apiserver/admission/policyDenials.ts',
   'engine/apiserver/body/yamlBody.ts',
   'engine/kubelet/imageCode.ts',
+  'engine/componentLog.ts',
   'engine/machineFiles.ts',
   'engine/traffic.ts',
   'engine/kubelet/podHttp.ts',

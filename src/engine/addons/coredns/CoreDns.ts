@@ -11,6 +11,7 @@ import type { Kept } from './AnswerCache.ts';
 import { AnswerCache } from './AnswerCache.ts';
 import type { DnsSources } from './clusterRecords.ts';
 import { clusterAnswer, zoneRecord } from './clusterRecords.ts';
+import type { OwnContainer } from '../OwnContainer.ts';
 
 /** Time to look up a cluster name. */
 const LOOKUP_US = 60;
@@ -20,6 +21,8 @@ const FORWARD_US = 600;
 
 /** Time to answer from the cache. */
 const CACHED_US = 20;
+
+const COREFILE = '/etc/coredns/Corefile';
 
 const UNKNOWN: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
 
@@ -32,13 +35,12 @@ export interface CoreDnsOptions {
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
   readonly namespaces: Informer<Namespace>;
-  /** The Corefile in its container. */
-  readonly corefile: () => string;
+  readonly container: OwnContainer;
 }
 
 /**
  * CoreDNS with kubeadm's Corefile: resolves cluster names from its informers, and does not answer
- * until these have synced. The Corefile controls the cache; kubeadm's excludes the cluster's zone.
+ * until these have synced. The Corefile controls the log and the cache; kubeadm's caches nothing of the cluster's zone.
  * Models: coredns plugin/kubernetes, plugin/forward to a resolver without names
  */
 export class CoreDns implements Part, DnsSources {
@@ -105,7 +107,7 @@ export class CoreDns implements Part, DnsSources {
     if (kept) return this.#after(CACHED_US, a, kept);
     const own = clusterAnswer(question, this);
     const answer = own ? this.#withZone(own) : UNKNOWN;
-    this.#cache.keep(question, answer, this.#o.corefile(), this.#actor.now);
+    this.#cache.keep(question, answer, this.#o.container.file(COREFILE), this.#actor.now);
     return this.#after(own ? LOOKUP_US : FORWARD_US, a, answer);
   }
 
@@ -116,6 +118,13 @@ export class CoreDns implements Part, DnsSources {
   }
 
   #after(us: number, a: DnsArrived, answer: DnsAnswer): void {
+    const { container } = this.#o;
+    if (/^[ \t]*log\b/m.test(container.file(COREFILE))) {
+      const { packet, question } = a;
+      container.log(
+        `[INFO] ${packet.src}:${packet.sport} - "${question.type} IN ${question.name}. udp" ${answer.rcode} ${us / SECOND}s`,
+      );
+    }
     this.#actor.after(us, 'dns.give', { a, answer });
   }
 

@@ -6,6 +6,7 @@ import { Informer } from '../../client/Informer.ts';
 import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import { BY_IP, CoreDns, OF_SERVICE } from './CoreDns.ts';
+import type { OwnContainer } from '../OwnContainer.ts';
 
 function ipsOf(s: Service): readonly string[] {
   const ip = s.spec?.clusterIP ?? '';
@@ -21,15 +22,12 @@ function serviceOf(s: EndpointSlice): readonly string[] {
 export class CoreDnsActor extends Actor {
   readonly dns: CoreDns;
 
-  /**
-   * `servers` returns the API servers behind the cluster's address, `corefile` the text of its
-   * configuration.
-   */
+  /** `servers` returns the API servers behind the cluster's address. */
   constructor(
     sim: Simulation,
     machine: string,
     servers: () => readonly Actor[],
-    corefile: () => string,
+    container: OwnContainer,
   ) {
     super(sim, machine, 'coredns');
     const groups = ['system:serviceaccounts', 'system:authenticated'];
@@ -49,6 +47,6 @@ export class CoreDnsActor extends Actor {
     const namespaces = new Informer<Namespace>(this, 'namespaces', api, {
       path: '/api/v1/namespaces',
     });
-    this.dns = new CoreDns(this, { services, slices, namespaces, corefile });
+    this.dns = new CoreDns(this, { services, slices, namespaces, container });
   }
 }

@@ -10,8 +10,7 @@ export interface CacheRules {
 const CACHE_SECONDS = 3600;
 
 /**
- * Reads the plugin `cache` of a Corefile; its other plugins are as kubeadm sets them, regardless of
- * the file.
+ * Reads the plugin `cache` of a Corefile.
  * Models: coredns plugin/cache setup.go
  */
 export function cacheRules(corefile: string): CacheRules {

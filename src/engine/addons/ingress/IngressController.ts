@@ -18,6 +18,7 @@ import type { Upstream } from './upstreams.ts';
 import { upstreamsOf } from './upstreams.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
 import { ignoredSettings } from './annotations.ts';
+import type { OwnContainer } from '../OwnContainer.ts';
 
 /** `controller` of the classes that it serves. */
 const CONTROLLER = 'k8s.io/ingress-nginx';
@@ -42,6 +43,7 @@ export interface IngressOptions {
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
   readonly events: EventRecorder;
+  readonly container: OwnContainer;
 }
 
 /** A request on its way through the controller. */
@@ -109,7 +111,8 @@ export class IngressController implements Part {
 
   #isOwn({ metadata, spec }: Ingress): boolean {
     const name = spec?.ingressClassName ?? metadata?.annotations?.['kubernetes.io/ingress.class'];
-    return name !== undefined && this.#o.classes.get(name)?.spec?.controller === CONTROLLER;
+    if (name === undefined) return this.#o.container.flag('watch-ingress-without-class') === 'true';
+    return this.#o.classes.get(name)?.spec?.controller === CONTROLLER;
   }
 
   #seen(i: Ingress): void {
@@ -177,7 +180,8 @@ export class IngressController implements Part {
     const { packet, to, headers } = p.arrived;
     const { ip, port } = p.rest[0]!;
     if (!(kernel instanceof KernelActor)) return;
-    const source = { from: to === 'host' ? 'host' : 'pod', machine, ip: packet.dst } as const;
+    const own = packet.dst.startsWith('127.') ? this.#o.container.ip : packet.dst;
+    const source = { from: to === 'host' ? 'host' : 'pod', machine, ip: own } as const;
     const forwarded = { 'X-Forwarded-For': packet.src, 'X-Forwarded-Host': headers['Host'] ?? '' };
     const target = { ...p.arrived, host: ip, port, headers: { ...headers, ...forwarded } };
     kernel.clients.begin({

@@ -9,6 +9,7 @@ import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import { IngressController, OF_SERVICE } from './IngressController.ts';
 import { IngressStatus } from './IngressStatus.ts';
+import type { OwnContainer } from '../OwnContainer.ts';
 
 const NETWORKING = '/apis/networking.k8s.io/v1';
 
@@ -21,7 +22,12 @@ export class IngressControllerActor extends Actor {
   readonly status: IngressStatus;
 
   /** `servers` returns the API servers behind the cluster's address. */
-  constructor(sim: Simulation, machine: string, servers: () => readonly Actor[]) {
+  constructor(
+    sim: Simulation,
+    machine: string,
+    servers: () => readonly Actor[],
+    container: OwnContainer,
+  ) {
     super(sim, machine, 'nginx-ingress-controller');
     const accounts = 'system:serviceaccounts';
     const groups = [accounts, `${accounts}:ingress-nginx`, 'system:authenticated'];
@@ -44,7 +50,19 @@ export class IngressControllerActor extends Actor {
       },
     });
     const events = new EventRecorder(this, 'events', api, 'nginx-ingress-controller');
-    this.ingress = new IngressController(this, { ingresses, classes, services, slices, events });
-    this.status = new IngressStatus(this, api, services, () => this.ingress.own());
+    this.ingress = new IngressController(this, {
+      ingresses,
+      classes,
+      services,
+      slices,
+      events,
+      container,
+    });
+    this.status = new IngressStatus(this, {
+      api,
+      services,
+      container,
+      own: () => this.ingress.own(),
+    });
   }
 }

@@ -1,24 +1,45 @@
 import type { Service } from '../../api/core/service/fields.ts';
 import type { Ingress } from '../../api/networking/ingress/fields.ts';
-import type { ApiClient } from '../../client/ApiClient.ts';
+import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
 import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
 import { SECOND } from '../../sim/time.ts';
+import type { OwnContainer } from '../OwnContainer.ts';
+import type { Pod } from '../../api/core/pod/fields.ts';
 
 /** Interval of status updates. */
 const UPDATE_US = 60 * SECOND;
 
-/** `--publish-service`: where the controller is reached. */
-const PUBLISHED = 'ingress-nginx/ingress-nginx-controller';
+const PODS = '/api/v1/namespaces/ingress-nginx/pods';
 
 type Address = { readonly ip?: string; readonly hostname?: string };
 
 /** Addresses of the controller's Service: its load balancer's, else its own. */
 function addressesOf(s: Service | undefined): readonly Address[] {
   const { type, clusterIP = '', externalIPs = [] } = s?.spec ?? {};
+  if (type === 'NodePort' && externalIPs.length > 0) return externalIPs.map((ip) => ({ ip }));
   if (type !== 'LoadBalancer') return clusterIP === '' ? [] : [{ ip: clusterIP }];
   const given = s?.status?.loadBalancer?.ingress ?? [];
   return [...given.map(({ ip }) => ({ ip })), ...externalIPs.map((ip) => ({ ip }))];
+}
+
+/** Returns the addresses of the nodes on which the controller runs. */
+function nodeAddresses(pods: readonly Pod[]): readonly Address[] {
+  const ips = pods
+    .filter(
+      ({ spec, status }) =>
+        status?.phase === 'Running' && spec?.serviceAccountName === 'ingress-nginx',
+    )
+    .map(({ status }) => status!.hostIP!);
+  return [...new Set(ips)].sort().map((ip) => ({ ip }));
+}
+
+interface StatusOptions {
+  readonly api: ApiClient;
+  readonly services: Informer<Service>;
+  readonly container: OwnContainer;
+  /** Returns the Ingresses that this controller serves. */
+  readonly own: () => readonly Ingress[];
 }
 
 /**
@@ -30,24 +51,17 @@ export class IngressStatus implements Part {
   readonly state = {};
   readonly handlers: Handlers = {
     look: () => this.#look(),
+    listed: ({ response: { code, body } }: Answer) => {
+      if (code === 200) this.#publish(nodeAddresses((body as { items: readonly Pod[] }).items));
+    },
     written: () => undefined,
   };
   readonly #actor: Actor;
-  readonly #api: ApiClient;
-  readonly #services: Informer<Service>;
-  readonly #own: () => readonly Ingress[];
+  readonly #o: StatusOptions;
 
-  /** `own` returns the Ingresses that this controller serves. */
-  constructor(
-    actor: Actor,
-    api: ApiClient,
-    services: Informer<Service>,
-    own: () => readonly Ingress[],
-  ) {
+  constructor(actor: Actor, options: StatusOptions) {
     this.#actor = actor;
-    this.#api = api;
-    this.#services = services;
-    this.#own = own;
+    this.#o = options;
     actor.addPart('status', this);
   }
 
@@ -57,14 +71,27 @@ export class IngressStatus implements Part {
 
   #look(): void {
     this.#actor.after(UPDATE_US, 'status.look', undefined);
-    const ingress = addressesOf(this.#services.get(PUBLISHED));
-    const now = JSON.stringify(ingress);
-    for (const { metadata, status } of this.#own()) {
-      const old = (status?.loadBalancer?.ingress ?? []).map(({ ip }) => ({ ip }));
-      if (JSON.stringify(old) === now) continue;
-      const of = `/apis/networking.k8s.io/v1/namespaces/${metadata?.namespace}/ingresses`;
-      const body = { status: { loadBalancer: { ingress } } };
-      this.#api.patch(`${of}/${metadata?.name}/status`, body, 'status.written');
+    const { api, services, container } = this.#o;
+    const fixed = container.flag('publish-status-address');
+    const service = container.flag('publish-service');
+    if (fixed)
+      this.#publish(
+        fixed.split(',').map((a) => (/^[\d.]+$/.test(a) ? { ip: a } : { hostname: a })),
+      );
+    else if (service) this.#publish(addressesOf(services.get(service)));
+    else api.get(PODS, 'status.listed');
+  }
+
+  /** The published role allows `update` of the status, and not `patch`. */
+  #publish(ingress: readonly Address[]): void {
+    const text = (all: readonly Address[] = []): string =>
+      all.map((a) => a.ip ?? a.hostname).join();
+    for (const old of this.#o.own()) {
+      if (text(old.status?.loadBalancer?.ingress) === text(ingress)) continue;
+      const { name, namespace } = old.metadata!;
+      const path = `/apis/networking.k8s.io/v1/namespaces/${namespace}/ingresses/${name}/status`;
+      const body: Ingress = { ...old, status: { loadBalancer: { ingress } } };
+      this.#o.api.update(path, body, 'status.written');
     }
   }
 }

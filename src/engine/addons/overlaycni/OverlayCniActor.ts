@@ -49,6 +49,6 @@ export class OverlayCniActor extends Actor {
       shared: 'overlay-cni/namespaces',
       manual: true,
     });
-    this.policies = new PolicyAgent(this, { policies, pods, namespaces, ...facts });
+    this.policies = new PolicyAgent(this, { api, policies, pods, namespaces, ...facts });
   }
 }

@@ -10,6 +10,7 @@ import { MS } from '../../sim/time.ts';
 import type { PolicyModels } from './PolicyModels.ts';
 import type { PolicyWorld } from './compilePolicies.ts';
 import { peerNamespaces, policyTable } from './compilePolicies.ts';
+import type { ApiClient } from '../../client/ApiClient.ts';
 
 /** Time for which changes are batched before the kernel is updated. */
 const GATHER_US = 10 * MS;
@@ -19,6 +20,7 @@ export const BY_UID = 'uid';
 
 /** Dependencies of the agent. */
 export interface PolicyAgentOptions {
+  readonly api: ApiClient;
   readonly policies: Informer<NetworkPolicy>;
   /** Both are watched only while there is a policy. */
   readonly pods: Informer<Pod>;
@@ -29,9 +31,23 @@ export interface PolicyAgentOptions {
   readonly models: PolicyModels;
 }
 
+/** Annotations with a Pod's address, and with its uid so that a copy of the Pod does not inherit it. */
+const POD_IP = 'overlay-cni/podIP';
+const POD_UID = 'overlay-cni/podUID';
+
+function addressOf({ metadata, status }: Pod): string | undefined {
+  const { annotations, uid } = metadata!;
+  return status?.podIP || (annotations?.[POD_UID] === uid ? annotations?.[POD_IP] : undefined);
+}
+
+function withAddress(pod: Pod): Pod {
+  const podIP = addressOf(pod);
+  return podIP && !pod.status?.podIP ? { ...pod, status: { ...pod.status, podIP } } : pod;
+}
+
 function addressChanged(old: Pod, now: Pod): boolean {
   return (
-    old.status?.podIP !== now.status?.podIP ||
+    addressOf(old) !== addressOf(now) ||
     old.status?.phase !== now.status?.phase ||
     !sameLabels(old, now)
   );
@@ -52,7 +68,11 @@ export class PolicyAgent implements Part {
   readonly handlers: Handlers = {
     sync: () => this.#sync(),
     /** Called when the CNI plugin has assigned or released a Pod's address. */
-    podChanged: () => this.#ask(),
+    podChanged: () => {
+      this.#announce();
+      this.#ask();
+    },
+    announced: () => undefined,
   };
   readonly #actor: Actor;
   readonly #o: PolicyAgentOptions;
@@ -112,12 +132,28 @@ export class PolicyAgent implements Part {
     }
   }
 
+  /** Publishes new addresses at once, as Calico does. The kubelet reports them only after the containers have started. */
+  #announce(): void {
+    const { api, policies } = this.#o;
+    if (policies.state.store.size === 0) return;
+    for (const [ip, pod] of this.#localPods()) {
+      if (addressOf(pod)) continue;
+      const { name, namespace, uid } = pod.metadata!;
+      const metadata = { annotations: { [POD_IP]: ip, [POD_UID]: uid } };
+      api.patch(
+        `/api/v1/namespaces/${namespace}/pods/${name}`,
+        { metadata },
+        'policyAgent.announced',
+      );
+    }
+  }
+
   #world(): PolicyWorld {
     const world = { policies: this.#o.policies.list(), namespaces: this.#o.namespaces.list() };
     const names = peerNamespaces(world);
     const pods = names ? [] : this.#o.pods.list();
     for (const name of names ?? []) this.#o.pods.eachIn(name, (pod) => void pods.push(pod));
-    return { ...world, pods };
+    return { ...world, pods: pods.map(withAddress) };
   }
 
   /** Reads the plugin's leases, because the API gets an address only after the Pod has it. */

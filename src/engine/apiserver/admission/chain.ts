@@ -24,6 +24,7 @@ import { validatingAdmissionPolicy } from './validatingAdmissionPolicy.ts';
 import { certificates } from './certificates.ts';
 import { mutatingAdmissionPolicy } from './mutatingAdmissionPolicy.ts';
 import { webhooks } from './webhooks.ts';
+import { unmodelledAddons } from './unmodelledAddons.ts';
 
 /** The admission chain, in upstream's order. Models: pkg/kubeapiserver/options/plugins.go */
 const CHAIN: readonly AdmissionPlugin[] = [
@@ -43,6 +44,7 @@ const CHAIN: readonly AdmissionPlugin[] = [
   podResizeValidator,
   rbacEscalation,
   certificates,
+  unmodelledAddons,
   mutatingAdmissionPolicy,
   validatingAdmissionPolicy,
   webhooks,

@@ -3,8 +3,10 @@ import type { UserInfo } from '../Request.ts';
 import { accountGroups, accountUser } from '../serviceAccountNames.ts';
 import type { Environment } from '../Task.ts';
 import type { Bound } from '../../api/core/serviceaccount/token.ts';
-import { ISSUER, readClaims } from '../../api/core/serviceaccount/token.ts';
+import { ISSUER, legacyBinding, readClaims } from '../../api/core/serviceaccount/token.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
+import type { Secret } from '../../api/core/secret/fields.ts';
+import { base64Encode } from '../../api/meta/base64.ts';
 
 const GROUPS_ALL = 'system:authenticated';
 const EXTRA = 'authentication.kubernetes.io/';
@@ -25,6 +27,14 @@ function boundExtra(kind: string, b: Bound | undefined): UserInfo['extra'] {
   return b && { [`${EXTRA}${kind}-name`]: [b.name], [`${EXTRA}${kind}-uid`]: [b.uid] };
 }
 
+function userOfAccount(namespace: string, { name, uid }: Bound): UserInfo {
+  return {
+    username: accountUser(namespace, name),
+    uid,
+    groups: [...accountGroups(namespace), GROUPS_ALL],
+  };
+}
+
 /**
  * Returns the user of a ServiceAccount token. Returns undefined when the token is invalid or
  * expired, or its bound object is gone.
@@ -32,6 +42,14 @@ function boundExtra(kind: string, b: Bound | undefined): UserInfo['extra'] {
  */
 export function userOfToken(token: string, env: Lookup, audience = ISSUER): UserInfo | undefined {
   const claims = readClaims(token, env.host);
+  const legacy = claims && legacyBinding(claims);
+  if (legacy) {
+    const { namespace, secret, account } = legacy;
+    const stored = (env.get('secrets', namespace, secret) as Secret | undefined)?.data?.['token'];
+    const isValid =
+      stored === base64Encode(token) && isThere(env, 'serviceaccounts', namespace, account);
+    return isValid && audience === ISSUER ? userOfAccount(namespace, account) : undefined;
+  }
   if (!claims?.aud.includes(audience) || claims.exp * SECOND <= env.now) return undefined;
   const { namespace, serviceaccount, pod, secret, node } = claims['kubernetes.io'];
   const uid = env.get('serviceaccounts', namespace, serviceaccount.name)?.metadata?.uid;
@@ -40,9 +58,7 @@ export function userOfToken(token: string, env: Lookup, audience = ISSUER): User
   if (!isThere(env, 'secrets', namespace, secret)) return undefined;
   if (!pod && !isThere(env, 'nodes', '', node)) return undefined;
   return {
-    username: accountUser(namespace, serviceaccount.name),
-    uid,
-    groups: [...accountGroups(namespace), GROUPS_ALL],
+    ...userOfAccount(namespace, { name: serviceaccount.name, uid }),
     extra: {
       ...(claims.jti && { [`${EXTRA}credential-id`]: [`JTI=${claims.jti}`] }),
       ...boundExtra('node', node ?? (pod && nodeOf(env, namespace, pod))),

@@ -16,15 +16,19 @@ import type { Socket } from '../images/Image.ts';
 
 /** The container of ingress-nginx. Requests to ports 80 and 443 go to `addons/ingress`. */
 const ingressController: Model = {
-  start: (command, host) =>
-    bind(host, {
-      stdout: `NGINX Ingress controller\n  Release:       v${versionOf(host, '1.15.1')}\n`,
+  start(command, host) {
+    const stdout = `NGINX Ingress controller\n  Release:       v${versionOf(host, '1.15.1')}\n`;
+    if (command.argv.includes('--version')) return { stdout, exit: 0 };
+    return bind(host, {
+      stdout,
+      stderr: 'not modelled: its further log lines and the access log\n',
       onTerm: GRACEFUL,
       server: { model: 'nginx-ingress-controller', sockets: socketsOf(command, host) },
       ...(flagOf(command.argv, 'validating-webhook') !== undefined && {
         notModelled: 'the admission webhook, TLS and the ConfigMap of ingress-nginx',
       }),
-    }),
+    });
+  },
   respond: () => ({ ...text('ok'), cacheable: true }),
 };
 

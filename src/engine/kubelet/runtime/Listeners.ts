@@ -18,6 +18,7 @@ import type { Bound, Programs } from './Programs.ts';
 import { isSystemImage } from './Programs.ts';
 import type { RuntimeView } from './RuntimeView.ts';
 import { connectToHost } from './hostConnection.ts';
+import { daemonPage } from './daemons.ts';
 
 type Connect = Extract<CriCall, { call: 'connect' }>;
 
@@ -219,6 +220,8 @@ export class Listeners implements PodServers {
   #reply({ container, server }: Bound, request: ServerRequest): Reply {
     const host = this.#programs.hostOf(container);
     const model = isSystemImage(host.image) ? undefined : imageCode().modelNamed(server.model);
+    const page = !model && daemonPage(this.#actor, server.model, request.path);
+    if (page) return { response: page };
     const reply = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
     const { annotations, name, attempt } = host.spec;
     const schedule = fakeOf(annotations, 'http', name, attempt);

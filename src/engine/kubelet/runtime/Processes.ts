@@ -268,12 +268,6 @@ export class Processes implements Part {
       this.#actor.after(r.timeoutUs, 'processes.late', { id: key });
   }
 
-  /** Returns a file of the container in which a process of the cluster runs, or ''. */
-  fileOf(process: string, path: string): string {
-    const id = this.state.daemons.keys().find((k) => this.state.daemons.get(k) === process);
-    return id === undefined ? '' : this.#runtime.files.text(id, path);
-  }
-
   #runsOwnProgram(id: string, spec: NewContainer): boolean {
     if (spec.command.length === 0 && imageOf(spec.image).base === 'unknown') return true;
     return this.#runtime.programs.has(id, argvOf(spec)[0] ?? '');

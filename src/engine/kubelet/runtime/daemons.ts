@@ -1,6 +1,8 @@
 import type { Actor } from '../../sim/Actor.ts';
 import { imageOf } from '../images/imageOf.ts';
 import type { PMap } from '../../sim/PMap.ts';
+import type { KubeProxyActor } from '../../network/kubeproxy/KubeProxyActor.ts';
+import type { HttpResponse } from '../../network/sockets/PodServers.ts';
 
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */
 const DAEMONS = new Set(['kube-proxy', 'coredns', 'overlay-cni', 'nginx-ingress-controller']);
@@ -35,4 +37,18 @@ export function stopDaemon(host: Actor, running: PMap<string, string>, container
   running.delete(container);
   const actor = host.sim.find(name);
   if (actor && !running.values().includes(name)) host.sim.stop(actor, 'kill');
+}
+
+/** Returns the page of a system image's server; undefined for its health checks. */
+export function daemonPage(
+  { sim, machine }: Actor,
+  program: string,
+  path: string,
+): HttpResponse | undefined {
+  if (program === 'kube-proxy' && path === '/proxyMode') {
+    const { proxier } = sim.find(`${machine}/${program}`) as KubeProxyActor;
+    return { status: 200, server: '', body: proxier.state.mode };
+  }
+  if (!DAEMONS.has(program) || /^\/(?:health|ready|live)/.test(path)) return undefined;
+  return { status: 501, server: '', body: `not modelled: ${path} of ${program}\n` };
 }

@@ -3,10 +3,17 @@ import { hasReason, KubectlError, usageError } from '../../client/errors.ts';
 import { attach } from './attach.ts';
 import { checkExit, runSession, STREAM_FLAGS } from './session.ts';
 import { containerTarget } from './target.ts';
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import { isInertMirror } from '../../../engine/api/core/pod/mirror.ts';
 
 function targetOf(c: Invocation): string {
   if (c.beforeDash > 0) return c.args[0]!;
   throw new KubectlError('pod, type/name or --filename must be specified');
+}
+
+/** The runtime has no container for such a Pod, so the kubelet refuses a command that the API server has authorized. */
+function runsControlPlane(pod: Pod): boolean {
+  return isInertMirror(pod) && pod.status?.containerStatuses?.[0]?.state?.running !== undefined;
 }
 
 /** `kubectl exec`. Models: kubectl pkg/cmd/exec */
@@ -28,7 +35,7 @@ export const EXEC: Command = {
     const code = await runSession(c, found, options).catch((error: unknown) => {
       if (!hasReason(error, 'InternalError')) throw error;
       const { message } = error as Error;
-      if (c.env.execInControlPlane && message.endsWith('static Pods of the control plane'))
+      if (c.env.execInControlPlane && runsControlPlane(found.pod as Pod))
         return c.env.execInControlPlane(found.pod, command);
       throw new KubectlError(
         message.replace('container not found', 'unable to upgrade connection: $&'),

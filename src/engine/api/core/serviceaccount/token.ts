@@ -79,11 +79,43 @@ function tokenId(claims: Claims): string {
   return hex.replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
 }
 
+function signedToken(claims: object, signer: ClusterKeys): string {
+  const text = `${HEADER}.${url(base64Encode(JSON.stringify(claims)))}`;
+  return `${text}.${signer.sign(text)}`;
+}
+
 /** Returns a token in JWT's form. */
 export function issueToken(claims: Claims, signer = KEYLESS): string {
-  const payload = url(base64Encode(JSON.stringify({ ...claims, jti: tokenId(claims) })));
-  const text = `${HEADER}.${payload}`;
-  return `${text}.${signer.sign(text)}`;
+  return signedToken({ ...claims, jti: tokenId(claims) }, signer);
+}
+
+const LEGACY_ISSUER = 'kubernetes/serviceaccount';
+const LEGACY = 'kubernetes.io/serviceaccount/';
+
+/** Returns the token for a Secret. It does not expire. Models: pkg/serviceaccount/legacy.go */
+export function issueLegacyToken(
+  namespace: string,
+  secret: string,
+  account: Bound,
+  signer: ClusterKeys,
+): string {
+  const claims = {
+    iss: LEGACY_ISSUER,
+    [`${LEGACY}namespace`]: namespace,
+    [`${LEGACY}secret.name`]: secret,
+    [`${LEGACY}service-account.name`]: account.name,
+    [`${LEGACY}service-account.uid`]: account.uid,
+    sub: `system:serviceaccount:${namespace}:${account.name}`,
+  };
+  return signedToken(claims, signer);
+}
+
+/** Returns the objects that a legacy token names; undefined for other claims. */
+export function legacyBinding(claims: Claims) {
+  if (claims.iss !== LEGACY_ISSUER) return undefined;
+  const of = (name: string): string => String(Reflect.get(claims, LEGACY + name));
+  const account = { name: of('service-account.name'), uid: of('service-account.uid') };
+  return { namespace: of('namespace'), secret: of('secret.name'), account };
 }
 
 /** Returns the claims of a token; undefined when it is invalid. */
