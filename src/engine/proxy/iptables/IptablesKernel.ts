@@ -72,7 +72,9 @@ export function ensureJump(
 
 /** Applies `iptables-restore --noflush` to a table, atomically. */
 export function restoreTable(old: Chains, input: TableInput): Chains {
-  const table: Record<string, readonly IptablesRule[]> = { ...old };
+  const table: Record<string, readonly IptablesRule[]> = {};
+  // A spread of thousands of properties is slower.
+  for (const chain of Object.keys(old)) table[chain] = old[chain]!;
   const fresh = new Map<string, IptablesRule[]>(input.chains.map((c) => [c, []]));
   for (const r of [...input.rules, ...input.last]) fresh.get(r.chain)!.push(r);
   for (const [chain, rules] of fresh) table[chain] = rules;

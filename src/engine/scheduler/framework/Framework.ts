@@ -154,8 +154,10 @@ export class Framework {
     node: NodeInfo,
     { local, memo, others }: ActiveFilters,
   ): PluginStatus | undefined {
-    if (!memo.has(node)) memo.set(node, firstRejection(local, cycle, pod, node));
-    return memo.get(node) ?? firstRejection(others, cycle, pod, node);
+    const own = memo.has(node)
+      ? memo.get(node)
+      : memo.set(node, firstRejection(local, cycle, pod, node));
+    return own ?? firstRejection(others, cycle, pod, node);
   }
 
   /**

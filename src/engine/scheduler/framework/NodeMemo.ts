@@ -29,15 +29,6 @@ export class NodeMemo<T> {
     return (this.#values[node.index] = value);
   }
 
-  /** Returns the values of nodes; computes and stores the missing ones. */
-  map(nodes: readonly NodeInfo[], compute: (node: NodeInfo) => T): T[] {
-    const generations = this.#generations;
-    const values = this.#values;
-    return nodes.map((n) =>
-      generations[n.index] === n.generation ? values[n.index]! : this.set(n, compute(n)),
-    );
-  }
-
   clear(): void {
     this.#generations.fill(0);
   }

@@ -18,6 +18,7 @@ export function isExtendedResource(name: string): boolean {
  * Models: scheduler util IsScalarResourceName
  */
 export function isScalarResource(name: string): boolean {
+  if (name === 'cpu' || name === 'memory') return false;
   return (
     isExtendedResource(name) ||
     name.includes(NATIVE) ||

@@ -44,7 +44,11 @@ export class ScoreColumn {
 
   #raw(cycle: CycleState, pod: PodInfo, nodes: readonly NodeInfo[]): number[] {
     const { plugin } = this;
-    const score = (n: NodeInfo) => plugin.score!(cycle, pod, n);
-    return plugin.inputs ? this.#memos.for(plugin.inputs(pod)).map(nodes, score) : nodes.map(score);
+    const memo = plugin.inputs && this.#memos.for(plugin.inputs(pod));
+    return nodes.map((node) => {
+      if (memo?.has(node)) return memo.get(node);
+      const score = plugin.score!(cycle, pod, node);
+      return memo ? memo.set(node, score) : score;
+    });
   }
 }

@@ -10,53 +10,37 @@ import { isExtendedResource } from '../../framework/Resource.ts';
 import { allocationScorer, requestInputs } from './allocationScorer.ts';
 
 const NAME = 'NodeResourcesFit';
-const TOO_MANY_PODS = 'Too many pods';
 
 /** A resource of which a node has too little. */
 interface Shortage {
-  readonly reason: string;
+  readonly resource: string;
   /** True when the request exceeds the node's whole allocatable amount. */
   readonly hopeless: boolean;
 }
+
+/** Statuses by their code and their resources. */
+type Refusals = Record<'Unschedulable' | 'UnschedulableAndUnresolvable', Map<string, PluginStatus>>;
 
 type Ignored = (name: string) => boolean;
 
 const NONE: Ignored = () => false;
 
-function shortage(name: string, asked: number, had: number, taken: number): Shortage | undefined {
-  if (asked === 0 || asked <= had - taken) return undefined;
-  return { reason: `Insufficient ${name}`, hopeless: asked > had };
-}
-
-function scalarShortages(asked: Resource, n: NodeInfo, ignored: Ignored): Shortage[] {
-  const out: Shortage[] = [];
-  for (const name of [...asked.scalars!.keys()].sort()) {
-    if (isExtendedResource(name) && ignored(name)) continue;
-    const wanted = asked.scalar(name);
-    const s = shortage(name, wanted, n.allocatable.scalar(name), n.requested.scalar(name));
-    if (s) out.push(s);
-  }
-  return out;
-}
-
 /** Returns the resources that a node lacks. Models: plugins/noderesources/fit.go fitsRequest */
 function shortages(asked: Resource, n: NodeInfo, ignored: Ignored): readonly Shortage[] {
-  const out: (Shortage | undefined)[] = [];
+  const out: Shortage[] = [];
+  const check = (resource: string, wanted: number, total: number, used: number): void => {
+    if (wanted !== 0 && wanted > total - used) out.push({ resource, hopeless: wanted > total });
+  };
   const { allocatable: has, requested: taken } = n;
-  if (n.pods.length + 1 > has.pods) out.push({ reason: TOO_MANY_PODS, hopeless: false });
-  if (asked.nothing) return out as Shortage[];
-  out.push(
-    shortage('cpu', asked.milliCPU, has.milliCPU, taken.milliCPU),
-    shortage('memory', asked.memory, has.memory, taken.memory),
-    shortage(
-      'ephemeral-storage',
-      asked.ephemeralStorage,
-      has.ephemeralStorage,
-      taken.ephemeralStorage,
-    ),
-  );
-  if (asked.scalars) out.push(...scalarShortages(asked, n, ignored));
-  return out.filter((s) => s !== undefined);
+  if (n.pods.length >= has.pods) out.push({ resource: 'pods', hopeless: false });
+  check('cpu', asked.milliCPU, has.milliCPU, taken.milliCPU);
+  check('memory', asked.memory, has.memory, taken.memory);
+  check('ephemeral-storage', asked.ephemeralStorage, has.ephemeralStorage, taken.ephemeralStorage);
+  if (!asked.scalars) return out;
+  for (const name of [...asked.scalars.keys()].sort()) {
+    if (!ignored(name)) check(name, asked.scalar(name), has.scalar(name), taken.scalar(name));
+  }
+  return out;
 }
 
 /** Fast path: whether the Pod fits, without building a list of shortages. */
@@ -112,20 +96,27 @@ function nodeHint(pod: PodInfo, old: unknown, now: unknown): boolean {
 }
 
 /** Returns the same object for the same shortages, because tables group nodes by identity. */
-function refusal(found: readonly Shortage[], known: Map<string, PluginStatus>): PluginStatus {
+function refusal(found: readonly Shortage[], known: Refusals): PluginStatus {
   const code = found.some((s) => s.hopeless) ? 'UnschedulableAndUnresolvable' : 'Unschedulable';
-  const reasons = found.map((s) => s.reason);
-  const key = `${code} ${reasons.join()}`;
-  if (!known.has(key)) known.set(key, { plugin: NAME, code, reasons });
-  return known.get(key)!;
+  const key = found.length === 1 ? found[0]!.resource : found.map((s) => s.resource).join();
+  let status = known[code].get(key);
+  if (!status)
+    known[code].set(key, (status = { plugin: NAME, code, reasons: found.map(reasonOf) }));
+  return status;
+}
+
+function reasonOf({ resource }: Shortage): string {
+  return resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`;
 }
 
 /** Filter by requests, score by the chosen strategy. Models: plugins/noderesources/fit.go */
 export function nodeResourcesFit(_: Handle, args: NodeResourcesFitArgs): Plugin {
   const names = new Set(args.ignoredResources);
   const groups = new Set(args.ignoredResourceGroups);
-  const ignored: Ignored = (name) => names.has(name) || groups.has(name.split('/')[0]!);
-  const refusals = new Map<string, PluginStatus>();
+  const ignored: Ignored = (name) =>
+    (names.has(name) || (groups.size > 0 && groups.has(name.split('/')[0]!))) &&
+    isExtendedResource(name);
+  const refusals: Refusals = { Unschedulable: new Map(), UnschedulableAndUnresolvable: new Map() };
   const scorer = allocationScorer(args.scoringStrategy);
   return {
     name: NAME,
