@@ -16,6 +16,7 @@ import { EtcdClient } from './EtcdClient.ts';
 import type { HealthState } from './HealthChecks.ts';
 import { HealthChecks, newHealthState } from './HealthChecks.ts';
 import { impersonate } from './impersonate.ts';
+import { LeaseRenewals } from './LeaseRenewals.ts';
 import { KubeletClient } from './KubeletClient.ts';
 import { negotiate, PLAIN } from './negotiate.ts';
 import { param } from './query.ts';
@@ -127,6 +128,7 @@ export class ApiServer implements Part {
   readonly #hub: WatchHub;
   readonly #reader: Reader;
   readonly #transactor: Transactor;
+  readonly #renewals: LeaseRenewals;
   readonly #dispatcher: Dispatcher;
   readonly #health: HealthChecks;
 
@@ -150,6 +152,7 @@ export class ApiServer implements Part {
     const cached = (key: string): KeyValue | undefined => cache.record(key);
     const transactor = new Transactor({ etcd, env, cached, reply, state: this.state });
     this.#transactor = transactor;
+    this.#renewals = new LeaseRenewals(cache, env, transactor);
     this.#reader = new Reader({
       actor,
       etcd,
@@ -306,7 +309,7 @@ export class ApiServer implements Part {
     if (refusal) this.#reply(call, refusal);
     else if (info.kind?.noInformer && this.#writesSystemObjects(call)) {
       this.#actor.after(SYSTEM_OBJECTS_US, 'apiserver.resume', call);
-    } else this.#dispatch(call);
+    } else if (!this.#renewals.commit(call, info)) this.#dispatch(call);
   }
 
   /** Starts the writes that a call's resource needs first, outside of the call's chain. */

@@ -1,6 +1,7 @@
 import type { Endpoints } from '../api/core/endpoints/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
+import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { EtcdRequest } from '../etcd/EtcdApi.ts';
 import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
 import { MS, SECOND } from '../sim/time.ts';
@@ -161,19 +162,16 @@ export class KubernetesService implements Part {
   #listed({ response }: EtcdAnswer<undefined>): void {
     if (response.type !== 'range' || response.kvs.length === 0) return;
     const addresses = response.kvs.map((kv) => kv.key.slice(LEASES.length));
-    this.#write(ENDPOINTS, 'endpoints', endpointsOf(addresses), addressesOfEndpoints);
-    this.#write(SLICES, 'endpointslices', sliceOf(addresses), addressesOfSlice);
+    const endpoints = this.#cache.get('endpoints', NAMESPACE, NAME);
+    const slice = this.#cache.get('endpointslices', NAMESPACE, NAME);
+    if (addressesOfEndpoints(endpoints) !== addresses.join())
+      this.#write(ENDPOINTS, endpoints, endpointsOf(addresses));
+    if (addressesOfSlice(slice) !== addresses.join())
+      this.#write(SLICES, slice, sliceOf(addresses));
   }
 
-  /** Creates or replaces an object that does not have these addresses. */
-  #write<T extends Endpoints | EndpointSlice>(
-    path: string,
-    resource: string,
-    wanted: T,
-    addressesOf: (o: T) => string,
-  ): void {
-    const known = this.#cache.get(resource, NAMESPACE, NAME) as T | undefined;
-    if (known && addressesOf(known) === addressesOf(wanted)) return;
+  /** Creates or replaces an object. */
+  #write(path: string, known: KubeObject | undefined, wanted: KubeObject): void {
     const { resourceVersion } = known?.metadata ?? {};
     const body = { ...wanted, metadata: { ...wanted.metadata, resourceVersion } };
     const request = known
@@ -187,10 +185,10 @@ function transaction(op: Extract<EtcdRequest, { type: 'txn' }>['success'][number
   return { type: 'txn', compare: [], success: [op], failure: [] };
 }
 
-function addressesOfEndpoints(e: Endpoints): string {
+function addressesOfEndpoints(e: Endpoints = {}): string {
   return (e.subsets ?? []).flatMap((s) => (s.addresses ?? []).map((a) => a.ip)).join();
 }
 
-function addressesOfSlice(s: EndpointSlice): string {
+function addressesOfSlice(s: EndpointSlice = {}): string {
   return (s.endpoints ?? []).flatMap((e) => e.addresses ?? []).join();
 }

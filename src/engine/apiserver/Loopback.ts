@@ -1,4 +1,5 @@
 import type { Lease } from '../api/coordination/lease/fields.ts';
+import { renewedLease } from '../api/coordination/lease/renewedLease.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
@@ -155,7 +156,8 @@ export class Loopback implements Part {
     };
     if (lease) {
       const path = `${LEASES}/${this.leaseName}`;
-      const body = { ...lease, spec: { ...lease.spec, ...spec } };
+      const renewed = renewedLease(lease, spec.holderIdentity, LEASE_SECONDS, renewTime);
+      const body = renewed ?? { ...lease, spec: { ...lease.spec, ...spec } };
       this.ask({ method: 'PUT', path, body }, 'api.leased');
       return;
     }

@@ -113,11 +113,12 @@ export class Transactor {
     } else {
       const settled = inForm(task.key, outcome);
       if (task.dryRun) this.#pretend({ task, outcome: settled, old });
-      else this.#commit(task, settled, old);
+      else this.commit(task, settled, old);
     }
   }
 
-  #commit(task: Task, outcome: Committing['outcome'], old: KeyValue | undefined): void {
+  /** Writes an outcome if `old` is still the stored record. */
+  commit(task: Task, outcome: Committing['outcome'], old: KeyValue | undefined): void {
     // The stored string compares faster than an equal one.
     const { key } = old ?? task;
     const value = outcome.do === 'put' ? storedForm(outcome.object, old) : undefined;
@@ -127,8 +128,8 @@ export class Transactor {
       this.#in.etcd.call(grant, 'apiserver.afterGrant', { task, outcome, old });
       return;
     }
-    const lease = expires ? { lease: this.#in.state.eventLease.id } : {};
-    const op: EtcdOp = value ? { op: 'put', key, value, ...lease } : { op: 'delete', key };
+    let op: EtcdOp = value ? { op: 'put', key, value } : { op: 'delete', key };
+    if (expires) op = { op: 'put', key, value, lease: this.#in.state.eventLease.id };
     const { also } = outcome;
     const when = outcome.do === 'put' ? outcome.when : undefined;
     const same = { key, target: 'modRevision', op: '=', value: old?.modRevision ?? 0 } as const;
@@ -161,7 +162,7 @@ export class Transactor {
     const { lease: id, ttlSeconds } = response;
     const ends = this.#in.env.now + ttlSeconds * SECOND;
     this.#in.state.eventLease = { id, ends, left: EVENTS_A_LEASE };
-    this.#commit(task, outcome, old);
+    this.commit(task, outcome, old);
   }
 
   afterCommit({ response, data }: EtcdAnswer<Committing>): void {

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
+import type { Lease } from '../api/coordination/lease/fields.ts';
 import { Cluster } from '../Cluster.ts';
+import { rfc3339Micro } from '../sim/rfc3339.ts';
 import { sharing } from '../sim/sharing.ts';
 import { SECOND } from '../sim/time.ts';
 import { checkSharing } from './checkSharing.ts';
@@ -42,6 +44,50 @@ it('[CH9] shared work gives the hashes of the plain way, through writes and faul
     return hashes;
   });
   expect(distinctRecords).toEqual([1, 3]);
+});
+
+it('[CH9] renewals of Leases equal the general path under edits and a policy', () => {
+  const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
+  const admission = '/apis/admissionregistration.k8s.io/v1';
+  const rule = {
+    apiGroups: ['*'],
+    apiVersions: ['*'],
+    operations: ['UPDATE'],
+    resources: ['leases'],
+  };
+  const commands: readonly ClusterCommand[] = [
+    {
+      do: 'request',
+      method: 'PATCH',
+      path: `${leases}/worker-2`,
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { spec: { holderIdentity: 'other' } },
+    },
+    { do: 'request', method: 'DELETE', path: `${leases}/worker-2` },
+    create(`${admission}/validatingadmissionpolicies`, {
+      matchConstraints: { resourceRules: [rule] },
+      validations: [{ expression: "object.metadata.name != 'worker-1'" }],
+    }),
+    create(`${admission}/validatingadmissionpolicybindings`, {
+      policyName: 'web',
+      validationActions: ['Deny'],
+    }),
+  ];
+  checkSharing(() => {
+    const c = new Cluster({ seed: 3, controlPlanes: 1, workers: 2 });
+    c.boot();
+    const hashes = commands.map((command) => {
+      c.command(command);
+      c.sim.runUntil(c.sim.now + 25 * SECOND);
+      return c.sim.hash();
+    });
+    const { cache } = c.apiServers[0]!.apiServer;
+    const isFresh = (name: string): boolean =>
+      (cache.get('leases', 'kube-node-lease', name) as Lease).spec!.renewTime! >
+      rfc3339Micro(c.sim.now - 15 * SECOND);
+    expect(['worker-1', 'worker-2'].map(isFresh)).toEqual([false, true]);
+    return hashes;
+  });
 });
 
 it('[CH9] reports a result that depends on sharing', () => {

@@ -6,7 +6,7 @@ import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient } from './ApiClient.ts';
 import type { EventRecorder } from './EventRecorder.ts';
-import { renewedLease } from './renewedLease.ts';
+import { renewedLease } from '../api/coordination/lease/renewedLease.ts';
 
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases';
 const LEASE_SECONDS = 15;

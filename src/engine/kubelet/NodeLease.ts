@@ -2,7 +2,7 @@ import type { Lease } from '../api/coordination/lease/fields.ts';
 import type { Node } from '../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
-import { renewedLease } from '../client/renewedLease.ts';
+import { renewedLease } from '../api/coordination/lease/renewedLease.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
 import { MS, SECOND } from '../sim/time.ts';

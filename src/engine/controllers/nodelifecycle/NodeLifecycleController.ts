@@ -13,8 +13,8 @@ import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
 import { podConditionOf, withPodCondition } from '../common/podCondition.ts';
 import { NOT_READY, UNREACHABLE } from '../common/taints.ts';
-import type { Health } from './health.ts';
-import { isOverdue, looked, readyOf, withUnknown } from './health.ts';
+import type { Health, MonitoredNode } from './health.ts';
+import { isOverdue, looked, monitoredNode, readyOf, withUnknown } from './health.ts';
 import type { TaintChange } from './nodeTaints.ts';
 import { changedTaints, hasNoExecute, noExecuteChange, noScheduleChange } from './nodeTaints.ts';
 import type { Zone } from './zones.ts';
@@ -55,6 +55,8 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
   readonly #pods: Informer<Pod>;
   /** Has its own workers, so that taints do not wait until all Pods of a lost zone are marked. */
   readonly #lostNodes: WorkQueue;
+  /** Derived: the nodes of the last check, which are all registered. */
+  #monitored: readonly MonitoredNode[] = [];
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
     super(actor, api, {
@@ -97,6 +99,11 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
     super.onStart();
     this.state.taintTimer = false;
     this.#lostNodes.onStart();
+    this.#monitored = [];
+  }
+
+  rebuild(): void {
+    this.#monitored = [];
   }
 
   protected override queueOf(key: string): WorkQueue {
@@ -123,26 +130,34 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
     if (!this.active) return;
     this.actor.after(MONITOR_US, `${this.name}.monitor`, undefined);
     const nodes = this.#nodes.list();
-    this.#announce(nodes);
+    this.#monitored = nodes.map((node, i) => {
+      const last = this.#monitored[i];
+      return last?.node === node ? last : this.#announce(monitoredNode(node));
+    });
+    this.#forgetRemoved(nodes);
     const counts = new Map<string, { ready: number; unready: number }>();
-    for (const node of nodes) {
-      const ready = this.#look(node);
-      const zone = zoneOf(node);
-      const c = counts.get(zone) ?? { ready: 0, unready: 0 };
-      counts.set(zone, ready ? { ...c, ready: c.ready + 1 } : { ...c, unready: c.unready + 1 });
+    for (const m of this.#monitored) {
+      let count = counts.get(m.zone);
+      if (!count) counts.set(m.zone, (count = { ready: 0, unready: 0 }));
+      if (this.#look(m)) count.ready++;
+      else count.unready++;
     }
     this.#disruption(nodes, counts);
   }
 
-  #announce(nodes: readonly Node[]): void {
+  /** Registers a node and its zone when they are new. */
+  #announce(m: MonitoredNode): MonitoredNode {
     const { known, zones } = this.state;
-    for (const node of nodes) {
-      if (!zones.has(zoneOf(node))) zones.set(zoneOf(node), NEW_ZONE);
-      if (known.has(nameOf(node))) continue;
-      known.set(nameOf(node), node.metadata?.uid ?? '');
-      const text = `Registered Node ${nameOf(node)} in Controller`;
-      this.#nodeEvent(node, 'RegisteredNode', `Node ${nameOf(node)} event: ${text}`);
-    }
+    if (!zones.has(m.zone)) zones.set(m.zone, NEW_ZONE);
+    if (known.has(m.name)) return m;
+    known.set(m.name, m.node.metadata?.uid ?? '');
+    const text = `Registered Node ${m.name} in Controller`;
+    this.#nodeEvent(m.node, 'RegisteredNode', `Node ${m.name} event: ${text}`);
+    return m;
+  }
+
+  #forgetRemoved(nodes: readonly Node[]): void {
+    const { known } = this.state;
     if (known.size === nodes.length) return;
     for (const name of known.keys()) {
       if (this.#nodes.get(name)) continue;
@@ -165,11 +180,11 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
   }
 
   /** Checks one node; returns whether it is Ready. */
-  #look(node: Node): boolean {
-    const name = nameOf(node);
+  #look(m: MonitoredNode): boolean {
+    const { node, name, ready } = m;
     const { now } = this.actor;
     const old = this.state.health.get(name);
-    const health = looked(old, node, this.#leases.get(`kube-node-lease/${name}`), now);
+    const health = looked(old, m, this.#leases.get(m.leaseKey), now);
     if (health !== old) this.state.health.set(name, health);
     const overdue = isOverdue(health, node, now) && withUnknown(node, now) !== node;
     if (overdue) {
@@ -177,16 +192,14 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
       sim.blaming(sim.find(`${name}/kubelet`), () => this.enqueue(`lost ${name}`));
       return false;
     }
-    const ready = readyOf(node)?.status;
-    if (ready === 'True') this.#reachable(node);
+    if (ready === 'True') this.#reachable(m);
     else if (ready !== undefined) this.#taintBasedEviction(node, ready);
     return ready === 'True';
   }
 
-  #reachable(node: Node): void {
-    const tainted = hasNoExecute(node, UNREACHABLE) || hasNoExecute(node, NOT_READY);
-    if (tainted) this.enqueue(`reach ${nameOf(node)}`);
-    this.#setZone(node, (z) => withdrawn(z, nameOf(node)));
+  #reachable({ name, zone, isTainted }: MonitoredNode): void {
+    if (isTainted) this.enqueue(`reach ${name}`);
+    this.#setZone(zone, (z) => withdrawn(z, name));
   }
 
   /** Models: processTaintBaseEviction */
@@ -195,14 +208,13 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
     const name = nameOf(node);
     if (hasNoExecute(node, opposite)) this.enqueue(`noexec ${name}`);
     else {
-      if (!hasNoExecute(node, own)) this.#setZone(node, (z) => withdrawn(z, name));
-      this.#setZone(node, (z) => waiting(z, name));
+      if (!hasNoExecute(node, own)) this.#setZone(zoneOf(node), (z) => withdrawn(z, name));
+      this.#setZone(zoneOf(node), (z) => waiting(z, name));
       this.#armTaints(TAINT_US);
     }
   }
 
-  #setZone(node: Node, f: (z: Zone) => Zone): void {
-    const key = zoneOf(node);
+  #setZone(key: string, f: (z: Zone) => Zone): void {
     const old = this.state.zones.get(key) ?? NEW_ZONE;
     const zone = f(old);
     if (zone !== old) this.state.zones.set(key, zone);

@@ -3,6 +3,9 @@ import type { Node, NodeCondition } from '../../api/core/node/fields.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
+import { NOT_READY, UNREACHABLE } from '../common/taints.ts';
+import { hasNoExecute } from './nodeTaints.ts';
+import { zoneOf } from './zones.ts';
 
 /** Time without a heartbeat after which a node is Unknown; a new node gets a little longer. */
 const GRACE_US = 50 * SECOND;
@@ -27,29 +30,52 @@ export function readyOf(node: Node): NodeCondition | undefined {
   return node.status?.conditions?.find((c) => c.type === 'Ready');
 }
 
+/** The fields of a Node that every check reads. */
+export interface MonitoredNode extends Pick<Health, 'heartbeat' | 'ready'> {
+  readonly node: Node;
+  readonly name: string;
+  readonly zone: string;
+  readonly leaseKey: string;
+  /** Whether it has one of this controller's NoExecute taints. */
+  readonly isTainted: boolean;
+}
+
+/** Reads the monitored fields of a Node. */
+export function monitoredNode(node: Node): MonitoredNode {
+  const name = node.metadata?.name ?? '';
+  const ready = readyOf(node);
+  return {
+    node,
+    name,
+    zone: zoneOf(node),
+    leaseKey: `kube-node-lease/${name}`,
+    isTainted: hasNoExecute(node, UNREACHABLE) || hasNoExecute(node, NOT_READY),
+    heartbeat: ready?.lastHeartbeatTime,
+    ready: ready?.status,
+  };
+}
+
 /**
  * Returns the updated health. A changed heartbeat or a renewed Lease counts as alive.
  * Models: pkg/controller/nodelifecycle tryUpdateNodeHealth
  */
 export function looked(
   old: Health | undefined,
-  node: Node,
+  { heartbeat, ready }: MonitoredNode,
   lease: Lease | undefined,
   now: SimTime,
 ): Health {
-  const ready = readyOf(node);
-  const heartbeat = ready?.lastHeartbeatTime;
   const renewTime = lease?.spec?.renewTime;
   const renewed = renewTime !== undefined && (old?.renewTime ?? '') < renewTime;
   const beaten = heartbeat !== old?.heartbeat;
-  if (old && !renewed && !beaten && old.ready === ready?.status) return old;
+  if (old && !renewed && !beaten && old.ready === ready) return old;
   const probedAt = !old || renewed || beaten ? now : old.probedAt;
-  return { probedAt, heartbeat, renewTime: renewTime ?? old?.renewTime, ready: ready?.status };
+  return { probedAt, heartbeat, renewTime: renewTime ?? old?.renewTime, ready };
 }
 
 /** Whether nothing was seen of a node for too long. */
 export function isOverdue(h: Health, node: Node, now: SimTime): boolean {
-  return now > h.probedAt + (readyOf(node) ? GRACE_US : STARTUP_GRACE_US);
+  return now > h.probedAt + GRACE_US && (now > h.probedAt + STARTUP_GRACE_US || !!readyOf(node));
 }
 
 /** Sets a node's conditions to Unknown; returns the same node when they already are. */

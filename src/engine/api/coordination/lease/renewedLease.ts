@@ -1,6 +1,6 @@
-import type { Lease } from '../api/coordination/lease/fields.ts';
-import { LEASE_FIELDS, LEASE_SPEC } from '../api/coordination/lease/fields.ts';
-import { withFormField } from '../api/fields/decode.ts';
+import type { Lease } from './fields.ts';
+import { LEASE_FIELDS, LEASE_SPEC } from './fields.ts';
+import { withFormField } from '../../fields/decode.ts';
 
 /**
  * Returns a Lease with a new `renewTime`, or undefined when its holder or duration has to change
