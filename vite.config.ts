@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CSP } from './src/server/csp.ts';
+import { bindImportsPlugin } from './src/tools/build/bindImportsPlugin.ts';
 import { libraryPlugin } from './src/tools/build/libraryPlugin.ts';
 import { licensePlugins } from './src/tools/build/licensePlugins.ts';
 import { previewPlugin } from './src/tools/build/previewPlugin.ts';
@@ -60,7 +61,7 @@ const node: BuildOptions = {
 
 const licenses = licensePlugins();
 
-export default defineConfig(({ isSsrBuild }) => ({
+export default defineConfig(({ isSsrBuild, mode }) => ({
   // Relative addresses: the built page runs in any folder of any host.
   base: './',
   plugins: [
@@ -70,6 +71,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     schemaPlugin(),
     revisionPlugin(),
     noDeferPlugin(),
+    mode === 'test' && bindImportsPlugin(),
     licenses.main,
     isSsrBuild ? [spreadPlugin(), libraryPlugin()] : [previewPlugin(), standalonePlugin()],
   ],
@@ -92,6 +94,8 @@ export default defineConfig(({ isSsrBuild }) => ({
     testTimeout: 120_000,
     // All cores: Vitest keeps one for itself, which is half of a small machine.
     maxWorkers: '100%',
+    // The engine allocates quickly; a larger young generation is collected less often.
+    execArgv: ['--max-semi-space-size=64'],
     projects: [
       { extends: true, test: { name: 'page', include: ['src/app/**/*.test.ts'] } },
       {

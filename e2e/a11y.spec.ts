@@ -1,6 +1,6 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { axeFor } from './fixtures/axeFor.ts';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
@@ -17,8 +17,8 @@ spec: { containers: [{ name: web, image: "nginx:1.27" }] }
 
 /** Records a soft failure when axe finds a violation within a selector. */
 async function expectNoBarrier(page: Page, place: string, selector = 'body'): Promise<void> {
-  const axe = new AxeBuilder({ page }).options({ resultTypes: ['violations'] });
-  const { violations } = await axe.withTags(STANDARD).include(selector).analyze();
+  const axe = await axeFor(page, selector);
+  const { violations } = await axe.withTags(STANDARD).analyze();
   const found = violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.html}`));
   expect.soft(found, place).toEqual([]);
 }

@@ -2,6 +2,8 @@ import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'none' });
+
 const byId = (page: Page, id: string): Locator => page.locator(`[data-id="${id}"]`);
 
 /** Saves a picture to look at when `KUBARIUM_SHOTS` is set. */

@@ -3,6 +3,8 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'none' });
+
 const LANGUAGES = [
   ['en', 'leader', /no leader for \d+(\.\d+)? m?s/, 'no new Pod, no new status'],
   ['ko', '리더', /리더 없음 \d+(\.\d+)?( ms|초)/, '새 Pod도, 새 상태도'],

@@ -5,6 +5,8 @@ import './fixtures/kubarium.ts';
 import { PRESET_HASH, presetHashInNode } from './fixtures/presetHash.ts';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'none' });
+
 const POD = `apiVersion: v1
 kind: Pod
 metadata: { name: ubuntu }

@@ -1,6 +1,8 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'all' });
+
 test('the first minute: a living cluster, Apply, and why ubuntu does not stay up', async ({
   page,
   cluster,

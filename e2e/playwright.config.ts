@@ -9,7 +9,12 @@ export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
   outputDir: '../test-results/e2e',
-  workers: 1,
+  // Tests of the page run one at a time. Two long jobs in Node run beside the first of them.
+  workers: 2,
+  projects: [
+    { name: 'background', grep: /@background/, workers: 1 },
+    { name: 'page', grepInvert: /@background/, workers: 1 },
+  ],
   fullyParallel: false,
   retries: 0,
   // Generous for slow machines; every wait ends as soon as its condition holds.

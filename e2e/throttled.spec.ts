@@ -3,6 +3,8 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
+test.use({ idleLoads: 'all' });
+
 /** How much slower the page's main thread runs. */
 const THROTTLING = 6;
 
