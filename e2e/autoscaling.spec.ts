@@ -63,7 +63,10 @@ test('the walkthrough of the autoscaler scales up, and down five minutes after t
   expect(await replicas(page, 4, '70s')).toEqual([peak, peak, peak, peak]);
   await expect(decision).toContainText('An earlier, higher proposal holds the count');
   expect(await replicas(page, 1, '80s')).toEqual([1]);
-  await page.locator('[data-id^="Pod/default/php-apache"]').first().click();
+  const pods = page.locator('[data-id^="Pod/default/php-apache"]');
+  // Deleted Pods fade out.
+  await expect(pods).toHaveCount(1);
+  await pods.click();
   await expect(page.getByRole('region', { name: 'Usage' })).toContainText('limit 500m');
 
   await page.locator('[data-id="tab/traffic"]').click();
