@@ -6,23 +6,17 @@ import type { PastRow } from '../protocol/rows.ts';
 import { isChange, lastChange } from './lastChange.ts';
 import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
+import type { KeyframePolicy } from './past/KeyframePolicy.ts';
+import { keyframePolicy } from './past/KeyframePolicy.ts';
 import type { Moment, RunRecord } from './past/RunRecord.ts';
 import { branchOf, branchRecord } from './past/RunRecord.ts';
-import { GAP_STEPS, presetGap, thinned, thinSpans, withPresetKeyframe } from './past/thinned.ts';
+import { thinSpans } from './past/thinned.ts';
 import { openPreset } from '../engine/preset/openPreset.ts';
-
-/**
- * Returns the number of steps between keyframes. It grows with the number of processes, because
- * each process that takes a step in between is copied once.
- */
-export function keyframeSteps(processes: number): number {
-  return Math.min(GAP_STEPS, Math.max(20_000, 6 * processes));
-}
 
 /** Branches that are kept beside the present one. */
 const BRANCHES_MAX = 5;
 
-/** A seek in a preset leaves a keyframe this long before its target, for further steps back, µs. */
+/** A seek can leave a keyframe this long before its target, for further steps back, µs. */
 const LEAD_US = 3_000_000;
 
 /** Such a keyframe, or one for Undo, is made only when it saves this share of the usual gap. */
@@ -34,6 +28,13 @@ export interface Origin {
   readonly commands: readonly RecordedCommand[];
 }
 
+function started(config: ClusterConfig, progress: OnProgress | undefined): Cluster {
+  if (config.preset) return openPreset(config, progress);
+  const cluster = new Cluster(config);
+  cluster.boot();
+  return cluster;
+}
+
 /**
  * A cluster and its history. Records every command with its moment and stores keyframes; a seek
  * loads a keyframe and replays from there. In the past the cluster replays the recording; a new
@@ -43,6 +44,7 @@ export class Run {
   readonly cluster: Cluster;
   /** While false, no keyframes are made. After `dropPast` such a run cannot seek or be recorded. */
   keepsKeyframes = true;
+  readonly #policy: KeyframePolicy;
   #branch: Branch;
   #others: Branch[] = [];
   #ids = 0;
@@ -58,9 +60,9 @@ export class Run {
 
   /** Boots a cluster, or continues from a keyframe made elsewhere: the past before it is gone. */
   constructor(config: ClusterConfig, from?: Origin, progress?: OnProgress) {
-    this.cluster = config.preset && !from ? openPreset(config, progress) : new Cluster(config);
+    this.#policy = keyframePolicy(config);
+    this.cluster = from ? new Cluster(config) : started(config, progress);
     if (from) this.#continue(from.cluster);
-    else if (!config.preset) this.cluster.boot();
     const until = this.stamp();
     const commands = [...(from?.commands ?? [])];
     this.#next = commands.length;
@@ -89,20 +91,21 @@ export class Run {
   }
 
   /**
-   * Returns the run as plain data, with a keyframe at its end and the other `wanted` ones. The record
-   * of a preset has no keyframes: it is opened again and replayed.
+   * Returns the run as plain data, with a keyframe at its end and the other `wanted` ones, if the
+   * policy records keyframes.
    */
   record(wanted: (k: KeyframeAt) => boolean): RunRecord {
     const { config } = this.cluster;
+    const { recorded } = this.#policy;
     this.advanceHead();
-    if (!config.preset) {
+    if (recorded) {
       if (!this.inPast) this.keep();
       // Saving completes the keyframes that are still open.
       this.cluster.save();
     }
     const last = this.#branch.keyframes.at(-1);
     const branches = [...this.#others, this.#branch].map((b) =>
-      branchRecord(b, (k) => !config.preset && (k === last || k === b.keyframes[0] || wanted(k))),
+      branchRecord(b, (k) => recorded && (k === last || k === b.keyframes[0] || wanted(k))),
     );
     return { config, ids: this.#ids, branches, moment: this.moment(), byTime: this.#byTime };
   }
@@ -135,7 +138,7 @@ export class Run {
         sim.idleUntil(m.at);
         this.advanceHead();
         return true;
-      } else if (this.cluster.config.preset) this.#keepIfDue();
+      } else this.#keepIfDue();
     }
     return false;
   }
@@ -183,20 +186,22 @@ export class Run {
     return true;
   }
 
-  /** Makes the periodic keyframes. A preset has few, so it also makes them while it replays. */
+  /** Makes the periodic keyframes, and the one before the target of a seek. */
   #keepIfDue(): void {
-    const { sim, config } = this.cluster;
-    const gap = config.preset ? presetGap(config.preset) : keyframeSteps(sim.actors.length);
-    if (sim.steps - this.#keyframeAt >= gap && (config.preset || !this.inPast)) this.keep();
-    if (sim.now < this.#extraAt) return;
+    if (this.#gapsPassed() >= 1 && (this.#policy.followsUser || !this.inPast)) this.keep();
+    if (this.cluster.sim.now < this.#extraAt) return;
     this.#extraAt = Infinity;
     this.#keepExtra();
   }
 
   #keepExtra(): void {
-    const { sim, config } = this.cluster;
-    if (config.preset && sim.steps - this.#keyframeAt >= WORTH * presetGap(config.preset))
-      this.keep();
+    if (this.#policy.followsUser && this.#gapsPassed() >= WORTH) this.keep();
+  }
+
+  /** Returns the steps since the last keyframe, in units of the policy's gap. */
+  #gapsPassed(): number {
+    const { steps, actors } = this.cluster.sim;
+    return (steps - this.#keyframeAt) / this.#policy.gap(actors.length);
   }
 
   /** Undo seeks to 1 µs before a change. Makes a keyframe for it and lets this time pass. */
@@ -215,7 +220,7 @@ export class Run {
   /** Executes a command and returns its root. In the past this starts a branch. */
   command(command: ClusterCommand): number {
     if (this.inPast) this.#fork(this.stamp());
-    if (this.cluster.config.preset && isChange(command)) this.#prepareUndo();
+    if (this.#policy.followsUser && isChange(command)) this.#prepareUndo();
     this.#branch.commands.push({ command, ...this.stamp() });
     this.#next++;
     const root = this.cluster.command(command);
@@ -243,33 +248,31 @@ export class Run {
     const stamp = this.stamp();
     this.advanceHead();
     this.#keyframeAt = stamp.step;
-    const { preset } = this.cluster.config;
+    const { followsUser } = this.#policy;
     const old = this.#branch.keyframes;
-    const last = preset ? old.findLast((k) => !before(stamp, k.stamp)) : old.at(-1);
+    const last = followsUser ? old.findLast((k) => !before(stamp, k.stamp)) : old.at(-1);
     if (!this.keepsKeyframes || (last && !before(last.stamp, stamp))) return;
     const marks = this.cluster.sim.trace.marks();
     const cluster = this.cluster.keyframe();
     const made = { stamp, cluster, marks, commands: this.#next };
-    this.#branch.keyframes = preset
-      ? withPresetKeyframe(old, made, preset, lastChange(this))
-      : thinned([...old, made]);
-    if (preset) for (const b of this.#others) b.keyframes = b.keyframes.slice(0, 1);
+    this.#branch.keyframes = this.#policy.add(old, made, lastChange(this));
+    if (followsUser) for (const b of this.#others) b.keyframes = b.keyframes.slice(0, 1);
   }
 
   /**
-   * Loads the newest keyframe at or before a time; further steps replay the rest. A preset continues
-   * from its current moment when that is nearer.
+   * Loads the newest keyframe at or before a time; further steps replay the rest. A run with few
+   * keyframes continues from its current moment when that is nearer.
    */
   seek(at: number, branch: number | undefined): boolean {
     const to = this.#find(branch ?? this.#branch.id);
     const frame = to?.keyframes.findLast((k) => k.stamp.at <= at) ?? to?.keyframes[0];
     if (!to || !frame) return false;
     if (!this.inPast) this.keep();
-    const { sim, config } = this.cluster;
+    const { sim } = this.cluster;
     const isNearer =
       to === this.#branch && this.inPast && frame.stamp.at <= sim.now && sim.now < at;
     this.#leave(to);
-    if (config.preset && isNearer) this.#version++;
+    if (this.#policy.followsUser && isNearer) this.#version++;
     else this.#load(frame);
     this.#extraAt = at - LEAD_US;
     return true;

@@ -1,9 +1,8 @@
 import type { Cluster } from '../../engine/Cluster.ts';
 import { SECOND } from '../../engine/sim/time.ts';
-import { keyframeSteps } from '../../worker/Run.ts';
+import { keyframePolicy } from '../../worker/past/KeyframePolicy.ts';
 import { idleCluster } from './benchCluster.ts';
 import { cpuSeconds, figure, median, print } from './Figure.ts';
-import { presetGap } from '../../worker/past/thinned.ts';
 
 interface Size {
   readonly nodes: number;
@@ -30,7 +29,7 @@ const ROUNDS = 5;
 function run(c: Cluster, seconds: number): number {
   return cpuSeconds(() => {
     const until = c.sim.now + seconds * SECOND;
-    const every = c.config.preset ? presetGap(c.config.preset) : keyframeSteps(c.sim.actors.length);
+    const every = keyframePolicy(c.config).gap(c.sim.actors.length);
     let key = c.sim.steps;
     while (c.sim.step(until)) {
       if (c.sim.steps - key < every) continue;

@@ -41,11 +41,6 @@ export function thinned(all: readonly KeyframeAt[]): readonly KeyframeAt[] {
   }
 }
 
-/** Returns the steps between the keyframes of a preset: about half a minute of an idle cluster. */
-export function presetGap({ nodes }: Preset): number {
-  return Math.max(GAP_STEPS, 120 * nodes);
-}
-
 /** Keyframes times nodes that are kept of a preset. A keyframe takes about 25 kB for each node. */
 const PRESET_BUDGET = 15_000;
 
