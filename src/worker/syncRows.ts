@@ -1,4 +1,4 @@
-import type { SyncNote } from '../engine/network/kubeproxy/KubeProxy.ts';
+import type { SyncNote } from '../engine/network/kubeproxy/syncHistory.ts';
 import type { ProxyConfig } from '../engine/proxy/model/ProxyConfig.ts';
 import { writtenBySync } from '../engine/proxy/written/writtenBySync.ts';
 import type { SyncTold } from '../protocol/networkAnswers.ts';

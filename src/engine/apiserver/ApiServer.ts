@@ -36,7 +36,7 @@ import { NO_LEASE, Transactor } from './Transactor.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
 import { parseChange } from './ParsedChange.ts';
 import { EVERYTHING, WatchCache } from './WatchCache.ts';
-import type { Watcher } from './Watchers.ts';
+import type { Watcher } from './Watcher.ts';
 import { WatchHub } from './WatchHub.ts';
 import type { HostServices } from './HostServices.ts';
 import { SUSPENDED } from './HostServices.ts';

@@ -21,7 +21,8 @@ import { expired, plainError } from './status.ts';
 import { objectOf, placeOf, prefixOf, REGISTRY } from './storage.ts';
 import { ParsedChange } from './ParsedChange.ts';
 import type { WatchCache } from './WatchCache.ts';
-import type { Watcher } from './Watchers.ts';
+import type { Watcher } from './Watcher.ts';
+import type { Delivery } from './Watchers.ts';
 import { eventFor, storedKind, Watchers } from './Watchers.ts';
 import { withReadDefaults } from './custom/withReadDefaults.ts';
 
@@ -76,7 +77,7 @@ export class WatchHub {
 
   constructor(surroundings: Surroundings) {
     this.#in = surroundings;
-    this.#watchers = new Watchers(surroundings.state.watchers);
+    this.#watchers = new Watchers(surroundings.actor, surroundings.state.watchers);
   }
 
   rebuild(): void {
@@ -161,24 +162,25 @@ export class WatchHub {
     const { kv } = c.change;
     const kind = this.#kindOf(kv.key, c.resource);
     if (!kind) return;
-    for (const { id, watcher, event } of this.#watchers.deliveries(c, kind)) {
-      this.#send(id, watcher, kind, { given: event, kv });
-    }
+    for (const delivery of this.#watchers.deliveries(c, kind)) this.#send(delivery, kind, kv);
   }
 
   #kindOf(key: string, resource: string): Kind | undefined {
     return storedKind(resource) ?? customKindOfKey(key, this.#in.cache);
   }
 
-  #tell(id: number, kind: Kind, given: WatchEvent, kv: KeyValue | undefined): void {
-    this.#send(id, this.#in.state.watchers.get(id)!, kind, { given, kv });
+  #tell(id: number, kind: Kind, event: WatchEvent, kv: KeyValue | undefined): void {
+    this.#send(
+      { id, watcher: this.#in.state.watchers.get(id)!, event, group: undefined },
+      kind,
+      kv,
+    );
   }
 
   #send(
-    id: number,
-    w: Watcher,
+    { id, watcher: w, event: given, group }: Delivery,
     kind: Kind,
-    { given, kv }: { readonly given: WatchEvent; readonly kv: KeyValue | undefined },
+    kv: KeyValue | undefined,
   ): void {
     const { actor } = this.#in;
     const read =
@@ -195,6 +197,10 @@ export class WatchHub {
       num: kv?.modRevision ?? this.#in.cache.revision,
       body: event.object,
     };
+    if (group) {
+      const payload = { event, cause, root };
+      return actor.sim.broadcast(actor.mailbox, group, { what: 'api.watch', payload }, trace);
+    }
     const data = { id: w.call, event, cause, root };
     actor.send(actor.sim.actor(w.client), 'api.watch', data, { trace });
   }
@@ -234,7 +240,11 @@ export class WatchHub {
     const kind = this.#kindOf(w.prefix, w.resource);
     if (!kind) return;
     const object = bookmarkOf(kind, this.#in.cache.revision);
-    this.#send(id, w, kind, { given: { type: 'BOOKMARK', object }, kv: undefined });
+    this.#send(
+      { id, watcher: w, event: { type: 'BOOKMARK', object }, group: undefined },
+      kind,
+      undefined,
+    );
   }
 
   /** Closes a watch that the client cancelled. */

@@ -1,40 +1,22 @@
 import type { Kind } from '../api/Kind.ts';
 import { KINDS } from '../api/kinds.ts';
+import type { Actor } from '../sim/Actor.ts';
+import type { Audience } from '../sim/Broadcast.ts';
 import type { PMap } from '../sim/PMap.ts';
-import type { OutputMedia } from './negotiate.ts';
 import { inView } from './Reader.ts';
 import type { WatchEvent } from './Request.ts';
-import type { Requirement } from './selectors/Requirement.ts';
 import { placeOf, REGISTRY } from './storage.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
 import { requiredValue } from './ListIndex.ts';
+import type { Watcher } from './Watcher.ts';
+import { WatcherGroups } from './WatcherGroups.ts';
 
-/** An open watch. */
-export interface Watcher {
-  /** Actor of the client and the id of its call. */
-  readonly client: number;
-  readonly call: number;
-  readonly resource: string;
-  /** Prefix of the watched keys. */
-  readonly prefix: string;
-  readonly labels: readonly Requirement[];
-  readonly fields: readonly Requirement[];
-  readonly bookmarks: boolean;
-  /** Changes up to this revision are skipped. */
-  readonly after: number;
-  readonly media: OutputMedia;
-  readonly include: string;
-  /** The requested version, when it differs from the stored one: `events.k8s.io/v1`. */
-  readonly version?: string;
-  /** For Table output: true once the columns were sent, with the first event. */
-  readonly told: boolean;
-}
-
-/** An event for one watcher. */
+/** An event for one watcher, or for the group that begins with it. */
 export interface Delivery {
   readonly id: number;
   readonly watcher: Watcher;
   readonly event: WatchEvent;
+  readonly group: Audience | undefined;
 }
 
 const byResource = new Map(KINDS.map((k) => [k.resource, k]));
@@ -56,17 +38,20 @@ const NONE: readonly never[] = [];
  */
 export class Watchers {
   readonly #map: PMap<number, Watcher>;
+  readonly #groups: WatcherGroups;
   /** Derived: ids in order, by resource; of Pods on one node, by its name; of one object, by name. */
   #plain = new Map<string, number[]>();
   #onNode = new Map<string, number[]>();
   #named = new Map<string, Map<string, number[]>>();
 
-  constructor(map: PMap<number, Watcher>) {
+  constructor(server: Actor, map: PMap<number, Watcher>) {
     this.#map = map;
+    this.#groups = new WatcherGroups(server, map);
   }
 
   /** Rebuilds the derived indexes. */
   rebuild(): void {
+    this.#groups.clear();
     this.#plain = new Map();
     this.#onNode = new Map();
     this.#named = new Map();
@@ -83,6 +68,7 @@ export class Watchers {
     const w = this.#map.get(id);
     if (!w) return;
     this.#map.delete(id);
+    this.#groups.remove(id);
     const ids = this.#idsLike(w);
     ids.splice(ids.indexOf(id), 1);
   }
@@ -93,10 +79,13 @@ export class Watchers {
     const ids = kind.kind === 'Pod' ? this.#withNodes(plain, c.change) : plain;
     if (ids.length === 0) return NONE;
     const out: Delivery[] = [];
-    for (const id of ids) {
+    for (let i = 0; i < ids.length;) {
+      const id = ids[i]!;
+      const group = this.#groups.at(ids, i, c.change.kv.modRevision);
+      i += group?.actors.length ?? 1;
       const watcher = this.#map.get(id)!;
       const event = eventFor(c, watcher, kind);
-      if (event) out.push({ id, watcher, event });
+      if (event) out.push({ id, watcher, event, group });
     }
     return out;
   }

@@ -1,11 +1,13 @@
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
+import type { ApiWatchReply } from '../apiserver/Request.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Backlog } from '../sim/Mailbox.ts';
 import { PMap } from '../sim/PMap.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient, WatchStep } from './ApiClient.ts';
 import type { Cached, Indexers } from './CacheIndexes.ts';
 import { CacheIndexes } from './CacheIndexes.ts';
-import type { SharedCache } from './SharedCache.ts';
+import type { SharedCache, Transition } from './SharedCache.ts';
 import { sharedCache } from './SharedCache.ts';
 
 /** Callbacks for cache changes; causes are set for the duration of the call. */
@@ -13,6 +15,14 @@ export interface ResourceEventHandler<T> {
   add?(o: T): void;
   update?(old: T, o: T): void;
   delete?(o: T): void;
+}
+
+/** Handles several changes of a shared cache at once, instead of the informer's event handlers. */
+interface BatchHandler<T> {
+  /** Whether, until the next step of the process, changes only need to be recorded in its state. */
+  canWait(): boolean;
+  /** Informers that got the same events pass the same list. */
+  handle(changes: readonly Transition<T>[]): void;
 }
 
 /** The resource that an informer lists and watches. */
@@ -77,6 +87,7 @@ export class Informer<T extends KubeObject> implements Part {
   readonly #listeners: ResourceEventHandler<T>[] = [];
   readonly #onSynced: (() => void)[] = [];
   readonly #shared: SharedCache<T> | undefined;
+  #batches: { canWait(): boolean; readonly catchUp: (backlog: Backlog) => void } | undefined;
   /** Derived; undefined until an index is used. */
   #indexes: CacheIndexes<T> | undefined;
 
@@ -102,6 +113,14 @@ export class Informer<T extends KubeObject> implements Part {
   /** Adds a handler; at construction of the component only. */
   onEvent(handler: ResourceEventHandler<T>): void {
     this.#listeners.push(handler);
+  }
+
+  /** Lets an informer with a `SharedCache` defer broadcasts; see `Backlogs`. */
+  onBatch(handler: BatchHandler<T>): void {
+    this.#batches = {
+      canWait: () => handler.canWait(),
+      catchUp: (backlog) => handler.handle(this.#applyAll(backlog as readonly ApiWatchReply[])),
+    };
   }
 
   /** Registers a callback for when the first list is in the cache. */
@@ -281,6 +300,19 @@ export class Informer<T extends KubeObject> implements Part {
     }
     this.state.resourceVersion = object.metadata!.resourceVersion!;
     if (event.type !== 'BOOKMARK') this.#apply(event.type, object, cause, root);
+    if (!this.#batches?.canWait()) return;
+    this.#actor.sim.backlogs.defer(this.#actor.mailbox, s.reply.id, this.#batches.catchUp);
+  }
+
+  #applyAll(replies: readonly ApiWatchReply[]): readonly Transition<T>[] {
+    const { store } = this.state;
+    const changes = this.#shared!.applyAll(store.snap(), replies, ({ event: { type, object } }) => [
+      keyOfObject(object as T),
+      type === 'DELETED' ? undefined : (object as T),
+    ]);
+    store.load(changes.at(-1)!.after);
+    this.state.resourceVersion = (replies.at(-1)!.event.object as T).metadata!.resourceVersion!;
+    return changes;
   }
 
   #retry(): void {

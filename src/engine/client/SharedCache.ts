@@ -12,7 +12,7 @@ import { CacheIndexes } from './CacheIndexes.ts';
 export type CacheRoot<T> = PMapRoot<string, Cached<T>>;
 
 /** The effect of one watch event on a cache. */
-interface Transition<T> {
+export interface Transition<T> {
   readonly key: string;
   readonly old: T | undefined;
   readonly now: T | undefined;
@@ -33,6 +33,10 @@ export class SharedCache<T extends KubeObject> {
   #transitions = new Map<CacheRoot<T>, Transition<T>>();
   #older = new Map<CacheRoot<T>, Transition<T>>();
   #lists = new WeakMap<object, CacheRoot<T>>();
+  readonly #batches = new WeakMap<
+    object,
+    { before: CacheRoot<T>; made: readonly Transition<T>[] }
+  >();
   #compared:
     | { from: CacheRoot<T>; to: CacheRoot<T>; found: readonly Difference<Cached<T>>[] }
     | undefined;
@@ -53,6 +57,20 @@ export class SharedCache<T extends KubeObject> {
     }
     const made = { key, old, now, after: store.snap() };
     this.#transitions.set(before, made);
+    return made;
+  }
+
+  /** Returns the transitions of a list of events. `read` returns the arguments of `apply` for one. */
+  applyAll<E>(
+    before: CacheRoot<T>,
+    events: readonly E[],
+    read: (event: E) => readonly [string, T | undefined],
+  ): readonly Transition<T>[] {
+    const known = this.#batches.get(events);
+    if (known?.before === before) return known.made;
+    const made: Transition<T>[] = [];
+    for (const event of events) made.push(this.apply(made.at(-1)?.after ?? before, ...read(event)));
+    this.#batches.set(events, { before, made });
     return made;
   }
 

@@ -3,10 +3,13 @@ import type { QueueRoot } from './EventQueue.ts';
 import { EventQueue } from './EventQueue.ts';
 import type { ActorSlot } from './ActorSaves.ts';
 import { ActorSaves, loadActor } from './ActorSaves.ts';
-import type { ConnectionsRoot, Stream, Unacked } from './Connections.ts';
-import { TCP } from './Connections.ts';
+import { Backlogs } from './Backlogs.ts';
+import type { Audience, Broadcast } from './Broadcast.ts';
+import { MANY, plainEntries } from './Broadcast.ts';
+import type { ConnectionsRoot } from './Connections.ts';
 import type { Hash } from './hash.ts';
 import { chain, hashHex, hashString, hashValue } from './hash.ts';
+import { LossyCarrier, RETRY } from './LossyCarrier.ts';
 import type { Mailbox } from './Mailbox.ts';
 import { Network } from './Network.ts';
 import type { PMapRoot } from './PMap.ts';
@@ -34,14 +37,6 @@ export interface Keyframe {
   readonly actors: readonly ActorSlot[];
 }
 
-/** Receiver of a retransmission timeout: the network itself. */
-const RETRY = -1;
-
-/** Returns a connection's name. */
-function keyOf(from: Mailbox, to: Mailbox, stream: Stream): string {
-  return `${from.id}>${to.id}${stream.name}`;
-}
-
 /**
  * The discrete-event loop: one clock, one queue, one random generator, Links, and the processes
  * that take steps. Same seed and same commands give the same state hash anywhere.
@@ -65,6 +60,11 @@ export class Simulation {
   readonly #mailboxes: Mailbox[] = [];
   readonly #saves = new ActorSaves();
   readonly #byName = new Map<string, Actor>();
+  readonly #lossy = new LossyCarrier(this, {
+    nextSeq: () => ++this.#seq,
+    addCaused: (entries) => (this.#caused += entries),
+  });
+  readonly backlogs = new Backlogs(this.#mailboxes, (message) => this.#handle(message));
 
   constructor(seed: number, epoch: SimTime = EPOCH) {
     this.prng = new Prng(seed);
@@ -143,7 +143,7 @@ export class Simulation {
   /** Starts a process: a new incarnation, parts armed in the order in which they were added. */
   start(actor: Actor): void {
     if (actor.up) return;
-    this.#saves.touch(actor);
+    this.changes(actor);
     actor.mailbox.up = true;
     actor.mailbox.incarnation++;
     actor.blame = 0;
@@ -154,16 +154,17 @@ export class Simulation {
   /** Ends a process: its timers and messages towards it are dropped. */
   stop(actor: Actor, how: StopKind): void {
     if (!actor.up) return;
-    this.#saves.touch(actor);
+    this.changes(actor);
     for (const p of actor.parts.values()) p.onStop?.(how);
     actor.mailbox.up = false;
     actor.blame = this.#root;
-    if (how === 'power' && !this.network.perfect) this.#forgetUnsent(actor);
+    if (how === 'power' && !this.network.perfect) this.#lossy.forgetUnsent(actor.mailbox);
     this.#lifecycle++;
   }
 
   /** Must be called before a step changes another process, as packets change kernels. */
   changes(actor: Actor): void {
+    actor.mailbox.catchUp();
     this.#saves.touch(actor);
   }
 
@@ -216,11 +217,44 @@ export class Simulation {
       from: from.id,
       bounce: o?.bounce,
     };
-    if (!perfect) return this.#carry(e, from, to, o);
+    if (!perfect) return this.#lossy.carry(e, from, to, o);
     if (e.root !== 0) this.#caused++;
     this.queue.push(e);
     if (o?.trace) this.trace.add(e, leave, e.at, o.trace);
     return e.seq;
+  }
+
+  /**
+   * Has the effect of a `send` to each member of an audience, with one queue entry. The network must
+   * be perfect, and no member may be on the sender's machine.
+   */
+  broadcast(
+    from: Mailbox,
+    { actors, calls }: Audience,
+    { what, payload }: { readonly what: string; readonly payload: object },
+    trace: TraceInfo,
+  ): void {
+    const at = this.#now + this.network.latency(from.machine, this.#mailboxes[actors[0]!]!.machine);
+    const incarnations = actors.map((id) => this.#mailboxes[id]!.incarnation);
+    const data: Broadcast = { actors, calls, incarnations, payload };
+    const { cause, root } = this;
+    const seq = this.#seq + 1;
+    this.queue.push({
+      at,
+      seq,
+      to: MANY,
+      inc: 0,
+      what,
+      data,
+      cause,
+      root,
+      from: from.id,
+      bounce: undefined,
+    });
+    if (root !== 0) this.#caused++;
+    for (const to of actors) {
+      this.trace.add({ seq: ++this.#seq, cause, root, from: from.id, to }, this.#now, at, trace);
+    }
   }
 
   /** Whether nothing gets through between two processes now, in one direction at least. */
@@ -234,10 +268,7 @@ export class Simulation {
 
   /** Closes the connection between two processes and drops its undelivered messages. */
   hangUp(a: Actor, b: Actor): void {
-    if (this.network.perfect) return;
-    for (const key of [keyOf(a.mailbox, b.mailbox, TCP), keyOf(b.mailbox, a.mailbox, TCP)]) {
-      this.#drop(this.network.connections.close(key));
-    }
+    if (!this.network.perfect) this.#lossy.hangUp(a.mailbox, b.mailbox);
   }
 
   /** Notes work done in the present step (a decision, a pulled image) in the trace. */
@@ -290,6 +321,7 @@ export class Simulation {
 
   /** Begins a user's command and returns its root, which applies until the next step. */
   command(): number {
+    this.backlogs.flush();
     this.#saves.close(this.#actors);
     const id = ++this.#seq;
     this.#current = NOTHING;
@@ -309,10 +341,16 @@ export class Simulation {
     this.#now = e.at;
     this.#steps++;
     if (e.to === RETRY) {
-      this.#retry(e.what, e.seq);
+      this.#lossy.retry(e.what, e.seq);
       return true;
     }
     if (e.root !== 0) this.#caused--;
+    if (e.to === MANY) this.backlogs.deliver(e);
+    else this.#handle(e);
+    return true;
+  }
+
+  #handle(e: SimEvent): void {
     const mailbox = this.#mailboxes[e.to]!;
     this.#current = e;
     this.#cause = e.seq;
@@ -321,6 +359,7 @@ export class Simulation {
     else {
       if (this.#saves.isOpen(e.to)) this.#saves.touch(this.#actors[e.to]!);
       try {
+        mailbox.catchUp();
         mailbox.call(e.what, e.data, e);
       } catch (error) {
         this.faults.push({ event: e, error, survived: false });
@@ -328,7 +367,6 @@ export class Simulation {
     }
     this.#cause = 0;
     this.#root = 0;
-    return true;
   }
 
   /** Runs all entries up to and including a time, and sets the clock to it. */
@@ -354,6 +392,7 @@ export class Simulation {
    * is copied only just before it changes.
    */
   keyframe(): Keyframe {
+    this.backlogs.flush();
     return {
       now: this.#now,
       seq: this.#seq,
@@ -371,6 +410,7 @@ export class Simulation {
    * parts that the keyframe lacks because another version saved it.
    */
   load(k: Keyframe): readonly Actor[] {
+    this.backlogs.flush();
     this.#saves.close(this.#actors);
     this.#now = k.now;
     this.#seq = k.seq;
@@ -392,9 +432,10 @@ export class Simulation {
 
   /** The state hash: clock, queue, random generator, Links and every component's state. */
   hash(): string {
+    this.backlogs.flush();
     let h: Hash = chain(hashValue(this.#now), hashValue(this.prng.save()));
     h = chain(h, hashValue(this.#seq));
-    for (const e of this.queue.sorted()) h = chain(h, hashValue(e));
+    for (const e of this.queue.sorted().flatMap(plainEntries)) h = chain(h, hashValue(e));
     h = chain(h, this.network.links.sum());
     h = chain(h, this.network.connections.sum());
     for (const a of this.#actors) {
@@ -417,71 +458,5 @@ export class Simulation {
     this.trace.add(present, this.#now, this.#now, { kind: 'lost', verb: e.what, object: '' });
     if (e.bounce === undefined || !from.up) return;
     actor.send(from, e.bounce, e.data);
-  }
-
-  /**
-   * Sends a message while some Links are not perfect, or were not until just now. `e.at` is when it
-   * leaves.
-   */
-  #carry(e: SimEvent, from: Mailbox, to: Mailbox, o: SendOptions | undefined): number {
-    const { connections } = this.network;
-    connections.settle(this.#now, this.network.links.size === 0);
-    const stream = o?.stream ?? TCP;
-    const key = keyOf(from, to, stream);
-    const machines = `${from.machine}>${to.machine}`;
-    const link = this.network.link(from.machine, to.machine);
-    const arrival = connections.arrival({ key, machines, link }, e.at, this.prng);
-    if (arrival >= 0) {
-      if (e.root !== 0) this.#caused++;
-      this.queue.push({ ...e, at: arrival });
-      if (o?.trace) this.trace.add(e, e.at, arrival, o.trace);
-      return e.seq;
-    }
-    if (o?.trace) this.trace.add(e, e.at, e.at, { ...o.trace, kind: 'lost' });
-    if (connections.broken(key)) return e.seq;
-    if (e.root !== 0) this.#caused++;
-    if (connections.keep(key, stream, { event: e, info: o?.trace })) this.#armRetry(key);
-    return e.seq;
-  }
-
-  #armRetry(key: string): void {
-    const { connections } = this.network;
-    const seq = ++this.#seq;
-    const at = this.#now + connections.pause(key, this.#now);
-    this.queue.push({ ...NOTHING, at, seq, to: RETRY, what: key });
-    connections.armed(key, seq);
-  }
-
-  /** Handles a retransmission timeout of a connection. */
-  #retry(key: string, timer: number): void {
-    const { connections } = this.network;
-    if (connections.timer(key) !== timer) return;
-    const { event } = connections.first(key)!;
-    const from = this.#actors[event.from]!.machine;
-    const to = this.#actors[event.to]!.machine;
-    const link = this.network.link(from, to);
-    const arrival = connections.retry(
-      { key, machines: `${from}>${to}`, link },
-      this.#now,
-      this.prng,
-    );
-    if (arrival >= 0) for (const u of connections.take(key)) this.#deliver(u, arrival);
-    else if (connections.broken(key)) this.#drop(connections.take(key));
-    else this.#armRetry(key);
-  }
-
-  #deliver({ event: e, info }: Unacked, at: SimTime): void {
-    this.queue.push({ ...e, at });
-    if (info) this.trace.add(e, this.#now, at, info);
-  }
-
-  #drop(unacked: readonly Unacked[]): void {
-    for (const u of unacked) if (u.event.root !== 0) this.#caused--;
-  }
-
-  /** Drops the unsent messages of a process whose machine lost power. */
-  #forgetUnsent(actor: Actor): void {
-    const { connections } = this.network;
-    for (const key of connections.from(actor.id)) this.#drop(connections.close(key));
   }
 }

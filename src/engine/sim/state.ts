@@ -28,7 +28,8 @@ function isAsIn(state: StateRecord, saved: SavedState): boolean {
  */
 export function saveState(state: StateRecord, last?: SavedState): SavedState {
   if (last && isAsIn(state, last)) return last;
-  const out: Record<string, unknown> = {};
+  // A copy has a compact layout; an object that grows by computed keys becomes a hash table.
+  const out = { ...state };
   for (const k in state) out[k] = presentOf(state[k]);
   return out;
 }

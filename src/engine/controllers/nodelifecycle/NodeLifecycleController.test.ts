@@ -64,6 +64,28 @@ describe('a node that falls silent', () => {
     expect(c.sim.faults).toEqual([]);
   });
 
+  it('[NL1] accepts the response to a stored request that has one Pod instead of a list', () => {
+    const c = booted(33);
+    const path = '/api/v1/namespaces/default';
+    const body = {
+      metadata: { name: 'web' },
+      spec: { containers: [{ name: 'web', image: 'nginx' }] },
+    };
+    const pod = c.kubectl.ask({ method: 'POST', path: `${path}/pods`, body }).response.body;
+    const step = { key: 'lost worker-2', response: { code: 200, body: pod }, data: pod };
+    c.sim
+      .find('cp-1/kube-controller-manager')!
+      .after(0, 'node-lifecycle-controller.podMarked', step);
+    c.sim.runUntil(c.sim.now + SECOND);
+    expect(c.sim.faults).toEqual([]);
+    const query = { fieldSelector: 'reason=NodeNotReady' };
+    expect(
+      c.kubectl.ask({ method: 'GET', path: `${path}/events`, query }).response.body,
+    ).toMatchObject({
+      items: [{ involvedObject: { kind: 'Pod', name: 'web' } }],
+    });
+  });
+
   it('[PG1] Pods of a deleted node go after the quarantine of 40 s', () => {
     const c = booted(32);
     const web = {

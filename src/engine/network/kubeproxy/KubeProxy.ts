@@ -4,7 +4,6 @@ import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts'
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
 import type { ProxiedPort } from '../../proxy/model/ProxyTracker.ts';
-import type { SyncDone } from '../../proxy/written/writtenBySync.ts';
 import type { ProxyConfig } from '../../proxy/model/ProxyConfig.ts';
 import type { ProxyHealthFacts } from '../../proxy/model/proxyHealth.ts';
 import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
@@ -15,6 +14,7 @@ import type { Kernel } from '../kernel/Kernel.ts';
 import type { Leftover, NodeRules, ProxyMode } from '../kernel/NodeRules.ts';
 import { leftoverOf, rulesCount } from '../kernel/NodeRules.ts';
 import { MEASURED_SYNCS, syncMs } from '../latency/syncCosts.ts';
+import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
 import { HealthPorts } from './HealthPorts.ts';
 import type { ProxyFile } from './readProxyFile.ts';
 import { readProxyFile } from './readProxyFile.ts';
@@ -24,8 +24,10 @@ import type { UserspaceMode } from './UserspaceMode.ts';
 import { MODE_RULES } from './modeRules.ts';
 import type { RuleSource } from './RuleSource.ts';
 import { NO_USERSPACE, sharedList } from './RuleSource.ts';
-import { portsText, serviceNames, servicesOfChange } from './servicePorts.ts';
+import { portsText, serviceNames, servicesOfChange, servicesOfChanges } from './servicePorts.ts';
 import { healthCheckedPorts, udpPorts } from './sourceRules.ts';
+import type { SyncNote } from './syncHistory.ts';
+import { withSync } from './syncHistory.ts';
 
 /** KubeProxyConfiguration minSyncPeriod of each mode. Models: pkg/proxy/apis/config/v1alpha1/defaults.go */
 const MIN_SYNC_US: Readonly<Record<ProxyMode, number>> = {
@@ -50,18 +52,7 @@ const ZONE = 'topology.kubernetes.io/zone';
 /** Name of the index of slices by their Service. */
 export const BY_SERVICE = 'service';
 
-/** Number of syncs kept in the history. */
-const SYNCS_MAX = 10;
-
-/** A completed sync and its inputs. */
-export interface SyncNote extends SyncDone {
-  /** Time at which it took effect, and its duration, in µs. */
-  readonly at: number;
-  readonly us: number;
-  readonly full: boolean;
-  /** The number of Services of a sync that wrote a `RuleSource`; its ports are then empty. */
-  readonly services?: number;
-}
+const NO_PORTS: readonly ProxiedPort[] = [];
 
 /** Dependencies of a proxier. */
 export interface KubeProxyOptions {
@@ -159,6 +150,10 @@ export class KubeProxy implements Part {
       update: (old, s) => this.#onSlice(old, s),
       delete: (s) => this.#onSlice(s, undefined),
     });
+    slices.onBatch({
+      canWait: () => this.#isSyncAhead(),
+      handle: (changes) => this.#addChanged(servicesOfChanges(changes)),
+    });
     node.onEvent({
       add: (n) => this.#onNode(undefined, n),
       update: (old, n) => this.#onNode(old, n),
@@ -179,7 +174,7 @@ export class KubeProxy implements Part {
   onStart(): void {
     const s = this.state;
     this.#readFile();
-    s.changed.clear();
+    s.changed.load(UNCHANGED);
     s.full = true;
     s.endedAt = this.#actor.now - SECOND;
     s.runAt = 0;
@@ -262,8 +257,19 @@ export class KubeProxy implements Part {
   }
 
   #touch(service: string): void {
-    if (!this.state.changed.has(service)) this.state.changed.set(service, true);
+    this.#addChanged([service]);
     this.#ask();
+  }
+
+  #addChanged(services: readonly string[]): void {
+    const { changed } = this.state;
+    changed.load(withChanged(changed.snap(), ...services));
+  }
+
+  /** Whether a further change would only add its Service to those of the next sync. */
+  #isSyncAhead(): boolean {
+    const { mode, pendingSince, busy, runAt } = this.state;
+    return mode !== 'userspace' && pendingSince !== 0 && (busy || runAt > 0);
   }
 
   /**
@@ -313,7 +319,7 @@ export class KubeProxy implements Part {
     const s = this.state;
     if (s.pendingSince === 0) s.pendingSince = this.#actor.now;
     const { services, slices } = this.#o;
-    if (!services.synced || !slices.synced || s.busy || s.runAt > 0) return;
+    if (s.busy || s.runAt > 0 || !services.synced || !slices.synced) return;
     s.runAt = Math.max(this.#actor.now, s.endedAt + MIN_SYNC_US[s.mode]);
     this.#actor.at(s.runAt, 'proxier.run', s.runAt);
   }
@@ -332,8 +338,8 @@ export class KubeProxy implements Part {
     s.writesFull = s.full || s.mode === 'ipvs' || s.mode === 'userspace';
     const { services, runs } = this.#o.onDemand ? this.#prepareSource() : this.#prepareRules();
     s.begunAt = this.#actor.now;
-    s.due = s.full ? null : s.changed.keys();
-    s.changed.clear();
+    s.due = s.full ? null : changedKeys(s.changed.snap());
+    s.changed.load(UNCHANGED);
     s.full = false;
     // ipvs recomputes everything each time, but writes only the differences to the kernel.
     const anew = s.mode === 'ipvs' ? this.#o.kernel().mode !== 'ipvs' : s.writesFull;
@@ -411,7 +417,7 @@ export class KubeProxy implements Part {
     else s.partialSyncs++;
     const kernel = this.#o.kernel();
     if (s.rules && s.ports) {
-      s.syncs = [...s.syncs, this.#note(s.rules, s.ports)].slice(-SYNCS_MAX);
+      this.#addSync(s.rules.mode, s.ports);
       s.inForce = s.ports;
       s.replaced = kernel.state.rules;
       kernel.write(s.rules);
@@ -429,7 +435,7 @@ export class KubeProxy implements Part {
   #writeSource(source: RuleSource, kernel: Kernel): void {
     const s = this.state;
     const services = source.services.length;
-    s.syncs = [...s.syncs, { ...this.#note(source, s.inForce), services }].slice(-SYNCS_MAX);
+    this.#addSync(source.mode, NO_PORTS, services);
     s.source = undefined;
     s.replacedSource = kernel.state.source;
     kernel.writeSource(source);
@@ -438,11 +444,21 @@ export class KubeProxy implements Part {
     this.#tell(source.mode, services);
   }
 
-  #note({ mode }: NodeRules | RuleSource, ports: readonly ProxiedPort[]): SyncNote {
-    const { endedAt, begunAt, writesFull: full, due, inForce } = this.state;
-    const before = this.#o.kernel().state.rules?.mode === mode ? inForce : [];
-    const went = { mode, before, ports, ...(due ? { changed: due } : {}) };
-    return { ...went, at: endedAt, us: endedAt - begunAt, full };
+  #addSync(mode: ProxyMode, ports: readonly ProxiedPort[], services?: number): void {
+    const s = this.state;
+    const { endedAt: at, writesFull: full } = s;
+    const before = this.#o.kernel().state.rules?.mode === mode ? s.inForce : NO_PORTS;
+    const changed = s.due ?? undefined;
+    s.syncs = withSync(s.syncs, {
+      mode,
+      before,
+      ports,
+      changed,
+      at,
+      us: at - s.begunAt,
+      full,
+      services,
+    });
   }
 
   #tell(mode: ProxyMode, num: number): void {

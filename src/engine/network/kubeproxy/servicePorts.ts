@@ -4,6 +4,8 @@ import { servicePortsOf } from '../../proxy/model/ServicePortInfo.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import { serviceOfSlice } from '../../proxy/model/EndpointInfo.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
+import type { Transition } from '../../client/SharedCache.ts';
+import { sharedResult } from '../../sim/sharedResult.ts';
 
 const NO_SERVICE: Service = {};
 const texts = new WeakMap<Service, string>();
@@ -28,15 +30,16 @@ export function serviceNames(services: readonly Service[]): (t: Tuple) => string
     names.get(`${protocol} ${hostPort(dst, dport)}`) ?? names.get(`${protocol} ${dport}`) ?? '';
 }
 
-let last: { old?: EndpointSlice; now?: EndpointSlice; services: readonly string[] } = {
-  services: [],
-};
-
-/** Returns the Services that a slice's change concerns; computed once for all nodes in a row. */
-export function servicesOfChange(old?: EndpointSlice, now?: EndpointSlice): readonly string[] {
-  if (last.old !== old || last.now !== now) {
+/** Returns the Services that a slice's change concerns. */
+export const servicesOfChange = sharedResult(
+  (old?: EndpointSlice, now?: EndpointSlice): readonly string[] => {
     const keys = [old, now].map((s) => (s?.addressType === 'IPv4' ? serviceOfSlice(s) : ''));
-    last = { old, now, services: [...new Set(keys)].filter((key) => key !== '') };
-  }
-  return last.services;
-}
+    return [...new Set(keys)].filter((key) => key !== '');
+  },
+);
+
+/** Returns the Services that several changes concern. */
+export const servicesOfChanges = sharedResult(
+  (changes: readonly Transition<EndpointSlice>[]): readonly string[] =>
+    changes.flatMap(({ old, now }) => servicesOfChange(old, now)),
+);

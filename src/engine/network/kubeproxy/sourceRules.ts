@@ -124,6 +124,7 @@ export function healthCheckedPorts({
   zone,
 }: RuleSource): readonly ProxiedPort[] {
   const { keys, positions } = indexOf(services);
+  if (!positions.has('health')) return [];
   const node = config.nodeName;
   return [...new Set(positions.get('health'))].flatMap((i) => {
     const own = (slicesByService(slices).get(keys[i]!) ?? []).flatMap((s) => localSlices(s, node));
