@@ -1,6 +1,6 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { axeFor } from './fixtures/axeFor.ts';
 import { test } from './fixtures/test.ts';
 
 test.use({ idleLoads: 'none' });
@@ -40,7 +40,7 @@ for (const [lang, leads, gap, lost] of LANGUAGES) {
     await page.locator(`[data-id="cut/${second}"]`).click();
     await advance(page, '4s');
     await expect(page.locator('[data-id="region/quorum"]')).toContainText(lost);
-    const barriers = await new AxeBuilder({ page }).include('.cplane').analyze();
+    const barriers = await (await axeFor(page, '.cplane')).analyze();
     expect(barriers.violations.map((v) => `${v.id}: ${v.nodes[0]?.html}`)).toEqual([]);
     await page.locator(`[data-id="start/${first}"]`).click();
     await advance(page, '10s');

@@ -37,9 +37,10 @@ export class WatcherGroups {
     if (ids.length - from < GROUP_MIN || !sharing.on || !this.#server.sim.network.perfect)
       return undefined;
     const { view } = this.#member(ids[from]!);
+    if (view === '') return undefined;
     const actors: number[] = [];
     const calls: number[] = [];
-    for (let i = from; view !== '' && i < ids.length; i++) {
+    for (let i = from; i < ids.length; i++) {
       const member = this.#member(ids[i]!);
       if (member.view !== view || revision <= member.after) break;
       // The next comparison is then one of references.

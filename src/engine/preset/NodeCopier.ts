@@ -4,7 +4,7 @@ import { ZONE_LABEL } from '../api/machines.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
 import { newUid } from '../apiserver/strategy/newName.ts';
-import type { Watcher } from '../apiserver/Watchers.ts';
+import type { Watcher } from '../apiserver/Watcher.ts';
 import { ApiClient } from '../client/ApiClient.ts';
 import type { Cluster } from '../Cluster.ts';
 import { cidrSet, pieceAt } from '../controllers/nodeipam/cidrSet.ts';
