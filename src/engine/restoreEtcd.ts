@@ -9,7 +9,7 @@ import {
   snapshotText,
 } from './api/etcdFiles.ts';
 import { AREA } from './kubelet/runtime/files/Disk.ts';
-import { fileNode } from './kubelet/runtime/files/FileTree.ts';
+import { fileNode } from './shell/fileNodes.ts';
 import type { MachineFiles } from './kubelet/runtime/files/MachineFiles.ts';
 
 /** Holds the path of the data directory in use, once that has changed. */

@@ -115,3 +115,8 @@ export type DockerCall =
       /** A `SessionInput`. */
       readonly input: object;
     });
+
+/** Returns the size of an image with its base, in bytes. */
+export function sizeOf({ history }: Pick<BuiltImage, 'history'>): number {
+  return history.reduce((sum, { bytes }) => sum + bytes, 0);
+}

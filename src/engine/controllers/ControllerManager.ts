@@ -89,11 +89,6 @@ export class ControllerManager extends Actor implements Part {
     this.state.working = false;
   }
 
-  /** An older snapshot lacks the state of controllers that were added since. */
-  rebuild(): void {
-    if (this.state.working) for (const c of this.#controllers) c.state.active = true;
-  }
-
   #informersFilled(): void {
     if (this.#informers.synced) this.after(START_US, 'manager.begin', undefined);
   }

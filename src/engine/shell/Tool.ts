@@ -40,6 +40,8 @@ export interface ChildOptions {
   readonly env?: Environment;
   /** Its whole standard input. */
   readonly stdin?: string;
+  /** Its standard output becomes the parent's input, as with `openInput`. */
+  readonly captures?: boolean;
 }
 
 /** The system calls of a process during one step. `S` is the state that it keeps between steps. */

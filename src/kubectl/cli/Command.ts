@@ -3,6 +3,7 @@ import type { Transport } from '../client/Transport.ts';
 import type { Flags, FlagTable } from './flags.ts';
 import type { ConfigFile } from './ConfigFile.ts';
 import type { LocalPorts } from '../client/LocalPorts.ts';
+import type { Files } from '../../engine/shell/Files.ts';
 
 /** kubectl's environment: its identity, transport and output streams. */
 export interface Env {
@@ -20,6 +21,8 @@ export interface Env {
   readonly readFile?: (path: string) => string | undefined;
   /** Returns the sorted names in a directory; undefined for any other path. */
   readonly listFiles?: (path: string) => readonly string[] | undefined;
+  /** The terminal's file system. */
+  readonly files?: Files;
   /** Writes a file and creates its directories. */
   readonly writeFile?: (path: string, text: string) => void;
   /** Environment variables. */

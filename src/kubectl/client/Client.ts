@@ -2,7 +2,7 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { KubectlError, StatusError } from './errors.ts';
 import type { StatusBody } from './errors.ts';
-import { pathOf } from './paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 import type { KubeRequest, KubeResponse, KubeWatchEvent, Transport } from './Transport.ts';
 import { untilAborted } from './untilAborted.ts';
 

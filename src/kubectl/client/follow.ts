@@ -3,7 +3,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { StatusError } from './errors.ts';
 import type { StatusBody } from './errors.ts';
-import { pathOf } from './paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 
 const SECOND_US = 1_000_000;
 

@@ -10,6 +10,7 @@ import type { DockerRun } from './DockerRun.ts';
 import { call, ignoreRefusal, parsePairs } from './DockerRun.ts';
 import { ensureImage } from './images.ts';
 import { runProcess } from './running.ts';
+import { directoryNode } from '../../engine/shell/fileNodes.ts';
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -76,19 +77,11 @@ export class Builder {
     return this.#commit(instruction, IDLE, async (ref) => {
       if (name !== 'WORKDIR') return;
       const path = this.#stage.config.workingDir;
-      const directory = {
-        kind: 'directory',
-        text: '',
-        mode: 0o755,
-        uid: 0,
-        gid: 0,
-        modifiedAt: 0,
-      } as const;
       await call(this.#run, 'write', {
         ref,
         path,
         name: '',
-        files: { '': directory },
+        files: { '': directoryNode() },
         owner: this.#stage.config.user,
       });
     });

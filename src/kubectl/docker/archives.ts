@@ -8,6 +8,7 @@ import { parseOptions } from '../../engine/shell/tools/options.ts';
 import type { DockerRun, DockerVerb } from './DockerRun.ts';
 import { call, counted, DaemonError } from './DockerRun.ts';
 import { ensureImage, tagImage } from './images.ts';
+import { fileNode } from '../../engine/shell/fileNodes.ts';
 
 /** The only member of the archive of `save`. */
 const MANIFEST = 'manifest.json';
@@ -71,15 +72,7 @@ export const save: DockerVerb = async (run) => {
     const RepoTags = tags.filter((tag) => `/${tag}:`.includes(`/${ref}:`));
     saved.push({ RepoTags, Image: await call(run, 'save', { ref }) });
   }
-  const node = {
-    kind: 'file',
-    text: JSON.stringify(saved),
-    mode: 0o644,
-    uid: 0,
-    gid: 0,
-    modifiedAt: 0,
-  } as const;
-  emit(run, o.value('o'), [{ path: MANIFEST, node }]);
+  emit(run, o.value('o'), [{ path: MANIFEST, node: fileNode(JSON.stringify(saved)) }]);
   run.err('not modelled: the formats of Docker and OCI; this archive can be loaded only here\n');
 };
 

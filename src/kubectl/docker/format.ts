@@ -1,6 +1,6 @@
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
-import { tabbed } from '../print/tabWriter.ts';
+import { tabbed } from '../../engine/api/print/tabWriter.ts';
 import { GoTemplate, TemplateSet } from '../print/template/GoTemplate.ts';
 import { fixed } from '../print/template/templateFunctions.ts';
 import type { DockerRun } from './DockerRun.ts';

@@ -5,6 +5,7 @@ import type { DockerRun, DockerVerb } from './DockerRun.ts';
 import { call, counted, forEachRef, ignoreRefusal, report } from './DockerRun.ts';
 import { printRows, shortId, shownName, since, sizeText } from './format.ts';
 import { isLoggedIn, registryOf } from './login.ts';
+import { sizeOf } from '../../engine/api/DockerCall.ts';
 
 const PUSH_HINT = `hint: "minikube image load NAME" gives an image to the nodes. For a registry, run
   docker run -d -p 5000:5000 registry:3
@@ -12,11 +13,6 @@ and tag the image as localhost:5000/NAME.
 `;
 
 const ONE_LAYER = 'not modelled: the layers of the base image; it is shown as one\n';
-
-/** Returns the size of an image. */
-export function bytesOf({ history }: ImageRow): number {
-  return history.reduce((sum, { bytes }) => sum + bytes, 0);
-}
 
 async function pullImage(run: DockerRun, ref: string) {
   const pulled = await call(run, 'pull', { ref, hasCredentials: isLoggedIn(run, ref) });
@@ -72,7 +68,7 @@ export const IMAGE_VERBS: Readonly<Record<string, DockerVerb>> = {
         );
         const CreatedSince = image.createdAt ? `${since(run, image.createdAt)} ago` : 'N/A';
         return isWanted
-          ? { Repository, Tag, ID: shortId(image.id), CreatedSince, Size: sizeText(bytesOf(image)) }
+          ? { Repository, Tag, ID: shortId(image.id), CreatedSince, Size: sizeText(sizeOf(image)) }
           : [];
       }),
     );
@@ -142,7 +138,7 @@ export const IMAGE_VERBS: Readonly<Record<string, DockerVerb>> = {
         `${i < layers.length - 1 ? '├' : '└'}── Size: ${sizeText(bytes).padStart(7)} ${by}\n`,
     );
     run.out(
-      `Image ID: ${shortId(image.id)}\nTags:     [${image.tags.join(' ')}]\nSize:     ${sizeText(bytesOf(image))}\nImage Layers\n${lines.join('')}`,
+      `Image ID: ${shortId(image.id)}\nTags:     [${image.tags.join(' ')}]\nSize:     ${sizeText(sizeOf(image))}\nImage Layers\n${lines.join('')}`,
     );
     run.err(ONE_LAYER);
   },

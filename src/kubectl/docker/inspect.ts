@@ -5,7 +5,7 @@ import { rfc3339Micro } from '../../engine/sim/rfc3339.ts';
 import type { DockerRun, DockerVerb } from './DockerRun.ts';
 import { call, counted, forEachRef, ignoreRefusal } from './DockerRun.ts';
 import { formatted, shownName } from './format.ts';
-import { bytesOf } from './images.ts';
+import { sizeOf } from '../../engine/api/DockerCall.ts';
 
 function configJson({ user, exposed, env, entrypoint, cmd, workingDir, labels }: ImageConfig) {
   return {
@@ -28,7 +28,7 @@ const DESCRIBE = {
       Config: configJson(image.config),
       Architecture: 'amd64',
       Os: 'linux',
-      Size: bytesOf(image),
+      Size: sizeOf(image),
     };
   },
   async container(run: DockerRun, ref: string): Promise<object> {
@@ -42,6 +42,7 @@ const DESCRIBE = {
       State: { Status: c.state, Running: c.state === 'running', ExitCode: c.exitCode },
       Image: `sha256:${c.imageId}`,
       Name: run.isPodman ? c.name : `/${c.name}`,
+      HostConfig: { PortBindings: Object.fromEntries(ports) },
       Config: { ...configJson(c.config), Image: c.image },
       NetworkSettings: {
         Ports: Object.fromEntries(ports),

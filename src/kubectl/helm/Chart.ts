@@ -4,6 +4,7 @@ import type { Env } from '../cli/Command.ts';
 import type { Json } from '../print/read.ts';
 import { textAt } from '../print/read.ts';
 import { parseValues } from './values.ts';
+import { readTree } from '../../engine/shell/fileSets.ts';
 
 /** Why charts cannot come from a repository, and what to do instead. */
 export const NO_NETWORK = `not modelled: chart repositories; this page reaches no network.
@@ -18,22 +19,13 @@ export interface Chart {
   readonly files: ReadonlyMap<string, string>;
 }
 
-function filesBelow(
-  env: Env,
-  root: string,
-  directory = '',
-): readonly (readonly [string, string])[] {
-  return (env.listFiles?.(`${root}/${directory}`) ?? []).flatMap((name) => {
-    if (name.startsWith('.')) return [];
-    const text = env.readFile?.(`${root}/${directory}${name}`);
-    return text === undefined
-      ? filesBelow(env, root, `${directory}${name}/`)
-      : [[directory + name, text]];
-  });
-}
-
 function chartFiles(env: Env, path: string): readonly (readonly [string, string])[] {
-  if (env.listFiles?.(path)) return filesBelow(env, path);
+  if (env.files?.find(path)?.kind === 'directory') {
+    return Object.keys(readTree(env.files, path, (key) => !key.includes('/.'))).flatMap((key) => {
+      const text = env.readFile?.(path + key);
+      return text === undefined ? [] : [[key.slice(1), text] as const];
+    });
+  }
   const archive = env.readFile?.(path);
   if (archive === undefined)
     throw new Error(/^\w.*\/./.test(path) ? NO_NETWORK : `path "${path}" not found`);

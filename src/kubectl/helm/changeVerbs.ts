@@ -122,6 +122,8 @@ async function rollback(c: Invocation): Promise<void> {
 
 async function uninstall(c: Invocation): Promise<void> {
   for (const name of [c.args[0], ...c.args.slice(1)]) {
+    if (name && c.flags.bool('ignore-not-found') && (await readReleases(c, name)).length === 0)
+      continue;
     const history = await historyOf(c, name);
     await removeObjects(c, history);
     if (c.flags.bool('keep-history'))
@@ -147,5 +149,12 @@ export const CHANGE_VERBS: Readonly<Record<string, Command>> = {
     run: installOrUpgrade,
   },
   rollback: { flags: APPLY_FLAGS, run: rollback },
-  uninstall: { flags: { ...WAIT_FLAGS, 'keep-history': { type: 'bool' } }, run: uninstall },
+  uninstall: {
+    flags: {
+      ...WAIT_FLAGS,
+      'ignore-not-found': { type: 'bool' },
+      'keep-history': { type: 'bool' },
+    },
+    run: uninstall,
+  },
 };

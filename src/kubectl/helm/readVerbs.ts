@@ -1,6 +1,6 @@
 import type { Command, Invocation } from '../cli/Command.ts';
 import type { FlagTable } from '../cli/flags.ts';
-import { goYaml } from '../print/goYaml.ts';
+import { goYaml } from '../../engine/api/print/goYaml.ts';
 import { textAt } from '../print/read.ts';
 import { chartTitle } from './Chart.ts';
 import type { Release } from './Release.ts';

@@ -8,7 +8,7 @@ import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import type { Env } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
 import { readManifest } from '../manifest/readManifest.ts';
-import { goYaml } from '../print/goYaml.ts';
+import { goYaml } from '../../engine/api/print/goYaml.ts';
 import type { Json } from '../print/read.ts';
 import { listAt, mapAt, maybeMap, textAt, textsAt } from '../print/read.ts';
 import { contentHash } from '../resources/contentHash.ts';

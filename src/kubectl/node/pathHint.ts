@@ -1,4 +1,6 @@
 import type { ToolContext } from '../../engine/shell/Tool.ts';
+import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
+import { absolutePath, dirName, isWithin } from '../../engine/shell/paths.ts';
 
 const FILE_TOOLS = /^(?:cat|ls|less|head|tail|find|grep|cp|mv|mkdir|tee|openssl)$/;
 
@@ -25,11 +27,20 @@ const PORTABLE_TOOLS =
 const OF_KUBEADM = /^\/(?:etc\/kubernetes|var\/lib\/(?:kubelet|etcd))/;
 
 /** Returns whether a program outside of `ssh` names files that kubeadm installs, and none of its own machine. */
-export function needsNodeFiles({ name, args, files }: ToolContext): boolean {
-  if (
-    !PORTABLE_TOOLS.test(name) ||
-    !args.some((path) => OF_KUBEADM.test(path) && !files.find(path))
-  )
-    return false;
-  return args.every((path) => files.find(path)?.kind !== 'file');
+export function needsNodeFiles(c: ToolContext): boolean {
+  const { name, args, files, cwd } = c;
+  if (!PORTABLE_TOOLS.test(name)) return false;
+  const own = (path: string) =>
+    isNodeCopy(absolutePath(cwd, path)) ? undefined : files.find(path);
+  const isInside = isNodeCopy(cwd) && c.isTerminal(0) && args.some((word) => !word.startsWith('-'));
+  const listsHere = isNodeCopy(cwd) && /^(?:ls|find|tree)$/.test(name);
+  return (
+    (isInside || listsHere || args.some((path) => OF_KUBEADM.test(path) && !own(path))) &&
+    args.every((path) => own(path)?.kind !== 'file')
+  );
+}
+
+/** Returns whether a path of the terminal only represents that of the first node; see `WorkstationFiles`. */
+export function isNodeCopy(path: string): boolean {
+  return path === dirName(MANIFEST_FOLDER) || isWithin(path, MANIFEST_FOLDER);
 }

@@ -1,5 +1,5 @@
 import { KubectlError } from '../client/errors.ts';
-import { JsonPath } from './jsonPath.ts';
+import { JsonPath } from '../../engine/api/print/jsonPath.ts';
 
 /** One column of `-o custom-columns`. */
 interface Column {

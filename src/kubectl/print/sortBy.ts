@@ -2,7 +2,7 @@ import { canonicalQuantity, compareQuantities } from '../../engine/api/quantity.
 import { KubectlError, quoted } from '../client/errors.ts';
 import { relaxedPath } from './customColumns.ts';
 import { goSort } from './goSort.ts';
-import { JsonPath } from './jsonPath.ts';
+import { JsonPath } from '../../engine/api/print/jsonPath.ts';
 
 /** Sorts objects by `--sort-by`; keeps their order without it. */
 export function sortObjects<T>(objects: readonly T[], path: string): readonly T[] {

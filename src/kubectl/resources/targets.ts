@@ -2,7 +2,7 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { hasReason, KubectlError } from '../client/errors.ts';
-import { pathOf } from '../client/paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 import type { Info, Unusable } from '../manifest/manifestObjects.ts';
 import { allKinds, findKind, kindNamed, noSuchType } from './resourceTypes.ts';
 import { namesFiles, readFiles } from './readFiles.ts';

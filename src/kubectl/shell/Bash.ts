@@ -11,7 +11,7 @@ import { AsyncPrograms } from './AsyncPrograms.ts';
 import { HOME } from './HomeFiles.ts';
 import { terminalTools } from './terminalTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
-import { needsNodeFiles, pathHint } from '../node/pathHint.ts';
+import { isNodeCopy, needsNodeFiles, pathHint } from '../node/pathHint.ts';
 import { FIRST_NODE, firstNodeHint } from '../node/nodeTools.ts';
 import { shellWord } from '../../engine/shell/text/escapes.ts';
 
@@ -187,8 +187,21 @@ export class Bash {
       for (const path of paths) files.discover?.(absolutePath(c.cwd, path));
       if (c.state === undefined && !node && needsNodeFiles(c)) {
         c.err(firstNodeHint(c.name));
-        const words = c.args.map((word) => (/^\/[\w./*-]+$/.test(word) ? word : shellWord(word)));
-        return c.exec(['ssh', ...(c.name === 'tee' ? [] : ['-n']), FIRST_NODE, c.name, ...words]);
+        const words = c.args.map((word) =>
+          /^(?:\/[\w./*-]+|\*[\w.]*)$/.test(word) ? word : shellWord(word),
+        );
+        const cd = isNodeCopy(c.cwd) ? [`cd ${shellWord(c.cwd)};`] : [];
+        // The program can change these files on the node.
+        for (const path of /^(?:rm|mv|sed|vim?|nano)$/.test(c.name) ? c.args : [])
+          if (c.files.find(path)?.kind === 'file') c.files.remove(path);
+        return c.exec([
+          'ssh',
+          ...(c.name === 'tee' ? [] : ['-n']),
+          FIRST_NODE,
+          ...cd,
+          c.name,
+          ...words,
+        ]);
       }
       if (c.state === undefined) c.err(pathHint(c, node !== undefined));
       return tool(c);

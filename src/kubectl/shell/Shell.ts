@@ -5,16 +5,17 @@ import { ownConfig } from '../cli/kubeconfig.ts';
 import { LocalPorts } from '../client/LocalPorts.ts';
 import type { Transport } from '../client/Transport.ts';
 import { untilAborted } from '../client/untilAborted.ts';
-import { goYaml } from '../print/goYaml.ts';
+import { goYaml } from '../../engine/api/print/goYaml.ts';
 import { textAt } from '../print/read.ts';
 import { Bash } from './Bash.ts';
 import type { Clusters } from './Clusters.ts';
 import { completeLine } from './completeLine.ts';
 import type { Completions } from './completions.ts';
 import type { ShellFiles } from './HomeFiles.ts';
-import { HOME, HomeFiles } from './HomeFiles.ts';
+import { HOME } from './HomeFiles.ts';
 import { pageConfig } from './pageConfig.ts';
 import type { LoginShell, ShellIo, Workstation } from './Workstation.ts';
+import { WorkstationFiles } from '../node/WorkstationFiles.ts';
 
 /** What a shell has besides its way to the API. */
 interface Surroundings {
@@ -71,7 +72,9 @@ export class Shell {
       clusters,
       history,
       ports: new LocalPorts(),
-      files: new HomeFiles(around.files, transport.now()),
+      files: new WorkstationFiles(around.files, transport.now(), clusters?.order, (text) =>
+        this.#output('stderr', text),
+      ),
     };
     for (const [name, text] of shared && !shared.node ? [] : Object.entries(ETC))
       this.#workstation.files.provide(`/etc/${name}`, text);

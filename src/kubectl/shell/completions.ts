@@ -2,11 +2,11 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import { KINDS } from '../../engine/api/kinds.ts';
 import type { Command, CommandGroup } from '../cli/Command.ts';
 import { GLOBAL_FLAGS } from '../cli/flags.ts';
-import { pathOf } from '../client/paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 import type { Transport } from '../client/Transport.ts';
 import { findKind } from '../resources/resourceTypes.ts';
 import { VERBS } from '../verbs/verbs.ts';
-import type { Table } from '../print/Table.ts';
+import type { Table } from '../../engine/api/print/Table.ts';
 import { TABLE_ACCEPT } from '../verbs/tableOptions.ts';
 
 /** The completions at the cursor. */

@@ -40,13 +40,14 @@ function inputOf(c: ToolContext): string {
 function fileAccess(
   c: ToolContext,
   w: Workstation,
-): Pick<Env, 'readFile' | 'listFiles' | 'writeFile'> {
+): Required<Pick<Env, 'files' | 'readFile' | 'listFiles' | 'writeFile'>> {
   const { cwd, user, now } = c;
   const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
   const pipes = new Map(
     c.args.flatMap((a) => a.match(/\/dev\/fd\/\d+$/) ?? []).map((p) => [p, c.files.read(p)]),
   );
   return {
+    files,
     readFile(path) {
       w.files.discover?.(absolutePath(cwd, path));
       return files.find(path)?.kind === 'file' ? files.read(path) : pipes.get(path);
@@ -92,9 +93,10 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       ask: (prompt, withdraw) => keyboard.ask(prompt, AbortSignal.any([io.signal, withdraw])),
       onInterrupt: (handler) => keyboard.onInterrupt(handler),
     };
+    const access = fileAccess(c, w);
     const env: Env = {
       ...io,
-      ...fileAccess(c, w),
+      ...access,
       ...(c.isTerminal(0) && keyboard.isForeground(c.pid) ? typed : {}),
       transport,
       config,
@@ -105,10 +107,9 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       execInControlPlane: (pod, command) => execInControlPlane(w, io, pod, command),
       pause: () => keyboard.pause(),
     };
-    const { args, name, cwd, user, now } = c;
+    const { args, name } = c;
     if (isDocker(c)) {
-      const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
-      const run = { ...env, args, files, isPodman: name === 'podman' };
+      const run = { ...env, args, files: access.files, isPodman: name === 'podman' };
       return import('../docker/docker.ts').then(({ docker }) => docker(run), unloaded);
     }
     if (name === 'helm')

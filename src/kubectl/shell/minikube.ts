@@ -53,6 +53,11 @@ minikube ssh [-n NODE] [COMMAND]               a shell on a node
 const NOT_MODELLED =
   'cache config cp dashboard image logs mount node pause podman-env stop unpause'.split(' ');
 
+const ADVICE: Readonly<Record<string, string>> = {
+  dashboard: "the page's map and inspector show the cluster",
+  stop: "the page's Pause stops the cluster's clock",
+};
+
 const HEAD =
   'Profile,Driver,Runtime,IP,Version,Status,Nodes,Active Profile,Active Kubecontext'.split(',');
 
@@ -140,7 +145,7 @@ export async function minikube(
   if (!run) {
     if (verb === 'help') env.out(HELP);
     else if (NOT_MODELLED.includes(verb) || verb in VERBS)
-      env.err(`not modelled: minikube ${verb}\n`);
+      env.err(`not modelled: minikube ${verb}${ADVICE[verb] ? ` (${ADVICE[verb]})` : ''}\n`);
     else env.err(`Error: unknown command "${verb}" for "minikube"\n`);
     return verb === 'help' ? 0 : 1;
   }

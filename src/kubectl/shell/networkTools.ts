@@ -11,6 +11,7 @@ import type { LocalServer } from '../client/LocalPorts.ts';
 import { apiServerAt } from '../verbs/portForward.ts';
 import { DOCKER_NODE } from '../../engine/api/DockerCall.ts';
 import { call, ignoreRefusal } from '../docker/DockerRun.ts';
+import { listAt, textAt } from '../print/read.ts';
 
 /** Where Pod and Service addresses and names can be used. */
 export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
@@ -20,6 +21,8 @@ const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1\]?)$/;
 
 /** The ranges of Services and Pods. */
 const INTERNAL = /^10\.(?:9[6-9]|10\d|11[01]|244)\./;
+
+const NODE_NAME = /^(?:cp|worker)-\d+$/;
 
 const NODE_PORTS = { first: 30_000, last: 32_767 };
 
@@ -57,7 +60,7 @@ async function fetchLocal(
   };
 }
 
-/** Forwards a request for localhost to a container of `docker run -p`, or to a NodePort as Docker Desktop does. */
+/** Forwards a request for localhost to a container of `docker run -p`, to a NodePort as Docker Desktop does, or to the host port 80 as kind does. */
 async function fetchPublished(w: Workstation, request: Addressed): Promise<Finding> {
   const local = { ip: '127.0.0.1', localIP: '127.0.0.1' };
   for (const { ip, ports } of (await call(w, 'containers', {}).catch(ignoreRefusal)) ?? []) {
@@ -78,7 +81,7 @@ async function fetchPublished(w: Workstation, request: Addressed): Promise<Findi
       outcome: finding.outcome === 'refused' ? 'reset' : finding.outcome,
     };
   }
-  if (request.port < NODE_PORTS.first || request.port > NODE_PORTS.last)
+  if (request.port !== 80 && (request.port < NODE_PORTS.first || request.port > NODE_PORTS.last))
     return { ...NO_TIMES, ...local, outcome: 'refused' };
   const own = request.kind === 'http' ? { address: local.ip } : { host: local.ip };
   return fetchRemote(w, { request: { ...request, ...own }, node: DOCKER_NODE, hosts: '' });
@@ -88,6 +91,15 @@ async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding>
   const answer = await w.transport.request({ method: 'POST', path: NETWORK_PATH, body });
   if (answer.code === 200) return answer.body as Finding;
   throw new ToolError(String(answer.body));
+}
+
+/** Sends a request to a node by its name, which `ssh` resolves too. */
+async function fetchFromNode(w: Workstation, task: TerminalTask, name: string): Promise<Finding> {
+  const { body } = await w.transport.request({ method: 'GET', path: `/api/v1/nodes/${name}` });
+  const ip = textAt(listAt(body, 'status.addresses')[0], 'address');
+  return ip
+    ? fetchRemote(w, { ...task, hosts: `${ip} ${name}\n` })
+    : { ...NO_TIMES, ip, outcome: 'not found' };
 }
 
 /** Sends an HTTPS request to the API server; without a token it is anonymous. */
@@ -119,6 +131,7 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
     : `https://${address}:6443` === w.config.server;
   if (isApi && 'tls' in request) return fetchLocal(w, request, apiServer(w));
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
+  if (NODE_NAME.test(address)) return fetchFromNode(w, { request, node, hosts }, address);
   const isName = !/^[\d.]+$/.test(address);
   if (node === '' && c.isTerminal(2) && (isName || INTERNAL.test(address))) {
     c.err(

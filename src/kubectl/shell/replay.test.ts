@@ -21,7 +21,10 @@ sleep 30
 for n in 1 2 3; do
   ssh cp-$n etcdctl --cacert a --cert b --key c get /registry/pods/default/loop --keys-only | grep loop
 done
-kubectl exec loop -- cat /a`;
+kubectl exec loop -- cat /a
+kubectl run client --image=bitnami/kubectl --command -- \\
+  awk 'BEGIN { while (system("sleep 1; kubectl get pods")) print ++n }'
+sleep 10`;
 
 it('[KC26] [KC27] reaches the same state after docker and a restore of three etcd members, one of them behind, by replay, seek and snapshot', async () => {
   const driver = bootDriver({ controlPlanes: 3, nodes: 1 });

@@ -48,7 +48,7 @@ async function replay(steps: readonly string[]): Promise<void> {
 }
 
 describe.each(readdirSync(FOLDER))(
-  '[KC11] [KC12] [KC13] [KC14] [KC20] [KC21] [KC22] [KC23] [KC24] [KC25] [AD32] [AD33] [AD34] [TK1] %s',
+  '[KC11] [KC12] [KC13] [KC14] [KC20] [KC21] [KC22] [KC23] [KC24] [KC25] [AD32] [AD33] [AD34] [TK1] [KC28] %s',
   (name) => {
     const sessions = readFileSync(join(FOLDER, name), 'utf8').split(/^## /m).slice(1);
     it.each(sessions.map((s) => [s.split('\n')[0], s.split(/^\$ /m).slice(1)]))('%s', (_, steps) =>

@@ -9,7 +9,7 @@ import type { ObjectPrinter } from '../print/objectPrinter.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { namesFiles, readFiles } from '../resources/readFiles.ts';
 import { LAST_APPLIED } from '../apply/lastApplied.ts';
-import { pathOf } from '../client/paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 import { deleteFirst } from './replace.ts';

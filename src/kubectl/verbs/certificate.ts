@@ -2,7 +2,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command } from '../cli/Command.ts';
 import { FILE_FLAGS, PRINT_FLAGS } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
-import { pathOf } from '../client/paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 import { listAt, mapAt } from '../print/read.ts';
 import { namesFiles } from '../resources/readFiles.ts';
 import { targetsOf } from '../resources/targets.ts';

@@ -7,7 +7,7 @@ import { configPath, loadConfig, saveConfig } from '../cli/kubeconfig.ts';
 import { KubectlError, quoted, usageError } from '../client/errors.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { textAt } from '../print/read.ts';
-import { TABLE_TABS, tabbed } from '../print/tabWriter.ts';
+import { TABLE_TABS, tabbed } from '../../engine/api/print/tabWriter.ts';
 
 /** Returns the output of a verb. */
 type Action = (file: ConfigFile, c: Invocation) => string;

@@ -4,7 +4,7 @@ import type { DryRun } from '../cli/dryRun.ts';
 import { dryRunOf, dryRunSuffix } from '../cli/dryRun.ts';
 import { hasReason, KubectlError, oneOrMany, quoted, withSource } from '../client/errors.ts';
 import { follow } from '../client/follow.ts';
-import { kindName } from '../resources/resourceTypes.ts';
+import { kindName } from '../../engine/api/kindNames.ts';
 import type { Target } from '../resources/targets.ts';
 import { listObjects, targetsOf } from '../resources/targets.ts';
 import { sendRaw } from './raw.ts';

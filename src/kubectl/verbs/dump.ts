@@ -1,6 +1,6 @@
 import type { Command, Invocation } from '../cli/Command.ts';
 import { PRINT_FLAGS } from '../cli/Command.ts';
-import { pathOf } from '../client/paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 import { listOf } from '../print/ListWriter.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { listAt, textAt } from '../print/read.ts';

@@ -2,7 +2,7 @@ import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { hasReason, KubectlError } from '../client/errors.ts';
-import { pathOf } from '../client/paths.ts';
+import { pathOf } from '../../engine/api/pathOf.ts';
 import { listAt, textAt } from '../print/read.ts';
 import { podSelector } from '../resources/podSelector.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';

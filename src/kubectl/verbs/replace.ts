@@ -4,7 +4,7 @@ import { dryRunOf, validateOf, writeQueryOf } from '../cli/dryRun.ts';
 import { hasReason, KubectlError, oneOrMany, quoted, withSource } from '../client/errors.ts';
 import { follow } from '../client/follow.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
-import { kindName } from '../resources/resourceTypes.ts';
+import { kindName } from '../../engine/api/kindNames.ts';
 import { namesFiles, readFiles } from '../resources/readFiles.ts';
 import { printResult } from './changing.ts';
 import { propagationOf } from './delete.ts';

@@ -1,7 +1,7 @@
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { Invocation } from '../cli/Command.ts';
-import type { TableOptions } from '../print/Table.ts';
-import { kindName } from '../resources/resourceTypes.ts';
+import type { TableOptions } from '../../engine/api/print/Table.ts';
+import { kindName } from '../../engine/api/kindNames.ts';
 
 /** The Accept header that requests a table. */
 export const TABLE_ACCEPT =

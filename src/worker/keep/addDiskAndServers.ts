@@ -3,7 +3,7 @@ import type { Server } from '../../engine/kubelet/programs/Program.ts';
 import type { NewContainer } from '../../engine/kubelet/runtime/Cri.ts';
 import type { ContainerMount } from '../../engine/kubelet/runtime/files/ContainerMount.ts';
 import { AREA } from '../../engine/kubelet/runtime/files/Disk.ts';
-import { directoryNode, fileNode } from '../../engine/kubelet/runtime/files/FileTree.ts';
+import { directoryNode, fileNode } from '../../engine/shell/fileNodes.ts';
 import type { RuntimePod } from '../../engine/kubelet/runtime/RuntimePod.ts';
 import type { FileNode } from '../../engine/shell/FileSystem.ts';
 import { baseName, dirName, isWithin } from '../../engine/shell/paths.ts';

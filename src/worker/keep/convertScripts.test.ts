@@ -40,6 +40,25 @@ describe('a snapshot with running scripts', () => {
     expect(ask('POST', 'hook/exec', { query, headers }).body).toMatchObject({ stdout: 'done\n' });
   });
 
+  it('[WO19] keeps tools that the state lists as installed, also after a further installation', () => {
+    const { cluster, ask } = open();
+    const headers = { upgrade: 'websocket', connection: 'Upgrade' };
+    const query = { command: ['sh', '-c', 'jq -n 7'], stdout: 'true' };
+    const jq = () => ask('POST', 'ticker/exec', { query, headers }).body;
+    expect(jq()).toMatchObject({ exitCode: 127 });
+    for (const { containerd } of cluster.runtimes) {
+      const { systems } = containerd.processes.state;
+      for (const id of systems.keys())
+        systems.change(id, (s) => ({ ...s, installed: ['jq', 'apk'] }));
+    }
+    expect(jq()).toMatchObject({ stdout: '7\n' });
+    const install = { ...query, command: ['apk', 'add', 'curl'] };
+    expect(ask('POST', 'ticker/exec', { query: install, headers }).body).toMatchObject({
+      exitCode: 0,
+    });
+    expect(jq()).toMatchObject({ stdout: '7\n' });
+  });
+
   it('[WO19] keeps the reactions to SIGTERM', () => {
     const { ask, run } = open();
     run(20);

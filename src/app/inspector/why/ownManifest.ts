@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { kindOfObject } from '../../../engine/api/kinds.ts';
-import { pathOf } from '../../../kubectl/client/paths.ts';
+import { pathOf } from '../../../engine/api/pathOf.ts';
 import { editableText } from '../../../kubectl/resources/editableText.ts';
 import { session } from '../../session/session.ts';
 

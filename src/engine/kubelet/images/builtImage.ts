@@ -30,11 +30,6 @@ export function baseImage(from: string): BuiltImage {
   });
 }
 
-/** Returns the size of an image with its base, in bytes. */
-export function sizeOf({ history }: BuiltImage): number {
-  return history.reduce((sum, { bytes }) => sum + bytes, 0);
-}
-
 /** Resolves `USER[:GROUP]` with the accounts of an image. Returns runc's message for an unknown name. */
 export function resolveUser(
   { from, files }: BuiltImage,

@@ -1,5 +1,6 @@
 import type { FileNode } from '../../shell/FileSystem.ts';
-import { directoryNode, fileNode, FileTree, linkNode } from '../runtime/files/FileTree.ts';
+import { FileTree } from '../runtime/files/FileTree.ts';
+import { directoryNode, fileNode, linkNode } from '../../shell/fileNodes.ts';
 import { findImage } from './catalogue.ts';
 import type { Image } from './Image.ts';
 import { parseImageName } from './imageName.ts';

@@ -1,6 +1,6 @@
 import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
 import type { FileNode } from '../../shell/FileSystem.ts';
-import { directoryNode, fileNode, linkNode } from '../runtime/files/FileTree.ts';
+import { directoryNode, fileNode, linkNode } from '../../shell/fileNodes.ts';
 import type { Image } from './Image.ts';
 
 type Nodes = Record<string, FileNode>;

@@ -39,7 +39,7 @@ gcr.io/google-samples/gb-frontend|370|php|docker-php-entrypoint|apache2-foregrou
 gcr.io/google-samples/gb-redisslave|42|debian redis-cli||redis-server --slaveof redis-master 6379|6379t|v1 v2 v3
 gcr.io/google-samples/gb-redis-follower|38|debian redis-cli|~|redis-server --replicaof redis-leader 6379|6379t|v1 v2
 gcr.io/google-samples/cassandra|130|debian nodetool ready-probe.sh||/run.sh|7000t 7199t 9042t|v8..14
-gcr.io/google-samples/xtrabackup|100|debian xtrabackup ncat mysql||bash||1.0
+gcr.io/google-samples/xtrabackup|100|debian xtrabackup xbstream ncat mysql||bash||1.0
 gcr.io/google-samples/whereami|95|debian||python app.py|8080|v1..1|as=server
 gcr.io/kuar-demo/kuard-amd64,gcr.io/kuar-demo/kuard-arm64|12|alpine||/kuard|8080|any|user=nobody:65534
 gcr.io/distroless/static,gcr.io/distroless/static-debian12|0.8|scratch||||any

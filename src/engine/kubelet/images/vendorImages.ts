@@ -13,7 +13,7 @@ registry.k8s.io/etcd|23|scratch etcdctl||/usr/local/bin/etcd|2379 2380|2..3 v3..
 registry.k8s.io/kube-apiserver|28|scratch||kube-apiserver|6443s|v1..1 -latest
 registry.k8s.io/kube-controller-manager|23|scratch||kube-controller-manager|10257s|v1..1 -latest
 registry.k8s.io/kube-scheduler|17|scratch||kube-scheduler|10259s|v1..1 -latest
-registry.k8s.io/kubectl|19|scratch|kubectl|||v1..1 -latest
+registry.k8s.io/kubectl,rancher/kubectl|19|scratch|kubectl|||v1..1 -latest
 registry.k8s.io/kube-state-metrics/kube-state-metrics|15|scratch|/kube-state-metrics||8080 8081|v1..2 -latest|user=nobody:65534
 registry.k8s.io/autoscaling/cluster-autoscaler|60|scratch||/cluster-autoscaler|8085|v1..1 -latest
 registry.k8s.io/autoscaling/vpa-recommender|25|scratch|/recommender||8942|0..1 -latest

@@ -56,7 +56,7 @@ export const postgres: Model<Accounts> = {
   start(command, host) {
     const { argv, env } = command;
     const version = versionOf(host, NEWEST.postgres);
-    if (argv.includes('--version'))
+    if (argv.includes('--version') || argv.includes('-V'))
       return { stdout: `postgres (PostgreSQL) ${version}\n`, exit: 0 };
     const directory = env['PGDATA'] ?? '/var/lib/postgresql/data';
     const data = openData(host, directory, postgresAccounts(command, host));
@@ -115,7 +115,8 @@ export const mysqld: Model<Accounts> = {
   start(command, host) {
     const { argv, env } = command;
     const version = mysqlVersion(host);
-    if (argv.includes('--version')) return { stdout: `mysqld  Ver ${version}\n`, exit: 0 };
+    if (argv.includes('--version') || argv.includes('-V'))
+      return { stdout: `mysqld  Ver ${version}\n`, exit: 0 };
     if (flagOf(argv, 'ignore-db-dir') !== undefined && !/^5\.|MariaDB/.test(version)) {
       return failure("[ERROR] [MY-000068] [Server] unknown option '--ignore-db-dir'.");
     }

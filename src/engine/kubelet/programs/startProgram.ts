@@ -13,7 +13,7 @@ import { standardTool } from '../../shell/tools/standardTools.ts';
 /** Programs that images list and the shell's tools implement. */
 const TOOLS = new Set(
   `sh bash ash sleep echo env printenv cat ls tail busybox old-nslookup curl wget nslookup dig ps nc
-  ping jq redis-cli psql pg_isready mysql mysqladmin mariadb mariadb-admin stress fortio`.split(
+  ncat kubectl ping jq redis-cli psql pg_isready mysql mysqladmin mariadb mariadb-admin stress fortio`.split(
     /\s+/,
   ),
 );
@@ -90,6 +90,10 @@ function start(command: Command, host: ProgramHost): Start {
   const fallback = !spec.isTask && isUnlistedServer(word, host) ? plainServer : undefined;
   const model = isUnknown ? undefined : (modelFor(command, image) ?? fallback);
   if (!model) return unmodelled(`program ${name}`);
+  if (command.argv.length === 2 && /^(?:--?(?:version|help)|-V)$/.test(first)) {
+    const answer = model.start(command, { ...host, isInUse: () => false });
+    return answer.server ? unmodelled(`${name} ${first}`) : answer;
+  }
   const checksVariables = name === image.main && (model === plainServer || image.model);
   return (checksVariables && missingVariable(command, host)) || model.start(command, host);
 }

@@ -9,6 +9,8 @@ export interface HttpRequest {
   /** The host's address from `--resolve`; '' to look it up. */
   readonly address: string;
   readonly port: number;
+  /** The URL names the port 80, which wget then repeats. */
+  readonly namesPort?: boolean;
   /** Skips the query for IPv6 addresses. */
   readonly ipv4Only: boolean;
   readonly path: string;

@@ -17,7 +17,7 @@ export interface FetchCommand {
   };
 }
 
-type Url = Pick<HttpRequest, 'host' | 'port' | 'path' | 'tls'>;
+type Url = Pick<HttpRequest, 'host' | 'port' | 'path' | 'tls' | 'namesPort'>;
 
 /** Returns the content of a file that an option names. */
 type ReadFile = (name: string) => string;
@@ -44,7 +44,7 @@ export function secondsOption(o: Options, name: string, fallback = 0): number {
 
 /** Parses an HTTP URL. */
 export function parseUrl(tool: string, text: string): Url {
-  const m = /^(?:([a-z][a-z\d+.-]*):\/\/)?([^/:?#\s]+)(?::(\d{1,5}))?([/?][^#]*)?(#.*)?$/i.exec(
+  const m = /^(?:([a-z][a-z\d+.-]*):\/\/)?([^/:?#\s]+)(?::(\d{1,5})?)?([/?][^#]*)?(#.*)?$/i.exec(
     text,
   );
   if (!m || Number(m[3]) > 65_535) {
@@ -61,6 +61,7 @@ export function parseUrl(tool: string, text: string): Url {
     port: Number(port ?? (tls ? 443 : 80)),
     path: path.replace(/^\?/, '/?'),
     ...(tls && { tls }),
+    ...(tool === 'wget' && { namesPort: port === '80' }),
   };
 }
 

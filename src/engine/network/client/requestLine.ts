@@ -6,9 +6,9 @@ const OWN_HEADERS = {
   wget: { 'User-Agent': 'Wget' },
 };
 
-/** Returns `host:port`, without the port 80. */
-export function authority({ host, port }: HttpRequest): string {
-  return port === 80 ? host : `${host}:${port}`;
+/** Returns `host:port`, without the port 80 unless wget was given it. */
+export function authority({ host, port, namesPort }: HttpRequest): string {
+  return port === 80 && !namesPort ? host : `${host}:${port}`;
 }
 
 /** Returns what a client sends. */

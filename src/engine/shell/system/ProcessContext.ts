@@ -164,8 +164,16 @@ export class ProcessContext implements ToolContext {
     return this.table.add({ ...copy, ...fields });
   }
 
-  spawn(argv: readonly string[], { env = this.env, stdin }: ChildOptions = {}): number {
-    return this.fork({ argv, env }, stdin === undefined ? {} : { 0: this.textReader(stdin) }).pid;
+  spawn(argv: readonly string[], { env = this.env, stdin, captures }: ChildOptions = {}): number {
+    const fds: Record<number, Descriptor> =
+      stdin === undefined ? {} : { 0: this.textReader(stdin) };
+    if (captures) {
+      const pipe = this.table.addPipe({});
+      fds[1] = { kind: 'writer', pipe };
+      this.setDescriptor(PRIVATE_FD, { kind: 'reader', pipe });
+      this.process.input = PRIVATE_FD;
+    }
+    return this.fork({ argv, env }, fds).pid;
   }
 
   reap(pid: number): number | undefined {

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { labelsText } from '../../print/Table.ts';
+import { labelsText } from '../../../engine/api/print/Table.ts';
 import { isTrue, labelsAt, maybeMap, numberAt, textAt } from '../../print/read.ts';
 import { selectorOrNone } from '../common.ts';
 import type { Describing } from '../Describer.ts';

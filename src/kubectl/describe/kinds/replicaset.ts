@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { labelsText } from '../../print/Table.ts';
+import { labelsText } from '../../../engine/api/print/Table.ts';
 import { labelsAt, listAt, maybeMap, numberAt, textAt } from '../../print/read.ts';
 import {
   controllerOf,

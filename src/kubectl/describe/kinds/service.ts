@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { labelsText } from '../../print/Table.ts';
+import { labelsText } from '../../../engine/api/print/Table.ts';
 import type { Json } from '../../print/read.ts';
 import { labelsAt, listAt, numberAt, textAt, textsAt } from '../../print/read.ts';
 import { orNone, writeLabelsAndAnnotations } from '../common.ts';

@@ -1,7 +1,7 @@
 import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { ageOf } from '../../../engine/api/meta/humanDuration.ts';
-import { labelsText } from '../../print/Table.ts';
+import { labelsText } from '../../../engine/api/print/Table.ts';
 import type { Json } from '../../print/read.ts';
 import { labelsAt, listAt, mapAt, maybeMap, textAt, textsAt, valueAt } from '../../print/read.ts';
 import { listObjects } from '../../resources/targets.ts';

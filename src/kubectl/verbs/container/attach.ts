@@ -4,7 +4,7 @@ import type { Invocation } from '../../cli/Command.ts';
 import { dryRunOf } from '../../cli/dryRun.ts';
 import { ExitError, KubectlError, quoted, usageError } from '../../client/errors.ts';
 import { follow } from '../../client/follow.ts';
-import { pathOf } from '../../client/paths.ts';
+import { pathOf } from '../../../engine/api/pathOf.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, maybeMap, numberAt, textAt } from '../../print/read.ts';
 import { runSession } from './session.ts';
@@ -36,7 +36,8 @@ export async function attach(
   const greeting = c.flags.bool('quiet')
     ? ''
     : "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n";
-  await runSession(c, target, { stdin, tty, replay, greeting });
+  if (!replay) c.env.err(greeting);
+  await runSession(c, target, { stdin, tty, replay, ...(replay && { greeting }) });
 }
 
 async function waitFor(

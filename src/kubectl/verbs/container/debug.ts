@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError, quoted } from '../../client/errors.ts';
-import { pathOf } from '../../client/paths.ts';
+import { pathOf } from '../../../engine/api/pathOf.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, mapAt, textAt } from '../../print/read.ts';
 import { patchObject } from '../changing.ts';

@@ -2,7 +2,7 @@ import { POD_KIND } from '../../../engine/api/core/pod/pod.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../cli/Command.ts';
 import { KubectlError } from '../../client/errors.ts';
-import { pathOf } from '../../client/paths.ts';
+import { pathOf } from '../../../engine/api/pathOf.ts';
 import type { KubeRequest } from '../../client/Transport.ts';
 import { listAt, textAt } from '../../print/read.ts';
 import { podSelector } from '../../resources/podSelector.ts';

@@ -2,7 +2,7 @@ import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { Command } from '../../cli/Command.ts';
 import { PRINT_FLAGS } from '../../cli/Command.ts';
 import { ExitError, KubectlError } from '../../client/errors.ts';
-import { pathOf } from '../../client/paths.ts';
+import { pathOf } from '../../../engine/api/pathOf.ts';
 import { textAt } from '../../print/read.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { objectPrinter } from '../../print/objectPrinter.ts';

@@ -5,7 +5,7 @@ import type { Invocation } from '../../cli/Command.ts';
 import { dryRunOf, dryRunSuffix } from '../../cli/dryRun.ts';
 import { durationText } from '../../cli/goDuration.ts';
 import { hasReason, KubectlError, quoted, StatusError } from '../../client/errors.ts';
-import { pathOf } from '../../client/paths.ts';
+import { pathOf } from '../../../engine/api/pathOf.ts';
 import { printResult } from '../changing.ts';
 import { isLongDeleted } from './chosenPods.ts';
 

@@ -3,7 +3,7 @@ import { NotModelled, ToolError } from '../../../shell/ToolError.ts';
 import { baseImage, withDigest } from '../../images/builtImage.ts';
 import { findImage } from '../../images/catalogue.ts';
 import { fullImageName, imageNameError, parseImageName } from '../../images/imageName.ts';
-import { fileNode } from '../files/FileTree.ts';
+import { fileNode } from '../../../shell/fileNodes.ts';
 import type { DockerRuntime } from './DockerRuntime.ts';
 import type { StoredImage } from './DockerState.ts';
 import { placeInRegistry, pullFromRegistry } from './registries.ts';

@@ -1,6 +1,7 @@
 import type { BuiltImage } from '../../../api/DockerCall.ts';
 import type { FileSystem } from '../../../shell/FileSystem.ts';
-import { sizeOf, withDigest } from '../../images/builtImage.ts';
+import { withDigest } from '../../images/builtImage.ts';
+import { sizeOf } from '../../../api/DockerCall.ts';
 import { findImage } from '../../images/catalogue.ts';
 import { parseImageName } from '../../images/imageName.ts';
 import { lookUpImage, pullError } from '../../images/registry.ts';

@@ -7,7 +7,8 @@ import type { NewContainer } from '../Cri.ts';
 import type { ContainerMount } from './ContainerMount.ts';
 import type { Disk } from './Disk.ts';
 import { AREA } from './Disk.ts';
-import { directoryNode, fileNode, FileTree } from './FileTree.ts';
+import { FileTree } from './FileTree.ts';
+import { directoryNode, fileNode } from '../../../shell/fileNodes.ts';
 import { mountsOf, SHM } from './mountsOf.ts';
 import { projectedTree } from './projectedTree.ts';
 

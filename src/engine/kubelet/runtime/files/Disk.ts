@@ -1,6 +1,6 @@
 import type { FileNode } from '../../../shell/FileSystem.ts';
 import type { PMap } from '../../../sim/PMap.ts';
-import { directoryNode } from './FileTree.ts';
+import { directoryNode } from '../../../shell/fileNodes.ts';
 
 /** Prefixes of keys on a disk. A key is a prefix, the owner's name if there is one, and a path. */
 export const AREA = {

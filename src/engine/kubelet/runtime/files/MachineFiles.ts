@@ -8,7 +8,7 @@ import { imageCode } from '../../imageCode.ts';
 import type { NewContainer } from '../Cri.ts';
 import type { ContainerMount, ProjectedFiles } from './ContainerMount.ts';
 import { AREA, Disk } from './Disk.ts';
-import { directoryNode, fileNode } from './FileTree.ts';
+import { directoryNode, fileNode } from '../../../shell/fileNodes.ts';
 import { mountsOf } from './mountsOf.ts';
 
 interface MachineFilesOptions {

@@ -8,7 +8,8 @@ import type { FileNode } from '../../../shell/FileSystem.ts';
 import { rfc3339 } from '../../../sim/rfc3339.ts';
 import { SECOND } from '../../../sim/time.ts';
 import type { ContainerMount, TokenSource } from './ContainerMount.ts';
-import { directoryNode, fileNode, FileTree, linkNode } from './FileTree.ts';
+import { FileTree } from './FileTree.ts';
+import { directoryNode, fileNode, linkNode } from '../../../shell/fileNodes.ts';
 
 /** Returns the text of a projected file, with the cluster's certificate for the placeholder. */
 function textOf(content: string | TokenSource, at: number, keys: ClusterKeys): string {

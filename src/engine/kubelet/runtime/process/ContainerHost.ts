@@ -22,7 +22,7 @@ import { containerTool, containerToolNames } from './containerTools.ts';
 import { usesBusybox } from './imageTools.ts';
 import type { Sessions } from './Sessions.ts';
 import { pidNamespaceOf } from './pidNamespace.ts';
-import { fileNode } from '../files/FileTree.ts';
+import { fileNode } from '../../../shell/fileNodes.ts';
 import type { MachineResources } from './machineSize.ts';
 import { sizeFiles } from './machineSize.ts';
 

@@ -17,6 +17,7 @@ import { MAIN_PROCESS, mainProcess, programTool } from './programTool.ts';
 import { stress } from './stress.ts';
 import { addGroup, addUser } from './accountTools.ts';
 import { free } from './machineSize.ts';
+import { kubectlTool } from './kubectl/kubectlTool.ts';
 
 type ToolFactory = (container: Container) => Tool;
 
@@ -54,7 +55,7 @@ const FACTORIES = new Map<string, ToolFactory>([
   ...['apt', 'apt-get', 'apk', 'yum', 'dnf', 'microdnf'].map(
     (name) => [name, packageManager] as const,
   ),
-  ...Object.entries({ fortio, nslookup, ip, ifconfig, netstat, ss: netstat }),
+  ...Object.entries({ fortio, nslookup, ip, ifconfig, netstat, ss: netstat, kubectl: kubectlTool }),
   ...Object.entries({
     busybox,
     free,

@@ -18,7 +18,7 @@ const ONLY_BUSYBOX =
 const OPTIONAL =
   names(`bash jq envsubst column uuidgen curl dig host ss redis-cli psql pg_isready mysql
   mysqladmin mariadb mariadb-admin stress stress-ng fortio tcpdump iperf iperf3 nmap iptables socat vim
-  nano git openssl htop`);
+  nano git openssl htop kubectl ncat`);
 
 /** Programs that come with another one. */
 const COMPANIONS: Readonly<Record<string, ReadonlySet<string>>> = {
@@ -30,7 +30,7 @@ const COMPANIONS: Readonly<Record<string, ReadonlySet<string>>> = {
   curl: names('openssl'),
   mysql: names('mysqladmin'),
   mariadb: names('mariadb-admin'),
-  fortio: names('ss jq tcpdump iperf iperf3 nmap iptables socat vim'),
+  fortio: names('ss jq ncat tcpdump iperf iperf3 nmap iptables socat vim'),
 };
 
 const OF_BASES = new Map<string, readonly Image['base'][]>([

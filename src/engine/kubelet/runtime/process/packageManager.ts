@@ -7,10 +7,14 @@ import { UNMODELLED_TOOLS } from './imageTools.ts';
 
 /** Names of packages, and the modelled tools that they contain. Model-written. */
 const PACKAGES: readonly (readonly [RegExp, string])[] = [
-  [/^(curl|wget|jq|bash|less|xxd|telnet|stress|stress-ng|tar|gzip|sed|grep|tree|bc)$/, '$&'],
+  [
+    /^(curl|wget|jq|bash|less|xxd|telnet|stress|stress-ng|tar|gzip|sed|grep|tree|bc|ncat|kubectl)$/,
+    '$&',
+  ],
   [/^((bind9-)?dnsutils|bind-(tools|utils))$/, 'dig nslookup host'],
   [/^(iputils(-ping)?|inetutils-ping)$/, 'ping'],
-  [/^(nc|netcat(-openbsd|-traditional)?|nmap-ncat)$/, 'nc'],
+  [/^(nc|netcat(-openbsd|-traditional)?)$/, 'nc'],
+  [/^nmap-ncat$/, 'nc ncat'],
   [/^procps(-ng)?$/, 'ps'],
   [/^(ca-certificates|tzdata|coreutils)$/, ''],
   [/^psmisc$/, 'killall'],

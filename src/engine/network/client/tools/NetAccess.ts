@@ -55,7 +55,7 @@ export function databaseReply({ response }: Finding): unknown {
   }
 }
 
-const PUBLIC_NAME = /\.(com|org|net|io|edu|gov|me|co|sh|kr|jp|cn|in|de|uk)$/;
+const PUBLIC_NAME = /\.(com|org|net|io|edu|gov|me|co|sh|kr|jp|cn|in|de|uk|ch|fr|eu|info)$/;
 const PRIVATE_ADDRESS =
   /^(0|10|127|169\.254|172\.(1[6-9]|2\d|3[01])|192\.168|198\.51\.100|203\.0\.113)\./;
 

@@ -17,6 +17,7 @@ export const NET_TOOLS: ReadonlyMap<string, (net: NetAccess) => Tool> = new Map(
     host: hostTool,
     getent,
     nc: netcat,
+    ncat: netcat,
     telnet: netcat,
     '/dev/tcp': tcpDevice,
     ping,

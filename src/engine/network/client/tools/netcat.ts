@@ -10,6 +10,8 @@ import { parseHeaders, secondsOption } from '../parseFetch.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { failureReason, isUnresolved, parsePort, plainRequest } from './NetAccess.ts';
 
+const NCAT_OPTIONS = 'l|listen k|keep-open p= v z n w|wait= 4 c|sh-exec= send-only m|max-conns=';
+
 type Phase = 'listening' | 'dialling' | 'reading' | 'sent' | 'sentRaw';
 
 function listen(
@@ -19,6 +21,7 @@ function listen(
   program: readonly string[],
 ): number | Wait {
   if (c.state) {
+    if (o.has('c')) throw new NotModelled('a command for each connection');
     if (program.length === 0) c.out(c.result as string);
     return o.has('k') || o.values('l').length > 1 ? {} : 0;
   }
@@ -68,9 +71,12 @@ function requestOf(text: string): Partial<HttpRequest> {
 export function netcat(net: NetAccess): Tool<Phase> {
   return (c) => {
     const end = c.args.includes('-e') ? c.args.indexOf('-e') : c.args.length;
-    const o = parseOptions(c.args.slice(0, end), 'l k p= v z n w= q= N 4');
+    const o = parseOptions(
+      c.args.slice(0, end),
+      c.name === 'ncat' ? NCAT_OPTIONS : 'l k p= v z n w= q= N 4',
+    );
     if (o.has('l')) return listen(c, net, o, c.args.slice(end + 1));
-    if (end < c.args.length) throw new NotModelled('option -e for a client');
+    if (end < c.args.length || o.has('c')) throw new NotModelled('a program for a client');
     if (o.operands.length > 2 || o.operands[1]?.includes('-'))
       throw new NotModelled('several ports');
     const connectTimeoutUs = secondsOption(o, 'w');

@@ -17,6 +17,7 @@ const DEPTH_MAX = 100;
 const LEVELS = ['?', '||', '&&', 'in', '~ !~', '< <= == != > >=', '', '+ -', '* / %', '^'].map(
   (l) => l.split(' '),
 );
+const CONCATENATION = 6;
 const ADDITION = 7;
 const POWER = 9;
 
@@ -169,6 +170,12 @@ export class AwkParser {
     return command ? { kind: 'system', value: command } : { kind: 'expression', value };
   }
 
+  #getlinePlace(): Place {
+    return NAME.test(this.#token) || this.#token === '$'
+      ? this.#place(this.#nested(() => this.#primary()))
+      : RECORD;
+  }
+
   #print(formatted: boolean): Statement {
     const redirects = (): boolean => /^(?:>>?|\|)$/.test(this.#token);
     this.#printing = true;
@@ -203,7 +210,12 @@ export class AwkParser {
       for (let left = this.#unary(); ;) {
         const token = this.#token;
         if (token === '' || (this.#printing && token === '>')) return left;
-        if (token === '|' && !this.#printing) throw new NotModelled('getline from a command');
+        if (token === '|' && !this.#printing && lowest <= CONCATENATION) {
+          this.#next();
+          this.#expect('getline');
+          left = { kind: 'getline', place: this.#getlinePlace(), file: undefined, command: left };
+          continue;
+        }
         const operator = NAME.test(token) || /^(?:[\d.$("]|\+\+|--|!$)/.test(token) ? '' : token;
         const level = LEVELS.findIndex((l) => l.includes(operator));
         if (level < lowest) return left;
@@ -265,7 +277,7 @@ export class AwkParser {
     if (this.#take('++') || this.#take('--'))
       return { kind: 'assign', place: this.#place(inner()), operator: token[0]!, value: ONE };
     if (this.#take('getline')) {
-      const place = NAME.test(this.#token) || this.#token === '$' ? this.#place(inner()) : RECORD;
+      const place = this.#getlinePlace();
       return {
         kind: 'getline',
         place,

@@ -18,7 +18,7 @@ export type Expression =
       | { kind: 'in'; name: string; keys: readonly Expression[] }
       | { kind: 'assign'; place: Place; operator: string; value: Expression; postfix?: true }
       | { kind: 'call'; name: string; args: readonly Expression[] }
-      | { kind: 'getline'; place: Place; file: Expression | undefined }
+      | { kind: 'getline'; place: Place; file: Expression | undefined; command?: Expression }
     >;
 
 /** A statement of awk. */

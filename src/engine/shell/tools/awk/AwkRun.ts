@@ -103,7 +103,7 @@ export class AwkRun {
         this.#value(s.value);
         break;
       case 'system':
-        checkCount(this.#streams.effects.push({ command: this.#text(s.value), stdin: '' }));
+        this.#streams.enqueue(this.#text(s.value), '');
         break;
       case 'print':
         this.#print(s);
@@ -220,9 +220,11 @@ export class AwkRun {
       case 'call':
         return this.#call(e.name, e.args);
       case 'getline': {
-        const input = e.file
-          ? this.#streams.recordOf(this.#text(e.file))
-          : this.#streams.nextRecord();
+        const input = e.command
+          ? this.#streams.recordFrom(this.#text(e.command))
+          : e.file
+            ? this.#streams.recordOf(this.#text(e.file))
+            : this.#streams.nextRecord();
         if (typeof input !== 'string') return input === null ? -1 : 0;
         this.#reference(e.place).set({ input });
         return 1;
@@ -303,19 +305,18 @@ export class AwkRun {
       case 'sqrt':
         return Math.sqrt(number(0));
       case 'rand':
-        return this.#c.random();
+        return this.#streams.journal.once(() => this.#c.random());
       case 'systime':
-        return Math.floor(this.#c.now / 1e6);
+        return this.#streams.journal.once(() => Math.floor(this.#c.now / 1e6));
       case 'close':
-        this.#streams.close(text(0));
-        return 0;
+        return this.#streams.close(text(0));
+      case 'system':
+        return this.#streams.journal.run(text(0), false).code;
       case 'srand':
       case 'fflush':
         return 0;
       default:
-        throw new NotModelled(
-          name === 'system' ? 'the result of system()' : `the function ${name}`,
-        );
+        throw new NotModelled(`the function ${name}`);
     }
   }
 

@@ -1,8 +1,9 @@
-import { checkLength } from '../../limits.ts';
+import { checkCount, checkLength } from '../../limits.ts';
 import type { ToolContext } from '../../Tool.ts';
 import { ToolError } from '../../ToolError.ts';
 import type { AwkMemory } from './AwkMemory.ts';
 import { awkRegex, toNumber, unescaped } from './values.ts';
+import type { Journal } from './Journal.ts';
 
 /** Text for standard output, or a shell command with its input. */
 export type Effect = string | { readonly command: string; readonly stdin: string };
@@ -30,14 +31,21 @@ export class AwkStreams {
   stdin = '';
   /** More text may follow, so a record needs its separator. */
   isOpen = false;
+  readonly journal: Journal;
   readonly #c: ToolContext;
   readonly #memory: AwkMemory;
   readonly #written: Set<string>;
   readonly #pipes: Map<string, string>;
   readonly #main: { text: string };
-  readonly #files = new Map<string, { text: string }>();
+  readonly #files = new Map<string, { text: string; code?: number }>();
 
-  constructor(c: ToolContext, memory: AwkMemory, saved: SavedStreams | undefined) {
+  constructor(
+    c: ToolContext,
+    memory: AwkMemory,
+    saved: SavedStreams | undefined,
+    journal: Journal,
+  ) {
+    this.journal = journal;
     this.#c = c;
     this.#memory = memory;
     this.#main = { text: saved?.pending ?? '' };
@@ -86,24 +94,44 @@ export class AwkStreams {
     return this.#cut(this.#files.get(name)!);
   }
 
+  /** Returns the next record of a command's output; undefined at its end. */
+  recordFrom(command: string): string | undefined {
+    if (!this.#files.has(command)) {
+      const { output: text, code } = this.journal.run(command, true);
+      this.#files.set(command, { text, code });
+    }
+    return this.#cut(this.#files.get(command)!);
+  }
+
+  /** Adds a command whose result is not needed. */
+  enqueue(command: string, stdin: string): void {
+    this.journal.once(() => checkCount(this.effects.push({ command, stdin })));
+  }
+
   write(text: string, operator = '>', target = '/dev/stdout'): void {
     if (operator === '|') {
       const all = (this.#pipes.get(target) ?? '') + text;
       checkLength(all.length);
       this.#pipes.set(target, all);
-    } else if (target === '/dev/stderr') this.#c.err(text);
-    else if (target !== '/dev/stdout') {
-      if (operator === '>>' || this.#written.has(target)) this.#c.files.append(target, text);
-      else this.#c.files.write(target, text);
-      this.#written.add(target);
-    } else if (this.effects.length > 0) this.effects.push(text);
-    else this.#c.out(text);
+      return;
+    }
+    this.journal.once(() => {
+      if (target === '/dev/stderr') this.#c.err(text);
+      else if (target !== '/dev/stdout') {
+        if (operator === '>>' || this.#written.has(target)) this.#c.files.append(target, text);
+        else this.#c.files.write(target, text);
+      } else if (this.effects.length > 0) this.effects.push(text);
+      else this.#c.out(text);
+    });
+    this.#written.add(target);
   }
 
-  close(name: string): void {
-    const stdin = this.#pipes.get(name);
-    if (stdin !== undefined) this.effects.push({ command: name, stdin });
+  /** Returns the exit code of a command that was read from; otherwise 0. */
+  close(name: string): number {
+    const [stdin, code = 0] = [this.#pipes.get(name), this.#files.get(name)?.code];
+    if (stdin !== undefined) this.enqueue(name, stdin);
     for (const open of [this.#pipes, this.#written, this.#files]) open.delete(name);
+    return code;
   }
 
   closePipes(): void {
@@ -112,7 +140,7 @@ export class AwkStreams {
 
   #read(name: string): string | undefined {
     if (name === '-' || name === '/dev/stdin') return this.stdin;
-    return this.#c.files.find(name) && this.#c.files.read(name);
+    return this.journal.once(() => this.#c.files.find(name) && this.#c.files.read(name));
   }
 
   #cut(source: { text: string }): string | undefined {

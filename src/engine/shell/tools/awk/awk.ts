@@ -1,5 +1,5 @@
 import type { Tool, ToolContext } from '../../Tool.ts';
-import { ToolError } from '../../ToolError.ts';
+import { NotModelled, ToolError } from '../../ToolError.ts';
 import type { Options } from '../options.ts';
 import { parseOptions } from '../options.ts';
 import type { SavedMemory } from './AwkMemory.ts';
@@ -8,6 +8,8 @@ import { AwkParser } from './AwkParser.ts';
 import { AwkRun } from './AwkRun.ts';
 import type { Effect, SavedStreams } from './AwkStreams.ts';
 import { assignArgument, AwkStreams } from './AwkStreams.ts';
+import type { CommandResult } from './Journal.ts';
+import { Journal, PendingCommand } from './Journal.ts';
 
 /** A program that waits for more of its standard input. */
 interface Suspended {
@@ -16,12 +18,24 @@ interface Suspended {
   readonly ranges: readonly number[];
 }
 
+/** A run that is repeated when a command has ended. */
+interface Interrupted {
+  readonly journal: readonly unknown[];
+  readonly captures: boolean;
+  readonly commands: number;
+}
+
 interface AwkState {
+  /** With `interrupted`, the last one is its command. */
   readonly effects: readonly Effect[];
   readonly child?: number;
-  /** The exit code once the program has ended. */
-  readonly program: Suspended | number;
+  /** The exit code once the program has ended; undefined before its first complete run. */
+  readonly program: Suspended | number | undefined;
+  readonly interrupted?: Interrupted | undefined;
 }
+
+/** Each such command repeats the run. */
+const COMMANDS_MAX = 300;
 
 function setArguments(
   c: ToolContext,
@@ -40,27 +54,32 @@ function setArguments(
 }
 
 /** Runs the program on the input that there is. */
-function advance(c: ToolContext, before: Suspended | undefined): AwkState {
+function runProgram(
+  c: ToolContext,
+  before: Suspended | undefined,
+  memory: AwkMemory,
+  streams: AwkStreams,
+): Suspended | number {
+  const { journal } = streams;
   const o = parseOptions(c.args, '+F|field-separator= v|assign= f|file=');
   const source = o.has('f')
     ? o
         .values('f')
-        .map((f) => c.files.read(f))
+        .map((f) => journal.once(() => c.files.read(f)))
         .join('\n')
     : o.operands[0];
   if (source === undefined)
     throw new ToolError("usage: awk [-F fs] [-v var=value] ['program' | -f file] [file ...]", 2);
   const operands = o.operands.slice(o.has('f') ? 0 : 1);
   const program = new AwkParser(source).program();
-  const memory = new AwkMemory(before?.memory);
-  const streams = new AwkStreams(c, memory, before?.streams);
   const hasRules = program.rules.length + program.end.length > 0;
   if (operands.length > 0 || source.includes('getline')) {
     streams.operands.push(...operands, ...(operands.every((x) => /^\w+=/.test(x)) ? ['-'] : []));
-    const readsInput = hasRules || /getline(?![ \w]*< *(?!"-"|"\/dev\/stdin")\S)/.test(source);
+    const readsInput =
+      hasRules || /(?<!(?<!\|)\| *)getline(?![ \w]*< *(?!"-"|"\/dev\/stdin")\S)/.test(source);
     if (readsInput && streams.operands.some((x) => x === '-' || x === '/dev/stdin'))
-      streams.stdin = c.readAll();
-  } else if (hasRules) streams.feed(c.read());
+      streams.stdin = journal.once(() => c.readAll());
+  } else if (hasRules) streams.feed(journal.once(() => c.read()));
   if (!before) setArguments(c, memory, o, operands);
   const run = new AwkRun(c, program, memory, streams);
   const ranges = new Set(before?.ranges);
@@ -71,30 +90,54 @@ function advance(c: ToolContext, before: Suspended | undefined): AwkState {
     memory.setField(0, record);
     jump = run.rules(program.rules, ranges);
   }
-  const { effects } = streams;
-  if (streams.isOpen && jump !== 'exit') {
-    return {
-      effects,
-      program: { memory: memory.save(), streams: streams.save(), ranges: [...ranges] },
-    };
-  }
+  if (streams.isOpen && jump !== 'exit')
+    return { memory: memory.save(), streams: streams.save(), ranges: [...ranges] };
   run.actions(program.end);
   streams.closePipes();
-  return { effects, program: run.exitCode };
+  return run.exitCode;
+}
+
+function advance(c: ToolContext<AwkState>, entries: readonly unknown[]): AwkState {
+  const before = c.state?.program as Suspended | undefined;
+  const memory = new AwkMemory(before?.memory);
+  const streams = new AwkStreams(c, memory, before?.streams, new Journal(entries));
+  try {
+    return { effects: streams.effects, program: runProgram(c, before, memory, streams) };
+  } catch (error) {
+    if (!(error instanceof PendingCommand)) throw error;
+    const { command, captures } = error;
+    const commands = (c.state?.interrupted?.commands ?? 0) + 1;
+    if (commands > COMMANDS_MAX)
+      throw new NotModelled(`the results of more than ${COMMANDS_MAX} commands`);
+    const interrupted = { journal: streams.journal.entries, captures, commands };
+    return { effects: [...streams.effects, { command, stdin: '' }], program: before, interrupted };
+  }
+}
+
+/** Returns the state after the child's end; undefined while it runs. */
+function afterChild(c: ToolContext<AwkState>, old: AwkState): AwkState | undefined {
+  const awaited = old.effects.length === 0 ? old.interrupted : undefined;
+  const output = awaited?.captures ? c.readAll() : '';
+  const code = c.reap(old.child!);
+  if (code === undefined && !awaited?.captures) return undefined;
+  c.openInput('-');
+  return awaited
+    ? advance(c, [...awaited.journal, { output, code: code ?? 0 } satisfies CommandResult])
+    : old;
 }
 
 /** POSIX awk. `rand` follows the cluster's seed, not `srand`. */
 export const awk: Tool<AwkState> = (c) => {
-  const old = c.state;
-  if (old?.child !== undefined && c.reap(old.child) === undefined) return { child: true };
-  const { effects, program } =
-    old?.child === undefined ? advance(c, old?.program as Suspended | undefined) : old;
+  const next = c.state?.child === undefined ? advance(c, []) : afterChild(c, c.state);
+  if (!next) return { child: true };
+  const { effects, program, interrupted } = next;
   for (const [i, effect] of effects.entries()) {
     if (typeof effect === 'string') c.out(effect);
     else {
-      const child = c.spawn(['sh', '-c', effect.command], { stdin: effect.stdin });
-      c.state = { program, child, effects: effects.slice(i + 1) };
-      return { child: true };
+      const captures = i === effects.length - 1 && interrupted?.captures === true;
+      const child = c.spawn(['sh', '-c', effect.command], { stdin: effect.stdin, captures });
+      c.state = { program, interrupted, child, effects: effects.slice(i + 1) };
+      return captures ? { input: 'all' } : { child: true };
     }
   }
   c.state = { program, effects: [] };

@@ -1,7 +1,6 @@
-import { goJson } from '../manifest/goJson.ts';
+import { goJson } from './goJson.ts';
 import type { Segment, Step } from './jsonPathParse.ts';
 import { parseTemplate } from './jsonPathParse.ts';
-import type { Json } from './read.ts';
 
 /**
  * kubectl's JSONPath: a template with `{range}` and `{end}`, filters, slices, recursive descent.
@@ -103,7 +102,7 @@ function step(values: readonly unknown[], s: Step): readonly unknown[] {
   }
 }
 
-function isMap(v: unknown): v is Json {
+function isMap(v: unknown): v is Readonly<Record<string, unknown>> {
   return typeof v === 'object' && v !== null && !Array.isArray(v);
 }
 

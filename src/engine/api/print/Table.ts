@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import type { KubeObject } from '../meta/ObjectMeta.ts';
 import type { TabWriter } from './tabWriter.ts';
 
 /** A column as the API server describes it. Models: meta/v1 TableColumnDefinition */

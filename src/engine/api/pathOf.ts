@@ -1,5 +1,5 @@
-import type { Kind } from '../../engine/api/Kind.ts';
-import { apiVersionOf } from '../../engine/api/Kind.ts';
+import type { Kind } from './Kind.ts';
+import { apiVersionOf } from './Kind.ts';
 
 /** Path of a kind's collection or of one object. An empty namespace means all of them. */
 export function pathOf(k: Kind, namespace: string, name = '', subresource = ''): string {
