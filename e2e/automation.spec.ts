@@ -17,7 +17,7 @@ test.describe('the automation contract', () => {
     await page.evaluate(() => window.kubarium.ready);
   });
 
-  test('applies, advances and stands still when paused', async ({ page }) => {
+  test('applies, advances, and keeps its time when paused', async ({ page }) => {
     const before = await page.evaluate(() => window.kubarium.now());
     const { results } = await page.evaluate((y) => window.kubarium.apply(y), POD);
     expect(results.map((r) => [r.key, r.verb])).toEqual([['Pod/default/web', 'created']]);
@@ -28,7 +28,7 @@ test.describe('the automation contract', () => {
     expect(later).toBe(after + 10_000);
   });
 
-  test('shows what a script did while the clock stands', async ({ page, cluster }) => {
+  test('shows what a script did while the clock is paused', async ({ page, cluster }) => {
     await page.evaluate(async (y) => {
       await window.kubarium.apply(y);
       await window.kubarium.advance('30s');
@@ -60,7 +60,7 @@ test.describe('the automation contract', () => {
     expect(late.now - ready.now).toBeLessThan(5100);
   });
 
-  test('tells refusals apart and rejects what it does not understand', async ({ page }) => {
+  test('distinguishes refusals and rejects unknown input', async ({ page }) => {
     const yaml = POD.replace('name: web', 'name: 파드');
     const { results } = await page.evaluate((y) => window.kubarium.apply(y), yaml);
     expect(results[0]).toMatchObject({ verb: 'failed', status: 422 });

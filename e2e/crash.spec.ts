@@ -4,7 +4,7 @@ import { test } from './fixtures/test.ts';
 
 const YAML = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: kept }\n';
 
-test('a fault of the engine is told, costs no YAML, and the last keyframe goes on', async ({
+test('a fault of the engine is reported, loses no YAML, and the last keyframe continues', async ({
   page,
   editor,
   cluster,

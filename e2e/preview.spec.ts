@@ -35,7 +35,7 @@ async function preview(page: Page, editor: { region: Locator }): Promise<Locator
   return page.getByRole('dialog', { name: 'What Apply would change' });
 }
 
-test('a preview applies to a copy: in order, with what comes of it, while the clock stands', async ({
+test('a preview applies to a copy, in order and with its results, while the clock is paused', async ({
   page,
   editor,
   cluster,

@@ -167,7 +167,7 @@ async function openPacket(page: Page): Promise<void> {
 }
 
 for (const lang of LANGUAGES) {
-  test(`a packet is opened on the map while time stands (${lang})`, async ({ page }) => {
+  test(`a packet is opened on the map while the clock is paused (${lang})`, async ({ page }) => {
     await open(page, lang);
     await page.evaluate(async (yaml) => {
       await window.kubarium.apply(yaml);
@@ -259,7 +259,7 @@ test('an endpoint that crash-loops fails its share while it counts as ready, and
   await expect(failed('userspace')).toHaveText('0 %');
 });
 
-test('an endpoint leaves while connections stand; ipvs spreads by its scheduler', async ({
+test('an endpoint leaves while connections are open; ipvs spreads by its scheduler', async ({
   page,
 }) => {
   await open(page, 'en');

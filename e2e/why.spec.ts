@@ -9,7 +9,7 @@ spec:
   containers: [{ name: c, image: "nginx:1.27" }]
 `;
 
-test('a nodeSelector that nobody has: read why, take the offered change, watch it bind', async ({
+test('a nodeSelector that no node matches: read why, take the offered change, watch it bind', async ({
   page,
   cluster,
   editor,
@@ -52,10 +52,7 @@ test('a table shows every score, and a cell its formula, in Korean too', async (
   await expect(why).toBeHidden();
 });
 
-test('a Pod that is not there yet: the preview asks where it would go', async ({
-  page,
-  editor,
-}) => {
+test('the preview shows where a new Pod would go', async ({ page, editor }) => {
   await page.goto('/?lang=en&seed=1&pace=10');
   await editor.paste(SSD.replace('{ disk: ssd }', '{}'));
   await editor.region.getByRole('button', { name: 'Preview' }).click();
@@ -85,7 +82,10 @@ test("the scheduler's configuration: mistakes in its words, who would move, and 
   await expect(page.getByText('The schedulers use it now.')).toBeVisible();
 });
 
-test('a preemption is told: candidates, victims, the nominated node', async ({ page, cluster }) => {
+test('a preemption is shown: candidates, victims, the nominated node', async ({
+  page,
+  cluster,
+}) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.evaluate(async () => {
     const pod = (name: string, priority: string): string => `---
@@ -135,7 +135,7 @@ spec:
       containers: [{ name: c, image: "nginx:1.27" }]
 `;
 
-test('spreading: a cordoned node holds a Pod back, the map tells why, uncordon lets it in', async ({
+test('spreading: a cordoned node holds a Pod back, the map shows why, uncordon lets it in', async ({
   page,
 }) => {
   await page.goto('/?lang=en&seed=1&paused=1');

@@ -83,7 +83,7 @@ describe('the life of a Pod', () => {
     );
   });
 
-  it('[CL9] tells the story of an Apply under one root', () => {
+  it('[CL9] traces an Apply under one root', () => {
     const c = booted(24);
     const marks = c.sim.trace.marks();
     apply(c, UBUNTU);

@@ -27,7 +27,7 @@ it('[LB1] every mode reaches an endpoint, and shows the rule that led there', ()
   }
 });
 
-it('[LB1] without endpoints the kernel refuses, and kube-proxy itself finds nobody', () => {
+it('[LB1] without endpoints the kernel refuses, and kube-proxy itself has no target', () => {
   const choice = { cluster: [], local: [], reachable: [], hasAny: false };
   const nobody = { ...asked, choice, endpoints: [] };
   const ways = new ModeLab().ways(request({ own: [nobody], asked: nobody }));
@@ -61,10 +61,13 @@ it('[LB3] the model comes near the published chart, and every constant names its
   }
 });
 
-it.each(MODES)('[LB4] %s: a connection that stands does not meet the rules of Services', (mode) => {
-  const few = establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 1);
-  expect(establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 2000)).toBe(few);
-});
+it.each(MODES)(
+  '[LB4] %s: an established connection does not meet the rules of Services',
+  (mode) => {
+    const few = establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 1);
+    expect(establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 2000)).toBe(few);
+  },
+);
 
 it('[LB5] the same question has the same answer', () => {
   const one = new ModeLab();

@@ -22,19 +22,23 @@ export interface LabHop {
   readonly lines: readonly LabLine[];
 }
 
-interface Told {
+interface ShownHit {
   readonly hit: RuleHit;
   readonly said: LabSaid;
 }
 
 /** Returns the last effective rule of each chain; earlier ones did not decide. */
-function toldHits(rules: LabRules, steps: readonly HookStep[], to: string): readonly Told[] {
-  const told = new Map<string, Told>();
+function decidingHits(
+  rules: LabRules,
+  steps: readonly HookStep[],
+  to: string,
+): readonly ShownHit[] {
+  const byChain = new Map<string, ShownHit>();
   for (const hit of steps.flatMap((s) => s.result.hits)) {
     const said = rules.said(hit, to);
-    if (said) told.set(`${hit.table} ${hit.chain}`, { hit, said });
+    if (said) byChain.set(`${hit.table} ${hit.chain}`, { hit, said });
   }
-  return [...told.values()];
+  return [...byChain.values()];
 }
 
 /** Accumulates rule costs along one walk; a rule's cost depends on how many preceded it. */
@@ -56,7 +60,7 @@ class Walk {
 function ruleHops(rules: LabRules, way: LabWay, asked: string, walk: Walk): readonly LabHop[] {
   const all = way.met.rules;
   let left = all;
-  const hops = toldHits(rules, way.judged.steps, way.endpoint).map(({ hit, said }): LabHop => {
+  const hops = decidingHits(rules, way.judged.steps, way.endpoint).map(({ hit, said }): LabHop => {
     const walked = hit.table === 'ipvs' ? 0 : Math.min(left, hit.index + 1);
     left -= walked;
     const lines = rules.around(hit, asked, way.endpoint);

@@ -31,7 +31,7 @@ it('[LB7] syncs take as long as they were seen to take', () => {
   expect(ratios.filter((r) => r.ratio > r.near || r.ratio < 1 / r.near)).toEqual([]);
 });
 
-it('[LB7] beside a time stands what was published for just this number of Services', () => {
+it('[LB7] a time is shown with the published figure for exactly this number of Services', () => {
   const rows = modeSyncs('published', 10_000, LAB_CONFIG);
   const held = rows.filter((r) => r.heldMs > 0).map((r) => [r.mode, r.full, r.heldMs]);
   expect(held).toEqual([

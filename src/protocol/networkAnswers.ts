@@ -10,7 +10,7 @@ export interface RulesAnswer {
   readonly fullSyncs: number;
   readonly partialSyncs: number;
   /** The last syncs, newest first. */
-  readonly syncs: readonly SyncTold[];
+  readonly syncs: readonly SyncSummary[];
   /** What the newest of them changed. */
   readonly change: RulesChange;
   /** New connections by line since the rules were written; a line by its id. */
@@ -20,7 +20,7 @@ export interface RulesAnswer {
 }
 
 /** A sync of a kube-proxy: when it was in force, how long it took, µs, and how much it wrote. */
-export interface SyncTold {
+export interface SyncSummary {
   readonly at: number;
   readonly us: number;
   readonly full: boolean;

@@ -26,7 +26,7 @@ export class FrameSender {
   #sentAt: number | undefined;
   /** The past and the moment as the last frame described them. */
   #pastSeen = '';
-  #told = '';
+  #sentClock = '';
 
   constructor(post: (m: ToPage) => void, clock: () => number) {
     this.#post = post;
@@ -62,7 +62,7 @@ export class FrameSender {
 
   /** Sends the next frame even if nothing changed. */
   repeat(): void {
-    this.#told = '';
+    this.#sentClock = '';
   }
 
   /** Sends the clock's progress towards a target time. */
@@ -90,9 +90,9 @@ export class FrameSender {
     const until = Math.floor(past.until / 1e6);
     const made = past.branches.reduce((n, b) => n + b.commands, 0);
     const seen = `${run.version} ${made} ${past.inPast} ${until} ${past.from}`;
-    const told = `${now} ${running} ${pace} ${speed} ${seen}`;
-    if (!base && told === this.#told && rows.trace.length === 0) return;
-    this.#told = told;
+    const clockKey = `${now} ${running} ${pace} ${speed} ${seen}`;
+    if (!base && clockKey === this.#sentClock && rows.trace.length === 0) return;
+    this.#sentClock = clockKey;
     const version = this.#version++;
     const more = seen === this.#pastSeen ? {} : { past };
     this.#pastSeen = seen;

@@ -25,7 +25,7 @@ function faultOf(kind: 'stop' | 'start', target: string): Extract<Order, { ask: 
 }
 
 describe('Host', () => {
-  it('[WO1] tells what changed: base and frames equal a base made now', () => {
+  it('[WO1] sends what changed: base and frames equal a base made now', () => {
     const page = new HostPage();
     page.frames();
     page.call('POST', PODS, POD);
@@ -155,7 +155,7 @@ describe('Host', () => {
     expect(waits).toBeGreaterThan(15);
   });
 
-  it('steps by hops: the clock stands at each', () => {
+  it('steps by hops: the clock pauses at each', () => {
     const page = new HostPage();
     page.send({ type: 'call', id: 900, method: 'POST', path: PODS, body: POD });
     const rows = () => page.order({ ask: 'trace' }).length;
@@ -189,7 +189,7 @@ describe('Host', () => {
     expect(page.messages.filter((m) => m.type === 'stream')).toHaveLength(told);
   });
 
-  it('[WO16] a standing clock runs for a watch, and stands at each of its events', () => {
+  it('[WO16] a paused clock runs for a watch, and pauses at each of its events', () => {
     const page = new HostPage();
     page.call('POST', PODS, POD);
     page.send({ type: 'open', id: 77, path: PODS, query: { watch: 'true' }, run: true });
@@ -209,7 +209,7 @@ describe('Host', () => {
     expect(page.order({ ask: 'now' })).toBe(before);
   });
 
-  it('[WO11] tells what a Pod waits for, and every row of its chain', () => {
+  it('[WO11] sends what a Pod waits for, and every row of its chain', () => {
     const page = new HostPage();
     page.frames();
     page.call('POST', PODS, POD);

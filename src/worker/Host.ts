@@ -186,12 +186,12 @@ export class Host {
     const run = this.#run;
     if (!run || this.#crashed) return false;
     const now = this.#clock();
-    const before = this.#pacer.telling;
+    const before = this.#pacer.waitsForStory;
     if (this.#hurried) this.#hurry(run, now);
     else if (this.#running) this.#advance(run, now);
     this.#faults(run);
     this.#arrive();
-    return !before && this.#pacer.telling;
+    return !before && this.#pacer.waitsForStory;
   }
 
   /** Sends the page any changes. Returns false while it is still drawing the last frame. */

@@ -276,10 +276,10 @@ export class Observer {
     );
     const machines = new Set(agents.map((c) => c.machine));
     if (machines.size === 0) return;
-    const told = new Set(out.pods.map((p) => p.uid));
+    const included = new Set(out.pods.map((p) => p.uid));
     newestMember(this.#cluster).state.kvs.range('/registry/pods/', '/registry/pods0', (kv) => {
       const pod = kv.value as Pod;
-      if (machines.has(pod.spec?.nodeName ?? '') && !told.has(pod.metadata?.uid ?? '')) {
+      if (machines.has(pod.spec?.nodeName ?? '') && !included.has(pod.metadata?.uid ?? '')) {
         this.#pod(pod, out);
       }
     });

@@ -80,7 +80,7 @@ export class Pacer {
   }
 
   /** Is true while the clock is paused for chain rows that are not shown yet. */
-  get telling(): boolean {
+  get waitsForStory(): boolean {
     return this.pace === 'story' && this.#shown < this.#made;
   }
 
@@ -90,7 +90,7 @@ export class Pacer {
     this.#last = nowMs;
     if (this.pace === 'max') return Infinity;
     if (!this.#acknowledged && nowMs - this.#madeAtMs >= HOP_MS) this.#shown = this.#made;
-    if (this.telling) {
+    if (this.waitsForStory) {
       this.#debtUs = 0;
       return -Infinity;
     }

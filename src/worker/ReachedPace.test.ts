@@ -13,7 +13,7 @@ function told(pace: 10 | 'max', speeds: readonly number[]): readonly (number | u
   });
 }
 
-it('[WO33] tells the speed that is reached, once it has lasted', () => {
+it('[WO33] sends the speed that is reached, once it has lasted', () => {
   const none = undefined;
   expect(told(10, [10, 9, 6, 10, 6, 6, 6.4, 10, 10])).toEqual([
     none,

@@ -31,7 +31,7 @@ describe('the control plane from inside [WO18]', () => {
     }
   });
 
-  it('tells who led, and when, after the leader has lost its power', () => {
+  it('returns the history of leaders after the leader has lost its power', () => {
     const c = booted(3);
     const old = controlPlaneView(c).members.find((m) => m.role === 'leader')!;
     const v = after(c, { kind: 'stop', target: old.machine, how: 'power' }, 4);

@@ -5,7 +5,7 @@ import { networked, post } from '../tools/networkWorld.ts';
 import { connectionsAnswer, explainedRules, rulesAnswer } from './rulesAnswer.ts';
 import { trafficAnswer } from './trafficAnswer.ts';
 
-describe('what the page asks of the network', () => {
+describe('questions about the network', () => {
   it('[WO12] rules and connections of a node, as text', () => {
     const c = networked(1);
     c.sim.runUntil(c.sim.now + 15 * SECOND);

@@ -1,12 +1,12 @@
 import type { SyncNote } from '../engine/network/kubeproxy/syncHistory.ts';
 import type { ProxyConfig } from '../engine/proxy/model/ProxyConfig.ts';
 import { writtenBySync } from '../engine/proxy/written/writtenBySync.ts';
-import type { SyncTold } from '../protocol/networkAnswers.ts';
+import type { SyncSummary } from '../protocol/networkAnswers.ts';
 
 /** Caches what each sync wrote, which is found by running it again. */
-const known = new WeakMap<SyncNote, SyncTold>();
+const known = new WeakMap<SyncNote, SyncSummary>();
 
-function told(n: SyncNote, config: ProxyConfig): SyncTold {
+function summaryOf(n: SyncNote, config: ProxyConfig): SyncSummary {
   const { at, us, full, mode, ports, changed = [] } = n;
   if (n.services !== undefined)
     return { at, us, full, mode, services: full ? n.services : changed.length };
@@ -15,10 +15,10 @@ function told(n: SyncNote, config: ProxyConfig): SyncTold {
 }
 
 /** Returns the last syncs of a kube-proxy, newest first, with how much each wrote. */
-export function syncRows(syncs: readonly SyncNote[], config: ProxyConfig): readonly SyncTold[] {
+export function syncRows(syncs: readonly SyncNote[], config: ProxyConfig): readonly SyncSummary[] {
   return syncs.toReversed().map((n) => {
     let row = known.get(n);
-    if (!row) known.set(n, (row = told(n, config)));
+    if (!row) known.set(n, (row = summaryOf(n, config)));
     return row;
   });
 }

@@ -22,7 +22,7 @@ const QUESTION = { ask: 'controlPlane' } as const;
 function useControlPlane(): ControlPlaneView | undefined {
   const step = useTime((s) => Math.floor(s.now / STEP_US));
   const components = useCluster((s) => s.components);
-  // oxlint-disable-next-line react-hooks/exhaustive-deps -- it stands for both
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- it covers both
   const version = useMemo(() => ({}), [step, components]);
   // With thousands of Leases the answer is too costly for every step.
   const large = useCluster((s) => s.large);

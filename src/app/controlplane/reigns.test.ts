@@ -16,7 +16,7 @@ function view(now: number, ...members: readonly (readonly Role[])[]): ControlPla
   } as ControlPlaneView;
 }
 
-describe('who led, and when', () => {
+describe('the history of leaders', () => {
   const steady: readonly Role[] = [[0, 'follower', 1]];
   it('says since when the only leader has led', () => {
     const v = view(90, [...steady, [2, 'leader', 1]], steady);

@@ -43,7 +43,7 @@ function names(f: Partial<typeof ALL>): readonly string[] {
 }
 
 describe('the shelf', () => {
-  it('holds what nobody owns, workloads first, without the cluster’s own', () => {
+  it('holds objects without an owner, workloads first, without the cluster’s own', () => {
     expect(names({})).toEqual(['web', 'front', 'settings']);
   });
   it('unfolds what the selected one owns, also from a Pod below it', () => {
@@ -80,7 +80,7 @@ describe('lines between kin', () => {
   it('go from a Pod up to its owners and to the Services that select it', () => {
     expect(lines('a')).toEqual(['web-new owns a', 'web owns web-new', 'front selects a']);
   });
-  it('of a thing that stands alone there are none', () => {
+  it('an unrelated object has none', () => {
     expect(lines('c')).toEqual([]);
     expect(lines('nobody')).toEqual([]);
   });

@@ -49,7 +49,7 @@ describe.each(SIZES)('layout of %i + %i', (masters, workers) => {
       expect(p.y + p.h).toBeLessThanOrEqual(l.height);
     }
   });
-  it('stands the control plane above the API line and workers below it', () => {
+  it('places the control plane above the API line and workers below it', () => {
     for (const p of places.values()) {
       if (p.controlPlane) expect(p.y + p.h).toBeLessThan(l.apiY);
       else expect(p.y).toBeGreaterThan(l.apiY);
@@ -109,7 +109,7 @@ describe('routes', () => {
     expect(along(there, 0).slice(0, 2)).toEqual(along(back, 1).slice(0, 2));
     expect(pathOf(there)).not.toBe('');
   });
-  it('knows nothing of a machine that is not there', () => {
+  it('returns nothing for a missing machine', () => {
     expect(route(l, 'cp-9/etcd', 'cp-1/etcd')).toBeUndefined();
   });
   it('a row below joins the trunk at the left edge', () => {

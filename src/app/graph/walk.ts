@@ -40,7 +40,7 @@ interface Refusal {
 
 type Scores = NonNullable<WhyAnswer['table']>['scores'];
 
-interface Told {
+interface Verdicts {
   readonly nodes: number;
   /** Nodes that the scheduler did not examine, because it had found enough. */
   readonly skipped?: readonly string[];
@@ -51,7 +51,7 @@ interface Told {
   readonly chosen: string;
 }
 
-function toldThen(a: WhyAnswer): Told | undefined {
+function pastVerdicts(a: WhyAnswer): Verdicts | undefined {
   const d = a.decision;
   if (!d) return undefined;
   const refused = d.refused.map(({ status, nodes }) => ({ ...status, nodes }));
@@ -62,7 +62,7 @@ function toldThen(a: WhyAnswer): Told | undefined {
   return { ...d, skipped, refused, best: d.best, chosen: d.node ?? '' };
 }
 
-function toldNow(a: WhyAnswer): Told | undefined {
+function currentVerdicts(a: WhyAnswer): Verdicts | undefined {
   const t = a.table;
   if (!t) return undefined;
   const name = (i: number): string => t.nodes[i]!;
@@ -73,14 +73,14 @@ function toldNow(a: WhyAnswer): Told | undefined {
   return { nodes: t.nodes.length, refused, feasible: t.feasible.map(name), scores, best, chosen };
 }
 
-function filterRows(told: Told, order: readonly string[]): WalkRow[] {
+function filterRows(verdicts: Verdicts, order: readonly string[]): WalkRow[] {
   const byPlugin = new Map<string, Refusal[]>();
-  for (const r of told.refused) {
+  for (const r of verdicts.refused) {
     if (!byPlugin.has(r.plugin)) byPlugin.set(r.plugin, []);
     byPlugin.get(r.plugin)!.push(r);
   }
   const plugins = [...byPlugin.keys()].toSorted((x, y) => order.indexOf(x) - order.indexOf(y));
-  let left = told.nodes - (told.skipped?.length ?? 0);
+  let left = verdicts.nodes - (verdicts.skipped?.length ?? 0);
   return plugins.map((plugin) => {
     const own = byPlugin.get(plugin)!;
     const out = new Set(own.flatMap((r) => r.nodes));
@@ -92,7 +92,7 @@ function filterRows(told: Told, order: readonly string[]): WalkRow[] {
 
 const NOBODY: ReadonlySet<string> = new Set();
 
-function scoreRows({ scores, feasible }: Told): WalkRow[] {
+function scoreRows({ scores, feasible }: Verdicts): WalkRow[] {
   const sums = feasible.map(() => 0);
   const given = scores.filter((s) => s.normalized.some((n) => n > 0));
   return given.map(({ plugin, weight, normalized }) => {
@@ -104,19 +104,19 @@ function scoreRows({ scores, feasible }: Told): WalkRow[] {
 
 /** Returns the walk through a Pod's table, at decision time or for the current state. */
 export function walkOf(a: WhyAnswer, time: 'then' | 'now'): Walk | undefined {
-  const told = (time === 'then' ? toldThen(a) : undefined) ?? toldNow(a);
-  if (!told) return undefined;
+  const verdicts = (time === 'then' ? pastVerdicts(a) : undefined) ?? currentVerdicts(a);
+  if (!verdicts) return undefined;
   const order = a.table?.filters.map((f) => f.plugin) ?? [];
   const base = { reasons: [], out: NOBODY, plugin: '' };
-  const all: WalkRow = { ...base, point: 'all', left: told.nodes, points: new Map() };
-  const out = new Set(told.skipped);
+  const all: WalkRow = { ...base, point: 'all', left: verdicts.nodes, points: new Map() };
+  const out = new Set(verdicts.skipped);
   const sample: WalkRow[] =
-    out.size > 0 ? [{ ...all, point: 'sample', out, left: told.nodes - out.size }] : [];
-  const middle = [...sample, ...filterRows(told, order), ...scoreRows(told)];
+    out.size > 0 ? [{ ...all, point: 'sample', out, left: verdicts.nodes - out.size }] : [];
+  const middle = [...sample, ...filterRows(verdicts, order), ...scoreRows(verdicts)];
   const points = middle.at(-1)?.points ?? new Map<string, number>();
-  const total: WalkRow = { ...base, point: 'total', left: told.feasible.length, points };
-  const best = new Set(told.best.length > 0 ? told.best : told.feasible);
-  const chosen = told.chosen || (best.size === 1 ? [...best][0]! : '');
+  const total: WalkRow = { ...base, point: 'total', left: verdicts.feasible.length, points };
+  const best = new Set(verdicts.best.length > 0 ? verdicts.best : verdicts.feasible);
+  const chosen = verdicts.chosen || (best.size === 1 ? [...best][0]! : '');
   return { rows: [all, ...middle, total], most: Math.max(1, ...points.values()), best, chosen };
 }
 

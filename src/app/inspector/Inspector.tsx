@@ -49,10 +49,10 @@ export function Inspector() {
   // The buttons of the previous selection must not take a click that is meant for the new one.
   const lags = useLateSelection() !== useView((s) => s.selected);
   // A story's subject is likely to be inspected soon.
-  const told = usePlayback((p) => p.story !== undefined);
+  const hasStory = usePlayback((p) => p.story !== undefined);
   useEffect(() => {
-    if (told) Subject.prefetch();
-  }, [told]);
+    if (hasStory) Subject.prefetch();
+  }, [hasStory]);
   return (
     <section className="inspector" aria-label={t('inspector')} inert={lags}>
       <Content />

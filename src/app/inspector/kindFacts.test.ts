@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { kindFacts } from './kindFacts.ts';
 
-it('tells of a claim by its fields, and leaves out what is not set', () => {
+it('describes a claim by its fields, and omits unset ones', () => {
   const claim = {
     spec: { accessModes: ['ReadWriteOnce'], storageClassName: 'standard' },
     status: { phase: 'Pending' },

@@ -44,7 +44,7 @@ export function kindFacts(kind: string, object: unknown): readonly Fact[] {
     const name = path.replace(/^(spec|status)\./, '').replace('TargetRef.name', 'TargetRef');
     if (Array.isArray(value)) return [[name, value.join(', '), 'mono']];
     if (typeof value === 'boolean') return [[name, value ? 'true' : 'false', 'mono']];
-    const tells = typeof value === 'number' || (typeof value === 'string' && value !== '');
-    return tells ? [[name, value, 'mono']] : [];
+    const isShown = typeof value === 'number' || (typeof value === 'string' && value !== '');
+    return isShown ? [[name, value, 'mono']] : [];
   });
 }

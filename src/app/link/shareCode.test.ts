@@ -32,7 +32,7 @@ describe('share codes', () => {
     expect(codeInAddress('#run=1.abc')).toBe('1.abc');
     expect(codeInAddress('#Pod/default/run=1')).toBeUndefined();
   });
-  it('tell a cut, a foreign and an empty one apart', async () => {
+  it('distinguish a truncated, a foreign and an empty one', async () => {
     const code = await encodeShare(run);
     expect(await problem(code.slice(0, -9))).toBe('damaged');
     expect(await problem('1.%%%')).toBe('damaged');

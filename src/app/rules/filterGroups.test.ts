@@ -10,7 +10,7 @@ const group = (name: string, ...texts: string[]) => ({
 });
 const GROUPS = [group('KUBE-SERVICES', '-d 10.96.0.1', '-d 10.96.0.10'), group('KUBE-SEP', 'DNAT')];
 
-it('without a search all groups stand, up to the most lines', () => {
+it('without a search all groups are listed, up to the limit of lines', () => {
   expect(filterGroups(GROUPS, '', 10)).toEqual(GROUPS);
   expect(lineCount(filterGroups(GROUPS, '', 2))).toBe(2);
 });

@@ -33,7 +33,7 @@ describe('pictures', () => {
     vi.unstubAllGlobals();
   });
 
-  it('asks for the next one after the paint, not on receipt', () => {
+  it('requests the next one after the paint, not on receipt', () => {
     const next = vi.fn();
     let taken = (): void => undefined;
     new Pictures(next).draw((f) => (taken = f));

@@ -4,7 +4,7 @@ import { session } from '../session/session.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { useTime } from '../stores/timeStore.ts';
 import type { ShareState } from './shareStore.ts';
-import { tellShare, useShare } from './shareStore.ts';
+import { setShareState, useShare } from './shareStore.ts';
 import '../kit/progressBar.css';
 import './share.css';
 
@@ -64,7 +64,7 @@ export function ShareNote() {
   return (
     <div role={bad ? 'alert' : 'status'} className={bad ? 'share-tell bad' : 'share-tell'}>
       <p>{sentence}</p>
-      <button type="button" onClick={() => tellShare({ is: 'none' })}>
+      <button type="button" onClick={() => setShareState({ is: 'none' })}>
         {t('close')}
       </button>
     </div>

@@ -9,7 +9,7 @@ import { director } from '../stores/Director.ts';
 import { openFile } from '../stores/editorStore.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { useTime } from '../stores/timeStore.ts';
-import { tellShare } from './shareStore.ts';
+import { setShareState } from './shareStore.ts';
 
 function inputOf(run: SharedRun) {
   const { scenario, seed, commands, until } = run;
@@ -22,12 +22,12 @@ async function compare(run: SharedRun, divergedAt: number): Promise<void> {
     session.order({ ask: 'now' }),
   ]);
   const until = run.until.at;
-  if (at * 1000 < until) return tellShare({ is: 'stopped', at: at * 1000, until });
+  if (at * 1000 < until) return setShareState({ is: 'stopped', at: at * 1000, until });
   if (ours === run.hash) {
     selectHop(run);
-    return tellShare({ is: 'same', at: until });
+    return setShareState({ is: 'same', at: until });
   }
-  tellShare({ is: 'differs', from: divergedAt, theirs: run.engine, ours: revision });
+  setShareState({ is: 'differs', from: divergedAt, theirs: run.engine, ours: revision });
 }
 
 /** Selects the shared hop once the page has drawn the shared moment. */
@@ -45,7 +45,7 @@ function selectHop({ hop, until }: SharedRun): void {
 /** Starts the run's cluster, replays it up to its moment and pauses. */
 async function repeat(run: SharedRun): Promise<void> {
   usePlayback.setState({ playing: false });
-  tellShare({ is: 'repeating', until: run.until.at });
+  setShareState({ is: 'repeating', until: run.until.at });
   const input = inputOf(run);
   const byTime = run.engine !== revision;
   const { config } = input;
@@ -54,7 +54,7 @@ async function repeat(run: SharedRun): Promise<void> {
 }
 
 function broken(problem: ShareProblem | 'scenario', detail: string): void {
-  tellShare({ is: 'broken', problem, detail, stays: session.now > 0 });
+  setShareState({ is: 'broken', problem, detail, stays: session.now > 0 });
 }
 
 /**
@@ -77,7 +77,7 @@ export async function openShared(code: string): Promise<boolean> {
   if (run.file.text !== '') openFile(run.file.name.replace(/\.ya?ml$/, ''), run.file.text);
   void repeat(run).catch((error: unknown) => {
     if (!reportNoRoom(error)) throw error;
-    tellShare({ is: 'none' });
+    setShareState({ is: 'none' });
     usePlayback.setState({ playing: useTime.getState().running });
   });
   writeSelection(run.selected);

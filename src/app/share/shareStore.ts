@@ -27,6 +27,6 @@ export type ShareState =
 export const useShare = create<{ readonly state: ShareState }>(() => ({ state: { is: 'none' } }));
 
 /** Sets the shared run's status. */
-export function tellShare(state: ShareState): void {
+export function setShareState(state: ShareState): void {
   useShare.setState({ state });
 }

@@ -126,7 +126,7 @@ describe('the director', () => {
     expect(readTime().now).toBe(20);
   });
 
-  it('tells a story that began between two looks at a plain pace', async () => {
+  it('shows a story that began between two frames at a plain pace', async () => {
     const page = new Page();
     await page.settle();
     useView.setState({ pace: 10 });
@@ -143,7 +143,7 @@ describe('the director', () => {
     expect(told()).toBe('3 of 3, 3 known');
   });
 
-  it('steps until a hop comes, however many rows tell nothing', async () => {
+  it('steps until the next hop, past any number of rows without one', async () => {
     const page = new Page();
     await page.settle();
     page.director.pause();
@@ -213,7 +213,7 @@ describe('the director', () => {
     expect(usePlayback.getState().seeking).toBe(0);
   });
 
-  it('takes the next frame once it has told what led to a new moment, and keeps no queue', async () => {
+  it('takes the next frame once it has shown the hops before a new moment, and keeps no queue', async () => {
     const page = new Page();
     let taken = 0;
     const take = (): void => void taken++;
@@ -241,7 +241,7 @@ describe('the director', () => {
     expect(told()).toBe('0 of 0, 0 known');
   });
 
-  it('tells what belongs to one action as one story, and a new action anew', async () => {
+  it('shows one story for each action', async () => {
     const page = new Page();
     await page.settle();
     page.director.action();

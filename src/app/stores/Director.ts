@@ -94,8 +94,8 @@ export class Director {
   /** Called once the next frame can be taken. */
   #taken: () => void = () => undefined;
   /** When the story was last updated, ms, and whether rows were read since. */
-  #toldAt = -Infinity;
-  #untold = false;
+  #publishedAt = -Infinity;
+  #unpublished = false;
 
   constructor(clock: Clock, readingTime: (hop: Hop) => number) {
     this.#clock = clock;
@@ -213,7 +213,7 @@ export class Director {
   /** Handles a change of pace. */
   paceChanged(pace: Pace): void {
     if (pace !== 'story') this.#clearTimer();
-    if (pace === 'story' ? this.#tell() > 0 : this.#waiting > 0) this.#showAll();
+    if (pace === 'story' ? this.#publishStory() > 0 : this.#waiting > 0) this.#showAll();
     this.#pump();
   }
 
@@ -271,11 +271,11 @@ export class Director {
     const same = this.#sought !== undefined && branch === this.#branch;
     this.#branch = branch;
     traffic.clear();
-    const told = usePlayback.getState().story;
+    const latest = usePlayback.getState().story;
     if (!same) {
       this.#stories.clear();
       usePlayback.setState({ story: undefined, lit: 0, shown: 0 });
-    } else if (told) this.#stories.remember(told);
+    } else if (latest) this.#stories.remember(latest);
     // From its first acknowledgement on, the worker waits for the page.
     this.#worker?.shown(-1);
     this.#recalling = true;
@@ -283,7 +283,7 @@ export class Director {
     const done = (rows: readonly TraceRowView[]): void => {
       if (epoch === this.#epoch()) this.#recalled(rows, now);
     };
-    const roots = same && told ? this.#stories.rootsOf(told.root) : [];
+    const roots = same && latest ? this.#stories.rootsOf(latest.root) : [];
     void this.#recall(roots.length === 1 ? roots[0] : undefined).then(done, () => done([]));
   }
 
@@ -357,9 +357,9 @@ export class Director {
 
   #take(f: Frame): void {
     const { pace } = useView.getState();
-    const calm = pace !== 'story' && f.running && performance.now() - this.#toldAt < CALM_MS;
+    const calm = pace !== 'story' && f.running && performance.now() - this.#publishedAt < CALM_MS;
     this.#follow(f);
-    const found = calm ? 0 : this.#tell();
+    const found = calm ? 0 : this.#publishStory();
     const stood = (this.#stood = f.running ? Infinity : Math.min(this.#stood, f.now));
     if (!f.base) traffic.receive(f.trace, pace, f.now > stood);
     this.#current = f;
@@ -398,27 +398,27 @@ export class Director {
       usePlayback.setState({ story, shown, lit: shown });
     }
     this.#stories.push(f.trace, f.omitted);
-    this.#untold ||= f.trace.length > 0;
+    this.#unpublished ||= f.trace.length > 0;
   }
 
   /** Publishes the newest story so far. Returns the number of hops not yet shown. */
-  #tell(): number {
-    const told = this.#stories.newest;
-    if (!told || !this.#untold) return 0;
-    this.#untold = false;
-    this.#toldAt = performance.now();
-    const { root } = told;
+  #publishStory(): number {
+    const latest = this.#stories.newest;
+    if (!latest || !this.#unpublished) return 0;
+    this.#unpublished = false;
+    this.#publishedAt = performance.now();
+    const { root } = latest;
     const { story, shown } = usePlayback.getState();
     if (story?.root !== root) {
       // At the moment of a story's first hop, the newest one that was read is the story before.
       if (story && story.root > root && shown > 0) return 0;
       if (story) this.#stories.remember(story);
       usePlayback.setState({ story: this.#stories.whole, lit: 0, shown: 0 });
-      return told.hops.length;
+      return latest.hops.length;
     }
-    const newer = longer(story, told);
+    const newer = longer(story, latest);
     if (newer !== story) usePlayback.setState({ story: newer });
-    return Math.max(0, told.hops.length - shown);
+    return Math.max(0, latest.hops.length - shown);
   }
 
   #showNext(): void {

@@ -30,7 +30,7 @@ function told(keys: readonly string[], act: () => void): readonly string[] {
 const ALL = ['a', 'b', 'on/w1', 'on/w2'];
 
 describe('the mirror of Pods', () => {
-  it('tells only who waits for what changed', () => {
+  it('notifies only the listeners of what changed', () => {
     say([pod('a', 'w1'), pod('b', 'w2')]);
     expect(told(ALL, () => say([pod('a', 'w1', 'Completed'), pod('b', 'w2')]))).toEqual([
       'a',
@@ -50,7 +50,7 @@ describe('the mirror of Pods', () => {
     expect(readCluster().pods.get('a')).toBeUndefined();
   });
 
-  it('tells everybody of another moment', () => {
+  it('notifies all listeners of another moment', () => {
     say([pod('a', 'w1')]);
     expect(told(ALL, () => say([pod('b', 'w2')], [], 2))).toEqual(ALL);
     expect(readCluster().pods.size).toBe(1);

@@ -89,12 +89,12 @@ function patchEvents(
 }
 
 /** Notifies the listeners of single Pods and of a node's Pods. */
-function tell(changes: readonly PodChange[]): void {
+function notifyPodListeners(changes: readonly PodChange[]): void {
   const keys = new Set<string>();
   for (const row of changes.flatMap(({ was, is }) => [was, is])) {
     if (row) keys.add(row.uid).add(`on/${row.node}`);
   }
-  rowListeners.tell(keys);
+  rowListeners.notify(keys);
 }
 
 /** Updates the store. Subscribers are not notified when nothing changed. */
@@ -127,8 +127,8 @@ export function writeRows(f: Rows, fields: Partial<ClusterView>, anew = false): 
     objects: patchRecord(old.objects, f.objects, (o) => o.uid, gone.objects),
     events: patchEvents(old.events, f.events, gone.events),
   });
-  if (anew) rowListeners.tellAll();
-  else tell(changes);
+  if (anew) rowListeners.notifyAll();
+  else notifyPodListeners(changes);
 }
 
 /** Writes one frame into the mirror. A new epoch replaces it; in a large cluster the next overview does. */

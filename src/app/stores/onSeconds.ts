@@ -13,13 +13,13 @@ const second = (): number => Math.floor(readTime().now / 1e6);
  */
 export function onSeconds(write: () => void): () => void {
   let last = performance.now();
-  let told = second();
+  let reported = second();
   return useTime.subscribe(({ running }) => {
     const passed = performance.now() - last;
-    const due = second() === told ? passed >= MOST_MS : passed >= LEAST_MS;
+    const due = second() === reported ? passed >= MOST_MS : passed >= LEAST_MS;
     if (running && !due) return;
     last = performance.now();
-    told = second();
+    reported = second();
     write();
   });
 }

@@ -32,7 +32,7 @@ class RowListeners {
   }
 
   /** Notifies listeners: a few immediately, many in batches. */
-  tell(keys: Iterable<string>): void {
+  notify(keys: Iterable<string>): void {
     const runs = this.#waiting.size > 0;
     for (const key of keys) if (this.#byKey.has(key)) this.#waiting.add(key);
     if (!runs) this.#portion();
@@ -63,8 +63,8 @@ class RowListeners {
     for (const f of settled) f();
   }
 
-  tellAll(): void {
-    this.tell([...this.#byKey.keys()]);
+  notifyAll(): void {
+    this.notify([...this.#byKey.keys()]);
   }
 }
 

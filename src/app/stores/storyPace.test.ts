@@ -189,7 +189,7 @@ it.each([
 });
 
 describe('a presentation', () => {
-  it('knows the coming hops, and steps through each of them and back', async () => {
+  it('lists the coming hops, and steps through each of them and back', async () => {
     const v = new Viewer();
     await v.request('POST', PODS, POD);
     await v.watch(12);

@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 
 describe('what travels on the map', () => {
-  it('tells the latency of a packet by its speed', () => {
+  it('shows the latency of a packet by its speed', () => {
     const speeds = [50, 500, 5_000, 50_000].map(packetMs);
     expect(speeds).toEqual([...speeds].sort((a, b) => a - b));
     expect(new Set(speeds).size).toBe(4);
@@ -35,14 +35,14 @@ describe('what travels on the map', () => {
     expect(traffic.flights).toHaveLength(41);
   });
 
-  it('stands where it is while time stands', () => {
+  it('keeps its position while the clock is paused', () => {
     traffic.freeze();
     const at = traffic.now();
     expect(traffic.now()).toBe(at);
     expect(traffic.frozen).toBe(true);
   });
 
-  it('keeps what was on its way when time stopped, whatever is still told of the time before', () => {
+  it('keeps what was under way at a pause, even when earlier rows arrive', () => {
     traffic.receive([packet], 1);
     traffic.freeze();
     traffic.receive([write], 1, false);

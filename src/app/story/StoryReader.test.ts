@@ -65,11 +65,11 @@ describe('the story of a Pod', () => {
     const answers = hops.filter((h) => h.code === 'answered');
     expect(answers.map((h) => h.num)).toEqual([201]);
   });
-  it('tells the kubelet’s reports of the status after it saw the Pod', () => {
+  it('shows the kubelet’s status reports after it received the Pod', () => {
     const seen = codes.indexOf('watch.kubelet');
     expect(codes.indexOf('request.status')).toBeGreaterThan(seen);
   });
-  it('tells what the kubelet asks of its runtime, in order', () => {
+  it('shows the kubelet’s calls to its runtime, in order', () => {
     const calls = hops.filter((h) => h.code === 'call.containerd').map((h) => h.verb);
     expect(calls.slice(0, 4)).toEqual([
       'RunPodSandbox',
@@ -91,7 +91,7 @@ describe('the story of a Pod', () => {
       if (h.kind === 'watch') expect(h.from).not.toMatch(/etcd$/);
     }
   });
-  it('tells Raft in full once only', () => {
+  it('shows Raft in full only once', () => {
     expect(codes.filter((c) => c === 'raft.commit')).toHaveLength(1);
   });
 });
@@ -182,13 +182,13 @@ describe('chains of workloads and faults', () => {
 });
 
 describe('other chains', () => {
-  it('a refused request is told with its answer', () => {
+  it('a refused request is shown with its response', () => {
     const { hops } = told(start(), 1, pod('Not A Name', 'nginx'));
     expect(hops.map((h) => h.code)).toEqual(['request.POST', 'refused.validation']);
     expect(hops[1]!.failed).toBe(true);
     expect(hops[1]!.num).toBe(422);
   });
-  it('a chain that does not end tells at most forty hops and counts the rest', () => {
+  it('an endless chain shows at most forty hops and counts the rest', () => {
     const { hops, reader } = told(start(), 3600, pod('ubuntu', 'ubuntu:20.04'));
     expect(hops.length).toBeLessThanOrEqual(60);
     expect(reader.story().more).toBeGreaterThan(0);

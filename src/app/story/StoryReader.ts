@@ -58,7 +58,7 @@ interface Growing {
  */
 export class StoryReader {
   readonly root: number;
-  readonly #told: Growing[] = [];
+  readonly #growing: Growing[] = [];
   readonly #codes = new Set<string>();
   readonly #groups = new Groups();
   /** By the id of the request and of each row exchanged with etcd for it; a client's also by its root. */
@@ -84,7 +84,7 @@ export class StoryReader {
 
   /** The story so far; it and its hops stay the same objects until something of them changes. */
   story(): Story {
-    this.#hops ??= this.#told.map((g) => g.hop);
+    this.#hops ??= this.#growing.map((g) => g.hop);
     const { hops, more } = this.#story;
     if (hops !== this.#hops || more !== this.#more) {
       this.#story = { root: this.root, hops: this.#hops, more: this.#more };
@@ -99,7 +99,7 @@ export class StoryReader {
 
   /** Handles the next row and returns the new hops that it completes. */
   push(r: TraceRowView): readonly Hop[] {
-    const before = this.#told.length;
+    const before = this.#growing.length;
     if (r.kind !== 'work') this.#causes.set(r.id, r.cause);
     switch (r.kind) {
       case 'request':
@@ -116,7 +116,7 @@ export class StoryReader {
         break;
       case 'work':
         this.#effect(r);
-        this.#tell(
+        this.#addRow(
           r,
           workCode(r),
           {},
@@ -124,12 +124,12 @@ export class StoryReader {
         );
         break;
       case 'packet':
-        this.#tell(r, 'packet', {});
+        this.#addRow(r, 'packet', {});
         break;
       case 'lost':
         this.#lost(r);
     }
-    return this.#told.slice(before).map((g) => g.hop);
+    return this.#growing.slice(before).map((g) => g.hop);
   }
 
   #request(r: TraceRowView): void {
@@ -140,7 +140,7 @@ export class StoryReader {
     if (binaryOf(r.to) !== 'kube-apiserver') {
       this.#effect(r);
       this.#cri ||= binaryOf(r.to) === 'containerd';
-      this.#tell(r, `call.${binaryOf(r.to)}`, { name: fullName(objectRef(r.object)) });
+      this.#addRow(r, `call.${binaryOf(r.to)}`, { name: fullName(objectRef(r.object)) });
       return;
     }
     if (READS.has(r.verb) || NOISE.has(objectRef(r.object).resource)) return;
@@ -169,17 +169,17 @@ export class StoryReader {
     this.#effect(request, put);
     const failed = ref.subresource === 'status' && STUCK.test(request.note);
     const words: HopParams = failed ? { note: '', message: request.note } : {};
-    this.#tell(request, requestCode(request, ref), { ...params, ...words }, failed);
+    this.#addRow(request, requestCode(request, ref), { ...params, ...words }, failed);
     if (!this.#write && isClient(request.from)) {
       this.#write = { put, index: 0, done: false };
-      this.#tell(
+      this.#addRow(
         { ...put, to: put.from },
         request.verb === 'DELETE' ? 'checked.DELETE' : 'checked',
         params,
       );
-      this.#tell(put, 'store', params);
+      this.#addRow(put, 'store', params);
     } else if (ref.subresource !== 'status') {
-      this.#tell(put, 'storeAgain', params);
+      this.#addRow(put, 'storeAgain', params);
     }
   }
 
@@ -194,13 +194,13 @@ export class StoryReader {
     const [type = '', reason = '', ...words] = request.note.split(' ');
     const own = binaryOf(request.from) === 'kubelet' && !this.#cri;
     const evicts = reason === 'Preempted' || request.note.includes('Marking for deletion');
-    const told = type === 'Warning' || evicts || own;
-    if (!told || request.verb !== 'POST') return;
+    const isShown = type === 'Warning' || evicts || own;
+    if (!isShown || request.verb !== 'POST') return;
     // An event's name is that of its object with a suffix.
     const object = put.object.replace(/\.\w+$/, '');
     if (reason === 'FailedScheduling') this.#effect(request, { ...put, object });
     const params = { event: put.object, reason, message: words.join(' ') };
-    this.#tell(request, 'event', params, type === 'Warning');
+    this.#addRow(request, 'event', params, type === 'Warning');
   }
 
   #response(r: TraceRowView): void {
@@ -211,13 +211,13 @@ export class StoryReader {
     } else if (r.num >= 400) this.#refused(r, open);
     else if (isClient(r.to) && !READS.has(r.verb)) {
       if (open?.sent === false && r.num !== SWITCHED) this.#asked(open.row);
-      this.#tell(r, answerCode(r, open), { code: r.num });
+      this.#addRow(r, answerCode(r, open), { code: r.num });
     }
   }
 
   #asked(request: TraceRowView): void {
     this.#effect(request);
-    this.#tell(request, requestCode(request, objectRef(request.object)), {});
+    this.#addRow(request, requestCode(request, objectRef(request.object)), {});
   }
 
   #refused(r: TraceRowView, open: OpenWrite | undefined): void {
@@ -229,7 +229,7 @@ export class StoryReader {
     if (open?.sent === false) this.#asked(open.row);
     const stage = refusalStage(r.verb, r.num, r.note);
     const unknown = open?.sent === true && r.num >= 500 && !r.note.includes('too large');
-    this.#tell(
+    this.#addRow(
       r,
       `refused.${unknown ? 'unconfirmed' : stage}`,
       { code: r.num, message: r.note },
@@ -240,10 +240,10 @@ export class StoryReader {
   #raft(r: TraceRowView): void {
     const w = this.#write;
     if (!w || w.done) return;
-    if (r.verb === 'MsgProp' && r.object === w.put.object) this.#tell(r, 'raft.forward', {});
+    if (r.verb === 'MsgProp' && r.object === w.put.object) this.#addRow(r, 'raft.forward', {});
     if (r.verb === 'MsgApp' && r.object === w.put.object) {
       w.index = r.num;
-      this.#tell(r, 'raft.append', { index: r.num });
+      this.#addRow(r, 'raft.append', { index: r.num });
     }
     if (r.verb === 'MsgAppResp' && r.num === w.index && w.index > 0) w.ack ??= r;
   }
@@ -253,7 +253,7 @@ export class StoryReader {
     const w = this.#write;
     if (w?.put.id !== r.cause) return;
     w.done = true;
-    if (w.ack && r.verb === 'txn') this.#tell(w.ack, 'raft.commit', { index: w.index });
+    if (w.ack && r.verb === 'txn') this.#addRow(w.ack, 'raft.commit', { index: w.index });
   }
 
   #watch(r: TraceRowView): void {
@@ -267,10 +267,10 @@ export class StoryReader {
 
   #lost(r: TraceRowView): void {
     if (r.object.includes(' > ')) {
-      this.#tell(r, r.note === '' ? 'packet.lost' : 'packet.denied', { name: r.object }, true);
+      this.#addRow(r, r.note === '' ? 'packet.lost' : 'packet.denied', { name: r.object }, true);
       return;
     }
-    if (WRITES.has(r.verb)) this.#tell(r, 'lost', { name: fullName(objectRef(r.object)) }, true);
+    if (WRITES.has(r.verb)) this.#addRow(r, 'lost', { name: fullName(objectRef(r.object)) }, true);
   }
 
   /** Adds the watch event that triggered an action, before the action itself. */
@@ -281,7 +281,7 @@ export class StoryReader {
     if (!p || this.#hopOfRow.has(p.row.id)) return;
     this.#watchByTarget.delete(`${r.from} ${fullName(p.ref)}`);
     const kind = kindOf(p.ref.resource);
-    this.#tell(p.row, watchCode(p.row), { name: fullName(p.ref), kind });
+    this.#addRow(p.row, watchCode(p.row), { name: fullName(p.ref), kind });
   }
 
   #because(r: TraceRowView): number {
@@ -291,22 +291,22 @@ export class StoryReader {
       if (cause) return cause.hop.n;
       id = this.#causes.get(id);
     }
-    if (r.kind === 'work' && r.cause === r.root) return Math.min(this.#told.length, 1);
+    if (r.kind === 'work' && r.cause === r.root) return Math.min(this.#growing.length, 1);
     const steps = binaryOf(r.from) === 'kubelet';
-    for (let i = this.#told.length - 1; i >= 0; i--) {
-      const { hop } = this.#told[i]!;
+    for (let i = this.#growing.length - 1; i >= 0; i--) {
+      const { hop } = this.#growing[i]!;
       if (hop.pairs.some((p) => p.to === r.from || (steps && p.from === r.from))) return hop.n;
     }
     return 0;
   }
 
   /** Merges a row into an equal sibling, adds it as a hop, or only counts it. */
-  #tell(r: TraceRowView, code: string, params: HopParams, failed = false): void {
+  #addRow(r: TraceRowView, code: string, params: HopParams, failed = false): void {
     const ref = objectRef(r.object);
     const kinds = `${binaryOf(r.from)} ${binaryOf(r.to)} ${r.verb}`;
     const what = `${ref.resource} ${ref.subresource} ${params['reason'] ?? ''}`;
     const key = `${code} ${kinds} ${what} ${ALL_READY.test(r.note)} ${failed}`;
-    const sibling = this.#told
+    const sibling = this.#growing
       .slice(-REACH)
       .findLast((g) => g.key === key && r.at - g.hop.at < TOGETHER_US);
     if (sibling) {
@@ -315,17 +315,17 @@ export class StoryReader {
       this.#hopOfRow.set(r.id, sibling);
       return;
     }
-    if (this.#told.length >= TOLD_MAX && this.#codes.has(key)) {
+    if (this.#growing.length >= TOLD_MAX && this.#codes.has(key)) {
       this.#more++;
       return;
     }
     this.#codes.add(key);
-    const n = this.#told.length + 1;
+    const n = this.#growing.length + 1;
     const name = fullName(ref) || (r.kind === 'work' ? r.object : '');
     const named = { kind: kindOf(ref.resource), name, note: r.note, ...params };
     const hop = hopOf(r, n, this.#because(r), { code, params: named, failed });
     const growing: Growing = { key, hop: { ...hop, head: this.#groups.add(hop, key) } };
-    this.#told.push(growing);
+    this.#growing.push(growing);
     this.#hops = undefined;
     this.#hopOfRow.set(r.id, growing);
   }

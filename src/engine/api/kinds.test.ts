@@ -97,7 +97,7 @@ describe('rules of kinds', () => {
     expect(errorsOf('batch/v1', 'Job', { spec }).join()).toContain('.onExitCodes.containerName');
   });
 
-  it('drop what stands behind gates that are off', () => {
+  it('drop fields behind gates that are off', () => {
     const dataSourceRef = { kind: 'a', name: 'a', namespace: 'b' };
     const resources = { requests: { storage: '1Gi' } };
     const spec = { accessModes: ['ReadWriteOnce'], resources, dataSourceRef };
@@ -108,7 +108,7 @@ describe('rules of kinds', () => {
     expect(JSON.stringify(pod)).not.toContain('lifecycle');
   });
 
-  it('tell the better form of an address', () => {
+  it('name the better form of an address', () => {
     const spec = { type: 'LoadBalancer', ports: [{ port: 80 }], loadBalancerIP: '010.1.1.1' };
     const told =
       'spec.loadBalancerIP: non-standard IP address "010.1.1.1" is invalid: use "10.1.1.1"';

@@ -178,7 +178,7 @@ describe('kube-apiserver', () => {
     });
   });
 
-  it('[AS6] [AS9] tells watchers of one node only what concerns them', () => {
+  it('[AS6] [AS9] sends watchers of one node only what concerns them', () => {
     const query = { watch: 'true', fieldSelector: 'spec.nodeName=worker-1' };
     s.client.request(s.servers[1]!, { method: 'GET', path: '/api/v1/pods', query });
     s.ask({ method: 'POST', path: PODS, body: UBUNTU });
@@ -225,7 +225,7 @@ describe('kube-apiserver', () => {
     return (r.body as { metadata: { resourceVersion: string } }).metadata.resourceVersion;
   }
 
-  it('[AS7] looks again at the store before it refuses what its cache does not know', () => {
+  it('[AS7] reads the store before it refuses what its cache lacks', () => {
     const made = s.ask({ method: 'POST', path: MAPS, body: { metadata: { name: 'c' } } });
     const now = { ...(made.body as object), data: { a: '1' } };
     expect(s.ask({ method: 'PUT', path: `${MAPS}/c`, body: now }, 1).code).toBe(200);
@@ -252,7 +252,7 @@ describe('kube-apiserver', () => {
     expect(s.ask({ method: 'GET', path: `${MAPS}/c` }).code).toBe(404);
   });
 
-  it('[AS11] tells a watcher what happened since its version, deletions too', () => {
+  it('[AS11] sends a watcher the changes since its version, deletions too', () => {
     const made = s.ask({ method: 'POST', path: MAPS, body: { metadata: { name: 'c' } } });
     s.ask({ method: 'POST', path: MAPS, body: { metadata: { name: 'd' } } });
     s.ask({ method: 'DELETE', path: `${MAPS}/c` });

@@ -233,7 +233,7 @@ export class ApiServer implements Part {
       return;
     }
     this.#cache.fill(response.kvs, response.revision);
-    this.#cache.each(DEFINED, (kv) => this.#heard(kv.key));
+    this.#cache.each(DEFINED, (kv) => this.#definitionChanged(kv.key));
     this.state.ready = true;
     this.state.synced = true;
     const from = response.revision + 1;
@@ -253,7 +253,7 @@ export class ApiServer implements Part {
       this.#cache.apply(parsed);
       this.#deliver(parsed);
       if (this.host) compactByCount(this.#etcd, change.kv.modRevision);
-      if (parsed.resource === DEFINITIONS) this.#heard(change.kv.key);
+      if (parsed.resource === DEFINITIONS) this.#definitionChanged(change.kv.key);
     }
     this.#cache.advance(d.revision);
   }
@@ -290,7 +290,7 @@ export class ApiServer implements Part {
     });
   }
 
-  #heard(key: string): void {
+  #definitionChanged(key: string): void {
     this.onDefinition?.(key.slice(DEFINED.length));
   }
 

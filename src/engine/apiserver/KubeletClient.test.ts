@@ -30,7 +30,7 @@ describe('the way to a kubelet', () => {
     expect(logs()).toEqual([`${URL}: connect: connection refused`, 0]);
   });
 
-  it('[AS34] nobody refuses on a machine without power', () => {
+  it('[AS34] a machine without power sends no refusal', () => {
     const { c, logs } = scene();
     applyFault(c, { kind: 'stop', target: 'worker-1', how: 'power' });
     expect(logs()).toEqual([`${URL}: connect: no route to host`, 3]);

@@ -27,7 +27,7 @@ function addresses(c: Cluster): readonly string[] {
 const ALL = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
 
 describe('the Service kubernetes', () => {
-  it('[AS24] stands at 10.96.0.1 with the addresses of all API servers', () => {
+  it('[AS24] is at 10.96.0.1 with the addresses of all API servers', () => {
     const c = booted(1);
     expect(read(c, 'services')).toMatchObject({
       metadata: { labels: { component: 'apiserver', provider: 'kubernetes' } },

@@ -133,13 +133,13 @@ export class WatchHub {
     const w = state.watchers.get(id)!;
     cache.each(w.prefix, (kv) => {
       const object = objectOf(kv);
-      if (inView(w, kind, object)) this.#tell(id, kind, { type: 'ADDED', object }, kv);
+      if (inView(w, kind, object)) this.#sendTo(id, kind, { type: 'ADDED', object }, kv);
     });
     if (!mark) return;
     const plain = bookmarkOf(kind, cache.revision);
     const metadata = { ...plain.metadata, annotations: { [INITIAL_END]: 'true' } };
     const object = { ...plain, metadata };
-    this.#tell(id, kind, { type: 'BOOKMARK', object }, undefined);
+    this.#sendTo(id, kind, { type: 'BOOKMARK', object }, undefined);
   }
 
   /** Sends the changes since a revision. Ends the watch with an error when that is too old. */
@@ -148,11 +148,11 @@ export class WatchHub {
     const w: Watcher = { ...state.watchers.get(id)!, after: from };
     const known = cache.since(w.prefix, from, (change) => {
       const event = eventFor(new ParsedChange(change), w, kind);
-      if (event) this.#tell(id, kind, event, change.kv);
+      if (event) this.#sendTo(id, kind, event, change.kv);
     });
     if (known || from >= cache.revision) return true;
     const gone = expired(`too old resource version: ${from} (${cache.oldest(w.prefix)})`);
-    this.#tell(id, kind, { type: 'ERROR', object: gone.body }, undefined);
+    this.#sendTo(id, kind, { type: 'ERROR', object: gone.body }, undefined);
     this.expire(id);
     return false;
   }
@@ -169,7 +169,7 @@ export class WatchHub {
     return storedKind(resource) ?? customKindOfKey(key, this.#in.cache);
   }
 
-  #tell(id: number, kind: Kind, event: WatchEvent, kv: KeyValue | undefined): void {
+  #sendTo(id: number, kind: Kind, event: WatchEvent, kv: KeyValue | undefined): void {
     this.#send(
       { id, watcher: this.#in.state.watchers.get(id)!, event, group: undefined },
       kind,

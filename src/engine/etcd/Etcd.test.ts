@@ -193,7 +193,7 @@ describe('etcd', () => {
     }
   });
 
-  it('[MV1] watches from a revision, tells puts and deletes with what was before', () => {
+  it('[MV1] watches from a revision, sends puts and deletes with the previous value', () => {
     const s = new Scene(8);
     s.run(4 * SECOND);
     s.put(0, 'a/1', 'x');
@@ -232,7 +232,7 @@ describe('etcd', () => {
     expect(client.answers.at(-1)!.response).toMatchObject({ type: 'error', reason: 'compacted' });
   });
 
-  it('[MV3] ends a lease that nobody renews, and its keys with it', () => {
+  it('[MV3] ends a lease that is not renewed, and its keys with it', () => {
     const s = new Scene(10);
     s.run(4 * SECOND);
     const { client } = s.clients[0]!;

@@ -54,7 +54,7 @@ export class EtcdWatches {
         if (c.kv.key >= w.key && c.kv.key < w.end) events.push(c);
       }
       s.watches.set(id, { client: w.client, key: w.key, end: w.end, next: end });
-      if (events.length > 0) this.#tell(id, w.client, events);
+      if (events.length > 0) this.#send(id, w.client, events);
     }
   }
 
@@ -70,7 +70,7 @@ export class EtcdWatches {
     return [...new Set(this.#state.watches.values().map((w) => w.client))];
   }
 
-  #tell(watch: number, client: number, events: readonly Change[]): void {
+  #send(watch: number, client: number, events: readonly Change[]): void {
     const { sim } = this.#actor;
     const last = events.at(-1)!;
     sim.because(last.kv.cause, last.kv.root);

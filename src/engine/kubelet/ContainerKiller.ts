@@ -97,7 +97,7 @@ export class ContainerKiller implements Part {
   #begin(order: KillOrder, after: readonly string[], then: string): void {
     const { uid, pod, id, name, message, reason } = order;
     if (this.state.kills.has(id)) return;
-    this.#reporter.tell(pod, {
+    this.#reporter.record(pod, {
       type: 'Normal',
       reason: 'Killing',
       message: message || `Stopping container ${name}`,

@@ -152,7 +152,7 @@ export class ContainerStarter implements Part {
     const missing = pullSecretsOf(pod).filter((ref) => !fetched[keyOf(ref)]);
     if (missing.length > 0) {
       const text = `Unable to retrieve some image pull secrets (${missing.map((ref) => ref.name).join(', ')}); attempting to pull the image may not succeed.`;
-      this.#p.reporter.tell(pod, {
+      this.#p.reporter.record(pod, {
         type: 'Warning',
         reason: 'FailedToRetrieveImagePullSecret',
         message: text,
@@ -177,7 +177,7 @@ export class ContainerStarter implements Part {
       return undefined;
     }
     const text = `Back-off restarting failed container ${name} in pod ${podDesc(pod)}`;
-    this.#p.reporter.tell(pod, {
+    this.#p.reporter.record(pod, {
       type: 'Warning',
       reason: 'BackOff',
       message: text,
@@ -203,7 +203,7 @@ export class ContainerStarter implements Part {
   #fail(uid: string, reason: string, message: string, told = message): void {
     const s = this.state.starts.get(uid)!;
     const text = `Error: ${told}`;
-    this.#p.reporter.tell(s.pod, {
+    this.#p.reporter.record(s.pod, {
       type: 'Warning',
       reason: 'Failed',
       message: text,
@@ -271,7 +271,7 @@ export class ContainerStarter implements Part {
       return;
     }
     this.state.starts.set(uid, { ...s, id });
-    this.#p.reporter.tell(s.pod, {
+    this.#p.reporter.record(s.pod, {
       type: 'Normal',
       reason: 'Created',
       message: 'Container created',
@@ -288,7 +288,7 @@ export class ContainerStarter implements Part {
       return;
     }
     const name = s.container.name ?? '';
-    this.#p.reporter.tell(s.pod, {
+    this.#p.reporter.record(s.pod, {
       type: 'Normal',
       reason: 'Started',
       message: 'Container started',

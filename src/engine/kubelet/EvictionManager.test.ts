@@ -81,7 +81,7 @@ describe('eviction by the node', () => {
     expect(c.sim.faults).toEqual([]);
   });
 
-  it('[KU23] refuses Pods without requests while memory is short, and tells it for five minutes more', () => {
+  it('[KU23] refuses Pods without requests while memory is short, and reports the pressure for five minutes more', () => {
     const c = booted(132);
     press(c, '40Mi');
     run(c, 25 * SECOND);

@@ -109,7 +109,7 @@ export class EvictionManager implements Part {
     }
     const node = this.#actor.machine;
     const text = `Attempting to reclaim ${first.resource}`;
-    this.#in.reporter.tellNode(node, 'Warning', 'EvictionThresholdMet', text);
+    this.#in.reporter.recordOnNode(node, 'Warning', 'EvictionThresholdMet', text);
     if (!this.#evictOne(first)) this.#arm();
   }
 
@@ -144,7 +144,7 @@ export class EvictionManager implements Part {
   }
 
   #evict(pod: Pod, message: string, disrupted: boolean): void {
-    this.#in.reporter.tell(pod, { type: 'Warning', reason: 'Evicted', message });
+    this.#in.reporter.record(pod, { type: 'Warning', reason: 'Evicted', message });
     const verdict = { reason: 'Evicted', message, disrupted };
     this.#in.workers.update(pod, { graceS: GRACE_S, verdict });
     this.state.evicted = pod.metadata!.uid!;

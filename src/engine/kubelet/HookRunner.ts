@@ -69,8 +69,8 @@ function invalidHandler({ tcpSocket: { port, host = '' } = {} }: Hook): string {
 export class HookRunner implements Part {
   readonly state = {};
   readonly handlers: Handlers = {
-    done: (a: CriAnswer<Running>) => this.#tell(a.data, failureOf(a)),
-    slept: (r: Running) => this.#tell(r, undefined),
+    done: (a: CriAnswer<Running>) => this.#report(a.data, failureOf(a)),
+    slept: (r: Running) => this.#report(r, undefined),
   };
   readonly #actor: Actor;
   readonly #cri: CriClient;
@@ -99,14 +99,14 @@ export class HookRunner implements Part {
         'hooks.done',
         running,
       );
-    } else this.#tell(running, invalidHandler(hook));
+    } else this.#report(running, invalidHandler(hook));
   }
 
-  #tell(r: Running, failed: string | undefined): void {
+  #report(r: Running, failed: string | undefined): void {
     if (failed !== undefined) {
       const text =
         r.failure === 'FailedPreStopHook' ? 'PreStopHook failed' : 'PostStartHook failed';
-      this.#reporter.tell(r.pod, {
+      this.#reporter.record(r.pod, {
         type: 'Warning',
         reason: r.failure,
         message: text,

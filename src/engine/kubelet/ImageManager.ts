@@ -101,7 +101,7 @@ export class ImageManager implements Part {
     const wrong = imageNameError(image);
     if (wrong !== undefined) {
       const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${wrong}`;
-      this.#reporter.tell(pod, {
+      this.#reporter.record(pod, {
         type: 'Warning',
         reason: 'InspectFailed',
         message,
@@ -116,7 +116,7 @@ export class ImageManager implements Part {
     const present = mayUse && this.#runtime().state.images.has(full);
     if (present && policy !== 'Always') {
       const text = `Container image "${image}" already present on machine and can be accessed by the pod`;
-      this.#reporter.tell(pod, {
+      this.#reporter.record(pod, {
         type: 'Normal',
         reason: 'Pulled',
         message: text,
@@ -126,7 +126,7 @@ export class ImageManager implements Part {
     }
     if (policy === 'Never') {
       const message = `Container image "${image}" is not present with pull policy of Never`;
-      this.#reporter.tell(pod, {
+      this.#reporter.record(pod, {
         type: 'Warning',
         reason: 'ErrImageNeverPull',
         message,
@@ -148,7 +148,7 @@ export class ImageManager implements Part {
     const { now } = this.#actor;
     if (this.#backOff.sinceUpdate(key, now)) {
       const text = `Back-off pulling image "${image}"`;
-      this.#reporter.tell(pod, {
+      this.#reporter.record(pod, {
         type: 'Normal',
         reason: 'BackOff',
         message: text,
@@ -159,7 +159,7 @@ export class ImageManager implements Part {
       return { reason: 'ImagePullBackOff', message };
     }
     this.state.failed.delete(key);
-    this.#reporter.tell(pod, {
+    this.#reporter.record(pod, {
       type: 'Normal',
       reason: 'Pulling',
       message: `Pulling image "${image}"`,
@@ -199,7 +199,7 @@ export class ImageManager implements Part {
       const size = this.#runtime().state.images.get(fullImageName(image)) ?? 0;
       const { now } = this.#actor;
       const text = `Successfully pulled image "${image}" in ${goMs(now - pull.begun)} (${goMs(now - pull.asked)} including waiting). Image size: ${size} bytes.`;
-      this.#reporter.tell(pod, {
+      this.#reporter.record(pod, {
         type: 'Normal',
         reason: 'Pulled',
         message: text,
@@ -216,7 +216,12 @@ export class ImageManager implements Part {
 
   #failedPull({ uid, pod, name, image }: Pull, error: string): WaitingReason {
     const text = `Failed to pull image "${image}": ${error}`;
-    this.#reporter.tell(pod, { type: 'Warning', reason: 'Failed', message: text, container: name });
+    this.#reporter.record(pod, {
+      type: 'Warning',
+      reason: 'Failed',
+      message: text,
+      container: name,
+    });
     const key = `${uid}_${image}`;
     this.#backOff.next(key, this.#actor.now, this.#actor.now);
     this.state.failed.set(key, `ErrImagePull: ${error}`);

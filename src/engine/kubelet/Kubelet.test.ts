@@ -212,7 +212,7 @@ describe('kubelet', () => {
     expect(exec(c, 'q', 'web', ['curl', '-s', 'localhost'])).toContain('403 Forbidden');
   });
 
-  it('[KU45] a shell whose input stays open waits for somebody to type', () => {
+  it('[KU45] a shell whose input stays open waits for input', () => {
     const c = booted(8);
     create(c, 'p', { containers: [{ name: 'u', image: 'ubuntu:20.04', stdin: true, tty: true }] });
     run(c, 30);

@@ -235,7 +235,7 @@ export class Kubelet implements Part {
 
   /** Models: rejectPod */
   #reject(pod: Pod, reason: string, message: string): void {
-    this.#reporter.tell(pod, { type: 'Warning', reason, message });
+    this.#reporter.record(pod, { type: 'Warning', reason, message });
     this.workers.update(pod);
     this.workers.reject(pod.metadata!.uid!);
     this.status.set(pod, rejectedStatus(pod, reason, message), true);
@@ -244,7 +244,7 @@ export class Kubelet implements Part {
   #notModelled({ podUid, name, feature }: MissingFeature): void {
     const pod = this.podOf(podUid);
     if (pod)
-      this.#reporter.tell(pod, {
+      this.#reporter.record(pod, {
         type: 'Warning',
         reason: 'NotModelled',
         message: `not modelled: ${feature}`,
@@ -269,7 +269,7 @@ export class Kubelet implements Part {
     const names = notModelled(pod);
     if (names.length === 0) return;
     const text = `not modelled: ${names.join(', ')}`;
-    this.#reporter.tell(pod, { type: 'Warning', reason: 'NotModelled', message: text });
+    this.#reporter.record(pod, { type: 'Warning', reason: 'NotModelled', message: text });
   }
 
   /** Models: HandlePodUpdates, HandlePodReconcile; pkg/kubelet/config podsDifferSemantically */
@@ -319,7 +319,7 @@ export class Kubelet implements Part {
         spec: { containers: running.map((c) => ({ name: c.name })) },
       };
       for (const c of running) {
-        this.#reporter.tell(pod, {
+        this.#reporter.record(pod, {
           type: 'Normal',
           reason: 'Killing',
           message: `Stopping container ${c.name}`,
@@ -401,7 +401,7 @@ export class Kubelet implements Part {
     if (!pod || !w || w.terminating || seconds === undefined || start === undefined) return;
     if (this.#actor.now < start + seconds * SECOND) return;
     const message = 'Pod was active on the node longer than the specified deadline';
-    this.#reporter.tell(pod, { type: 'Normal', reason: 'DeadlineExceeded', message });
+    this.#reporter.record(pod, { type: 'Normal', reason: 'DeadlineExceeded', message });
     this.workers.update(w.pod, { verdict: { reason: 'DeadlineExceeded', message } });
   }
 }

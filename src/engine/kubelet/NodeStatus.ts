@@ -105,7 +105,7 @@ export class NodeStatus implements Part {
     s.seen = false;
     s.memoryPressure = false;
     s.diskPressure = false;
-    this.#reporter.tellNode(this.#name, 'Normal', 'Starting', 'Starting kubelet.');
+    this.#reporter.recordOnNode(this.#name, 'Normal', 'Starting', 'Starting kubelet.');
     const wait = REGISTER_US + this.#actor.prng.int(REGISTER_US);
     this.#actor.after(wait, 'nodeStatus.register', undefined);
   }
@@ -120,10 +120,10 @@ export class NodeStatus implements Part {
     this.state.diskPressure = disk;
   }
 
-  #tell(events: readonly string[]): void {
+  #recordEvents(events: readonly string[]): void {
     for (const e of events) {
       const text = `Node ${this.#name} status is now: ${e}`;
-      this.#reporter.tellNode(this.#name, 'Normal', e, text);
+      this.#reporter.recordOnNode(this.#name, 'Normal', e, text);
     }
   }
 
@@ -154,7 +154,7 @@ export class NodeStatus implements Part {
     const notReady = this.#runtime().networkReady ? STARTING : `[${NO_NETWORK}, ${STARTING}]`;
     const health = { memoryPressure: false, diskPressure: false, notReady };
     const { conditions, events } = nodeConditions(health, [], now);
-    this.#tell(events);
+    this.#recordEvents(events);
     return {
       metadata: {
         name,
@@ -239,7 +239,7 @@ export class NodeStatus implements Part {
     if (old.some((c) => c.status === 'Unknown') && this.#actor.prng.chance(1, 2)) return false;
     const { memoryPressure, diskPressure } = s;
     const health = { memoryPressure, diskPressure, notReady: STARTING };
-    this.#tell(nodeConditions(health, old, rfc3339(this.#actor.now)).events);
+    this.#recordEvents(nodeConditions(health, old, rfc3339(this.#actor.now)).events);
     return true;
   }
 
@@ -249,15 +249,15 @@ export class NodeStatus implements Part {
     if (this.#actor.now - s.reportedAt < REPORT_US + s.shiftUs && this.#isAsLooked()) return;
     const node = this.#node.get(this.#name);
     if (!node) return;
-    this.#tellSchedulable(node);
+    this.#recordSchedulable(node);
     this.#update(node, false);
   }
 
-  #tellSchedulable(node: Node): void {
+  #recordSchedulable(node: Node): void {
     const now = node.spec?.unschedulable ?? false;
     if (now === this.state.unschedulable) return;
     this.state.unschedulable = now;
-    this.#tell([now ? 'NodeNotSchedulable' : 'NodeSchedulable']);
+    this.#recordEvents([now ? 'NodeNotSchedulable' : 'NodeSchedulable']);
   }
 
   /** Models: tryUpdateNodeStatus */
@@ -282,7 +282,7 @@ export class NodeStatus implements Part {
     }
     const shifts = changed || s.reportedAt === 0;
     s.shiftUs = shifts ? this.#actor.prng.int(REPORT_US) - Math.floor(REPORT_US / 2) : 0;
-    this.#tell(events);
+    this.#recordEvents(events);
     s.reportedAt = this.#actor.now;
     const path = `/api/v1/nodes/${this.#name}/status`;
     this.#api.strategicPatch(path, { status }, 'nodeStatus.reported');

@@ -369,7 +369,7 @@ export class Prober implements Part, ProbeVerdicts {
       return;
     }
     this.#trace(w.uid, outcome.result === 'success');
-    if (outcome.result !== 'success') this.#tell(w, outcome);
+    if (outcome.result !== 'success') this.#recordFailure(w, outcome);
     const { missed } = w;
     w.busy = false;
     w.missed = false;
@@ -385,12 +385,12 @@ export class Prober implements Part, ProbeVerdicts {
     sim.trace.add({ seq, cause: sim.cause, root: 0, from: id, to: id }, now, now, info);
   }
 
-  #tell(w: ProbeWorker, outcome: ProbeOutcome): void {
+  #recordFailure(w: ProbeWorker, outcome: ProbeOutcome): void {
     const noun = `${w.type[0]!.toUpperCase()}${w.type.slice(1)}`;
     const errs = outcome.result === 'error';
     const what = errs ? 'probe errored and resulted in unknown state' : 'probe failed';
     const text = `${noun} ${what}: ${outcome.text}`;
-    this.#reporter.tell(w.pod, {
+    this.#reporter.record(w.pod, {
       type: 'Warning',
       reason: 'Unhealthy',
       message: text,

@@ -20,7 +20,7 @@ export class Reporter {
   }
 
   /** Records an Event about a Pod, or about its `container` when given. */
-  tell(pod: Pod, { type, reason, message, container }: PodEvent): void {
+  record(pod: Pod, { type, reason, message, container }: PodEvent): void {
     const { namespace, name, uid, resourceVersion } = pod.metadata ?? {};
     const fieldPath = container === undefined ? undefined : fieldPathOf(pod, container);
     this.#events.record({
@@ -40,7 +40,7 @@ export class Reporter {
   }
 
   /** Records an Event about the node itself. */
-  tellNode(node: string, type: EventType, reason: string, message: string): void {
+  recordOnNode(node: string, type: EventType, reason: string, message: string): void {
     this.#events.record({ about: { kind: 'Node', name: node, uid: node }, type, reason, message });
   }
 }

@@ -86,7 +86,7 @@ export class Resizer implements Part {
     if (!rejection) {
       if (!equal(pod.spec?.resources?.limits, allocated.spec?.resources?.limits)) {
         const message = 'not modelled: new Pod-level limits for running containers';
-        this.#reporter.tell(pod, { type: 'Warning', reason: 'NotModelled', message });
+        this.#reporter.record(pod, { type: 'Warning', reason: 'NotModelled', message });
       }
       this.state.deferred.delete(uid);
       return pod;
@@ -97,7 +97,7 @@ export class Resizer implements Part {
     this.state.deferred.set(uid, { generation, since, message });
     if (old?.generation !== generation) {
       const text = `Pod resize ${reason}: ${summary(pod, generation, message)}`;
-      this.#reporter.tell(pod, { type: 'Warning', reason: 'ResizeDeferred', message: text });
+      this.#reporter.record(pod, { type: 'Warning', reason: 'ResizeDeferred', message: text });
     }
     return withResourcesOf(pod, allocated.spec);
   }
@@ -125,11 +125,11 @@ export class Resizer implements Part {
       if (old?.generation === generation) return;
       this.state.pods.set(uid, { generation, since: rfc3339(this.#actor.now) });
       const text = `Pod resize started: ${summary(pod, generation)}`;
-      this.#reporter.tell(pod, { type: 'Normal', reason: 'ResizeStarted', message: text });
+      this.#reporter.record(pod, { type: 'Normal', reason: 'ResizeStarted', message: text });
     } else if (old) {
       this.state.pods.delete(uid);
       const text = `Pod resize completed: ${summary(pod, old.generation)}`;
-      this.#reporter.tell(pod, { type: 'Normal', reason: 'ResizeCompleted', message: text });
+      this.#reporter.record(pod, { type: 'Normal', reason: 'ResizeCompleted', message: text });
     }
   }
 
@@ -161,7 +161,7 @@ export class Resizer implements Part {
     if (!old || old.message === message) return;
     this.state.pods.set(uid, { ...old, message });
     const text = `Pod resize error: ${summary(pod, old.generation, message)}`;
-    this.#reporter.tell(pod, { type: 'Warning', reason: 'ResizeError', message: text });
+    this.#reporter.record(pod, { type: 'Warning', reason: 'ResizeError', message: text });
   }
 
   #updated({ uid, then, left }: Updating): void {

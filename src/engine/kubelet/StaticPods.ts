@@ -184,7 +184,7 @@ export class StaticPods implements Part {
     const mirror = this.#pods.get(`kube-system/${name}`);
     if (!mirror) this.#create(s.pod, hashHex(hashString(name)).repeat(2));
     else if (mirror.metadata?.deletionTimestamp !== undefined) this.#delete(mirror, name);
-    else this.#tell(s, mirror, name);
+    else this.#writeStatus(s, mirror, name);
   }
 
   #answered({ data: name, response: { code, body } }: Answer<string>): void {
@@ -219,7 +219,7 @@ export class StaticPods implements Part {
     this.#api.delete(`${podsPath(mirror)}/${name}`, options, 'static.asked', name);
   }
 
-  #tell({ pod }: StaticPod, mirror: Pod, name: string): void {
+  #writeStatus({ pod }: StaticPod, mirror: Pod, name: string): void {
     const seen = this.state.seen.get(name)!;
     if (reflects(mirror.status, seen)) return;
     const status = this.#statusOf(pod, seen, mirror.status);

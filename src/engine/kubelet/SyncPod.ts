@@ -154,7 +154,7 @@ export class SyncPod implements Part, PodSyncer {
   #statusOf(w: PodWorker, runtime: RuntimePod, ends: boolean): PodStatus {
     const { uid, pod, verdict } = w;
     if (verdict?.reason === 'DeadlineExceeded')
-      this.#p.reporter.tell(pod, {
+      this.#p.reporter.record(pod, {
         type: 'Normal',
         reason: verdict.reason,
         message: verdict.message,
@@ -371,7 +371,7 @@ export class SyncPod implements Part, PodSyncer {
     const { namespace, name, annotations = {} } = s.pod.metadata!;
     if (attempt > 0) {
       const text = 'Pod sandbox changed, it will be killed and re-created.';
-      this.#p.reporter.tell(s.pod, { type: 'Normal', reason: 'SandboxChanged', message: text });
+      this.#p.reporter.record(s.pod, { type: 'Normal', reason: 'SandboxChanged', message: text });
     }
     const ports = hostPorts(s.pod);
     this.#p.cri.ask(
@@ -394,7 +394,7 @@ export class SyncPod implements Part, PodSyncer {
     if (!s) return;
     if (error !== undefined) {
       const text = `Failed to create pod sandbox: rpc error: code = Unknown desc = ${error}`;
-      this.#p.reporter.tell(s.pod, {
+      this.#p.reporter.record(s.pod, {
         type: 'Warning',
         reason: 'FailedCreatePodSandBox',
         message: text,

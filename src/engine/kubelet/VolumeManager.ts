@@ -186,7 +186,7 @@ export class VolumeManager implements Part {
   #check(m: Mounting): boolean {
     const errors = m.pod.spec!.volumes!.flatMap((v) => this.#mountError(v, m) ?? []);
     for (const error of errors)
-      this.#reporter.tell(m.pod, { type: 'Warning', reason: 'FailedMount', message: error });
+      this.#reporter.record(m.pod, { type: 'Warning', reason: 'FailedMount', message: error });
     return errors.length === 0;
   }
 
@@ -240,7 +240,7 @@ export class VolumeManager implements Part {
     const driver = driverOf(volume?.spec);
     if (driver) {
       const text = `not modelled: persistent volume of ${driver}`;
-      this.#reporter.tell(m.pod, { type: 'Warning', reason: 'NotModelled', message: text });
+      this.#reporter.record(m.pod, { type: 'Warning', reason: 'NotModelled', message: text });
     }
     this.#keep(data, volume);
   }

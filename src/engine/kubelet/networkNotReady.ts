@@ -15,7 +15,7 @@ export const NO_NETWORK =
  */
 export function waitsForNetwork(pod: Pod, networkReady: boolean, reporter: Reporter): boolean {
   if (networkReady || pod.spec?.hostNetwork === true) return false;
-  reporter.tell(pod, {
+  reporter.record(pod, {
     type: 'Warning',
     reason: 'NetworkNotReady',
     message: `network is not ready: ${NO_NETWORK}`,

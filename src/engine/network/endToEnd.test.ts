@@ -88,7 +88,7 @@ describe('from a Pod to a Service by name', () => {
     expect(queriesSince(c, after)).toEqual(['A? web.default.svc.cluster.local']);
   });
 
-  it('[NW14] CoreDNS answers A, SRV, PTR and headless names, and knows what is not', () => {
+  it('[NW14] CoreDNS answers A, SRV, PTR, headless and unknown names', () => {
     const c = world(3, 2);
     const dig = (...words: string[]): string =>
       exec(c, 'shell', ['dig', '+short', ...words]).stdout;
@@ -181,7 +181,7 @@ describe('from a Pod to a Service by name', () => {
     expect(seconds).toBeLessThan(140);
   });
 
-  it('[NW17] who waits in a Pod for an answer that never comes is told after 135 s', () => {
+  it('[NW17] a client in a Pod that gets no answer fails after 135 s', () => {
     const c = world(21, 1);
     const start = c.sim.now;
     expect(exec(c, 'shell', ['curl', 'http://web:81'])).toMatchObject({
@@ -193,7 +193,7 @@ describe('from a Pod to a Service by name', () => {
     expect((c.sim.now - start) / SECOND).toBeGreaterThan(130);
   });
 
-  it('[NW15] `curl -v` tells of the connection', () => {
+  it('[NW15] `curl -v` prints the connection', () => {
     const c = world(23, 1);
     const { stdout, stderr } = exec(c, 'shell', ['curl', '-v', 'http://web']);
     expect(stdout).toContain('Hostname: web-');

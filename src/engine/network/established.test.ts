@@ -127,7 +127,7 @@ describe.each(MODES)('[NW31] connections that are kept, mode %s', (mode) => {
     expect(longest).toBeLessThan(SECOND);
   });
 
-  it('hang when the machine of their endpoint is lost: nobody tells the client', () => {
+  it('hang when the machine of their endpoint is lost, because the client gets no reset', () => {
     const c = underLoad(mode);
     const since = c.sim.now;
     c.command({ do: 'fault', fault: { kind: 'stop', target: 'worker-3', how: 'power' } });
@@ -139,7 +139,7 @@ describe.each(MODES)('[NW31] connections that are kept, mode %s', (mode) => {
 });
 
 describe.each(['iptables', 'nftables', 'ipvs'] as const)('[NW34] mode %s', (mode) => {
-  it('a connection attempt that nobody answers stays at its endpoint, also when that is removed', () => {
+  it('an unanswered connection attempt stays at its endpoint, also when that is removed', () => {
     const c = networked(42);
     c.command({ do: 'proxyMode', mode });
     pod(c, 'web-0', { app: 'web' }, { image: 'nginx' }, 'worker-3');

@@ -112,7 +112,7 @@ describe.each(['iptables', 'nftables', 'ipvs'] as const)(
       expect(answerers(c, 'worker-2')).toEqual(['worker-2']);
     });
 
-    it('an endpoint on a node without a zone has no hint: nobody follows any', () => {
+    it('an endpoint on a node without a zone has no hint, so all hints are ignored', () => {
       const c = world(mode, 'PreferSameZone', ['worker-1', 'worker-2', 'cp-1']);
       expect(answerers(c, 'worker-1')).toEqual(['cp-1', 'worker-1', 'worker-2']);
     });

@@ -113,7 +113,7 @@ export class SchedulerListers implements Listers, AssumedVolumes {
       this.#namespaces,
       this.#budgets,
     ] as unknown as Informer<KubeObject>[];
-    this.#tell(onEvent);
+    this.#subscribe(onEvent);
   }
 
   readonly #all: readonly Informer<KubeObject>[];
@@ -128,7 +128,7 @@ export class SchedulerListers implements Listers, AssumedVolumes {
     for (const i of this.#all) i.onSynced(f);
   }
 
-  #tell(onEvent: OnClusterEvent): void {
+  #subscribe(onEvent: OnClusterEvent): void {
     const resources: readonly (readonly [EventResource, Informer<KubeObject>])[] = [
       ['PersistentVolumeClaim', this.#claims],
       ['PersistentVolume', this.#volumes],
@@ -153,16 +153,6 @@ export class SchedulerListers implements Listers, AssumedVolumes {
 
   volume(name: string): Volume | undefined {
     return this.#assumedVolumes.get(name) ?? this.#volumes.get(name);
-  }
-
-  /** Returns the claim as the API has it. */
-  apiClaim(key: string): Claim | undefined {
-    return this.#claims.get(key);
-  }
-
-  /** Returns the volume as the API has it. */
-  apiVolume(name: string): Volume | undefined {
-    return this.#volumes.get(name);
   }
 
   assumeVolume(v: Volume): void {

@@ -43,7 +43,7 @@ describe('looking for nodes', () => {
     expect(found(500, 20, 450)).toEqual({ fit: 100, first: 'n450', nextStart: 50 });
   });
 
-  it('[SF3] takes the first that fits when nobody scores', () => {
+  it('[SF3] takes the first that fits when no plugin scores', () => {
     const plugins = { score: { disabled: [{ name: '*' }] } };
     expect(found(500, 0, 7, { plugins })).toEqual({ fit: 1, first: 'n7', nextStart: 8 });
   });

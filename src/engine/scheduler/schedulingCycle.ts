@@ -114,14 +114,14 @@ function unschedulable(i: CycleInput, cycle: CycleState, found: FoundNodes): Cyc
   const { framework: f, pod, preemptionArgs, draw } = i;
   const post = runPostFilter(f, cycle, pod, { found, args: preemptionArgs, draw });
   found.diagnosis.postFilterMessage = post.message;
-  const told = post.preemption && summary(post.preemption);
+  const preempted = post.preemption && summary(post.preemption);
   const decision: Decision = {
     ...NOTHING,
     ...base(i),
     ...filtered(i, found),
     outcome: 'unschedulable',
     message: fitError(found.diagnosis, f.handle.snapshot.nodes.length),
-    ...(told ? { preemption: told } : {}),
+    ...(preempted ? { preemption: preempted } : {}),
   };
   const { preemption } = post;
   return { decision, cycle, nextStart: found.nextStart, ...(preemption ? { preemption } : {}) };

@@ -98,7 +98,7 @@ describe('Simulation', () => {
     }
   });
 
-  it('[SI3] drops what is meant for a dead process and tells the sender', () => {
+  it('[SI3] drops messages for a dead process and notifies the sender', () => {
     const sim = toyCluster(1);
     const [a, b] = sim.actors as ToyActor[];
     sim.stop(b!, 'kill');

@@ -36,7 +36,7 @@ describe('characters that come with copying', () => {
     expect(mend(prose).codes).toEqual([]);
   });
 
-  it('what stands in a block scalar is a text and stays', () => {
+  it('the content of a block scalar is text and stays', () => {
     const text = `data:
   make: |
     all:
@@ -67,7 +67,7 @@ kind: ConfigMap
     },
   );
 
-  it('values that are no texts are found only where a text must stand', () => {
+  it('values that are not text are found only where text is required', () => {
     const text = `metadata:
   labels:
     ssd: yes

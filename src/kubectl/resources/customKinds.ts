@@ -51,8 +51,8 @@ function kindFrom(r: Json, group: string, version: string): Kind {
 export async function learnKinds(client: Client): Promise<void> {
   const found: Kind[] = [];
   for (const path of ['/api', '/apis'] as const) {
-    const told = await client.ask({ method: 'GET', path, headers: { accept: EVERYTHING } });
-    for (const group of listAt(told, 'items')) {
+    const discovered = await client.ask({ method: 'GET', path, headers: { accept: EVERYTHING } });
+    for (const group of listAt(discovered, 'items')) {
       for (const version of listAt(group, 'versions')) {
         const [name, v] = [textAt(group, 'metadata.name'), textAt(version, 'version')];
         found.push(...listAt(version, 'resources').map((r) => kindFrom(r, name, v)));

@@ -98,7 +98,7 @@ describe('kubectl auth can-i', () => {
 });
 
 describe('kubectl auth whoami', () => {
-  it('[KC7] says who asks', async () => {
+  it('[KC7] prints the current user', async () => {
     expect(await said('kubectl auth whoami --as=alice --as-group=dev')).toEqual([
       'ATTRIBUTE   VALUE\nUsername    alice\nGroups      [dev system:authenticated]\n',
       '',

@@ -13,7 +13,7 @@ async function said(line: string): Promise<string> {
   return `${text}exit ${code}`;
 }
 
-test('[KC10] explain tells of a kind, of a field by its path, and of what is not there', async () => {
+test('[KC10] explain describes a kind and a field by its path, and reports missing ones', async () => {
   const pod = await said('explain pods');
   expect(pod).toContain('KIND:       Pod\nVERSION:    v1\n\nDESCRIPTION:\n    Pod is a collection');
   expect(pod).toMatch(/^ {2}spec\t<PodSpec>$/m);

@@ -57,24 +57,24 @@ export async function bringUp(id: string): Promise<void> {
   for (const r of runners) r.end();
   const [three, one, rival] = runners.map((r) => r.rounds);
   const what = `${size.nodes} nodes, ${size.pods} Pods, apply to available`;
-  const tell = (name: string, all: readonly number[]): void => {
+  const printCpu = (name: string, all: readonly number[]): void => {
     print(figure(`${id}-${name}-first`, `CPU, ${what}, first`, all[0]!, { unit: 's' }));
     print(figure(`${id}-${name}`, `CPU, ${what}, median of ${ROUNDS}`, median(all), { unit: 's' }));
   };
-  tell('cpu', three!);
-  tell('single-cpu', one!);
+  printCpu('cpu', three!);
+  printCpu('single-cpu', one!);
   if (!rival) return;
-  tell('webernetes', rival);
-  const told = `times faster than webernetes 0.3.5, ${what}`;
+  printCpu('webernetes', rival);
+  const faster = `times faster than webernetes 0.3.5, ${what}`;
   const ratios = (name: string, all: readonly number[], first: string, mid: string): void => {
     print(
-      figure(`${id}-${name}first`, `${told}, first`, rival[0]! / all[0]!, {
+      figure(`${id}-${name}first`, `${faster}, first`, rival[0]! / all[0]!, {
         unit: '×',
         target: first,
       }),
     );
     print(
-      figure(`${id}-${name}median`, `${told}, median`, median(rival) / median(all), {
+      figure(`${id}-${name}median`, `${faster}, median`, median(rival) / median(all), {
         unit: '×',
         target: mid,
       }),

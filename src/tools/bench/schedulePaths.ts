@@ -19,11 +19,11 @@ export function schedulePaths(): void {
   for (let i = 1; i <= CLUSTERS; i++) {
     const both = new BothPaths(randomCase(i, i * 100, PODS));
     for (const pod of both.pods) {
-      let told = (): PathDecision => ({ refused: {}, totals: {} });
-      let b = told();
-      fast += cpuSeconds(() => void (told = both.fast(pod)));
+      let decision = (): PathDecision => ({ refused: {}, totals: {} });
+      let b = decision();
+      fast += cpuSeconds(() => void (decision = both.fast(pod)));
       plain += cpuSeconds(() => void (b = both.plain(pod)));
-      const a = told();
+      const a = decision();
       all++;
       if (isDeepStrictEqual(a, b)) equal++;
       both.place(pod, a);

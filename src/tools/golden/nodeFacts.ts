@@ -22,8 +22,8 @@ const GRACE_US = [50 * SECOND, 60 * SECOND] as const;
 const REGISTERED_US = 6 * SECOND;
 
 /** Returns a time taken from the text if it is in the plausible range, or else the range's end. */
-function within(told: SimTime | undefined, from: SimTime, to: SimTime): SimTime {
-  return told !== undefined && told >= from && told <= to ? told : to;
+function within(printed: SimTime | undefined, from: SimTime, to: SimTime): SimTime {
+  return printed !== undefined && printed >= from && printed <= to ? printed : to;
 }
 
 function timeOf(text: unknown): SimTime {
@@ -36,8 +36,8 @@ function leaseOf(node: Node, d: Described): KubeObject {
   const lost = ready?.status === 'Unknown' ? timeOf(ready.lastTransitionTime) : undefined;
   const from = lost === undefined ? d.at - RENEWED_US : lost - GRACE_US[1];
   const to = lost === undefined ? d.at : lost - GRACE_US[0];
-  const told = /RenewTime: +(.*)/.exec(d.text)?.[1];
-  const renewed = within(told === undefined ? undefined : Date.parse(told) * MS, from, to);
+  const printed = /RenewTime: +(.*)/.exec(d.text)?.[1];
+  const renewed = within(printed === undefined ? undefined : Date.parse(printed) * MS, from, to);
   const metadata = { name, namespace: 'kube-node-lease', uid: `lease-${name}` };
   const spec = { holderIdentity: name, leaseDurationSeconds: 40, renewTime: rfc3339Micro(renewed) };
   return { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec } as KubeObject;
@@ -65,8 +65,8 @@ function eventsOf(node: Node, d: Described): readonly KubeObject[] {
   const name = node.metadata?.name ?? '';
   const made = timeOf(node.metadata?.creationTimestamp);
   const age = goDuration(/RegisteredNode +(\S+)/.exec(d.text)?.[1] ?? '');
-  const told = age === undefined ? undefined : Math.floor(d.at / SECOND) * SECOND - age;
-  const at = within(told, made, made + REGISTERED_US);
+  const printed = age === undefined ? undefined : Math.floor(d.at / SECOND) * SECOND - age;
+  const at = within(printed, made, made + REGISTERED_US);
   const text = `Node ${name} event: Registered Node ${name} in Controller`;
   const registered = eventOf(node, 'RegisteredNode', text, at);
   const ready = node.status?.conditions?.find((c) => c.type === 'Ready');

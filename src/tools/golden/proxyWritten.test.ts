@@ -18,7 +18,7 @@ interface Recorded {
 }
 
 describe.each(['iptables', 'ipvs', 'nftables'] as const)('[PX18] %s', (mode) => {
-  it.each(CASES)('a sync is told with what the recorded one wrote: %s', (name) => {
+  it.each(CASES)('a sync reports what the recorded one wrote: %s', (name) => {
     const { config, steps } = readGolden(COPIES, name) as ProxyCase;
     const tracker = new ProxyTracker('IPv4', config.nodeName);
     // From the third step on the recorded nftables also deletes chains that were emptied before.

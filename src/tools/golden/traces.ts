@@ -108,7 +108,7 @@ function compare(r: TraceRecording, world: TracesWorld, clock: Clock): Found | u
   );
   const elects = recorded.some((e) => e.reason === 'LeaderElection');
   const nodes = new Set(recorded.filter((e) => e.object.startsWith('Node/')).map((e) => e.reason));
-  const told = recorder.events.filter((e) => {
+  const compared = recorder.events.filter((e) => {
     const own = e.namespace === r.namespace || (elects && e.reason === 'LeaderElection');
     if (!e.object.startsWith('Node/')) return own && e.t <= lastT + 0.5;
     return nodes.has(e.reason) && e.t <= lastT + NODE_LOOK_S;
@@ -124,7 +124,7 @@ function compare(r: TraceRecording, world: TracesWorld, clock: Clock): Found | u
       { changes: got, canon: recorder.canon, clock },
       lastT,
     ) ??
-    eventsDifference(recorded, RECORDED, told, { gotCanon: recorder.canon, lastT })
+    eventsDifference(recorded, RECORDED, compared, { gotCanon: recorder.canon, lastT })
   );
 }
 

@@ -2,7 +2,7 @@ import type { Found } from './tracesCompare.ts';
 import type { RecordedEvent } from './tracesFormat.ts';
 import type { Canon } from './tracesNames.ts';
 
-interface Told {
+interface Counted {
   readonly count: number;
   readonly first: number;
 }
@@ -19,8 +19,8 @@ function ownKey(e: RecordedEvent, n: number): string {
 }
 
 /** Highest counts of each event, summed over the objects that the name may mean. */
-function toldOf(events: readonly RecordedEvent[], canon: Canon): Map<string, Told> {
-  const single = new Map<string, Told & { key: string }>();
+function countsOf(events: readonly RecordedEvent[], canon: Canon): Map<string, Counted> {
+  const single = new Map<string, Counted & { key: string }>();
   for (const e of events) {
     // Whether a node's caches are filled before its first Pod comes is a race.
     if (e.message.includes('failed to sync configmap cache')) continue;
@@ -31,7 +31,7 @@ function toldOf(events: readonly RecordedEvent[], canon: Canon): Map<string, Tol
     const count = Math.max(old?.count ?? 0, e.count ?? 1);
     single.set(own, { key, count, first: old?.first ?? e.t });
   }
-  const out = new Map<string, Told>();
+  const out = new Map<string, Counted>();
   for (const { key, count, first } of single.values()) {
     const old = out.get(key);
     out.set(key, {
@@ -54,8 +54,8 @@ export function eventsDifference(
   got: readonly RecordedEvent[],
   { gotCanon, lastT }: { readonly gotCanon: Canon; readonly lastT: number },
 ): Found | undefined {
-  const es = toldOf(expected, canon);
-  const gs = toldOf(got, gotCanon);
+  const es = countsOf(expected, canon);
+  const gs = countsOf(got, gotCanon);
   for (const [key, e] of es) {
     const g = gs.get(key);
     // The count of a series lags, and neighbours' changes make the scheduler try again.
@@ -77,8 +77,8 @@ export function eventsDifference(
 /** Returns an unexpected event about the same object, to show what occurred instead. */
 function similar(
   key: string,
-  got: ReadonlyMap<string, Told>,
-  expected: ReadonlyMap<string, Told>,
+  got: ReadonlyMap<string, Counted>,
+  expected: ReadonlyMap<string, Counted>,
 ): string {
   const about = key.split(' ').slice(0, 3).join(' ');
   const other = [...got.keys()].find((k) => k.startsWith(about) && !expected.has(k));

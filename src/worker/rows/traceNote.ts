@@ -69,13 +69,13 @@ function conditionsNote(s: StatusBody): readonly string[] {
 /** Summarises a status in a few Kubernetes terms. */
 function statusNote(s: StatusBody, wanted = 0): string {
   const words = [...new Set((s.containerStatuses ?? []).map(containerWord))];
-  const told = words.filter((w) => w !== '');
+  const present = words.filter((w) => w !== '');
   const set = conditionsNote(s);
-  if (told.includes('Running, ready') && set.includes('Ready=False')) return 'Ready=False';
-  if (told.includes('ContainerCreating')) {
-    return [...told, ...set.filter((c) => c.startsWith('PodReadyTo'))].join(', ');
+  if (present.includes('Running, ready') && set.includes('Ready=False')) return 'Ready=False';
+  if (present.includes('ContainerCreating')) {
+    return [...present, ...set.filter((c) => c.startsWith('PodReadyTo'))].join(', ');
   }
-  if (told.length > 0) return told.join(', ');
+  if (present.length > 0) return present.join(', ');
   if (s.phase !== undefined) return s.phase;
   if (s.replicas !== undefined)
     return `${s.readyReplicas ?? 0}/${Math.max(s.replicas, wanted)} ready`;

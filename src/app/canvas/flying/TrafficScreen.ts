@@ -27,7 +27,7 @@ function markOf(look: MessageLook, mode: string): MarkName {
 export class TrafficScreen {
   readonly #worker = new Worker(new URL('./trafficWorker.ts', import.meta.url), { type: 'module' });
   #l: Layout;
-  #told: readonly Flight[] = [];
+  #sent: readonly Flight[] = [];
   #flow = traffic.flow;
   /** Routes by `from>to`, each with its number in the worker. */
   #ways = new Map<string, { readonly n: number; readonly route: Route } | undefined>();
@@ -46,12 +46,12 @@ export class TrafficScreen {
   }
 
   look(sight: Sight): void {
-    this.#tell({ say: 'sight', sight });
+    this.#post({ say: 'sight', sight });
   }
 
   /** Sends the colours of a new theme. */
   recolour(): void {
-    this.#tell({ say: 'colours', colours: allColours() });
+    this.#post({ say: 'colours', colours: allColours() });
   }
 
   /** Sets a new layout, which invalidates all routes. */
@@ -61,8 +61,8 @@ export class TrafficScreen {
     this.#ways = new Map();
     this.#fresh = [];
     this.#count = 0;
-    this.#told = [];
-    this.#tell({ say: 'clear' });
+    this.#sent = [];
+    this.#post({ say: 'clear' });
     this.change();
   }
 
@@ -71,7 +71,7 @@ export class TrafficScreen {
     const { flights, clock, flow } = traffic;
     let kept = 0;
     const gone: number[] = [];
-    for (const f of this.#told) {
+    for (const f of this.#sent) {
       if (flights[kept] === f) kept++;
       else gone.push(f.n);
     }
@@ -87,11 +87,11 @@ export class TrafficScreen {
       const way = this.#way(line);
       return way ? [[way.n, count] as const] : [];
     });
-    this.#told = flights;
+    this.#sent = flights;
     this.#flow = flow;
     const ways = this.#fresh;
     this.#fresh = [];
-    this.#tell({ say: 'change', clock, ways, gone, more, flow: flowing });
+    this.#post({ say: 'change', clock, ways, gone, more, flow: flowing });
   }
 
   /** Returns the newest flight whose mark is at a point of the panel. */
@@ -117,7 +117,7 @@ export class TrafficScreen {
     return this.#ways.get(key);
   }
 
-  #tell(m: ToPainter): void {
+  #post(m: ToPainter): void {
     this.#worker.postMessage(m);
   }
 }

@@ -64,7 +64,7 @@ export class TileScreen {
     const stamps = [...this.#changed].flatMap((name) => this.#plan.machine(name));
     this.#changed.clear();
     if (stamps.length === 0) return;
-    if (this.#sheet > 0) this.#tell({ say: 'stamps', stamps });
+    if (this.#sheet > 0) this.#post({ say: 'stamps', stamps });
     if (this.#near.style.visibility === '') this.#draw(stamps);
   }
 
@@ -83,14 +83,14 @@ export class TileScreen {
       if (data === this.#sheet) this.#show(this.#far, this.#near);
     };
     const canvas = this.#far.transferControlToOffscreen();
-    this.#tell({ say: 'canvas', canvas }, [canvas]);
+    this.#post({ say: 'canvas', canvas }, [canvas]);
   }
 
   #rest(): void {
     if (!this.#worker) this.#start();
     this.#sheet = ++this.#count;
     const sheet = this.#all();
-    this.#tell({ say: 'sheet', n: this.#sheet, sheet, colours: allColours() });
+    this.#post({ say: 'sheet', n: this.#sheet, sheet, colours: allColours() });
   }
 
   #show(one: HTMLCanvasElement, other: HTMLCanvasElement): void {
@@ -98,7 +98,7 @@ export class TileScreen {
     other.style.visibility = 'hidden';
   }
 
-  #tell(m: ToStamper, transfer: Transferable[] = []): void {
+  #post(m: ToStamper, transfer: Transferable[] = []): void {
     this.#worker?.postMessage(m, transfer);
   }
 }

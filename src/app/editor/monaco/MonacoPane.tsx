@@ -65,13 +65,13 @@ function useFocusByKey(editor: React.RefObject<Instance | undefined>): boolean {
   const [byKey, setByKey] = useState(false);
   useEffect(() => {
     let key = false;
-    const heard = (e: Event): void => void (key = e.type === 'keydown');
+    const onInput = (e: Event): void => void (key = e.type === 'keydown');
     const kinds = ['keydown', 'pointerdown'];
-    for (const kind of kinds) document.addEventListener(kind, heard, true);
+    for (const kind of kinds) document.addEventListener(kind, onInput, true);
     const focus = editor.current?.onDidFocusEditorText(() => setByKey(key));
     const blur = editor.current?.onDidBlurEditorText(() => setByKey(false));
     return () => {
-      for (const kind of kinds) document.removeEventListener(kind, heard, true);
+      for (const kind of kinds) document.removeEventListener(kind, onInput, true);
       focus?.dispose();
       blur?.dispose();
     };

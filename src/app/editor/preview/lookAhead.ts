@@ -34,11 +34,11 @@ export const NOTHING_YET: LookAhead = {
   fault: '',
 };
 
-/** Applies a text to a fork and lets that run on; `tell` gets what changes in the preview. */
+/** Applies a text to a fork and lets that run on; `report` gets what changes in the preview. */
 async function tryOut(
   text: string,
   fork: { readonly fork: number; readonly now: number },
-  tell: (news: Partial<LookAhead>, now?: true) => void,
+  report: (news: Partial<LookAhead>, now?: true) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const { fork: id, now: began } = fork;
@@ -47,7 +47,7 @@ async function tryOut(
   const transport = forkTransport(handle, signal);
   const onResult = (r: AppliedObject): void => {
     diffs.push(diffOf(r));
-    tell({ diffs: [...diffs] });
+    report({ diffs: [...diffs] });
   };
   const options = { namespace: namespaceOf(useContextOf.getState()), onResult, signal };
   await applyText(text, transport, options).catch((error: unknown) => {
@@ -56,15 +56,15 @@ async function tryOut(
   diffs.sort((a, b) => a.line - b.line);
   const taken = diffs.filter((d) => d.kind !== 'failed').map((d) => d.name);
   let now = transport.now();
-  tell({ diffs, phase: 'running' }, true);
+  report({ diffs, phase: 'running' }, true);
   if (taken.length > 0 && !signal.aborted) {
     const seconds = (t: number): number => Math.floor((t - began) / 1e6);
     const goal = { until: began + AHEAD_S * 1e6 };
-    ({ now } = await runFork(handle, goal, signal, (t) => tell({ seconds: seconds(t) })));
+    ({ now } = await runFork(handle, goal, signal, (t) => report({ seconds: seconds(t) })));
   }
   const outlook = await session.order({ ask: 'forkOutlook', fork: id, keys: taken });
   const seconds = Math.floor((now - began) / 1e6);
-  tell({ phase: signal.aborted ? 'stopped' : 'done', seconds, outlook }, true);
+  report({ phase: signal.aborted ? 'stopped' : 'done', seconds, outlook }, true);
 }
 
 /**
@@ -78,21 +78,21 @@ export async function lookAhead(
 ): Promise<void> {
   let known = NOTHING_YET;
   let shownAt = -Infinity;
-  const tell = (news: Partial<LookAhead>, now?: true): void => {
+  const report = (news: Partial<LookAhead>, now?: true): void => {
     known = { ...known, ...news };
     if (!now && performance.now() - shownAt < SHOWN_APART_MS) return;
     shownAt = performance.now();
     onProgress(known);
   };
   const fork = await session.order({ ask: 'fork' }).catch(({ code, message }: KubariumError) => {
-    tell({ phase: 'failed', fault: code === 'TooLarge' ? code : message }, true);
+    report({ phase: 'failed', fault: code === 'TooLarge' ? code : message }, true);
   });
   if (!fork) return;
   try {
-    await tryOut(text, fork, tell, signal);
+    await tryOut(text, fork, report, signal);
   } catch (error) {
     const fault = error instanceof Error ? error.message : String(error);
-    tell({ phase: 'failed', fault }, true);
+    report({ phase: 'failed', fault }, true);
   } finally {
     void session.order({ ask: 'endFork', fork: fork.fork });
   }

@@ -36,13 +36,13 @@ export function Clock({ short = false }: { short?: boolean }) {
     const digits = short ? SHORT : FINE;
     const shown = new ClockFace(canvas.current!, digits);
     face.current = shown;
-    let told = 0;
+    let shownAt = 0;
     const write = (): void => {
       const us = shownTime();
       shown.show(us);
-      if (readTime().running && Math.floor(us / 1e6) === Math.floor(told / 1e6)) return;
-      if (us === told) return;
-      told = us;
+      if (readTime().running && Math.floor(us / 1e6) === Math.floor(shownAt / 1e6)) return;
+      if (us === shownAt) return;
+      shownAt = us;
       const [seconds, fraction] = clockParts(us);
       writeText(text.current!, seconds + fraction.slice(0, digits));
     };

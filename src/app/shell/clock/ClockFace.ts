@@ -42,17 +42,17 @@ export class ClockFace {
     const { devicePixelRatio: ratio } = window;
     const colours = [colour(past ? 'wait' : 'ink-1'), colour(past ? 'wait' : 'ink-3')] as const;
     const look = { width, height, ratio, font, letterSpacing, colours, digits: this.#digits };
-    this.#tell({ say: 'look', look });
+    this.#post({ say: 'look', look });
   }
 
   /** Shows a virtual time, µs. */
   show(us: number): void {
     if (us === this.#us) return;
     this.#us = us;
-    this.#tell({ say: 'time', us });
+    this.#post({ say: 'time', us });
   }
 
-  #tell(m: ToFace): void {
+  #post(m: ToFace): void {
     this.#worker.postMessage(m);
   }
 }

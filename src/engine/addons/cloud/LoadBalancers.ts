@@ -33,7 +33,7 @@ export class LoadBalancers implements Part {
     sync: ({ key }: { key: string }) => this.#sync(key),
     held: (a: Answer<string>) => this.#held(a),
     build: (key: string) => this.#build(key),
-    told: (a: Answer<string>) => this.#told(a),
+    told: (a: Answer<string>) => this.#statusWritten(a),
     takeDown: (key: string) => this.#takeDown(key),
     released: (a: Answer<string>) => this.#released(a),
     cleared: (a: Answer<string>) =>
@@ -81,14 +81,14 @@ export class LoadBalancers implements Part {
     const s = this.#from.services.get(key);
     if (s && wantsBalancer(s)) this.#ensure(key, s);
     else if (s && isHeld(s)) {
-      this.#tell(s, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+      this.#recordEvent(s, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
       this.#actor.after(BUILD_US, 'balancers.takeDown', key);
     } else this.#queue.done(key);
   }
 
   /** Adds the finalizer before creating the balancer, so that none can leak. */
   #ensure(key: string, s: Service): void {
-    this.#tell(s, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
+    this.#recordEvent(s, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
     if (isHeld(s)) this.#actor.after(BUILD_US, 'balancers.build', key);
     else this.#finalizers(s, [...(s.metadata?.finalizers ?? []), FINALIZER], 'balancers.held', key);
   }
@@ -109,7 +109,12 @@ export class LoadBalancers implements Part {
     const ip = this.#addressFor(key, s.spec?.loadBalancerIP ?? '');
     if (ip === undefined) {
       const why = 'failed to ensure load balancer: no free address in the pool of the lab';
-      this.#tell(s, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${why}`);
+      this.#recordEvent(
+        s,
+        'Warning',
+        'SyncLoadBalancerFailed',
+        `Error syncing load balancer: ${why}`,
+      );
       return this.#retry(key);
     }
     const status = { loadBalancer: { ingress: [{ ip, ipMode: 'VIP' }] } };
@@ -136,7 +141,7 @@ export class LoadBalancers implements Part {
     return this.state.owners.keys().find((ip) => this.state.owners.get(ip) === key);
   }
 
-  #told({ response, data: key }: Answer<string>): void {
+  #statusWritten({ response, data: key }: Answer<string>): void {
     if (response.code === 200) this.#end(key, 'EnsuredLoadBalancer', 'Ensured load balancer');
     else this.#retry(key);
   }
@@ -161,7 +166,7 @@ export class LoadBalancers implements Part {
 
   #end(key: string, reason: string, message: string): void {
     const s = this.#from.services.get(key);
-    if (s) this.#tell(s, 'Normal', reason, message);
+    if (s) this.#recordEvent(s, 'Normal', reason, message);
     this.#queue.forget(key);
     this.#queue.done(key);
   }
@@ -176,7 +181,7 @@ export class LoadBalancers implements Part {
     if (ip !== undefined) this.state.owners.delete(ip);
   }
 
-  #tell(s: Service, type: Report['type'], reason: string, message: string): void {
+  #recordEvent(s: Service, type: Report['type'], reason: string, message: string): void {
     const { name = '', namespace = '', uid = '', resourceVersion = '' } = s.metadata ?? {};
     const about = { kind: 'Service', apiVersion: 'v1', namespace, name, uid, resourceVersion };
     this.#events.record({ about, type, reason, message });

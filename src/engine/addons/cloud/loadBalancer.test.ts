@@ -93,7 +93,7 @@ describe('Services of type LoadBalancer', () => {
     }
   });
 
-  it('[AD11] another type gives the address back; another class is somebody else’s', () => {
+  it('[AD11] another type releases the address; another class is ignored', () => {
     const c = world(4);
     const headers = { 'content-type': 'application/merge-patch+json' };
     const body = { spec: { type: 'NodePort' } };

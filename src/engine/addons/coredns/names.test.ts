@@ -60,7 +60,7 @@ describe('names', () => {
     expect(exec(c, 'curl -sS http://away').stderr).toBe('curl: (6) Could not resolve host: away\n');
   });
 
-  it('[NW46] nslookup of busybox asks for the whole search path, and prints what the real one did', () => {
+  it('[NW46] nslookup of busybox queries the whole search path, and prints what the real one did', () => {
     const c = world(6);
     const box = (line: string): ExecResult => exec(c, line, 'box');
     const ip = exec(c, 'dig +short front.default.svc.cluster.local').stdout.trim();
@@ -91,7 +91,7 @@ describe('names', () => {
     );
   });
 
-  it('[NW42] programs ask for IPv4 and IPv6 at once; for IPv6 there is no answer, not no name', () => {
+  it('[NW42] programs query IPv4 and IPv6 at once; IPv6 gets an empty answer, not NXDOMAIN', () => {
     const c = world(3);
     const { caused } = c.sim.trace.marks();
     exec(c, 'curl -s http://front');

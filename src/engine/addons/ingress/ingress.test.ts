@@ -73,7 +73,7 @@ describe('the Ingress controller', () => {
     expect(syns[1]!.src).toBe(syns[0]!.dst);
   });
 
-  it('[AD18] without endpoints it answers 503, with a dead one it asks the next', () => {
+  it('[AD18] without endpoints it answers 503, with a dead one it tries the next', () => {
     const c = world(3);
     const path = '/apis/apps/v1/namespaces/default/deployments/cart/scale';
     const headers = { 'content-type': 'application/merge-patch+json' };

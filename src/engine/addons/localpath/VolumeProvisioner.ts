@@ -64,11 +64,11 @@ export class VolumeProvisioner implements Part {
     if (c.spec?.volumeName || c.metadata?.deletionTimestamp || this.state.making.has(key)) return;
     if (c.spec?.selector) {
       const error = `failed to provision volume with StorageClass "${c.spec.storageClassName}": claim.Spec.Selector is not supported`;
-      return this.#tell(c, 'ProvisioningFailed', error);
+      return this.#recordEvent(c, 'ProvisioningFailed', error);
     }
     this.state.making.set(key, true);
     const message = `External provisioner is provisioning volume for claim "${key}"`;
-    this.#tell(c, 'Provisioning', message);
+    this.#recordEvent(c, 'Provisioning', message);
     this.#actor.after(BUILD_US, 'provisioner.make', key);
   }
 
@@ -89,7 +89,7 @@ export class VolumeProvisioner implements Part {
     const c = this.#claims.get(key);
     if (!c || response.code !== 201) return;
     const { name = '' } = (response.body as PersistentVolume).metadata ?? {};
-    this.#tell(c, 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
+    this.#recordEvent(c, 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
   }
 
   /** Deletes a released volume whose reclaim policy is Delete. */
@@ -104,7 +104,7 @@ export class VolumeProvisioner implements Part {
     this.#api.delete(`${VOLUMES}/${v.metadata?.name}`, {}, 'provisioner.gone');
   }
 
-  #tell(c: PersistentVolumeClaim, reason: string, message: string): void {
+  #recordEvent(c: PersistentVolumeClaim, reason: string, message: string): void {
     const { name = '', namespace = '', uid = '', resourceVersion = '' } = c.metadata ?? {};
     const kind = 'PersistentVolumeClaim';
     const about = { apiVersion: 'v1', kind, name, namespace, uid, resourceVersion };

@@ -63,7 +63,7 @@ function lost(c: Cluster): Flight {
 }
 
 describe('NetworkPolicies on the nodes', () => {
-  it('[AD3] who is not allowed waits in vain; the packet says which policy dropped it', () => {
+  it('[AD3] a client that is not allowed gets no response; the packet names the policy that dropped it', () => {
     const c = world(1);
     expect(reaches(c, 'stranger')).toBe(true);
     policy(c, 'web-for-friends', FRIENDS);
@@ -167,7 +167,7 @@ describe('NetworkPolicies on the nodes', () => {
     expect([last('friend'), last('stranger')]).toEqual(['allowed', 'refused']);
   });
 
-  it('[AD7] without a policy nobody watches Pods for it; with the last one the tables go', () => {
+  it('[AD7] Pods are not watched without a policy; the tables are removed with the last one', () => {
     const c = world(5);
     const watching = (): number =>
       c.agents.filter((a) => a.parts.get('pods')!.state['running']).length;

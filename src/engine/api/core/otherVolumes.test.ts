@@ -8,7 +8,7 @@ function mistakes(type: string, source: object, persistent = false): string[] {
   return out.map((e) => `${e.field}: ${e.message}`);
 }
 
-it('asks of volumes that no node here has what a real server asks', () => {
+it('validates volumes that no node here has as a real server does', () => {
   expect(mistakes('rbd', { monitors: [] })).toEqual([
     'v.rbd.monitors: Required value',
     'v.rbd.image: Required value',
@@ -24,7 +24,7 @@ it('asks of volumes that no node here has what a real server asks', () => {
   ]);
 });
 
-it('asks for the namespace of a Secret in a PersistentVolume alone', () => {
+it('requires the namespace of a Secret only in a PersistentVolume', () => {
   const cinder = { volumeID: 'a', secretRef: { name: 'b' } };
   expect(mistakes('cinder', cinder)).toEqual([]);
   expect(mistakes('cinder', cinder, true)).toEqual([

@@ -50,7 +50,7 @@ describe('decode', () => {
     expect(decode(STATEFUL_SET_FIELDS, value).value).toBe(value);
   });
 
-  it('tells what is unknown or wrong, with its path', () => {
+  it('reports what is unknown or wrong, with its path', () => {
     const odd = { spec: { containers: [{ name: 'c', foo: 1 }], bar: {} } };
     expect(decode(POD, odd).unknown).toEqual(['spec.containers[0].foo', 'spec.bar']);
     const wrong = decode(POD, { spec: { containers: [{ name: 3 }] } }).error;

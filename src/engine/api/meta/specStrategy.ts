@@ -33,16 +33,16 @@ const BEFORE_GENERATION = new Set([
 export function metaWithGeneration(meta: ObjectMeta, generation: number): ObjectMeta {
   const from = meta as Readonly<Record<string, unknown>>;
   const out = new (meta.constructor as new () => Record<string, unknown>)();
-  let told = false;
+  let reported = false;
   for (const k in from) {
     if (k === 'generation') continue;
-    if (!told && !BEFORE_GENERATION.has(k)) {
+    if (!reported && !BEFORE_GENERATION.has(k)) {
       out['generation'] = generation;
-      told = true;
+      reported = true;
     }
     out[k] = from[k];
   }
-  if (!told) out['generation'] = generation;
+  if (!reported) out['generation'] = generation;
   return out as ObjectMeta;
 }
 

@@ -108,10 +108,10 @@ function warnNamespace(a: Attributes, env: Environment): readonly string[] {
   if (found.size === 0) return out;
   const level = `the new PodSecurity enforce level "${textOf(enforce)}"`;
   out.push(`existing pods in namespace "${a.name}" violate ${level}`);
-  return [...out, ...[...found].map(([reason, names]) => told(reason, names)).toSorted()];
+  return [...out, ...[...found].map(([reason, names]) => warningText(reason, names)).toSorted()];
 }
 
-function told(reason: string, names: readonly string[]): string {
+function warningText(reason: string, names: readonly string[]): string {
   const name = names.toSorted((x, y) => (x < y ? -1 : 1))[0]!;
   const more = names.length - 1;
   if (more === 0) return `${name}: ${reason}`;

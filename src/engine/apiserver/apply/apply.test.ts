@@ -89,7 +89,7 @@ describe('server-side apply', () => {
     expect(sameOwners([{ ...entry, time: 'a' }], [{ ...entry, time: 'b' }])).toBe(true);
   });
 
-  it('[AS19] refuses fields that the schema does not know and keys that repeat', () => {
+  it('[AS19] refuses unknown fields and repeated keys', () => {
     expect(checkApplied(ROOT, { spec: { nope: 1 } })).toBe(
       '.spec.nope: field not declared in schema',
     );

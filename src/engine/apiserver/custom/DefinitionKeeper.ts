@@ -85,10 +85,10 @@ export class DefinitionKeeper implements Part {
     };
     const conditions = [accepted, established];
     const was = d.status?.conditions ?? [];
-    const told = conditions.every((c) =>
+    const isCurrent = conditions.every((c) =>
       was.some((w) => w.type === c.type && w.status === c.status && w.reason === c.reason),
     );
-    if (taken !== undefined && told) return;
+    if (taken !== undefined && isCurrent) return;
     const acceptedNames = taken === undefined ? d.spec?.names : d.status?.acceptedNames;
     const body = { ...d, status: { ...d.status, conditions, acceptedNames } };
     this.#in.loopback.ask({ method: 'PUT', path: `${PATH}/${name}/status`, body });

@@ -41,7 +41,7 @@ export function customKindOfKey(key: string, env: Pick<Environment, 'get'>): Kin
 /** Versions differ by their name alone: nothing else is converted. */
 function inAnother(asked: Kind, stored: Kind, apiVersion: string): Alternative {
   const { group, version, kind, fields, validate, validateUpdate, custom, deprecation } = asked;
-  const told = (to: string) => (o: KubeObject) => ({ ...o, apiVersion: to });
+  const inVersion = (to: string) => (o: KubeObject) => ({ ...o, apiVersion: to });
   return {
     group,
     version,
@@ -53,8 +53,8 @@ function inAnother(asked: Kind, stored: Kind, apiVersion: string): Alternative {
     validateUpdate,
     ...(custom ? { custom } : {}),
     ...(deprecation === undefined ? {} : { deprecation }),
-    toStored: told(`${group}/${stored.version}`),
-    fromStored: told(apiVersion),
+    toStored: inVersion(`${group}/${stored.version}`),
+    fromStored: inVersion(apiVersion),
   };
 }
 

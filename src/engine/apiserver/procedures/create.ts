@@ -104,9 +104,9 @@ export function beginCreate(c: RequestContext, env: Environment): Task | ApiResp
   if (metaOf(given).resourceVersion && !isDryRun(c.request)) {
     return plainError('resourceVersion should not be set on objects to be created');
   }
-  const told = attributes(c, 'CREATE', object, { old: undefined, dryRun: isDryRun(c.request) });
+  const attrs = attributes(c, 'CREATE', object, { old: undefined, dryRun: isDryRun(c.request) });
   const own = c.kind.warnings?.(object, undefined);
-  const warnings = joined(decoded.warnings, own, admissionWarnings(told, env));
+  const warnings = joined(decoded.warnings, own, admissionWarnings(attrs, env));
   const task = taskFor(c, object, warnings, metaOf(given).name ? 0 : 1);
   return behindQuotas(c, object, task, env);
 }

@@ -136,7 +136,7 @@ function ask(task: Task<Evicting>, pod: Pod, env: Environment): Outcome {
 }
 
 /** Sets the Pod's DisruptionTarget condition. Models: eviction.go addConditionAndDeletePod */
-function tell(task: Task<Evicting>, pod: Pod, now: SimTime): Outcome {
+function markDisrupted(task: Task<Evicting>, pod: Pod, now: SimTime): Outcome {
   const c = contextOf(task.call);
   if (task.dryRun) return { do: 'next', task: next(task, { stage: 'remove' }) };
   const other = checkPreconditions(task.data.options, { ...c.kind, kind: 'Pod' }, pod);
@@ -187,7 +187,7 @@ export const EVICT: Procedure<Evicting> = {
     }
     if (!current) return answer(stage === 'removeMarked' ? SUCCESS : notFound(c.kind, c.info.name));
     if (stage === 'ask') return ask(task, current, env);
-    return stage === 'tell' ? tell(task, current, env.now) : remove(task, current, env);
+    return stage === 'tell' ? markDisrupted(task, current, env.now) : remove(task, current, env);
   },
   done(task, result) {
     const { kind } = contextOf(task.call);

@@ -194,11 +194,11 @@ function change(task: Task<Updating>, old: KubeObject, env: Environment): Outcom
   const changed = beforeUpdate(c.kind, ready, old, { rules, now: env.now });
   if (isResponse(changed)) return answer(changed, warnings);
   const object = changed === old ? old : asRead(c, e, changed);
-  const told = attributes(c, 'UPDATE', object, { old, dryRun: task.dryRun });
-  const refusal = validateAdmission(told, env);
+  const attrs = attributes(c, 'UPDATE', object, { old, dryRun: task.dryRun });
+  const refusal = validateAdmission(attrs, env);
   if (refusal) return answer(refusal, warnings);
   const own = c.kind.warnings?.(object, old);
-  const all = joined(warnings, own, admissionWarnings(told, env));
+  const all = joined(warnings, own, admissionWarnings(attrs, env));
   if (isReleased(object, old)) return { do: 'delete', instead: object, warnings: all };
   if (object === old || equalJson(object, old) || isOnlyTouched(object, old))
     return answer(shownAs(c, e, old), all);
@@ -211,8 +211,8 @@ function change(task: Task<Updating>, old: KubeObject, env: Environment): Outcom
  */
 function asRead(c: RequestContext, e: Endpoint, o: KubeObject): KubeObject {
   if (c.kind.custom) return o;
-  const told = e.status === true && typeof c.request.body === 'string';
-  return decode(c.kind.fields, told ? c.kind.defaults(o) : o).value as KubeObject;
+  const needsDefaults = e.status === true && typeof c.request.body === 'string';
+  return decode(c.kind.fields, needsDefaults ? c.kind.defaults(o) : o).value as KubeObject;
 }
 
 interface WithOwnersInput {

@@ -90,12 +90,12 @@ export function rulesOfRef(
   return role && (role.rules ?? []);
 }
 
-/** Calls `tell` with each rule of a user in a namespace and its source, until it returns false. */
+/** Calls `visitor` with each rule of a user in a namespace and its source, until it returns false. */
 function visit(
   user: UserInfo,
   namespace: string,
   env: Lookup,
-  tell: (rule: PolicyRule, why: () => string) => boolean,
+  visitor: (rule: PolicyRule, why: () => string) => boolean,
 ): void {
   const each = (bindings: readonly KubeObject[], at: string): boolean => {
     for (const b of bindings as readonly Binding[]) {
@@ -110,7 +110,7 @@ function visit(
         const role = `${ref.kind} ${JSON.stringify(ref.name)}`;
         return `RBAC: allowed by ${kind} ${JSON.stringify(full)} of ${role} to ${described(subject, at)}`;
       };
-      for (const r of rules) if (!tell(r, why)) return false;
+      for (const r of rules) if (!visitor(r, why)) return false;
     }
     return true;
   };

@@ -55,7 +55,7 @@ describe('RBAC', () => {
     expect(secrets.allowed).toBe(false);
   });
 
-  it('[AS17] lets everybody who is known read what is served, and nobody else', () => {
+  it('[AS17] lets only authenticated users read what is served', () => {
     const path = access('get', '', { path: '/api', namespace: '' });
     expect(decide(ALICE, path, stored()).allowed).toBe(true);
     const nobody = { username: 'system:anonymous', groups: ['system:unauthenticated'] };
@@ -63,7 +63,7 @@ describe('RBAC', () => {
     expect(decide(nobody, { ...path, path: '/healthz' }, stored()).allowed).toBe(true);
   });
 
-  it('[AS21] nobody grants what he does not have', () => {
+  it('[AS21] users cannot grant permissions that they lack', () => {
     const rules = [{ apiGroups: [''], resources: ['secrets'], verbs: ['get', 'list'] }];
     expect(escalation(ALICE, 'n', rules, stored([bound('view')]))).toContain(
       '{APIGroups:[""], Resources:["secrets"], Verbs:["get" "list"]}',

@@ -3,7 +3,7 @@ import { onceOwned } from './onceOwned.ts';
 
 const owner = (name: string): object => ({ apiVersion: 'v1', kind: 'Pod', name, uid: 'u' });
 
-it('keeps one of two equal owners and tells their uid', () => {
+it('keeps one of two equal owners and reports their uid', () => {
   const ownerReferences = [owner('a'), owner('b'), owner('a')];
   const object = { metadata: { name: 'x', ownerReferences } };
   const { object: after, warnings } = onceOwned({ object, warnings: [] });

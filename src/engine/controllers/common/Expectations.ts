@@ -65,11 +65,6 @@ export class Expectations implements Part {
     this.state.expected.set(key, { ...e, deletions: e.deletions.filter((n) => n !== name) });
   }
 
-  /** Whether a deletion of that name is still expected. */
-  expectsDeletion(key: string, name: string): boolean {
-    return this.state.expected.get(key)?.deletions.includes(name) ?? false;
-  }
-
   forget(key: string): void {
     this.state.expected.delete(key);
   }

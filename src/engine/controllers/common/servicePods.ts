@@ -87,7 +87,7 @@ export function isEndpoint(pod: Pod, terminatingToo: boolean): boolean {
 }
 
 /** Whether the endpoint includes the Pod's host name. Models: ShouldSetHostname */
-export function tellsHostname(pod: Pod, s: Service): boolean {
+export function shouldSetHostname(pod: Pod, s: Service): boolean {
   return Boolean(pod.spec?.hostname) && pod.spec?.subdomain === s.metadata?.name;
 }
 

@@ -49,7 +49,7 @@ function toMinute(c: Cluster, minutes: number): void {
 }
 
 describe('CronJob', () => {
-  it('[CJ2] makes a Job at each minute, named after it, and tells it until it is complete', () => {
+  it('[CJ2] creates a Job at each minute, named after it, and lists it until it is complete', () => {
     const c = booted(71);
     apply(c, ['sleep', '20'], {});
     toMinute(c, 1);

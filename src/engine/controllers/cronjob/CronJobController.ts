@@ -137,7 +137,7 @@ export class CronJobController extends Controller<Own> {
   }
 
   /** Records a deletion's result as an Event; returns whether the Job is gone. */
-  #tellDeletion(key: string, { response }: Step, job: Job, kept: boolean): boolean {
+  #recordDeletion(key: string, { response }: Step, job: Job, kept: boolean): boolean {
     const look = this.state.looks.get(key)!;
     if (kept) this.event(look.cj, 'Warning', 'FailedDelete', `Deleted job: ${messageOf(response)}`);
     else {
@@ -148,7 +148,7 @@ export class CronJobController extends Controller<Own> {
   }
 
   #cleaned(s: Step<Job>, kept: boolean): void {
-    this.#tellDeletion(s.key, s, s.data, kept);
+    this.#recordDeletion(s.key, s, s.data, kept);
     if (this.isLast(s.key)) this.#reconcile(s.key);
   }
 
@@ -293,7 +293,7 @@ export class CronJobController extends Controller<Own> {
   }
 
   #replaced(s: Step<Due & About>, kept: boolean): void {
-    if (!this.#tellDeletion(s.key, s, s.data.job, kept)) this.fail(s.key);
+    if (!this.#recordDeletion(s.key, s, s.data.job, kept)) this.fail(s.key);
     if (this.isLast(s.key) && !this.hasFailed(s.key)) this.#create(s.key, s.data);
   }
 
@@ -313,7 +313,7 @@ export class CronJobController extends Controller<Own> {
     }
     const job = response.body as Job;
     this.event(cj, 'Normal', 'SuccessfulCreate', `Created job ${job.metadata?.name}`);
-    this.#tellCreated(key, job, data);
+    this.#recordCreated(key, job, data);
   }
 
   /** Handles an existing Job of that name, which an earlier sync may have created. */
@@ -321,11 +321,11 @@ export class CronJobController extends Controller<Own> {
     const { cj } = this.state.looks.get(key)!;
     const job = response.body as Job;
     const ours = controllerOf(job)?.uid === cj.metadata?.uid;
-    if (ours && !isActive(cj, job.metadata?.uid)) this.#tellCreated(key, job, data);
+    if (ours && !isActive(cj, job.metadata?.uid)) this.#recordCreated(key, job, data);
     else this.#write(key);
   }
 
-  #tellCreated(key: string, job: Job, due: Due): void {
+  #recordCreated(key: string, job: Job, due: Due): void {
     const look = this.state.looks.get(key)!;
     const active = [...(look.cj.status?.active ?? []), reference(job)];
     const next = withStatus(look, { active, lastScheduleTime: rfc3339(due.at) });

@@ -24,7 +24,7 @@ describe('nextTime', () => {
     expect(after(schedule, from)).toBe(next);
   });
 
-  it('[CJ1] counts in the time zone, and knows days that never come', () => {
+  it('[CJ1] counts in the time zone, and handles days that never come', () => {
     expect(after('0 9 * * *', '2026-01-01T00:00:00Z', 540)).toBe('2026-01-02T00:00:00Z');
     expect(after('30 9 1 * *', '2026-01-01T00:00:00Z', 540)).toBe('2026-01-01T00:30:00Z');
     expect(after('0 0 31 2 *', '2026-01-01T00:00:00Z')).toBeUndefined();

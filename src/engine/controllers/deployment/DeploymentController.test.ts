@@ -58,7 +58,7 @@ function story(c: Cluster): readonly string[] {
 }
 
 describe('Deployment', () => {
-  it('[DP1] makes a ReplicaSet, its Pods, and tells', () => {
+  it('[DP1] creates a ReplicaSet and its Pods, and reports them', () => {
     const c = booted(41);
     c.kubectl.ask({ method: 'POST', path: `${APPS}/deployments`, body: web(3, 'nginx:1.27') });
     c.sim.runUntil(c.sim.now + 10 * SECOND);

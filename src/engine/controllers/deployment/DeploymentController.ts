@@ -208,12 +208,12 @@ export class DeploymentController extends Controller {
     if (action.do === 'bringUpToDate') {
       this.#go(key, { ...work, own: response.body as ReplicaSet });
     } else if (action.do === 'resize') {
-      this.#tellResize(work.d, action.change);
+      this.#recordResize(work.d, action.change);
       this.#go(key, { ...work, actions: renewed(work.actions, response.body as ReplicaSet) });
     } else if (work.phase !== 'end') this.#go(key, work);
   }
 
-  #tellResize(d: Deployment, { rs, from, to }: Resize): void {
+  #recordResize(d: Deployment, { rs, from, to }: Resize): void {
     if (from === to) return;
     const way = from < to ? 'up' : 'down';
     const text = `Scaled ${way} replica set ${rs.metadata?.name} from ${from} to ${to}`;

@@ -200,11 +200,11 @@ export class DisruptionController extends Controller {
       if (!scale) return `found no controllers for pod "${pod.metadata?.name}"`;
       scales.set(scale.uid, scale.replicas);
     }
-    if (unmanaged) this.#tellUnmanaged(b);
+    if (unmanaged) this.#warnUnmanaged(b);
     return [...scales.values()].reduce((sum, n) => sum + n, 0);
   }
 
-  #tellUnmanaged(b: PodDisruptionBudget): void {
+  #warnUnmanaged(b: PodDisruptionBudget): void {
     const text =
       `Pods selected by this PodDisruptionBudget (selector: ${selectorText(b.spec?.selector)}) were found ` +
       'to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. ' +

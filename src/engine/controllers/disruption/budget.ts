@@ -118,7 +118,7 @@ export function newBudgetStatus(
   const generation = b.metadata?.generation ?? 0;
   const allowed = c.expected <= 0 ? 0 : Math.max(0, c.healthy - c.desired);
   const reason = allowed > 0 ? 'SufficientPods' : 'InsufficientPods';
-  const told = old.conditions?.find((x) => x.type === ALLOWED);
+  const previous = old.conditions?.find((x) => x.type === ALLOWED);
   const same =
     (old.currentHealthy ?? 0) === c.healthy &&
     (old.desiredHealthy ?? 0) === c.desired &&
@@ -126,8 +126,8 @@ export function newBudgetStatus(
     (old.disruptionsAllowed ?? 0) === allowed &&
     semanticEqual(old.disruptedPods ?? {}, c.disrupted) &&
     old.observedGeneration === generation &&
-    told?.status === (allowed > 0 ? 'True' : 'False') &&
-    told.reason === reason;
+    previous?.status === (allowed > 0 ? 'True' : 'False') &&
+    previous.reason === reason;
   if (same) return undefined;
   const status: Status = {
     ...(generation > 0 ? { observedGeneration: generation } : {}),

@@ -101,11 +101,11 @@ export class EndpointsController extends Controller<Own> {
     const labels = labelsOf(s);
     const { annotations, ...metadata } = old?.metadata ?? {};
     const { [TRIGGER]: _, [OVER_CAPACITY]: truncated, ...rest } = annotations ?? {};
-    const told = at === undefined ? rest : { ...rest, [TRIGGER]: at };
+    const withTrigger = at === undefined ? rest : { ...rest, [TRIGGER]: at };
     const { namespace = '', name = '' } = s.metadata ?? {};
     const made = withinCapacity({
       ...old,
-      metadata: { ...metadata, namespace, name, labels, annotations: told },
+      metadata: { ...metadata, namespace, name, labels, annotations: withTrigger },
       ...(subsets.length > 0 ? { subsets } : {}),
     });
     if (subsets.length === 0) delete (made as { subsets?: unknown }).subsets;

@@ -7,7 +7,7 @@ import type {
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import { isPodReady } from '../common/podCondition.ts';
-import { findPort, isEndpoint, tellsHostname } from '../common/servicePods.ts';
+import { findPort, isEndpoint, shouldSetHostname } from '../common/servicePods.ts';
 import { PodMemo } from '../common/PodMemo.ts';
 import { decode } from '../../api/fields/decode.ts';
 import { ENDPOINT_ADDRESS } from '../../api/core/endpoints/fields.ts';
@@ -32,7 +32,7 @@ function addressOf(s: Service, pod: Pod): EndpointAddress | undefined {
   const { namespace, name, uid } = pod.metadata ?? {};
   return {
     ip,
-    ...(tellsHostname(pod, s) ? { hostname: pod.spec!.hostname! } : {}),
+    ...(shouldSetHostname(pod, s) ? { hostname: pod.spec!.hostname! } : {}),
     ...(pod.spec?.nodeName ? { nodeName: pod.spec.nodeName } : {}),
     targetRef: { kind: 'Pod', namespace: namespace!, name: name!, uid: uid! },
   };

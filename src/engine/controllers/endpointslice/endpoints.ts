@@ -8,7 +8,7 @@ import type {
 } from '../../api/discovery/endpointslice/fields.ts';
 import { newControllerRef } from '../common/controllerRef.ts';
 import { isPodReady } from '../common/podCondition.ts';
-import { findPort, tellsHostname } from '../common/servicePods.ts';
+import { findPort, shouldSetHostname } from '../common/servicePods.ts';
 import { isTopologyAware } from './topologyMode.ts';
 
 export const MANAGER = 'endpointslice-controller.k8s.io';
@@ -66,7 +66,7 @@ export function endpointOf(
   const endpoint: Endpoint = {
     addresses: ips.filter((ip) => ip.includes(':') === (type === 'IPv6')),
     conditions: { ready, serving, terminating },
-    ...(tellsHostname(pod, s) ? { hostname: pod.spec!.hostname! } : {}),
+    ...(shouldSetHostname(pod, s) ? { hostname: pod.spec!.hostname! } : {}),
     targetRef: { kind: 'Pod', namespace: namespace!, name: name!, uid: uid! },
     ...(pod.spec?.nodeName ? { nodeName: pod.spec.nodeName } : {}),
     ...(zone ? { zone } : {}),

@@ -175,11 +175,11 @@ export class JobController extends JobWatcher {
   }
 
   #activeDeleted(s: Step<Deleting>, kept: boolean): void {
-    this.#tellDeletion(s, kept);
+    this.#recordDeletion(s, kept);
     if (this.isLast(s.key)) this.#afterDeletion(s.key, s.data.work);
   }
 
-  #tellDeletion({ key, response, data }: Step<Deleting>, kept: boolean): void {
+  #recordDeletion({ key, response, data }: Step<Deleting>, kept: boolean): void {
     const name = data.pod.metadata?.name;
     if (kept) {
       this.#lose(key);
@@ -308,7 +308,7 @@ export class JobController extends JobWatcher {
     if (kept || response.code === 404) {
       this.expectations.deletionObserved(key, data.pod.metadata?.name ?? '');
     }
-    this.#tellDeletion(s, kept);
+    this.#recordDeletion(s, kept);
     if (!this.isLast(key)) return;
     const lost = this.state.lost.get(key) ?? 0;
     this.#settle(key, without(data.work, data.doomed, lost), true);

@@ -72,7 +72,7 @@ export class NamespaceController extends Controller {
         deleted: (s: Step<Look>) => this.#listRest(s.key, s.data),
         refused: (s: Step<Look>) => this.#refused(s),
         left: (s: Step<Look>) => this.#left(s),
-        told: (s: Step<Look>) => this.#told(s.key, s.data),
+        told: (s: Step<Look>) => this.#conditionsWritten(s.key, s.data),
       },
     });
     this.#informers = informers;
@@ -164,22 +164,22 @@ export class NamespaceController extends Controller {
       wait > 0 ? data.remaining.errors : [...data.remaining.errors, unexpected(key, kind)];
     const estimate = Math.max(data.estimate, wait);
     const look: Look = { ...data, estimate, remaining: { resources, finalizers, errors } };
-    if (kind.resource === 'pods') this.#tell(key, look, { ...NOTHING, errors });
+    if (kind.resource === 'pods') this.#writeConditions(key, look, { ...NOTHING, errors });
     else this.#next(key, look);
   }
 
   #next(key: string, look: Look): void {
     if (look.at + 1 < CONTENT.length + look.custom.length)
       this.#deleteKind(key, { ...look, at: look.at + 1 });
-    else this.#tell(key, look, look.remaining);
+    else this.#writeConditions(key, look, look.remaining);
   }
 
   /** While Pods remain, upstream reports no totals: "All content successfully removed". */
-  #tell(key: string, look: Look, remaining: Remaining): void {
+  #writeConditions(key: string, look: Look, remaining: Remaining): void {
     const old = look.ns.status?.conditions ?? [];
     const conditions = namespaceConditions(old, remaining, this.actor.now);
     if (conditions === old) {
-      this.#told(key, look);
+      this.#conditionsWritten(key, look);
       return;
     }
     const ns = { ...look.ns, status: { ...look.ns.status, conditions } } as Namespace;
@@ -187,7 +187,7 @@ export class NamespaceController extends Controller {
     this.update(key, path, ns, { then: 'told', data: look, tolerate: [404, 409] });
   }
 
-  #told(key: string, look: Look): void {
+  #conditionsWritten(key: string, look: Look): void {
     if (look.remaining.errors.length > 0) this.fail(key);
     else if (look.estimate > 0) {
       this.enqueueAfter(key, (Math.floor(look.estimate / 2) + 1) * SECOND);

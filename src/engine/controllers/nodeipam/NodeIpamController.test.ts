@@ -10,7 +10,7 @@ function rangeOf(c: Cluster, node: string): string {
 }
 
 describe('node IPAM', () => {
-  it('[NI1] gives every node the next free /24, and its CNI plugin hears of it', () => {
+  it('[NI1] gives every node the next free /24, which its CNI plugin receives', () => {
     const c = new Cluster({ seed: 1, controlPlanes: 1, workers: 3 });
     c.boot();
     c.sim.runUntil(c.sim.now + 2 * SECOND);

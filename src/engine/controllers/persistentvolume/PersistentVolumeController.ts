@@ -194,7 +194,7 @@ export class PersistentVolumeController extends Controller<Own> {
   #wait(key: string, claim: Claim, storageClass: StorageClass | undefined, delayed: boolean): void {
     const selected = claim.metadata?.annotations?.['volume.kubernetes.io/selected-node'];
     const name = classOfClaim(claim);
-    if (delayed && selected === undefined) this.#tellDelayed(claim);
+    if (delayed && selected === undefined) this.#recordDelayed(claim);
     else if (name !== '') {
       this.#provision(key, claim, storageClass, name);
       return;
@@ -206,7 +206,7 @@ export class PersistentVolumeController extends Controller<Own> {
   }
 
   /** Models: emitEventForUnboundDelayBindingClaim */
-  #tellDelayed(claim: Claim): void {
+  #recordDelayed(claim: Claim): void {
     const names: string[] = [];
     this.#pods.eachIn(claim.metadata?.namespace ?? '', (pod) => {
       const uses = pod.spec?.volumes?.some(
@@ -237,7 +237,7 @@ export class PersistentVolumeController extends Controller<Own> {
     }
     const annotations = claim.metadata?.annotations ?? {};
     if (annotations[PROVISIONER] === provisioner) {
-      this.#tellProvisioner(claim, provisioner);
+      this.#recordProvisioner(claim, provisioner);
       return;
     }
     const both = { ...annotations, [PROVISIONER_BETA]: provisioner, [PROVISIONER]: provisioner };
@@ -247,10 +247,10 @@ export class PersistentVolumeController extends Controller<Own> {
 
   #provisioner({ response, data }: Step<string>): void {
     this.#keep(response.body as Claim);
-    this.#tellProvisioner(response.body as Claim, data);
+    this.#recordProvisioner(response.body as Claim, data);
   }
 
-  #tellProvisioner(claim: Claim, provisioner: string): void {
+  #recordProvisioner(claim: Claim, provisioner: string): void {
     const text =
       `Waiting for a volume to be created either by the external provisioner '${provisioner}' ` +
       'or manually by the system administrator. If volume creation is delayed, please verify that ' +
@@ -312,17 +312,17 @@ export class PersistentVolumeController extends Controller<Own> {
 
   #bind(key: string, b: Binding): void {
     const next = boundVolume(b.volume, b.claim);
-    if (next === b.volume) this.#tellBound(key, b);
+    if (next === b.volume) this.#markVolumeBound(key, b);
     else this.update(key, pathOf(next), next, { then: 'volumeTold', data: b });
   }
 
   #volumeTold({ key, response, data }: Step<Binding>): void {
     const volume = response.body as Volume;
     this.#keep(volume);
-    this.#tellBound(key, { ...data, volume });
+    this.#markVolumeBound(key, { ...data, volume });
   }
 
-  #tellBound(key: string, b: Binding): void {
+  #markVolumeBound(key: string, b: Binding): void {
     const { volume } = b;
     if (volume.status?.phase === 'Bound') {
       this.#nameVolume(key, b);
@@ -342,17 +342,17 @@ export class PersistentVolumeController extends Controller<Own> {
 
   #nameVolume(key: string, b: Binding): void {
     const next = boundClaim(b.claim, b.volume);
-    if (next === b.claim) this.#tellClaimBound(key, b);
+    if (next === b.claim) this.#markClaimBound(key, b);
     else this.update(key, pathOf(next), next, { then: 'claimTold', data: b });
   }
 
   #claimTold({ key, response, data }: Step<Binding>): void {
     const claim = response.body as Claim;
     this.#keep(claim);
-    this.#tellClaimBound(key, { ...data, claim });
+    this.#markClaimBound(key, { ...data, claim });
   }
 
-  #tellClaimBound(key: string, { claim, volume }: Binding): void {
+  #markClaimBound(key: string, { claim, volume }: Binding): void {
     this.#writeClaim(key, claim, claimInPhase(claim, 'Bound', volume));
   }
 
@@ -411,13 +411,13 @@ export class PersistentVolumeController extends Controller<Own> {
   #withClaim(key: string, volume: Volume, claim: Claim): void {
     const { volumeName } = claim.spec ?? {};
     if (!volumeName) {
-      if (modesDiffer(volume, claim)) this.#tellModes(volume, claim);
+      if (modesDiffer(volume, claim)) this.#warnOfModes(volume, claim);
       else this.enqueue(CLAIM + keyOfObject(claim));
     } else if (volumeName === volume.metadata?.name) this.#writePhase(key, volume, 'Bound');
     else this.#boundElsewhere(key, volume);
   }
 
-  #tellModes(volume: Volume, claim: Claim): void {
+  #warnOfModes(volume: Volume, claim: Claim): void {
     const why = 'due to incompatible volumeMode.';
     const [v, c] = [volume.metadata?.name, claim.metadata?.name];
     const ofVolume = `Cannot bind PersistentVolume to requested PersistentVolumeClaim "${c}" ${why}`;

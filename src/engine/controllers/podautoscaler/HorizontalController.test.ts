@@ -133,7 +133,7 @@ describe('HorizontalPodAutoscaler', () => {
     expect(withinRules(w).replicas).toBe(20);
   });
 
-  it('[HP5] reads the selector that a Scale tells', () => {
+  it('[HP5] parses the selector of a Scale', () => {
     expect(parseSelector('app=web,tier in (a,b),!x,y,z!=1')).toEqual({
       matchLabels: { app: 'web' },
       matchExpressions: [

@@ -62,10 +62,10 @@ export class StatefulSetController extends Controller {
           if (this.isLast(key) && !this.hasFailed(key)) this.#go(key, data, data.update);
         },
         claimMade: (s: Step<Doing>) => this.#claimMade(s),
-        created: (s: Step<Doing>) => this.#told(s, 'Create', true),
-        createFailed: (s: Step<Doing>) => this.#told(s, 'Create', false),
-        deleted: (s: Step<Doing>) => this.#told(s, 'Delete', true),
-        deleteFailed: (s: Step<Doing>) => this.#told(s, 'Delete', false),
+        created: (s: Step<Doing>) => this.#recordPodEvent(s, 'Create', true),
+        createFailed: (s: Step<Doing>) => this.#recordPodEvent(s, 'Create', false),
+        deleted: (s: Step<Doing>) => this.#recordPodEvent(s, 'Delete', true),
+        deleteFailed: (s: Step<Doing>) => this.#recordPodEvent(s, 'Delete', false),
       },
     });
     this.#expectations = new Expectations(actor, 'statefulset-controllerExpectations');
@@ -252,7 +252,11 @@ export class StatefulSetController extends Controller {
   }
 
   /** Models: recordPodEvent */
-  #told({ key, response, data }: Step<Doing>, verb: 'Create' | 'Delete', fine: boolean): void {
+  #recordPodEvent(
+    { key, response, data }: Step<Doing>,
+    verb: 'Create' | 'Delete',
+    fine: boolean,
+  ): void {
     const pod = data.pod.metadata?.name ?? '';
     const about = `${verb} Pod ${pod} in StatefulSet ${data.set.metadata?.name}`;
     if (!fine || response.code === 404) this.#unexpect(key, verb, pod);

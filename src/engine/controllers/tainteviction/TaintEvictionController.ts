@@ -44,7 +44,7 @@ export class TaintEvictionController extends Controller<Evictions> {
       handlers: {
         fire: (d: { key: string; fireAt: SimTime }) => this.#fire(d.key, d.fireAt),
         got: (s: Step) => this.#got(s),
-        told: (s: Step) => this.#told(s),
+        told: (s: Step) => this.#conditionWritten(s),
       },
     });
     this.#nodes = informers.of('v1', 'nodes');
@@ -117,10 +117,10 @@ export class TaintEvictionController extends Controller<Evictions> {
 
   #cancel(pod: Pod): void {
     if (!this.active || !this.state.planned.delete(keyOfObject(pod))) return;
-    this.#tell(pod, `Cancelling deletion of Pod ${keyOfObject(pod)}`);
+    this.#recordEvent(pod, `Cancelling deletion of Pod ${keyOfObject(pod)}`);
   }
 
-  #tell(pod: Pod, message: string): void {
+  #recordEvent(pod: Pod, message: string): void {
     const { namespace = '', name = '' } = pod.metadata ?? {};
     const about = { kind: 'Pod', apiVersion: 'v1', metadata: { namespace, name } };
     this.event(about, 'Normal', 'TaintManagerEviction', message);
@@ -132,7 +132,7 @@ export class TaintEvictionController extends Controller<Evictions> {
     this.state.planned.delete(key);
     const pod = this.#pods.get(key);
     if (!pod) return;
-    this.#tell(pod, `Marking for deletion Pod ${key}`);
+    this.#recordEvent(pod, `Marking for deletion Pod ${key}`);
     this.enqueue(key);
   }
 
@@ -154,7 +154,7 @@ export class TaintEvictionController extends Controller<Evictions> {
     this.strategicPatch(key, `${pathOf(key)}/status`, body, { then: 'told' });
   }
 
-  #told({ key }: Step): void {
+  #conditionWritten({ key }: Step): void {
     this.remove(key, pathOf(key));
   }
 }

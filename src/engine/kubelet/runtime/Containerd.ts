@@ -57,7 +57,7 @@ export interface RunningPull {
 }
 
 /** The payload of `pleg.changed`, which notifies the kubelet of a change. */
-interface Told {
+interface PodChanged {
   readonly podUid: string;
 }
 
@@ -261,7 +261,7 @@ export class Containerd implements Part {
   #setPod(pod: RuntimePod): void {
     this.state.pods.set(pod.uid, pod);
     this.#index(pod);
-    this.#tell(pod.uid);
+    this.#notifyPleg(pod.uid);
   }
 
   #starve(resource: string, available: string): void {
@@ -270,9 +270,9 @@ export class Containerd implements Part {
     this.usageChanged();
   }
 
-  #tell(podUid: string): void {
+  #notifyPleg(podUid: string): void {
     if (podUid.startsWith(DOCKER_UID)) return;
-    this.#sendToKubelet('pleg.changed', { podUid } satisfies Told);
+    this.#sendToKubelet('pleg.changed', { podUid } satisfies PodChanged);
   }
 
   /** Starts a CRI call. */
@@ -389,7 +389,7 @@ export class Containerd implements Part {
     this.files.disk.removeAll(AREA.pod + uid);
     this.#release(pod);
     this.state.pods.delete(uid);
-    this.#tell(uid);
+    this.#notifyPleg(uid);
   }
 
   #remove(id: string): void {

@@ -70,9 +70,10 @@ export function podStatus(i: PodStatusInput): PodStatus {
   const all = byName([...main, ...init]);
   const phase = settledPhase(i, phaseOf(pod, all, i.ends, startedInSandbox(pod, i.runtime)));
   const same = phase === old.phase;
-  const told = i.verdict?.disrupted && phase !== 'Failed' ? undefined : i.verdict;
-  const reason = told?.reason ?? (same ? (old.reason ?? pod.status?.reason) : undefined);
-  const message = told?.message ?? (same ? (old.message ?? pod.status?.message) : undefined);
+  const shownVerdict = i.verdict?.disrupted && phase !== 'Failed' ? undefined : i.verdict;
+  const reason = shownVerdict?.reason ?? (same ? (old.reason ?? pod.status?.reason) : undefined);
+  const message =
+    shownVerdict?.message ?? (same ? (old.message ?? pod.status?.message) : undefined);
   const podIP = i.podIP || (pod.spec?.hostNetwork ? i.hostIP : '');
   return {
     observedGeneration: pod.metadata?.generation ?? 1,

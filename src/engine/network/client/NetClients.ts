@@ -319,7 +319,7 @@ export class NetClients implements Part {
     else if (request.kind === 'echo') this.#end(r.task, t, 'ok');
     else {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
-      this.#tell(r.task, t, 'ok');
+      this.#report(r.task, t, 'ok');
     }
   }
 
@@ -360,7 +360,7 @@ export class NetClients implements Part {
     if (r.response.status === 0) return this.#end(r.task, t, 'not http', r.response);
     if (t.request.kind === 'dial' && t.request.keep) {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
-      this.#tell(r.task, t, 'ok', r.response);
+      this.#report(r.task, t, 'ok', r.response);
     } else this.#end(r.task, t, 'ok', r.response);
   }
 
@@ -413,10 +413,10 @@ export class NetClients implements Part {
 
   #end(id: number, t: NetTask, outcome: Outcome, response?: Finding['response']): void {
     this.state.tasks.delete(id);
-    this.#tell(id, t, outcome, response);
+    this.#report(id, t, outcome, response);
   }
 
-  #tell(id: number, t: NetTask, outcome: Outcome, response?: Finding['response']): void {
+  #report(id: number, t: NetTask, outcome: Outcome, response?: Finding['response']): void {
     const finding: Finding = {
       outcome,
       asked: t.asked,

@@ -70,7 +70,7 @@ export class Cni implements Part {
     this.state.lastReserved = ip;
     if (ports)
       this.state.hostPorts = [...ports.map((port) => ({ ...port, ip })), ...this.state.hostPorts];
-    this.#tell();
+    this.#notifyAgent();
     return { ip };
   }
 
@@ -83,7 +83,7 @@ export class Cni implements Part {
   }
 
   /** Notifies the network agent, if it runs, of a new address. */
-  #tell(): void {
+  #notifyAgent(): void {
     const { sim, machine } = this.#actor;
     const agent = sim.find(`${machine}/overlay-cni`);
     if (agent?.up) sim.schedule(agent, sim.now, 'policyAgent.podChanged', undefined);

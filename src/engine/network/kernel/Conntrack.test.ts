@@ -69,7 +69,7 @@ describe('[NW25] the table has a limit', () => {
     expect(conntrackMax).toBe(Math.max(131_072, 32_768 * Number(c.machines[1]!.cpu)));
   });
 
-  it('when it is full new connections are dropped, and those that stand go on', () => {
+  it('when it is full new connections are dropped, and established ones continue', () => {
     const c = networked(3);
     const { state } = c.kernels[1]!.kernel;
     const first = packet(c, 'tcp', 41_000);

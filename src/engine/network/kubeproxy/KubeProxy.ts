@@ -71,7 +71,7 @@ export interface KubeProxyOptions {
   readonly onDemand: boolean;
   readonly userspace: UserspaceMode;
   /** Records an Event about the node. */
-  readonly tell: (type: 'Normal' | 'Warning', reason: string, note: string) => void;
+  readonly recordEvent: (type: 'Normal' | 'Warning', reason: string, note: string) => void;
 }
 
 /**
@@ -190,7 +190,7 @@ export class KubeProxy implements Part {
     this.#model = undefined;
     if (s.mode === 'userspace') this.#o.userspace.begin(s.left);
     this.#warn();
-    this.#o.tell('Normal', 'Starting', '');
+    this.#o.recordEvent('Normal', 'Starting', '');
     this.#setConntrackMax();
     this.#actor.after(FULL_SYNC_US, 'proxier.hourly', undefined);
   }
@@ -204,7 +204,7 @@ export class KubeProxy implements Part {
     const s = this.state;
     const file = readProxyFile(this.#o.file());
     if (file.mode === 'userspace' && this.#o.onDemand)
-      this.#o.tell('Warning', 'NotModelled', NO_USERSPACE);
+      this.#o.recordEvent('Warning', 'NotModelled', NO_USERSPACE);
     else if (file.mode !== s.file.mode && file.mode !== s.mode) {
       s.left = leftoverOf(this.#o.kernel().state.rules, file.mode);
       s.mode = file.mode;
@@ -298,7 +298,7 @@ export class KubeProxy implements Part {
   #warn(): void {
     if (this.state.mode !== 'ipvs') return;
     const text = 'The ipvs proxier is now deprecated and may be removed in a future release.';
-    this.#o.tell('Warning', 'IPVSDeprecation', `${text} Please use 'nftables' instead.`);
+    this.#o.recordEvent('Warning', 'IPVSDeprecation', `${text} Please use 'nftables' instead.`);
   }
 
   /**
@@ -425,7 +425,7 @@ export class KubeProxy implements Part {
       if (s.mode !== 'userspace') staleUdp(kernel, s.ports, this.#actor.now);
       // The userspace mode had no health checks of Services.
       this.health.sync(s.mode === 'userspace' ? [] : s.ports);
-      this.#tell(s.rules.mode, rulesCount(s.rules));
+      this.#traceSync(s.rules.mode, rulesCount(s.rules));
     } else if (s.source) this.#writeSource(s.source, kernel);
     s.rules = null;
     s.ports = null;
@@ -441,7 +441,7 @@ export class KubeProxy implements Part {
     kernel.writeSource(source);
     if (kernel.state.connections.size > 0) staleUdp(kernel, udpPorts(source), this.#actor.now);
     this.health.sync(healthCheckedPorts(source));
-    this.#tell(source.mode, services);
+    this.#traceSync(source.mode, services);
   }
 
   #addSync(mode: ProxyMode, ports: readonly ProxiedPort[], services?: number): void {
@@ -461,7 +461,7 @@ export class KubeProxy implements Part {
     });
   }
 
-  #tell(mode: ProxyMode, num: number): void {
+  #traceSync(mode: ProxyMode, num: number): void {
     const { sim } = this.#actor;
     if (sim.root === 0) return;
     sim.note(this.#actor, { kind: 'work', verb: 'SyncProxyRules', object: mode, num });

@@ -87,7 +87,7 @@ export class KubeProxyActor extends Actor {
     );
     const events = new SeriesRecorder(this, api, 'kube-proxy');
     const regarding = { kind: 'Node', name: machine, apiVersion: 'v1' };
-    const tell: KubeProxyOptions['tell'] = (type, reason, note) =>
+    const recordEvent: KubeProxyOptions['recordEvent'] = (type, reason, note) =>
       events.record({ regarding, type, reason, action: 'StartKubeProxy', note });
     const kernel = () => facts.kernel().kernel;
     const options = {
@@ -101,7 +101,7 @@ export class KubeProxyActor extends Actor {
       models,
       onDemand: facts.onDemand,
       userspace,
-      tell,
+      recordEvent,
     };
     this.proxier = new KubeProxy(this, options);
   }

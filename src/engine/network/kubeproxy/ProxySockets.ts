@@ -167,8 +167,8 @@ export class ProxySockets implements Part {
     const c = this.state.connections.get(key);
     if (!c) {
       const response = this.#own(request.packet.dport, request.path);
-      if (response) this.#tell('sockets.respond', { ...request, response } satisfies Answering);
-      else this.#tell('sockets.hungUp', { ...request, reset: true } satisfies HungUp);
+      if (response) this.#syscall('sockets.respond', { ...request, response } satisfies Answering);
+      else this.#syscall('sockets.hungUp', { ...request, reset: true } satisfies HungUp);
       return;
     }
     this.state.connections.set(key, { ...c, request });
@@ -200,7 +200,7 @@ export class ProxySockets implements Part {
     if (request.keep) this.state.connections.set(key, { ...rest, client: request });
     else this.state.connections.delete(key);
     const answer: Answering = { ...request, response };
-    this.#tell('sockets.respond', answer, PROXY_US.copy);
+    this.#syscall('sockets.respond', answer, PROXY_US.copy);
   }
 
   /** Closes the endpoint's connection after the client has closed its own. */
@@ -219,7 +219,7 @@ export class ProxySockets implements Part {
     if (c.upstream !== undefined) this.#node().clients.close(c.upstream);
     // The client is already in its next round: it writes its request and reads the close.
     const end: HungUp = { ...(c.request ?? afterAnswer(c.client)), reset: c.request !== undefined };
-    this.#tell('sockets.hungUp', end);
+    this.#syscall('sockets.hungUp', end);
   }
 
   /** Each query has its own source port, so an endpoint is chosen for each. */
@@ -238,7 +238,7 @@ export class ProxySockets implements Part {
     const answer = finding.asked.at(-1)?.answer;
     if (!answer) return;
     const answering: Answering = { ...(data as DnsArrived), answer };
-    this.#tell('sockets.resolved', answering, PROXY_US.copy);
+    this.#syscall('sockets.resolved', answering, PROXY_US.copy);
   }
 
   #begin(
@@ -252,7 +252,7 @@ export class ProxySockets implements Part {
   }
 
   /** Schedules a system call in the node's kernel. */
-  #tell(what: string, data: unknown, afterUs = 0): void {
+  #syscall(what: string, data: unknown, afterUs = 0): void {
     this.#actor.sim.schedule(this.#node(), this.#actor.now + afterUs, what, data);
   }
 }

@@ -42,7 +42,7 @@ function failed(calls: readonly LoadCall[]): number {
   return calls.filter((x) => x.outcome !== 'ok').length / calls.length;
 }
 
-it('[LD1] ipvs sends every third connection to the endpoint that refuses; nobody tries again', () => {
+it('[LD1] ipvs sends every third connection to the endpoint that refuses, without a retry', () => {
   const calls = callsOf(underLoad('ipvs', '-qps 30 -c 3 -keepalive=false'));
   expect(calls.length).toBeGreaterThan(200);
   expect(failed(calls)).toBeCloseTo(1 / 3, 1);

@@ -51,7 +51,7 @@ describe('[PX9] userspace: packets of a Service end at kube-proxy on their own n
     expect(p.serviceAt('tcp', j.to!.port)).toBe(NAME);
   });
 
-  it('also without endpoints: kube-proxy accepts, and has nobody to dial', () => {
+  it('also without endpoints: kube-proxy accepts, and has no address to dial', () => {
     const p = world(0);
     const j = judged(p, 'veth1', '172.16.0.1', 80);
     expect(j.end).toBe('HOST');

@@ -59,7 +59,7 @@ describe('[PX5] a real server leaves when its connections have ended', () => {
     expect(weights(proxier)).toEqual([['10.0.0.1', 1]]);
   });
 
-  it('keeps what nobody wants when the rules were refused, until the next sync', () => {
+  it('keeps unused entries when the rules were refused, until the next sync', () => {
     const { tracker, proxier } = setUp();
     tracker.deleteService(loadService(1));
     proxier.sync(tracker, idle, true);

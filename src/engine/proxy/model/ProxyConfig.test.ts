@@ -3,7 +3,7 @@ import { LOAD_CONFIG } from '../../../tools/proxyLoad.ts';
 import { masqueradeMark, nodePortAddresses } from './ProxyConfig.ts';
 
 describe('[PX3] what a configuration says', () => {
-  it('asks for masquerading by one bit, also by the highest', () => {
+  it('marks for masquerading by one bit, also by the highest', () => {
     expect(masqueradeMark({ ...LOAD_CONFIG, masqueradeBit: 14 })).toBe(0x4000);
     expect(masqueradeMark({ ...LOAD_CONFIG, masqueradeBit: 31 })).toBe(0x8000_0000);
   });

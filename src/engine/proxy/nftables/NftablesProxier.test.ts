@@ -5,7 +5,7 @@ import { NftablesProxier } from './NftablesProxier.ts';
 
 const SECONDS = 1_000_000;
 
-describe('[PX4] chains that nobody needs', () => {
+describe('[PX4] unused chains', () => {
   it('are written off anew when the kernel refuses to remove them', () => {
     const tracker = new ProxyTracker('IPv4', 'node-1');
     const proxier = new NftablesProxier(LOAD_CONFIG, 'IPv4');

@@ -55,7 +55,7 @@ describe('[PX9] userspace: portal rules lead to a port on which kube-proxy liste
     expect(proxier.serviceAt('tcp', 40_002)).toBe(NAME);
   });
 
-  it('asks portals before node ports', () => {
+  it('matches portals before node ports', () => {
     const { proxier } = setUp();
     const chains = proxier.state.tables.nat['PREROUTING']!.map((r) => r.target);
     expect(chains).toEqual([
@@ -130,7 +130,7 @@ describe('[PX10] userspace: round robin, affinity and dialling again', () => {
     expect(tried[3]![0]).toBe(tried[0]![0]);
   });
 
-  it('has nobody to dial without endpoints', () => {
+  it('has no address to dial without endpoints', () => {
     const { tracker, proxier } = setUp();
     tracker.setSlice(loadSlice(1, 0));
     proxier.sync(tracker.take(), SECOND, last);

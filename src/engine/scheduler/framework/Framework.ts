@@ -231,11 +231,6 @@ export class Framework {
     for (const p of this.points.reserve.toReversed()) p.unreserve?.(cycle, pod, node);
   }
 
-  /** Whether PostFilter plugins of this name run. */
-  hasPostFilter(name: string): boolean {
-    return this.points.postFilter.includes(name);
-  }
-
   /** Returns an empty state for one attempt. */
   newCycle(): CycleState {
     return new CycleState();

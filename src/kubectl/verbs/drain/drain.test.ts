@@ -142,7 +142,7 @@ describe('kubectl drain', () => {
     expect(err).toBe('');
   });
 
-  it('[KC6] asks again every 5 s while a budget refuses, until the time is over', async () => {
+  it('[KC6] retries every 5 s while a budget refuses, until the timeout', async () => {
     const budget = object('policy/v1', 'PodDisruptionBudget', 'keep', {
       spec: { minAvailable: 1, selector: { matchLabels: { app: 'a' } } },
       status: { disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 },

@@ -61,12 +61,12 @@ async function drainNode(c: Invocation, node: string): Promise<void> {
   const errors = await removePods(c, chosen.pods);
   if (errors.length === 0) return;
   const error = new AggregateFailure(errors);
-  await tellPending(c, node, error);
+  await printPending(c, node, error);
   throw error;
 }
 
 /** Prints the Pods that are still to be removed after a failure. */
-async function tellPending(c: Invocation, node: string, error: Error): Promise<void> {
+async function printPending(c: Invocation, node: string, error: Error): Promise<void> {
   const { pods, errors } = await chosenPods(c, node);
   if (pods.length > 0) {
     c.env.err(

@@ -43,7 +43,8 @@ export function checkRules(s: SchemaProps, path: string, out: FieldError[]): voi
       return;
     }
     if (messageExpression.trim() === '') return;
-    const told = mistakeOf(messageExpression, r, s, true);
-    if (told !== undefined) out.push(invalid(`${at}.messageExpression`, goRule(r), told));
+    const messageMistake = mistakeOf(messageExpression, r, s, true);
+    if (messageMistake !== undefined)
+      out.push(invalid(`${at}.messageExpression`, goRule(r), messageMistake));
   });
 }

@@ -30,9 +30,10 @@ function defaults(o: PersistentVolume): PersistentVolume {
  */
 function withPhaseTime(o: PersistentVolume, old: PersistentVolume, now: SimTime): PersistentVolume {
   const next = statusOnly(o, old);
-  const told = next.status?.lastPhaseTransitionTime;
+  const givenTime = next.status?.lastPhaseTransitionTime;
   const moved = next.status?.phase !== old.status?.phase;
-  if (!moved || (told !== undefined && told !== old.status?.lastPhaseTransitionTime)) return next;
+  if (!moved || (givenTime !== undefined && givenTime !== old.status?.lastPhaseTransitionTime))
+    return next;
   return { ...next, status: { ...next.status, lastPhaseTransitionTime: rfc3339(now) } };
 }
 

@@ -247,8 +247,8 @@ export function validateVolumeUpdate(
   const affinity = old.spec?.nodeAffinity;
   const next = o.spec?.nodeAffinity;
   if (affinity && !semanticEqual(next, affinity)) {
-    const told = next ? goForm(VOLUME_NODE_AFFINITY, next) : null;
-    out.push(invalid('nodeAffinity', told, AFFINITY_FIXED));
+    const printed = next ? goForm(VOLUME_NODE_AFFINITY, next) : null;
+    out.push(invalid('nodeAffinity', printed, AFFINITY_FIXED));
   }
   const removed =
     old.spec?.volumeAttributesClassName !== undefined &&
