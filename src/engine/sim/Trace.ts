@@ -53,13 +53,13 @@ export interface TraceRow {
 class Ring {
   readonly #n: number;
   /** id, at, until, cause, root, num of each row. */
-  readonly #numbers: Float64Array;
+  #numbers = new Float64Array(0);
   /** from, to. */
-  readonly #small: Uint32Array;
+  #small = new Uint32Array(0);
   readonly #kinds: TraceKind[] = emptyArray();
-  readonly #verbs: string[];
-  readonly #objects: string[];
-  readonly #bodies: unknown[];
+  readonly #verbs: string[] = emptyArray();
+  readonly #objects: string[] = emptyArray();
+  readonly #bodies: unknown[] = emptyArray();
   written = 0;
   #oldest = 0;
   /** End of the stored rows, including those after `written`. */
@@ -68,15 +68,11 @@ class Ring {
   /** `rows` is a power of two. */
   constructor(rows: number) {
     this.#n = rows;
-    this.#numbers = new Float64Array(rows * 6);
-    this.#small = new Uint32Array(rows * 2);
-    this.#verbs = emptyArray();
-    this.#objects = emptyArray();
-    this.#bodies = emptyArray();
   }
 
   add(e: Traced, at: SimTime, until: SimTime, info: TraceInfo): void {
     const i = this.written & (this.#n - 1);
+    if (this.#small.length === 0) this.#allocate();
     const f = this.#numbers;
     const u = this.#small;
     let k = i * 6;
@@ -95,6 +91,12 @@ class Ring {
     this.written++;
     if (this.written > this.#newest) this.#newest = this.written;
     if (this.written - this.#oldest > this.#n) this.#oldest = this.written - this.#n;
+  }
+
+  /** Takes megabytes, which a cluster without commands or without a trace never needs. */
+  #allocate(): void {
+    this.#numbers = new Float64Array(this.#n * 6);
+    this.#small = new Uint32Array(this.#n * 2);
   }
 
   /** Rewinds to a row count. Rows that were overwritten or never stored stay lost. */
