@@ -199,8 +199,9 @@ function differing(pod: Pod, runtime: RuntimePod): readonly Differing[] {
   for (const container of [...containersOf(pod), ...initContainersOf(pod).filter(isSidecar)]) {
     const running = newest(runtime, container.name ?? '');
     if (running?.state !== 'running') continue;
-    const inForce = resourcesOf({ resources: running.resources ?? {} } as Container);
-    if (!equal(inForce, resourcesOf(container))) out.push({ container, running });
+    const [has, wants] = [running.resources, container.resources];
+    if (!equal(has?.requests, wants?.requests) || !equal(has?.limits, wants?.limits))
+      out.push({ container, running });
   }
   return out;
 }

@@ -52,12 +52,14 @@ export class ReadIndex {
   confirm(from: number, context: number): void {
     const s = this.#state;
     if (s.reads.length === 0) return;
-    const { reads } = s;
-    const isNew = (r: PendingRead): boolean => r.context <= context && !r.acks.includes(from);
-    const done = reads.filter((r) => isNew(r) && r.acks.length + 1 >= this.#host.quorum);
-    s.reads = reads
-      .filter((r) => !done.includes(r))
-      .map((r) => (isNew(r) ? { ...r, acks: [...r.acks, from] } : r));
+    const done: PendingRead[] = [];
+    const open: PendingRead[] = [];
+    for (const r of s.reads) {
+      if (r.context > context || r.acks.includes(from)) open.push(r);
+      else if (r.acks.length + 1 >= this.#host.quorum) done.push(r);
+      else open.push({ ...r, acks: [...r.acks, from] });
+    }
+    s.reads = open;
     for (const r of done) this.#host.answerRead(r);
   }
 }

@@ -280,10 +280,7 @@ export class StatusManager implements Part {
   #patched({ response, data }: Answer<Writing>): void {
     this.state.busy = false;
     if (response.code === 200) {
-      const said = this.state.said.get(data.uid);
-      const stored = (response.body as Pod).status;
-      if (said && stored) this.state.said.set(data.uid, { ...said, stored });
-      this.#done(data.uid, data.version);
+      this.#done(data.uid, data.version, (response.body as Pod).status);
       this.#deleteIfOver(data.uid);
     } else if (response.code !== 404 && response.code !== 409) {
       this.#actor.after(RETRY_US, 'status.retry', data.uid);
@@ -291,9 +288,10 @@ export class StatusManager implements Part {
     this.#sync();
   }
 
-  #done(uid: string, version: number): void {
+  #done(uid: string, version: number, stored?: PodStatus): void {
     const said = this.state.said.get(uid);
-    if (said) this.state.said.set(uid, { ...said, written: version });
+    if (said)
+      this.state.said.set(uid, { ...said, written: version, stored: stored ?? said.stored });
   }
 
   /** Models: canBeDeleted */

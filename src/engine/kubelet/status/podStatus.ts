@@ -129,12 +129,7 @@ function allConditions(
 function podResources(pod: Pod): object {
   const requests = podRequests(pod, 'requests');
   const limits = podRequests(pod, 'limits');
-  const resources = {
-    ...(Object.keys(limits).length > 0 ? { limits } : {}),
-    ...(Object.keys(requests).length > 0 ? { requests } : {}),
-  };
-  return {
-    ...(Object.keys(requests).length > 0 ? { allocatedResources: requests } : {}),
-    resources,
-  };
+  const resources = Object.keys(limits).length > 0 ? { limits } : {};
+  if (Object.keys(requests).length === 0) return { resources };
+  return { allocatedResources: requests, resources: { ...resources, requests } };
 }
