@@ -2,7 +2,7 @@ import type { ToolContext } from '../../engine/shell/Tool.ts';
 import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
 import { absolutePath, dirName, isWithin } from '../../engine/shell/paths.ts';
 
-const FILE_TOOLS = /^(?:cat|ls|less|head|tail|find|grep|cp|mv|mkdir|tee|openssl)$/;
+const FILE_TOOLS = /^(?:cat|ls|less|head|tail|find|e?grep|cp|mv|mkdir|tee|openssl)$/;
 
 /** Paths that courses use on a node. */
 const OF_NODES = /^\/(?:etc\/kubernetes|var\/lib\/kubelet|mnt)\b/;
@@ -23,7 +23,7 @@ export function pathHint({ name, args, files }: ToolContext, isNode: boolean): s
 }
 
 const PORTABLE_TOOLS =
-  /^(?:cat|ls|less|more|head|tail|find|tree|stat|grep|sed|awk|yq|cp|mv|rm|tee|openssl|vim?|nano)$/;
+  /^(?:cat|ls|less|more|head|tail|find|tree|stat|e?grep|sed|awk|yq|cp|mv|rm|tee|openssl|vim?|nano)$/;
 const OF_KUBEADM = /^\/(?:etc\/kubernetes|var\/lib\/(?:kubelet|etcd))/;
 
 /** Returns whether a program outside of `ssh` names files that kubeadm installs, and none of its own machine. */

@@ -25,7 +25,7 @@ async function journalLines(run: NodeRun, units: readonly string[], since = 0): 
     .map(({ at, by, text }) => `${formatTime('%b %d %T', at)} ${node} ${by}: ${text}\n`);
 }
 
-async function onUnit(run: NodeRun, verb: string, unit: string): Promise<number> {
+async function onUnit(run: NodeRun, verb: string, unit: string, lines: number): Promise<number> {
   const { machine, out, err } = run;
   const isActive = machine.running.includes(unit);
   if (!UNITS.has(unit)) {
@@ -52,7 +52,7 @@ async function onUnit(run: NodeRun, verb: string, unit: string): Promise<number>
      Loaded: loaded (/usr/lib/systemd/system/${unit}.service; enabled; preset: enabled)
      Active: ${isActive ? 'active (running)' : 'inactive (dead)'}
 
-${(await journalLines(run, [unit])).slice(-10).join('')}`);
+${(await journalLines(run, [unit])).slice(-lines || Infinity).join('')}`);
   } else if (verb !== 'enable') throw new NotModelled(`systemctl ${verb}`);
   return !isActive && (verb === 'status' || verb === 'is-active') ? INACTIVE : 0;
 }
@@ -62,7 +62,7 @@ const reboot: NodeTool = (run) =>
 
 /** Both units are always enabled and their files never change: `enable` and `daemon-reload` do nothing. */
 const systemctl: NodeTool = async (run) => {
-  const o = parseOptions(run.args, 'now no-pager l|full a|all t|type=');
+  const o = parseOptions(run.args, 'now no-pager l|full a|all t|type= n|lines=');
   const [verb = 'list-units', ...units] = o.operands;
   if (verb === 'reboot') return reboot(run);
   if (verb === 'list-units' || verb === 'list-unit-files') {
@@ -78,7 +78,7 @@ const systemctl: NodeTool = async (run) => {
   let code = 0;
   for (const unit of units)
     code =
-      (await onUnit(run, verb === 'enable' && o.has('now') ? 'start' : verb, unitName(unit))) ||
+      (await onUnit(run, verb === 'enable' && o.has('now') ? 'start' : verb, unitName(unit), o.number('n', 10))) ||
       code;
   return code;
 };

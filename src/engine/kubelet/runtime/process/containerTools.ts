@@ -10,7 +10,7 @@ import { parseOptions } from '../../../shell/tools/options.ts';
 import { STANDARD_TOOL_NAMES, standardTool } from '../../../shell/tools/standardTools.ts';
 import { withCapabilityCheck } from './capabilities.ts';
 import type { Container } from './Container.ts';
-import { imageHasTool, UNMODELLED_TOOLS } from './imageTools.ts';
+import { hasUnmodelledProgram, imageHasTool, UNMODELLED_TOOLS } from './imageTools.ts';
 import { ifconfig, ip, netstat } from './interfaceTools.ts';
 import { packageManager } from './packageManager.ts';
 import { MAIN_PROCESS, mainProcess, programTool } from './programTool.ts';
@@ -99,8 +99,10 @@ export function containerTool(container: Container, word: string): Tool | undefi
   const plain = standardTool(name) ?? FACTORIES.get(name)?.(container);
   const checked = plain && withCapabilityCheck(spec, name, plain);
   const tool = checked && NET_TOOLS.has(name) ? withInternetNote(container, checked) : checked;
-  if (image.base !== 'unknown')
-    return tool && imageHasTool(image, name, container.installed) ? tool : undefined;
+  if (image.base !== 'unknown') {
+    if (!tool) return hasUnmodelledProgram(image, name) ? unmodelled : undefined;
+    return imageHasTool(image, name, container.installed) ? tool : undefined;
+  }
   if (!tool) return programTool(container);
   return tool === standardTool('sh') ? standInShell(tool) : tool;
 }
