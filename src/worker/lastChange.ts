@@ -2,9 +2,10 @@ import type { ClusterCommand, RecordedCommand } from '../engine/api/ClusterComma
 
 const READS = new Set(['GET', 'HEAD', 'OPTIONS']);
 
-/** Returns whether a command may have changed something. */
+/** Returns whether a command may have changed something. The calls of one `docker` command count once. */
 export function isChange(c: ClusterCommand): boolean {
-  if (c.do === 'request') return !READS.has(c.method) && c.query?.['dryRun'] === undefined;
+  if (c.do === 'request')
+    return !READS.has(c.method) && !c.query?.['continues'] && c.query?.['dryRun'] === undefined;
   return c.do !== 'open' && c.do !== 'cancel';
 }
 

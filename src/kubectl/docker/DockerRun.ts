@@ -11,6 +11,8 @@ export interface DockerRun extends Env {
   readonly args: readonly string[];
   readonly isPodman: boolean;
   readonly files: Files;
+  /** Counts the calls that can change something. Undo returns to before the first. */
+  readonly changes?: { count: number };
 }
 
 /** A verb. Returns its exit code, or nothing for success. */
@@ -19,11 +21,28 @@ export type DockerVerb = (run: DockerRun) => Promise<number | void>;
 /** A refusal of the container engine. */
 export class DaemonError extends ToolError {}
 
-type Connection = Pick<Env, 'transport'>;
+type Connection = Pick<DockerRun, 'transport' | 'changes'>;
+
+const READS = new Set<DockerCall['call']>([
+  'images',
+  'image',
+  'save',
+  'containers',
+  'container',
+  'logs',
+  'read',
+]);
 
 /** Sends a call to the container engine. Throws `DaemonError`. */
-export async function send({ transport }: Connection, body: DockerCall) {
-  const response = await transport.request({ method: 'POST', path: DOCKER_PATH, body });
+export async function send({ transport, changes }: Connection, body: DockerCall) {
+  const method = READS.has(body.call) ? 'GET' : 'POST';
+  const continues = method === 'POST' && changes !== undefined && changes.count++ > 0;
+  const response = await transport.request({
+    method,
+    path: DOCKER_PATH,
+    body,
+    ...(continues && { query: { continues: 'true' } }),
+  });
   if (response.code !== 200)
     throw new DaemonError('not modelled: containers outside of Pods in this cluster');
   const answer = response.body as { error?: string; result?: unknown; streams?: SessionOutput };

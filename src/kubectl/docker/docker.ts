@@ -55,7 +55,9 @@ export async function docker(run: DockerRun): Promise<number> {
   try {
     if (!verb)
       throw new NotModelled(`the command "${`${first} ${second}`.trim()}"; see "docker help"`);
-    return (await verb({ ...run, args: run.args.slice(nested ? 2 : 1) })) ?? 0;
+    return (
+      (await verb({ ...run, changes: { count: 0 }, args: run.args.slice(nested ? 2 : 1) })) ?? 0
+    );
   } catch (error) {
     return report(run, error);
   }

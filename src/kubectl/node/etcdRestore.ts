@@ -1,4 +1,9 @@
-import { ETCD_DATABASE, parseSnapshot, snapshotText } from '../../engine/api/etcdFiles.ts';
+import {
+  ETCD_DATABASE,
+  ETCD_MANIFEST,
+  parseSnapshot,
+  snapshotText,
+} from '../../engine/api/etcdFiles.ts';
 import { dirName } from '../../engine/shell/paths.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
@@ -29,10 +34,10 @@ export async function restoreSnapshot(run: NodeRun, o: Options, members: number)
     files.write(directory + ETCD_DATABASE, snapshotText({ revision, entries }));
   });
   run.err(
-    `restored snapshot to ${directory}\nhint: etcd uses it when the volume etcd-data in /etc/kubernetes/manifests/etcd.yaml has this path\n`,
+    `hint: restored snapshot to ${directory}\netcd uses it when the volume etcd-data in ${ETCD_MANIFEST} has this path\n`,
   );
   if (members > 1)
     run.err(
-      `not modelled: members with different data. Here all ${members} members change with this one;\na real cluster needs the restore on each of them, with --name and --initial-cluster\n`,
+      `Warning: not modelled: members with different data. Here all ${members} members change with this one;\na real cluster needs the restore on each of them, with --name and --initial-cluster\n`,
     );
 }

@@ -78,8 +78,12 @@ const systemctl: NodeTool = async (run) => {
   let code = 0;
   for (const unit of units)
     code =
-      (await onUnit(run, verb === 'enable' && o.has('now') ? 'start' : verb, unitName(unit), o.number('n', 10))) ||
-      code;
+      (await onUnit(
+        run,
+        verb === 'enable' && o.has('now') ? 'start' : verb,
+        unitName(unit),
+        o.number('n', 10),
+      )) || code;
   return code;
 };
 

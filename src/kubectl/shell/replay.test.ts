@@ -4,6 +4,7 @@ import { bootDriver } from '../../library/bootDriver.ts';
 import { createShell } from '../../library/createShell.ts';
 import { Run } from '../../worker/Run.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../worker/snapshot.ts';
+import { lastChange } from '../../worker/lastChange.ts';
 
 const SCRIPT = `set -e
 printf 'FROM busybox\\nRUN echo a > /a\\nCMD while sleep 1; do cat /a; done' | minikube image build -t loop:1 -
@@ -52,4 +53,23 @@ it('[KC26] [KC27] reaches the same state after docker and a restore of three etc
   run.advanceHead();
   expect(run.seek(end - 30 * SECOND, undefined)).toBe(true);
   expect([loaded, replayed, run].map(hashAtEnd)).toEqual([hash, hash, hash]);
+});
+
+it('[KC26] counts a docker command as one change for Undo, and one that reads as none', async () => {
+  const driver = bootDriver({ controlPlanes: 1, nodes: 1 });
+  let output = '';
+  const io = {
+    out: (text: string) => void (output += text),
+    err: () => undefined,
+    clear: () => undefined,
+  };
+  const script = `docker run -d -p 81:80 --name w nginx > /dev/null; sleep 1
+docker inspect -f '{{json .HostConfig.PortBindings}}' w; docker ps; docker logs w`;
+  expect(await createShell(driver).run(script, io, new AbortController().signal)).toBe(0);
+  expect(output).toContain('"HostPort":"81"');
+  const writes = driver.run.commands.filter(
+    ({ command }) => command.do === 'request' && command.method === 'POST',
+  );
+  expect(writes.at(-1)!.at).toBeGreaterThan(writes[0]!.at);
+  expect(lastChange(driver.run)).toBe(writes[0]!.at);
 });

@@ -60,12 +60,17 @@ const UNMODELLED_COMPANIONS = new Map(
     debian: UTIL_LINUX,
     ubuntu: UTIL_LINUX,
     rhel: UTIL_LINUX,
-    busybox: names(`arping blkid brctl bunzip2 bzip2 cal chpasswd cpio deluser dos2unix fdisk fuser halt hd iostat
+    busybox:
+      names(`arping blkid brctl bunzip2 bzip2 cal chpasswd cpio deluser dos2unix fdisk fuser halt hd iostat
       ipcalc ipcs last lsmod modprobe mountpoint mpstat ntpd ping6 pmap poweroff reboot sendmail swapoff swapon
       syslogd whois`),
-    fortio: names('ab conntrack drill ethtool grpcurl http ipvsadm mtr nft nping python3 strace tracepath tshark zsh'),
+    fortio: names(
+      'ab conntrack drill ethtool grpcurl http ipvsadm mtr nft nping python3 strace tracepath tshark zsh',
+    ),
     python3: names('g++ gcc make'),
-    postgres: names('createdb createuser dropdb gosu initdb pg_basebackup pg_ctl pg_dumpall pg_restore pgbench'),
+    postgres: names(
+      'createdb createuser dropdb gosu initdb pg_basebackup pg_ctl pg_dumpall pg_restore pgbench',
+    ),
     mysqld: names('gosu mysqlsh'),
     mariadbd: names('gosu mariadb-backup mariadb-dump'),
     mongod: names('gosu mongodump mongoexport mongoimport mongorestore mongostat'),
@@ -77,7 +82,10 @@ const UNMODELLED_COMPANIONS = new Map(
 
 /** Returns whether the real image has a program that is neither modelled nor in its row of the catalogue. */
 export function hasUnmodelledProgram({ base, main, tools }: Image, name: string): boolean {
-  return base !== 'scratch' && [base, main, ...tools].some((key) => UNMODELLED_COMPANIONS.get(key)?.has(name));
+  return (
+    base !== 'scratch' &&
+    [base, main, ...tools].some((key) => UNMODELLED_COMPANIONS.get(key)?.has(name))
+  );
 }
 
 /** Returns whether an image's tools are BusyBox's. */
