@@ -68,8 +68,8 @@ export class PolicyAgent implements Part {
   readonly handlers: Handlers = {
     sync: () => this.#sync(),
     /** Called when the CNI plugin has assigned or released a Pod's address. */
-    podChanged: () => {
-      this.#announce();
+    podChanged: (ip: string | undefined) => {
+      if (ip) this.#announce(ip);
       this.#ask();
     },
     announced: () => undefined,
@@ -132,20 +132,16 @@ export class PolicyAgent implements Part {
     }
   }
 
-  /** Publishes new addresses at once, as Calico does. The kubelet reports them only after the containers have started. */
-  #announce(): void {
-    const { api, policies } = this.#o;
+  /** Publishes a new address at once, as Calico does. The kubelet reports it only after the containers have started. */
+  #announce(ip: string): void {
+    const { api, policies, pods, cni } = this.#o;
     if (policies.state.store.size === 0) return;
-    for (const [ip, pod] of this.#localPods()) {
-      if (addressOf(pod)) continue;
-      const { name, namespace, uid } = pod.metadata!;
-      const metadata = { annotations: { [POD_IP]: ip, [POD_UID]: uid } };
-      api.patch(
-        `/api/v1/namespaces/${namespace}/pods/${name}`,
-        { metadata },
-        'policyAgent.announced',
-      );
-    }
+    const [pod] = pods.byIndex(BY_UID, cni().ownerOf(ip) ?? '');
+    if (!pod) return;
+    const { name, namespace, uid } = pod.metadata!;
+    const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
+    const metadata = { annotations: { [POD_IP]: ip, [POD_UID]: uid } };
+    api.patch(path, { metadata }, 'policyAgent.announced');
   }
 
   #world(): PolicyWorld {

@@ -38,7 +38,8 @@ function isUnlistedServer(word: string, { image, spec }: ProgramHost): boolean {
 export function hasProgram(word: string, host: ProgramHost): boolean {
   const { image, spec } = host;
   const name = baseName(word);
-  if (name === '' || TOOLS.has(name)) return false;
+  const isReplaced = name === 'kubectl' && standInText(spec.annotations, spec.name) !== undefined;
+  if (name === '' || (TOOLS.has(name) && !isReplaced)) return false;
   const isListed = name === image.main || isWrapper(image, name) || image.tools.includes(name);
   if (!isListed && !isUnlistedServer(word, host)) return false;
   if (name === word || (word.startsWith('/') && host.isPristine(word))) return true;

@@ -44,9 +44,10 @@ export function secondsOption(o: Options, name: string, fallback = 0): number {
 
 /** Parses an HTTP URL. */
 export function parseUrl(tool: string, text: string): Url {
-  const m = /^(?:([a-z][a-z\d+.-]*):\/\/)?([^/:?#\s]+)(?::(\d{1,5})?)?([/?][^#]*)?(#.*)?$/i.exec(
-    text,
-  );
+  const m =
+    /^(?:([a-z][a-z\d+.-]*):\/\/)?([^/:?#\s]+)(?::(?!\/\/)(\d{1,5})?)?([/?][^#]*)?(#.*)?$/i.exec(
+      text,
+    );
   if (!m || Number(m[3]) > 65_535) {
     if (tool === 'wget') throw new ToolError(`bad address '${text.replace(/^\w+:\/\//, '')}'`);
     throw new ToolError('(3) URL rejected: Malformed input to a URL function', 3);

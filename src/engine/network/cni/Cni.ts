@@ -70,7 +70,7 @@ export class Cni implements Part {
     this.state.lastReserved = ip;
     if (ports)
       this.state.hostPorts = [...ports.map((port) => ({ ...port, ip })), ...this.state.hostPorts];
-    this.#notifyAgent();
+    this.#notifyAgent(ip);
     return { ip };
   }
 
@@ -83,10 +83,10 @@ export class Cni implements Part {
   }
 
   /** Notifies the network agent, if it runs, of a new address. */
-  #notifyAgent(): void {
+  #notifyAgent(ip: string): void {
     const { sim, machine } = this.#actor;
     const agent = sim.find(`${machine}/overlay-cni`);
-    if (agent?.up) sim.schedule(agent, sim.now, 'policyAgent.podChanged', undefined);
+    if (agent?.up) sim.schedule(agent, sim.now, 'policyAgent.podChanged', ip);
   }
 
   /** Returns the Pod (uid) that has an address now. */

@@ -8,11 +8,18 @@ import type { Journal } from './Journal.ts';
 /** Text for standard output, or a shell command with its input. */
 export type Effect = string | { readonly command: string; readonly stdin: string };
 
+/** The unread text of a file or command, and the command's exit code. */
+interface Source {
+  text: string;
+  readonly code?: number;
+}
+
 /** Open inputs and outputs as plain data. */
 export interface SavedStreams {
   readonly pending: string;
   readonly written: readonly string[];
   readonly pipes: readonly [string, string][];
+  readonly files?: readonly [string, Source][];
 }
 
 /** Assigns `name=value` of the command line; returns false for any other text. */
@@ -37,7 +44,7 @@ export class AwkStreams {
   readonly #written: Set<string>;
   readonly #pipes: Map<string, string>;
   readonly #main: { text: string };
-  readonly #files = new Map<string, { text: string; code?: number }>();
+  readonly #files: Map<string, Source>;
 
   constructor(
     c: ToolContext,
@@ -51,10 +58,16 @@ export class AwkStreams {
     this.#main = { text: saved?.pending ?? '' };
     this.#written = new Set(saved?.written);
     this.#pipes = new Map(saved?.pipes);
+    this.#files = new Map(saved?.files?.map(([name, source]) => [name, { ...source }]));
   }
 
   save(): SavedStreams {
-    return { pending: this.#main.text, written: [...this.#written], pipes: [...this.#pipes] };
+    return {
+      pending: this.#main.text,
+      written: [...this.#written],
+      pipes: [...this.#pipes],
+      files: [...this.#files],
+    };
   }
 
   /** Adds a piece of standard input; undefined is its end. */
@@ -152,7 +165,7 @@ export class AwkStreams {
       source.text = text.slice(found.end);
       return text.slice(0, found.start);
     }
-    if (this.isOpen || text === '') return undefined;
+    if ((this.isOpen && source === this.#main) || text === '') return undefined;
     source.text = '';
     return by === '' ? text.replace(/\n$/, '') : text;
   }

@@ -34,7 +34,10 @@ interface AwkState {
   readonly interrupted?: Interrupted | undefined;
 }
 
-/** Each such command repeats the run. */
+/** A `getline` that reads neither a command nor a file. */
+const GETS_INPUT = /(?<!(?<!\|)\| *)getline(?![ \w]*< *(?!"-"|"\/dev\/stdin")\S)/;
+
+/** Each command whose result is needed repeats the run. */
 const COMMANDS_MAX = 300;
 
 function setArguments(
@@ -73,11 +76,10 @@ function runProgram(
   const operands = o.operands.slice(o.has('f') ? 0 : 1);
   const program = new AwkParser(source).program();
   const hasRules = program.rules.length + program.end.length > 0;
-  if (operands.length > 0 || source.includes('getline')) {
+  const getsInput = GETS_INPUT.test(source);
+  if (operands.length > 0 || getsInput) {
     streams.operands.push(...operands, ...(operands.every((x) => /^\w+=/.test(x)) ? ['-'] : []));
-    const readsInput =
-      hasRules || /(?<!(?<!\|)\| *)getline(?![ \w]*< *(?!"-"|"\/dev\/stdin")\S)/.test(source);
-    if (readsInput && streams.operands.some((x) => x === '-' || x === '/dev/stdin'))
+    if ((hasRules || getsInput) && streams.operands.some((x) => x === '-' || x === '/dev/stdin'))
       streams.stdin = journal.once(() => c.readAll());
   } else if (hasRules) streams.feed(journal.once(() => c.read()));
   if (!before) setArguments(c, memory, o, operands);
