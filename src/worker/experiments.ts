@@ -108,14 +108,15 @@ function rollout(c: Cluster) {
   return { replicas, image, updated, old: ready.length - updated };
 }
 
-/** Returns the figures of the four experiments of a preset; undefined for another cluster. */
-export function experiments(c: Cluster) {
-  return (
-    c.config.preset && {
-      sampling: sampling(c),
-      proxy: proxy(c),
-      zone: zone(c),
-      rollout: rollout(c),
-    }
-  );
+const EXPERIMENTS = { sampling, proxy, zone, rollout };
+
+/** The name of an experiment. */
+export type ExperimentId = keyof typeof EXPERIMENTS;
+
+type Figures = { readonly [Id in ExperimentId]?: ReturnType<(typeof EXPERIMENTS)[Id]> };
+
+/** Returns the figures of a preset's experiments, or of only one; undefined for another cluster. */
+export function experiments(c: Cluster, only?: ExperimentId): Figures | undefined {
+  const wanted = Object.entries(EXPERIMENTS).filter(([id]) => id === (only ?? id));
+  return c.config.preset && Object.fromEntries(wanted.map(([id, read]) => [id, read(c)]));
 }

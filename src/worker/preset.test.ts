@@ -25,7 +25,7 @@ it('[LG8] opens with progress, shows its experiments, seeks and replays a shared
   });
   page.order({ ask: 'advance', us: 2 * SECOND });
   const { sampling, proxy, rollout, zone } = page.order({ ask: 'experiments' })!;
-  expect(sampling.last).toMatchObject({ nodes: 111, examined: 101 });
+  expect(sampling!.last).toMatchObject({ nodes: 111, examined: 101 });
   expect(proxy).toMatchObject({ machine: 'worker-1', inForce: 'nftables' });
   expect(proxy!.modes.map((p) => [p.mode, p.rules > 50])).toEqual([
     ['iptables', true],
@@ -50,7 +50,9 @@ it('[LG8] opens with progress, shows its experiments, seeks and replays a shared
   expect(zone).toMatchObject({ name: 'zone-c', off: 0 });
   const fault = { kind: 'stop', target: 'zone=zone-b', how: 'power' } as const;
   page.order({ ask: 'command', command: { do: 'fault', fault } });
-  expect(page.order({ ask: 'experiments' })!.zone).toMatchObject({ name: 'zone-b', off: 37 });
+  expect(page.order({ ask: 'experiments', only: 'zone' })).toEqual({
+    zone: expect.objectContaining({ name: 'zone-b', off: 37 }),
+  });
 });
 
 it('[LG8] is stored as its configuration and commands', () => {

@@ -31,6 +31,7 @@ import type { CellQuestion } from './why.ts';
 import { movesUnder, schedulerConfiguration, whatWouldHelp, whyAnswer, whyCell } from './why.ts';
 import { currentUsage, loadHistory, scalingDecisions, usageHistory } from './usageAnswers.ts';
 import { checkSize, runHash } from './presetLimits.ts';
+import type { ExperimentId } from './experiments.ts';
 import { experiments } from './experiments.ts';
 
 /** A question about one node. */
@@ -134,7 +135,8 @@ export const QUESTIONS = {
   forkOutlook,
   endFork,
   /** The figures of a preset's experiments. */
-  experiments: ({ cluster }: Run) => experiments(cluster),
+  experiments: ({ cluster }: Run, q: { readonly only?: ExperimentId }) =>
+    experiments(cluster, q.only),
   /** State hash: 16 hexadecimal digits. */
   hash: ({ cluster }: Run): string => runHash(cluster),
   /** Virtual time, ms. */

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { create } from 'zustand';
 import type { Reply } from '../../../protocol/messages.ts';
 import { selectWhenThere } from '../../stores/selectWhenThere.ts';
 import { runClock } from './experimentActions.ts';
@@ -16,12 +17,12 @@ interface Props {
 }
 
 /** The experiment that was opened last; it is open again after a selection has hidden the list. */
-let lastOpened: Props['id'] = 'sampling';
+export const useOpened = create<{ readonly id: Props['id'] }>(() => ({ id: 'sampling' }));
 
 /** Renders one experiment: its explanation, its current figures and its buttons. */
 export function Experiment({ id, action, act, shows, children }: Props) {
   const { t } = useTranslation('experiments');
-  const [open] = useState(id === lastOpened);
+  const [open] = useState(id === useOpened.getState().id);
   const [error, setError] = useState('');
   const begin = async (): Promise<void> => {
     runClock();
@@ -34,7 +35,7 @@ export function Experiment({ id, action, act, shows, children }: Props) {
       name="experiment"
       className="experiment"
       open={open}
-      onToggle={(e) => e.currentTarget.open && (lastOpened = id)}
+      onToggle={(e) => e.currentTarget.open && useOpened.setState({ id })}
     >
       <summary>{t(id)}</summary>
       <p>{t(`${id}.about`)}</p>

@@ -3,13 +3,14 @@ import type { Answers } from '../../../protocol/questions.ts';
 import { formatNumber } from '../../kit/formatNumber.ts';
 import { setProxyMode, start, stop } from '../../session/actions.ts';
 import { useAsked } from '../../session/useAsked.ts';
+import { useCluster } from '../../stores/clusterStore.ts';
 import { useSampleTick } from '../../stores/useSampleTick.ts';
-import { Experiment } from './Experiment.tsx';
+import { Experiment, useOpened } from './Experiment.tsx';
 import { createPod, setImage } from './experimentActions.ts';
 import '../../kit/progressBar.css';
 import './experiments.css';
 
-type Figures = NonNullable<Answers['experiments']>;
+type Figures = Required<NonNullable<Answers['experiments']>>;
 
 /** Renders counts as shares of `all`, labelled by the texts of their keys. */
 function Shares({ all, counts }: { all: number; counts: Readonly<Record<string, number>> }) {
@@ -115,14 +116,19 @@ function Rollout({ replicas, image, ...counts }: NonNullable<Figures['rollout']>
 /** Renders the four experiments of a preset cluster; nothing for another cluster. */
 export function Experiments() {
   const { t } = useTranslation('experiments');
-  const { value } = useAsked({ ask: 'experiments' }, useSampleTick(1));
-  if (!value) return null;
+  // Each experiment reads thousands of objects, so only the open one follows the clock.
+  const only = useOpened((s) => s.id);
+  const epoch = useCluster((s) => s.epoch);
+  const all = useAsked({ ask: 'experiments' }, `${epoch} ${only}`).value;
+  const open = useAsked({ ask: 'experiments', only }, `${epoch} ${useSampleTick(1)}`).value;
+  if (!all) return null;
+  const value = { ...all, ...open };
   return (
     <section className="experiments" aria-label={t('experiments')}>
       <h2>{t('experiments')}</h2>
-      <Sampling {...value.sampling} />
+      {value.sampling && <Sampling {...value.sampling} />}
       {value.proxy && <ProxyModes {...value.proxy} />}
-      <Zone {...value.zone} />
+      {value.zone && <Zone {...value.zone} />}
       {value.rollout && <Rollout {...value.rollout} />}
     </section>
   );

@@ -8,6 +8,13 @@ import { useLargeView } from '../../stores/largeView.ts';
 import { Experiments } from '../experiments/Experiments.tsx';
 import './overview.css';
 
+/** Formats a share without rounding a few Pods to none or to all. */
+function percent(count: number, all: number): string {
+  const share = (100 * count) / all;
+  if (share < 0.1) return '<0.1';
+  return (count < all ? Math.min(share, 99.9) : share).toFixed(1);
+}
+
 function StatusRow({ row, all }: { row: StatusCount; all: number }) {
   const { t } = useTranslation('overview');
   const { status, count } = row;
@@ -23,7 +30,7 @@ function StatusRow({ row, all }: { row: StatusCount; all: number }) {
       <td>
         <b>{formatNumber(count)}</b>
       </td>
-      <td className="dim">{((100 * count) / all).toFixed(1)} %</td>
+      <td className="dim">{percent(count, all)} %</td>
     </tr>
   );
 }

@@ -19,7 +19,7 @@ function highest(x: Quantities, y: Quantities): Quantities {
   return out;
 }
 
-/** Cache by spec, which never changes. Derived, not state. */
+/** Cache by the immutable input. Derived, not state. */
 const known = new WeakMap<object, { requests?: Quantities; limits?: Quantities }>();
 
 /**
@@ -30,8 +30,11 @@ const known = new WeakMap<object, { requests?: Quantities; limits?: Quantities }
 export function podRequests(pod: Pod, which: 'requests' | 'limits'): Quantities {
   const { spec } = pod;
   if (!spec) return {};
-  let own = known.get(spec);
-  if (!own) known.set(spec, (own = {}));
+  // Replicas often share their list of containers.
+  const input =
+    spec.initContainers || spec.overhead || spec.resources ? spec : (spec.containers ?? spec);
+  let own = known.get(input);
+  if (!own) known.set(input, (own = {}));
   return (own[which] ??= newRequests(pod, which));
 }
 
