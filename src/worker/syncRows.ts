@@ -3,8 +3,8 @@ import type { ProxyConfig } from '../engine/proxy/model/ProxyConfig.ts';
 import { writtenBySync } from '../engine/proxy/written/writtenBySync.ts';
 import type { SyncSummary } from '../protocol/networkAnswers.ts';
 
-/** Caches what each sync wrote, which is found by running it again. */
-const known = new WeakMap<SyncNote, SyncSummary>();
+/** By configuration too, because nodes share their notes. */
+const summaries = new WeakMap<ProxyConfig, WeakMap<SyncNote, SyncSummary>>();
 
 function summaryOf(n: SyncNote, config: ProxyConfig): SyncSummary {
   const { at, us, full, mode, ports, changed = [] } = n;
@@ -16,6 +16,8 @@ function summaryOf(n: SyncNote, config: ProxyConfig): SyncSummary {
 
 /** Returns the last syncs of a kube-proxy, newest first, with how much each wrote. */
 export function syncRows(syncs: readonly SyncNote[], config: ProxyConfig): readonly SyncSummary[] {
+  const known = summaries.get(config) ?? new WeakMap<SyncNote, SyncSummary>();
+  summaries.set(config, known);
   return syncs.toReversed().map((n) => {
     let row = known.get(n);
     if (!row) known.set(n, (row = summaryOf(n, config)));

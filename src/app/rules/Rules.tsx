@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { Loading } from '../kit/Loading.tsx';
 import { useAsked } from '../session/useAsked.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { useTime } from '../stores/timeStore.ts';
@@ -21,7 +22,7 @@ export function Rules() {
   useRowsOf(`${chosen}/kube-proxy`);
   const second = useTime((s) => Math.floor(s.now / 1e6));
   const isRules = view !== 'connections';
-  const { value: rules } = useAsked(isRules ? { ask: 'rules', node } : undefined, second);
+  const { value: rules, asking } = useAsked(isRules ? { ask: 'rules', node } : undefined, second);
   const { value: table } = useAsked(isRules ? undefined : { ask: 'connections', node }, second);
   const text = isRules ? rules?.tables.map((x) => x.text).join('\n') : table?.text;
   return (
@@ -35,6 +36,7 @@ export function Rules() {
         onSearch={setSearch}
         text={view === 'syncs' ? '' : (text ?? '')}
       />
+      {isRules && asking && <Loading />}
       {view === 'syncs' && rules && <Syncs rules={rules} />}
       {view === 'rules' && rules && (
         <NodeRules key={node} node={node} rules={rules} search={search} />

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Answers } from '../../protocol/questions.ts';
 import { clockParts, duration } from '../kit/clock.ts';
+import { formatNumber } from '../kit/formatNumber.ts';
 
 type Rules = NonNullable<Answers['rules']>;
 
@@ -63,7 +64,7 @@ export function Syncs({ rules }: { rules: Rules }) {
               <tr key={s.at}>
                 <td className="mono">{clockParts(s.at).join('').slice(0, 12)}</td>
                 <td>{t(s.full ? 'sync.full' : 'sync.partial')}</td>
-                <td>{s.services}</td>
+                <td>{formatNumber(s.services)}</td>
                 <td>{written(s)}</td>
                 <td>{duration(s.us)}</td>
               </tr>
@@ -77,7 +78,13 @@ export function Syncs({ rules }: { rules: Rules }) {
               +{change.addedCount} −{change.removedCount}
             </span>
           </h3>
-          {change.addedCount + change.removedCount === 0 && <p className="dim">{t('sync.same')}</p>}
+          {rules.omitted ? (
+            <p className="dim">
+              {t('rulesOmitted', { ns: 'lab', n: formatNumber(rules.omitted) })}
+            </p>
+          ) : (
+            change.addedCount + change.removedCount === 0 && <p className="dim">{t('sync.same')}</p>
+          )}
           <ol>
             <Change sign="−" lines={change.removed} count={change.removedCount} />
             <Change sign="+" lines={change.added} count={change.addedCount} />

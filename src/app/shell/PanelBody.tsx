@@ -2,20 +2,10 @@ import type { ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Guard } from '../kit/Guard.tsx';
 import { late } from '../kit/late.tsx';
+import { Loading } from '../kit/Loading.tsx';
 import type { PanelId } from '../stores/panels.ts';
 import { PANELS } from '../stores/panels.ts';
 import { loadPanel, panelName } from './panels.ts';
-
-function Loading() {
-  const { t } = useTranslation('shell');
-  return (
-    <output className="skeleton" aria-label={t('loading')}>
-      <i style={{ width: '40%' }} />
-      <i style={{ width: '62%' }} />
-      <i style={{ width: '30%' }} />
-    </output>
-  );
-}
 
 const BODIES = Object.fromEntries(
   PANELS.map((id) => [id, late(() => loadPanel(id), Loading) as ComponentType]),

@@ -12,6 +12,9 @@ import './experiments.css';
 
 type Figures = Required<NonNullable<Answers['experiments']>>;
 
+/** Powering on a zone of this many nodes takes minutes. */
+const SLOW_NODES = 1000;
+
 /** Renders counts as shares of `all`, labelled by the texts of their keys. */
 function Shares({ all, counts }: { all: number; counts: Readonly<Record<string, number>> }) {
   const { t } = useTranslation('experiments');
@@ -94,6 +97,7 @@ function Zone({ name, nodes, ...counts }: Figures['zone']) {
       act={() => (isOff ? start : stop)(`zone=${name}`)}
     >
       <Shares all={nodes} counts={counts} />
+      {isOff && nodes >= SLOW_NODES && <p className="dim">{t('zone.slow')}</p>}
     </Experiment>
   );
 }
@@ -120,7 +124,7 @@ export function Experiments() {
   const only = useOpened((s) => s.id);
   const epoch = useCluster((s) => s.epoch);
   const all = useAsked({ ask: 'experiments' }, `${epoch} ${only}`).value;
-  const open = useAsked({ ask: 'experiments', only }, `${epoch} ${useSampleTick(1)}`).value;
+  const open = useAsked({ ask: 'experiments', only }, `${epoch} ${useSampleTick(0.001)}`).value;
   if (!all) return null;
   const value = { ...all, ...open };
   return (

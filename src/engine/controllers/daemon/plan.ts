@@ -154,6 +154,8 @@ function nodesOf(v: View): readonly string[] {
 
 /** One step of a rolling update. Models: pkg/controller/daemon/update.go rollingUpdate */
 export function rollingUpdate(v: View): NodeChanges {
+  const hasOld = (pods: readonly Pod[]) => pods.some((p) => !isUpdated(v.ds, p, v.hash));
+  if (![...v.byNode.values()].some(hasOld)) return { create: [], remove: [] };
   const desired = v.fits.filter((f) => f.run).length;
   const surge = surgeOf(v.ds, desired);
   const asked = scaledValue(rolling(v.ds)?.maxUnavailable, desired, true);
@@ -221,7 +223,7 @@ export function newStatus(v: View, observe: boolean): DaemonSetStatus | undefine
       return;
     }
     n.desired++;
-    const pod = [...pods].sort(byAge)[0];
+    const [pod] = pods.length > 1 ? pods.toSorted(byAge) : pods;
     if (!pod) return;
     n.current++;
     if (isPodReady(pod)) n.ready++;

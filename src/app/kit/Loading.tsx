@@ -1,0 +1,13 @@
+import { useTranslation } from 'react-i18next';
+
+/** Renders the placeholder of a panel whose code or data has not arrived. */
+export function Loading() {
+  const { t } = useTranslation('shell');
+  return (
+    <output className="skeleton" aria-label={t('loading')}>
+      <i style={{ width: '40%' }} />
+      <i style={{ width: '62%' }} />
+      <i style={{ width: '30%' }} />
+    </output>
+  );
+}
