@@ -3,7 +3,7 @@ import type { ProxyConfig } from '../engine/proxy/model/ProxyConfig.ts';
 import { writtenBySync } from '../engine/proxy/written/writtenBySync.ts';
 import type { SyncSummary } from '../protocol/networkAnswers.ts';
 
-/** By configuration too, because nodes share their notes. */
+/** Caches what each sync wrote, which is found by running it again. Nodes share their notes. */
 const summaries = new WeakMap<ProxyConfig, WeakMap<SyncNote, SyncSummary>>();
 
 function summaryOf(n: SyncNote, config: ProxyConfig): SyncSummary {

@@ -19,10 +19,12 @@ interface Props {
 /** The experiment that was opened last; it is open again after a selection has hidden the list. */
 export const useOpened = create<{ readonly id: Props['id'] }>(() => ({ id: 'sampling' }));
 
+const setOpened = (id: Props['id']): void => useOpened.setState({ id });
+
 /** Renders one experiment: its explanation, its current figures and its buttons. */
 export function Experiment({ id, action, act, shows, children }: Props) {
   const { t } = useTranslation('experiments');
-  const [open] = useState(id === useOpened.getState().id);
+  const [open] = useState(useOpened((s) => s.id === id));
   const [error, setError] = useState('');
   const begin = async (): Promise<void> => {
     runClock();
@@ -35,7 +37,7 @@ export function Experiment({ id, action, act, shows, children }: Props) {
       name="experiment"
       className="experiment"
       open={open}
-      onToggle={(e) => e.currentTarget.open && useOpened.setState({ id })}
+      onToggle={(e) => e.currentTarget.open && setOpened(id)}
     >
       <summary>{t(id)}</summary>
       <p>{t(`${id}.about`)}</p>
