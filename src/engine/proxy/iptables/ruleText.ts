@@ -89,8 +89,7 @@ function writtenTarget(t: IptablesTarget): string {
 
 /** A rule's conditions and target as kube-proxy writes them, without `-A CHAIN`. */
 export function writtenBody(r: IptablesRule): string {
-  const target = writtenTarget(r.target);
-  return r.matches.length > 0 ? r.matches.map(writtenMatch).join(' ') + target : target.trimStart();
+  return `${r.matches.map(writtenMatch).join(' ')}${writtenTarget(r.target)}`.trimStart();
 }
 
 /** Formats a line of the input of `iptables-restore`. */
