@@ -37,6 +37,7 @@ import { SECOND } from './sim/time.ts';
 import { beginTerminalTask, beginTraffic, trafficError } from './traffic.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
+import { switchProxyMode } from './switchProxyMode.ts';
 import { NO_USERSPACE } from './network/kubeproxy/RuleSource.ts';
 import { fileError, writeFile } from './machineFiles.ts';
 import { componentLog } from './componentLog.ts';
@@ -299,11 +300,7 @@ export class Cluster {
         this.#remove(c.machine, root);
         break;
       case 'proxyMode':
-        for (const p of this.proxies) {
-          if (c.machine === undefined || p.machine === c.machine) {
-            p.proxier.setMode(c.mode, c.scheduler);
-          }
-        }
+        switchProxyMode(this.proxies, this.apiServers, c);
     }
     this.sim.endCommand();
     return root;
@@ -391,6 +388,7 @@ export class Cluster {
       cores: Math.max(1, Math.floor(milliValue(machine.cpu) / 1000)),
       kernel: () => kernel,
       file: () => inside('kube-proxy').file('/var/lib/kube-proxy/config.conf'),
+      podStartedAt: () => inside('kube-proxy').podStartedAt,
       models: this.#models,
       onDemand: this.config.preset !== undefined,
     });

@@ -108,7 +108,6 @@ clusterCIDR: ${POD_CIDR}
 ipvs:
   scheduler: ""
 kind: KubeProxyConfiguration
-# not modelled: the page's mode menu does not write this file; the log of kube-proxy has the mode in use
 mode: ""
 `;
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { ConfigMap } from '../api/core/configmap/fields.ts';
 import type { KubeEvent } from '../api/core/event/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import type { ClusterProxyMode, IpvsScheduler } from '../api/ClusterCommand.ts';
@@ -190,6 +191,33 @@ describe('[PX14] modes of one cluster', () => {
     ]);
     expect(c.refusal({ do: 'proxyMode', mode: 'ipvs', machine: 'nobody' })).toBeDefined();
     expect(c.refusal({ do: 'proxyMode', mode: 'ebpf' as 'ipvs' })).toContain('not modelled');
+  });
+
+  it('[PX17] are written to the ConfigMap, survive a restart, and yield to a later edit', () => {
+    const c = withWeb(28, 'iptables', 1);
+    const file = (): string =>
+      (c.apiServers[0]!.apiServer.cache.get('configmaps', 'kube-system', 'kube-proxy') as ConfigMap)
+        .data!['config.conf']!;
+    const modes = () => new Set(c.proxies.map((p) => p.proxier.state.mode));
+    const original = file();
+    for (const mode of ['userspace', 'ipvs'] as const) {
+      c.command({ do: 'proxyMode', mode, scheduler: 'lc' });
+      run(c, 1);
+      c.command({ do: 'fault', fault: { kind: 'restart', target: 'worker-1', how: 'power' } });
+      c.command({
+        do: 'fault',
+        fault: { kind: 'restart', target: 'worker-2/kube-proxy', how: 'kill' },
+      });
+      run(c, 40);
+      expect(file()).toContain(`mode: "${mode}"`);
+      expect(file()).toContain('scheduler: "lc"');
+      expect(modes()).toEqual(new Set([mode]));
+    }
+    patch(c, 'api/v1', 'configmaps', { data: { 'config.conf': original } });
+    const template = { metadata: { annotations: { restarted: 'yes' } } };
+    patch(c, 'apis/apps/v1', 'daemonsets', { spec: { template } });
+    run(c, 60);
+    expect(modes()).toEqual(new Set(['iptables']));
   });
 
   it('[PX17] are read from the ConfigMap when kube-proxy starts anew, and the scheduler of ipvs', () => {

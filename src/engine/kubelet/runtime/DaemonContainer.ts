@@ -16,6 +16,13 @@ export class DaemonContainer {
     return id === undefined ? '' : this.#actor.containerd.programs.hostOf(id).ip;
   }
 
+  /** When the newest sandbox of its Pod was created; 0 without a container. */
+  get podStartedAt(): number {
+    const { containerd } = this.#actor;
+    const uid = containerd.container(this.#id() ?? '')?.podUid ?? '';
+    return containerd.state.pods.get(uid)?.sandboxes[0]?.createdAt ?? 0;
+  }
+
   flag(name: string): string | undefined {
     const spec = this.#actor.containerd.state.specs.get(this.#id() ?? '');
     const word = spec && argvOf(spec).findLast((w) => `${w}=`.startsWith(`--${name}=`));

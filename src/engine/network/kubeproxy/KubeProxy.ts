@@ -16,8 +16,8 @@ import { leftoverOf, rulesCount } from '../kernel/NodeRules.ts';
 import { MEASURED_SYNCS, syncMs } from '../latency/syncCosts.ts';
 import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
 import { HealthPorts } from './HealthPorts.ts';
-import type { ProxyFile } from './readProxyFile.ts';
-import { readProxyFile } from './readProxyFile.ts';
+import type { ProxyFile } from './ProxyFile.ts';
+import { readProxyFile } from './ProxyFile.ts';
 import type { Place, ProxyModel, ProxyModels, ServiceView } from './ProxyModel.ts';
 import { staleUdp } from './staleUdp.ts';
 import type { UserspaceMode } from './UserspaceMode.ts';
@@ -62,6 +62,8 @@ export interface KubeProxyOptions {
   readonly config: ProxyConfig;
   /** Text of its configuration file. */
   readonly file: () => string;
+  /** Returns when the sandbox of its Pod was created. */
+  readonly podStartedAt: () => number;
   /** Cores of the machine. */
   readonly cores: number;
   readonly kernel: () => Kernel;
@@ -86,6 +88,8 @@ export class KubeProxy implements Part {
     scheduler: 'rr',
     /** The content of its configuration file at the last start. */
     file: { mode: 'iptables', scheduler: '' } as ProxyFile,
+    /** When a switch last wrote the ConfigMap. An older Pod may still have the old file. */
+    switchedAt: 0,
     /** The previous mode's leftovers in the kernel. */
     left: null as Leftover | null,
     /** Services (`namespace/name`) whose rules are due. */
@@ -202,6 +206,7 @@ export class KubeProxy implements Part {
   /** Mode and scheduler that a command chose hold until the file names another one. */
   #readFile(): void {
     const s = this.state;
+    if (this.#o.podStartedAt() < s.switchedAt) return;
     const file = readProxyFile(this.#o.file());
     if (file.mode === 'userspace' && this.#o.onDemand)
       this.#o.recordEvent('Warning', 'NotModelled', NO_USERSPACE);
@@ -283,6 +288,12 @@ export class KubeProxy implements Part {
     s.full = true;
     this.#model = undefined;
     if (this.#actor.up) this.#ask();
+  }
+
+  /** Records the file that a switch has written, so that a later edit of it takes effect. */
+  assumeFile(text: string): void {
+    this.state.file = readProxyFile(text);
+    this.state.switchedAt = this.#actor.now;
   }
 
   #changeMode(mode: ProxyMode): void {

@@ -22,6 +22,8 @@ export interface KubeProxyFacts {
   readonly kernel: () => KernelActor;
   /** Text of its configuration file. */
   readonly file: () => string;
+  /** Returns when the sandbox of its Pod was created. */
+  readonly podStartedAt: () => number;
   readonly models: ProxyModels;
   readonly onDemand: boolean;
 }
@@ -81,7 +83,7 @@ export class KubeProxyActor extends Actor {
       query: { fieldSelector: `metadata.name=${machine}` },
     });
     const config = configOf(machine, facts);
-    const { models, cores, file } = facts;
+    const { models, cores, file, podStartedAt } = facts;
     const userspace = new UserspaceMode(this, facts.kernel, config, (port, path) =>
       this.proxier.health.answer(port, path),
     );
@@ -96,6 +98,7 @@ export class KubeProxyActor extends Actor {
       node,
       config,
       file,
+      podStartedAt,
       cores,
       kernel,
       models,

@@ -7,7 +7,7 @@ export interface ProxyFile {
   readonly scheduler: string;
 }
 
-const MODES: readonly string[] = ['iptables', 'ipvs', 'nftables'];
+const MODES: readonly string[] = ['iptables', 'ipvs', 'nftables', 'userspace'];
 
 /**
  * Reads `config.conf` of the ConfigMap kube-proxy. Reduced: mode and scheduler only, and a mode that
@@ -22,4 +22,13 @@ export function readProxyFile(text: string): ProxyFile {
     mode: MODES.includes(mode) ? (mode as ProxyMode) : 'iptables',
     scheduler: of('scheduler'),
   };
+}
+
+/** Sets the mode and, when it is given, the scheduler. Other lines are kept. */
+export function editProxyFile(text: string, mode: ProxyMode, scheduler?: string): string {
+  const line = `mode: "${mode}"`;
+  const edited = /^mode:/m.test(text)
+    ? text.replace(/^mode:.*/m, line)
+    : `${text.trimEnd()}\n${line}\n`;
+  return scheduler ? edited.replace(/^( +scheduler:).*/m, `$1 "${scheduler}"`) : edited;
 }
