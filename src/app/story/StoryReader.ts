@@ -321,7 +321,7 @@ export class StoryReader {
     }
     this.#codes.add(key);
     const n = this.#growing.length + 1;
-    const name = fullName(ref) || (r.kind === 'work' ? r.object : '');
+    const name = fullName(ref) || (r.kind === 'work' ? r.object.replace(/^zone=/, '') : '');
     const named = { kind: kindOf(ref.resource), name, note: r.note, ...params };
     const hop = hopOf(r, n, this.#because(r), { code, params: named, failed });
     const growing: Growing = { key, hop: { ...hop, head: this.#groups.add(hop, key) } };
