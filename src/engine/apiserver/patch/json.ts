@@ -16,17 +16,16 @@ export function equalJson(x: unknown, y: unknown): boolean {
     return true;
   }
   if (Array.isArray(y)) return false;
-  return equalMaps(x as Json, y as Json);
-}
-
-function equalMaps(x: Json, y: Json): boolean {
+  // Maps have no function of their own, because V8 compiles mutual recursion slowly.
+  const a = x as Json;
+  const b = y as Json;
   let n = 0;
-  for (const k in x) {
-    if (x[k] === undefined) continue;
-    if (!equalJson(x[k], y[k])) return false;
+  for (const k in a) {
+    if (a[k] === undefined) continue;
+    if (!equalJson(a[k], b[k])) return false;
     n++;
   }
-  for (const k in y) if (y[k] !== undefined) n--;
+  for (const k in b) if (b[k] !== undefined) n--;
   return n === 0;
 }
 

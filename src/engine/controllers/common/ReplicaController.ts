@@ -161,18 +161,18 @@ export abstract class ReplicaController extends Controller<Own> {
     const active: Pod[] = [];
     const adopting: Pod[] = [];
     const releasing: Pod[] = [];
+    const selector = selectorOf(rs);
     let terminating = 0;
     for (const pod of this.#pods.byIndex('controller', rs.metadata?.uid ?? '')) {
-      const matches = selects(selectorOf(rs), pod.metadata?.labels);
+      const matches = selects(selector, pod.metadata?.labels);
       if (isPodTerminating(pod)) terminating += matches ? 1 : 0;
       else if (isPodActive(pod)) {
-        const claim = claimOf(rs, pod, matches);
-        if (claim === 'ours') active.push(pod);
-        else if (claim === 'release') releasing.push(pod);
+        if (matches) active.push(pod);
+        else if (claimOf(rs, pod, false) === 'release') releasing.push(pod);
       }
     }
     for (const pod of this.#pods.byIndex('orphan', rs.metadata?.namespace ?? '')) {
-      if (!isPodActive(pod) || !selects(selectorOf(rs), pod.metadata?.labels)) continue;
+      if (!isPodActive(pod) || !selects(selector, pod.metadata?.labels)) continue;
       if (claimOf(rs, pod, true) === 'adopt') adopting.push(pod);
     }
     if (adopting.length + releasing.length === 0) {

@@ -47,9 +47,10 @@ export function nextAvailability(
   minReadySeconds: number,
   now: SimTime,
 ): number | undefined {
+  if (minReadySeconds <= 0) return undefined;
   let next: number | undefined;
   for (const pod of pods) {
-    if (minReadySeconds <= 0 || !isPodReady(pod)) continue;
+    if (!isPodReady(pod)) continue;
     const left = (availableAt(pod, minReadySeconds) ?? now) - now;
     if (left > 0 && (next === undefined || left < next)) next = left;
   }

@@ -35,7 +35,7 @@ export function countPods(
     if (hasLabels(labels, pod.metadata?.labels)) labeled++;
     if (!isPodReady(pod)) continue;
     ready++;
-    if (isPodAvailable(pod, minReady, now)) available++;
+    if (minReady === 0 || isPodAvailable(pod, minReady, now)) available++;
   }
   const nextUs = nextAvailability(active, minReady, now);
   return { active: active.length, labeled, ready, available, terminating, nextUs };
