@@ -19,20 +19,18 @@ function isEmpty(name: string, value: unknown): boolean {
 }
 
 /** Collects the paths of set fields that their Struct marks as stored only. */
-function fieldsOf(s: Struct, value: object, path: string, out: Set<string>): void {
+function fieldsOf(s: Struct, value: object, prefix: string, out: Set<string>): void {
   for (const name in value) {
     const v = (value as Readonly<Record<string, unknown>>)[name];
     const f = s.fields[name];
-    if (!f || (f.notModelled ? isEmpty(name, v) : typeof v !== 'object' || v === null)) continue;
-    const at = path === '' ? name : `${path}.${name}`;
-    if (f.notModelled) {
-      out.add(at);
+    if (f?.notModelled) {
+      if (!isEmpty(name, v)) out.add(prefix + name);
       continue;
     }
-    const inner = f.struct ?? f.of?.struct;
+    const inner = typeof v === 'object' && v !== null && (f?.struct ?? f?.of?.struct)?.();
     if (!inner) continue;
-    const items = f.type === 'list' ? (v as readonly object[]) : [v as object];
-    for (const item of items) fieldsOf(inner(), item, at, out);
+    if (!Array.isArray(v)) fieldsOf(inner, v, `${prefix}${name}.`, out);
+    else for (const item of v) fieldsOf(inner, item as object, `${prefix}${name}.`, out);
   }
 }
 

@@ -72,22 +72,19 @@ function readStruct(plan: Plan, given: object, keepsEmpty: boolean): unknown {
     if (slot === undefined) return ODD;
     previous = slot;
     const raw = from[name];
-    const value =
-      slot.text && typeof raw === 'string' && raw !== '' ? raw : readSlot(slot, raw, keepsEmpty);
+    if (raw === undefined || raw === null) continue;
+    const isText = slot.text && typeof raw === 'string' && raw !== '';
+    const value = isText ? raw : read(slot.reader, raw, keepsEmpty);
     if (value === ODD) return ODD;
+    if (!isText && !slot.kept) {
+      if (value === '' || value === 0 || value === false) continue;
+      const isOmitted = isEmpty(slot.reader.code, value as object);
+      if (isOmitted && keepsEmpty) return ODD;
+      if (isOmitted) continue;
+    }
     if (value !== undefined) values[slot.at] = value;
   }
   return formOf(plan, values);
-}
-
-/** Returns a field's value; undefined when it is left out. */
-function readSlot(slot: Slot, v: unknown, keepsEmpty: boolean): unknown {
-  if (v === undefined || v === null) return undefined;
-  const value = read(slot.reader, v, keepsEmpty);
-  if (slot.kept || value === ODD) return value;
-  if (value === '' || value === 0 || value === false) return undefined;
-  if (!isEmpty(slot.reader.code, value as object)) return value;
-  return keepsEmpty ? ODD : undefined;
 }
 
 function isEmpty(code: number, value: object): boolean {

@@ -24,11 +24,6 @@ export function strategicMerge(target: Json, patch: Json, s: Struct): Json {
 
 function mergeMap(original: Json, patch: Json, s: Struct | undefined): Json {
   for (const k in patch) if (k.charCodeAt(0) === DOLLAR) return mergeDirected(original, patch, s);
-  return mergePlain(original, patch, s);
-}
-
-/** Merges a map in which there are no directives. */
-function mergePlain(original: Json, patch: Json, s: Struct | undefined): Json {
   let out: Record<string, unknown> | undefined;
   for (const k in patch) {
     const old = original[k];
