@@ -76,6 +76,7 @@ function readStruct(plan: Plan, given: object, keepsEmpty: boolean): unknown {
     const isText = slot.text && typeof raw === 'string' && raw !== '';
     const value = isText ? raw : read(slot.reader, raw, keepsEmpty);
     if (value === ODD) return ODD;
+    // Go's `omitempty`. It has no function of its own, because V8 compiles mutual recursion slowly.
     if (!isText && !slot.kept) {
       if (value === '' || value === 0 || value === false) continue;
       const isOmitted = isEmpty(slot.reader.code, value as object);

@@ -4,6 +4,7 @@ import type { ServiceAccount } from '../../api/core/serviceaccount/fields.ts';
 import { issueLegacyToken, keysOf } from '../../api/core/serviceaccount/token.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
+import { keyOfObject } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
@@ -49,8 +50,8 @@ export class TokensController extends Controller {
     this.ask(key, { method: 'GET', path }, { then: 'account', data: secret, tolerate: [404] });
   }
 
-  #add({ type, metadata }: Secret): void {
-    if (type === TYPE) this.enqueue(`${metadata!.namespace}/${metadata!.name}`);
+  #add(secret: Secret): void {
+    if (secret.type === TYPE) this.enqueue(keyOfObject(secret));
   }
 
   #onAccount({ key, response, data: secret }: Step<Secret>): void {

@@ -16,7 +16,7 @@ export class DaemonContainer {
     return id === undefined ? '' : this.#actor.containerd.programs.hostOf(id).ip;
   }
 
-  /** When the newest sandbox of its Pod was created; 0 without a container. */
+  /** When the newest sandbox of its Pod was created, in µs; 0 without a container. */
   get podStartedAt(): number {
     const { containerd } = this.#actor;
     const uid = containerd.container(this.#id() ?? '')?.podUid ?? '';
