@@ -3,8 +3,12 @@ import type { Descriptors, Process } from '../system/SystemState.ts';
 import { NotModelled, ToolError } from '../ToolError.ts';
 import { parseScript } from './parseScript.ts';
 import type { Argument, Frame, ShellState } from './ShellState.ts';
+import { callsOf } from './ShellState.ts';
 import type { Command } from './syntax.ts';
 import { Variables } from './Variables.ts';
+
+/** A subshell keeps this many of the calls around it, for `FUNCNAME` and `BASH_SOURCE`. */
+const CALLERS_MAX = 64;
 
 const FRAMES_MAX = 1000;
 
@@ -151,9 +155,17 @@ export class Shell {
     changes: Partial<ShellState> = {},
   ): Process {
     this.effects++;
+    const callers = callsOf(this.state).slice(-CALLERS_MAX);
     const aliases = this.state.frames.filter((f) => f.kind === 'alias');
     const frames: Frame[] = [...aliases, { kind: 'start', command }];
-    const state = { ...this.state, frames, traps: {}, tested: this.#isTested(), ...changes };
+    const state = {
+      ...this.state,
+      frames,
+      callers,
+      traps: {},
+      tested: this.#isTested(),
+      ...changes,
+    };
     return this.c.fork({ program: this.c.process.program, state }, descriptors);
   }
 

@@ -22,6 +22,13 @@ export interface Substituted {
 /** An argument of a builtin. */
 export type Argument = string | Assignment<string>;
 
+/** A running function, or `source`. */
+export interface Call {
+  readonly name: string;
+  /** The file that has its commands; undefined when they come from `-c` or standard input. */
+  readonly file?: string | undefined;
+}
+
 /** An entry of the interpreter's stack: what to do when the frames above it are done. */
 export type Frame =
   /** Starts a command. Its expansion is repeated after each substitution, with those `done`. */
@@ -57,12 +64,11 @@ export type Frame =
   /** Restores the variables that were assigned for one command. */
   | { readonly kind: 'variables'; readonly saved: VariableTable }
   /** A function or `source`; restores arguments and local variables. */
-  | {
+  | (Call & {
       readonly kind: 'call';
-      readonly name: string;
       readonly args?: readonly string[] | undefined;
       readonly saved: VariableTable;
-    }
+    })
   | { readonly kind: 'alias'; readonly name: string }
   | { readonly kind: 'trap'; readonly status: number }
   /** Reads commands from standard input. `text` is the incomplete command so far. */
@@ -96,11 +102,13 @@ export interface ShellState {
   readonly tested: boolean;
   /** The number of command substitutions around it. */
   readonly depth: number;
+  /** The calls in which a subshell was started, outermost first. */
+  readonly callers?: readonly Call[];
   frames: Frame[];
   /** Differences from the environment of the process. */
   variables: VariableTable;
   args: readonly string[];
-  functions: Readonly<Record<string, CommandOf<'function'>>>;
+  functions: Readonly<Record<string, CommandOf<'function'> & Pick<Call, 'file'>>>;
   aliases: Readonly<Record<string, string>>;
   traps: Readonly<Record<string, string>>;
   /** Long names of the options of `set` and `shopt` that are on. */
@@ -120,6 +128,19 @@ export interface ShellState {
   /** The stack of `pushd`, without the working directory. */
   directories: readonly string[];
   line: number;
+}
+
+/** Returns the running calls, outermost first. */
+export function callsOf({ callers = [], frames }: ShellState): readonly Call[] {
+  const own = frames.flatMap((f) => (f.kind === 'call' ? { name: f.name, file: f.file } : []));
+  return [...callers, ...own];
+}
+
+/** Returns `BASH_SOURCE`: the file of each running call, innermost first, then that of the script. */
+export function sourcesOf(state: ShellState): readonly string[] {
+  const unnamed = state.source === 'argument' ? 'environment' : 'main';
+  const files = callsOf(state).map((call) => call.file ?? unnamed);
+  return [...(state.source === 'file' ? [state.name] : []), ...files].reverse();
 }
 
 /** Returns an own property of a record whose keys come from a script. */

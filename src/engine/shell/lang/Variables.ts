@@ -6,10 +6,19 @@ import { ToolError } from '../ToolError.ts';
 import type { ArithmeticScope } from './arithmetic.ts';
 import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
 import type { Elements, ShellState, Variable, VariableTable } from './ShellState.ts';
-import { lookUp, without } from './ShellState.ts';
+import { callsOf, lookUp, sourcesOf, without } from './ShellState.ts';
 import type { Assignment } from './syntax.ts';
 
 const RECURSION_MAX = 16;
+
+const BASH_CONSTANTS: Readonly<Record<string, Variable['value']>> = {
+  BASH: '/bin/bash',
+  BASH_VERSINFO: { 0: '5', 1: '2', 2: '15', 3: '1', 4: 'release' },
+  BASH_VERSION: '5.2.15(1)-release',
+  HOSTTYPE: 'x86_64',
+  MACHTYPE: 'x86_64-pc-linux-gnu',
+  OSTYPE: 'linux-gnu',
+};
 
 /** Returns whether a text can name a variable. */
 export function isName(text: string): boolean {
@@ -192,19 +201,23 @@ export class Variables implements ArithmeticScope {
     if (name === 'EPOCHSECONDS') return this.#volatile(c.now / SECOND);
     if (name === 'LINENO') return String(state.line);
     if (name === 'HOSTNAME') return c.hostname;
-    if (name === 'FUNCNAME') {
-      return indexed(state.frames.flatMap((f) => (f.kind === 'call' ? f.name : [])).reverse());
-    }
+    if (name === 'FUNCNAME')
+      return indexed(
+        callsOf(state)
+          .map((call) => call.name)
+          .reverse(),
+      );
     if (state.dialect === 'ash') return undefined;
     if (name === '_') return state.lastArgument;
     if (name === 'SECONDS') return this.#volatile((c.now - state.secondsSince) / SECOND);
     if (name === 'PIPESTATUS') return indexed(state.pipeStatus.map(String));
     if (name === 'UID' || name === 'EUID') return String(c.user.uid);
     if (name === 'BASHPID') return String(c.table.visiblePid(c.pid));
-    if (name === 'BASH_SOURCE' && state.source === 'file') return state.name;
+    if (name === 'BASH_SOURCE') return indexed(sourcesOf(state));
     if (name === 'BASH_COMMAND') return state.command;
-    if (name === 'BASH_VERSINFO') return indexed(['5', '2', '15', '1', 'release']);
-    if (name === 'OSTYPE') return 'linux-gnu';
-    return name === 'BASH_VERSION' ? '5.2.15(1)-release' : undefined;
+    if (name === 'SRANDOM') return this.#volatile(c.random() * (2 ** 32 - 1));
+    if (name === 'EPOCHREALTIME') return this.#volatile(c.now).replace(/\d{6}$/, '.$&');
+    if (name === 'GROUPS') return indexed([...new Set([c.user.gid, ...c.user.groups])].map(String));
+    return lookUp(BASH_CONSTANTS, name);
   }
 }

@@ -115,7 +115,7 @@ function dispatch(sh: Shell, all: readonly Argument[]): void {
   sh.state.lastArgument = texts.at(-1)!.slice(0, 1024);
   const defined = skip === 0 ? lookUp(sh.state.functions, name) : undefined;
   if (defined) {
-    sh.push({ kind: 'call', name, args: sh.state.args, saved: {} });
+    sh.push({ kind: 'call', name, file: defined.file, args: sh.state.args, saved: {} });
     sh.state.args = args;
     sh.start(defined.body);
   } else if (name === 'exec' && /^[^-]/.test(args[args[0] === '--' ? 1 : 0] ?? '')) {

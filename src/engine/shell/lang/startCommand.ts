@@ -9,6 +9,7 @@ import { Expander, PendingSubstitution } from './Expander.ts';
 import { redirect } from './redirect.ts';
 import type { Shell } from './Shell.ts';
 import type { FrameOf } from './ShellState.ts';
+import { sourcesOf } from './ShellState.ts';
 import { startSimple, trace } from './simpleCommand.ts';
 import type { Command, CommandOf, Condition } from './syntax.ts';
 import { indexed } from './Variables.ts';
@@ -143,7 +144,10 @@ function start(sh: Shell, command: Command, x: Expander): void {
       return startCase(sh, command, x);
     case 'function':
       sh.effects++;
-      sh.state.functions = { ...sh.state.functions, [command.name]: command };
+      sh.state.functions = {
+        ...sh.state.functions,
+        [command.name]: { ...command, file: sourcesOf(sh.state)[0] },
+      };
       return sh.finish(0);
     case 'condition':
     case 'arithmetic':

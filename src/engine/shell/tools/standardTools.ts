@@ -20,6 +20,8 @@ import { ENCODING_TOOLS } from './filters/encoding.ts';
 import { grep } from './filters/grep.ts';
 import { head, tail } from './filters/headAndTail.ts';
 import { SORTING_TOOLS } from './filters/sorting.ts';
+import { getopt } from './getopt.ts';
+import { tput } from './tput.ts';
 import { IDENTITY_TOOLS } from './identity.ts';
 import { jq } from './jq/jq.ts';
 import { PRINTING_TOOLS } from './printing.ts';
@@ -73,6 +75,7 @@ const TOOLS = new Map<string, Tool>(
     expr,
     fgrep: grep,
     find,
+    getopt,
     grep,
     gunzip: gzip,
     gzip,
@@ -86,6 +89,7 @@ const TOOLS = new Map<string, Tool>(
     tail,
     tar,
     top,
+    tput,
     tree,
     xargs,
     zcat: gzip,

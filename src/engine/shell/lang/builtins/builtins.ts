@@ -68,7 +68,7 @@ const source: Builtin = (sh, { name, args: [path, ...args] }) => {
     return undefined;
   }
   const saved = args.length > 0 ? sh.state.args : undefined;
-  sh.push({ kind: 'call', name: 'source', args: saved, saved: {} });
+  sh.push({ kind: 'call', name: 'source', file: path, args: saved, saved: {} });
   if (saved) sh.state.args = args;
   sh.startScript(text);
   return undefined;

@@ -12,13 +12,21 @@ import { walk } from './walk.ts';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
 
+/** Returns the beginnings of a path that name nothing, shortest first. */
+function missingDirectories(c: ToolContext, path: string): readonly string[] {
+  const ends = [...path.matchAll(/[^/]+/g)].map((part) => part.index + part[0].length);
+  c.spend(ends.length);
+  return ends.map((end) => path.slice(0, end)).filter((name) => !c.files.find(name));
+}
+
 const mkdir: Tool = (c) => {
   const o = parseOptions(c.args, 'p|parents m|mode= v|verbose');
   return forOperands(c, o.operands, "cannot create directory '%'", (path) => {
+    const missing = o.has('v') ? missingDirectories(c, path) : [];
     if (o.has('p')) c.files.makeDirectories(path);
     else c.files.makeDirectory(path);
     if (o.has('m')) c.files.change(path, { mode: changedMode(c.files.stat(path), o.value('m')!) });
-    if (o.has('v')) c.out(`mkdir: created directory '${path}'\n`);
+    for (const name of missing) c.out(`mkdir: created directory '${name}'\n`);
   });
 };
 

@@ -1,10 +1,10 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
-import { sha256, sha512 } from '@noble/hashes/sha2.js';
+import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { base64Bytes, base64Decode } from '../../../api/meta/base64.ts';
 import { fromBytes, toBytes } from '../../text/bytes.ts';
 import type { Tool } from '../../Tool.ts';
-import { ToolError } from '../../ToolError.ts';
+import { NotModelled, ToolError } from '../../ToolError.ts';
 import {
   BUSY,
   forOperands,
@@ -64,9 +64,16 @@ function checksum(hash: (bytes: Uint8Array) => Uint8Array): Tool {
 const isPrintable = (byte: number): boolean => byte >= 32 && byte < 127;
 
 const xxd: Tool = (c) => {
-  const o = parseOptions(c.args, 'p');
-  const bytes = toBytes(readOperand(c, o.operands[0] ?? '-'));
+  const o = parseOptions(c.args, 'p r');
+  if (o.has('r') && !o.has('p')) throw new NotModelled('-r without -p');
+  const input = readOperand(c, o.operands[0] ?? '-');
+  const bytes = toBytes(input);
   c.spend(bytes.length);
+  if (o.has('r')) {
+    const pairs = input.replace(/\s/g, '').match(/[\da-f]{2}/gi) ?? [];
+    c.out(fromBytes(pairs.map((pair) => Number.parseInt(pair, 16))));
+    return 0;
+  }
   if (o.has('p')) return printLines(c, chunks(bytesToHex(bytes), 60));
   const lines = chunks(bytesToHex(bytes), 32).map((hex, i) => {
     const text = fromBytes(bytes.slice(i * 16, i * 16 + 16).map((b) => (isPrintable(b) ? b : 46)));
@@ -81,6 +88,8 @@ export const ENCODING_TOOLS: Readonly<Record<string, Tool>> = {
   xxd,
   md5sum: checksum(md5),
   sha1sum: checksum(sha1),
+  sha224sum: checksum(sha224),
   sha256sum: checksum(sha256),
+  sha384sum: checksum(sha384),
   sha512sum: checksum(sha512),
 };
