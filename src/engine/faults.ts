@@ -8,7 +8,7 @@ import type { Actor } from './sim/Actor.ts';
 import type { Simulation } from './sim/Simulation.ts';
 import { canonicalQuantity } from './api/quantity.ts';
 import { MS } from './sim/time.ts';
-import { ZONE_LABEL } from './api/machines.ts';
+import { ALL_MACHINES, ZONE_LABEL } from './api/machines.ts';
 
 /** Exit code of a process that SIGKILL ended. */
 const KILLED = 137;
@@ -22,12 +22,16 @@ interface Faulty {
   actorsOn(machine: string): readonly Actor[];
 }
 
-/** Returns the processes of a target: `zone=zone-a`, `worker-1` or `worker-1/kubelet`. */
+/** Returns the processes of a target: `*`, `zone=zone-a`, `worker-1` or `worker-1/kubelet`. */
 function targets(c: Faulty, target: string): readonly Actor[] {
   const [machine, process] = target.split('/');
+  const isChosen = (m: MachineConfig): boolean =>
+    m.name === machine ||
+    target === ALL_MACHINES ||
+    target === `zone=${m.labels[ZONE_LABEL] ?? ''}`;
   return c
     .present()
-    .filter((m) => m.name === machine || target === `zone=${m.labels[ZONE_LABEL] ?? ''}`)
+    .filter(isChosen)
     .flatMap((m) => c.actorsOn(m.name))
     .filter((a) => process === undefined || a.name === target);
 }

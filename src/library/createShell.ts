@@ -38,7 +38,10 @@ export function createShell(driver: Driver, files?: ShellFiles): Shell {
       const namespace = namespaces.get(name) ?? 'default';
       Object.assign(config, { context: name, cluster: name, namespace });
     },
-    onRemove: (name) => namespaces.delete(name),
+    onRemove(name) {
+      namespaces.delete(name);
+      if (name === config.context) config.namespace = 'default';
+    },
   });
   const config: KubeConfig = {
     ...pageConfig(),

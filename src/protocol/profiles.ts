@@ -7,6 +7,8 @@ export interface ProfileRow {
   /** Numbers of existing machines. */
   readonly controlPlanes: number;
   readonly workers: number;
+  /** Machines that are powered off. */
+  readonly poweredOff: number;
   /** Its virtual time, µs. */
   readonly now: number;
   /** In the order of their names, each with how many Pods it has. */
@@ -20,6 +22,8 @@ export type ProfileOrder =
   | { readonly ask: 'openProfile'; readonly name: string }
   /** Starts an additional cluster and opens it. */
   | { readonly ask: 'startProfile'; readonly name: string; readonly config: ClusterConfig }
+  /** Replaces the cluster of the open profile by a new one. */
+  | { readonly ask: 'renewProfile'; readonly config: ClusterConfig }
   /** Deletes a profile that is not open. */
   | { readonly ask: 'deleteProfile'; readonly name: string };
 
@@ -29,5 +33,6 @@ export interface ProfileResults {
   readonly profiles: readonly ProfileRow[];
   readonly openProfile: undefined;
   readonly startProfile: undefined;
+  readonly renewProfile: undefined;
   readonly deleteProfile: readonly ProfileRow[];
 }

@@ -270,6 +270,7 @@ export class Host {
       case 'profiles':
       case 'openProfile':
       case 'startProfile':
+      case 'renewProfile':
       case 'deleteProfile':
         return this.#profile(run, o);
       default:

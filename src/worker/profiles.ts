@@ -38,6 +38,7 @@ function rowOf(name: string, run: Run, open: boolean): ProfileRow {
     open,
     controlPlanes,
     workers: machines.length - controlPlanes,
+    poweredOff: machines.filter((m) => !cluster.actorsOn(m.name).some((a) => a.up)).length,
     now: cluster.sim.now,
     namespaces: [...pods].map(([namespace, n]) => ({ name: namespace, pods: n })),
   };
@@ -51,6 +52,10 @@ function rowsOf(p: Profiles, run: Run): readonly ProfileRow[] {
 /** Executes a profile order. The current run is set aside when another one is opened. */
 export function profileOrder(p: Profiles, run: Run, o: ProfileOrder): ProfileResult {
   if (o.ask === 'profiles') return { rows: rowsOf(p, run) };
+  if (o.ask === 'renewProfile') {
+    checkRoom(o.config, p.aside);
+    return { run: new Run(o.config) };
+  }
   const there = p.aside.get(o.name);
   if (o.ask === 'startProfile') {
     if (!NAME.test(o.name)) return { refusal: `not a name of a profile: ${o.name}` };

@@ -1,3 +1,4 @@
+import { ALL_MACHINES } from '../../engine/api/machines.ts';
 import type { TraceRowView } from '../../protocol/rows.ts';
 import { binaryOf, isClient } from './actors.ts';
 import { Groups } from './groups.ts';
@@ -363,6 +364,7 @@ function answerCode(r: TraceRowView, open: OpenWrite | undefined): string {
 }
 
 function workCode(r: TraceRowView): string {
+  if (r.object === ALL_MACHINES) return `work.${r.verb}.all`;
   const power = (r.verb === 'Stopped' || r.verb === 'Started') && r.object.includes('/');
   return `work.${r.verb}${power ? '.process' : ''}`;
 }

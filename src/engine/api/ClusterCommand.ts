@@ -19,7 +19,7 @@ export interface RequestCommand {
 
 /**
  * A fault, or its end. Targets: `worker-1` a machine, `cp-1/etcd` a process; for `stop`, `start` and
- * `restart` also `zone=zone-a`, all machines of a zone.
+ * `restart` also `zone=zone-a`, all machines of a zone, and `*`, all machines.
  */
 export type Fault =
   /** Ends a machine or a process: SIGTERM, SIGKILL, or (machines mostly) loss of power. */

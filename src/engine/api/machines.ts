@@ -3,6 +3,9 @@ import type { MachineConfig } from './ClusterConfig.ts';
 /** The label with a machine's zone. */
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
+/** The target of a fault that stops or starts every machine. */
+export const ALL_MACHINES = '*';
+
 const ZONES = ['a', 'b', 'c'];
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 

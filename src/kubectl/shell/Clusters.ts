@@ -20,6 +20,8 @@ export interface Clusters {
   open(name: string): Promise<void>;
   /** Creates a profile and opens it. Rejects with the reason if that is not possible. */
   start(name: string, size: ProfileSize): Promise<void>;
+  /** Replaces the cluster of a profile, which must be the open one, by an empty one. */
+  renew(name: string): Promise<void>;
   /** Deletes a profile that is not open. */
   remove(name: string): Promise<void>;
   /** Reaches the machines of the open profile. */

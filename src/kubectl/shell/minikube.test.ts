@@ -17,6 +17,7 @@ class Rows implements Clusters {
     this.rows = [...this.rows, { name, open: false, ...size(s.controlPlanes, s.workers) }];
     return this.open(name);
   };
+  renew = () => Promise.resolve();
   order = () => Promise.reject(new Error('no machines'));
   remove = (name: string) => {
     this.rows = this.rows.filter((p) => p.name !== name);
@@ -25,7 +26,7 @@ class Rows implements Clusters {
 }
 
 function size(controlPlanes: number, workers: number) {
-  return { controlPlanes, workers, now: 0, namespaces: [] };
+  return { controlPlanes, workers, poweredOff: 0, now: 0, namespaces: [] };
 }
 
 it('[KC15] keeps profiles by minikube, and names what is not there', async () => {
@@ -54,7 +55,7 @@ it('[KC15] keeps profiles by minikube, and names what is not there', async () =>
   expect(await run('profile list')).toMatch(/│ dev .*│ Paused │ 3 +│ {16}│/);
   expect(await run('start -p alone --nodes 1')).toMatch(/^1 not modelled: 1 nodes/);
   expect(await run('delete')).toContain('Removed all traces of the "lab" cluster');
-  expect(await run('delete')).toBe('1 not modelled: a page without a cluster\n');
+  expect(await run('delete')).toContain('A new, empty cluster has replaced it');
   expect(await run('mount')).toBe('1 not modelled: minikube mount\n');
   expect(await run('start --foo')).toBe('1 Error: unknown flag: --foo\n');
   expect(await run('strat')).toBe('1 Error: unknown command "strat" for "minikube"\n');

@@ -1,3 +1,5 @@
+import { ALL_MACHINES } from '../../engine/api/machines.ts';
+import { SECOND } from '../../engine/sim/time.ts';
 import type { ProfileRow } from '../../protocol/profiles.ts';
 import type { KubeConfig } from '../cli/Command.ts';
 import type { FlagTable, ParsedLine } from '../cli/flags.ts';
@@ -39,9 +41,10 @@ const FLAGS: Readonly<Record<string, FlagTable>> = {
 };
 
 const HELP = `minikube start [-p NAME] [--nodes N] [--ha]    a new cluster in a profile of its own
+minikube stop, minikube start                  powers all machines off and on
 minikube profile [NAME]                        the open profile, or opens another
 minikube profile list                          all profiles
-minikube delete [-p NAME]                      forgets a profile
+minikube delete [-p NAME]                      deletes a profile and its cluster
 minikube status, minikube ip [-n NODE]         the nodes, and the address of one
 minikube service NAME [--url], service list    the URLs of NodePorts
 minikube addons list|enable|disable [NAME]     ingress and metrics-server
@@ -51,20 +54,29 @@ minikube ssh [-n NODE] [COMMAND]               a shell on a node
 
 /** minikube commands that are not modelled. */
 const NOT_MODELLED =
-  'cache config cp dashboard image logs mount node pause podman-env stop unpause'.split(' ');
+  'cache config cp dashboard image logs mount node pause podman-env unpause'.split(' ');
 
 const ADVICE: Readonly<Record<string, string>> = {
   dashboard: "the page's map and inspector show the cluster",
-  stop: "the page's Pause stops the cluster's clock",
+  pause: "the page's Pause stops the cluster's clock",
 };
 
 const HEAD =
   'Profile,Driver,Runtime,IP,Version,Status,Nodes,Active Profile,Active Kubecontext'.split(',');
 
+/** How long `start` waits for the API server of a stopped cluster. */
+const START_SECONDS = 120;
+
+const isStopped = (p: ProfileRow): boolean => p.poweredOff === p.controlPlanes + p.workers;
+
+async function openProfile({ clusters }: ProfileEnv): Promise<ProfileRow> {
+  return (await clusters.list()).find((p) => p.open)!;
+}
+
 function rowOf(p: ProfileRow, { server }: KubeConfig): readonly string[] {
   const nodes = String(p.controlPlanes + p.workers);
   const mark = p.open ? '*' : '';
-  const status = p.open ? 'OK' : 'Paused';
+  const status = isStopped(p) ? 'Stopped' : p.open ? 'OK' : 'Paused';
   const ip = new URL(server).hostname;
   return [p.name, 'browser', 'containerd', ip, 'v1.36.3', status, nodes, mark, mark];
 }
@@ -86,6 +98,40 @@ const profile: Verb = async ({ args }, env) => {
   return 0;
 };
 
+/** Powers on the machines that are off. Returns whether the API server is ready in time. */
+async function powerOn(env: ProfileEnv): Promise<boolean> {
+  const { name, poweredOff } = await openProfile(env);
+  if (poweredOff === 0) return true;
+  env.out(`🔄  Restarting existing machines for "${name}" ...\n`);
+  const fault = { kind: 'start', target: ALL_MACHINES } as const;
+  await env.clusters.order({ ask: 'command', command: { do: 'fault', fault } });
+  for (let second = 0; second < START_SECONDS; second++) {
+    await env.transport.sleep(SECOND, env.signal);
+    const { code } = await env.transport.request({ method: 'GET', path: '/readyz' }, env.signal);
+    if (code === 200) return true;
+  }
+  return false;
+}
+
+const stop: Verb = async (_, env) => {
+  const open = await openProfile(env);
+  const running = open.controlPlanes + open.workers - open.poweredOff;
+  if (running > 0) {
+    const fault = { kind: 'stop', target: ALL_MACHINES, how: 'power' } as const;
+    await env.clusters.order({ ask: 'command', command: { do: 'fault', fault } });
+  }
+  env.out(`🛑  ${running} ${running === 1 ? 'node' : 'nodes'} stopped.\n`);
+  return 0;
+};
+
+/** Reports a stopped cluster, which has no API. The exit code has a bit each for host, kubelet and API server. */
+const status: Verb = async (line, env) => {
+  const open = await openProfile(env);
+  if (!isStopped(open)) return CLUSTER_VERBS['status']!(line, env);
+  env.out(`${open.name}\nhost: Stopped\nkubelet: Stopped\napiserver: Stopped\n\n`);
+  return 7;
+};
+
 /** Reduced: a control-plane node runs no Pods of users, so there is at least one worker. */
 const start: Verb = async ({ flags }, env) => {
   const all = await env.clusters.list();
@@ -98,6 +144,10 @@ const start: Verb = async ({ flags }, env) => {
   const workers = nodes - controlPlanes;
   if (all.some((p) => p.name === name)) {
     if (name !== open) await env.clusters.open(name);
+    if (!(await powerOn(env))) {
+      env.err(`❌  The API server is not ready after ${START_SECONDS}s\n`);
+      return 1;
+    }
   } else if (workers < (controlPlanes === 1 ? 1 : 3)) {
     env.err(
       `not modelled: ${nodes} nodes, of which ${controlPlanes} for the control plane: it runs no Pods of users\n`,
@@ -113,7 +163,7 @@ const start: Verb = async ({ flags }, env) => {
   return 0;
 };
 
-/** Deletes a profile. Refuses to delete the last one, since the page always needs a cluster. */
+/** Deletes a profile. The last one gets an empty cluster, since the page always needs one. */
 const remove: Verb = async ({ flags }, env) => {
   const all = await env.clusters.list();
   const open = all.find((p) => p.open)!.name;
@@ -123,17 +173,18 @@ const remove: Verb = async ({ flags }, env) => {
     env.err(`🤷  The "${name}" cluster does not exist\n`);
     return 1;
   }
-  if (others.length === 0) {
-    env.err('not modelled: a page without a cluster\n');
-    return 1;
+  if (others.length === 0) await env.clusters.renew(name);
+  else {
+    if (name === open) await env.clusters.open(others[0]!.name);
+    await env.clusters.remove(name);
   }
-  if (name === open) await env.clusters.open(others[0]!.name);
-  await env.clusters.remove(name);
   env.out(`💀  Removed all traces of the "${name}" cluster.\n`);
+  if (others.length === 0)
+    env.out('👉  A new, empty cluster has replaced it: one is always open.\n');
   return 0;
 };
 
-const VERBS: Readonly<Record<string, Verb>> = { profile, start, delete: remove };
+const VERBS: Readonly<Record<string, Verb>> = { profile, start, stop, status, delete: remove };
 
 /** Runs `minikube` and returns the exit code. Models: minikube cmd/minikube/cmd */
 export async function minikube(

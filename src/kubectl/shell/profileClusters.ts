@@ -6,6 +6,7 @@ export interface ProfileHost {
   readonly order: SendOrder;
   /** Is called after another profile was opened. */
   readonly onOpen: (name: string) => void;
+  /** Is called after the cluster of a profile was deleted. */
   readonly onRemove: (name: string) => void;
 }
 
@@ -28,6 +29,13 @@ export function profileClusters({ order, onOpen, onRemove }: ProfileHost): Clust
       for (let i = from.workers.length; i < workers; i++) {
         await order({ ask: 'command', command: { do: 'addWorker' } });
       }
+    },
+    async renew(name) {
+      const { config } = await order({ ask: 'input' });
+      const empty = config.preset ? scenarioConfig('default', config.seed) : config;
+      await order({ ask: 'renewProfile', config: empty });
+      onOpen(name);
+      onRemove(name);
     },
     async remove(name) {
       await order({ ask: 'deleteProfile', name });
