@@ -475,6 +475,8 @@ function callOf(containerID: string, c: AnyContainer, probe: Probe): CriCall {
     return { call: 'exec', id, command: expandStatic(probe.exec.command, c), timeoutUs };
   const target = probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port;
   const port = portOf(c, target) ?? 0;
+  if (probe.grpc)
+    return { call: 'connect', id, port, timeoutUs, grpcService: probe.grpc.service ?? '' };
   const host = probe.tcpSocket?.host;
   if (!probe.httpGet) return { call: 'connect', id, port, timeoutUs, ...(host && { host }) };
   return { call: 'connect', id, port, timeoutUs, ...requestOf(probe.httpGet) };

@@ -1,5 +1,6 @@
 import type { Taint } from '../api/core/node/fields.ts';
 import type { NodeSelectorTerm, Pod } from '../api/core/pod/fields.ts';
+import { dottedSysctl, SAFE_SYSCTLS } from '../api/core/pod/safeSysctls.ts';
 import { untoleratedTaint } from '../api/core/pod/tolerates.ts';
 import { milliValue, quantityValue } from '../api/quantity.ts';
 import { containersOf, initContainersOf, isSidecar, isTerminalPhase } from './podSpec.ts';
@@ -48,6 +49,14 @@ function otherSystem({ metadata, spec }: Pod): Rejection | undefined {
   if ((spec?.os?.name ?? 'linux') === 'linux') return undefined;
   const message = "Failed to admit pod as the OS field doesn't match node OS";
   return { reason: 'PodOSNotSupported', message };
+}
+
+/** No unsafe sysctl is allowed. Models: pkg/kubelet/sysctl/allowlist.go */
+function unsafeSysctl({ spec }: Pod): Rejection | undefined {
+  const names = spec?.securityContext?.sysctls?.map((s) => dottedSysctl(s.name ?? ''));
+  const name = names?.find((n) => !Object.hasOwn(SAFE_SYSCTLS, n));
+  if (name === undefined) return undefined;
+  return { reason: 'SysctlForbidden', message: `forbidden sysctl: "${name}" not allowlisted` };
 }
 
 function failedPredicate(reason: string, text: string): Rejection {
@@ -129,7 +138,7 @@ export interface OwnNode {
  */
 export function rejectionOf(pod: Pod, there: readonly Pod[], node: OwnNode): Rejection | undefined {
   const others = there.filter((p) => active(p) && p.metadata?.uid !== pod.metadata?.uid);
-  const lacks = otherSystem(pod) ?? lacking(pod, others, node.allocatable);
+  const lacks = unsafeSysctl(pod) ?? otherSystem(pod) ?? lacking(pod, others, node.allocatable);
   if (lacks) return lacks;
   if (!selects(pod, node.name, node.labels)) {
     return failedPredicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");

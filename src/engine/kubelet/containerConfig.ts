@@ -77,6 +77,7 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
   if (typeof user === 'string') return user;
   const workingDir = c.workingDir || image.workingDir;
   const pidsOf = pod.spec?.shareProcessNamespace ? '' : c.targetContainerName || undefined;
+  const sysctls = pod.spec?.securityContext?.sysctls;
   const spec: NewContainer = {
     podUid: pod.metadata!.uid!,
     name: c.name ?? '',
@@ -94,6 +95,7 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     ...(c.stdinOnce && { inputOnce: true }),
     ...(c.tty && { tty: true }),
     ...(c.securityContext && { security: c.securityContext }),
+    ...(sysctls && { sysctls }),
     ...(isTask(c, pod) && { isTask: true }),
     ...(pidsOf !== undefined && { pidsOf }),
     ports: declaredPorts(c),

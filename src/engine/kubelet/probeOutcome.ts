@@ -37,6 +37,12 @@ type Answer = Omit<CriAnswer, 'data'>;
 
 /** Models: pkg/probe/tcp, pkg/probe/grpc */
 function openOutcome(probe: Probe, c: Container, podIP: Text, a: Answer): ProbeOutcome {
+  if (a.health === 'NOT_SERVING')
+    return failure('service unhealthy (responded with "NOT_SERVING")');
+  if (a.health === 'NotFound')
+    return failure(
+      'error: health rpc probe failed: rpc error: code = NotFound desc = unknown service',
+    );
   if (a.error === undefined) return SUCCESS;
   const address = addressOf(probe, c, podIP());
   if (!probe.grpc) return failure(dialError(address, a.error));

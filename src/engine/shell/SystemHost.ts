@@ -41,6 +41,8 @@ export interface SystemHost {
   readonly busybox: boolean;
   /** `sh` is bash, as on Red Hat's systems. */
   readonly shIsBash?: boolean;
+  /** `/proc/sys` is writable. */
+  readonly privileged?: boolean;
   /** Time is virtual, so processes that compute without end are slowed down. */
   readonly virtualTime: boolean;
   /** Returns µs since 1970. */

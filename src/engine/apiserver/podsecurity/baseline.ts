@@ -1,3 +1,4 @@
+import { SAFE_SYSCTLS } from '../../api/core/pod/safeSysctls.ts';
 import type { Container, LifecycleHandler, Probe } from '../../api/core/pod/containerFields.ts';
 import type { PodSecurityContext, PodSpec } from '../../api/core/pod/fields.ts';
 import type { Check, Violation } from './Check.ts';
@@ -14,22 +15,6 @@ const SELINUX_TYPES = ['', 'container_t', 'container_init_t', 'container_kvm_t']
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
-
-/** Safe sysctls, each with the minor version since which it is allowed. */
-const SYSCTLS: Readonly<Record<string, number>> = {
-  'kernel.shm_rmid_forced': 0,
-  'net.ipv4.ip_local_port_range': 0,
-  'net.ipv4.tcp_syncookies': 0,
-  'net.ipv4.ping_group_range': 0,
-  'net.ipv4.ip_unprivileged_port_start': 0,
-  'net.ipv4.ip_local_reserved_ports': 27,
-  'net.ipv4.tcp_keepalive_time': 29,
-  'net.ipv4.tcp_fin_timeout': 29,
-  'net.ipv4.tcp_keepalive_intvl': 29,
-  'net.ipv4.tcp_keepalive_probes': 29,
-  'net.ipv4.tcp_rmem': 32,
-  'net.ipv4.tcp_wmem': 32,
-};
 
 /** Whether a type of profile is one that the runtime or the node chose. */
 export function isSafeProfile(type: string | undefined): boolean {
@@ -254,7 +239,7 @@ const SYSCTLS_CHECK: Check = {
   run(spec, _, minor) {
     const bad = (spec.securityContext?.sysctls ?? [])
       .map((s) => s.name ?? '')
-      .filter((n) => !(minor >= (SYSCTLS[n] ?? Infinity)));
+      .filter((n) => !(minor >= (SAFE_SYSCTLS[n] ?? Infinity)));
     if (bad.length === 0) return undefined;
     return { reason: 'forbidden sysctls', detail: bad.join(', ') };
   },

@@ -2,7 +2,7 @@ import type { ApiRequest, ApiResponse } from '../../apiserver/Request.ts';
 import type { HttpRequestLine, HttpResponse } from '../../network/sockets/PodServers.ts';
 import type { FileSystem } from '../../shell/FileSystem.ts';
 import type { Image, Socket } from '../images/Image.ts';
-import type { NewContainer } from '../runtime/Cri.ts';
+import type { GrpcHealth, NewContainer } from '../runtime/Cri.ts';
 
 /** A running program of an image. Plain immutable data. */
 export interface Server<Config = unknown> {
@@ -106,6 +106,12 @@ export interface Reply extends Written {
 export interface Model<Config = unknown> {
   start(command: Command, host: ProgramHost): Start;
   respond?(request: ServerRequest, server: Server<Config>, host: ProgramHost): Reply;
+  /** Answers a gRPC probe. Is undefined, or returns undefined, where the port does not speak gRPC. */
+  grpcHealth?(
+    check: { readonly port: number; readonly service: string },
+    server: Server<Config>,
+    host: ProgramHost,
+  ): GrpcHealth | undefined;
   /** Is called before the container gets SIGTERM. */
   onStop?(server: Server<Config>, host: ProgramHost): void;
   /** Returns a further `apiRequest`, or the container's `exit`. */

@@ -1,5 +1,6 @@
 import { rfc3339Micro } from '../../sim/rfc3339.ts';
 import { SECOND } from '../../sim/time.ts';
+import { agnhostGrpc } from './agnhostGrpc.ts';
 import {
   bind,
   failure,
@@ -25,7 +26,6 @@ const SERVERS = new Map<string, readonly [flag: string, port: string]>([
   ['test-webserver', ['port', '80']],
   ['webhook', ['port', '443']],
   ['liveness', ['port', '8080']],
-  ['grpc-health-checking', ['port', '5000']],
 ]);
 
 function netexec(request: ServerRequest, host: ProgramHost, uptimeUs: number): Reply {
@@ -85,11 +85,13 @@ function mounttest(argv: readonly string[], host: ProgramHost): Start {
 
 /** Kubernetes' test image; its config is the sub-command. Models: test/images/agnhost */
 export const agnhost: Model<string> = {
-  start({ argv }, host) {
+  start(line, host) {
+    const { argv } = line;
     const [, command = 'help', ...args] = argv;
     if (command === 'pause') return { stdout: 'Paused\n', onTerm: GO_DEFAULT };
     if (command === 'entrypoint-tester') return { stdout: `[${argv.join(' ')}]\n`, exit: 0 };
     if (command === 'mounttest') return mounttest(args, host);
+    if (command === 'grpc-health-checking') return agnhostGrpc.start({ ...line, argv: args }, host);
     const [flag, usual] = SERVERS.get(command) ?? [];
     if (flag === undefined) return unmodelled(`agnhost ${command}`);
     const port = flagOf(args, flag) ?? usual;
@@ -114,7 +116,6 @@ export const agnhost: Model<string> = {
     if (command === 'webhook')
       return request.path === '/readyz' ? text('ok') : text('not modelled: admission\n', 501);
     if (command === 'serve-hostname') return text(host.hostname);
-    if (command === 'grpc-health-checking') return text('', 0);
     if (command === 'test-webserver') {
       const file = filesOf(host).find(splitTarget(request.path)[0]);
       return file ? text(file.text) : text('404 page not found\n', 404);
@@ -122,4 +123,6 @@ export const agnhost: Model<string> = {
     const stderr = klogLine(host.now, 'log.go:245', `GET ${request.path}`);
     return { ...netexec(request, host, uptimeUs), stderr };
   },
+  // Only in stored state: a new health server has the model `agnhostGrpc`.
+  grpcHealth: (_, { config }) => (config === 'grpc-health-checking' ? 'SERVING' : undefined),
 };

@@ -1,5 +1,6 @@
 import { ADDON_MODELS } from './addons.ts';
 import { agnhost } from './agnhost.ts';
+import { agnhostGrpc } from './agnhostGrpc.ts';
 import { memcached, mysqld, postgres } from './databases.ts';
 import { guestbook } from './guestbook.ts';
 import { helloWorld, interpreter, perl, python } from './interpreters.ts';
@@ -25,6 +26,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   memcached,
   registry: registryServer,
   agnhost,
+  'agnhost-grpc': agnhostGrpc,
   'gb-frontend': guestbook,
   nc: netcat,
   hello: helloWorld,

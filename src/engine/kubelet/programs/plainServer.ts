@@ -44,6 +44,7 @@ export const plainServer: Model = {
     const body = `${spec.image} in Pod ${hostname}. Its pages are not modelled.\n`;
     return { ...text(body), cacheable: true };
   },
+  grpcHealth: () => 'SERVING',
 };
 
 /** A client that probes and hooks use to check the container's server: `nodetool status`. */

@@ -53,4 +53,5 @@ export const standIn: Model = {
     stdout: `${request.from} "${requestLine(request)}" 200\n`,
     cacheable: true,
   }),
+  grpcHealth: () => 'SERVING',
 };

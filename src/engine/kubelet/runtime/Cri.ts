@@ -37,6 +37,8 @@ export interface NewContainer {
   readonly inputOnce?: true;
   readonly tty?: true;
   readonly security?: Container['securityContext'];
+  /** The Pod's kernel parameters. */
+  readonly sysctls?: readonly { readonly name?: string; readonly value?: string }[];
   readonly terminationMessagePath: string;
   readonly logAsMessage: boolean;
   readonly annotations: Annotations;
@@ -97,6 +99,8 @@ export type CriCall =
       /** Path of an HTTP request. Is undefined for a plain connection. */
       readonly path?: string;
       readonly headers?: Readonly<Record<string, string>>;
+      /** The service whose health is requested by gRPC; '' for the whole server. */
+      readonly grpcService?: string;
       readonly timeoutUs: number;
     }
   | {
@@ -128,7 +132,12 @@ export interface CriAnswer<D = unknown> {
   readonly streams?: SessionOutput;
   /** Is set for `connect`: the HTTP status, or 0 for a plain connection. */
   readonly status?: number;
+  /** Is set for `connect` with `grpcService`. */
+  readonly health?: GrpcHealth;
 }
+
+/** The result of `grpc.health.v1.Health/Check`: a status, or the error for an unknown service. */
+export type GrpcHealth = 'SERVING' | 'NOT_SERVING' | 'NotFound';
 
 /** `containerd.project`: the kubelet rewrites the files of a volume in a container. */
 export interface Projection {

@@ -7,7 +7,7 @@ import { PLAIN_HTTP } from '../../network/sockets/PodServers.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import { imageCode } from '../imageCode.ts';
-import type { Reply, ServerRequest, Upstream } from '../programs/Program.ts';
+import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from '../programs/Program.ts';
 import { beginRequest } from './beginRequest.ts';
 import { writtenLines } from './containerLog.ts';
 import type { CriAnswer, CriAsked, CriCall } from './Cri.ts';
@@ -24,7 +24,7 @@ type Connect = Extract<CriCall, { call: 'connect' }>;
 
 /** The result of the kubelet's connection to a container, and its duration in µs. */
 export interface Reached {
-  readonly answer: Pick<CriAnswer, 'status' | 'error'>;
+  readonly answer: Pick<CriAnswer, 'status' | 'error' | 'health'>;
   readonly delayUs: number;
   /** Is true when further probes get the same result and change nothing until `inputs` change. */
   readonly repeats?: boolean;
@@ -45,6 +45,11 @@ const CLOSED: HttpResponse = { status: 0, server: '', body: '' };
 
 /** nginx's proxy_connect_timeout and proxy_read_timeout. */
 const UPSTREAM_US = 60 * SECOND;
+
+/** Returns the model of a server; undefined for the cluster's own programs. */
+function modelOf(name: string, { image }: ProgramHost): Model | undefined {
+  return isSystemImage(image) ? undefined : imageCode().modelNamed(name);
+}
 
 /** Returns what Go's HTTP client makes of a reply. */
 function reachedBy({ response = CLOSED, delayUs = 0 }: Reply, timeoutUs: number): Reached {
@@ -117,6 +122,7 @@ export class Listeners implements PodServers {
     if (this.#leavesPod(call)) return undefined;
     const bound = this.#probed(call);
     if (!bound) return REFUSED;
+    if (call.grpcService !== undefined) return this.#checkHealth(bound, call, call.grpcService);
     if (call.path === undefined) return OPEN;
     const reply = this.#reply(bound, this.#probeRequest(call));
     if (reply.upstream) return undefined;
@@ -162,6 +168,21 @@ export class Listeners implements PodServers {
       sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', { ...client, response });
     } else if (upstream === 'timeout') this.#runtime.answer(client, { error: 'timeout' });
     else this.#answer(client, reachedBy(reply, 0));
+  }
+
+  /** A gRPC client repeats its handshake with any other server until the timeout. */
+  #checkHealth(
+    { container, server }: Bound,
+    { port, timeoutUs }: Connect,
+    service: string,
+  ): Reached {
+    const host = this.#programs.hostOf(container);
+    const model = modelOf(server.model, host);
+    if (!model) return OPEN;
+    const health = model.grpcHealth?.({ port, service }, server, host);
+    return health
+      ? { answer: { status: 0, health }, delayUs: 0 }
+      : { answer: { error: 'timeout' }, delayUs: timeoutUs };
   }
 
   #answer(asked: CriAsked, { answer, delayUs }: Reached): void {
@@ -219,7 +240,7 @@ export class Listeners implements PodServers {
 
   #reply({ container, server }: Bound, request: ServerRequest): Reply {
     const host = this.#programs.hostOf(container);
-    const model = isSystemImage(host.image) ? undefined : imageCode().modelNamed(server.model);
+    const model = modelOf(server.model, host);
     const page = !model && daemonPage(this.#actor, server.model, request.path);
     if (page) return { response: page };
     const reply = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };

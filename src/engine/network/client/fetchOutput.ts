@@ -8,7 +8,7 @@ import type { Finding } from './NetTask.ts';
 import { reasonPhrase } from '../sockets/reasonPhrase.ts';
 
 /** Formats a status: `404 Not Found`. */
-function statusText({ status, server }: HttpResponse): string {
+export function statusText({ status, server }: HttpResponse): string {
   return `${status} ${reasonPhrase(status, server)}`.trimEnd();
 }
 

@@ -28,7 +28,8 @@ const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|
   e|referer= retry= retry-delay= retry-connrefused retry-all-errors k|insecure cacert= N|no-buffer
   no-progress-meter no-keepalive http1.1 g|globoff`;
 
-const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
+/** The options that both kinds of wget have. */
+export const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
   header= U|user-agent= post-data= post-file= t|tries= no-check-certificate no-verbose no-cache o=`;
 
 /** The Service `kubernetes`. Only the API server has HTTPS. */
@@ -156,16 +157,12 @@ function curl(args: readonly string[], read: ReadFile): FetchCommand {
   return { requests, followsRedirects: o.has('L'), retry };
 }
 
-/** BusyBox's wget, which accepts `--tries` and never retries. */
-function wget(args: readonly string[], read: ReadFile): FetchCommand {
-  const o = parseOptions(
-    args.filter((arg) => arg !== '-nv'),
-    WGET_OPTIONS,
-  );
+/** Returns the requests of a command line of BusyBox's or GNU's wget. */
+export function wgetRequests(o: Options, read: ReadFile): readonly HttpRequest[] {
   if ((o.value('o') ?? '-') !== '-') throw new NotModelled('a log file; redirect standard error');
   const body = o.value('post-data') ?? o.values('post-file').map(read)[0];
   const agent = o.values('U').map((value) => `User-Agent: ${value}`);
-  const requests = o.operands.map((text): HttpRequest => {
+  return o.operands.map((text): HttpRequest => {
     const url = parseUrl('wget', text);
     const file = o.value('O') ?? [...o.values('P'), fileNameOf(url)].join('/');
     return {
@@ -190,6 +187,15 @@ function wget(args: readonly string[], read: ReadFile): FetchCommand {
       maxTimeUs: secondsOption(o, 'T'),
     };
   });
+}
+
+/** BusyBox's wget, which accepts `--tries` and never retries. */
+function wget(args: readonly string[], read: ReadFile): FetchCommand {
+  const o = parseOptions(
+    args.filter((arg) => arg !== '-nv'),
+    WGET_OPTIONS,
+  );
+  const requests = wgetRequests(o, read);
   if (requests.length === 0) throw new ToolError('missing URL');
   return { requests, followsRedirects: true };
 }

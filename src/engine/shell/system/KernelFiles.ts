@@ -123,8 +123,10 @@ export class KernelFiles implements FileSystem {
   }
 
   mounts(): readonly Mount[] {
-    const own = this.#table.host.fs.mounts();
-    return own.toSpliced(1, 0, ...MOUNTS.filter((m) => !own.some((o) => o.path === m.path)));
+    const { fs, privileged } = this.#table.host;
+    const own = fs.mounts();
+    const usual = privileged ? MOUNTS.filter((m) => m.path !== '/proc/sys') : MOUNTS;
+    return own.toSpliced(1, 0, ...usual.filter((m) => !own.some((o) => o.path === m.path)));
   }
 
   /** Resolves a path below `/proc/PID/root`. */

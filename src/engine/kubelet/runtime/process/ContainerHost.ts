@@ -25,6 +25,7 @@ import { pidNamespaceOf } from './pidNamespace.ts';
 import { fileNode } from '../../../shell/fileNodes.ts';
 import type { MachineResources } from './machineSize.ts';
 import { sizeFiles } from './machineSize.ts';
+import { sysctlFiles } from './sysctl.ts';
 
 /** The parts of the runtime that a container's processes use. */
 export interface ProcessRuntime {
@@ -91,6 +92,10 @@ export class ContainerHost implements SystemHost, Container {
     return ['rhel', 'unknown'].includes(this.facts.image.base);
   }
 
+  get privileged(): boolean {
+    return this.facts.spec.security?.privileged === true;
+  }
+
   now(): number {
     return this.#parts.actor.now;
   }
@@ -117,6 +122,7 @@ export class ContainerHost implements SystemHost, Container {
       }),
       ...runtime.cgroups.usageFiles(this.#id),
       ...sizeFiles(runtime.cgroups),
+      ...sysctlFiles(this.facts.spec),
       '/proc/self/status': privilegeLines(this.facts.spec),
     };
   }

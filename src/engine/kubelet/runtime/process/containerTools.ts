@@ -15,6 +15,7 @@ import { ifconfig, ip, netstat } from './interfaceTools.ts';
 import { packageManager } from './packageManager.ts';
 import { MAIN_PROCESS, mainProcess, programTool } from './programTool.ts';
 import { stress } from './stress.ts';
+import { sysctl } from './sysctl.ts';
 import { addGroup, addUser } from './accountTools.ts';
 import { free } from './machineSize.ts';
 import { kubectlTool } from './kubectl/kubectlTool.ts';
@@ -55,7 +56,16 @@ const FACTORIES = new Map<string, ToolFactory>([
   ...['apt', 'apt-get', 'apk', 'yum', 'dnf', 'microdnf'].map(
     (name) => [name, packageManager] as const,
   ),
-  ...Object.entries({ fortio, nslookup, ip, ifconfig, netstat, ss: netstat, kubectl: kubectlTool }),
+  ...Object.entries({
+    fortio,
+    nslookup,
+    ip,
+    ifconfig,
+    netstat,
+    ss: netstat,
+    sysctl,
+    kubectl: kubectlTool,
+  }),
   ...Object.entries({
     busybox,
     free,

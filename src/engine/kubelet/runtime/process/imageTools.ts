@@ -47,7 +47,7 @@ const OF_BASES = new Map<string, readonly Image['base'][]>([
 
 /** Programs that real images have and that are not modelled. */
 export const UNMODELLED_TOOLS =
-  names(`service uptime sysctl vmstat route arp traceroute vi vim nano strings unzip crond crontab lsof pstree
+  names(`service uptime vmstat route arp traceroute vi vim nano strings unzip crond crontab lsof pstree
   time usermod tcpdump iperf iperf3 nmap iptables socat rpm dpkg apt-cache lscpu lsblk findmnt git openssl htop
   ${UNMODELLED_PROGRAMS.join(' ')}`);
 

@@ -35,7 +35,8 @@ export function printOutput(c: ToolContext, output: ClientOutput): number {
   return exit;
 }
 
-function redirected(request: HttpRequest, { response }: Finding): HttpRequest | undefined {
+/** Returns the request that follows a redirect; undefined for other responses. */
+export function redirected(request: HttpRequest, { response }: Finding): HttpRequest | undefined {
   const location = response?.headers?.['Location'];
   if (!response || !location || Math.floor(response.status / 100) !== 3) return undefined;
   const { body: _body, ...withoutBody } = request;
@@ -55,7 +56,7 @@ function redirected(request: HttpRequest, { response }: Finding): HttpRequest | 
   return { ...next, path: directory + location };
 }
 
-/** Returns `curl` and `wget`. */
+/** Returns `curl` and BusyBox's `wget`. */
 export function fetchTool(net: NetAccess): Tool<Fetching> {
   return (c) => {
     c.state ??= {

@@ -1,5 +1,6 @@
 import type { Tool } from '../../../shell/Tool.ts';
 import { fetchTool } from './fetchTool.ts';
+import { gnuWget } from './gnuWget.ts';
 import { getent, hostTool, lookupTool } from './lookupTools.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { netcat, tcpDevice } from './netcat.ts';
@@ -7,11 +8,16 @@ import { ping } from './ping.ts';
 import { redisCli } from './redisCli.ts';
 import { sqlClient } from './sqlClients.ts';
 
+function wget(net: NetAccess): Tool {
+  const [busybox, gnu]: readonly [Tool, Tool] = [fetchTool(net), gnuWget(net)];
+  return (c) => (c.busybox ? busybox(c) : gnu(c));
+}
+
 /** The tools that use the network, by name. */
 export const NET_TOOLS: ReadonlyMap<string, (net: NetAccess) => Tool> = new Map(
   Object.entries<(net: NetAccess) => Tool>({
     curl: fetchTool,
-    wget: fetchTool,
+    wget,
     dig: (net) => lookupTool(net, 'dig'),
     nslookup: (net) => lookupTool(net, 'nslookup'),
     host: hostTool,
