@@ -1,6 +1,6 @@
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { KubectlError, StatusError } from './errors.ts';
+import { ConnectionError, StatusError } from './errors.ts';
 import type { StatusBody } from './errors.ts';
 import { pathOf } from '../../engine/api/pathOf.ts';
 import type { KubeRequest, KubeResponse, KubeWatchEvent, Transport } from './Transport.ts';
@@ -158,7 +158,7 @@ const JSON_TYPE = { 'content-type': 'application/json', accept: 'application/jso
 /** Converts a failed response into an error. Models: client-go rest transformResponse */
 export function failureOf(answer: KubeResponse): Error {
   if (answer.code === 0) {
-    return new KubectlError(
+    return new ConnectionError(
       `The connection to the server ${SERVER} was refused - did you specify the right host or port?`,
     );
   }

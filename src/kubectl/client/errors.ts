@@ -33,6 +33,9 @@ export class StatusError extends Error {
 /** An error from kubectl itself. The message is printed after `error: `. */
 export class KubectlError extends Error {}
 
+/** A refused connection. The message is printed without `error: `. */
+export class ConnectionError extends KubectlError {}
+
 /** An unknown resource type. kubectl refreshes discovery and retries. */
 export class UnknownTypeError extends KubectlError {}
 
@@ -125,6 +128,7 @@ export function shortened(text: string): string {
 }
 
 function standardText(e: unknown): string | undefined {
+  if (e instanceof ConnectionError) return e.message;
   if (!(e instanceof StatusError)) return undefined;
   const { reason = '' } = e.status;
   if (reason === 'Unauthorized') {
