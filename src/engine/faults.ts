@@ -1,5 +1,5 @@
 import type { Fault } from './api/ClusterCommand.ts';
-import type { MachineConfig } from './api/ClusterConfig.ts';
+import type { ClusterConfig, MachineConfig } from './api/ClusterConfig.ts';
 import type { Pod } from './api/core/pod/fields.ts';
 import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { runsInContainer } from './kubelet/runtime/daemons.ts';
@@ -15,6 +15,7 @@ const KILLED = 137;
 
 /** The parts of a cluster that faults use. */
 interface Faulty {
+  readonly config: Pick<ClusterConfig, 'preset'>;
   readonly sim: Simulation;
   readonly apiServers: readonly ApiServerActor[];
   readonly runtimes: readonly ContainerdActor[];
@@ -56,6 +57,8 @@ export function faultError(c: Faulty, f: Fault): string | undefined {
     case 'stop':
     case 'start':
     case 'restart':
+      if (f.target === ALL_MACHINES && f.kind !== 'start' && c.config.preset)
+        return 'not modelled: stopping all machines of a large cluster; stop a zone instead';
       return targets(c, f.target).length > 0 ? undefined : `no machine or process ${f.target}`;
     case 'kill-container':
       return runningContainer(c, f.target, f.container)

@@ -290,5 +290,8 @@ describe('a preset', () => {
     expect(() => openPreset(configOf({ ...largest, nodes: 5001 }))).toThrow('from 1 to 5000');
     expect(() => openPreset(configOf({ ...PRESET, pods: 400 }))).toThrow('from 1 to 324');
     expect(c.refusal({ do: 'proxyMode', mode: 'userspace' })).toContain('not modelled');
+    expect(c.refusal({ do: 'fault', fault: { kind: 'stop', target: '*' } })).toContain(
+      'stop a zone',
+    );
   });
 });
