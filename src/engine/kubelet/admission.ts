@@ -51,7 +51,7 @@ function otherSystem({ metadata, spec }: Pod): Rejection | undefined {
   return { reason: 'PodOSNotSupported', message };
 }
 
-/** No unsafe sysctl is allowed. Models: pkg/kubelet/sysctl/allowlist.go */
+/** Rejects a Pod with a sysctl that is not safe. Models: pkg/kubelet/sysctl/allowlist.go */
 function unsafeSysctl({ spec }: Pod): Rejection | undefined {
   const names = spec?.securityContext?.sysctls?.map((s) => dottedSysctl(s.name ?? ''));
   const name = names?.find((n) => !Object.hasOwn(SAFE_SYSCTLS, n));

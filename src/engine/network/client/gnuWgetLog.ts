@@ -19,7 +19,7 @@ export const logTime = (us: number): string => formatTime('%Y-%m-%d %H:%M:%S', u
 
 /** Returns a request's URL. */
 export const urlOf = (r: HttpRequest): string =>
-  `http${r.tls ? 's' : ''}://${authority({ ...r, namesPort: false })}${r.path}`;
+  `http${r.tls ? 's' : ''}://${authority(r)}${r.path}`;
 
 /** Returns whether an attempt ended before it had a connection. */
 export function isUnconnected({ outcome, connectedUs }: Finding): boolean {

@@ -1,9 +1,8 @@
+import { singleQuoted } from '../text/escapes.ts';
 import type { Tool } from '../Tool.ts';
 import { NotModelled, ToolError } from '../ToolError.ts';
 import { printLines } from './input.ts';
 import { parseOptions } from './options.ts';
-
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** The command line that is being sorted into options and operands. */
 class Scan {
@@ -83,7 +82,7 @@ export const getopt: Tool = (c) => {
   if (short.startsWith('-')) throw new NotModelled('an option string that begins with -');
   const isOldForm = !c.args[0]!.startsWith('-');
   c.spend(c.args.join().length);
-  const scan = new Scan(operands, isOldForm || o.has('u') ? (text) => text : quoted);
+  const scan = new Scan(operands, isOldForm || o.has('u') ? (text) => text : singleQuoted);
   const rest = scan.read(
     short,
     o.values('l').flatMap((list) => list.match(/[^,\s]+/g) ?? []),

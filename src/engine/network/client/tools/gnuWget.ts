@@ -51,11 +51,14 @@ interface Step {
   readonly log: (full: string, terse?: string) => void;
 }
 
+/** Returns a request as GNU's wget sends it: with its headers, and without the port 80 in `Host`. */
+function asGnu(r: HttpRequest): HttpRequest {
+  return { ...r, namesPort: false, headers: { ...HEADERS, ...r.headers } };
+}
+
 function begin({ c, o }: Step): Downloads {
   const requests = wgetRequests(o, (name) => readOperand(c, name)).map((r) => ({
-    ...r,
-    namesPort: false,
-    headers: { ...HEADERS, ...r.headers },
+    ...asGnu(r),
     ipv4Only: o.has('4'),
     connectTimeoutUs: secondsOption(o, 'connect-timeout') || r.connectTimeoutUs,
   }));
@@ -163,8 +166,7 @@ function conclude(step: Step, r: HttpRequest, f: Finding): number | Wait {
     log(text, text);
     return EXIT.server;
   }
-  const request = { ...next, namesPort: false, headers: { ...HEADERS, ...next.headers } };
-  c.state = { ...c.state!, requests: requests.with(0, request), redirects: redirects + 1 };
+  c.state = { ...c.state!, requests: requests.with(0, asGnu(next)), redirects: redirects + 1 };
   return { until: c.now };
 }
 

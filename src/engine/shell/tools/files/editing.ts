@@ -12,7 +12,7 @@ import { walk } from './walk.ts';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
 
-/** Returns the beginnings of a path that name nothing, shortest first. */
+/** Returns the directories of a path that do not exist, outermost first. */
 function missingDirectories(c: ToolContext, path: string): readonly string[] {
   const ends = [...path.matchAll(/[^/]+/g)].map((part) => part.index + part[0].length);
   c.spend(ends.length);
