@@ -7,7 +7,6 @@ import { libraryPlugin } from './src/tools/build/libraryPlugin.ts';
 import { licensePlugins } from './src/tools/build/licensePlugins.ts';
 import { previewPlugin } from './src/tools/build/previewPlugin.ts';
 import { standalonePlugin } from './src/tools/build/standalonePlugin.ts';
-import { deferPlugin, noDeferPlugin } from './src/tools/build/deferPlugin.ts';
 import { lateFilesPlugin } from './src/tools/lateFilesPlugin.ts';
 import { revisionPlugin } from './src/tools/revisionPlugin.ts';
 import { schemaPlugin } from './src/tools/reference/schemaPlugin.ts';
@@ -70,7 +69,6 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     lateFilesPlugin(),
     schemaPlugin(),
     revisionPlugin(),
-    noDeferPlugin(),
     mode === 'test' && bindImportsPlugin(),
     licenses.main,
     isSsrBuild ? [spreadPlugin(), libraryPlugin()] : [previewPlugin(), standalonePlugin()],
@@ -79,7 +77,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   ...(isSsrBuild ? { ssr: { noExternal: true as const } } : {}),
   worker: {
     format: 'es',
-    plugins: () => [deferPlugin(), licenses.worker()],
+    plugins: () => [licenses.worker()],
   },
   resolve: {
     // monaco-yaml's worker manager imports a path that Monaco no longer has.

@@ -1,5 +1,5 @@
 import type { Cluster } from '../engine/Cluster.ts';
-import { imageCode } from '../engine/kubelet/imageCode.ts';
+import { lookUpImage } from '../engine/kubelet/images/registry.ts';
 import { fullImageName, imageNameError } from '../engine/kubelet/images/imageName.ts';
 import type { ContainerView, ImageNote } from '../protocol/imageAnswers.ts';
 
@@ -9,7 +9,7 @@ export function imageNotes(cluster: Cluster, images: readonly string[]): readonl
   const built = docker.images.flatMap(({ tags, from }) => tags.filter((tag) => tag !== from));
   return images.flatMap((image) => {
     if (imageNameError(image) !== undefined || built.includes(fullImageName(image))) return [];
-    const { kind, ...more } = imageCode().lookUpImage(image);
+    const { kind, ...more } = lookUpImage(image);
     return kind === 'known' ? [] : [{ image, kind, ...more }];
   });
 }

@@ -1,8 +1,6 @@
-import loadDeferred from 'virtual:load-deferred';
 import { isKeepOrder } from '../protocol/keeping.ts';
 import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import { PROTOCOL_VERSION } from '../protocol/messages.ts';
-import { DeferredGate } from './DeferredGate.ts';
 import { Host } from './Host.ts';
 import { Visits } from './keep/Visits.ts';
 
@@ -40,8 +38,7 @@ function take(m: ToWorker): void {
   if (idle !== undefined && host.busy) wake();
 }
 
-const gate = new DeferredGate({ load: loadDeferred, deliver: take, post });
-self.onmessage = ({ data }: MessageEvent<ToWorker>) => gate.receive(data);
+self.onmessage = ({ data }: MessageEvent<ToWorker>) => take(data);
 
 function wake(): void {
   clearTimeout(idle);

@@ -11,7 +11,7 @@ import type { Reporter } from './Reporter.ts';
 import type { Containerd } from './runtime/Containerd.ts';
 import type { CriAnswer } from './runtime/Cri.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
-import { imageCode } from './imageCode.ts';
+import { hasCredentialsFor, pullError } from './images/registry.ts';
 import type { BuiltImage } from '../api/DockerCall.ts';
 
 /** A pull that waits or runs. */
@@ -111,7 +111,7 @@ export class ImageManager implements Part {
     }
     const policy = c.imagePullPolicy ?? 'IfNotPresent';
     const full = fullImageName(image);
-    const hasCredentials = dockerConfigs.some((text) => imageCode().hasCredentialsFor(image, text));
+    const hasCredentials = dockerConfigs.some((text) => hasCredentialsFor(image, text));
     const mayUse = hasCredentials || !this.state.restricted.has(full);
     const present = mayUse && this.#runtime().state.images.has(full);
     if (present && policy !== 'Always') {
@@ -193,7 +193,7 @@ export class ImageManager implements Part {
     const { pod, name, image } = pull;
     let failed: WaitingReason | undefined;
     if (a.error === undefined) {
-      if (pull.hasCredentials && imageCode().pullError(image, false)) {
+      if (pull.hasCredentials && pullError(image, false)) {
         this.state.restricted.set(fullImageName(image), true);
       }
       const size = this.#runtime().state.images.get(fullImageName(image)) ?? 0;

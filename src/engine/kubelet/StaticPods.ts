@@ -11,7 +11,7 @@ import type { StaticPod } from './MachineFacts.ts';
 import { imageId } from './images/imageName.ts';
 import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
 import { keyOfObject } from '../client/Informer.ts';
-import { imageCode } from './imageCode.ts';
+import { filePods } from './manifestFolder.ts';
 import type { Disk } from './runtime/files/Disk.ts';
 import { AREA } from './runtime/files/Disk.ts';
 import { isFileMirror, MIRROR, SOURCE } from '../api/core/pod/mirror.ts';
@@ -153,7 +153,7 @@ export class StaticPods implements Part {
 
   /** Creates the mirrors of the users' manifests, and deletes those of changed or removed ones. */
   #syncFiles(): void {
-    const wanted = imageCode().filePods(this.#disk(), this.#actor.machine);
+    const wanted = filePods(this.#disk(), this.#actor.machine);
     const isIdle = (p: Pod): boolean => !this.state.asked.has(p.metadata!.name!);
     for (const { pod, hash } of wanted) {
       if (isIdle(pod) && !this.#pods.get(keyOfObject(pod)) && !this.#isOwn(pod))

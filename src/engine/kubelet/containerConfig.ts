@@ -13,7 +13,7 @@ import type { Fetched } from './references.ts';
 import type { NewContainer } from './runtime/Cri.ts';
 import { containerMounts } from './volumes/containerMounts.ts';
 import type { BuiltImage } from '../api/DockerCall.ts';
-import { imageCode } from './imageCode.ts';
+import { builtFacts, onBaseImage } from './images/builtImage.ts';
 
 interface ConfigSources extends EnvironmentSources {
   readonly attempt: number;
@@ -71,7 +71,7 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
   if (typeof env === 'string') return env;
   const mounts = containerMounts(c, { pod, facts, fetched: volumes }, env, now);
   if (typeof mounts === 'string') return mounts;
-  const image = built ? imageCode().builtFacts(built) : imageOf(c.image ?? '');
+  const image = built ? builtFacts(built) : imageOf(c.image ?? '');
   if (typeof image === 'string') return image;
   const user = userFor(c, pod, image);
   if (typeof user === 'string') return user;
@@ -107,5 +107,5 @@ export function containerConfig(c: AnyContainer, sources: ConfigSources): NewCon
     ...(pod.spec?.resources?.limits && { podLimits: pod.spec.resources.limits }),
     ...(c.resources && { resources: c.resources as NonNullable<NewContainer['resources']> }),
   };
-  return built ? imageCode().onBaseImage(spec, built) : spec;
+  return built ? onBaseImage(spec, built) : spec;
 }

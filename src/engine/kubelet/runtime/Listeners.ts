@@ -6,7 +6,7 @@ import type { HttpResponse } from '../../network/sockets/PodServers.ts';
 import { PLAIN_HTTP } from '../../network/sockets/PodServers.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { MS, SECOND } from '../../sim/time.ts';
-import { imageCode } from '../imageCode.ts';
+import { modelNamed } from '../programs/models.ts';
 import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from '../programs/Program.ts';
 import { beginRequest } from './beginRequest.ts';
 import { writtenLines } from './containerLog.ts';
@@ -48,7 +48,7 @@ const UPSTREAM_US = 60 * SECOND;
 
 /** Returns the model of a server; undefined for the cluster's own programs. */
 function modelOf(name: string, { image }: ProgramHost): Model | undefined {
-  return isSystemImage(image) ? undefined : imageCode().modelNamed(name);
+  return isSystemImage(image) ? undefined : modelNamed(name);
 }
 
 /** Returns what Go's HTTP client makes of a reply. */

@@ -4,7 +4,9 @@ import type { Finished } from '../../network/client/NetClients.ts';
 import { baseName } from '../../shell/paths.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { MS } from '../../sim/time.ts';
-import { imageCode } from '../imageCode.ts';
+import { hasProgram, startProgram } from '../programs/startProgram.ts';
+import { standInNote } from '../programs/standIn.ts';
+import { modelNamed } from '../programs/models.ts';
 import type { Image, Socket } from '../images/Image.ts';
 import { imageOf } from '../images/imageOf.ts';
 import { SYSTEM_CATALOGUE } from '../images/systemImages.ts';
@@ -75,7 +77,7 @@ export class Programs {
   has(container: string, word: string): boolean {
     const host = this.hostOf(container);
     if (isSystemImage(host.image)) return baseName(word) === host.image.main;
-    return imageCode().hasProgram(word, host);
+    return hasProgram(word, host);
   }
 
   /** Starts a program. In an image outside of the catalogue this may be any name. */
@@ -84,7 +86,7 @@ export class Programs {
     const host = this.hostOf(container);
     const { server, replaces, resolves, apiRequest, ...launch } = isSystemImage(host.image)
       ? startSystemProgram(host.image)
-      : imageCode().startProgram(call, host);
+      : startProgram(call, host);
     if (replaces) {
       const { pid, startedAt } = replaces;
       this.replace(container, replaces, server && { ...server, pid, startedAt });
@@ -122,7 +124,7 @@ export class Programs {
   onContainerStart(container: string, spec: NewContainer): void {
     const { annotations, name, attempt, env } = spec;
     if (imageOf(spec.image).base === 'unknown') {
-      this.#runtime.write(container, { notModelled: imageCode().standInNote(spec) });
+      this.#runtime.write(container, { notModelled: standInNote(spec) });
     }
     if (this.#runtime.container(container)?.state !== 'running') return;
     if (fakeOf(annotations, 'run', name, attempt) !== undefined) {
@@ -140,7 +142,7 @@ export class Programs {
   onContainerStop(container: string): void {
     for (const server of this.serversOf(container)) {
       if (server.config === undefined) continue;
-      imageCode().modelNamed(server.model)?.onStop?.(server, this.hostOf(container));
+      modelNamed(server.model)?.onStop?.(server, this.hostOf(container));
     }
   }
 
@@ -160,7 +162,7 @@ export class Programs {
 
   /** Passes the API server's response to the program that waits for it. */
   onApiResponse({ response, data: { container, request } }: Answer<PodRequest>): void {
-    const model = imageCode().modelNamed(this.modelOf(container));
+    const model = modelNamed(this.modelOf(container));
     if (model?.onApiResponse) this.#continue(container, model.onApiResponse(response, request));
   }
 

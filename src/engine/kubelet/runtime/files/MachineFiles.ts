@@ -4,7 +4,7 @@ import type { FileNode, FileSystem } from '../../../shell/FileSystem.ts';
 import { isWithin } from '../../../shell/paths.ts';
 import type { Actor } from '../../../sim/Actor.ts';
 import type { PMap } from '../../../sim/PMap.ts';
-import { imageCode } from '../../imageCode.ts';
+import { ContainerFiles } from './ContainerFiles.ts';
 import type { NewContainer } from '../Cri.ts';
 import type { ContainerMount, ProjectedFiles } from './ContainerMount.ts';
 import { AREA, Disk } from './Disk.ts';
@@ -138,7 +138,7 @@ export class MachineFiles {
   #view(id: string): FileSystem {
     const spec = this.#options.specs.get(id)!;
     let view = this.#views.get(spec);
-    if (!view) this.#views.set(spec, (view = new (imageCode().ContainerFiles)(id, spec, this)));
+    if (!view) this.#views.set(spec, (view = new ContainerFiles(id, spec, this)));
     return view;
   }
 }
