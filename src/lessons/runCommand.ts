@@ -1,5 +1,5 @@
 import type { Transport } from '../kubectl/client/Transport.ts';
-import { Shell } from '../kubectl/shell/Shell.ts';
+import { Shell } from '../terminal/Shell.ts';
 
 /** Whether a command, step or request succeeded, and what it printed. */
 export interface Outcome {

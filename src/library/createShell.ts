@@ -1,11 +1,11 @@
 import type { KubeConfig } from '../kubectl/cli/Command.ts';
 import { durationText } from '../kubectl/cli/goDuration.ts';
-import type { ProfileHost } from '../kubectl/shell/profileClusters.ts';
-import { profileClusters } from '../kubectl/shell/profileClusters.ts';
-import type { ShellFiles } from '../kubectl/shell/HomeFiles.ts';
-import type { ShellIo } from '../kubectl/shell/Workstation.ts';
-import { pageConfig } from '../kubectl/shell/pageConfig.ts';
-import { Shell } from '../kubectl/shell/Shell.ts';
+import type { ProfileHost } from '../terminal/profileClusters.ts';
+import { profileClusters } from '../terminal/profileClusters.ts';
+import type { ShellFiles } from '../terminal/HomeFiles.ts';
+import type { ShellIo } from '../terminal/Workstation.ts';
+import { pageConfig } from '../terminal/pageConfig.ts';
+import { Shell } from '../terminal/Shell.ts';
 import type { Order } from '../protocol/orders.ts';
 import type { ProfileOrder } from '../protocol/profiles.ts';
 import type { Profiles } from '../worker/profiles.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ProfileSize } from '../../kubectl/shell/Clusters.ts';
+import type { ProfileSize } from '../../terminal/Clusters.ts';
 import { SCENARIOS } from '../../scenarios/scenarios.ts';
 
 const SIZES: readonly ProfileSize[] = SCENARIOS.map((s) => ({

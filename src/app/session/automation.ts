@@ -37,8 +37,8 @@ async function apply(yaml: string, options: { readonly wait?: boolean } = {}) {
 async function kubectl(line: string) {
   const [{ runLine }, { Shell }, { clusters, kubeconfig }] = await fetchLate(() =>
     Promise.all([
-      import('../../kubectl/shell/runLine.ts'),
-      import('../../kubectl/shell/Shell.ts'),
+      import('../../terminal/runLine.ts'),
+      import('../../terminal/Shell.ts'),
       import('./clusters.ts'),
     ]),
   );

@@ -1,7 +1,7 @@
 import type { KubeConfig } from '../../kubectl/cli/Command.ts';
-import type { Clusters } from '../../kubectl/shell/Clusters.ts';
-import { pageConfig } from '../../kubectl/shell/pageConfig.ts';
-import { profileClusters } from '../../kubectl/shell/profileClusters.ts';
+import type { Clusters } from '../../terminal/Clusters.ts';
+import { pageConfig } from '../../terminal/pageConfig.ts';
+import { profileClusters } from '../../terminal/profileClusters.ts';
 import { chooseNamespace, namespaceOf, useContextOf } from '../stores/contextStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { session } from './session.ts';

@@ -1,7 +1,7 @@
 import type { FormEvent, KeyboardEvent } from 'react';
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isOpen } from '../../kubectl/shell/isOpen.ts';
+import { isOpen } from '../../terminal/isOpen.ts';
 import type { Entry, TerminalSession } from './TerminalSession.ts';
 
 // oxlint-disable-next-line no-control-regex -- colours and cursor movements

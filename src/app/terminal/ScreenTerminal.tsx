@@ -3,7 +3,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal as Xterm } from '@xterm/xterm';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { UNICODE_WIDTHS } from '../../kubectl/shell/textWidth.ts';
+import { UNICODE_WIDTHS } from '../../terminal/textWidth.ts';
 import { ScreenView } from './ScreenView.ts';
 import type { TerminalSession } from './TerminalSession.ts';
 import { xtermTheme } from './xtermTheme.ts';

@@ -1,5 +1,5 @@
-import { keysOf, LineEditor } from '../../kubectl/shell/LineEditor.ts';
-import { textWidth } from '../../kubectl/shell/textWidth.ts';
+import { keysOf, LineEditor } from '../../terminal/LineEditor.ts';
+import { textWidth } from '../../terminal/textWidth.ts';
 import type { Change, TerminalSession } from './TerminalSession.ts';
 
 /** Where a view writes: xterm, or a recorder in tests. */

@@ -1,6 +1,6 @@
-import { isOpen } from '../../kubectl/shell/isOpen.ts';
-import type { Shell } from '../../kubectl/shell/Shell.ts';
-import type { ShellIo } from '../../kubectl/shell/Workstation.ts';
+import { isOpen } from '../../terminal/isOpen.ts';
+import type { Shell } from '../../terminal/Shell.ts';
+import type { ShellIo } from '../../terminal/Workstation.ts';
 
 /** A piece of the transcript. */
 export interface Entry {

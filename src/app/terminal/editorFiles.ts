@@ -1,4 +1,4 @@
-import type { ShellFiles } from '../../kubectl/shell/HomeFiles.ts';
+import type { ShellFiles } from '../../terminal/HomeFiles.ts';
 import { closeFile, revealLine, showEditor, useEditor, writeFile } from '../stores/editorStore.ts';
 
 const FILES_MAX = 200;

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { Transport } from '../../kubectl/client/Transport.ts';
-import { Shell } from '../../kubectl/shell/Shell.ts';
+import { Shell } from '../../terminal/Shell.ts';
 import { clusters, kubeconfig } from '../session/clusters.ts';
 import { sessionTransport } from '../session/transport.ts';
 import { lineAdded, terminalHistory } from '../stores/terminalHistory.ts';

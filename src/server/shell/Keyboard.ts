@@ -1,6 +1,6 @@
 import type { Interface } from 'node:readline/promises';
 import { createInterface } from 'node:readline/promises';
-import type { Shell } from '../../kubectl/shell/Shell.ts';
+import type { Shell } from '../../terminal/Shell.ts';
 
 /** Reads lines from the terminal, with history and completion. Lines typed ahead are queued. */
 export class Keyboard {

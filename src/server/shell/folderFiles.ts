@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, parse, resolve, sep } from 'node:path';
-import type { ShellFiles } from '../../kubectl/shell/HomeFiles.ts';
+import type { ShellFiles } from '../../terminal/HomeFiles.ts';
 
 /** Larger files are not visible: the shell reads a file whenever it lists it. */
 const BYTES_MAX = 10_000_000;

@@ -18,10 +18,7 @@ export async function applyObjects(all: readonly object[], namespace: string): P
 /** Deletes objects as `kubectl delete` does. */
 export async function deleteObjects(names: readonly string[], namespace: string): Promise<void> {
   const code = await fetchClicked(() =>
-    Promise.all([
-      import('../../../kubectl/shell/runLine.ts'),
-      import('../../../kubectl/shell/Shell.ts'),
-    ]),
+    Promise.all([import('../../../terminal/runLine.ts'), import('../../../terminal/Shell.ts')]),
   );
   if (!code) return;
   const [{ runLine }, { Shell }] = code;

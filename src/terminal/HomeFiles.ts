@@ -1,0 +1,138 @@
+import type { FileNode, Mount } from '../engine/shell/FileSystem.ts';
+import { childPath, dirName, isWithin } from '../engine/shell/paths.ts';
+import { MemoryFiles } from '../engine/shell/system/MemoryFiles.ts';
+import { FileError } from '../engine/shell/ToolError.ts';
+import type { TerminalFiles } from './Workstation.ts';
+
+/**
+ * The files that a shell shares with its host: the page's editor, or a real folder. Names are
+ * relative to `directory`, or absolute outside of it.
+ */
+export interface ShellFiles {
+  /** Where the files appear and the shell starts; `/root` when absent. */
+  readonly directory?: string;
+  readonly names: () => readonly string[];
+  /** Returns the entries of a directory ('' is the top), for hosts with too many files for `names`. */
+  readonly list?: (name: string) => readonly string[] | undefined;
+  readonly read: (name: string) => string | undefined;
+  /** Replaces a file or creates it. */
+  readonly write: (name: string, text: string) => void;
+  /** Without it, `rm` hides a file from this shell only. */
+  readonly remove?: (name: string) => void;
+  /** Writes a file and shows it in an editor. */
+  readonly open?: (name: string, text: string) => void;
+}
+
+/** The home directory of the terminal's user. */
+export const HOME = '/root';
+
+/** Paths that are never looked up on the host. */
+const SYSTEM = /^\/(?:(?:usr\/(?:local\/)?)?s?bin|dev|proc|sys)(?:\/|$)/;
+
+/** The host's files within a file system in memory, which also keeps modes and empty directories. */
+export class HomeFiles implements TerminalFiles {
+  readonly directory: string;
+  readonly #host: ShellFiles | undefined;
+  readonly #memory: MemoryFiles;
+  /** Paths whose content is in memory, or that were removed there. */
+  readonly #private = new Set<string>();
+  readonly #plain: FileNode;
+
+  constructor(host: ShellFiles | undefined, now: number) {
+    this.#host = host;
+    this.directory = host?.directory ?? HOME;
+    this.#memory = new MemoryFiles(
+      [
+        this.directory,
+        HOME,
+        '/etc',
+        '/home',
+        '/opt',
+        '/srv',
+        '/usr/local/bin',
+        '/var/log',
+        '/var/tmp',
+      ],
+      now,
+    );
+    this.#plain = { kind: 'file', text: '', mode: 0o644, uid: 0, gid: 0, modifiedAt: now };
+  }
+
+  get(path: string): FileNode | undefined {
+    const own = this.#memory.get(path);
+    if (own?.kind === 'directory' || this.#private.has(path) || SYSTEM.test(path)) return own;
+    const text = this.#host?.read(this.#nameOf(path));
+    if (text !== undefined) return { ...(own ?? this.#plain), text };
+    return this.#hostEntries(path) && this.#memory.get('/');
+  }
+
+  list(path: string): readonly string[] {
+    const shared = (this.#hostEntries(path) ?? []).filter(
+      (name) => !this.#private.has(childPath(path, name)),
+    );
+    const own = this.#memory.list(path).filter((name) => this.get(childPath(path, name)));
+    return [...new Set([...shared, ...own])];
+  }
+
+  put(path: string, node: FileNode): void {
+    const name = this.#nameOf(path);
+    const isText = node.kind === 'file' && !node.zeros && !node.text.includes('\0');
+    if (this.#host && isText && (name !== path || this.#host.names().includes(name))) {
+      try {
+        this.#host.write(name, node.text);
+      } catch (error) {
+        throw new FileError(name, (error as Error).message);
+      }
+      this.#private.delete(path);
+    } else if (node.kind !== 'directory') this.remove(path, true);
+    this.#memory.put(path, node);
+  }
+
+  remove(path: string, hide = !this.#host?.remove): void {
+    this.#keepParents(path);
+    if (!this.#private.delete(path)) this.#host?.remove?.(this.#nameOf(path));
+    this.#memory.remove(path);
+    if (hide) this.#private.add(path);
+  }
+
+  mounts(): readonly Mount[] {
+    return this.#memory.mounts();
+  }
+
+  provide(path: string, text: string): void {
+    this.#keepParents(path);
+    this.#private.add(path);
+    this.#memory.put(path, { ...this.#plain, text });
+  }
+
+  discover(path: string): void {
+    if (!this.get(dirName(path)) && this.get(path)) this.#keepParents(path);
+  }
+
+  open(path: string, text: string): boolean {
+    if (!this.#host?.open) return false;
+    this.#host.open(this.#nameOf(path), text);
+    this.#private.delete(path);
+    return true;
+  }
+
+  #keepParents(path: string): void {
+    for (let p = dirName(path); !this.#memory.get(p); p = dirName(p))
+      this.#memory.put(p, this.#memory.get('/')!);
+  }
+
+  #nameOf(path: string): string {
+    return isWithin(path, this.directory) ? path.slice(childPath(this.directory, '').length) : path;
+  }
+
+  #hostEntries(path: string): readonly string[] | undefined {
+    if (SYSTEM.test(path)) return undefined;
+    if (this.#host?.list) return this.#host.list(this.#nameOf(path));
+    const prefix = childPath(path, '');
+    const paths = (this.#host?.names() ?? []).map((n) =>
+      n.startsWith('/') ? n : childPath(this.directory, n),
+    );
+    const below = paths.filter((p) => p.startsWith(prefix));
+    return below.length > 0 ? below.map((p) => p.slice(prefix.length).split('/')[0]!) : undefined;
+  }
+}

@@ -1,0 +1,73 @@
+import type { KubeConfig } from '../kubectl/cli/Command.ts';
+import type { LocalPorts } from '../kubectl/client/LocalPorts.ts';
+import type { Transport } from '../kubectl/client/Transport.ts';
+import type { Clusters } from './Clusters.ts';
+import type { Completions } from './completions.ts';
+import type { FileSystem } from '../engine/shell/FileSystem.ts';
+
+/** Clears a terminal's screen. */
+export const CLEAR = '\x1b[H\x1b[2J';
+
+/** The files of the machine on which a shell runs. */
+export interface TerminalFiles extends FileSystem {
+  /** Where the shell starts. */
+  readonly directory: string;
+  /** Adds a file that only shells see. */
+  provide(path: string, text: string): void;
+  /** Makes a file reachable that the host can read but does not list. */
+  discover?(path: string): void;
+  /** Shows a file in the host's editor; returns false when it has none. */
+  open?(path: string, text: string): boolean;
+}
+
+/** The terminal of a command. Background jobs write to that of the latest command. */
+export interface ShellIo {
+  readonly out: (text: string) => void;
+  readonly err: (text: string) => void;
+  readonly clear: () => void;
+  /** Reads a line; returns undefined at the end of the input. The signal withdraws the request. */
+  readonly ask?: (prompt: string, signal: AbortSignal) => Promise<string | undefined>;
+  /** Is awaited after a file was opened in the editor. With `always` it waits after the last command too. */
+  readonly pause?: (always?: boolean) => Promise<void>;
+}
+
+/** What `ssh` uses of the shell on a node; see `Shell`. */
+export interface LoginShell {
+  readonly prompt: string;
+  readonly exited: boolean;
+  run(input: string, io: ShellIo, signal: AbortSignal): Promise<number>;
+  complete(line: string): Promise<Completions>;
+  interrupt(): void;
+  close(): void;
+}
+
+/** The user's machine outside of the cluster. All of its terminals share it. */
+export interface Workstation {
+  readonly transport: Transport;
+  readonly config: KubeConfig;
+  readonly files: TerminalFiles;
+  /** Is set within `ssh`: the node, the files of the user's own machine, and the number of sessions. */
+  readonly node?: { readonly name: string; readonly home: TerminalFiles; readonly depth: number };
+  readonly ports: LocalPorts;
+  /** Is undefined when there is only the cluster of the transport. */
+  readonly clusters: Clusters | undefined;
+  readonly history: string[];
+}
+
+/** What programs need of the terminal in which they run. */
+export interface Keyboard {
+  /** Returns whether a process belongs to the command that the terminal waits for. */
+  isForeground(pid: number): boolean;
+  /** Returns whether a person types the commands, and not a script or a test. */
+  isAttended(): boolean;
+  /** Reads a line; returns undefined at the end of the input. */
+  ask(prompt: string, signal: AbortSignal): Promise<string | undefined>;
+  /** Holds back further commands while a file is edited. */
+  pause(always?: boolean): Promise<void>;
+  /** Passes the next Ctrl-C to a handler instead of ending the program. */
+  onInterrupt(handler: (() => void) | undefined): void;
+  /** Passes completion to the shell of an `ssh` session. */
+  onComplete(handler: LoginShell['complete'] | undefined): void;
+  /** Starts a shell on another machine. */
+  login(machine: Workstation): LoginShell;
+}

@@ -1,0 +1,108 @@
+import { base64Bytes, base64Decode, base64Encode } from '../../engine/api/meta/base64.ts';
+import { toBytes } from '../../engine/shell/text/bytes.ts';
+import { formatTime } from '../../engine/shell/text/formatTime.ts';
+import { toGzip } from '../../engine/shell/tools/files/gzip.ts';
+import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
+import type { Invocation } from '../../kubectl/cli/Command.ts';
+import type { Json } from '../../kubectl/print/read.ts';
+import { textAt } from '../../kubectl/print/read.ts';
+import { kindNamed } from '../../kubectl/resources/resourceTypes.ts';
+import { listObjects } from '../../kubectl/resources/targets.ts';
+import type { Chart } from './Chart.ts';
+
+/** One revision of a release, as Helm stores it in a Secret. */
+export interface Release {
+  readonly name: string;
+  readonly namespace: string;
+  readonly version: number;
+  readonly chart: Pick<Chart, 'metadata' | 'values'>;
+  /** The values that the user gave. */
+  readonly config?: Json;
+  readonly manifest: string;
+  readonly info: {
+    readonly status: string;
+    readonly description: string;
+    readonly last_deployed: string;
+    readonly notes?: string;
+  };
+}
+
+const secretOf = (r: Release) => ({
+  namespace: r.namespace,
+  name: `sh.helm.release.v1.${r.name}.v${r.version}`,
+});
+
+function decode(secret: unknown): Promise<Release> {
+  const gzip = base64Decode(base64Decode(textAt(secret, 'data.release')));
+  const stream = new Blob([Uint8Array.from(gzip, (byte) => byte.charCodeAt(0))]).stream();
+  return new Response(
+    stream.pipeThrough(new DecompressionStream('gzip')),
+  ).json() as Promise<Release>;
+}
+
+/** Returns the revisions of one release or of all, oldest first. */
+export async function readReleases(c: Invocation, name?: string): Promise<readonly Release[]> {
+  const labelSelector = `owner=helm${name === undefined ? '' : `,name=${name}`}`;
+  const namespace = c.flags.bool('all-namespaces') ? '' : c.namespace;
+  const secrets = await listObjects(c, kindNamed('secrets'), namespace, { labelSelector });
+  return (await Promise.all(secrets.map(decode))).sort((a, b) => a.version - b.version);
+}
+
+/** Returns the revisions of a release. Throws when there is none. */
+export async function historyOf(c: Invocation, name = c.args[0]): Promise<readonly Release[]> {
+  if (name === undefined) throw new Error(`"helm ${c.verb}" requires at least 1 argument`);
+  const all = await readReleases(c, name);
+  if (all.length === 0)
+    throw new Error(
+      `${c.verb === 'uninstall' ? `uninstall: Release not loaded: ${name}: ` : ''}release: not found`,
+    );
+  return all;
+}
+
+/** Stores a revision with a status, and returns it. */
+export async function saveRelease(
+  c: Invocation,
+  old: Release,
+  status: string,
+  description = old.info.description,
+): Promise<Release> {
+  const r = { ...old, info: { ...old.info, status, description } };
+  const labels = { name: r.name, owner: 'helm', status, version: String(r.version) };
+  const data = { release: base64Encode(base64Bytes(toBytes(toGzip(JSON.stringify(r))))) };
+  const body = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { ...secretOf(r), labels },
+    type: 'helm.sh/release.v1',
+    data,
+  };
+  await c.client.patch(
+    kindNamed('secrets'),
+    secretOf(r),
+    { type: 'apply-patch', body },
+    { fieldManager: 'helm', force: 'true' },
+  );
+  return r;
+}
+
+/** Deletes the record of a revision. */
+export async function deleteRelease(c: Invocation, r: Release): Promise<void> {
+  await c.client.delete(kindNamed('secrets'), secretOf(r), {}, {});
+}
+
+/** Formats the time of a revision. */
+export function deployedAt({ info }: Release, format = '%a %b %e %T %Y'): string {
+  return formatTime(format, parseRfc3339(info.last_deployed) ?? 0);
+}
+
+/** Returns the text of `helm status`; `more` precedes the notes. */
+export function statusText(r: Release, more = ''): string {
+  const { status, description, notes } = r.info;
+  return `NAME: ${r.name}
+LAST DEPLOYED: ${deployedAt(r)}
+NAMESPACE: ${r.namespace}
+STATUS: ${status}
+REVISION: ${r.version}
+DESCRIPTION: ${description}
+${more}${notes ? `NOTES:\n${notes}\n` : ''}`;
+}

@@ -1,0 +1,83 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { childPath } from '../../engine/shell/paths.ts';
+import { toBytes } from '../../engine/shell/text/bytes.ts';
+import { alignRows } from '../../engine/shell/tools/units.ts';
+import { rfc3339 } from '../../engine/sim/rfc3339.ts';
+import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
+import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { listAt, textAt } from '../../kubectl/print/read.ts';
+import { loadChart } from './Chart.ts';
+import { parseValues } from './values.ts';
+
+const FILE = '/root/.config/helm/repositories.yaml';
+
+/** Returns the URLs by name. */
+function readRepositories({ env }: Invocation): Map<string, string> {
+  const entries = listAt(parseValues(env.readFile?.(FILE) ?? '', FILE), 'repositories');
+  return new Map(entries.map((entry) => [textAt(entry, 'name'), textAt(entry, 'url')]));
+}
+
+function writeRepositories({ env }: Invocation, all: ReadonlyMap<string, string>): void {
+  env.writeFile?.(FILE, goYaml({ repositories: [...all].map(([name, url]) => ({ name, url })) }));
+}
+
+async function add(c: Invocation): Promise<void> {
+  const [name = '', url = ''] = c.args;
+  if (c.args.length !== 2) throw new Error('"helm repo add" requires 2 arguments');
+  if (!/^https?:\/\/./.test(url)) throw new Error(`could not find protocol handler for: ${url}`);
+  const all = readRepositories(c);
+  if (all.has(name) && !c.flags.bool('force-update')) {
+    if (all.get(name) !== url)
+      throw new Error(`repository name (${name}) already exists, please specify a different name`);
+    return c.env.out(`"${name}" already exists with the same configuration, skipping\n`);
+  }
+  writeRepositories(c, all.set(name, url));
+  c.env.out(`"${name}" has been added to your repositories\n`);
+  c.env.err('Warning: not modelled: its index and its charts; this page reaches no network\n');
+}
+
+async function list(c: Invocation): Promise<void> {
+  const all = readRepositories(c);
+  if (all.size === 0) c.env.err('no repositories to show\n');
+  else c.env.out(`${alignRows([['NAME', 'URL'], ...all], '', '\t').join('\n')}\n`);
+}
+
+async function remove(c: Invocation): Promise<void> {
+  if (c.args.length === 0) throw new Error('"helm repo remove" requires at least 1 argument');
+  const all = readRepositories(c);
+  for (const name of c.args) {
+    if (!all.delete(name)) throw new Error(`no repo named "${name}" found`);
+    writeRepositories(c, all);
+    c.env.out(`"${name}" has been removed from your repositories\n`);
+  }
+}
+
+async function index({ args, env, flags }: Invocation): Promise<void> {
+  const [directory = ''] = args;
+  if (args.length !== 1) throw new Error('"helm repo index" requires 1 argument');
+  const names = env.listFiles?.(directory);
+  if (!names) throw new Error(`open ${directory}: no such file or directory`);
+  const created = rfc3339(env.transport.now());
+  const entries = new Map<string, object[]>();
+  for (const file of names.filter((name) => name.endsWith('.tgz')).reverse()) {
+    const path = childPath(directory, file);
+    const { metadata } = loadChart(env, path);
+    const digest = bytesToHex(sha256(toBytes(env.readFile?.(path) ?? '')));
+    const urls = [flags.has('url') ? childPath(flags.text('url'), file) : file];
+    const name = textAt(metadata, 'name');
+    entries.set(name, [...(entries.get(name) ?? []), { ...metadata, created, digest, urls }]);
+  }
+  env.writeFile?.(
+    childPath(directory, 'index.yaml'),
+    goYaml({ apiVersion: 'v1', entries: Object.fromEntries(entries), generated: created }),
+  );
+}
+
+/** The verbs of `helm repo` that need no network. */
+export const REPO_VERBS: Readonly<Record<string, Command>> = {
+  'repo add': { flags: { 'force-update': { type: 'bool' } }, run: add },
+  'repo list': { flags: {}, run: list },
+  'repo remove': { flags: {}, run: remove },
+  'repo index': { flags: { url: { type: 'string' } }, run: index },
+};

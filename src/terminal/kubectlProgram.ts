@@ -1,0 +1,119 @@
+import { Files } from '../engine/shell/Files.ts';
+import { absolutePath, dirName } from '../engine/shell/paths.ts';
+import type { ToolContext } from '../engine/shell/Tool.ts';
+import type { Env } from '../kubectl/cli/Command.ts';
+import { kubectl } from '../kubectl/kubectl.ts';
+import { copyHints } from '../kubectl/manifest/copyHints.ts';
+import type { AsyncProgram } from './AsyncPrograms.ts';
+import type { Keyboard, Workstation } from './Workstation.ts';
+import { ToolError } from '../engine/shell/ToolError.ts';
+import { execInControlPlane } from './node/controlPlaneExec.ts';
+
+/** Errors that follow from differences between this cluster and those of courses. */
+const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/Metrics API not available/, 'run "minikube addons enable metrics-server" and wait a minute'],
+  [
+    /no context exists|cluster ".*" does not exist/,
+    '"kubectl config get-contexts" lists the names used here',
+  ],
+  [
+    /version "gateway\.networking|type "(?:gateway|httproute)/,
+    'not modelled: a Gateway controller. The file with the CRDs of the Gateway API can be dropped on the page',
+  ],
+];
+
+const isDocker = ({ name }: ToolContext): boolean => name === 'docker' || name === 'podman';
+
+/** Reads standard input only for a command that uses it, so that `while read` loops keep theirs. */
+function inputOf(c: ToolContext): string {
+  if (isDocker(c)) {
+    const reads = /^(?:image )?load$| (?:-|-f-|-t?it?|--interactive|--password-stdin)(?: |$)/;
+    return !c.isTerminal(0) && reads.test(c.args.join(' ')) ? c.readAll() : '';
+  }
+  const own = c.args.slice(0, c.args.includes('--') ? c.args.indexOf('--') : undefined);
+  const asFile = own.some((w) => /^(?:-f=?|--(?:filename|patch-file)=)?-$|\/dev\/stdin$/.test(w));
+  const passedOn =
+    !c.isTerminal(0) && own.some((w) => /^-[tq]*i[tq]*$|^--stdin(?:=true)?$/.test(w));
+  return asFile || passedOn ? c.readAll() : '';
+}
+
+function fileAccess(
+  c: ToolContext,
+  w: Workstation,
+): Required<Pick<Env, 'files' | 'readFile' | 'listFiles' | 'writeFile'>> {
+  const { cwd, user, now } = c;
+  const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
+  const pipes = new Map(
+    c.args.flatMap((a) => a.match(/\/dev\/fd\/\d+$/) ?? []).map((p) => [p, c.files.read(p)]),
+  );
+  return {
+    files,
+    readFile(path) {
+      w.files.discover?.(absolutePath(cwd, path));
+      return files.find(path)?.kind === 'file' ? files.read(path) : pipes.get(path);
+    },
+    listFiles: (path) => (files.find(path)?.kind === 'directory' ? files.list(path) : undefined),
+    writeFile(path, text) {
+      files.makeDirectories(dirName(path));
+      files.write(path, text);
+    },
+  };
+}
+
+async function withHints(words: readonly string[], env: Env, isAttended: boolean): Promise<number> {
+  const manifests = new Map<string, string>();
+  let lastError = '';
+  const code = await kubectl(words, {
+    ...env,
+    err: (text) => env.err((lastError = text)),
+    onManifest: (source, text) => manifests.set(source, text),
+  });
+  if (code === 0 || env.signal.aborted) return code;
+  for (const [source, text] of manifests) env.err(copyHints(text, source).join(''));
+  const advice = ADVICE.find(([error]) => error.test(lastError));
+  if (isAttended && advice) env.err(`hint: ${advice[1]}\n`);
+  if (words.some((w) => /^[–—]|(?:^|=)[“”‘’]/.test(w))) {
+    env.err(
+      'hint: the command has a long dash or typographic quotes; type them again as -- or "\n',
+    );
+  }
+  return code;
+}
+
+function unloaded(): never {
+  throw new ToolError('its code could not be loaded; check the connection and reload the page');
+}
+
+/** Returns kubectl, or by their names helm, docker and podman, as a program of the terminal. */
+export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram {
+  return (c, io) => {
+    const { transport, config, ports } = w;
+    const home = w.node?.home ?? w.files;
+    const typed: Partial<Env> = {
+      ask: (prompt, withdraw) => keyboard.ask(prompt, AbortSignal.any([io.signal, withdraw])),
+      onInterrupt: (handler) => keyboard.onInterrupt(handler),
+    };
+    const access = fileAccess(c, w);
+    const env: Env = {
+      ...io,
+      ...access,
+      ...(c.isTerminal(0) && keyboard.isForeground(c.pid) ? typed : {}),
+      transport,
+      config,
+      ports,
+      stdin: inputOf(c),
+      variables: c.env,
+      edit: (name, text) => home.open?.(absolutePath(home.directory, name), text) === true,
+      execInControlPlane: (pod, command) => execInControlPlane(w, io, pod, command),
+      pause: () => keyboard.pause(),
+    };
+    const { args, name } = c;
+    if (isDocker(c)) {
+      const run = { ...env, args, files: access.files, isPodman: name === 'podman' };
+      return import('./docker/docker.ts').then(({ docker }) => docker(run), unloaded);
+    }
+    if (name === 'helm')
+      return import('./helm/helm.ts').then(({ helm }) => helm(args, env), unloaded);
+    return withHints(args, env, keyboard.isAttended());
+  };
+}

@@ -1,0 +1,219 @@
+import { ALL_MACHINES } from '../engine/api/machines.ts';
+import { SECOND } from '../engine/sim/time.ts';
+import type { ProfileRow } from '../protocol/profiles.ts';
+import type { KubeConfig } from '../kubectl/cli/Command.ts';
+import type { FlagTable, ParsedLine } from '../kubectl/cli/flags.ts';
+import { parseFlags } from '../kubectl/cli/flags.ts';
+import { errorText, ExitError } from '../kubectl/client/errors.ts';
+import type { Clusters } from './Clusters.ts';
+import type { ClusterEnv } from './minikubeCluster.ts';
+import { boxed, CLUSTER_VERBS } from './minikubeCluster.ts';
+
+interface ProfileEnv extends ClusterEnv {
+  readonly clusters: Clusters;
+}
+
+type Verb = (line: ParsedLine, env: ProfileEnv) => Promise<number>;
+
+/** Flags of every verb. */
+const PROFILE: FlagTable = { profile: { type: 'string', short: 'p' } };
+
+/** Flags of `start` that describe a real machine. */
+const IGNORED = [
+  'driver',
+  'vm-driver',
+  'cpus',
+  'memory',
+  'cni',
+  'container-runtime',
+  'kubernetes-version',
+];
+
+const FLAGS: Readonly<Record<string, FlagTable>> = {
+  'docker-env': { unset: { type: 'bool', short: 'u' } },
+  ip: { node: { type: 'string', short: 'n' } },
+  service: { namespace: { type: 'string', short: 'n' }, url: { type: 'bool' } },
+  start: {
+    nodes: { type: 'int', short: 'n' },
+    ha: { type: 'bool' },
+    ...Object.fromEntries(IGNORED.map((f) => [f, { type: 'string' }])),
+  },
+};
+
+const HELP = `minikube start [-p NAME] [--nodes N] [--ha]    a new cluster in a profile of its own
+minikube stop, minikube start                  powers all machines off and on
+minikube profile [NAME]                        the open profile, or opens another
+minikube profile list                          all profiles
+minikube delete [-p NAME]                      deletes a profile and its cluster
+minikube status, minikube ip [-n NODE]         the nodes, and the address of one
+minikube service NAME [--url], service list    the URLs of NodePorts
+minikube addons list|enable|disable [NAME]     ingress and metrics-server
+minikube image load|build|ls, docker-env       images for the nodes
+minikube ssh [-n NODE] [COMMAND]               a shell on a node
+`;
+
+/** minikube commands that are not modelled. */
+const NOT_MODELLED =
+  'cache config cp dashboard image logs mount node pause podman-env unpause'.split(' ');
+
+const ADVICE: Readonly<Record<string, string>> = {
+  dashboard: "the page's map and inspector show the cluster",
+  pause: "the page's Pause stops the cluster's clock",
+};
+
+const HEAD =
+  'Profile,Driver,Runtime,IP,Version,Status,Nodes,Active Profile,Active Kubecontext'.split(',');
+
+/** How long `start` waits for the API server of a stopped cluster. */
+const START_SECONDS = 120;
+
+const isStopped = (p: ProfileRow): boolean => p.poweredOff === p.controlPlanes + p.workers;
+
+async function openProfile({ clusters }: ProfileEnv): Promise<ProfileRow> {
+  return (await clusters.list()).find((p) => p.open)!;
+}
+
+function rowOf(p: ProfileRow, { server }: KubeConfig): readonly string[] {
+  const nodes = String(p.controlPlanes + p.workers);
+  const mark = p.open ? '*' : '';
+  const status = isStopped(p) ? 'Stopped' : p.open ? 'OK' : 'Paused';
+  const ip = new URL(server).hostname;
+  return [p.name, 'browser', 'containerd', ip, 'v1.36.3', status, nodes, mark, mark];
+}
+
+/** Models: minikube cmd/minikube/cmd/config/profile.go, profile_list.go */
+const profile: Verb = async ({ args }, env) => {
+  const all = await env.clusters.list();
+  const [, name] = args;
+  if (name === undefined) env.out(`${all.find((p) => p.open)!.name}\n`);
+  else if (name === 'list') env.out(boxed([HEAD, ...all.map((p) => rowOf(p, env.config))]));
+  else if (!all.some((p) => p.name === name)) {
+    env.err(
+      `💡  if you want to create a profile you can by this command: minikube start -p ${name}\n`,
+    );
+  } else {
+    if (!all.some((p) => p.name === name && p.open)) await env.clusters.open(name);
+    env.out(`✅  minikube profile was successfully set to ${name}\n`);
+  }
+  return 0;
+};
+
+/** Powers on the machines that are off. Returns whether the API server is ready in time. */
+async function powerOn(env: ProfileEnv): Promise<boolean> {
+  const { name, poweredOff } = await openProfile(env);
+  if (poweredOff === 0) return true;
+  env.out(`🔄  Restarting existing machines for "${name}" ...\n`);
+  const fault = { kind: 'start', target: ALL_MACHINES } as const;
+  await env.clusters.order({ ask: 'command', command: { do: 'fault', fault } });
+  for (let second = 0; second < START_SECONDS; second++) {
+    await env.transport.sleep(SECOND, env.signal);
+    const { code } = await env.transport.request({ method: 'GET', path: '/readyz' }, env.signal);
+    if (code === 200) return true;
+  }
+  return false;
+}
+
+const stop: Verb = async (_, env) => {
+  const open = await openProfile(env);
+  const running = open.controlPlanes + open.workers - open.poweredOff;
+  if (running > 0) {
+    const fault = { kind: 'stop', target: ALL_MACHINES, how: 'power' } as const;
+    await env.clusters.order({ ask: 'command', command: { do: 'fault', fault } });
+  }
+  env.out(`🛑  ${running} ${running === 1 ? 'node' : 'nodes'} stopped.\n`);
+  return 0;
+};
+
+/** Reports a stopped cluster, which has no API. The exit code has a bit each for host, kubelet and API server. */
+const status: Verb = async (line, env) => {
+  const open = await openProfile(env);
+  if (!isStopped(open)) return CLUSTER_VERBS['status']!(line, env);
+  env.out(`${open.name}\nhost: Stopped\nkubelet: Stopped\napiserver: Stopped\n\n`);
+  return 7;
+};
+
+/** Reduced: a control-plane node runs no Pods of users, so there is at least one worker. */
+const start: Verb = async ({ flags }, env) => {
+  const all = await env.clusters.list();
+  const open = all.find((p) => p.open)!.name;
+  const name = flags.text('profile') || open;
+  for (const flag of IGNORED)
+    if (flags.has(flag)) env.err(`❗  not modelled: --${flag} has no effect\n`);
+  const controlPlanes = flags.bool('ha') ? 3 : 1;
+  const nodes = flags.has('nodes') ? flags.int('nodes') : controlPlanes * 2;
+  const workers = nodes - controlPlanes;
+  if (all.some((p) => p.name === name)) {
+    if (name !== open) await env.clusters.open(name);
+    if (!(await powerOn(env))) {
+      env.err(`❌  The API server is not ready after ${START_SECONDS}s\n`);
+      return 1;
+    }
+  } else if (workers < (controlPlanes === 1 ? 1 : 3)) {
+    env.err(
+      `not modelled: ${nodes} nodes, of which ${controlPlanes} for the control plane: it runs no Pods of users\n`,
+    );
+    return 1;
+  } else {
+    env.out(`👍  Starting "${name}": ${controlPlanes} control-plane, ${workers} workers\n`);
+    await env.clusters.start(name, { controlPlanes, workers });
+  }
+  env.out(
+    `🏄  Done! kubectl is now configured to use "${name}" cluster and "${env.config.namespace}" namespace by default\n`,
+  );
+  return 0;
+};
+
+/** Deletes a profile. The last one gets an empty cluster, since the page always needs one. */
+const remove: Verb = async ({ flags }, env) => {
+  const all = await env.clusters.list();
+  const open = all.find((p) => p.open)!.name;
+  const name = flags.text('profile') || open;
+  const others = all.filter((p) => p.name !== name);
+  if (others.length === all.length) {
+    env.err(`🤷  The "${name}" cluster does not exist\n`);
+    return 1;
+  }
+  if (others.length === 0) await env.clusters.renew(name);
+  else {
+    if (name === open) await env.clusters.open(others[0]!.name);
+    await env.clusters.remove(name);
+  }
+  env.out(`💀  Removed all traces of the "${name}" cluster.\n`);
+  if (others.length === 0)
+    env.out('👉  A new, empty cluster has replaced it: one is always open.\n');
+  return 0;
+};
+
+const VERBS: Readonly<Record<string, Verb>> = { profile, start, stop, status, delete: remove };
+
+/** Runs `minikube` and returns the exit code. Models: minikube cmd/minikube/cmd */
+export async function minikube(
+  words: readonly string[],
+  env: ClusterEnv & { readonly clusters: Clusters | undefined },
+): Promise<number> {
+  const verb = words.find((w, i) => !w.startsWith('-') && words[i - 1] !== '-p') ?? 'help';
+  const run = new Map(Object.entries({ ...CLUSTER_VERBS, ...(env.clusters && VERBS) })).get(verb);
+  if (!run) {
+    if (verb === 'help') env.out(HELP);
+    else if (NOT_MODELLED.includes(verb) || verb in VERBS)
+      env.err(`not modelled: minikube ${verb}${ADVICE[verb] ? ` (${ADVICE[verb]})` : ''}\n`);
+    else env.err(`Error: unknown command "${verb}" for "minikube"\n`);
+    return verb === 'help' ? 0 : 1;
+  }
+  try {
+    const line = parseFlags(words, FLAGS[verb] ?? {}, verb, PROFILE);
+    const chosen = line.flags.text('profile') || env.config.context;
+    if (chosen === env.config.context || /start|delete|profile/.test(verb))
+      return await run(line, env as ProfileEnv);
+    env.err(`not modelled: minikube ${verb} for ${chosen}, which is not the open profile\n`);
+    return 1;
+  } catch (e) {
+    env.err(e instanceof ExitError ? `Error: ${wordOf(e)}\n` : errorText(e));
+    return 1;
+  }
+}
+
+/** Returns a usage error's message without kubectl's hint. */
+function wordOf(e: ExitError): string {
+  return e.message.split('\n', 1)[0]!.replace(/^error: /, '');
+}

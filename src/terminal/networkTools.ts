@@ -1,0 +1,155 @@
+import type { HttpRequest, TaskRequest } from '../engine/network/client/NetRequest.ts';
+import type { Finding } from '../engine/network/client/NetTask.ts';
+import type { TerminalTask } from '../engine/network/client/TerminalTask.ts';
+import { NETWORK_PATH } from '../engine/network/client/TerminalTask.ts';
+import { NET_TOOLS } from '../engine/network/client/tools/netTools.ts';
+import type { Tool, ToolContext } from '../engine/shell/Tool.ts';
+import { ToolError } from '../engine/shell/ToolError.ts';
+import type { AsyncPrograms } from './AsyncPrograms.ts';
+import type { Workstation } from './Workstation.ts';
+import type { LocalServer } from '../kubectl/client/LocalPorts.ts';
+import { apiServerAt } from '../kubectl/verbs/portForward.ts';
+import { DOCKER_NODE } from '../engine/api/DockerCall.ts';
+import { call, ignoreRefusal } from './docker/DockerRun.ts';
+import { listAt, textAt } from '../kubectl/print/read.ts';
+
+/** Where Pod and Service addresses and names can be used. */
+export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
+
+const NAMES = ['curl', 'wget', 'nc', 'telnet', 'ping', 'redis-cli', 'psql', 'mysql'];
+const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1\]?)$/;
+
+/** The ranges of Services and Pods. */
+const INTERNAL = /^10\.(?:9[6-9]|10\d|11[01]|244)\./;
+
+const NODE_NAME = /^(?:cp|worker)-\d+$/;
+
+const NODE_PORTS = { first: 30_000, last: 32_767 };
+
+const NO_TIMES = {
+  asked: [],
+  server: '',
+  localIP: '127.0.0.1',
+  localPort: 0,
+  resolvedUs: 0,
+  connectedUs: 0,
+  totalUs: 0,
+};
+
+type Addressed = Extract<TaskRequest, { host: string }>;
+
+async function fetchLocal(
+  w: Workstation,
+  request: Addressed,
+  given?: LocalServer,
+): Promise<Finding> {
+  await w.ports.started();
+  const server = given ?? w.ports.serverAt(request.port);
+  const base = { ...NO_TIMES, ip: '127.0.0.1' };
+  if (!server && request.kind !== 'echo') return fetchPublished(w, request);
+  if (!server || request.kind !== 'http') return { ...base, outcome: 'ok' };
+  const { method, path, body, host, port }: HttpRequest = request;
+  const startedAt = w.transport.now();
+  const headers = { Host: `${host}:${port}`, ...request.headers };
+  const response = await server({ method, path, headers, body }).catch(() => undefined);
+  return {
+    ...base,
+    response,
+    outcome: response ? 'ok' : 'closed',
+    totalUs: w.transport.now() - startedAt,
+  };
+}
+
+/** Forwards a request for localhost to a container of `docker run -p`, to a NodePort as Docker Desktop does, or to the host port 80 as kind does. */
+async function fetchPublished(w: Workstation, request: Addressed): Promise<Finding> {
+  const local = { ip: '127.0.0.1', localIP: '127.0.0.1' };
+  for (const { ip, ports } of (await call(w, 'containers', {}).catch(ignoreRefusal)) ?? []) {
+    const port = ports.find(({ host }) => host === request.port)?.container;
+    if (ip === '' || port === undefined) continue;
+    const http = request.kind === 'http' && {
+      address: '',
+      headers: { Host: `${request.host}:${request.port}`, ...request.headers },
+    };
+    const finding = await fetchRemote(w, {
+      request: { ...request, ...http, host: ip, port },
+      node: DOCKER_NODE,
+      hosts: '',
+    });
+    return {
+      ...finding,
+      ...local,
+      outcome: finding.outcome === 'refused' ? 'reset' : finding.outcome,
+    };
+  }
+  if (request.port !== 80 && (request.port < NODE_PORTS.first || request.port > NODE_PORTS.last))
+    return { ...NO_TIMES, ...local, outcome: 'refused' };
+  const own = request.kind === 'http' ? { address: local.ip } : { host: local.ip };
+  return fetchRemote(w, { request: { ...request, ...own }, node: DOCKER_NODE, hosts: '' });
+}
+
+async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding> {
+  const answer = await w.transport.request({ method: 'POST', path: NETWORK_PATH, body });
+  if (answer.code === 200) return answer.body as Finding;
+  throw new ToolError(String(answer.body));
+}
+
+/** Sends a request to a node by its name, which `ssh` resolves too. */
+async function fetchFromNode(w: Workstation, task: TerminalTask, name: string): Promise<Finding> {
+  const { body } = await w.transport.request({ method: 'GET', path: `/api/v1/nodes/${name}` });
+  const ip = textAt(listAt(body, 'status.addresses')[0], 'address');
+  return ip
+    ? fetchRemote(w, { ...task, hosts: `${ip} ${name}\n` })
+    : { ...NO_TIMES, ip, outcome: 'not found' };
+}
+
+/** Sends an HTTPS request to the API server; without a token it is anonymous. */
+function apiServer({ transport }: Workstation): LocalServer {
+  return apiServerAt((request) => {
+    const { headers = {} } = request;
+    const plain = Object.entries(headers).filter(([name]) =>
+      /^(?:accept|content-type)$/.test(name),
+    );
+    const anonymous = { ...Object.fromEntries(plain), 'impersonate-user': 'system:anonymous' };
+    const hasToken = /^Bearer \S/.test(headers['authorization'] ?? '');
+    return transport.request({ ...request, headers: hasToken ? headers : anonymous });
+  });
+}
+
+function addressOf(request: Addressed, hosts: string): string {
+  const entries = hosts.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  return (
+    ('address' in request && request.address) ||
+    (entries.find((e) => e.includes(request.host))?.[0] ?? request.host)
+  );
+}
+
+function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Finding> {
+  const [node = '', hosts = ''] = [w.node?.name, c.files.find('/etc/hosts')?.text];
+  const address = addressOf(request, hosts);
+  const isApi = LOOPBACK.test(address)
+    ? /^(?:cp-|$)/.test(node)
+    : `https://${address}:6443` === w.config.server;
+  if (isApi && 'tls' in request) return fetchLocal(w, request, apiServer(w));
+  if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
+  if (NODE_NAME.test(address)) return fetchFromNode(w, { request, node, hosts }, address);
+  const isName = !/^[\d.]+$/.test(address);
+  if (node === '' && c.isTerminal(2) && (isName || INTERNAL.test(address))) {
+    c.err(
+      `hint: this terminal is outside of the cluster and has no internet. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${request.host}:${request.port || 80}\n`,
+    );
+  }
+  return isName
+    ? Promise.resolve({ ...NO_TIMES, ip: '', outcome: 'not found' })
+    : fetchRemote(w, { request, node, hosts });
+}
+
+/** Returns the containers' client programs, connected to the network outside of the cluster. */
+export function networkTools(w: Workstation, programs: AsyncPrograms): Record<string, Tool> {
+  const tool: Tool = (c) => {
+    if (c.result instanceof Error) throw c.result;
+    return NET_TOOLS.get(c.name)!({
+      send: (pid, request) => programs.resumeWith(pid, send(c, w, request as Addressed)),
+    })(c);
+  };
+  return Object.fromEntries(NAMES.map((name) => [name, tool]));
+}

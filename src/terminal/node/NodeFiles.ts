@@ -1,0 +1,177 @@
+import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
+import type { FileNode, Mount } from '../../engine/shell/FileSystem.ts';
+import { dirName, isWithin } from '../../engine/shell/paths.ts';
+import { MemoryFiles } from '../../engine/shell/system/MemoryFiles.ts';
+import { FileError } from '../../engine/shell/ToolError.ts';
+import type { MachineView } from '../../protocol/machine.ts';
+import type { SendOrder } from '../Clusters.ts';
+import { HOME } from '../HomeFiles.ts';
+import type { TerminalFiles } from '../Workstation.ts';
+import { installedFiles } from './installedFiles.ts';
+import {
+  ETCD_DATABASE,
+  ETCD_DIRECTORY,
+  ETCD_MANIFEST,
+  ETCD_PATHS,
+  etcdDirectory,
+} from '../../engine/api/etcdFiles.ts';
+import { Files } from '../../engine/shell/Files.ts';
+import type { NodeRun } from './NodeTool.ts';
+
+const DIRECTORIES = [
+  HOME,
+  MANIFEST_FOLDER,
+  '/home',
+  '/mnt',
+  '/opt',
+  '/srv',
+  '/usr/local/bin',
+  '/var/log',
+];
+
+/** Directories whose files would configure a real node. */
+const CONFIGURATION =
+  /^\/(?:etc|usr\/lib)\/(?:systemd|containerd|cni|default|sysctl\.d)\/|^\/var\/lib\/kubelet\//;
+
+/** A copy of a machine's disk, which `sync` exchanges with the cluster. */
+export class NodeFiles implements TerminalFiles {
+  readonly directory = HOME;
+  readonly #order: SendOrder;
+  readonly #node: string;
+  readonly #installed: ReadonlyMap<string, string>;
+  readonly #provided = new Map<string, string>();
+  readonly #changes = new Map<string, FileNode | null>();
+  #memory = new MemoryFiles();
+
+  constructor(order: SendOrder, machine: MachineView) {
+    this.#order = order;
+    this.#node = machine.name;
+    this.#installed = installedFiles(machine);
+    this.#load(machine);
+  }
+
+  /** Sends the changes and reads the disk again. Returns whether the machine is reachable. */
+  async sync(): Promise<boolean> {
+    await this.flush();
+    const machine = await this.#order({ ask: 'machine', node: this.#node });
+    if (machine) this.#load(machine);
+    return machine?.reachable === true;
+  }
+
+  /** Sends the changes to the cluster. */
+  async flush(): Promise<void> {
+    const changes = [...this.#changes];
+    this.#changes.clear();
+    await Promise.all(
+      changes.map(([path, file]) =>
+        this.#order({
+          ask: 'command',
+          command: { do: 'writeFile', machine: this.#node, path, file },
+        }),
+      ),
+    );
+  }
+
+  get(path: string): FileNode | undefined {
+    return this.#memory.get(path);
+  }
+
+  list(path: string): readonly string[] {
+    return this.#memory.list(path);
+  }
+
+  put(path: string, file: FileNode): void {
+    const installed = this.#installed.get(path);
+    if (installed !== undefined && path === ETCD_MANIFEST) this.#checkEtcd(installed, file.text);
+    else if (
+      installed === undefined
+        ? CONFIGURATION.test(path)
+        : installed !== file.text && !isWithin(path, ETCD_DIRECTORY)
+    )
+      this.#refuse(path);
+    this.#change(path, file);
+  }
+
+  remove(path: string): void {
+    if (
+      this.#installed.has(path) &&
+      dirName(path) !== MANIFEST_FOLDER &&
+      !isWithin(path, ETCD_DIRECTORY)
+    )
+      this.#refuse(path);
+    this.#change(path, null);
+  }
+
+  mounts(): readonly Mount[] {
+    return [{ path: '/', device: '/dev/vda1', type: 'ext4', readOnly: false }];
+  }
+
+  provide(path: string, text: string): void {
+    this.#provided.set(path, text);
+    if (!this.get(path)) this.#setText(path, text);
+  }
+
+  /** Of etcd's manifest only the data directory can change. */
+  #checkEtcd(installed: string, text: string): void {
+    if (text.replace(ETCD_PATHS, '').trim() !== installed.replace(ETCD_PATHS, '').trim())
+      this.#refuse(ETCD_MANIFEST);
+    const directory = etcdDirectory(text);
+    if (directory !== undefined && this.get(directory + ETCD_DATABASE)) return;
+    const reason =
+      directory === undefined
+        ? '--data-dir is outside of the volume etcd-data'
+        : `${directory} holds no restored snapshot`;
+    throw new FileError(ETCD_MANIFEST, `not modelled: an etcd without data; ${reason}`);
+  }
+
+  #refuse(path: string): never {
+    throw new FileError(path, "not modelled: changes to a node's configuration");
+  }
+
+  /** A failure is reported by the next `sync`, which finds the machine gone. */
+  #change(path: string, file: FileNode | null): void {
+    if (this.#changes.size === 0) queueMicrotask(() => void this.flush().catch(() => undefined));
+    this.#changes.set(path, file);
+    this.#set(path, file);
+  }
+
+  #load({ files, installedAt }: MachineView): void {
+    this.#memory = new MemoryFiles([], installedAt);
+    for (const path of DIRECTORIES) this.#set(path, this.get('/')!);
+    for (const [path, text] of [...this.#provided, ...this.#installed]) this.#setText(path, text);
+    for (const [path, file] of files) this.#set(path, file);
+  }
+
+  #setText(path: string, text: string): void {
+    this.#set(path, { ...this.get('/')!, kind: 'file', mode: 0o600, text });
+  }
+
+  #set(path: string, file: FileNode | null): void {
+    if (!file) return this.#memory.remove(path);
+    if (!this.get(dirName(path))) this.#set(dirName(path), this.get('/')!);
+    this.#memory.put(path, file);
+  }
+}
+
+/** Runs an action on the files of a node, also from outside of `ssh`. */
+export async function onNodeDisk<T>(
+  {
+    order,
+    machine,
+    transport,
+    nodeFiles,
+  }: Pick<NodeRun, 'order' | 'machine' | 'transport' | 'nodeFiles'>,
+  action: (files: Files) => T | Promise<T>,
+): Promise<T> {
+  if (nodeFiles) return action(nodeFiles);
+  const disk = new NodeFiles(order, machine);
+  const result = await action(
+    new Files(
+      disk,
+      { cwd: HOME, user: { uid: 0, gid: 0, groups: [] }, umask: 0o022 },
+      transport.now(),
+    ),
+  );
+  await disk.flush();
+  return result;
+}

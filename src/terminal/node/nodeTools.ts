@@ -1,0 +1,62 @@
+import { Files } from '../../engine/shell/Files.ts';
+import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
+import type { AsyncProgram } from '../AsyncPrograms.ts';
+import type { Workstation } from '../Workstation.ts';
+import { crictl } from './crictl.ts';
+import { etcdctl } from './etcdctl.ts';
+import { KERNEL_TOOLS } from './kernelTools.ts';
+import type { NodeTool } from './NodeTool.ts';
+import { SYSTEMD_TOOLS } from './systemd.ts';
+import { kubelet } from './processTools.ts';
+import { kubeadm } from './kubeadm.ts';
+
+/** The node of `minikube ssh` without a name. */
+export const FIRST_NODE = 'cp-1';
+
+/** Returns the note for a program that was started outside of `ssh` and runs on the first node. */
+export function firstNodeHint(name: string): string {
+  return `hint: ${name} runs on ${FIRST_NODE}; "ssh NODE" opens a shell on another node\n`;
+}
+
+/** The programs of a node, by name. */
+export const NODE_TOOLS = {
+  ...KERNEL_TOOLS,
+  ...SYSTEMD_TOOLS,
+  kubelet,
+  kubeadm,
+  crictl,
+  etcdctl,
+  etcdutl: etcdctl,
+};
+
+/** Returns the machine with a name or address. Throws ssh's error when it cannot be reached. */
+export async function connect({ clusters }: Workstation, node: string) {
+  if (!clusters) throw new NotModelled('access to the nodes of this cluster');
+  const { order } = clusters;
+  const machine = await order({ ask: 'machine', node });
+  if (!machine)
+    throw new ToolError(`Could not resolve hostname ${node}: Name or service not known`, 255);
+  if (!machine.reachable)
+    throw new ToolError(`connect to host ${node} port 22: No route to host`, 255);
+  return { order, machine };
+}
+
+/** Runs a tool on the shell's node. Outside of `ssh` that is the first one, as courses assume. */
+export function nodeProgram(w: Workstation, tool: NodeTool): AsyncProgram {
+  return async ({ name, args, env, cwd, user, now }, io) => {
+    const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
+    const connection = await connect(w, w.node?.name ?? FIRST_NODE);
+    if (!w.node) io.err(firstNodeHint(name));
+    return (
+      (await tool({
+        ...io,
+        ...connection,
+        args,
+        env,
+        files,
+        ...(w.node && { nodeFiles: files }),
+        transport: w.transport,
+      })) ?? 0
+    );
+  };
+}

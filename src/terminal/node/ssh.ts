@@ -1,0 +1,91 @@
+import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
+import { parseOptions } from '../../engine/shell/tools/options.ts';
+import type { AsyncProgram, ProgramIo } from '../AsyncPrograms.ts';
+import { isOpen } from '../isOpen.ts';
+import type { Keyboard, LoginShell, ShellIo, Workstation } from '../Workstation.ts';
+import { CLEAR } from '../Workstation.ts';
+import { NodeFiles } from './NodeFiles.ts';
+import { connect } from './nodeTools.ts';
+
+const FAILED = 255;
+
+/** Sessions within one another. */
+const DEPTH_MAX = 8;
+
+interface Session {
+  readonly shell: LoginShell;
+  readonly files: NodeFiles;
+  readonly io: ProgramIo & ShellIo;
+  readonly keyboard: Keyboard;
+}
+
+/** Reads a whole command. Returns '' after Ctrl-C and undefined at the end of the input. */
+async function readCommand({ shell, io, keyboard }: Session): Promise<string | undefined> {
+  const cancel = new AbortController();
+  keyboard.onInterrupt(() => cancel.abort());
+  for (let text = ''; ; text += '\n') {
+    const line = await io.ask!(text === '' ? shell.prompt : '> ', cancel.signal);
+    if (line === undefined) return cancel.signal.aborted ? '' : undefined;
+    text += line;
+    if (!isOpen(text)) return text;
+  }
+}
+
+async function interact(session: Session): Promise<number> {
+  const { shell, files, io, keyboard } = session;
+  const interrupt = (): void => {
+    keyboard.onInterrupt(interrupt);
+    shell.interrupt();
+  };
+  let code = 0;
+  try {
+    keyboard.onComplete((line) => shell.complete(line));
+    while (!shell.exited && !io.signal.aborted) {
+      const command = await readCommand(session);
+      if (command === undefined) break;
+      if (!(await files.sync())) throw new ToolError('send disconnect: Broken pipe', FAILED);
+      keyboard.onInterrupt(interrupt);
+      code = await shell.run(command, io, io.signal);
+    }
+  } finally {
+    keyboard.onInterrupt(undefined);
+    keyboard.onComplete(undefined);
+  }
+  return code;
+}
+
+/** `ssh [USER@]NODE [COMMAND]`: bash on a node, as root. Keys and host checks need no options. */
+export function ssh(w: Workstation, keyboard: Keyboard): AsyncProgram {
+  return (c, streams) => {
+    const o = parseOptions(c.args, '+i= o= l= n q t T');
+    const [target, ...words] = o.operands;
+    if (target === undefined) throw new ToolError('usage: ssh NODE [COMMAND]', FAILED);
+    const depth = (w.node?.depth ?? 0) + 1;
+    if (depth > DEPTH_MAX) throw new NotModelled(`more than ${DEPTH_MAX} nested sessions`);
+    const command = words.slice(words[0] === '--' ? 1 : 0).join(' ');
+    const isTyped = c.isTerminal(0) && keyboard.isForeground(c.pid);
+    const stdin = c.isTerminal(0) || o.has('n') ? '' : c.readAll();
+    const lines = (command && stdin.match(/[^\n]+\n?|\n/g)?.reverse()) || [];
+    const ask: ShellIo['ask'] = async (prompt, signal) =>
+      isTyped
+        ? keyboard.ask(prompt, AbortSignal.any([signal, streams.signal]))
+        : lines.pop()?.replace('\n', '');
+    const pause: ShellIo['pause'] = (always) =>
+      streams.drained().then(() => keyboard.pause(always));
+    const io = { ...streams, ask, pause, clear: () => streams.out(CLEAR) };
+    return connect(w, target.replace(/.*@/, '')).then(async ({ order, machine }) => {
+      const files = new NodeFiles(order, machine);
+      const node = { name: machine.name, home: w.node?.home ?? w.files, depth };
+      const shell = keyboard.login({ ...w, files, node, history: [] });
+      try {
+        if (command === '' && isTyped) return await interact({ shell, files, io, keyboard });
+        // Without a terminal, programs print as they do into a pipe.
+        const script = `{ ${command || stdin || ':'}\n} | cat; exit \${PIPESTATUS[0]}`;
+        return await shell.run(script, io, io.signal);
+      } finally {
+        shell.close();
+        await files.flush();
+      }
+    });
+  };
+}

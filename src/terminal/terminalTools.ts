@@ -1,0 +1,189 @@
+import { baseName, childPath, dirName } from '../engine/shell/paths.ts';
+import type { Tool, ToolContext, Wait } from '../engine/shell/Tool.ts';
+import { NotModelled, ToolError } from '../engine/shell/ToolError.ts';
+import { goDuration } from '../kubectl/cli/goDuration.ts';
+import type { AsyncProgram, AsyncPrograms } from './AsyncPrograms.ts';
+import { kubectlProgram } from './kubectlProgram.ts';
+import { minikube } from './minikube.ts';
+import { FIRST_NODE, NODE_TOOLS, nodeProgram } from './node/nodeTools.ts';
+import type { Keyboard, TerminalFiles, Workstation } from './Workstation.ts';
+import { FROM_A_POD, networkTools } from './networkTools.ts';
+import { openssl, sshKeygen } from './keyTools.ts';
+import { yq } from './yq.ts';
+import { Files } from '../engine/shell/Files.ts';
+import { parseOptions } from '../engine/shell/tools/options.ts';
+import { ssh } from './node/ssh.ts';
+import { CLEAR } from './Workstation.ts';
+import { nodePs } from './node/processTools.ts';
+import { UNMODELLED_PROGRAMS } from '../engine/shell/tools/unmodelledTools.ts';
+import { scp } from './node/scp.ts';
+
+const HELP = `This is bash on a machine outside of the cluster.
+
+kubectl, k        Kubernetes' command line: kubectl help
+helm              local charts: helm help
+docker, podman    build and run images: docker help
+vi FILE           opens a file in the editor, as vim and nano do
+ls, cat, mkdir    the editor's files are in the home directory
+curl, wget        reach NodePorts, load balancers and kubectl port-forward
+grep, sed, awk, jq, xargs, base64, watch and more: ls /bin
+minikube          profiles, Services and nodes: minikube help
+ssh NODE          a shell on a node: systemctl, journalctl, crictl, etcdctl
+sleep 30          waits on the cluster's clock
+
+Variables, aliases, loops, pipes, here-documents and & work as usual.
+Tab completes. Up and Down recall commands, Ctrl+R searches them, Ctrl+C interrupts.
+`;
+
+/** Programs that courses use and the terminal lacks, with what to do instead. */
+const MISSING: Readonly<Record<string, string>> = {
+  'buildah skopeo docker-compose': 'see docker help',
+  'k3d vagrant': 'minikube start creates another cluster',
+  'ctr nerdctl': 'crictl lists the containers of a node',
+  rsync: 'scp copies files to and from nodes',
+  'apt apt-get apt-cache apt-mark apt-key dpkg gpg yum dnf brew snap git':
+    'the page reaches no network; drop files on it instead',
+  'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
+  'kubectx kubens': 'see kubectl config use-context and set-context',
+  [`lsb_release file zip unzip man tmux ip ifconfig netstat ss lsof free uptime modprobe swapoff sysctl ${UNMODELLED_PROGRAMS.join(' ')}`]:
+    'help lists the main programs',
+  'python python3 node perl go': 'only shell scripts run',
+};
+
+const printing =
+  (text: () => string): Tool =>
+  (c) => {
+    c.out(text());
+    return 0;
+  };
+
+const failing =
+  (error: (name: string) => Error): Tool =>
+  (c) => {
+    throw error(c.name);
+  };
+
+function openInEditor(files: TerminalFiles, path: string, text: string): void {
+  if (!files.open?.(path, text)) throw new NotModelled('an editor outside of the page');
+}
+
+/** `vi`. A node's file is edited as a copy, which Enter writes back. */
+function editor({ files: own, node }: Workstation, keyboard: Keyboard): AsyncProgram {
+  return async ({ args, cwd, user, now }, io) => {
+    const files = new Files(own, { cwd, user, umask: 0o022 }, now);
+    const names = args.filter((a) => !/^[-+]./.test(a));
+    for (const name of names.length > 0 ? names : ['new.yaml']) {
+      if (!node && name.startsWith('/etc/kubernetes/'))
+        throw new ToolError(`${name} belongs to a node: first run "ssh ${FIRST_NODE}"`);
+      if (name === '-') throw new NotModelled('editing standard input; redirect it into a file');
+      files.makeDirectories(dirName(name));
+      const text = files.find(name) ? files.read(name) : '';
+      if (node) {
+        const copy = childPath(node.home.directory, `${node.name}:${baseName(name)}`);
+        openInEditor(node.home, copy, text);
+        io.out(`${name} is open in the editor; Enter saves it on the node\n`);
+        await keyboard.pause(true);
+        if (io.signal.aborted) return 1;
+        files.write(name, node.home.get(copy)?.text ?? text);
+        node.home.remove(copy);
+      } else {
+        openInEditor(own, files.realPath(name), text);
+        io.out(`${name} is open in the editor; changes are saved as you type\n`);
+      }
+    }
+    if (!node) await keyboard.pause();
+    return 0;
+  };
+}
+
+const wait: Tool = (c) => {
+  const us = goDuration(c.args[0] ?? '');
+  if (us === undefined) throw new ToolError(`invalid duration '${c.args.join(' ')}'`, 2);
+  return c.exec(['sleep', String(us / 1e6)]);
+};
+
+/** Runs the rest of the line: the user is root already, and `$` is a copied prompt. */
+const prefix: Tool = (c) => {
+  if (c.args[0] === '-u') throw new NotModelled('other users than root');
+  const at = c.args.findIndex((a) => !a.startsWith('-'));
+  return at < 0 || /^su(?: -)?(?: root)?$/.test(c.args.join(' '))
+    ? 0
+    : c.exec(['env', ...c.args.slice(at)]);
+};
+
+/** Runs the commands of minikube that are other programs. */
+function delegated(c: ToolContext): Wait | undefined {
+  const [verb, ...rest] = c.args;
+  if (verb === 'kubectl') return c.exec([verb, ...rest.slice(rest[0] === '--' ? 1 : 0)]);
+  if (verb === 'image') {
+    const [action, ...args] = rest;
+    if (action === 'load' || action === 'pull') return c.exec(['docker', 'nodes', 'load', ...args]);
+    if (action === 'build')
+      return c.exec(['docker', ...rest], { ...c.env, MINIKUBE_ACTIVE_DOCKERD: 'minikube' });
+    if (action === 'ls' || action === 'list')
+      return c.exec(['ssh', FIRST_NODE, 'crictl', 'images', ...args]);
+  }
+  if (verb !== 'ssh') return undefined;
+  const o = parseOptions(rest, '+n|node=');
+  return c.exec(['ssh', o.value('n') ?? FIRST_NODE, ...o.operands]);
+}
+
+/** Returns the programs that the terminal has in addition to those of a container. */
+export function terminalTools(
+  w: Workstation,
+  keyboard: Keyboard,
+  programs: AsyncPrograms,
+): ReadonlyMap<string, Tool> {
+  const ownVerb = programs.tool((c, io) => minikube(c.args, { ...w, ...io }));
+  const tools: Record<string, Tool> = {
+    ...networkTools(w, programs),
+    'kubectl k helm docker podman': programs.tool(kubectlProgram(w, keyboard)),
+    'vi vim nano': programs.tool(editor(w, keyboard)),
+    ':w :wq :wq! :x :q': printing(() => ''),
+    'sudo $': prefix,
+    minikube: (c) => delegated(c) ?? ownVerb(c),
+    ssh: programs.tool(ssh(w, keyboard)),
+    scp: programs.tool(scp(w)),
+    kind(c) {
+      if (c.args[0] !== 'load')
+        throw new NotModelled(
+          'commands other than "kind load" (minikube start creates another cluster)',
+        );
+      return c.exec(['docker', 'nodes', 'load', ...c.args.slice(2)]);
+    },
+    kustomize(c) {
+      if (c.args[0] !== 'build') throw new NotModelled('commands other than "kustomize build"');
+      return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);
+    },
+    wait,
+    yq,
+    openssl,
+    'ssh-keygen': sshKeygen,
+    // Completion of kubectl and its aliases is built in.
+    complete: printing(() => ''),
+    clear: printing(() => CLEAR),
+    help: printing(() => HELP),
+    history(c) {
+      if (!/^\d*$/.test(c.args[0] ?? '')) throw new NotModelled(`option ${c.args[0]}`);
+      const lines = w.history.map((line, i) => `${String(i + 1).padStart(5)}  ${line}\n`);
+      c.out(lines.slice(-Number(c.args[0] ?? 0)).join(''));
+      return 0;
+    },
+  };
+  for (const [names, advice] of Object.entries(MISSING))
+    tools[names] = failing((name) => new NotModelled(`${name} (${advice})`));
+  for (const [name, tool] of Object.entries(NODE_TOOLS))
+    tools[name] = programs.tool(nodeProgram(w, tool));
+  if (w.node) {
+    tools['ps'] = programs.tool(nodeProgram(w, nodePs));
+    tools['docker podman'] = failing(
+      (name) => new NotModelled(`${name} within ssh (crictl lists the containers of a node)`),
+    );
+    tools['pgrep pidof pkill killall top'] = failing(
+      (name) => new NotModelled(`${name} on a node (use ps, systemctl or crictl)`),
+    );
+  }
+  return new Map(
+    Object.entries(tools).flatMap(([names, tool]) => names.split(' ').map((name) => [name, tool])),
+  );
+}

@@ -1,0 +1,58 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { quoteRegex } from '../engine/shell/text/Regex.ts';
+import { bootDriver } from '../library/bootDriver.ts';
+import { createShell, withTimeout } from '../library/createShell.ts';
+
+/**
+ * A transcript has sessions (`## title`), each on a new cluster, with commands (`$ `, continued by
+ * `> `) and their output. `…` matches any text within a line, or any lines when it is alone.
+ * The output in jq.txt, awk.txt and offline.txt was recorded from jq 1.8.2, mawk 1.3.4 and
+ * kubectl 1.34.3. Other expectations are model-written, unless a session's title names a source.
+ */
+const FOLDER = join(import.meta.dirname, 'transcripts');
+const COMMAND_US = 600e6;
+
+function fits(output: string, expected: string): boolean {
+  const pattern = quoteRegex(`${expected}\n`)
+    .replace(/^…\n/gm, '(?:[^\\n]*\\n)*')
+    .replaceAll('…', '[^\\n]*');
+  return new RegExp(`^${pattern}$`).test(`${output}\n`);
+}
+
+async function replay(steps: readonly string[]): Promise<void> {
+  const driver = bootDriver({ controlPlanes: 1, nodes: 2 });
+  const files = new Map<string, string>();
+  const write = (name: string, text: string): void => void files.set(name, text);
+  const shell = createShell(driver, {
+    names: () => [...files.keys()],
+    read: (name) => files.get(name),
+    write,
+    open: write,
+  });
+  let output = '';
+  const add = (text: string): void => void (output += text);
+  const io = { out: add, err: add, clear: () => add('[clear]\n') };
+  for (const step of steps) {
+    const [typed] = /^.*\n(?:>(?: .*)?\n)*/.exec(step)!;
+    const expected = step.slice(typed.length).trimEnd();
+    const input = typed.replace(/\n> ?/g, '\n');
+    const code = await withTimeout(driver, COMMAND_US, io, (signal) =>
+      shell.run(input, io, signal),
+    );
+    const actual = (code === 0 ? output : `${output}[exit ${code}]`).trimEnd();
+    expect.soft(fits(actual, expected) ? expected : actual, typed.split('\n')[0]).toBe(expected);
+    output = '';
+  }
+}
+
+describe.each(readdirSync(FOLDER))(
+  '[KC11] [KC12] [KC13] [KC14] [KC20] [KC21] [KC22] [KC23] [KC24] [KC25] [AD32] [AD33] [AD34] [TK1] [KC28] %s',
+  (name) => {
+    const sessions = readFileSync(join(FOLDER, name), 'utf8').split(/^## /m).slice(1);
+    it.each(sessions.map((s) => [s.split('\n')[0], s.split(/^\$ /m).slice(1)]))('%s', (_, steps) =>
+      replay(steps),
+    );
+  },
+);
