@@ -16,8 +16,8 @@ import { EtcdActor } from './etcd/EtcdActor.ts';
 import { KubectlActor, requestOf } from './KubectlActor.ts';
 import { applyFault, faultError } from './faults.ts';
 import { KubeletActor } from './kubelet/KubeletActor.ts';
-import { runsInContainer } from './kubelet/runtime/daemons.ts';
-import { ContainerdActor } from './kubelet/runtime/ContainerdActor.ts';
+import { runsInContainer } from './runtime/daemons.ts';
+import { ContainerdActor } from './runtime/ContainerdActor.ts';
 import { Traffic } from './network/client/Traffic.ts';
 import { KernelActor } from './network/kernel/KernelActor.ts';
 import { KubeProxyActor } from './network/kubeproxy/KubeProxyActor.ts';
@@ -41,7 +41,7 @@ import { switchProxyMode } from './switchProxyMode.ts';
 import { NO_USERSPACE } from './network/kubeproxy/RuleSource.ts';
 import { fileError, writeFile } from './machineFiles.ts';
 import { componentLog } from './componentLog.ts';
-import { DaemonContainer } from './kubelet/runtime/DaemonContainer.ts';
+import { DaemonContainer } from './runtime/DaemonContainer.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {

@@ -10,7 +10,7 @@ import type { Simulation } from './sim/Simulation.ts';
 import type { Finished } from './network/client/NetClients.ts';
 import type { KernelActor } from './network/kernel/KernelActor.ts';
 import { DOCKER_PATH } from './api/DockerCall.ts';
-import { sendDockerCall } from './kubelet/runtime/docker/dockerd.ts';
+import { sendDockerCall } from './runtime/docker/dockerd.ts';
 
 /** Steps that a request may take at most when it is waited for. */
 const STEPS_MAX = 2_000_000;

@@ -1,7 +1,7 @@
 import type { ClusterCommand } from './api/ClusterCommand.ts';
 import { MANIFEST_FOLDER } from './api/ClusterCommand.ts';
-import type { ContainerdActor } from './kubelet/runtime/ContainerdActor.ts';
-import { AREA } from './kubelet/runtime/files/Disk.ts';
+import type { ContainerdActor } from './runtime/ContainerdActor.ts';
+import { AREA } from './runtime/files/Disk.ts';
 import type { Simulation } from './sim/Simulation.ts';
 import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST } from './api/etcdFiles.ts';
 import type { ReplaceData } from './restoreEtcd.ts';

@@ -8,9 +8,9 @@ import {
   parseSnapshot,
   snapshotText,
 } from './api/etcdFiles.ts';
-import { AREA } from './kubelet/runtime/files/Disk.ts';
+import { AREA } from './runtime/files/Disk.ts';
 import { fileNode } from './shell/fileNodes.ts';
-import type { MachineFiles } from './kubelet/runtime/files/MachineFiles.ts';
+import type { MachineFiles } from './runtime/files/MachineFiles.ts';
 
 /** Holds the path of the data directory in use, once that has changed. */
 const ACTIVE = `${AREA.host}/run/etcd-data-dir`;

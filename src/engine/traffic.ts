@@ -1,6 +1,6 @@
 import type { ClusterCommand, TrafficFrom } from './api/ClusterCommand.ts';
 import type { MachineConfig } from './api/ClusterConfig.ts';
-import type { ContainerdActor } from './kubelet/runtime/ContainerdActor.ts';
+import type { ContainerdActor } from './runtime/ContainerdActor.ts';
 import type { Source } from './network/client/NetTask.ts';
 import { parseCommand } from './network/client/parseCommand.ts';
 import type { Traffic, TrafficAsked } from './network/client/Traffic.ts';

@@ -1,6 +1,6 @@
 import type { Cluster } from '../engine/Cluster.ts';
-import { lookUpImage } from '../engine/kubelet/images/registry.ts';
-import { fullImageName, imageNameError } from '../engine/kubelet/images/imageName.ts';
+import { lookUpImage } from '../engine/runtime/images/registry.ts';
+import { fullImageName, imageNameError } from '../engine/runtime/images/imageName.ts';
 import type { ContainerView, ImageNote } from '../protocol/imageAnswers.ts';
 
 /** Returns a note for each well-formed name that is neither in the catalogue nor built with `docker`. */

@@ -13,7 +13,7 @@ import {
   isSidecar,
 } from './podSpec.ts';
 import type { Reporter } from './Reporter.ts';
-import type { CriAnswer } from './runtime/Cri.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
 
 /** A container that is being stopped. */
 interface Kill {

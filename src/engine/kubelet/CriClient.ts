@@ -1,6 +1,6 @@
 import type { Actor, SendOptions } from '../sim/Actor.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
-import type { CriAsked, CriCall } from './runtime/Cri.ts';
+import type { CriAsked, CriCall } from '../runtime/Cri.ts';
 
 /** Client of the container runtime on the same machine. */
 export class CriClient {

@@ -14,7 +14,7 @@ import {
 } from './evictionRank.ts';
 import type { PodWorkers } from './PodWorkers.ts';
 import type { Reporter } from './Reporter.ts';
-import type { Containerd } from './runtime/Containerd.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
 
 /** Interval between checks. Models: pkg/kubelet evictionMonitoringPeriod */
 const LOOK_US = 10 * SECOND;

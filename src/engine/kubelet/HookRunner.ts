@@ -7,7 +7,7 @@ import { portOf, requestOf } from './ports.ts';
 import { containerNamed, podDesc } from './podSpec.ts';
 import { probeOutcome } from './probeOutcome.ts';
 import type { Reporter } from './Reporter.ts';
-import type { CriAnswer } from './runtime/Cri.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
 
 /** A hook of a container's lifecycle. */
 export type Hook = NonNullable<NonNullable<Container['lifecycle']>['preStop']>;

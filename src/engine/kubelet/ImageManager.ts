@@ -6,12 +6,12 @@ import { MS } from '../sim/time.ts';
 import type { BackOffEntry } from './BackOff.ts';
 import { BackOff } from './BackOff.ts';
 import type { CriClient } from './CriClient.ts';
-import { fullImageName, imageNameError } from './images/imageName.ts';
+import { fullImageName, imageNameError } from '../runtime/images/imageName.ts';
 import type { Reporter } from './Reporter.ts';
-import type { Containerd } from './runtime/Containerd.ts';
-import type { CriAnswer } from './runtime/Cri.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
-import { hasCredentialsFor, pullError } from './images/registry.ts';
+import { hasCredentialsFor, pullError } from '../runtime/images/registry.ts';
 import type { BuiltImage } from '../api/DockerCall.ts';
 
 /** A pull that waits or runs. */

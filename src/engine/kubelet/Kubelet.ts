@@ -28,7 +28,7 @@ import type { ProbeType } from './Prober.ts';
 import { Prober } from './Prober.ts';
 import type { Reporter } from './Reporter.ts';
 import { Resizer } from './Resizer.ts';
-import type { Containerd } from './runtime/Containerd.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
 import { ServiceVariables } from './ServiceVariables.ts';
 import { isInertMirror } from '../api/core/pod/mirror.ts';
 import { StatusManager } from './status/StatusManager.ts';
@@ -36,9 +36,9 @@ import { statusNamed } from './status/statusNamed.ts';
 import { equal } from './status/statusPatch.ts';
 import { SyncPod } from './SyncPod.ts';
 import { VolumeManager } from './VolumeManager.ts';
-import type { CriAnswer, MissingFeature } from './runtime/Cri.ts';
-import type { PodRequest } from './runtime/Programs.ts';
-import { DOCKER_UID } from './runtime/docker/DockerState.ts';
+import type { CriAnswer, MissingFeature } from '../runtime/Cri.ts';
+import type { PodRequest } from '../runtime/Programs.ts';
+import { DOCKER_UID } from '../runtime/docker/DockerState.ts';
 
 /** Interval of the housekeeping, which removes the remains of Pods. */
 const HOUSEKEEPING_US = 2 * SECOND;

@@ -13,10 +13,10 @@ import { NodeLease } from './NodeLease.ts';
 import { NodeStatus } from './NodeStatus.ts';
 import { Reporter } from './Reporter.ts';
 import { RuntimeConfig } from './RuntimeConfig.ts';
-import type { Containerd } from './runtime/Containerd.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
 import { StaticPods } from './StaticPods.ts';
-import type { StatsSources } from './usage/nodeStats.ts';
-import { statsSources } from './usage/nodeStats.ts';
+import type { StatsSources } from '../runtime/usage/nodeStats.ts';
+import { statsSources } from '../runtime/usage/nodeStats.ts';
 
 interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'> {
   readonly servers: () => readonly Actor[];

@@ -5,15 +5,15 @@ import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
 import { CriClient } from './CriClient.ts';
-import type { CriAnswer } from './runtime/Cri.ts';
-import type { LogLine } from './runtime/containerLog.ts';
-import { LINES_MAX, lineText } from './runtime/containerLog.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
+import type { LogLine } from '../runtime/containerLog.ts';
+import { LINES_MAX, lineText } from '../runtime/containerLog.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import { fetchFromPod, fetchResult } from './podHttp.ts';
-import type { StatsSources } from './usage/nodeStats.ts';
-import { nodeStats } from './usage/nodeStats.ts';
-import { statsResponse } from './usage/statsEndpoints.ts';
-import { isDaemon } from './runtime/daemons.ts';
+import type { StatsSources } from '../runtime/usage/nodeStats.ts';
+import { nodeStats } from '../runtime/usage/nodeStats.ts';
+import { statsResponse } from './statsEndpoints.ts';
+import { isDaemon } from '../runtime/daemons.ts';
 
 /** The part of the container runtime that the server reads. */
 interface ContainerLogs {

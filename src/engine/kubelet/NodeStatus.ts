@@ -9,7 +9,7 @@ import type { MachineFacts } from './MachineFacts.ts';
 import { NO_NETWORK } from './networkNotReady.ts';
 import { conditionsChanged, nodeConditions } from './nodeConditions.ts';
 import type { Reporter } from './Reporter.ts';
-import type { Containerd } from './runtime/Containerd.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
 import { equal } from './status/statusPatch.ts';
 import { initialLabels } from './MachineFacts.ts';
 

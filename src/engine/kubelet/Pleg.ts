@@ -1,9 +1,9 @@
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { SECOND } from '../sim/time.ts';
-import type { Containerd } from './runtime/Containerd.ts';
-import type { RuntimePod } from './runtime/RuntimePod.ts';
-import { NO_POD } from './runtime/RuntimePod.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
+import type { RuntimePod } from '../runtime/RuntimePod.ts';
+import { NO_POD } from '../runtime/RuntimePod.ts';
 
 /** Time from one relist to the next. */
 const RELIST_US = SECOND;

@@ -23,9 +23,9 @@ import {
 import type { ProbeOutcome } from './probeOutcome.ts';
 import { probeOutcome } from './probeOutcome.ts';
 import type { Reporter } from './Reporter.ts';
-import type { CriAnswer, CriCall } from './runtime/Cri.ts';
-import type { Containerd } from './runtime/Containerd.ts';
-import type { Periodic } from './runtime/ProbeLogs.ts';
+import type { CriAnswer, CriCall } from '../runtime/Cri.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
+import type { Periodic } from '../runtime/ProbeLogs.ts';
 
 /** The three kinds of probes. */
 export type ProbeType = 'readiness' | 'liveness' | 'startup';

@@ -8,10 +8,10 @@ import { memoryLimitError, sameResources, withResourcesOf } from './allocation.t
 import type { CriClient } from './CriClient.ts';
 import { containersOf, initContainersOf, isSidecar } from './podSpec.ts';
 import type { Reporter } from './Reporter.ts';
-import type { Containerd } from './runtime/Containerd.ts';
-import type { CriAnswer } from './runtime/Cri.ts';
-import type { ContainerResources, RuntimeContainer, RuntimePod } from './runtime/RuntimePod.ts';
-import { newest } from './runtime/RuntimePod.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
+import type { ContainerResources, RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
+import { newest } from '../runtime/RuntimePod.ts';
 import { equal } from './status/statusPatch.ts';
 
 /** A resize that is deferred or in progress. */

@@ -8,12 +8,12 @@ import { PMap } from '../sim/PMap.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
 import { SECOND } from '../sim/time.ts';
 import type { StaticPod } from './MachineFacts.ts';
-import { imageId } from './images/imageName.ts';
+import { imageId } from '../runtime/images/imageName.ts';
 import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
 import { keyOfObject } from '../client/Informer.ts';
 import { filePods } from './manifestFolder.ts';
-import type { Disk } from './runtime/files/Disk.ts';
-import { AREA } from './runtime/files/Disk.ts';
+import type { Disk } from '../runtime/files/Disk.ts';
+import { AREA } from '../runtime/files/Disk.ts';
 import { isFileMirror, MIRROR, SOURCE } from '../api/core/pod/mirror.ts';
 
 const RELIST_US = SECOND;

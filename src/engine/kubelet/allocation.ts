@@ -2,7 +2,7 @@ import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodSpec } from '../api/core/pod/fields.ts';
 import { quantityValue } from '../api/quantity.ts';
 import { containerNamed, containersOf, initContainersOf } from './podSpec.ts';
-import type { Containerd } from './runtime/Containerd.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
 import { podRequests } from './status/podResources.ts';
 import { equal } from './status/statusPatch.ts';
 

@@ -3,17 +3,17 @@ import type { User } from '../shell/FileSystem.ts';
 import { absolutePath } from '../shell/paths.ts';
 import type { EnvironmentSources } from './environment.ts';
 import { environmentOf, expand } from './environment.ts';
-import type { Image } from './images/Image.ts';
-import { imageOf } from './images/imageOf.ts';
-import { hostnameOf, netFiles } from './netFiles.ts';
+import type { Image } from '../runtime/images/Image.ts';
+import { imageOf } from '../runtime/images/imageOf.ts';
+import { hostnameOf, netFiles } from '../runtime/netFiles.ts';
 import type { AnyContainer } from './podSpec.ts';
 import { initContainersOf, isSidecar, podDesc } from './podSpec.ts';
 import { portOf } from './ports.ts';
 import type { Fetched } from './references.ts';
-import type { NewContainer } from './runtime/Cri.ts';
+import type { NewContainer } from '../runtime/Cri.ts';
 import { containerMounts } from './volumes/containerMounts.ts';
 import type { BuiltImage } from '../api/DockerCall.ts';
-import { builtFacts, onBaseImage } from './images/builtImage.ts';
+import { builtFacts, onBaseImage } from '../runtime/images/builtImage.ts';
 
 interface ConfigSources extends EnvironmentSources {
   readonly attempt: number;

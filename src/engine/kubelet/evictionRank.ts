@@ -2,8 +2,8 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import { canonicalQuantity, compareQuantities, quantityValue } from '../api/quantity.ts';
 import { DISK, MEMORY_THRESHOLD } from './allocatable.ts';
 import { containersOf, initContainersOf } from './podSpec.ts';
-import type { Containerd } from './runtime/Containerd.ts';
-import { AREA } from './runtime/files/Disk.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
+import { AREA } from '../runtime/files/Disk.ts';
 import { podRequests } from './status/podResources.ts';
 
 const STORAGE = 'ephemeral-storage';

@@ -3,8 +3,8 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import { bindAliases, composeYaml } from '../api/meta/composeYaml.ts';
 import type { FileNode } from '../shell/FileSystem.ts';
 import { hashHex, hashString } from '../sim/hash.ts';
-import type { Disk } from './runtime/files/Disk.ts';
-import { AREA } from './runtime/files/Disk.ts';
+import type { Disk } from '../runtime/files/Disk.ts';
+import { AREA } from '../runtime/files/Disk.ts';
 
 /** A Pod of the manifest folder, named for its node. `hash` changes with the file. */
 export interface FilePod {

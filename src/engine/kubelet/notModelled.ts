@@ -2,7 +2,7 @@ import { POD_SPEC } from '../api/core/pod/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Struct } from '../api/fields/Field.ts';
 import { containersOf } from './podSpec.ts';
-import { isDaemon } from './runtime/daemons.ts';
+import { isDaemon } from '../runtime/daemons.ts';
 
 /** Values that equal the default behaviour. */
 const NOTHING: Readonly<Record<string, unknown>> = {

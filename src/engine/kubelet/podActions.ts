@@ -8,8 +8,8 @@ import {
   isSidecar,
   shouldRestart,
 } from './podSpec.ts';
-import type { RuntimeContainer, RuntimePod } from './runtime/RuntimePod.ts';
-import { newest, readySandbox } from './runtime/RuntimePod.ts';
+import type { RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
+import { newest, readySandbox } from '../runtime/RuntimePod.ts';
 import { wouldStart } from './status/containerStatuses.ts';
 import { standInText } from '../api/core/pod/standIn.ts';
 

@@ -1,6 +1,6 @@
 import type { Container, Probe } from '../api/core/pod/containerFields.ts';
 import { portOf } from './ports.ts';
-import type { CriAnswer } from './runtime/Cri.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
 import { SECOND } from '../sim/time.ts';
 import { goSeconds } from './BackOff.ts';
 

@@ -2,7 +2,7 @@ import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodCondition, PodStatus } from '../api/core/pod/fields.ts';
 import { mayRestartAll } from '../api/core/pod/mayRestartAll.ts';
 import { containerNamed, containersOf, initContainersOf, matchingRule } from './podSpec.ts';
-import type { RuntimeContainer, RuntimePod } from './runtime/RuntimePod.ts';
+import type { RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
 
 const ACTION = 'RestartAllContainers';
 const CONDITION = 'AllContainersRestarting';

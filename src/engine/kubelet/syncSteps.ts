@@ -2,7 +2,7 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import type { PodActions, ToKill } from './podActions.ts';
 import type { AnyContainer } from './podSpec.ts';
 import { containersToReset } from './restartAll.ts';
-import type { RuntimePod } from './runtime/RuntimePod.ts';
+import type { RuntimePod } from '../runtime/RuntimePod.ts';
 
 /** One step of a sync. */
 export type Step =

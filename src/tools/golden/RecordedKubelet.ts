@@ -1,8 +1,8 @@
 import type { Container } from '../../engine/api/core/pod/containerFields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import { KubeletServer } from '../../engine/kubelet/KubeletServer.ts';
-import type { LogLine } from '../../engine/kubelet/runtime/containerLog.ts';
-import { outputLines } from '../../engine/kubelet/runtime/containerLog.ts';
+import type { LogLine } from '../../engine/runtime/containerLog.ts';
+import { outputLines } from '../../engine/runtime/containerLog.ts';
 import { Actor } from '../../engine/sim/Actor.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import type { Simulation } from '../../engine/sim/Simulation.ts';

@@ -1,10 +1,10 @@
-import type { Socket } from '../../engine/kubelet/images/Image.ts';
-import type { Server } from '../../engine/kubelet/programs/Program.ts';
-import type { NewContainer } from '../../engine/kubelet/runtime/Cri.ts';
-import type { ContainerMount } from '../../engine/kubelet/runtime/files/ContainerMount.ts';
-import { AREA } from '../../engine/kubelet/runtime/files/Disk.ts';
+import type { Socket } from '../../engine/runtime/images/Image.ts';
+import type { Server } from '../../engine/runtime/programs/Program.ts';
+import type { NewContainer } from '../../engine/runtime/Cri.ts';
+import type { ContainerMount } from '../../engine/runtime/files/ContainerMount.ts';
+import { AREA } from '../../engine/runtime/files/Disk.ts';
 import { directoryNode, fileNode } from '../../engine/shell/fileNodes.ts';
-import type { RuntimePod } from '../../engine/kubelet/runtime/RuntimePod.ts';
+import type { RuntimePod } from '../../engine/runtime/RuntimePod.ts';
 import type { FileNode } from '../../engine/shell/FileSystem.ts';
 import { baseName, dirName, isWithin } from '../../engine/shell/paths.ts';
 import { PMap } from '../../engine/sim/PMap.ts';

@@ -1,8 +1,8 @@
-import type { CriAsked, ExecCall } from '../../engine/kubelet/runtime/Cri.ts';
-import type { FakeRun } from '../../engine/kubelet/runtime/fakes.ts';
-import type { ContainerSystemState } from '../../engine/kubelet/runtime/process/ContainerSystemState.ts';
-import { EMPTY_SYSTEM } from '../../engine/kubelet/runtime/process/ContainerSystemState.ts';
-import type { Session } from '../../engine/kubelet/runtime/process/Sessions.ts';
+import type { CriAsked, ExecCall } from '../../engine/runtime/Cri.ts';
+import type { FakeRun } from '../../engine/runtime/fakes.ts';
+import type { ContainerSystemState } from '../../engine/runtime/process/ContainerSystemState.ts';
+import { EMPTY_SYSTEM } from '../../engine/runtime/process/ContainerSystemState.ts';
+import type { Session } from '../../engine/runtime/process/Sessions.ts';
 import type { Process } from '../../engine/shell/system/SystemState.ts';
 import { singleQuoted } from '../../engine/shell/text/escapes.ts';
 import { PMap } from '../../engine/sim/PMap.ts';

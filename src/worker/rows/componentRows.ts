@@ -1,6 +1,6 @@
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Etcd } from '../../engine/etcd/Etcd.ts';
-import { runsInContainer } from '../../engine/kubelet/runtime/daemons.ts';
+import { runsInContainer } from '../../engine/runtime/daemons.ts';
 import { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
 import { KubeProxyActor } from '../../engine/network/kubeproxy/KubeProxyActor.ts';
 import type { Actor } from '../../engine/sim/Actor.ts';

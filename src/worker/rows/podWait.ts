@@ -1,7 +1,7 @@
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { KubeletActor } from '../../engine/kubelet/KubeletActor.ts';
-import type { Containerd } from '../../engine/kubelet/runtime/Containerd.ts';
+import type { Containerd } from '../../engine/runtime/Containerd.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { PodWait } from '../../protocol/rows.ts';

@@ -5,11 +5,11 @@ import type {
 } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../../api/core/pod/fields.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
-import { fullImageName, imageId } from '../images/imageName.ts';
+import { fullImageName, imageId } from '../../runtime/images/imageName.ts';
 import { initContainersOf, isSidecar, shouldRestart } from '../podSpec.ts';
 import { isRestartingAll, resetStatus } from '../restartAll.ts';
-import type { RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
-import { newest } from '../runtime/RuntimePod.ts';
+import type { RuntimeContainer, RuntimePod } from '../../runtime/RuntimePod.ts';
+import { newest } from '../../runtime/RuntimePod.ts';
 
 /** The reason from the last attempt why a container does not run. */
 export interface WaitingReason {

@@ -1,7 +1,7 @@
 import type { Container } from '../../api/core/pod/containerFields.ts';
 import { absolutePath } from '../../shell/paths.ts';
 import { expand } from '../environment.ts';
-import type { ContainerMount } from '../runtime/files/ContainerMount.ts';
+import type { ContainerMount } from '../../runtime/files/ContainerMount.ts';
 import type { VolumeSources } from './projection.ts';
 import { isProjected, projectedFiles } from './projection.ts';
 import { storageOf } from './storage.ts';

@@ -6,7 +6,7 @@ import type { PodOnNode } from '../downwardApi.ts';
 import { downwardText } from '../downwardApi.ts';
 import type { Fetched } from '../references.ts';
 import { dataOf, isTokenVolume, keyOf } from '../references.ts';
-import type { ProjectedFiles, TokenSource } from '../runtime/files/ContainerMount.ts';
+import type { ProjectedFiles, TokenSource } from '../../runtime/files/ContainerMount.ts';
 
 /** A Pod with the objects behind its volumes. */
 export interface VolumeSources extends PodOnNode {

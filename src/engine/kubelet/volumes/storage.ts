@@ -4,9 +4,9 @@ import { quantityValue } from '../../api/quantity.ts';
 import { absolutePath } from '../../shell/paths.ts';
 import type { Fetched } from '../references.ts';
 import { keyOf } from '../references.ts';
-import type { ContainerMount } from '../runtime/files/ContainerMount.ts';
-import type { Disk } from '../runtime/files/Disk.ts';
-import { AREA } from '../runtime/files/Disk.ts';
+import type { ContainerMount } from '../../runtime/files/ContainerMount.ts';
+import type { Disk } from '../../runtime/files/Disk.ts';
+import { AREA } from '../../runtime/files/Disk.ts';
 import type { VolumeSources } from './projection.ts';
 
 /** Sources of volumes that need a storage system with its driver. */

@@ -1,5 +1,5 @@
 import { BODY_BYTES_MAX } from '../../../engine/apiserver/body/readBody.ts';
-import type { RedisReply } from '../../../engine/kubelet/programs/redis/commands.ts';
+import type { RedisReply } from '../../../engine/runtime/programs/redis/commands.ts';
 import { byteLength, fromBytes } from '../../../engine/shell/text/bytes.ts';
 
 const HEADER_BYTES_MAX = 16;

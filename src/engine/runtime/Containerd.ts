@@ -1,0 +1,481 @@
+import type { Cni } from '../network/cni/Cni.ts';
+import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import { PMap } from '../sim/PMap.ts';
+import type {
+  CriAnswer,
+  CriAsked,
+  CriCall,
+  MissingFeature,
+  NewContainer,
+  Projection,
+} from './Cri.ts';
+import { optionsOf } from './fakes.ts';
+import { Listeners } from './Listeners.ts';
+import { Processes } from './Processes.ts';
+import type { RuntimeContainer, RuntimePod, Sandbox } from './RuntimePod.ts';
+import { NO_POD } from './RuntimePod.ts';
+import { standInText } from '../api/core/pod/standIn.ts';
+import type { Answer as ApiAnswer } from '../client/ApiClient.ts';
+import type { Finished } from '../network/client/NetClients.ts';
+import type { FileNode } from '../shell/FileSystem.ts';
+import { fullImageName } from './images/imageName.ts';
+import { imageOf } from './images/imageOf.ts';
+import type { Server, Written } from './programs/Program.ts';
+import { argvOf, sizeError } from './argvOf.ts';
+import { AREA } from './files/Disk.ts';
+import { MachineFiles } from './files/MachineFiles.ts';
+import { writtenLines } from './containerLog.ts';
+import type { PodRequest } from './Programs.ts';
+import { isSystemImage, Programs } from './Programs.ts';
+import { callDuration, pullError } from './callDuration.ts';
+import type { MetricsCall } from '../apiserver/Request.ts';
+import type { Cgroup, UsageTrack } from './usage/Cgroup.ts';
+import type { MachineSize } from './usage/Cgroups.ts';
+import { Cgroups } from './usage/Cgroups.ts';
+import type { Scrapes } from './usage/MetricsServer.ts';
+import { MetricsServer } from './usage/MetricsServer.ts';
+import type { NodeStats } from './usage/nodeStats.ts';
+import { SECOND } from '../sim/time.ts';
+import type { BuiltImage } from '../api/DockerCall.ts';
+import type { DockerAsked } from './docker/dockerd.ts';
+import { finishPull, serveDocker } from './docker/dockerd.ts';
+import { DOCKER_UID, NO_DOCKER } from './docker/DockerState.ts';
+import { onHostAnswer } from './hostConnection.ts';
+
+const START_FAILED =
+  'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ';
+
+type Answer = Omit<CriAnswer, 'data'>;
+
+/** An image pull in progress. Times are in µs. */
+export interface RunningPull {
+  readonly image: string;
+  readonly from: number;
+  readonly until: number;
+  /** Is 0 when the registry does not have the image. */
+  readonly bytes: number;
+}
+
+/** The payload of `pleg.changed`, which notifies the kubelet of a change. */
+interface PodChanged {
+  readonly podUid: string;
+}
+
+/**
+ * The simulated container runtime of a machine. It outlives the kubelet's process, as containerd
+ * does; containers end at power-off; images and dead containers stay on disk.
+ */
+export class Containerd implements Part {
+  readonly state = {
+    pods: new PMap<string, RuntimePod>(),
+    /** Specs of running and created containers, by id. */
+    specs: new PMap<string, NewContainer>(),
+    /** Pod of a container. */
+    owners: new PMap<string, string>(),
+    /** Full names, with sizes. */
+    images: new PMap<string, number>(),
+    /** Those of `images` that `docker` has built. */
+    builtImages: {} as Readonly<Record<string, BuiltImage>>,
+    docker: NO_DOCKER,
+    /** Failures that annotations limit to a number of times. */
+    tries: new PMap<string, number>(),
+    /** Pulls in progress, by uid of the requesting Pod. */
+    pulls: new PMap<string, RunningPull>(),
+    /** The remaining amount of each scarce resource: `memory` → `40Mi`. */
+    available: new PMap<string, string>(),
+    /** Written files of the machine, its volumes and its containers; see `Disk`. */
+    disk: new PMap<string, FileNode | null>(),
+    /** The running programs of images, by container. */
+    servers: new PMap<string, readonly Server[]>(),
+    /** Usage of containers; see `UsageState`. */
+    cgroups: new PMap<string, Cgroup>(),
+    pastCgroups: new PMap<string, readonly Cgroup[]>(),
+    removedTracks: [] as readonly UsageTrack[],
+    untrackedUs: 0,
+    balanceAt: 0,
+    /** Samples of metrics-server, by container and node. */
+    scrapes: new PMap<string, Scrapes>(),
+  };
+  readonly handlers: Handlers = {
+    cri: (a: CriAsked) => this.begin(a),
+    docker: (a: DockerAsked) => serveDocker(this.#actor, this, a),
+    hostAnswered: (d: Finished) => onHostAnswer(this.#actor, this, d),
+    project: (p: Projection) => this.files.project(p.id, p.volume, p.files),
+    removeHostPath: (path: string) => this.files.disk.removeAll(AREA.host + path),
+    upstream: (d: Finished) => this.listeners.onUpstream(d),
+    resolved: (d: Finished) => this.programs.onResolved(d),
+    apiResponse: (a: ApiAnswer<PodRequest>) => this.programs.onApiResponse(a),
+    balance: () => this.cgroups.balance(),
+    scrape: (id: string) => this.#metricsServer().scrape(id),
+    scraped: (d: { id: string; stats: NodeStats }) => this.#metricsServer().store(d.id, d.stats),
+    metrics: (call: MetricsCall) => this.#metricsServer().respond(call),
+    finish: (a: CriAsked) => this.answer(a, this.execute(a.request)),
+    /** Makes a resource scarce; an empty `available` ends the shortage. */
+    starve: (d: { resource: string; available: string }) => this.#starve(d.resource, d.available),
+    /** Terminates a container from outside. */
+    exit: (d: { id: string; code: number }) => this.processes.end(d.id, d.code, '', ''),
+  };
+  /** A sandbox takes up to this much longer, so that Pods do not start in lockstep. */
+  spreadUs = SECOND;
+  readonly processes: Processes;
+  readonly listeners: Listeners;
+  readonly programs: Programs;
+  readonly files: MachineFiles;
+  readonly #actor: Actor;
+  /** Derived: containers by id. */
+  readonly #byId = new Map<string, RuntimeContainer>();
+
+  readonly #cni: Cni;
+  readonly #size: MachineSize;
+  #cgroups: Cgroups | undefined;
+
+  /** `machines` returns the files of all machines of the cluster. */
+  constructor(actor: Actor, cni: Cni, machines: () => readonly MachineFiles[], size: MachineSize) {
+    this.#size = size;
+    this.#actor = actor;
+    this.#cni = cni;
+    this.processes = new Processes(actor, this);
+    this.programs = new Programs(actor, this);
+    this.listeners = new Listeners(actor, this, this.programs);
+    const { disk: entries, specs } = this.state;
+    const onChange = (id: string): void => this.processes.filesChanged(id);
+    this.files = new MachineFiles(actor, { entries, specs, machines, onChange });
+  }
+
+  /** Is constructed at its first use, because a cluster boots without its code. */
+  get cgroups(): Cgroups {
+    return (this.#cgroups ??= new Cgroups(this.#actor, this, this.#size));
+  }
+
+  #metricsServer(): MetricsServer {
+    return new MetricsServer(this.#actor, this);
+  }
+
+  /** Ends containers as the kernel's OOM killer does. */
+  oomKill(ids: readonly string[]): void {
+    for (const id of ids) this.processes.end(id, 137, 'OOMKilled', '');
+  }
+
+  usageChanged(): void {
+    this.#sendToKubelet('eviction.changed', undefined);
+  }
+
+  /** CRI Status, NetworkReady. */
+  get networkReady(): boolean {
+    return this.#cni.ready;
+  }
+
+  /** Puts images on the disk before the machine starts. */
+  preload(names: readonly string[]): void {
+    for (const name of names) this.state.images.set(name, imageOf(name).sizeBytes);
+  }
+
+  rebuild(): void {
+    this.#byId.clear();
+    this.state.pods.forEach((p) => this.#index(p));
+  }
+
+  #index(pod: RuntimePod): void {
+    for (const c of pod.containers) this.#byId.set(c.id, c);
+  }
+
+  onStart(): void {
+    for (const id of this.state.servers.keys()) {
+      if (this.programs.modelOf(id) === 'metrics-server') this.#metricsServer().scrape(id);
+    }
+  }
+
+  onStop(how: StopKind): void {
+    this.state.pulls.clear();
+    if (how !== 'power') return;
+    this.state.servers.clear();
+    for (const p of this.state.pods.values()) {
+      const containers = p.containers.map((c) =>
+        c.state === 'running'
+          ? {
+              ...c,
+              state: 'exited' as const,
+              exitCode: 255,
+              reason: 'Unknown',
+              finishedAt: this.#actor.now,
+            }
+          : c,
+      );
+      const sandboxes = p.sandboxes.map((s) => ({ ...s, ready: false }));
+      const pod = { ...p, containers, sandboxes };
+      this.state.pods.set(p.uid, pod);
+      this.#index(pod);
+    }
+  }
+
+  /** Returns the runtime's record of a Pod. */
+  pod(uid: string): RuntimePod {
+    return this.state.pods.get(uid) ?? NO_POD;
+  }
+
+  /** Containers of a Pod, newest first. */
+  containersOf(uid: string): readonly RuntimeContainer[] {
+    return this.pod(uid).containers;
+  }
+
+  /** Returns a container by its id. */
+  container(id: string): RuntimeContainer | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** Updates a container and notifies the kubelet that its Pod changed. */
+  change(id: string, change: Partial<RuntimeContainer>): void {
+    const uid = this.state.owners.get(id);
+    if (uid === undefined) return;
+    const was = this.container(id);
+    if (was?.state === 'running' && change.exitCode !== undefined) {
+      const exit = { verb: 'Exited', object: '', num: change.exitCode, body: was.name };
+      this.#actor.sim.note(this.#actor, { kind: 'work', ...exit });
+    }
+    const pod = this.pod(uid);
+    if (change.state === 'exited') this.programs.release(id);
+    const containers = pod.containers.map((c) => (c.id === id ? { ...c, ...change } : c));
+    this.#setPod({ ...pod, containers });
+    if (was?.state !== 'running') return;
+    if (change.resources) this.oomKill(this.cgroups.onResize(was));
+    else if (this.state.cgroups.has(id)) this.cgroups.onExit();
+  }
+
+  /** Records a NotModelled event for a container. */
+  notModelled(id: string, feature: string): void {
+    const { podUid = '', name = '' } = this.container(id) ?? {};
+    this.#sendToKubelet('kubelet.notModelled', { podUid, name, feature } satisfies MissingFeature);
+  }
+
+  write(id: string, written: Written): void {
+    const { stdout, stderr, notModelled } = written;
+    if (stdout || stderr) this.processes.log(id, writtenLines(written));
+    if (notModelled) this.notModelled(id, notModelled);
+  }
+
+  #sendToKubelet(what: string, data: unknown): void {
+    const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`);
+    if (kubelet?.up) this.#actor.send(kubelet, what, data);
+  }
+
+  #setPod(pod: RuntimePod): void {
+    this.state.pods.set(pod.uid, pod);
+    this.#index(pod);
+    this.#notifyPleg(pod.uid);
+  }
+
+  #starve(resource: string, available: string): void {
+    if (available === '') this.state.available.delete(resource);
+    else this.state.available.set(resource, available);
+    this.usageChanged();
+  }
+
+  #notifyPleg(podUid: string): void {
+    if (podUid.startsWith(DOCKER_UID)) return;
+    this.#sendToKubelet('pleg.changed', { podUid } satisfies PodChanged);
+  }
+
+  /** Starts a CRI call. */
+  begin(a: CriAsked): void {
+    const r = a.request;
+    if (r.call === 'stopContainer' && r.graceUs > 0) this.programs.onContainerStop(r.id);
+    // Only probes have a time limit. What they check in a stand-in is unknown, so they pass.
+    if (r.call === 'exec' && r.timeoutUs > 0 && this.programs.modelOf(r.id) === 'stand-in') {
+      this.answer(a, { exitCode: 0, output: '' });
+    } else if (r.call === 'exec') this.processes.exec(a, r);
+    else if (r.call === 'connect') this.listeners.connect(a, r);
+    else if (r.call === 'stopContainer') this.processes.stop(a, r);
+    else {
+      const us = callDuration(r, 'id' in r ? this.state.specs.get(r.id) : undefined, this.spreadUs);
+      if (r.call === 'pullImage') {
+        const from = this.#actor.now;
+        const bytes = pullError(r) ? 0 : imageOf(r.image).sizeBytes;
+        this.state.pulls.set(r.podUid, { image: r.image, from, until: from + us, bytes });
+      }
+      this.#actor.after(us, 'containerd.finish', a);
+    }
+  }
+
+  /** Sends the response to a CRI call. */
+  answer(a: CriAsked, answer: Answer): void {
+    const client = this.#actor.sim.actor(a.client);
+    this.#actor.send(client, a.then, { ...answer, data: a.data });
+  }
+
+  /** Applies a CRI call whose duration has passed. */
+  execute(r: CriCall): Answer {
+    switch (r.call) {
+      case 'runPodSandbox':
+        return this.#sandbox(r);
+      case 'updateRuntimeConfig':
+        this.#cni.fillTemplate(r.podCIDR);
+        return {};
+      case 'stopPodSandbox':
+        this.#stopSandbox(r.podUid);
+        return {};
+      case 'removePod':
+        this.#removePod(r.podUid);
+        return {};
+      case 'pullImage':
+        return this.#pull(r);
+      case 'createContainer':
+        return this.#create(r.container);
+      case 'startContainer':
+        return this.#start(r.id);
+      case 'removeContainer':
+        this.#remove(r.id);
+        return {};
+      case 'updateResources':
+        this.change(r.id, { resources: r.resources });
+        return {};
+      default:
+        return {};
+    }
+  }
+
+  /** Counts an attempt and returns whether a failure limited to N times still applies. */
+  #failsAgain(key: string, times: string | undefined): boolean {
+    const n = (this.state.tries.get(key) ?? 0) + 1;
+    this.state.tries.set(key, n);
+    return times === undefined || n <= Number(times);
+  }
+
+  #sandbox(r: Extract<CriCall, { call: 'runPodSandbox' }>): Answer {
+    const fake = optionsOf(r.annotations['fake/sandbox'] ?? '');
+    if (fake['fail'] !== undefined && this.#failsAgain(`sandbox/${r.podUid}`, fake['times'])) {
+      return { error: fake['fail'], errorCode: 'Unknown' };
+    }
+    const old = this.state.pods.get(r.podUid) ?? { ...NO_POD, uid: r.podUid, key: r.key };
+    const id = this.#newId();
+    const net = r.hostNetwork ? { ip: '' } : this.#cni.add(r.podUid, r.ports);
+    if ('error' in net) {
+      const error = `failed to setup network for sandbox "${id}": ${net.error}`;
+      return { error, errorCode: 'Unknown' };
+    }
+    const sandbox: Sandbox = {
+      id,
+      podUid: r.podUid,
+      attempt: r.attempt,
+      ready: true,
+      ip: net.ip,
+      createdAt: this.#actor.now,
+    };
+    this.#setPod({ ...old, sandboxes: [sandbox, ...old.sandboxes.slice(0, 1)] });
+    return { id: sandbox.id };
+  }
+
+  #newId(): string {
+    return this.#actor.prng.hex(8);
+  }
+
+  #stopSandbox(uid: string): void {
+    const pod = this.state.pods.get(uid);
+    if (!pod) return;
+    for (const c of pod.containers) if (c.state === 'running') this.processes.kill(c.id);
+    const now = this.pod(uid);
+    this.#release(now);
+    this.#setPod({ ...now, sandboxes: now.sandboxes.map((s) => ({ ...s, ready: false })) });
+  }
+
+  /** Runs CNI DEL for all sandboxes of a Pod. */
+  #release(pod: RuntimePod): void {
+    for (const s of pod.sandboxes) if (s.ip !== '') this.#cni.remove(s.ip, pod.uid);
+  }
+
+  #removePod(uid: string): void {
+    const pod = this.state.pods.get(uid);
+    if (!pod) return;
+    for (const c of pod.containers) this.#forget(c.id);
+    this.files.disk.removeAll(AREA.pod + uid);
+    this.#release(pod);
+    this.state.pods.delete(uid);
+    this.#notifyPleg(uid);
+  }
+
+  #remove(id: string): void {
+    const uid = this.state.owners.get(id);
+    if (uid === undefined) return;
+    this.processes.kill(id);
+    this.#forget(id);
+    const pod = this.pod(uid);
+    this.#setPod({ ...pod, containers: pod.containers.filter((c) => c.id !== id) });
+  }
+
+  #forget(id: string): void {
+    const c = this.container(id);
+    if (c?.startedAt) this.cgroups.onRemove(c);
+    this.#byId.delete(id);
+    this.programs.release(id);
+    this.files.disk.removeAll(AREA.layer + id);
+    this.state.owners.delete(id);
+    this.state.specs.delete(id);
+    this.processes.forget(id);
+  }
+
+  #pull(r: Extract<CriCall, { call: 'pullImage' }>): Answer {
+    this.state.pulls.delete(r.podUid);
+    const full = fullImageName(r.image);
+    const fake = optionsOf(r.annotations['fake/pull'] ?? '');
+    if (fake['fail'] !== undefined && this.#failsAgain(`pull/${r.podUid}${full}`, fake['times'])) {
+      const text = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": failed to do request: Head "https://registry-1.docker.io/v2/": dial tcp: lookup registry-1.docker.io: i/o timeout`;
+      return { error: fake['fail'] || text, errorCode: 'Unknown' };
+    }
+    return finishPull(this.#actor, this, r);
+  }
+
+  #create(spec: NewContainer): Answer {
+    const pod = this.state.pods.get(spec.podUid);
+    if (!pod) return { error: 'failed to find sandbox: not found', errorCode: 'NotFound' };
+    const id = this.#newId();
+    if (argvOf(spec).length === 0) {
+      const error = `failed to generate container "${id}" spec: failed to generate spec: no command specified`;
+      return { error, errorCode: 'Unknown' };
+    }
+    this.files.prepare(id, spec);
+    this.state.owners.set(id, spec.podUid);
+    this.state.specs.set(id, spec);
+    const container: RuntimeContainer = {
+      id,
+      podUid: spec.podUid,
+      name: spec.name,
+      attempt: spec.attempt,
+      specImage: spec.built?.name ?? spec.image,
+      standIn: standInText(spec.annotations, spec.name),
+      state: 'created',
+      createdAt: this.#actor.now,
+      startedAt: 0,
+      finishedAt: 0,
+      exitCode: 0,
+      reason: '',
+      message: '',
+      resources: spec.resources,
+    };
+    this.#setPod({ ...pod, containers: [container, ...pod.containers] });
+    return { id };
+  }
+
+  #start(id: string): Answer {
+    const c = this.container(id);
+    const spec = this.state.specs.get(id);
+    if (!c || !spec) return { error: 'container not found', errorCode: 'NotFound' };
+    const fails = sizeError(spec) ?? this.processes.cannotStart(id, spec);
+    if (fails !== undefined) {
+      const message = START_FAILED + fails;
+      const finishedAt = this.#actor.now;
+      this.change(id, {
+        state: 'exited',
+        exitCode: 128,
+        reason: 'StartError',
+        message,
+        finishedAt,
+      });
+      return { error: message, errorCode: 'Unknown' };
+    }
+    this.change(id, { state: 'running', startedAt: this.#actor.now });
+    if (!isSystemImage(imageOf(spec.image))) this.oomKill(this.cgroups.onStart(id));
+    if (this.container(id)?.state !== 'running') return {};
+    this.processes.start(id, spec);
+    this.programs.onContainerStart(id, spec);
+    return {};
+  }
+}

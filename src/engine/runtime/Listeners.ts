@@ -1,0 +1,260 @@
+import type { Finished } from '../network/client/NetClients.ts';
+import { proxyRequest } from '../network/client/proxyRequest.ts';
+import type { HttpArrived, PodServers } from '../network/sockets/messages.ts';
+import { nginxPage } from '../network/sockets/nginxPage.ts';
+import type { HttpResponse } from '../network/sockets/PodServers.ts';
+import { PLAIN_HTTP } from '../network/sockets/PodServers.ts';
+import type { Actor } from '../sim/Actor.ts';
+import { MS, SECOND } from '../sim/time.ts';
+import { modelNamed } from './programs/models.ts';
+import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from './programs/Program.ts';
+import { beginRequest } from './beginRequest.ts';
+import { writtenLines } from './containerLog.ts';
+import type { CriAnswer, CriAsked, CriCall } from './Cri.ts';
+import { fakeOf, phaseOf } from './fakes.ts';
+import { AREA } from './files/Disk.ts';
+import type { Periodic } from './ProbeLogs.ts';
+import type { Bound, Programs } from './Programs.ts';
+import { isSystemImage } from './Programs.ts';
+import type { RuntimeView } from './RuntimeView.ts';
+import { connectToHost } from './hostConnection.ts';
+import { daemonPage } from './daemons.ts';
+
+type Connect = Extract<CriCall, { call: 'connect' }>;
+
+/** The result of the kubelet's connection to a container, and its duration in µs. */
+export interface Reached {
+  readonly answer: Pick<CriAnswer, 'status' | 'error' | 'health'>;
+  readonly delayUs: number;
+  /** Is true when further probes get the same result and change nothing until `inputs` change. */
+  readonly repeats?: boolean;
+}
+
+/** A request whose server waits for a request of its own. */
+interface Waiting {
+  readonly container: string;
+  readonly request: ServerRequest;
+  /** A client on the network, or the kubelet. */
+  readonly client: HttpArrived | CriAsked;
+}
+
+const REFUSED: Reached = { answer: { error: 'connection refused' }, delayUs: 0 };
+const OPEN: Reached = { answer: { status: 0 }, delayUs: 0, repeats: true };
+const OK: HttpResponse = { status: 200, server: '', body: 'OK\n' };
+const CLOSED: HttpResponse = { status: 0, server: '', body: '' };
+
+/** nginx's proxy_connect_timeout and proxy_read_timeout. */
+const UPSTREAM_US = 60 * SECOND;
+
+/** Returns the model of a server; undefined for the cluster's own programs. */
+function modelOf(name: string, { image }: ProgramHost): Model | undefined {
+  return isSystemImage(image) ? undefined : modelNamed(name);
+}
+
+/** Returns what Go's HTTP client makes of a reply. */
+function reachedBy({ response = CLOSED, delayUs = 0 }: Reply, timeoutUs: number): Reached {
+  const { status, body } = response;
+  if (timeoutUs > 0 && delayUs > timeoutUs)
+    return { answer: { error: 'timeout' }, delayUs: timeoutUs };
+  if (status !== 0) return { answer: { status }, delayUs };
+  const broken = 'net/http: HTTP/1.x transport connection broken: malformed HTTP response';
+  return { answer: { error: body === '' ? 'EOF' : `${broken} ${JSON.stringify(body)}` }, delayUs };
+}
+
+/** Returns a reply with the status and delay of a `fake/http` schedule. */
+function scheduled(
+  { response = OK, stdout = '' }: Reply,
+  schedule: string,
+  uptimeUs: number,
+): Reply {
+  const { value, delayUs } = phaseOf(schedule, uptimeUs);
+  const status = Number(value) || 200;
+  if (status === response.status) return { response, stdout, delayUs };
+  const body = status < 400 ? OK.body : `<html><body><h1>${status}</h1></body></html>\n`;
+  const isNginx = status >= 400 && response.server.startsWith('nginx');
+  return {
+    response: isNginx ? nginxPage(status) : { status, server: response.server, body },
+    stdout: stdout.replace(`" ${response.status}`, `" ${status}`),
+    delayUs,
+  };
+}
+
+/** Passes requests of the network and of the kubelet to the servers in a machine's containers. */
+export class Listeners implements PodServers {
+  readonly #actor: Actor;
+  readonly #runtime: RuntimeView;
+  readonly #programs: Programs;
+
+  constructor(actor: Actor, runtime: RuntimeView, programs: Programs) {
+    this.#actor = actor;
+    this.#runtime = runtime;
+    this.#programs = programs;
+  }
+
+  listener(uid: string, { dst, dport }: HttpArrived['packet']): string | undefined {
+    const bound = this.#programs.find(uid, dport);
+    return bound?.socket.loopback && !dst.startsWith('127.') ? undefined : bound?.container;
+  }
+
+  programOf(container: string): string {
+    return this.#programs.modelOf(container);
+  }
+
+  http(container: string, arrived: HttpArrived): ReturnType<PodServers['http']> {
+    const { path, headers, method, body, packet } = arrived;
+    const bound = this.#programs.findIn(container, packet.dport)!;
+    if (bound.socket.protocol === 'tls') return { delayUs: 0, response: PLAIN_HTTP };
+    const from = packet.dst.startsWith('127.') ? '127.0.0.1' : packet.src;
+    const line = { path, headers, ...(method && { method }), ...(body && { body }) };
+    const request = { ...line, from, port: packet.dport };
+    const reply = this.#serve(bound, { container, request, client: arrived });
+    const cpuUs = this.#runtime.cgroups.serve(container);
+    if (!reply) return undefined;
+    const by = arrived.to === 'host' ? '' : packet.dst;
+    return { delayUs: (reply.delayUs ?? 0) + cpuUs, response: { ...reply.response!, by } };
+  }
+
+  /**
+   * Returns the result of a probe. It is undefined when it needs a request on the network;
+   * the probe then needs `connect`.
+   */
+  reach(call: Connect, probe?: Periodic): Reached | undefined {
+    if (this.#leavesPod(call)) return undefined;
+    const bound = this.#probed(call);
+    if (!bound) return REFUSED;
+    if (call.grpcService !== undefined) return this.#checkHealth(bound, call, call.grpcService);
+    if (call.path === undefined) return OPEN;
+    const reply = this.#reply(bound, this.#probeRequest(call));
+    if (reply.upstream) return undefined;
+    const { answer, delayUs } = reachedBy(reply, call.timeoutUs);
+    const { probeLogs, state } = this.#runtime.processes;
+    // An attached session needs each line when it is written.
+    const isFixed = reply.cacheable && !reply.notModelled && state.sessions.size === 0;
+    const repeats = probe !== undefined && isFixed === true && delayUs === 0;
+    if (!repeats || !probeLogs.continues(probe, bound.container, writtenLines(reply))) {
+      this.#apply(bound, reply);
+    }
+    return { answer, delayUs, repeats };
+  }
+
+  /** Returns the maps whose changes can affect `reach`. */
+  inputs(): readonly { readonly version: number }[] {
+    const { state, files, processes } = this.#runtime;
+    const remote = files.diskOf(AREA.remote).entries;
+    return [state.servers, state.specs, state.disk, remote, processes.state.sessions];
+  }
+
+  /** Handles the kubelet's call `connect`. */
+  connect(client: CriAsked, call: Connect): void {
+    if (this.#leavesPod(call)) return connectToHost(this.#actor, this.#runtime, client);
+    const reached = this.reach(call);
+    if (reached) return this.#answer(client, reached);
+    const bound = this.#probed(call)!;
+    const request = this.#probeRequest(call);
+    const reply = this.#serve(bound, { container: bound.container, request, client });
+    if (reply) this.#answer(client, reachedBy(reply, call.timeoutUs));
+  }
+
+  /** Completes a request with the result of the one that its server sent. */
+  onUpstream({ data, finding }: Finished): void {
+    const { container, request, client } = data as Waiting;
+    const upstream = finding.response ?? (finding.outcome === 'timeout' ? 'timeout' : 'failed');
+    const bound = this.#programs.findIn(container, request.port);
+    const reply = bound ? this.#reply(bound, { ...request, upstream }) : {};
+    if (bound) this.#apply(bound, reply);
+    if ('packet' in client) {
+      const { sim, machine, now } = this.#actor;
+      const response = { ...(reply.response ?? CLOSED), by: client.packet.dst };
+      sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', { ...client, response });
+    } else if (upstream === 'timeout') this.#runtime.answer(client, { error: 'timeout' });
+    else this.#answer(client, reachedBy(reply, 0));
+  }
+
+  /** A gRPC client repeats its handshake with any other server until the timeout. */
+  #checkHealth(
+    { container, server }: Bound,
+    { port, timeoutUs }: Connect,
+    service: string,
+  ): Reached {
+    const host = this.#programs.hostOf(container);
+    const model = modelOf(server.model, host);
+    if (!model) return OPEN;
+    const health = model.grpcHealth?.({ port, service }, server, host);
+    return health
+      ? { answer: { status: 0, health }, delayUs: 0 }
+      : { answer: { error: 'timeout' }, delayUs: timeoutUs };
+  }
+
+  #answer(asked: CriAsked, { answer, delayUs }: Reached): void {
+    if (delayUs === 0) this.#runtime.answer(asked, answer);
+    else this.#actor.after(delayUs, 'processes.connected', { asked, answer });
+  }
+
+  /** Returns whether a call has a `host` other than the loopback address of a Pod on the host network. */
+  #leavesPod({ id, host }: Connect): boolean {
+    if (host === undefined) return false;
+    const ip = this.#runtime.pod(this.#runtime.container(id)?.podUid ?? '').sandboxes[0]?.ip;
+    return ip !== '' || !/^(?:localhost$|127\.)/.test(host);
+  }
+
+  /** The kubelet connects to the Pod's address, so any of its containers may answer. */
+  #probed(call: Connect): Bound | undefined {
+    const { port } = call;
+    const { id = '', podUid = '' } = this.#runtime.container(call.id) ?? {};
+    const bound = this.#programs.findIn(id, port) ?? this.#programs.find(podUid, port);
+    return bound?.socket.loopback && !call.host ? undefined : bound;
+  }
+
+  #probeRequest({ id, port, path = '/', headers }: Connect): ServerRequest {
+    const ip =
+      this.#runtime.pod(this.#runtime.container(id)!.podUid).sandboxes[0]?.ip || '127.0.0.1';
+    return {
+      path: path.startsWith('/') ? path : `/${path}`,
+      headers: { Host: `${ip}:${port}`, 'User-Agent': 'kube-probe/1.36', ...headers },
+      from: ip.replace(/\d+$/, '1'),
+      port,
+    };
+  }
+
+  /** Returns the reply, or undefined when `onUpstream` will complete the request. */
+  #serve(bound: Bound, waiting: Waiting): Reply | undefined {
+    let reply = this.#reply(bound, waiting.request);
+    if (reply.upstream && !this.#forward(bound, reply.upstream, waiting)) {
+      reply = this.#reply(bound, { ...waiting.request, upstream: 'failed' });
+    }
+    this.#apply(bound, reply);
+    return reply.upstream ? undefined : reply;
+  }
+
+  #forward({ container, server }: Bound, upstream: Upstream, data: Waiting): boolean {
+    const { client } = data;
+    const { addresses = {} } = server;
+    const host = Object.hasOwn(addresses, upstream.host)
+      ? addresses[upstream.host]!
+      : upstream.host;
+    const limitUs = 'packet' in client ? UPSTREAM_US : (client.request as Connect).timeoutUs;
+    const request = proxyRequest({ ...upstream, host }, 0, limitUs);
+    const then = { what: 'containerd.upstream', data };
+    return beginRequest(this.#actor, this.#programs.hostOf(container), request, then);
+  }
+
+  #reply({ container, server }: Bound, request: ServerRequest): Reply {
+    const host = this.#programs.hostOf(container);
+    const model = modelOf(server.model, host);
+    const page = !model && daemonPage(this.#actor, server.model, request.path);
+    if (page) return { response: page };
+    const reply = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
+    const { annotations, name, attempt } = host.spec;
+    const schedule = fakeOf(annotations, 'http', name, attempt);
+    return schedule === undefined ? reply : scheduled(reply, schedule, host.now - server.startedAt);
+  }
+
+  #apply({ container, server }: Bound, reply: Reply): void {
+    const { config, exit, received } = reply;
+    this.#actor.sim.changes(this.#actor);
+    this.#runtime.write(container, reply);
+    if (config !== undefined) this.#programs.replace(container, server, { ...server, config });
+    if (exit !== undefined) this.#actor.after(MS, 'containerd.exit', { id: container, code: exit });
+    if (received !== undefined) this.#runtime.processes.resume(container, server.pid, received);
+  }
+}

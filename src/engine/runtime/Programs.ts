@@ -1,0 +1,242 @@
+import type { ApiRequest } from '../apiserver/Request.ts';
+import type { Answer } from '../client/ApiClient.ts';
+import type { Finished } from '../network/client/NetClients.ts';
+import { baseName } from '../shell/paths.ts';
+import type { Actor } from '../sim/Actor.ts';
+import { MS } from '../sim/time.ts';
+import { hasProgram, startProgram } from './programs/startProgram.ts';
+import { standInNote } from './programs/standIn.ts';
+import { modelNamed } from './programs/models.ts';
+import type { Image, Socket } from './images/Image.ts';
+import { imageOf } from './images/imageOf.ts';
+import { SYSTEM_CATALOGUE } from './images/systemImages.ts';
+import type { Command, Launch, ProgramHost, Server, Start } from './programs/Program.ts';
+import { argvOf } from './argvOf.ts';
+import { beginRequest } from './beginRequest.ts';
+import type { NewContainer } from './Cri.ts';
+import { fakeOf } from './fakes.ts';
+import type { RuntimePod } from './RuntimePod.ts';
+import type { RuntimeView } from './RuntimeView.ts';
+
+/** A process of a container; the main process has pid 1. */
+interface ProcessRef {
+  readonly container: string;
+  readonly pid: number;
+}
+
+/** The server that listens on a port. */
+export interface Bound {
+  readonly container: string;
+  readonly server: Server;
+  readonly socket: Socket;
+}
+
+/** A program's request to the API. The kubelet sends it as the Pod's ServiceAccount. */
+export interface PodRequest {
+  readonly container: string;
+  readonly podUid: string;
+  readonly request: ApiRequest;
+}
+
+interface Resolving {
+  readonly container: string;
+  readonly model: string;
+  readonly name: string;
+  readonly error: string;
+}
+
+const NONE: readonly Server[] = [];
+const LOOKUP = { kind: 'lookup', tool: 'nslookup', types: ['A'], server: '', port: 53 } as const;
+
+const isOnHost = (pod: RuntimePod): boolean => pod.sandboxes[0]?.ip === '';
+
+/** Returns whether an image is one of those with which a cluster boots. */
+export function isSystemImage({ repository }: Image): boolean {
+  return SYSTEM_CATALOGUE.has(repository);
+}
+
+function startSystemProgram({ main, sockets }: Image): Start {
+  return {
+    stdout: main === 'coredns' ? '.:53\nCoreDNS-1.14.2\nlinux/amd64\n' : '',
+    onTerm: { us: 50 * MS, code: 0 },
+    server: { model: main, sockets: sockets as readonly Socket[] },
+  };
+}
+
+/** Starts the programs that images bring, and keeps the table of the ports that they bind. */
+export class Programs {
+  readonly #actor: Actor;
+  readonly #runtime: RuntimeView;
+
+  constructor(actor: Actor, runtime: RuntimeView) {
+    this.#actor = actor;
+    this.#runtime = runtime;
+  }
+
+  /** Returns whether a word names a program of a container's image, other than the shell's tools. */
+  has(container: string, word: string): boolean {
+    const host = this.hostOf(container);
+    if (isSystemImage(host.image)) return baseName(word) === host.image.main;
+    return hasProgram(word, host);
+  }
+
+  /** Starts a program. In an image outside of the catalogue this may be any name. */
+  launch(call: ProcessRef & Command): Launch {
+    const { container } = call;
+    const host = this.hostOf(container);
+    const { server, replaces, resolves, apiRequest, ...launch } = isSystemImage(host.image)
+      ? startSystemProgram(host.image)
+      : startProgram(call, host);
+    if (replaces) {
+      const { pid, startedAt } = replaces;
+      this.replace(container, replaces, server && { ...server, pid, startedAt });
+      if (!server && pid > 0) this.#runtime.processes.signal(container, pid, 'TERM');
+    } else if (server) {
+      const isDetached = launch.exit !== undefined && launch.afterUs === undefined;
+      this.#add(container, isDetached ? 0 : call.pid, server);
+    }
+    for (const [name, error] of Object.entries(resolves ?? {})) {
+      const request = { ...LOOKUP, name, line: '', short: true, search: true };
+      const data: Resolving = { container, model: server!.model, name, error };
+      beginRequest(this.#actor, host, request, { what: 'containerd.resolved', data });
+    }
+    if (apiRequest) this.#callApi(container, apiRequest);
+    return launch;
+  }
+
+  /** Opens a port for `nc -l`, which sends `reply`. Returns false when the port is in use. */
+  listen(call: ProcessRef & { readonly port: number; readonly reply: string }): boolean {
+    const { container, pid, port, reply } = call;
+    if (this.hostOf(container).isInUse(port)) return false;
+    this.#add(container, pid, { model: 'nc', sockets: [{ port }], config: reply });
+    return true;
+  }
+
+  /** Closes the ports of a process that has ended; without a pid, those of the whole container. */
+  release(container: string, pid?: number): void {
+    if (pid === undefined) this.#runtime.state.servers.delete(container);
+    for (const server of this.serversOf(container)) {
+      if (server.pid === pid) this.replace(container, server, undefined);
+    }
+  }
+
+  /** Reports a stand-in, and opens the ports of a container whose process an annotation scripts. */
+  onContainerStart(container: string, spec: NewContainer): void {
+    const { annotations, name, attempt, env } = spec;
+    if (imageOf(spec.image).base === 'unknown') {
+      this.#runtime.write(container, { notModelled: standInNote(spec) });
+    }
+    if (this.#runtime.container(container)?.state !== 'running') return;
+    if (fakeOf(annotations, 'run', name, attempt) !== undefined) {
+      const argv = argvOf(spec);
+      if (this.has(container, argv[0]!)) this.launch({ container, pid: 1, argv, env, cwd: '/' });
+    }
+    const http = fakeOf(annotations, 'http', name, attempt);
+    if (http === 'refuse') this.release(container);
+    else if (http !== undefined) {
+      this.#add(container, 0, { model: 'server', sockets: spec.ports.map((port) => ({ port })) });
+    }
+  }
+
+  /** Lets the servers of a container save their data before SIGTERM. */
+  onContainerStop(container: string): void {
+    for (const server of this.serversOf(container)) {
+      if (server.config === undefined) continue;
+      modelNamed(server.model)?.onStop?.(server, this.hostOf(container));
+    }
+  }
+
+  /** Stores the address of a name that a server needs. Without one the container fails. */
+  onResolved({ data, finding }: Finished): void {
+    const { container, model, name, error } = data as Resolving;
+    const server = this.serversOf(container).find((s) => s.model === model);
+    if (!server) return;
+    const record = finding.asked.flatMap((a) => a.answer.answers).find((r) => r.type === 'A');
+    if (record) {
+      const addresses = { ...server.addresses, [name]: record.data };
+      this.replace(container, server, { ...server, addresses });
+    } else if (finding.outcome === 'not found' || !/\.[a-z]{2,3}$/.test(name)) {
+      this.#continue(container, { stderr: `${error}\n`, exit: 1 });
+    }
+  }
+
+  /** Passes the API server's response to the program that waits for it. */
+  onApiResponse({ response, data: { container, request } }: Answer<PodRequest>): void {
+    const model = modelNamed(this.modelOf(container));
+    if (model?.onApiResponse) this.#continue(container, model.onApiResponse(response, request));
+  }
+
+  serversOf(container: string): readonly Server[] {
+    return this.#runtime.state.servers.get(container) ?? NONE;
+  }
+
+  /** Returns the model of a container's first server, or ''. */
+  modelOf(container: string): string {
+    return this.serversOf(container)[0]?.model ?? '';
+  }
+
+  /** Replaces a server; undefined removes it. */
+  replace(container: string, old: Server, next: Server | undefined): void {
+    const servers = this.serversOf(container).flatMap((s) => (s === old ? (next ?? []) : s));
+    this.#runtime.state.servers.set(container, servers);
+  }
+
+  /** Returns the server on a port in a Pod's network namespace; the uid `host` is the machine's. */
+  find(podUid: string, port: number): Bound | undefined {
+    const own = this.#runtime.pod(podUid);
+    const isShared = podUid === 'host' || isOnHost(own);
+    for (const pod of isShared ? this.#runtime.state.pods.values().filter(isOnHost) : [own]) {
+      for (const { id } of pod.containers) {
+        const bound = this.findIn(id, port);
+        if (bound) return bound;
+      }
+    }
+    return undefined;
+  }
+
+  /** Returns the server on a port among those of one container. */
+  findIn(container: string, port: number): Bound | undefined {
+    for (const server of this.serversOf(container)) {
+      const socket = server.sockets.find((s) => s.port === port);
+      if (socket) return { container, server, socket };
+    }
+    return undefined;
+  }
+
+  /** Returns a container as its programs see it. */
+  hostOf(container: string): ProgramHost {
+    const { files, state } = this.#runtime;
+    const spec = state.specs.get(container)!;
+    return {
+      spec,
+      image: imageOf(spec.image),
+      fs: files.of(container),
+      now: this.#actor.now,
+      hostname: spec.env['HOSTNAME'] ?? '',
+      ip: this.#runtime.pod(spec.podUid).sandboxes[0]?.ip ?? '',
+      servers: this.serversOf(container),
+      isInUse: (port) => this.find(spec.podUid, port) !== undefined,
+      isPristine: (directory) => files.isPristine(container, directory),
+    };
+  }
+
+  #add(container: string, pid: number, server: NonNullable<Start['server']>): void {
+    const added = { ...server, pid, startedAt: this.#actor.now };
+    this.#runtime.state.servers.set(container, [...this.serversOf(container), added]);
+    if (server.model === 'metrics-server') this.#actor.after(0, 'containerd.scrape', container);
+  }
+
+  #continue(id: string, next: Start): void {
+    this.#runtime.write(id, next);
+    if (next.apiRequest) this.#callApi(id, next.apiRequest);
+    else this.#actor.after(0, 'containerd.exit', { id, code: next.exit ?? 0 });
+  }
+
+  #callApi(container: string, request: ApiRequest): void {
+    const { podUid } = this.#runtime.container(container)!;
+    const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`);
+    const call: PodRequest = { container, podUid, request };
+    if (kubelet?.up) this.#actor.send(kubelet, 'kubelet.podRequest', call);
+    else this.#continue(container, { stderr: 'connection refused\n', exit: 1 });
+  }
+}

@@ -1,0 +1,35 @@
+import type { PMap } from '../sim/PMap.ts';
+import type { Server, Written } from './programs/Program.ts';
+import type { ProbeLogs } from './ProbeLogs.ts';
+import type { CriAnswer, CriAsked, NewContainer } from './Cri.ts';
+import type { MachineFiles } from './files/MachineFiles.ts';
+import type { RuntimeContainer, RuntimePod } from './RuntimePod.ts';
+
+/** What the servers in containers use of the runtime. */
+export interface RuntimeView {
+  readonly state: {
+    readonly pods: PMap<string, RuntimePod>;
+    readonly specs: PMap<string, NewContainer>;
+    readonly servers: PMap<string, readonly Server[]>;
+    readonly disk: { readonly version: number };
+  };
+  readonly files: MachineFiles;
+  pod(uid: string): RuntimePod;
+  container(id: string): RuntimeContainer | undefined;
+  answer(asked: CriAsked, answer: Omit<CriAnswer, 'data'>): void;
+  /** Adds a server's output to the container's log. */
+  write(id: string, written: Written): void;
+  /** Makes the kubelet check its eviction thresholds. */
+  usageChanged(): void;
+  readonly cgroups: {
+    serve(container: string): number;
+    usageFiles(container: string): Readonly<Record<string, string>>;
+  };
+  readonly processes: {
+    readonly probeLogs: ProbeLogs;
+    readonly state: { readonly sessions: { readonly size: number; readonly version: number } };
+    signal(container: string, pid: number, name: 'TERM'): void;
+    /** Passes a request to the `nc -l` that waits for it. */
+    resume(container: string, pid: number, request: string): void;
+  };
+}

@@ -1,0 +1,30 @@
+import type { TaskRequest } from '../network/client/NetRequest.ts';
+import { resolverConfig } from '../network/dns/ResolverConfig.ts';
+import { KernelActor } from '../network/kernel/KernelActor.ts';
+import type { Actor } from '../sim/Actor.ts';
+import type { ProgramHost } from './programs/Program.ts';
+
+/** Requests under way on one machine. The limit ends a proxy that forwards to itself. */
+const REQUESTS_MAX = 512;
+
+/**
+ * Sends a request of a server from its Pod; the runtime's handler `then.what` gets the result.
+ * Returns false when nothing was sent.
+ */
+export function beginRequest(
+  actor: Actor,
+  { fs, ip }: ProgramHost,
+  request: TaskRequest,
+  then: { readonly what: string; readonly data: unknown },
+): boolean {
+  const { machine, sim } = actor;
+  const kernel = sim.find(`${machine}/kernel`);
+  if (!(kernel instanceof KernelActor)) return false;
+  const [names = '', hosts = ''] = ['/etc/resolv.conf', '/etc/hosts'].map((p) => fs.get(p)?.text);
+  const resolver = resolverConfig(names, hosts);
+  if (request.kind === 'lookup' && Object.hasOwn(resolver.hosts, request.name)) return false;
+  if (kernel.clients.state.tasks.size >= REQUESTS_MAX) return false;
+  const source = { from: ip === '' ? 'host' : 'pod', machine, ip } as const;
+  kernel.clients.begin({ request, source, resolver, then: { ...then, actor: actor.id } });
+  return true;
+}

@@ -1,0 +1,92 @@
+import type { DockerApi, ImageRow } from '../../api/DockerCall.ts';
+import { Files } from '../../shell/Files.ts';
+import { readTree, writeTree } from '../../shell/fileSets.ts';
+import { byteLength } from '../../shell/text/bytes.ts';
+import { ToolError } from '../../shell/ToolError.ts';
+import type { Actor } from '../../sim/Actor.ts';
+import { hashHex, hashValue } from '../../sim/hash.ts';
+import { resolveUser, withDigest } from '../images/builtImage.ts';
+import { lineText } from '../containerLog.ts';
+import { ContainerStore } from './ContainerStore.ts';
+import type { DockerRuntime } from './DockerRuntime.ts';
+import { runtimeOf } from './DockerRuntime.ts';
+import type { StoredImage } from './DockerState.ts';
+import { ImageStore } from './ImageStore.ts';
+import { storeOnNode } from './registries.ts';
+
+const AS_ROOT = { cwd: '/', user: { uid: 0, gid: 0, groups: [] }, umask: 0o022 };
+
+const rowOf = ({ files: _, ...row }: StoredImage): ImageRow => row;
+const hashOf = (value: unknown): string => hashHex(hashValue(value));
+
+function imageApi({ sim }: Actor, images: ImageStore) {
+  return {
+    images: () => images.all.map(rowOf),
+    image: ({ ref }) => rowOf(images.get(ref)),
+    pull: ({ ref, hasCredentials }) => images.pull(ref, hasCredentials),
+    tag: ({ ref, name }) => images.tag(ref, name),
+    removeImage: ({ ref, force }) => images.remove(ref, force),
+    push: ({ ref }) => images.push(ref),
+    save: ({ ref }) => images.content(ref),
+    load({ image }) {
+      if (withDigest(image).id !== image.id)
+        throw new ToolError('the content does not match its digest');
+      images.add(image, 0);
+    },
+    loadIntoNodes({ ref }) {
+      const [image, name] = [images.content(ref), images.tagOf(ref)];
+      if (name === undefined)
+        throw new ToolError(`${ref} is an ID; a Pod needs the name of the image`);
+      for (const actor of sim.actors) {
+        const node = actor.up && runtimeOf(actor);
+        if (!node) continue;
+        sim.changes(actor);
+        storeOnNode(node, name, image);
+      }
+    },
+  } satisfies Partial<DockerApi>;
+}
+
+/** Returns the operations of the container engine for one step. They throw `ToolError`. */
+export function dockerApi(actor: Actor, runtime: DockerRuntime): DockerApi {
+  const [images, containers] = [new ImageStore(runtime), new ContainerStore(actor, runtime)];
+  const instance = (ref: string) => containers.instance(containers.get(ref));
+  const filesOf = (ref: string): Files =>
+    new Files(runtime.files.of(instance(ref).id), AS_ROOT, actor.now);
+  return {
+    ...imageApi(actor, images),
+    containers: () => containers.all.map((c) => containers.row(c)),
+    container: ({ ref }) => containers.row(containers.get(ref)),
+    create: (options) => containers.create(options, images.content(options.image)),
+    start: ({ ref }) => containers.start(containers.get(ref)),
+    remove({ ref, force }) {
+      if (!force && instance(ref).state === 'running') {
+        throw new ToolError(
+          `cannot remove container "${ref}": container is running: stop the container before removing or force remove`,
+        );
+      }
+      containers.remove(containers.get(ref));
+    },
+    logs: ({ ref }) =>
+      runtime.processes.logOf(instance(ref).id).map((line) => ({ ...line, text: lineText(line) })),
+    read: ({ ref, path }) => readTree(filesOf(ref), path),
+    write({ ref, path, name, files, owner }) {
+      const user = resolveUser(containers.get(ref).source, owner);
+      if (typeof user === 'string') throw new ToolError(user);
+      writeTree(filesOf(ref), files, { ...user, path, name });
+    },
+    commit({ ref, config, by }) {
+      const container = containers.get(ref);
+      const [{ source }, files] = [container, containers.layer(container)];
+      let bytes = 0;
+      for (const [path, file] of Object.entries(files)) {
+        if (file && hashOf(file) !== hashOf(source.files[path] ?? null))
+          bytes += byteLength(file.text) + (file.zeros ?? 0);
+      }
+      return images.add(
+        { ...source, config, files, history: [...source.history, { by, bytes }] },
+        actor.now,
+      );
+    },
+  };
+}

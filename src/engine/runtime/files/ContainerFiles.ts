@@ -1,0 +1,153 @@
+import type { ClusterKeys } from '../../api/core/serviceaccount/token.ts';
+import type { FileNode, FileSystem, Mount } from '../../shell/FileSystem.ts';
+import { childPath, isWithin } from '../../shell/paths.ts';
+import { FileError } from '../../shell/ToolError.ts';
+import { imageFiles } from '../images/imageFiles.ts';
+import type { NewContainer } from '../Cri.ts';
+import type { ContainerMount } from './ContainerMount.ts';
+import type { Disk } from './Disk.ts';
+import { AREA } from './Disk.ts';
+import { FileTree } from './FileTree.ts';
+import { directoryNode, fileNode } from '../../shell/fileNodes.ts';
+import { mountsOf, SHM } from './mountsOf.ts';
+import { projectedTree } from './projectedTree.ts';
+
+/** The disks behind a container's files. */
+export interface Storage {
+  readonly keys: ClusterKeys;
+  diskOf(key: string): Disk;
+  /** Sets an entry; undefined deletes it. */
+  write(key: string, node: FileNode | null | undefined): void;
+}
+
+/**
+ * The file system of a container. From top to bottom: its volumes, its writable layer, the files
+ * that the runtime adds, and its image.
+ */
+export class ContainerFiles implements FileSystem {
+  readonly #spec: NewContainer;
+  readonly #storage: Storage;
+  readonly #layer: string;
+  readonly #image: FileTree;
+  readonly #added: FileTree;
+  /** The innermost first. */
+  readonly #mounts: readonly ContainerMount[];
+  readonly #projected = new Map<ContainerMount, FileTree>();
+
+  constructor(id: string, spec: NewContainer, storage: Storage) {
+    this.#spec = spec;
+    this.#storage = storage;
+    this.#layer = AREA.layer + id;
+    this.#image = imageFiles(spec.image);
+    const hasLink = this.#image.get('/var/run')?.kind === 'link';
+    const resolve = (path: string): string =>
+      hasLink && isWithin(path, '/var/run') ? path.slice('/var'.length) : path;
+    this.#mounts = mountsOf(spec)
+      .map((mount) => ({ ...mount, path: resolve(mount.path) }))
+      .sort((a, b) => b.path.length - a.path.length);
+    const texts = { '/etc/hostname': `${spec.env['HOSTNAME']}\n`, ...spec.files };
+    this.#added = new FileTree({
+      [spec.workingDir ?? '/']: directoryNode(),
+      ...Object.fromEntries(Object.entries(texts).map(([p, text]) => [resolve(p), fileNode(text)])),
+      [spec.terminationMessagePath]: fileNode('', 0o666),
+    });
+  }
+
+  get(path: string): FileNode | undefined {
+    const mount = this.#mountOf(path);
+    const node = mount ? this.#inVolume(mount, path) : this.#inRoot(path);
+    if (node) return node;
+    if (path === SHM) return directoryNode(0o1777);
+    return this.#mounts.some((m) => isWithin(m.path, path)) ? directoryNode() : undefined;
+  }
+
+  list(path: string): readonly string[] {
+    const mount = this.#mountOf(path);
+    const key = this.#keyOf(path);
+    const names = new Set([
+      ...(mount?.files
+        ? this.#treeOf(mount).list(path.slice(mount.path.length) || '/')
+        : this.#storage.diskOf(key).list(key)),
+      ...(mount ? [] : [...this.#image.list(path), ...this.#added.list(path)]),
+      ...this.#mounts
+        .filter((m) => m.path !== path && isWithin(m.path, path))
+        .map((m) => m.path.slice(childPath(path, '').length).split('/', 1)[0]!),
+    ]);
+    return [...names].filter((name) => this.get(childPath(path, name)));
+  }
+
+  /** Writes what fits into a tmpfs, and throws when that is not all. */
+  put(path: string, node: FileNode): void {
+    const key = this.#keyOf(path);
+    const room = this.#roomFor(path);
+    if (node.text.length + (node.zeros ?? 0) <= room) {
+      this.#storage.write(key, node);
+      return;
+    }
+    const zeros = Math.min(node.zeros ?? 0, room);
+    this.#storage.write(key, { ...node, text: node.text.slice(0, room - zeros), zeros });
+    throw new FileError(path, 'No space left on device');
+  }
+
+  #roomFor(path: string): number {
+    const mount = this.#mountOf(path);
+    if (!mount?.sizeBytes) return Infinity;
+    const { text = '', zeros = 0 } = this.get(path) ?? {};
+    const used = this.#storage.diskOf(mount.source).bytesBelow(mount.source);
+    return Math.max(0, mount.sizeBytes - used) + text.length + zeros;
+  }
+
+  remove(path: string): void {
+    const hides = !this.#mountOf(path) && this.#original(path);
+    this.#storage.write(this.#keyOf(path), hides ? null : undefined);
+  }
+
+  mounts(): readonly Mount[] {
+    const { readOnlyRoot = false, terminationMessagePath } = this.#spec;
+    const disk = { device: '/dev/vda1', type: 'ext4' };
+    return [
+      { path: '/', device: 'overlay', type: 'overlay', readOnly: readOnlyRoot },
+      ...['/etc/hosts', terminationMessagePath].map((path) => ({ path, ...disk, readOnly: false })),
+      ...this.#mounts.toReversed().map(({ path, readOnly, inMemory, sizeBytes }) => ({
+        path,
+        readOnly,
+        ...(sizeBytes && { sizeBytes }),
+        ...(inMemory ? { device: 'tmpfs', type: 'tmpfs' } : disk),
+      })),
+    ];
+  }
+
+  #mountOf(path: string): ContainerMount | undefined {
+    return this.#mounts.find((mount) => isWithin(path, mount.path));
+  }
+
+  #keyOf(path: string): string {
+    const mount = this.#mountOf(path);
+    if (!mount) return path === '/' ? this.#layer : this.#layer + path;
+    const root = mount.subPath === undefined ? mount.source : `${mount.source}/${mount.subPath}`;
+    return root + path.slice(mount.path.length);
+  }
+
+  #treeOf(mount: ContainerMount): FileTree {
+    let tree = this.#projected.get(mount);
+    if (!tree) this.#projected.set(mount, (tree = projectedTree(mount, this.#storage.keys)));
+    return tree;
+  }
+
+  #inVolume(mount: ContainerMount, path: string): FileNode | undefined {
+    if (mount.files) return this.#treeOf(mount).get(path.slice(mount.path.length) || '/');
+    const key = this.#keyOf(path);
+    return this.#storage.diskOf(key).get(key);
+  }
+
+  #inRoot(path: string): FileNode | undefined {
+    const key = this.#keyOf(path);
+    const written = this.#storage.diskOf(key).entries.get(key);
+    return written === undefined ? this.#original(path) : (written ?? undefined);
+  }
+
+  #original(path: string): FileNode | undefined {
+    const added = this.#added.get(path);
+    return added?.kind === 'file' ? added : (this.#image.get(path) ?? added);
+  }
+}

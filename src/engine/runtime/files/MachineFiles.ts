@@ -1,0 +1,144 @@
+import type { ClusterKeys } from '../../api/core/serviceaccount/token.ts';
+import { keysOf } from '../../api/core/serviceaccount/token.ts';
+import type { FileNode, FileSystem } from '../../shell/FileSystem.ts';
+import { isWithin } from '../../shell/paths.ts';
+import type { Actor } from '../../sim/Actor.ts';
+import type { PMap } from '../../sim/PMap.ts';
+import { ContainerFiles } from './ContainerFiles.ts';
+import type { NewContainer } from '../Cri.ts';
+import type { ContainerMount, ProjectedFiles } from './ContainerMount.ts';
+import { AREA, Disk } from './Disk.ts';
+import { directoryNode, fileNode } from '../../shell/fileNodes.ts';
+import { mountsOf } from './mountsOf.ts';
+
+interface MachineFilesOptions {
+  readonly entries: PMap<string, FileNode | null>;
+  readonly specs: PMap<string, NewContainer>;
+  /** Returns the files of all machines. The first one's disk also stores the remote volumes. */
+  readonly machines: () => readonly MachineFiles[];
+  /** Is called for each container that can see a change. */
+  readonly onChange: (container: string) => void;
+}
+
+const SET_GID_AND_GROUP_ACCESS = 0o2070;
+
+/** The files of a machine's containers and volumes. */
+export class MachineFiles {
+  readonly disk: Disk;
+  readonly #actor: Actor;
+  readonly #options: MachineFilesOptions;
+  /** Derived. */
+  readonly #views = new WeakMap<NewContainer, FileSystem>();
+  #first: MachineFiles | undefined;
+
+  constructor(actor: Actor, options: MachineFilesOptions) {
+    this.#actor = actor;
+    this.#options = options;
+    this.disk = new Disk(options.entries);
+  }
+
+  /** The keys for mounted tokens. */
+  get keys(): ClusterKeys {
+    return keysOf(this.#actor.sim);
+  }
+
+  /** Returns the file system of a container. It follows later updates of projected volumes. */
+  of(id: string): FileSystem {
+    return {
+      get: (path) => this.#view(id).get(path),
+      list: (path) => this.#view(id).list(path),
+      put: (path, node) => this.#view(id).put(path, node),
+      remove: (path) => this.#view(id).remove(path),
+      mounts: () => this.#view(id).mounts(),
+    };
+  }
+
+  /** Returns the text of a written or projected file, or ''. Ignores the image's files and links. */
+  text(id: string, path: string): string {
+    const spec = this.#options.specs.get(id);
+    const mount = spec?.mounts?.findLast((m) => isWithin(path, m.path));
+    if (!mount) return this.disk.get(AREA.layer + id + path)?.text ?? spec?.files[path] ?? '';
+    const inner = (mount.subPath ? `/${mount.subPath}` : '') + path.slice(mount.path.length);
+    if (!mount.files) return this.diskOf(mount.source).get(mount.source + inner)?.text ?? '';
+    const content = mount.files[inner.slice(1)]?.content;
+    return typeof content === 'string' ? content : '';
+  }
+
+  /** Returns whether a container's directory is still as its image has it. */
+  isPristine(id: string, directory: string): boolean {
+    const { mounts = [], files } = this.#options.specs.get(id)!;
+    if (Object.keys(files).some((path) => isWithin(path, directory))) return false;
+    const isMounted = mounts.some(
+      (m) => isWithin(m.path, directory) || isWithin(directory, m.path),
+    );
+    return !isMounted && !this.disk.get(AREA.layer + id + directory);
+  }
+
+  /** Writes the files of a built image, creates the missing roots of volumes, and applies `fsGroup`. */
+  prepare(id: string, { mounts = [], built }: NewContainer): void {
+    for (const path in built?.files)
+      this.disk.entries.set(AREA.layer + id + path, built.files[path]!);
+    for (const mount of mounts) {
+      if (mount.files) continue;
+      this.#prepareRoot(mount.source, mount);
+      if (mount.subPath) this.#prepareRoot(`${mount.source}/${mount.subPath}`, mount);
+    }
+  }
+
+  /** Replaces the files of a projected volume in a container. */
+  project(id: string, volume: string, files: ProjectedFiles): void {
+    const writtenAt = this.#actor.now;
+    const update = (mount: ContainerMount): ContainerMount =>
+      mount.volume === volume && !mount.subPath ? { ...mount, files, writtenAt } : mount;
+    const { specs, onChange } = this.#options;
+    if (specs.change(id, (spec) => ({ ...spec, mounts: (spec.mounts ?? []).map(update) }))) {
+      onChange(id);
+    }
+  }
+
+  /** Returns the disk that stores a key. */
+  diskOf(key: string): Disk {
+    return this.#ownerOf(key).disk;
+  }
+
+  /** Sets an entry; undefined deletes it. */
+  write(key: string, node: FileNode | null | undefined): void {
+    const owner = this.#ownerOf(key);
+    this.#actor.sim.changes(owner.#actor);
+    if (node === undefined) owner.disk.entries.delete(key);
+    else owner.disk.entries.set(key, node);
+    if (key.startsWith(AREA.layer)) {
+      this.#options.onChange(key.slice(AREA.layer.length).split('/', 1)[0]!);
+    } else if (key.startsWith(AREA.remote)) {
+      for (const machine of this.#options.machines()) machine.#notify(key);
+    } else this.#notify(key);
+  }
+
+  #notify(key: string): void {
+    this.#options.specs.forEach((spec, id) => {
+      if (!mountsOf(spec).some((mount) => !mount.files && isWithin(key, mount.source))) return;
+      this.#actor.sim.changes(this.#actor);
+      this.#options.onChange(id);
+    });
+  }
+
+  #ownerOf(key: string): MachineFiles {
+    return key.startsWith(AREA.remote) ? (this.#first ??= this.#options.machines()[0]!) : this;
+  }
+
+  #prepareRoot(key: string, { isFile, mode, group }: ContainerMount): void {
+    const old = this.diskOf(key).get(key);
+    if (old && (group === undefined || old.gid === group)) return;
+    const modifiedAt = this.#actor.now;
+    const node = old ?? { ...(isFile ? fileNode('') : directoryNode(mode)), modifiedAt };
+    if (group === undefined) this.write(key, node);
+    else this.write(key, { ...node, gid: group, mode: node.mode | SET_GID_AND_GROUP_ACCESS });
+  }
+
+  #view(id: string): FileSystem {
+    const spec = this.#options.specs.get(id)!;
+    let view = this.#views.get(spec);
+    if (!view) this.#views.set(spec, (view = new ContainerFiles(id, spec, this)));
+    return view;
+  }
+}

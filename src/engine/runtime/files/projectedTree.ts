@@ -1,0 +1,60 @@
+import type { ClusterKeys } from '../../api/core/serviceaccount/token.ts';
+import {
+  ISSUER,
+  issueToken,
+  PLACEHOLDER_CERTIFICATE,
+} from '../../api/core/serviceaccount/token.ts';
+import type { FileNode } from '../../shell/FileSystem.ts';
+import { rfc3339 } from '../../sim/rfc3339.ts';
+import { SECOND } from '../../sim/time.ts';
+import type { ContainerMount, TokenSource } from './ContainerMount.ts';
+import { FileTree } from './FileTree.ts';
+import { directoryNode, fileNode, linkNode } from '../../shell/fileNodes.ts';
+
+/** Returns the text of a projected file, with the cluster's certificate for the placeholder. */
+function textOf(content: string | TokenSource, at: number, keys: ClusterKeys): string {
+  if (content === PLACEHOLDER_CERTIFICATE) return keys.certificate;
+  if (typeof content === 'string') return content;
+  const { namespace, account, pod, audience, seconds } = content;
+  const iat = Math.floor(at / SECOND);
+  return issueToken(
+    {
+      aud: [audience ?? ISSUER],
+      exp: iat + seconds,
+      iat,
+      iss: ISSUER,
+      'kubernetes.io': { namespace, pod, serviceaccount: { name: account } },
+      nbf: iat,
+      sub: `system:serviceaccount:${namespace}:${account}`,
+    },
+    keys,
+  );
+}
+
+/**
+ * Returns the files of a projected volume as the kubelet lays them out: links through `..data` into
+ * a directory with the time in its name. A `subPath` mount has the files themselves, or an empty
+ * directory. Models: pkg/volume/util/atomic_writer.go
+ */
+export function projectedTree(mount: ContainerMount, keys: ClusterKeys): FileTree {
+  const { files = {}, writtenAt = 0, group, subPath } = mount;
+  const own = (node: FileNode): FileNode => ({ ...node, gid: group ?? 0, modifiedAt: writtenAt });
+  const version = `..${rfc3339(writtenAt).slice(0, -1).replace(/\D/g, '_')}.${writtenAt % SECOND}`;
+  const nodes: Record<string, FileNode> = { '/': own(directoryNode(0o777)) };
+  for (const [path, { content, mode }] of Object.entries(files)) {
+    const text = textOf(content, writtenAt, keys);
+    const node = own(fileNode(text, group === undefined ? mode : mode | 0o440));
+    if (subPath === undefined) {
+      const top = path.split('/', 1)[0]!;
+      nodes[`/${version}/${path}`] = node;
+      nodes[`/${top}`] = own(linkNode(`..data/${top}`));
+    } else if (`${path}/`.startsWith(`${subPath}/`)) {
+      nodes[path.slice(subPath.length) || '/'] = node;
+    }
+  }
+  if (subPath === undefined) {
+    nodes[`/${version}`] = own(directoryNode());
+    nodes['/..data'] = own(linkNode(version));
+  }
+  return new FileTree(nodes);
+}

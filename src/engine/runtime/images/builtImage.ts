@@ -1,0 +1,69 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { BuiltImage } from '../../api/DockerCall.ts';
+import { checkLength } from '../../shell/limits.ts';
+import { toBytes } from '../../shell/text/bytes.ts';
+import type { NewContainer } from '../Cri.ts';
+import { findImage } from './catalogue.ts';
+import type { Image } from './Image.ts';
+import { imageFiles } from './imageFiles.ts';
+
+/** Returns an image with the ID that follows from its content. */
+export function withDigest({ from, config, files, history }: Omit<BuiltImage, 'id'>): BuiltImage {
+  const content = { from, config, files, history };
+  const text = JSON.stringify(content);
+  checkLength(text.length);
+  return { id: bytesToHex(sha256(toBytes(text))), ...content };
+}
+
+/** Returns an image of the catalogue, by its full name, as the base of a build. */
+export function baseImage(from: string): BuiltImage {
+  const { entrypoint, cmd, env = {}, workingDir = '/', user, sockets, sizeBytes } = findImage(from);
+  const exposed = typeof sockets === 'object' ? sockets.map(({ port }) => `${port}/tcp`) : [];
+  const account = String(user?.name ?? user?.uid ?? '');
+  const config = { entrypoint, cmd, env, labels: {}, workingDir, user: account, exposed };
+  return withDigest({
+    from,
+    config,
+    files: {},
+    history: [{ by: `FROM ${from}`, bytes: sizeBytes }],
+  });
+}
+
+/** Resolves `USER[:GROUP]` with the accounts of an image. Returns runc's message for an unknown name. */
+export function resolveUser(
+  { from, files }: BuiltImage,
+  text: string,
+): { uid: number; gid: number; name?: string } | string {
+  const entry = (path: string, key: string): readonly string[] | undefined =>
+    (files[path] ?? imageFiles(from).get(path))?.text
+      .split('\n')
+      .map((line) => line.split(':'))
+      .find(([name, , id]) => name === key || id === key);
+  const [user = '', group] = (text || '0').split(':');
+  const own = findImage(from).user;
+  const account = entry('/etc/passwd', user);
+  const uid = Number(account?.[2] ?? (user === own?.name ? own.uid : user));
+  const gid = Number(group ? (entry('/etc/group', group)?.[2] ?? group) : (account?.[3] ?? 0));
+  if (Number.isNaN(uid)) return `unable to find user ${user}: no matching entries in passwd file`;
+  if (Number.isNaN(gid)) return `unable to find group ${group}: no matching entries in group file`;
+  return { uid, gid, ...(user !== String(uid) && { name: user }) };
+}
+
+/** Returns the facts from which the kubelet configures a container, or the error of `resolveUser`. */
+export function builtFacts(image: BuiltImage): Image | string {
+  const { env, workingDir } = image.config;
+  const user = resolveUser(image, image.config.user);
+  return typeof user === 'string' ? user : { ...findImage(image.from), env, workingDir, user };
+}
+
+/** Returns a container of a built image as one of its base, with the build's files and command line. */
+export function onBaseImage(spec: NewContainer, { from, config, files }: BuiltImage): NewContainer {
+  const based = { ...spec, image: from, built: { name: spec.image, files } };
+  if (spec.command.length > 0) return based;
+  const args = spec.args.length > 0 ? spec.args : config.cmd;
+  const isInherited = config.entrypoint.join() === findImage(from).entrypoint.join();
+  return isInherited
+    ? { ...based, args }
+    : { ...based, command: [...config.entrypoint, ...args], args: [] };
+}

@@ -1,0 +1,23 @@
+import type { NetAccess } from '../../network/client/tools/NetAccess.ts';
+import type { LoadRequest } from '../../network/load/parseFortio.ts';
+import type { Command, Launch, ProgramHost, Server } from '../programs/Program.ts';
+
+/** What tools use of the container in which they run. */
+export interface Container extends NetAccess {
+  readonly facts: Pick<ProgramHost, 'spec' | 'image' | 'ip'>;
+  /** Tools that a package manager has added. */
+  readonly installed: readonly string[];
+  install(tools: readonly string[]): void;
+  /** Returns whether a word names a program of the image. */
+  hasProgram(word: string): boolean;
+  /** Starts a program of the image. */
+  launch(pid: number, command: Command): Launch;
+  /** Reports a feature that a process has used and that is not modelled. */
+  report(pid: number, feature: string): void;
+  /** Starts a load test. The process is resumed with its `Finding`. */
+  startLoad(pid: number, request: LoadRequest): void;
+  /** Returns the servers of all containers of the Pod. */
+  podServers(): readonly Server[];
+  /** Sends SIGTERM to a main process that runs without the interpreter. */
+  terminateMain(): void;
+}

@@ -1,0 +1,247 @@
+import type { TaskRequest } from '../../network/client/NetRequest.ts';
+import { resolverConfig } from '../../network/dns/ResolverConfig.ts';
+import type { KernelActor } from '../../network/kernel/KernelActor.ts';
+import type { LoadRequest } from '../../network/load/parseFortio.ts';
+import type { FileSystem } from '../../shell/FileSystem.ts';
+import { System } from '../../shell/system/System.ts';
+import type { PidNamespace, Stream, SystemHost } from '../../shell/SystemHost.ts';
+import type { Tool } from '../../shell/Tool.ts';
+import { ToolError } from '../../shell/ToolError.ts';
+import type { Actor } from '../../sim/Actor.ts';
+import type { Command, Launch, ProgramHost, Server } from '../programs/Program.ts';
+import type { Output } from '../containerLog.ts';
+import { LINES_MAX } from '../containerLog.ts';
+import type { ExecCall } from '../Cri.ts';
+import type { Programs } from '../Programs.ts';
+import type { RuntimeProcesses } from './pidNamespace.ts';
+import { cgroupFiles } from './cgroupFiles.ts';
+import { privilegeLines } from './capabilities.ts';
+import type { Container } from './Container.ts';
+import type { ContainerSystemState } from './ContainerSystemState.ts';
+import { containerTool, containerToolNames } from './containerTools.ts';
+import { usesBusybox } from './imageTools.ts';
+import type { Sessions } from './Sessions.ts';
+import { pidNamespaceOf } from './pidNamespace.ts';
+import { fileNode } from '../../shell/fileNodes.ts';
+import type { MachineResources } from './machineSize.ts';
+import { sizeFiles } from './machineSize.ts';
+import { sysctlFiles } from './sysctl.ts';
+
+/** The parts of the runtime that a container's processes use. */
+export interface ProcessRuntime {
+  readonly actor: Actor;
+  readonly runtime: RuntimeProcesses & {
+    readonly programs: Programs;
+    readonly cgroups: MachineResources;
+  };
+  readonly sessions: Sessions;
+}
+
+/** containerd splits longer lines of a log. */
+const LINE_MAX = 16_384;
+
+/** NotModelled events of one container. */
+const REPORTS_MAX = 8;
+
+/** Lists the tools that a package manager has added. As a file it becomes part of a built image. */
+const INSTALLED = '/lib/installed-tools';
+
+const RANDOM_RANGE = 1 << 30;
+
+/** Connects the processes of one container to its files, log, network and sessions, for one run. */
+export class ContainerHost implements SystemHost, Container {
+  readonly system: System;
+  readonly facts: ProgramHost;
+  readonly fs: FileSystem;
+  readonly hostname: string;
+  readonly busybox: boolean;
+  readonly pidNamespace: PidNamespace | undefined;
+  readonly virtualTime = true;
+  /** New lines for the log. */
+  readonly lines: Output[] = [];
+  /** Sessions that have written too much. */
+  readonly flooded = new Set<number>();
+  state: ContainerSystemState;
+  /** The exit code of process 1. */
+  exitCode: number | undefined;
+  readonly #id: string;
+  readonly #parts: ProcessRuntime;
+  readonly #tools = new Map<string, Tool | undefined>();
+
+  constructor(parts: ProcessRuntime, id: string, state: ContainerSystemState) {
+    this.#parts = parts;
+    this.#id = id;
+    this.pidNamespace = pidNamespaceOf(parts.runtime, id, state);
+    this.state = this.pidNamespace ? { ...state, mainPid: this.pidNamespace.mainPid } : state;
+    this.facts = parts.runtime.programs.hostOf(id);
+    this.fs = this.facts.fs;
+    this.hostname = this.facts.hostname;
+    this.busybox = usesBusybox(this.facts.image);
+    this.system = new System(this, state.system);
+  }
+
+  get installed(): readonly string[] {
+    return (
+      this.#parts.runtime.files.text(this.#id, INSTALLED).match(/\S+/g) ??
+      this.state.installed ??
+      []
+    );
+  }
+
+  get shIsBash(): boolean {
+    return ['rhel', 'unknown'].includes(this.facts.image.base);
+  }
+
+  get privileged(): boolean {
+    return this.facts.spec.security?.privileged === true;
+  }
+
+  now(): number {
+    return this.#parts.actor.now;
+  }
+
+  random(): number {
+    return this.#parts.actor.prng.int(RANDOM_RANGE) / RANDOM_RANGE;
+  }
+
+  tool(name: string): Tool | undefined {
+    if (!this.#tools.has(name)) this.#tools.set(name, containerTool(this, name));
+    return this.#tools.get(name);
+  }
+
+  toolNames(): readonly string[] {
+    return containerToolNames(this);
+  }
+
+  kernelFiles(): Readonly<Record<string, string>> {
+    const { runtime } = this.#parts;
+    return {
+      ...cgroupFiles({
+        ...this.facts.spec.podLimits,
+        ...runtime.container(this.#id)?.resources?.limits,
+      }),
+      ...runtime.cgroups.usageFiles(this.#id),
+      ...sizeFiles(runtime.cgroups),
+      ...sysctlFiles(this.facts.spec),
+      '/proc/self/status': privilegeLines(this.facts.spec),
+    };
+  }
+
+  output(session: number, stream: Stream, text: string): void {
+    const { sessions } = this.#parts;
+    if (session === 1) this.log(stream, text);
+    for (const key of sessions.keysOf(this.#id, session)) {
+      if (!sessions.write(key, stream, text) && session !== 1) this.flooded.add(session);
+    }
+  }
+
+  /** Adds text to the log, which takes whole lines. */
+  log(from: Stream, text: string): void {
+    const stream = this.facts.spec.tty ? 'stdout' : from;
+    const { partial } = this.state;
+    const lines = (partial[stream] + text).split('\n').slice(-LINES_MAX - 2);
+    const isLong = lines.at(-1)!.length >= LINE_MAX;
+    const rest = isLong ? '' : lines.pop()!;
+    this.state = { ...this.state, partial: { ...partial, [stream]: rest } };
+    for (const [i, line] of lines.entries()) {
+      for (let at = 0; at === 0 || at < line.length; at += LINE_MAX) {
+        const continues = at + LINE_MAX < line.length || (isLong && i === lines.length - 1);
+        this.lines.push({
+          stream,
+          text: line.slice(at, at + LINE_MAX),
+          ...(continues && { partial: true }),
+        });
+      }
+    }
+  }
+
+  exited(pid: number, code: number): void {
+    const { runtime, sessions } = this.#parts;
+    this.endTask(pid);
+    runtime.programs.release(this.#id, pid);
+    for (const key of sessions.keysOf(this.#id, pid)) sessions.end(key, code);
+    if (pid === 1) this.exitCode = code;
+  }
+
+  /** Records an event, unless a user runs the command and sees its message. */
+  notModelled(feature: string, session: number): void {
+    const { runtime, sessions } = this.#parts;
+    const { reported } = this.state;
+    const isSeen = sessions.keysOf(this.#id, session).some((key) => {
+      const { asked } = sessions.all.get(key)!;
+      return !asked || (asked.request as ExecCall).client;
+    });
+    if (isSeen || reported.includes(feature) || reported.length >= REPORTS_MAX) return;
+    this.state = { ...this.state, reported: [...reported, feature] };
+    runtime.write(this.#id, { notModelled: feature });
+  }
+
+  report(pid: number, feature: string): void {
+    this.notModelled(feature, this.system.process(pid)!.session);
+  }
+
+  install(tools: readonly string[]): void {
+    this.fs.put(INSTALLED, fileNode([...new Set([...this.installed, ...tools]), ''].join('\n')));
+    this.#tools.clear();
+  }
+
+  hasProgram(word: string): boolean {
+    return this.#parts.runtime.programs.has(this.#id, word);
+  }
+
+  launch(pid: number, command: Command): Launch {
+    const launch = this.#parts.runtime.programs.launch({ ...command, container: this.#id, pid });
+    if (launch.notModelled) this.report(pid, launch.notModelled);
+    return launch;
+  }
+
+  listen(pid: number, port: number, reply: string): boolean {
+    return this.#parts.runtime.programs.listen({ container: this.#id, pid, port, reply });
+  }
+
+  podServers(): readonly Server[] {
+    const { runtime } = this.#parts;
+    return runtime
+      .pod(this.facts.spec.podUid)
+      .containers.flatMap((c) => runtime.programs.serversOf(c.id));
+  }
+
+  terminateMain(): void {
+    this.#parts.runtime.processes.signal(this.#id, 1, 'TERM');
+  }
+
+  send(pid: number, request: TaskRequest): void {
+    const task = this.#kernel().clients.begin({ request, ...this.#origin(pid) });
+    this.state = { ...this.state, tasks: { ...this.state.tasks, [pid]: task } };
+  }
+
+  startLoad(pid: number, request: LoadRequest): void {
+    this.#kernel().loads.begin({ request, ...this.#origin(pid) });
+  }
+
+  /** Closes the connection of a process, or cancels its request. */
+  endTask(pid: number): void {
+    const { [pid]: task, ...tasks } = this.state.tasks;
+    if (task === undefined) return;
+    this.state = { ...this.state, tasks };
+    this.#kernel().clients.close(task);
+  }
+
+  #kernel(): KernelActor {
+    const { sim, machine } = this.#parts.actor;
+    const kernel = sim.find(`${machine}/kernel`);
+    if (!kernel) throw new ToolError('Network is unreachable');
+    return kernel as KernelActor;
+  }
+
+  #origin(pid: number) {
+    const { machine, id: actor } = this.#parts.actor;
+    const { ip } = this.facts;
+    const text = (path: string): string => this.fs.get(path)?.text ?? '';
+    return {
+      source: { from: ip === '' ? 'host' : 'pod', machine, ip } as const,
+      resolver: resolverConfig(text('/etc/resolv.conf'), text('/etc/hosts')),
+      then: { actor, what: 'processes.answered', data: { id: this.#id, pid } },
+    };
+  }
+}

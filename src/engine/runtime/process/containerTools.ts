@@ -1,0 +1,125 @@
+import type { Finding } from '../../network/client/NetTask.ts';
+import { lookupTool, oldNslookup } from '../../network/client/tools/lookupTools.ts';
+import { internetTarget } from '../../network/client/tools/NetAccess.ts';
+import { NET_TOOLS } from '../../network/client/tools/netTools.ts';
+import { parseFortio } from '../../network/load/parseFortio.ts';
+import { baseName } from '../../shell/paths.ts';
+import type { Tool } from '../../shell/Tool.ts';
+import { NotModelled } from '../../shell/ToolError.ts';
+import { parseOptions } from '../../shell/tools/options.ts';
+import { STANDARD_TOOL_NAMES, standardTool } from '../../shell/tools/standardTools.ts';
+import { withCapabilityCheck } from './capabilities.ts';
+import type { Container } from './Container.ts';
+import { hasUnmodelledProgram, imageHasTool, UNMODELLED_TOOLS } from './imageTools.ts';
+import { ifconfig, ip, netstat } from './interfaceTools.ts';
+import { packageManager } from './packageManager.ts';
+import { MAIN_PROCESS, mainProcess, programTool } from './programTool.ts';
+import { stress } from './stress.ts';
+import { sysctl } from './sysctl.ts';
+import { addGroup, addUser } from './accountTools.ts';
+import { free } from './machineSize.ts';
+import { kubectlTool } from './kubectl/kubectlTool.ts';
+
+type ToolFactory = (container: Container) => Tool;
+
+const fortio: ToolFactory = (container) => (c) => {
+  if (c.result) {
+    const { text = '', exit = 1 } = (c.result as Finding).printed ?? {};
+    c.out(text);
+    return exit;
+  }
+  const request = parseFortio([c.name, ...c.args]);
+  if ('text' in request) throw new NotModelled(request.text.replace('not modelled: ', ''));
+  container.startLoad(c.pid, request);
+  return {};
+};
+
+const nslookup: ToolFactory = (container) => {
+  const tools = new Set([...container.facts.image.tools, ...container.installed]);
+  if (tools.has('old-nslookup')) return oldNslookup(container);
+  return lookupTool(container, tools.has('busybox') && !tools.has('dig') ? 'busybox' : 'nslookup');
+};
+
+const busybox: Tool = (c) => {
+  const { operands } = parseOptions(c.args, '+');
+  if (operands.length === 0) throw new NotModelled('the list of applets; see ls /bin');
+  return c.exec(operands);
+};
+
+const unmodelled: Tool = (c) => {
+  throw new NotModelled(`program ${c.name}`);
+};
+
+const FACTORIES = new Map<string, ToolFactory>([
+  ...[...UNMODELLED_TOOLS].map((name) => [name, () => unmodelled] as const),
+  ...NET_TOOLS,
+  ...['apt', 'apt-get', 'apk', 'yum', 'dnf', 'microdnf'].map(
+    (name) => [name, packageManager] as const,
+  ),
+  ...Object.entries({
+    fortio,
+    nslookup,
+    ip,
+    ifconfig,
+    netstat,
+    ss: netstat,
+    sysctl,
+    kubectl: kubectlTool,
+  }),
+  ...Object.entries({
+    busybox,
+    free,
+    stress,
+    'stress-ng': stress,
+    useradd: addUser,
+    adduser: addUser,
+    groupadd: addGroup,
+    addgroup: addGroup,
+  }).map(([name, tool]) => [name, () => tool] as const),
+]);
+
+/** Adds the reason to a failure that a cluster with access to the internet would not have. */
+function withInternetNote(container: Container, tool: Tool): Tool {
+  return (c) => {
+    const finding = c.result as Finding | undefined;
+    const target = finding?.outcome && internetTarget(finding);
+    if (target) {
+      c.err(`${c.name}: not modelled: the internet (${target})\n`);
+      container.report(c.pid, `the internet (${target})`);
+    }
+    return tool(c);
+  };
+}
+
+/** The files of a stand-in are unknown: a script that is missing counts as its program. */
+function standInShell(shell: Tool): Tool {
+  return (c) => {
+    const [script = '-', ...rest] = c.args;
+    const isMissing = !c.state && !/^[-+]/.test(script) && !c.files.find(script);
+    return isMissing ? c.exec([script, ...rest]) : shell(c);
+  };
+}
+
+/** Returns the program that a word names in a container. */
+export function containerTool(container: Container, word: string): Tool | undefined {
+  if (word === MAIN_PROCESS) return mainProcess(container);
+  const { image, spec } = container.facts;
+  const name = word === (image.entrypoint[0] ?? image.cmd[0]) ? baseName(word) : word;
+  if (container.hasProgram(word)) return programTool(container);
+  const plain = standardTool(name) ?? FACTORIES.get(name)?.(container);
+  const checked = plain && withCapabilityCheck(spec, name, plain);
+  const tool = checked && NET_TOOLS.has(name) ? withInternetNote(container, checked) : checked;
+  if (image.base !== 'unknown') {
+    if (!tool) return hasUnmodelledProgram(image, name) ? unmodelled : undefined;
+    return imageHasTool(image, name, container.installed) ? tool : undefined;
+  }
+  if (!tool) return programTool(container);
+  return tool === standardTool('sh') ? standInShell(tool) : tool;
+}
+
+/** Returns the names of a container's tools. */
+export function containerToolNames(container: Container): readonly string[] {
+  return [...STANDARD_TOOL_NAMES, ...FACTORIES.keys()].filter(
+    (name) => !name.includes('/') && containerTool(container, name),
+  );
+}

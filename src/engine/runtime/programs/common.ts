@@ -1,0 +1,118 @@
+import { Files } from '../../shell/Files.ts';
+import { rfc3339, rfc3339Micro } from '../../sim/rfc3339.ts';
+import { MS } from '../../sim/time.ts';
+import type { Socket } from '../images/Image.ts';
+import { parseImageName } from '../images/imageName.ts';
+import { userOf } from '../environmentIn.ts';
+import type { ProgramHost, Reply, ServerRequest, Start } from './Program.ts';
+import { tagVersion } from '../images/imageEnv.ts';
+
+/** A server that shuts down at SIGTERM. */
+export const GRACEFUL = { us: 50 * MS, code: 0 };
+
+/** A Go program without a handler, as process 1. */
+export const GO_DEFAULT = { us: 0, code: 2 };
+
+/** Returns the container's files with the rights of its user. */
+export function filesOf({ fs, spec, now }: ProgramHost, cwd = '/'): Files {
+  return new Files(fs, { cwd, user: userOf(spec), umask: 0o022 }, now);
+}
+
+/** Returns the last value of `-name=value`, `--name=value` or `--name value`. */
+export function flagOf(argv: readonly string[], ...names: readonly string[]): string | undefined {
+  let value: string | undefined;
+  argv.forEach((word, i) => {
+    const [, name = '', own] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    if (names.includes(name)) value = own ?? argv[i + 1] ?? '';
+  });
+  return value;
+}
+
+/** Parses `8080`, `:8080` or `127.0.0.1:8080`; undefined when there is no valid port. */
+export function socketOf(address: string | undefined): Socket | undefined {
+  const port = Number(/(?:^|:)(\d{1,5})$/.exec(address ?? '')?.[1]);
+  if (!(port > 0 && port < 65_536)) return undefined;
+  return /^(127\.|localhost|\[::1\])/.test(address!) ? { port, loopback: true } : { port };
+}
+
+/** Returns the start of a program that fails with one line. */
+export function failure(line: string, exit = 1): Start {
+  return { stderr: `${line}\n`, exit };
+}
+
+/** Returns the start of a program that cannot be simulated. */
+export function unmodelled(feature: string): Start {
+  return { ...failure(`not modelled: ${feature}`, 127), notModelled: feature };
+}
+
+/** Returns the start of a server, or its failure when one of its ports is in use. */
+export function bind(
+  host: ProgramHost,
+  start: Start,
+  error = (port: number): string => `listen tcp :${port}: bind: address already in use`,
+): Start {
+  const own = start.replaces?.sockets.map((s) => s.port);
+  const taken = start.server?.sockets.find(
+    ({ port }) => !own?.includes(port) && host.isInUse(port),
+  );
+  return taken ? failure(error(taken.port)) : start;
+}
+
+/** Returns a reply with a body. */
+export function text(body: string, status = 200): Reply {
+  return { response: { status, server: '', body } };
+}
+
+/** Decodes `%20`; invalid escapes stay as they are. */
+export function decodePercent(encoded: string): string {
+  try {
+    return decodeURIComponent(encoded);
+  } catch {
+    return encoded;
+  }
+}
+
+/** Splits a request's target into its path and the text after `?`. */
+export function splitTarget(target: string): readonly [path: string, query: string] {
+  const at = target.indexOf('?');
+  return at < 0 ? [target, ''] : [target.slice(0, at), target.slice(at + 1)];
+}
+
+/** Returns a parameter of a request's query. */
+export function parameterOf(target: string, name: string): string | undefined {
+  const pairs = splitTarget(target)[1].split('&');
+  const pair = pairs.find((p) => p.startsWith(`${name}=`));
+  return pair && decodePercent(pair.slice(name.length + 1).replaceAll('+', ' '));
+}
+
+/** Returns a header of a request by its name in lower case. */
+export function headerOf({ headers }: ServerRequest, name: string): string | undefined {
+  return Object.entries(headers).find(([key]) => key.toLowerCase() === name)?.[1];
+}
+
+/** Returns `GET /path HTTP/1.1`. */
+export function requestLine({ method = 'GET', path }: ServerRequest): string {
+  return `${method} ${path} HTTP/1.1`;
+}
+
+/** Returns the version in the image's tag, completed from `newest` or with zeros. */
+export function versionOf({ spec }: ProgramHost, newest: string): string {
+  return tagVersion(parseImageName(spec.image).tag, newest);
+}
+
+/** Formats a time as Go's package log and nginx do: `2026/01/02 03:04:05`. */
+export function logTime(now: number): string {
+  return rfc3339(now).slice(0, -1).replaceAll('-', '/').replace('T', ' ');
+}
+
+/** Formats a line as klog does. */
+export function klogLine(now: number, source: string, message: string): string {
+  const t = rfc3339Micro(now);
+  return `I${t.slice(5, 7)}${t.slice(8, 10)} ${t.slice(11, -1)}       1 ${source}] ${message}\n`;
+}
+
+/** Returns a request with its headers and body. */
+export function rawRequest(request: ServerRequest): string {
+  const headers = Object.entries(request.headers).map(([name, value]) => `${name}: ${value}\n`);
+  return `${requestLine(request)}\n${headers.join('')}\n${request.body ?? ''}`;
+}

@@ -1,0 +1,361 @@
+import { milliValue, quantityValue } from '../../api/quantity.ts';
+import type { Actor } from '../../sim/Actor.ts';
+import type { PMap } from '../../sim/PMap.ts';
+import { MS, SECOND } from '../../sim/time.ts';
+import { MEMORY_THRESHOLD } from '../../kubelet/allocatable.ts';
+import { AREA } from '../files/Disk.ts';
+import { mountsOf } from '../files/mountsOf.ts';
+import type { RuntimeContainer } from '../RuntimePod.ts';
+import type { RuntimeView } from '../RuntimeView.ts';
+import type { Cgroup, UsageTrack } from './Cgroup.ts';
+import { advanced, countersAt, memoryOf, withRequest } from './Cgroup.ts';
+import type { CpuClaim } from './divideCores.ts';
+import { divideCores } from './divideCores.ts';
+import { containerProfile } from './profiles.ts';
+import type { Process } from '../../shell/system/SystemState.ts';
+import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
+
+/** Removed containers of a machine whose usage is kept. */
+const REMOVED_MAX = 100;
+/** Threads of one process that count. */
+const BUSY_CORES_MAX = 1024;
+/** The interval at which cores are divided again while requests compete for them. */
+const BALANCE_US = SECOND;
+/** The kubelet is notified when a container's files have changed by this size. */
+const DISK_STEP = 16 * 1024;
+
+/** The part of the runtime's state that holds usage. Idle containers have no entries. */
+export interface UsageState {
+  readonly cgroups: PMap<string, Cgroup>;
+  /** The last accounts of each earlier sampling interval in which they changed. */
+  readonly pastCgroups: PMap<string, readonly Cgroup[]>;
+  removedTracks: readonly UsageTrack[];
+  /** CPU time of containers that are no longer tracked. */
+  untrackedUs: number;
+  balanceAt: number;
+}
+
+/** The size of a machine, as quantities. */
+export interface MachineSize {
+  readonly cpu: string;
+  readonly memory: string;
+}
+
+type Runtime = RuntimeView & { readonly state: UsageState };
+
+/** A paused process is in a computation that the interpreter has slowed down. */
+function busyCores({ stopped, pausedUntil, wait }: Process): number {
+  return stopped ? 0 : Math.min(BUSY_CORES_MAX, wait?.cores ?? (pausedUntil ? 1 : 0));
+}
+
+const memoryLimit = (c: RuntimeContainer): number =>
+  quantityValue(c.resources?.limits?.['memory']) || Infinity;
+
+/**
+ * Accounts for the CPU and memory of a machine's containers and enforces their limits. Usage is
+ * computed when it is read, so containers with constant usage cause no steps.
+ * Models: cgroup v2 cpu.max, cpu.weight, memory.max, memory.oom.group
+ */
+export class Cgroups {
+  /** The replay of recordings replaces it with the figures of the recorded runtime. */
+  profileOf = containerProfile;
+  readonly cores: number;
+  readonly memoryBytes: number;
+  /** Memory of the kernel, the kubelet and the runtime. */
+  readonly systemBytes: number;
+  readonly #actor: Actor;
+  readonly #runtime: Runtime;
+
+  constructor(actor: Actor, runtime: Runtime, size: MachineSize) {
+    this.#actor = actor;
+    this.#runtime = runtime;
+    this.cores = milliValue(size.cpu) / 1000;
+    this.memoryBytes = quantityValue(size.memory);
+    this.systemBytes = Math.min(400, Math.floor(this.memoryBytes / 1e7)) * 1024 * 1024;
+  }
+
+  /** Returns the usage of all started containers, including recently removed ones. */
+  tracks(): readonly UsageTrack[] {
+    const started = this.#containers().filter((c) => c.startedAt > 0);
+    return [...this.#runtime.state.removedTracks, ...started.map((c) => this.#track(c))];
+  }
+
+  /** Returns the working set of a running container. */
+  workingSet(c: RuntimeContainer): number {
+    return memoryOf(this.#stored(c));
+  }
+
+  /** Returns the files below `/sys/fs/cgroup` that show a container's usage. */
+  usageFiles(id: string): Readonly<Record<string, string>> {
+    const g = this.#current(this.#runtime.container(id)!);
+    return {
+      '/sys/fs/cgroup/cpu.stat': `usage_usec ${Math.round(g.usedUs)}\n`,
+      '/sys/fs/cgroup/memory.current': `${memoryOf(g)}\n`,
+    };
+  }
+
+  /** Returns the machine's `memory.available`. */
+  availableBytes(): number {
+    const used = this.#running().reduce((sum, c) => sum + this.workingSet(c), 0);
+    return this.memoryBytes - this.systemBytes - used;
+  }
+
+  /** Charges a request to a container and returns the time that this adds to the response. */
+  serve(id: string): number {
+    const c = this.#runtime.container(id)!;
+    const { requestUs } = this.profileOf(this.#runtime.state.specs.get(id)!);
+    this.#actor.sim.changes(this.#actor);
+    const { next, throttledUs } = withRequest(this.#current(c), requestUs);
+    this.#store(c, next);
+    // The network's measured latencies include the work of a light request.
+    if (requestUs < MS) return throttledUs;
+    this.#scheduleBalance();
+    return requestUs + throttledUs;
+  }
+
+  /** Records what a container's processes use. Returns the containers to end as OOMKilled. */
+  update(id: string, processes: readonly Process[], wroteFiles: boolean): readonly string[] {
+    const cores = processes.reduce((sum, p) => sum + busyCores(p), 0);
+    const memoryBytes = processes.reduce(
+      (sum, p) => sum + Math.max(0, p.wait?.memoryBytes ?? 0),
+      0,
+    );
+    const c = this.#runtime.container(id)!;
+    const old = this.#stored(c);
+    if (cores !== old.busyCores || memoryBytes !== old.heldBytes) {
+      this.#change(c, { busyCores: cores, heldBytes: memoryBytes });
+    }
+    if (cores !== old.busyCores) this.#divide();
+    if (wroteFiles) this.#measureFiles(c);
+    return this.workingSet(c) > memoryOf(old) ? this.#outOfMemory(c) : [];
+  }
+
+  /** Accounts for a started container. Returns the containers to end as OOMKilled. */
+  onStart(id: string): readonly string[] {
+    const c = this.#runtime.container(id)!;
+    const { idleCores, idleBytes, neededBytes } = this.profileOf(
+      this.#runtime.state.specs.get(id)!,
+    );
+    if (idleCores > 0.05) {
+      this.#change(c, {});
+      this.#divide();
+    }
+    const isSmall = neededBytes === 0 && idleBytes < quantityValue(MEMORY_THRESHOLD);
+    return isSmall ? [] : this.#outOfMemory(c);
+  }
+
+  /** Applies new resources; `old` has the previous ones. Returns the containers to end. */
+  onResize(old: RuntimeContainer): readonly string[] {
+    const c = this.#runtime.container(old.id)!;
+    this.#change(old, { idleBytes: this.#initial(c).idleBytes });
+    this.#divide();
+    return this.#outOfMemory(c);
+  }
+
+  /** Gives the cores of an ended container to the others. */
+  onExit(): void {
+    this.#divide();
+  }
+
+  /** Keeps the usage of a container that is about to be removed. */
+  onRemove(c: RuntimeContainer): void {
+    const { state } = this.#runtime;
+    const { now } = this.#actor;
+    const ended = { ...c, state: 'exited' as const, finishedAt: c.finishedAt || now };
+    const all = [...state.removedTracks, this.#track(ended)];
+    const isKept = (t: UsageTrack, i: number): boolean =>
+      i >= all.length - REMOVED_MAX && t.container.finishedAt > now - HISTORY_US;
+    state.removedTracks = all.filter(isKept);
+    for (const [i, t] of all.entries()) {
+      if (!isKept(t, i)) state.untrackedUs += countersAt(t, now).cpuUs;
+    }
+    state.cgroups.delete(c.id);
+    state.pastCgroups.delete(c.id);
+  }
+
+  /** Divides the cores by the requests of the last interval. */
+  balance(): void {
+    this.#divide();
+    for (const c of this.#active()) {
+      if (this.#stored(c).offeredUs === 0) continue;
+      this.#change(c, { offeredUs: 0 });
+      this.#scheduleBalance();
+    }
+  }
+
+  #scheduleBalance(): void {
+    const { state } = this.#runtime;
+    if (state.balanceAt > this.#actor.now) return;
+    state.balanceAt = this.#actor.now + BALANCE_US;
+    const { sim } = this.#actor;
+    const { cause, root } = sim;
+    sim.because(0, 0);
+    this.#actor.at(state.balanceAt, 'containerd.balance', undefined);
+    sim.because(cause, root);
+  }
+
+  #divide(): void {
+    const active = this.#active();
+    const isMeasuring = this.#runtime.state.balanceAt >= this.#actor.now;
+    const claims = active.map((c) => {
+      const g = this.#current(c);
+      const requests = isMeasuring ? Math.max(g.offeredUs, g.backlogUs) / BALANCE_US : 0;
+      return {
+        demand: Math.min(this.#cpuLimit(c), g.idleCores + g.busyCores + requests),
+        weight: Math.max(2, milliValue(c.resources?.requests?.['cpu'])),
+      };
+    });
+    const limits = active.map((c) =>
+      Math.min(this.#cpuLimit(c), this.#podShare(c, active, claims)),
+    );
+    const limited = claims.map((c, i) => ({ ...c, demand: Math.min(c.demand, limits[i]!) }));
+    for (const [i, share] of divideCores(limited, this.cores).entries()) {
+      const c = active[i]!;
+      const capacity = Math.min(share, limits[i]!);
+      if (capacity !== this.#stored(c).capacity) this.#change(c, { capacity });
+    }
+  }
+
+  /** Returns a container's share of its Pod's CPU limit. `claims` are those of `active`. */
+  #podShare(
+    c: RuntimeContainer,
+    active: readonly RuntimeContainer[],
+    claims: readonly CpuClaim[],
+  ): number {
+    const limit = this.#podLimit(c, 'cpu');
+    if (limit === Infinity) return limit;
+    const own = claims.filter((_, i) => active[i]!.podUid === c.podUid);
+    return divideCores(own, limit)[own.indexOf(claims[active.indexOf(c)]!)]!;
+  }
+
+  /** Returns the limit of a container's Pod in cores or bytes; Infinity without one. */
+  #podLimit(c: RuntimeContainer, resource: 'cpu' | 'memory'): number {
+    return (
+      milliValue(this.#runtime.state.specs.get(c.id)!.podLimits?.[resource]) / 1000 || Infinity
+    );
+  }
+
+  /** Charges the growth of a Pod's tmpfs files to the container that has just written. */
+  #measureFiles(writer: RuntimeContainer): void {
+    const { files, state } = this.#runtime;
+    const all = this.#runtime.pod(writer.podUid).containers.filter((c) => c.state === 'running');
+    const mounts = all.flatMap((c) => mountsOf(state.specs.get(c.id)!)).filter((m) => m.source);
+    const bytesOf = (keys: readonly string[]): number =>
+      [...new Set(keys)].reduce((sum, key) => sum + files.disk.bytesBelow(key), 0);
+    let left = bytesOf(mounts.filter((m) => m.inMemory).map((m) => m.source));
+    for (const c of [...all.filter((other) => other !== writer), writer]) {
+      const charged = this.#stored(c).fileBytes;
+      const fileBytes = c === writer ? left : Math.min(left, charged);
+      if (fileBytes !== charged) this.#change(c, { fileBytes });
+      left -= fileBytes;
+    }
+    const diskBytes = bytesOf([AREA.layer + writer.id, ...mounts.map((m) => m.source)]);
+    if (Math.abs(diskBytes - this.#stored(writer).diskBytes) < DISK_STEP) return;
+    this.#change(writer, { diskBytes });
+    this.#runtime.usageChanged();
+  }
+
+  /** Returns the containers that the kernel kills after `c` has grown. */
+  #outOfMemory(c: RuntimeContainer): readonly string[] {
+    if (this.workingSet(c) > memoryLimit(c)) return [c.id];
+    const own = this.#runtime.pod(c.podUid).containers.filter((x) => x.state === 'running');
+    const left = own.reduce((n, x) => n - this.workingSet(x), this.#podLimit(c, 'memory'));
+    if (left < 0) return this.#victims(own, -left);
+    const available = this.availableBytes();
+    if (available >= quantityValue(MEMORY_THRESHOLD)) return [];
+    this.#runtime.usageChanged();
+    return this.#victims(this.#running(), -available);
+  }
+
+  /** Returns the containers with the highest OOM scores that together free enough memory. */
+  #victims(candidates: readonly RuntimeContainer[], neededBytes: number): readonly string[] {
+    const victims: string[] = [];
+    let freed = 0;
+    for (const other of candidates.toSorted((a, b) => this.#oomScore(b) - this.#oomScore(a))) {
+      if (freed >= neededBytes) break;
+      freed += this.workingSet(other);
+      victims.push(other.id);
+    }
+    return victims;
+  }
+
+  /** Models: pkg/kubelet/qos GetContainerOOMScoreAdjust, and the kernel's oom_badness */
+  #oomScore(c: RuntimeContainer): number {
+    const request = quantityValue(c.resources?.requests?.['memory']);
+    const { oomProtected } = this.#runtime.state.specs.get(c.id)!;
+    const adjustment = oomProtected ? -997 : 1000 - (1000 * request) / this.memoryBytes;
+    return adjustment + (1000 * this.workingSet(c)) / this.memoryBytes;
+  }
+
+  #cpuLimit(c: RuntimeContainer): number {
+    return Math.min(
+      this.cores,
+      milliValue(c.resources?.limits?.['cpu']) / 1000 || this.#podLimit(c, 'cpu'),
+    );
+  }
+
+  #containers(): RuntimeContainer[] {
+    return this.#runtime.state.pods.values().flatMap((pod) => pod.containers);
+  }
+
+  #running(): RuntimeContainer[] {
+    return this.#containers().filter((c) => c.state === 'running');
+  }
+
+  #active(): readonly RuntimeContainer[] {
+    const all = this.#runtime.state.cgroups.keys().map((id) => this.#runtime.container(id)!);
+    return all.filter((c) => c.state === 'running');
+  }
+
+  #track(container: RuntimeContainer): UsageTrack {
+    const { pastCgroups, specs } = this.#runtime.state;
+    return {
+      container,
+      key: this.#runtime.pod(container.podUid).key,
+      labels: specs.get(container.id)!.labels ?? {},
+      states: [...(pastCgroups.get(container.id) ?? []), this.#stored(container)],
+    };
+  }
+
+  #initial(c: RuntimeContainer): Cgroup {
+    const profile = this.profileOf(this.#runtime.state.specs.get(c.id)!);
+    // Under a low limit the kernel reclaims the pages that the program can do without.
+    const fitting = Math.min(profile.idleBytes, Math.floor(0.9 * memoryLimit(c)));
+    return {
+      at: c.startedAt,
+      usedUs: 0,
+      backlogUs: profile.startUs,
+      chargedUs: 0,
+      offeredUs: 0,
+      idleCores: profile.idleCores,
+      busyCores: 0,
+      capacity: this.#cpuLimit(c),
+      idleBytes: Math.max(profile.neededBytes, fitting),
+      heldBytes: 0,
+      fileBytes: 0,
+      diskBytes: 0,
+    };
+  }
+
+  #stored(c: RuntimeContainer): Cgroup {
+    return this.#runtime.state.cgroups.get(c.id) ?? this.#initial(c);
+  }
+
+  #current(c: RuntimeContainer): Cgroup {
+    return advanced(this.#stored(c), this.#actor.now);
+  }
+
+  #change(c: RuntimeContainer, change: Partial<Cgroup>): void {
+    this.#store(c, { ...this.#current(c), ...change });
+  }
+
+  #store(c: RuntimeContainer, next: Cgroup): void {
+    const { cgroups, pastCgroups } = this.#runtime.state;
+    const old = this.#stored(c);
+    if (!cgroups.has(c.id) || Math.ceil(old.at / SAMPLE_US) < Math.ceil(next.at / SAMPLE_US)) {
+      const past = pastCgroups.get(c.id) ?? [];
+      pastCgroups.set(c.id, [...past.slice(-HISTORY_US / SAMPLE_US - 3), old]);
+    }
+    cgroups.set(c.id, next);
+  }
+}
