@@ -1,7 +1,7 @@
-import type { IpvsData } from '../engine/proxy/ipvs/IpvsKernel.ts';
-import { ipvsData, ipvsLookup } from '../engine/proxy/ipvs/IpvsData.ts';
-import { serverLines } from '../engine/proxy/ipvs/ipvsText.ts';
-import { hostPort } from '../engine/proxy/model/ipFamily.ts';
+import type { IpvsData } from '../engine/kubeproxy/rules/ipvs/IpvsKernel.ts';
+import { ipvsData, ipvsLookup } from '../engine/kubeproxy/rules/ipvs/IpvsData.ts';
+import { serverLines } from '../engine/kubeproxy/rules/ipvs/ipvsText.ts';
+import { hostPort } from '../engine/kubeproxy/rules/model/ipFamily.ts';
 import { IpvsBalancer } from '../engine/network/netfilter/IpvsBalancer.ts';
 import { ipvsNetfilter } from '../engine/network/netfilter/IpvsNetfilter.ts';
 import type { HookPacket, Netfilter, RuleHit } from '../engine/network/netfilter/Netfilter.ts';

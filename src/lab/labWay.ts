@@ -1,5 +1,5 @@
-import type { ProxiedPort } from '../engine/proxy/model/ProxyTracker.ts';
-import { RoundRobin } from '../engine/proxy/userspace/RoundRobin.ts';
+import type { ProxiedPort } from '../engine/kubeproxy/rules/model/ProxyTracker.ts';
+import { RoundRobin } from '../engine/kubeproxy/rules/userspace/RoundRobin.ts';
 import type { Prng } from '../engine/sim/Prng.ts';
 import type { Met } from '../engine/network/latency/firstPacket.ts';
 import type { HookStep, NodeJudgement } from '../engine/network/netfilter/judgeAtNode.ts';

@@ -1,8 +1,8 @@
-import type { NftData } from '../engine/proxy/nftables/NftTable.ts';
-import { nftData, nftLookup, nftOwn } from '../engine/proxy/nftables/NftData.ts';
-import { listedRule } from '../engine/proxy/nftables/nftList.ts';
-import type { NftRule } from '../engine/proxy/nftables/NftRule.ts';
-import { elementText } from '../engine/proxy/nftables/nftText.ts';
+import type { NftData } from '../engine/kubeproxy/rules/nftables/NftTable.ts';
+import { nftData, nftLookup, nftOwn } from '../engine/kubeproxy/rules/nftables/NftData.ts';
+import { listedRule } from '../engine/kubeproxy/rules/nftables/nftList.ts';
+import type { NftRule } from '../engine/kubeproxy/rules/nftables/NftRule.ts';
+import { elementText } from '../engine/kubeproxy/rules/nftables/nftText.ts';
 import type { RuleHit } from '../engine/network/netfilter/Netfilter.ts';
 import { nftablesNetfilter } from '../engine/network/netfilter/NftablesNetfilter.ts';
 import type { LabInput, LabLine, LabRules, LabSaid } from './LabRules.ts';

@@ -1,6 +1,9 @@
-import type { IptablesKernel } from '../engine/proxy/iptables/IptablesKernel.ts';
-import type { IptablesRule, IptablesTable } from '../engine/proxy/iptables/IptablesRule.ts';
-import { savedRule } from '../engine/proxy/iptables/ruleText.ts';
+import type { IptablesKernel } from '../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+import type {
+  IptablesRule,
+  IptablesTable,
+} from '../engine/kubeproxy/rules/iptables/IptablesRule.ts';
+import { savedRule } from '../engine/kubeproxy/rules/iptables/ruleText.ts';
 import type { RuleHit } from '../engine/network/netfilter/Netfilter.ts';
 import type { LabLine, LabSaid } from './LabRules.ts';
 

@@ -1,12 +1,15 @@
-import type { IptablesKernel, RuleEdit } from '../engine/proxy/iptables/IptablesKernel.ts';
+import type {
+  IptablesKernel,
+  RuleEdit,
+} from '../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
 import {
   editRules,
   EMPTY_KERNEL,
   ensureChain,
   ensureJump,
-} from '../engine/proxy/iptables/IptablesKernel.ts';
-import type { ProxiedPort } from '../engine/proxy/model/ProxyTracker.ts';
-import { PORTAL_JUMPS, portalRules } from '../engine/proxy/userspace/portalRules.ts';
+} from '../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+import type { ProxiedPort } from '../engine/kubeproxy/rules/model/ProxyTracker.ts';
+import { PORTAL_JUMPS, portalRules } from '../engine/kubeproxy/rules/userspace/portalRules.ts';
 import { iptablesNetfilter } from '../engine/network/netfilter/IptablesNetfilter.ts';
 import type { LabInput, LabRules } from './LabRules.ts';
 import { aroundRule, saidOfRule } from './tablesRules.ts';

@@ -1,6 +1,6 @@
-import type { SyncNote } from '../engine/network/kubeproxy/syncHistory.ts';
-import type { ProxyConfig } from '../engine/proxy/model/ProxyConfig.ts';
-import { writtenBySync } from '../engine/proxy/written/writtenBySync.ts';
+import type { SyncNote } from '../engine/kubeproxy/syncHistory.ts';
+import type { ProxyConfig } from '../engine/kubeproxy/rules/model/ProxyConfig.ts';
+import { writtenBySync } from '../engine/kubeproxy/rules/written/writtenBySync.ts';
 import type { SyncSummary } from '../protocol/networkAnswers.ts';
 
 /** Caches what each sync wrote, which is found by running it again. Nodes share their notes. */

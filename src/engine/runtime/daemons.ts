@@ -1,7 +1,7 @@
 import type { Actor } from '../sim/Actor.ts';
 import { imageOf } from './images/imageOf.ts';
 import type { PMap } from '../sim/PMap.ts';
-import type { KubeProxyActor } from '../network/kubeproxy/KubeProxyActor.ts';
+import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */

@@ -1,9 +1,12 @@
-import type { Chains, IptablesKernel } from '../../engine/proxy/iptables/IptablesKernel.ts';
+import type {
+  Chains,
+  IptablesKernel,
+} from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
 import type {
   IptablesMatch,
   IptablesRule,
   IptablesTarget,
-} from '../../engine/proxy/iptables/IptablesRule.ts';
+} from '../../engine/kubeproxy/rules/iptables/IptablesRule.ts';
 
 /** Words of a line; a quoted one may hold spaces. */
 function words(line: string): string[] {

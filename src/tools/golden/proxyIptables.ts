@@ -1,15 +1,22 @@
 import { iptablesNetfilter } from '../../engine/network/netfilter/IptablesNetfilter.ts';
 import type { Netfilter } from '../../engine/network/netfilter/Netfilter.ts';
-import type { IptablesKernel, TableInput } from '../../engine/proxy/iptables/IptablesKernel.ts';
-import { FRESH_KERNEL, restoreText, saveText } from '../../engine/proxy/iptables/IptablesKernel.ts';
-import { BUILT_IN_JUMPS } from '../../engine/proxy/iptables/baseRules.ts';
-import type { IptablesRule } from '../../engine/proxy/iptables/IptablesRule.ts';
-import { writtenBody } from '../../engine/proxy/iptables/ruleText.ts';
-import { applyIptables, syncIptables } from '../../engine/proxy/iptables/syncIptables.ts';
-import type { IPFamily } from '../../engine/proxy/model/ipFamily.ts';
-import type { ProxyConfig } from '../../engine/proxy/model/ProxyConfig.ts';
-import { servesLocalhost } from '../../engine/proxy/model/ProxyConfig.ts';
-import type { ProxyTracker } from '../../engine/proxy/model/ProxyTracker.ts';
+import type {
+  IptablesKernel,
+  TableInput,
+} from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+import {
+  FRESH_KERNEL,
+  restoreText,
+  saveText,
+} from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+import { BUILT_IN_JUMPS } from '../../engine/kubeproxy/rules/iptables/baseRules.ts';
+import type { IptablesRule } from '../../engine/kubeproxy/rules/iptables/IptablesRule.ts';
+import { writtenBody } from '../../engine/kubeproxy/rules/iptables/ruleText.ts';
+import { applyIptables, syncIptables } from '../../engine/kubeproxy/rules/iptables/syncIptables.ts';
+import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
+import type { ProxyConfig } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
+import { servesLocalhost } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
+import type { ProxyTracker } from '../../engine/kubeproxy/rules/model/ProxyTracker.ts';
 
 /** Number of endpoints above which a cluster counts as large. */
 const LARGE = 1000;

@@ -1,7 +1,10 @@
-import { chainsOf, endpointChain } from '../../engine/proxy/iptables/chainNames.ts';
-import type { EndpointInfo } from '../../engine/proxy/model/EndpointInfo.ts';
-import { servicePortsOf } from '../../engine/proxy/model/ServicePortInfo.ts';
-import { nftEndpointNames, nftServiceNames } from '../../engine/proxy/nftables/nftNames.ts';
+import { chainsOf, endpointChain } from '../../engine/kubeproxy/rules/iptables/chainNames.ts';
+import type { EndpointInfo } from '../../engine/kubeproxy/rules/model/EndpointInfo.ts';
+import { servicePortsOf } from '../../engine/kubeproxy/rules/model/ServicePortInfo.ts';
+import {
+  nftEndpointNames,
+  nftServiceNames,
+} from '../../engine/kubeproxy/rules/nftables/nftNames.ts';
 import { difference } from './difference.ts';
 import type { GoldenResult } from './GoldenKind.ts';
 

@@ -1,6 +1,10 @@
-import type { IpsetName } from '../../engine/proxy/ipvs/ipsets.ts';
-import type { IpvsData, RealServer, VirtualServer } from '../../engine/proxy/ipvs/IpvsKernel.ts';
-import { entryKey, virtualServerKey } from '../../engine/proxy/ipvs/IpvsKernel.ts';
+import type { IpsetName } from '../../engine/kubeproxy/rules/ipvs/ipsets.ts';
+import type {
+  IpvsData,
+  RealServer,
+  VirtualServer,
+} from '../../engine/kubeproxy/rules/ipvs/IpvsKernel.ts';
+import { entryKey, virtualServerKey } from '../../engine/kubeproxy/rules/ipvs/IpvsKernel.ts';
 
 function hostAndPort(text: string): readonly [address: string, port: number] {
   const at = text.lastIndexOf(':');

@@ -2,7 +2,7 @@ import type { Cluster } from '../../engine/Cluster.ts';
 import type { Etcd } from '../../engine/etcd/Etcd.ts';
 import { runsInContainer } from '../../engine/runtime/daemons.ts';
 import { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
-import { KubeProxyActor } from '../../engine/network/kubeproxy/KubeProxyActor.ts';
+import { KubeProxyActor } from '../../engine/kubeproxy/KubeProxyActor.ts';
 import type { Actor } from '../../engine/sim/Actor.ts';
 import type { ComponentRow } from '../../protocol/rows.ts';
 

@@ -1,29 +1,29 @@
-import { explainChain, explainIptables } from '../../proxy/explain/explainIptables.ts';
+import { explainChain, explainIptables } from '../../kubeproxy/rules/explain/explainIptables.ts';
 import {
   explainIpset,
   explainRealServer,
   explainScheduler,
   explainVirtualServer,
-} from '../../proxy/explain/explainIpvs.ts';
+} from '../../kubeproxy/rules/explain/explainIpvs.ts';
 import {
   explainNft,
   explainNftChain,
   explainNftElement,
   explainNftSet,
-} from '../../proxy/explain/explainNft.ts';
-import type { Explanation } from '../../proxy/explain/Explanation.ts';
-import type { IptablesKernel } from '../../proxy/iptables/IptablesKernel.ts';
-import { savedRule } from '../../proxy/iptables/ruleText.ts';
-import { IPSET_NAMES } from '../../proxy/ipvs/ipsets.ts';
-import type { IpvsData } from '../../proxy/ipvs/IpvsKernel.ts';
-import { hostPort } from '../../proxy/model/ipFamily.ts';
-import type { NftOwn } from '../../proxy/nftables/NftData.ts';
-import { wholeTable } from '../../proxy/nftables/NftData.ts';
-import { listedRule } from '../../proxy/nftables/nftList.ts';
-import type { NftElement } from '../../proxy/nftables/NftRule.ts';
-import type { NftData } from '../../proxy/nftables/NftTable.ts';
-import { contentsOf } from '../../proxy/nftables/NftTable.ts';
-import { elementText } from '../../proxy/nftables/nftText.ts';
+} from '../../kubeproxy/rules/explain/explainNft.ts';
+import type { Explanation } from '../../kubeproxy/rules/explain/Explanation.ts';
+import type { IptablesKernel } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
+import { savedRule } from '../../kubeproxy/rules/iptables/ruleText.ts';
+import { IPSET_NAMES } from '../../kubeproxy/rules/ipvs/ipsets.ts';
+import type { IpvsData } from '../../kubeproxy/rules/ipvs/IpvsKernel.ts';
+import { hostPort } from '../../kubeproxy/rules/model/ipFamily.ts';
+import type { NftOwn } from '../../kubeproxy/rules/nftables/NftData.ts';
+import { wholeTable } from '../../kubeproxy/rules/nftables/NftData.ts';
+import { listedRule } from '../../kubeproxy/rules/nftables/nftList.ts';
+import type { NftElement } from '../../kubeproxy/rules/nftables/NftRule.ts';
+import type { NftData } from '../../kubeproxy/rules/nftables/NftTable.ts';
+import { contentsOf } from '../../kubeproxy/rules/nftables/NftTable.ts';
+import { elementText } from '../../kubeproxy/rules/nftables/nftText.ts';
 import { lineId } from './lineId.ts';
 import type { NodeRules } from './NodeRules.ts';
 

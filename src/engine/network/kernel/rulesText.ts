@@ -1,9 +1,9 @@
-import type { IptablesKernel } from '../../proxy/iptables/IptablesKernel.ts';
-import { saveText } from '../../proxy/iptables/IptablesKernel.ts';
-import type { IpvsData } from '../../proxy/ipvs/IpvsKernel.ts';
-import { ipsetText, ipvsadmText } from '../../proxy/ipvs/ipvsText.ts';
-import { wholeTable } from '../../proxy/nftables/NftData.ts';
-import { listTable } from '../../proxy/nftables/nftList.ts';
+import type { IptablesKernel } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
+import { saveText } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
+import type { IpvsData } from '../../kubeproxy/rules/ipvs/IpvsKernel.ts';
+import { ipsetText, ipvsadmText } from '../../kubeproxy/rules/ipvs/ipvsText.ts';
+import { wholeTable } from '../../kubeproxy/rules/nftables/NftData.ts';
+import { listTable } from '../../kubeproxy/rules/nftables/nftList.ts';
 import type { NodeRules } from './NodeRules.ts';
 
 /** One table of a node's kernel as its tool prints it. */

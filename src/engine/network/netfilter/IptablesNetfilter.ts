@@ -1,10 +1,10 @@
-import type { Chains, IptablesKernel } from '../../proxy/iptables/IptablesKernel.ts';
+import type { Chains, IptablesKernel } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
 import type {
   IptablesMatch,
   IptablesRule,
   IptablesTable,
-} from '../../proxy/iptables/IptablesRule.ts';
-import { writtenRule } from '../../proxy/iptables/ruleText.ts';
+} from '../../kubeproxy/rules/iptables/IptablesRule.ts';
+import { writtenRule } from '../../kubeproxy/rules/iptables/ruleText.ts';
 import type { Hook, HookEnv, HookPacket, HookResult, Netfilter, RuleHit } from './Netfilter.ts';
 import { inRange } from './ranges.ts';
 

@@ -1,0 +1,480 @@
+import type { Node } from '../api/core/node/fields.ts';
+import type { Service } from '../api/core/service/fields.ts';
+import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
+import type { Informer } from '../client/Informer.ts';
+import { keyOfObject } from '../client/Informer.ts';
+import type { ProxiedPort } from './rules/model/ProxyTracker.ts';
+import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
+import type { ProxyHealthFacts } from './rules/model/proxyHealth.ts';
+import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import { PMap } from '../sim/PMap.ts';
+import { MS, SECOND } from '../sim/time.ts';
+import type { Tuple } from '../network/kernel/Conntrack.ts';
+import type { Kernel } from '../network/kernel/Kernel.ts';
+import type { Leftover, NodeRules, ProxyMode } from '../network/kernel/NodeRules.ts';
+import { leftoverOf, rulesCount } from '../network/kernel/NodeRules.ts';
+import { MEASURED_SYNCS, syncMs } from '../network/latency/syncCosts.ts';
+import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
+import { HealthPorts } from './HealthPorts.ts';
+import type { ProxyFile } from './ProxyFile.ts';
+import { readProxyFile } from './ProxyFile.ts';
+import type { Place, ProxyModel, ProxyModels, ServiceView } from './ProxyModel.ts';
+import { staleUdp } from './staleUdp.ts';
+import type { UserspaceMode } from './UserspaceMode.ts';
+import { MODE_RULES } from './modeRules.ts';
+import type { RuleSource } from './RuleSource.ts';
+import { NO_USERSPACE, sharedList } from './RuleSource.ts';
+import { portsText, serviceNames, servicesOfChange, servicesOfChanges } from './servicePorts.ts';
+import { healthCheckedPorts, udpPorts } from './sourceRules.ts';
+import type { SyncNote } from './syncHistory.ts';
+import { withSync } from './syncHistory.ts';
+
+/** KubeProxyConfiguration minSyncPeriod of each mode. Models: pkg/proxy/apis/config/v1alpha1/defaults.go */
+const MIN_SYNC_US: Readonly<Record<ProxyMode, number>> = {
+  iptables: SECOND,
+  nftables: SECOND,
+  ipvs: 0,
+  userspace: SECOND,
+};
+
+/** A full sync is due again after this. Models: pkg/proxy/util/iptables FullSyncPeriod */
+const FULL_SYNC_US = 3600 * SECOND;
+
+/** KubeProxyConfiguration conntrack.maxPerCore and min. */
+const CONNTRACK_A_CORE = 32_768;
+const CONNTRACK_MIN = 131_072;
+
+/** Taint with which the cluster autoscaler marks a node for removal. */
+const LEAVING_TAINT = 'ToBeDeletedByClusterAutoscaler';
+
+const ZONE = 'topology.kubernetes.io/zone';
+
+/** Name of the index of slices by their Service. */
+export const BY_SERVICE = 'service';
+
+const NO_PORTS: readonly ProxiedPort[] = [];
+
+/** Dependencies of a proxier. */
+export interface KubeProxyOptions {
+  readonly services: Informer<Service>;
+  readonly slices: Informer<EndpointSlice>;
+  readonly node: Informer<Node>;
+  readonly config: ProxyConfig;
+  /** Text of its configuration file. */
+  readonly file: () => string;
+  /** Returns when the sandbox of its Pod was created. */
+  readonly podStartedAt: () => number;
+  /** Cores of the machine. */
+  readonly cores: number;
+  readonly kernel: () => Kernel;
+  /** Shared by all proxiers of a cluster. */
+  readonly models: ProxyModels;
+  /** Whether a sync writes a `RuleSource` instead of rules. */
+  readonly onDemand: boolean;
+  readonly userspace: UserspaceMode;
+  /** Records an Event about the node. */
+  readonly recordEvent: (type: 'Normal' | 'Warning', reason: string, note: string) => void;
+}
+
+/**
+ * The proxier of a node in one of the modes: notes which Services changed, and after at least a
+ * second writes rules for them into the node's kernel. Nothing happens while nothing changes.
+ * Models: pkg/proxy/iptables/proxier.go, pkg/util/runner BoundedFrequencyRunner
+ */
+export class KubeProxy implements Part {
+  readonly state = {
+    mode: 'iptables' as ProxyMode,
+    /** How the ipvs mode chooses endpoints. */
+    scheduler: 'rr',
+    /** The content of its configuration file at the last start. */
+    file: { mode: 'iptables', scheduler: '' } as ProxyFile,
+    /** When a switch last wrote the ConfigMap. An older Pod may still have the old file. */
+    switchedAt: 0,
+    /** The previous mode's leftovers in the kernel. */
+    left: null as Leftover | null,
+    /** Services (`namespace/name`) whose rules are due. */
+    changed: new PMap<string, true>(),
+    /** True when a full sync is due. */
+    full: true,
+    /** When the last sync ended. */
+    endedAt: -SECOND,
+    /** When the next run comes; 0: none is due. */
+    runAt: 0,
+    /** A sync is being written. */
+    busy: false,
+    /** The sync that is being written is a full one. */
+    writesFull: false,
+    /** The rules being written, and their ports. */
+    rules: null as NodeRules | null,
+    ports: null as readonly ProxiedPort[] | null,
+    /** The source being written, and the one that the last sync replaced. */
+    source: undefined as RuleSource | undefined,
+    replacedSource: undefined as RuleSource | undefined,
+    /** Services of the running sync; null for all. */
+    due: null as readonly string[] | null,
+    /** Start time of the running sync. */
+    begunAt: 0,
+    /** The ports that the kernel's rules are for. */
+    inForce: [] as readonly ProxiedPort[],
+    fullSyncs: 0,
+    partialSyncs: 0,
+    /** The last syncs, oldest first, and the rules that the last one replaced. */
+    syncs: [] as readonly SyncNote[],
+    replaced: null as NodeRules | null,
+    /** When the oldest change came that is not in the kernel yet; 0: there is none. */
+    pendingSince: 0,
+  };
+  readonly handlers: Handlers = {
+    run: (at: number) => this.#run(at),
+    written: () => this.#written(),
+    hourly: () => this.#hourly(),
+  };
+  readonly health: HealthPorts;
+  readonly #actor: Actor;
+  readonly #o: KubeProxyOptions;
+  /** Derived: the configuration with the scheduler of the state. */
+  #config: ProxyConfig;
+  /** Derived: the model of the last sync; undefined when it must be recomputed. */
+  #model: ProxyModel | undefined;
+
+  constructor(actor: Actor, options: KubeProxyOptions) {
+    this.#actor = actor;
+    this.#o = options;
+    this.#config = options.config;
+    actor.addPart('proxier', this);
+    this.health = new HealthPorts(actor, options.kernel, () => this.#healthFacts());
+    const { services, slices, node } = options;
+    services.onEvent({
+      add: (s) => this.#onService(undefined, s),
+      update: (old, s) => this.#onService(old, s),
+      delete: (s) => this.#onService(s, undefined),
+    });
+    slices.onEvent({
+      add: (s) => this.#onSlice(undefined, s),
+      update: (old, s) => this.#onSlice(old, s),
+      delete: (s) => this.#onSlice(s, undefined),
+    });
+    slices.onBatch({
+      canWait: () => this.#isSyncAhead(),
+      handle: (changes) => this.#addChanged(servicesOfChanges(changes)),
+    });
+    node.onEvent({
+      add: (n) => this.#onNode(undefined, n),
+      update: (old, n) => this.#onNode(old, n),
+    });
+    services.onSynced(() => this.#ask());
+    slices.onSynced(() => this.#ask());
+  }
+
+  /** Its configuration, and the facts of its node. */
+  get config(): ProxyConfig {
+    const { scheduler } = this.state;
+    if (this.#config.ipvsScheduler !== scheduler) {
+      this.#config = { ...this.#o.config, ipvsScheduler: scheduler };
+    }
+    return this.#config;
+  }
+
+  onStart(): void {
+    const s = this.state;
+    this.#readFile();
+    s.changed.load(UNCHANGED);
+    s.full = true;
+    s.endedAt = this.#actor.now - SECOND;
+    s.runAt = 0;
+    s.pendingSince = 0;
+    s.fullSyncs = 0;
+    s.partialSyncs = 0;
+    s.syncs = [];
+    s.replaced = null;
+    s.source = s.replacedSource = undefined;
+    s.busy = false;
+    s.rules = null;
+    s.ports = null;
+    this.#model = undefined;
+    if (s.mode === 'userspace') this.#o.userspace.begin(s.left);
+    this.#warn();
+    this.#o.recordEvent('Normal', 'Starting', '');
+    this.#setConntrackMax();
+    this.#actor.after(FULL_SYNC_US, 'proxier.hourly', undefined);
+  }
+
+  rebuild(): void {
+    this.#model = undefined;
+  }
+
+  /** Mode and scheduler that a command chose hold until the file names another one. */
+  #readFile(): void {
+    const s = this.state;
+    if (this.#o.podStartedAt() < s.switchedAt) return;
+    const file = readProxyFile(this.#o.file());
+    if (file.mode === 'userspace' && this.#o.onDemand)
+      this.#o.recordEvent('Warning', 'NotModelled', NO_USERSPACE);
+    else if (file.mode !== s.file.mode && file.mode !== s.mode) {
+      s.left = leftoverOf(this.#o.kernel().state.rules, file.mode);
+      s.mode = file.mode;
+    }
+    if (file.scheduler !== s.file.scheduler) s.scheduler = file.scheduler || 'rr';
+    s.file = file;
+  }
+
+  #healthFacts(): ProxyHealthFacts {
+    const { fullSyncs, endedAt, pendingSince } = this.state;
+    const node = this.#o.node.get(this.#actor.machine);
+    const leaving = node?.spec?.taints?.some((t) => t.key === LEAVING_TAINT) ?? false;
+    const nodeEligible =
+      node !== undefined && node.metadata?.deletionTimestamp === undefined && !leaving;
+    const updatedAt = fullSyncs === 0 ? 0 : endedAt;
+    return { now: this.#actor.now, updatedAt, pendingSince, nodeEligible };
+  }
+
+  /** Models: cmd/kube-proxy/app/server_linux.go getConntrackMax */
+  #setConntrackMax(): void {
+    const kernel = this.#o.kernel();
+    kernel.touched();
+    kernel.state.conntrackMax = Math.max(CONNTRACK_MIN, CONNTRACK_A_CORE * this.#o.cores);
+  }
+
+  #onService(old: Service | undefined, now: Service | undefined): void {
+    if (portsText(old) !== portsText(now)) this.#touch(keyOfObject(old ?? now!));
+  }
+
+  #onSlice(old: EndpointSlice | undefined, now: EndpointSlice | undefined): void {
+    for (const service of servicesOfChange(old, now)) {
+      if (this.state.mode === 'userspace') this.#balance(service);
+      else this.#touch(service);
+    }
+  }
+
+  /** The userspace mode writes no rules for endpoints: its balancer gets them at once. */
+  #balance(service: string): void {
+    const { services, models, userspace } = this.#o;
+    const s = services.get(service);
+    if (s) userspace.setEndpoints(models.portsOf(this.#view(s), this.#place));
+  }
+
+  #onNode(old: Node | undefined, now: Node): void {
+    const of = (n: Node | undefined): string => n?.metadata?.labels?.[ZONE] ?? '';
+    if (of(old) === of(now)) return;
+    this.state.full = true;
+    this.#model = undefined;
+    this.#ask();
+  }
+
+  #touch(service: string): void {
+    this.#addChanged([service]);
+    this.#ask();
+  }
+
+  #addChanged(services: readonly string[]): void {
+    const { changed } = this.state;
+    changed.load(withChanged(changed.snap(), ...services));
+  }
+
+  /** Whether a further change would only add its Service to those of the next sync. */
+  #isSyncAhead(): boolean {
+    const { mode, pendingSince, busy, runAt } = this.state;
+    return mode !== 'userspace' && pendingSince !== 0 && (busy || runAt > 0);
+  }
+
+  /**
+   * Switches mode or ipvs scheduler, like a restart with a new configuration. A full sync follows.
+   */
+  setMode(mode: ProxyMode, scheduler = this.state.scheduler): void {
+    const s = this.state;
+    if (mode === s.mode && scheduler === s.scheduler) return;
+    if (mode !== s.mode) this.#changeMode(mode);
+    s.scheduler = scheduler;
+    s.full = true;
+    this.#model = undefined;
+    if (this.#actor.up) this.#ask();
+  }
+
+  /** Records the file that a switch has written, so that a later edit of it takes effect. */
+  assumeFile(text: string): void {
+    this.state.file = readProxyFile(text);
+    this.state.switchedAt = this.#actor.now;
+  }
+
+  #changeMode(mode: ProxyMode): void {
+    const { userspace } = this.#o;
+    if (this.state.mode === 'userspace') userspace.end();
+    this.state.left = leftoverOf(this.#o.kernel().state.rules, mode);
+    if (mode === 'userspace') userspace.begin(this.state.left);
+    this.state.mode = mode;
+    if (this.#actor.up) this.#warn();
+  }
+
+  /** Models: cmd/kube-proxy/app/server_linux.go createProxier */
+  #warn(): void {
+    if (this.state.mode !== 'ipvs') return;
+    const text = 'The ipvs proxier is now deprecated and may be removed in a future release.';
+    this.#o.recordEvent('Warning', 'IPVSDeprecation', `${text} Please use 'nftables' instead.`);
+  }
+
+  /**
+   * Returns a lookup from address to Service port name ('' for none), from this proxier's cache.
+   */
+  serviceNames(): (t: Tuple) => string {
+    return serviceNames(this.#o.services.list());
+  }
+
+  #hourly(): void {
+    this.#actor.after(FULL_SYNC_US, 'proxier.hourly', undefined);
+    this.state.full = true;
+    this.#ask();
+  }
+
+  /** Schedules a run: at once, or when a second has passed since the last. */
+  #ask(): void {
+    const s = this.state;
+    if (s.pendingSince === 0) s.pendingSince = this.#actor.now;
+    const { services, slices } = this.#o;
+    if (s.busy || s.runAt > 0 || !services.synced || !slices.synced) return;
+    s.runAt = Math.max(this.#actor.now, s.endedAt + MIN_SYNC_US[s.mode]);
+    this.#actor.at(s.runAt, 'proxier.run', s.runAt);
+  }
+
+  get #place(): Place {
+    const node = this.#o.node.get(this.#actor.machine);
+    return { node: this.#actor.machine, zone: node?.metadata?.labels?.[ZONE] ?? '' };
+  }
+
+  #run(at: number): void {
+    const s = this.state;
+    if (s.runAt !== at || s.busy) return;
+    s.runAt = 0;
+    s.busy = true;
+    // The modes ipvs and userspace have no partial syncs.
+    s.writesFull = s.full || s.mode === 'ipvs' || s.mode === 'userspace';
+    const { services, runs } = this.#o.onDemand ? this.#prepareSource() : this.#prepareRules();
+    s.begunAt = this.#actor.now;
+    s.due = s.full ? null : changedKeys(s.changed.snap());
+    s.changed.load(UNCHANGED);
+    s.full = false;
+    // ipvs recomputes everything each time, but writes only the differences to the kernel.
+    const anew = s.mode === 'ipvs' ? this.#o.kernel().mode !== 'ipvs' : s.writesFull;
+    const ms = syncMs(MEASURED_SYNCS, s.mode, services, { full: anew, runs });
+    this.#actor.after(Math.round(ms * MS), 'proxier.written', undefined);
+  }
+
+  #prepareRules() {
+    const model = (this.#model = this.#newModel());
+    const { rules, runs } = this.#rulesOf(model);
+    this.state.rules = rules;
+    this.state.ports = model.ports;
+    return { services: model.services.size, runs };
+  }
+
+  #prepareSource() {
+    const mode = this.state.mode as RuleSource['mode'];
+    const services = sharedList(this.#o.services);
+    const slices = sharedList(this.#o.slices);
+    this.state.source = { mode, config: this.config, zone: this.#place.zone, services, slices };
+    return { services: services.length, runs: 1 };
+  }
+
+  /** Completes a first, full sync at once, after the caches of a preset were filled directly. */
+  adoptCaches(): void {
+    const s = this.state;
+    const ms = syncMs(MEASURED_SYNCS, s.mode, this.#prepareSource().services, {
+      full: true,
+      runs: 1,
+    });
+    Object.assign(s, { syncs: [], due: null, writesFull: true, fullSyncs: 0, partialSyncs: 0 });
+    s.begunAt = this.#actor.now - Math.round(ms * MS);
+    this.#written();
+    s.replacedSource = undefined;
+  }
+
+  /** Returns the mode's rules for the model, and the number of runs of its tool. */
+  #rulesOf(model: ProxyModel): { readonly rules: NodeRules; readonly runs: number } {
+    const { mode, left, full, changed } = this.state;
+    const before = this.#o.kernel().state.rules === null ? null : left;
+    if (mode !== 'userspace') {
+      return { rules: MODE_RULES[mode](model, this.config, before), runs: 1 };
+    }
+    const due = new Set([...(full ? model.services.keys() : []), ...changed.keys()]);
+    const changes = new Map([...due].map((s) => [s, model.services.get(s)?.ports ?? []]));
+    return this.#o.userspace.sync(changes, before);
+  }
+
+  #newModel(): ProxyModel {
+    const { models } = this.#o;
+    if (!this.#model) {
+      const all = new Map<string, ServiceView>();
+      for (const s of this.#o.services.list()) all.set(keyOfObject(s), this.#view(s));
+      return models.of(all, this.#place);
+    }
+    const changes = new Map<string, ServiceView | undefined>();
+    this.state.changed.forEach((_, key) => {
+      const s = this.#o.services.get(key);
+      changes.set(key, s && this.#view(s));
+    });
+    return changes.size === 0 ? this.#model : models.after(this.#model, changes, this.#place);
+  }
+
+  #view(service: Service): ServiceView {
+    return { service, slices: this.#o.slices.byIndex(BY_SERVICE, keyOfObject(service)) };
+  }
+
+  /** Installs the rules in the kernel, all at once, because `iptables-restore` is atomic. */
+  #written(): void {
+    const s = this.state;
+    s.busy = false;
+    s.endedAt = this.#actor.now;
+    s.pendingSince = 0;
+    if (s.writesFull) s.fullSyncs++;
+    else s.partialSyncs++;
+    const kernel = this.#o.kernel();
+    if (s.rules && s.ports) {
+      this.#addSync(s.rules.mode, s.ports);
+      s.inForce = s.ports;
+      s.replaced = kernel.state.rules;
+      kernel.write(s.rules);
+      // Flows of the userspace mode end at kube-proxy itself.
+      if (s.mode !== 'userspace') staleUdp(kernel, s.ports, this.#actor.now);
+      // The userspace mode had no health checks of Services.
+      this.health.sync(s.mode === 'userspace' ? [] : s.ports);
+      this.#traceSync(s.rules.mode, rulesCount(s.rules));
+    } else if (s.source) this.#writeSource(s.source, kernel);
+    s.rules = null;
+    s.ports = null;
+    if (s.full || s.changed.size > 0) this.#ask();
+  }
+
+  #writeSource(source: RuleSource, kernel: Kernel): void {
+    const s = this.state;
+    const services = source.services.length;
+    this.#addSync(source.mode, NO_PORTS, services);
+    s.source = undefined;
+    s.replacedSource = kernel.state.source;
+    kernel.writeSource(source);
+    if (kernel.state.connections.size > 0) staleUdp(kernel, udpPorts(source), this.#actor.now);
+    this.health.sync(healthCheckedPorts(source));
+    this.#traceSync(source.mode, services);
+  }
+
+  #addSync(mode: ProxyMode, ports: readonly ProxiedPort[], services?: number): void {
+    const s = this.state;
+    const { endedAt: at, writesFull: full } = s;
+    const before = this.#o.kernel().state.rules?.mode === mode ? s.inForce : NO_PORTS;
+    const changed = s.due ?? undefined;
+    s.syncs = withSync(s.syncs, {
+      mode,
+      before,
+      ports,
+      changed,
+      at,
+      us: at - s.begunAt,
+      full,
+      services,
+    });
+  }
+
+  #traceSync(mode: ProxyMode, num: number): void {
+    const { sim } = this.#actor;
+    if (sim.root === 0) return;
+    sim.note(this.#actor, { kind: 'work', verb: 'SyncProxyRules', object: mode, num });
+  }
+}

@@ -1,0 +1,111 @@
+import type { Node } from '../api/core/node/fields.ts';
+import type { Service } from '../api/core/service/fields.ts';
+import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
+import { ApiClient } from '../client/ApiClient.ts';
+import { Informer } from '../client/Informer.ts';
+import { SeriesRecorder } from '../client/SeriesRecorder.ts';
+import { serviceOfSlice } from './rules/model/EndpointInfo.ts';
+import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
+import { Actor } from '../sim/Actor.ts';
+import type { Simulation } from '../sim/Simulation.ts';
+import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import type { KubeProxyOptions } from './KubeProxy.ts';
+import { BY_SERVICE, KubeProxy } from './KubeProxy.ts';
+import type { ProxyModels } from './ProxyModel.ts';
+import { UserspaceMode } from './UserspaceMode.ts';
+
+/** Dependencies of a node's proxier. */
+export interface KubeProxyFacts {
+  readonly ip: string;
+  readonly clusterCIDR: string;
+  readonly cores: number;
+  readonly kernel: () => KernelActor;
+  /** Text of its configuration file. */
+  readonly file: () => string;
+  /** Returns when the sandbox of its Pod was created. */
+  readonly podStartedAt: () => number;
+  readonly models: ProxyModels;
+  readonly onDemand: boolean;
+}
+
+/** kubeadm's KubeProxyConfiguration on a node with one network interface. */
+function configOf(machine: string, f: KubeProxyFacts): ProxyConfig {
+  return {
+    nodeName: machine,
+    nodeIPs: { IPv4: f.ip },
+    interfaces: [
+      { name: 'lo', addresses: ['127.0.0.1/8'] },
+      { name: 'eth0', addresses: [f.ip] },
+    ],
+    detectLocalMode: 'ClusterCIDR',
+    clusterCIDRs: [f.clusterCIDR],
+    podCIDRs: [],
+    masqueradeAll: false,
+    masqueradeBit: 14,
+    localhostNodePorts: true,
+    nodePortAddresses: [],
+    serviceCIDRs: [],
+    nfacct: false,
+    conntrackTCPBeLiberal: false,
+    ipvsScheduler: '',
+    ipvsStrictARP: false,
+  };
+}
+
+/** The process `<machine>/kube-proxy`. */
+export class KubeProxyActor extends Actor {
+  readonly proxier: KubeProxy;
+
+  /** `servers` returns the API servers behind the cluster's address. */
+  constructor(
+    sim: Simulation,
+    machine: string,
+    servers: () => readonly Actor[],
+    facts: KubeProxyFacts,
+  ) {
+    super(sim, machine, 'kube-proxy');
+    const groups = ['system:serviceaccounts', 'system:authenticated'];
+    const user = { username: 'system:serviceaccount:kube-system:kube-proxy', groups };
+    const api = new ApiClient(this, { user, userAgent: 'kube-proxy', servers });
+    const services = new Informer<Service>(this, 'services', api, {
+      path: '/api/v1/services',
+      shared: 'kube-proxy/services',
+      query: { labelSelector: '!service.kubernetes.io/service-proxy-name' },
+    });
+    const slices = new Informer<EndpointSlice>(this, 'slices', api, {
+      path: '/apis/discovery.k8s.io/v1/endpointslices',
+      shared: 'kube-proxy/slices',
+      query: { labelSelector: '!service.kubernetes.io/headless' },
+      indexers: { [BY_SERVICE]: (s) => [serviceOfSlice(s)].filter((k) => k !== '') },
+    });
+    const node = new Informer<Node>(this, 'node', api, {
+      path: '/api/v1/nodes',
+      query: { fieldSelector: `metadata.name=${machine}` },
+    });
+    const config = configOf(machine, facts);
+    const { models, cores, file, podStartedAt } = facts;
+    const userspace = new UserspaceMode(this, facts.kernel, config, (port, path) =>
+      this.proxier.health.answer(port, path),
+    );
+    const events = new SeriesRecorder(this, api, 'kube-proxy');
+    const regarding = { kind: 'Node', name: machine, apiVersion: 'v1' };
+    const recordEvent: KubeProxyOptions['recordEvent'] = (type, reason, note) =>
+      events.record({ regarding, type, reason, action: 'StartKubeProxy', note });
+    const kernel = () => facts.kernel().kernel;
+    const options = {
+      services,
+      slices,
+      node,
+      config,
+      file,
+      podStartedAt,
+      cores,
+      kernel,
+      models,
+      onDemand: facts.onDemand,
+      userspace,
+      recordEvent,
+    };
+    this.proxier = new KubeProxy(this, options);
+  }
+}

@@ -1,0 +1,15 @@
+import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
+import type { Leftover, NodeRules, ProxyMode } from '../network/kernel/NodeRules.ts';
+import { iptablesRules } from './iptablesRules.ts';
+import { ipvsNodeRules } from './ipvsRules.ts';
+import { nftablesRules } from './nftablesRules.ts';
+import type { ProxyModel } from './ProxyModel.ts';
+
+type RulesOf = (m: ProxyModel, c: ProxyConfig, left: Leftover | null) => NodeRules;
+
+/** The functions that generate a node's rules, for the modes that keep no state of their own. */
+export const MODE_RULES: Readonly<Record<Exclude<ProxyMode, 'userspace'>, RulesOf>> = {
+  iptables: iptablesRules,
+  nftables: nftablesRules,
+  ipvs: ipvsNodeRules,
+};
