@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react';
 import type { BuildOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { CSP } from './src/server/csp.ts';
+import { CSP } from './src/cli/csp.ts';
 import { bindImportsPlugin } from './src/tools/build/bindImportsPlugin.ts';
 import { libraryPlugin } from './src/tools/build/libraryPlugin.ts';
 import { licensePlugins } from './src/tools/build/licensePlugins.ts';
@@ -48,7 +48,7 @@ const node: BuildOptions = {
   copyPublicDir: false,
   rolldownOptions: {
     input: {
-      kubarium: 'src/server/kubarium.ts',
+      kubarium: 'src/cli/kubarium.ts',
       library: 'src/library/library.ts',
       golden: 'src/tools/golden/golden.ts',
       bench: 'src/tools/bench/bench.ts',

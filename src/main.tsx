@@ -2,15 +2,15 @@ import { createRoot } from 'react-dom/client';
 import './app/kit/fonts.css';
 import './app/kit/tokens.css';
 import './app/kit/base.css';
-import './app/shell/app.css';
+import './app/frame/app.css';
 import { repairLocale } from './app/i18n/repairLocale.ts';
 import { startI18n } from './app/i18n/startI18n.ts';
 import { Guard } from './app/kit/Guard.tsx';
 import { stepsOf } from './app/link/address.ts';
 import { readSettings } from './app/link/readSettings.ts';
-import { App } from './app/shell/App.tsx';
-import { installAutomation } from './app/shell/installAutomation.ts';
-import { startCluster } from './app/shell/startCluster.ts';
+import { App } from './app/frame/App.tsx';
+import { installAutomation } from './app/frame/installAutomation.ts';
+import { startCluster } from './app/frame/startCluster.ts';
 import { ignoreSavedFiles } from './app/stores/editorStore.ts';
 
 repairLocale();
@@ -26,7 +26,7 @@ async function render(): Promise<void> {
   await startI18n(settings.lang);
   const root = createRoot(document.getElementById('root')!);
   if (settings.embed !== '') {
-    await (await import('./app/shell/block/prepareBlock.tsx')).prepareBlock(root, settings);
+    await (await import('./app/frame/block/prepareBlock.tsx')).prepareBlock(root, settings);
   }
   root.render(
     <Guard what="page">

@@ -9,10 +9,10 @@ import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
 import { WebSocket } from 'ws';
 import { parse } from 'yaml';
-import type { Credentials } from '../server/serve/auth/credentials.ts';
-import { loadCredentials } from '../server/serve/auth/credentials.ts';
-import type { Served, ServeOptions } from '../server/serve/startServer.ts';
-import { startServer } from '../server/serve/startServer.ts';
+import type { Credentials } from '../cli/serve/auth/credentials.ts';
+import { loadCredentials } from '../cli/serve/auth/credentials.ts';
+import type { Served, ServeOptions } from '../cli/serve/startServer.ts';
+import { startServer } from '../cli/serve/startServer.ts';
 
 /** A whole response. `json` is undefined for other content. */
 export interface TestResponse<T> {

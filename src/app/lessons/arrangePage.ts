@@ -1,6 +1,6 @@
 import type { Attempt, TaskStatus } from '../../lessons/Attempt.ts';
 import { fill } from '../../lessons/variables.ts';
-import { NARROW } from '../shell/useMedia.ts';
+import { NARROW } from '../frame/useMedia.ts';
 import { activeFile, closeFile, openFile, useEditor } from '../stores/editorStore.ts';
 import { selectWhenThere } from '../stores/selectWhenThere.ts';
 import { useView } from '../stores/viewStore.ts';

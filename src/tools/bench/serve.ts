@@ -6,8 +6,8 @@ import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { createServerCertificate } from '../../server/serve/auth/certificates.ts';
-import { loadCredentials } from '../../server/serve/auth/credentials.ts';
+import { createServerCertificate } from '../../cli/serve/auth/certificates.ts';
+import { loadCredentials } from '../../cli/serve/auth/credentials.ts';
 import { figure, median, print } from './Figure.ts';
 
 const CLIENTS = 8;

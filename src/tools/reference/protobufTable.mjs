@@ -1,4 +1,4 @@
-// Prints src/server/serve/protobuf/messages.txt from the sources of Kubernetes:
+// Prints src/cli/serve/protobuf/messages.txt from the sources of Kubernetes:
 //   node src/tools/reference/protobufTable.mjs SWAGGER_JSON GENERATED_PROTO...
 // Field numbers and types come from the .proto files, JSON names from api/openapi-spec/swagger.json.
 import { readFileSync } from 'node:fs';
