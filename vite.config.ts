@@ -2,15 +2,15 @@ import react from '@vitejs/plugin-react';
 import type { BuildOptions, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CSP } from './src/cli/csp.ts';
-import { bindImportsPlugin } from './src/tools/build/bindImportsPlugin.ts';
-import { libraryPlugin } from './src/tools/build/libraryPlugin.ts';
-import { licensePlugins } from './src/tools/build/licensePlugins.ts';
-import { previewPlugin } from './src/tools/build/previewPlugin.ts';
-import { standalonePlugin } from './src/tools/build/standalonePlugin.ts';
-import { lateFilesPlugin } from './src/tools/lateFilesPlugin.ts';
-import { revisionPlugin } from './src/tools/revisionPlugin.ts';
-import { schemaPlugin } from './src/tools/reference/schemaPlugin.ts';
-import { spreadPlugin } from './src/tools/spreadPlugin.ts';
+import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
+import { libraryPlugin } from './src/build/libraryPlugin.ts';
+import { licensePlugins } from './src/build/licensePlugins.ts';
+import { previewPlugin } from './src/build/previewPlugin.ts';
+import { standalonePlugin } from './src/build/standalonePlugin.ts';
+import { lateFilesPlugin } from './src/build/lateFilesPlugin.ts';
+import { revisionPlugin } from './src/build/revisionPlugin.ts';
+import { schemaPlugin } from './src/build/reference/schemaPlugin.ts';
+import { spreadPlugin } from './src/build/spreadPlugin.ts';
 
 /** Puts the policy that the server sends as a header into the built page as well. */
 function cspMeta(): Plugin {
@@ -50,8 +50,8 @@ const node: BuildOptions = {
     input: {
       kubarium: 'src/cli/kubarium.ts',
       library: 'src/library/library.ts',
-      golden: 'src/tools/golden/golden.ts',
-      bench: 'src/tools/bench/bench.ts',
+      golden: 'src/testing/golden/golden.ts',
+      bench: 'src/bench/bench.ts',
     },
     checks: { bundlerTimings: false },
     output: { chunkFileNames: '[name]-[hash].js' },

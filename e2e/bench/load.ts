@@ -1,7 +1,7 @@
 // Time from navigation to a cluster that serves requests: `npm run bench -- load`.
 import type { Browser } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure, median } from '../../src/tools/bench/Figure.ts';
+import { figure, median } from '../../src/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
 import { BUILDS } from './page.config.ts';
 import { report } from './shared.ts';

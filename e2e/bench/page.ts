@@ -4,8 +4,8 @@ import type { Browser, Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import type { WhyAnswer } from '../../src/protocol/answers.ts';
 import type { Frame } from '../../src/protocol/messages.ts';
-import { bigWhyTable, WHY_NODES } from '../../src/tools/bench/whyTable.ts';
-import { figure, median } from '../../src/tools/bench/Figure.ts';
+import { bigWhyTable, WHY_NODES } from '../../src/bench/whyTable.ts';
+import { figure, median } from '../../src/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
 import { report } from './shared.ts';
 

@@ -1,5 +1,5 @@
 import { appendFileSync } from 'node:fs';
-import type { Figure } from '../../src/tools/bench/Figure.ts';
+import type { Figure } from '../../src/bench/Figure.ts';
 
 /** Returns a manifest with four Deployments of nginx. */
 export function fourDeployments(replicas: number): string {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LAB_CLIENT, LAB_CONFIG } from '../tools/bench/labNode.ts';
+import { LAB_CLIENT, LAB_CONFIG } from '../bench/labNode.ts';
 import type { AnyMode } from '../engine/network/latency/firstPacket.ts';
 import { backgroundPorts } from './backgroundPorts.ts';
 import type { LabRequest } from './ModeLab.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LAB_CONFIG } from '../tools/bench/labNode.ts';
+import { LAB_CONFIG } from '../bench/labNode.ts';
 import { syncMs } from '../engine/network/latency/syncCosts.ts';
 import { SYNC_FIGURES } from '../engine/network/latency/syncFigures.ts';
 import { SYNC_MODELS } from '../engine/network/latency/syncModels.ts';

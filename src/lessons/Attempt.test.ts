@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { LessonWorld } from '../tools/LessonWorld.ts';
+import { LessonWorld } from '../testing/LessonWorld.ts';
 import { Attempt } from './Attempt.ts';
 import { readLesson } from './readLesson.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../engine/sim/Prng.ts';
-import { LessonWorld } from '../tools/LessonWorld.ts';
+import { LessonWorld } from '../testing/LessonWorld.ts';
 import type { Attempt } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import { drawExam } from './drawExam.ts';

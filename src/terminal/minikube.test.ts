@@ -3,7 +3,7 @@ import type { ProfileRow } from '../protocol/profiles.ts';
 import type { Clusters } from './Clusters.ts';
 import { minikube } from './minikube.ts';
 import { pageConfig } from './pageConfig.ts';
-import { SimulatedServer } from '../tools/golden/SimulatedServer.ts';
+import { SimulatedServer } from '../testing/golden/SimulatedServer.ts';
 
 /** Fake profiles that consist only of rows. */
 class Rows implements Clusters {

@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { Fault } from '../../engine/api/ClusterCommand.ts';
-import { HostPage, POD, PODS } from '../../worker/HostPage.ts';
+import { HostPage, POD, PODS } from '../../testing/HostPage.ts';
 import { josa } from '../i18n/josa.ts';
 import { reasonOf } from '../kit/reasons.ts';
 import { caption } from '../story/caption.ts';

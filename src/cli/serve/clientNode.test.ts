@@ -4,7 +4,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { TestServer } from '../../tools/TestServer.ts';
+import { TestServer } from '../../testing/TestServer.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const MAPS = `${CORE}/configmaps`;

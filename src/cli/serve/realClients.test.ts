@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { buildKubectl } from '../../tools/buildKubectl.ts';
-import { TestServer } from '../../tools/TestServer.ts';
+import { buildKubectl } from '../../testing/buildKubectl.ts';
+import { TestServer } from '../../testing/TestServer.ts';
 import session from './kubectlSession.txt?raw';
 
 // These tests run the programs that are on the PATH, and are skipped for the others.

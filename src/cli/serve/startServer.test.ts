@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { ToPage, ToWorker } from '../../protocol/messages.ts';
-import { TestServer } from '../../tools/TestServer.ts';
+import { TestServer } from '../../testing/TestServer.ts';
 import { DataFile } from './cluster/DataFile.ts';
 import { main } from './serve.ts';
 import type { ServeOptions } from './startServer.ts';

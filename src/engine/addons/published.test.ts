@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { PodLab } from '../../tools/PodLab.ts';
+import { PodLab } from '../../testing/PodLab.ts';
 
 const TEMPLATE = new URL('../../scenarios/templates/ingress.yaml', import.meta.url);
 

@@ -5,7 +5,7 @@ import type { Service } from '../api/core/service/fields.ts';
 import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import type { ClientOutput } from '../network/client/clientProgram.ts';
-import { networked, post } from '../../tools/networkWorld.ts';
+import { networked, post } from '../../testing/networkWorld.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 

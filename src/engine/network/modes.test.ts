@@ -6,7 +6,7 @@ import type { ClusterProxyMode, IpvsScheduler } from '../api/ClusterCommand.ts';
 import type { Cluster } from '../Cluster.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { SECOND } from '../sim/time.ts';
-import { networked, post } from '../../tools/networkWorld.ts';
+import { networked, post } from '../../testing/networkWorld.ts';
 import type { Tuple } from './kernel/Conntrack.ts';
 import { rulesTextOf } from './kernel/rulesText.ts';
 import { rulesExplained } from './kernel/rulesExplained.ts';

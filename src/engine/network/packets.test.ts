@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { expectedEnd } from '../../tools/packets/expectedEnd.ts';
-import { printedRules } from '../../tools/packets/printedRules.ts';
-import type { Probe } from '../../tools/packets/Prober.ts';
-import { Prober } from '../../tools/packets/Prober.ts';
-import type { RandomWorld } from '../../tools/packets/randomServices.ts';
-import { randomWorld } from '../../tools/packets/randomServices.ts';
+import { expectedEnd } from '../../testing/packets/expectedEnd.ts';
+import { printedRules } from '../../testing/packets/printedRules.ts';
+import type { Probe } from '../../testing/packets/Prober.ts';
+import { Prober } from '../../testing/packets/Prober.ts';
+import type { RandomWorld } from '../../testing/packets/randomServices.ts';
+import { randomWorld } from '../../testing/packets/randomServices.ts';
 import type { ClusterProxyMode } from '../api/ClusterCommand.ts';
 import type { Cluster } from '../Cluster.ts';
 import { Prng } from '../sim/Prng.ts';

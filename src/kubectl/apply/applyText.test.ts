@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SimulatedServer, timeOf } from '../../tools/golden/SimulatedServer.ts';
+import { SimulatedServer, timeOf } from '../../testing/golden/SimulatedServer.ts';
 import { applyText } from './applyText.ts';
 import { LAST_APPLIED } from './lastApplied.ts';
 

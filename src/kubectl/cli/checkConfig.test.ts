@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SimulatedServer, timeOf } from '../../tools/golden/SimulatedServer.ts';
+import { SimulatedServer, timeOf } from '../../testing/golden/SimulatedServer.ts';
 import type { OtherContexts } from './Command.ts';
 import { splitLine } from './splitLine.ts';
 import { kubectl } from '../kubectl.ts';

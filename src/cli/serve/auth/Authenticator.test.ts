@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import type { RequestOptions } from 'node:https';
 import { beforeAll, expect, it } from 'vitest';
 import { issueToken } from '../../../engine/api/core/serviceaccount/token.ts';
-import { TestServer } from '../../../tools/TestServer.ts';
+import { TestServer } from '../../../testing/TestServer.ts';
 import { parseTokenFile } from './Authenticator.ts';
 import { createAuthority } from './certificates.ts';
 

@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, expect, it } from 'vitest';
-import { TestServer } from '../../../tools/TestServer.ts';
+import { TestServer } from '../../../testing/TestServer.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const POST = { method: 'POST' };

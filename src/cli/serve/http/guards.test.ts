@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { connect } from 'node:tls';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { TestServer } from '../../../tools/TestServer.ts';
+import { TestServer } from '../../../testing/TestServer.ts';
 import { Authenticator } from '../auth/Authenticator.ts';
 import { createServerCertificate } from '../auth/certificates.ts';
 import { ApiEndpoint } from './ApiEndpoint.ts';

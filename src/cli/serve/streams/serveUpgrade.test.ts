@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { TestServer } from '../../../tools/TestServer.ts';
+import { TestServer } from '../../../testing/TestServer.ts';
 
 const CORE = '/api/v1/namespaces/default';
 

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { TestServer } from '../../../tools/TestServer.ts';
+import { TestServer } from '../../../testing/TestServer.ts';
 import { createServerCertificate } from '../auth/certificates.ts';
 
 const CORE = '/api/v1/namespaces/default';

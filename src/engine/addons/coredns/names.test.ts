@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ExecResult } from '../../apiserver/Request.ts';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post } from '../../../tools/networkWorld.ts';
+import { networked, post } from '../../../testing/networkWorld.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const MERGE = { 'content-type': 'application/merge-patch+json' };

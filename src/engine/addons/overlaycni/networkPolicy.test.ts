@@ -5,7 +5,7 @@ import type { ExecResult } from '../../apiserver/Request.ts';
 import type { Cluster } from '../../Cluster.ts';
 import type { Flight } from '../../network/path/Flight.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post, postAll } from '../../../tools/networkWorld.ts';
+import { networked, post, postAll } from '../../../testing/networkWorld.ts';
 
 const POLICIES = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';
 const PODS = '/api/v1/namespaces/default/pods';

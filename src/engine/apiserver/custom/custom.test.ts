@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SimulatedServer } from '../../../tools/golden/SimulatedServer.ts';
+import { SimulatedServer } from '../../../testing/golden/SimulatedServer.ts';
 import { kubectl } from '../../../kubectl/kubectl.ts';
 
 const DEFINITION = `

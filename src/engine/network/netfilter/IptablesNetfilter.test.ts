@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../tools/proxyLoad.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
 import { FRESH_KERNEL } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
 import { applyIptables, syncIptables } from '../../kubeproxy/rules/iptables/syncIptables.ts';
 import { ProxyTracker } from '../../kubeproxy/rules/model/ProxyTracker.ts';

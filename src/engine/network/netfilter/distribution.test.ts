@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../tools/proxyLoad.ts';
-import type { ProxyMode } from '../../../tools/golden/ProxyReplay.ts';
-import { ProxyReplay } from '../../../tools/golden/ProxyReplay.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
+import type { ProxyMode } from '../../../testing/golden/ProxyReplay.ts';
+import { ProxyReplay } from '../../../testing/golden/ProxyReplay.ts';
 import { ipvsLookup } from '../../kubeproxy/rules/ipvs/IpvsData.ts';
 import { IpvsProxier } from '../../kubeproxy/rules/ipvs/IpvsProxier.ts';
 import { ProxyTracker } from '../../kubeproxy/rules/model/ProxyTracker.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { SimulatedServer, timeOf } from '../../../tools/golden/SimulatedServer.ts';
+import { SimulatedServer, timeOf } from '../../../testing/golden/SimulatedServer.ts';
 import { splitLine } from '../../cli/splitLine.ts';
 import { kubectl } from '../../kubectl.ts';
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { goldenNames, readGolden } from '../../../../tools/golden/goldenFiles.ts';
-import type { ProxyCase } from '../../../../tools/golden/ProxyReplay.ts';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../../tools/proxyLoad.ts';
+import { goldenNames, readGolden } from '../../../../testing/golden/goldenFiles.ts';
+import type { ProxyCase } from '../../../../testing/golden/ProxyReplay.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../../testing/proxyLoad.ts';
 import { BUILT_IN_JUMPS } from '../iptables/baseRules.ts';
 import type { IptablesKernel } from '../iptables/IptablesKernel.ts';
 import { EMPTY_KERNEL, FRESH_KERNEL } from '../iptables/IptablesKernel.ts';
@@ -24,7 +24,7 @@ import {
 } from './explainIpvs.ts';
 import { explainNft, explainNftChain, explainNftElement, explainNftSet } from './explainNft.ts';
 
-const ROOT = join(import.meta.dirname, '../../../..');
+const ROOT = join(import.meta.dirname, '../../../../..');
 const COPIES = join(ROOT, 'e2e/golden/proxy');
 
 function textsOf(lang: string): Readonly<Record<string, string>> {

@@ -1,0 +1,36 @@
+// Builds dist/page and dist/node, each only when a source is newer than it.
+import { spawnSync } from 'node:child_process';
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const SOURCES = [
+  'src',
+  'public',
+  'index.html',
+  'vite.config.ts',
+  'package.json',
+  'package-lock.json',
+];
+
+/** Returns the time of the last change at or below a path, deletions included; 0 if it is missing. */
+function lastChange(path) {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats?.mtimeMs ?? 0;
+  return Math.max(stats.mtimeMs, ...readdirSync(path).map((f) => lastChange(join(path, f))));
+}
+
+const sourcesChanged = Math.max(...SOURCES.map((s) => lastChange(join(ROOT, s))));
+
+/** Runs Vite without a shell. Its output goes to stderr, because `npm pack --json` uses stdout. */
+function buildIfStale(output, ...flags) {
+  if (lastChange(join(ROOT, output)) > sourcesChanged) return;
+  const vite = join(ROOT, 'node_modules/vite/bin/vite.js');
+  const args = [vite, 'build', '--logLevel', 'warn', ...flags];
+  const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 2, 2] });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+buildIfStale('dist/page/index.html');
+buildIfStale('dist/node/kubarium.js', '--ssr');

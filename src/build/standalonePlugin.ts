@@ -1,0 +1,47 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { Plugin } from 'vite';
+import { minify, transformWithOxc } from 'vite';
+
+/** Files of `public` that the page loads. */
+const PUBLIC_FILES = ['favicon.svg', 'plainWords.js'];
+
+/** Fonts for rare Hangul syllables, several MB, are stored with their first use. */
+const STORED_ON_USE = /^assets\/(?!kubarium-).*\.woff2?$/;
+
+/** Compiles a file of `src/standalone` to a classic script without global names. */
+async function compile(name: string, prelude = ''): Promise<string> {
+  const source = readFileSync(new URL(`../standalone/${name}`, import.meta.url), 'utf8');
+  const { code } = await transformWithOxc(source, name, { sourceType: 'script' });
+  return (await minify('script.js', `(() => {${prelude}\n${code}\n})();`)).code;
+}
+
+/** Emits the scripts that have fixed names beside `index.html`. */
+export function standalonePlugin(): Plugin {
+  return {
+    name: 'standalone',
+    apply: 'build',
+    generateBundle: {
+      order: 'post',
+      async handler(_, bundle) {
+        const assets = Object.keys(bundle).filter(
+          (f) => f.startsWith('assets/') && !STORED_ON_USE.test(f),
+        );
+        const index = bundle['index.html'];
+        const hash = createHash('sha256').update(index?.type === 'asset' ? index.source : '');
+        const build = {
+          version: hash.digest('hex').slice(0, 12),
+          entry: Object.values(bundle).find((o) => o.type === 'chunk' && o.isEntry)!.fileName,
+          files: [...PUBLIC_FILES, ...assets.sort()],
+        };
+        const source = await compile('serviceWorker.ts', `const BUILD = ${JSON.stringify(build)};`);
+        this.emitFile({ type: 'asset', fileName: 'sw.js', source });
+        this.emitFile({
+          type: 'asset',
+          fileName: 'embed.js',
+          source: await compile('clusterElement.ts'),
+        });
+      },
+    },
+  };
+}
