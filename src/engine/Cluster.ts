@@ -13,8 +13,8 @@ import { SYSTEM_IMAGES } from './bootstrap/manifests.ts';
 import { Informer } from './client/Informer.ts';
 import { ControllerManager } from './controllers/ControllerManager.ts';
 import { EtcdActor } from './etcd/EtcdActor.ts';
-import { KubectlActor, requestOf } from './KubectlActor.ts';
-import { applyFault, faultError } from './faults.ts';
+import { KubectlActor, requestOf } from './operations/KubectlActor.ts';
+import { applyFault, faultError } from './operations/faults.ts';
 import { KubeletActor } from './kubelet/KubeletActor.ts';
 import { runsInContainer } from './runtime/daemons.ts';
 import { ContainerdActor } from './runtime/ContainerdActor.ts';
@@ -34,13 +34,13 @@ import type { Actor, StopKind } from './sim/Actor.ts';
 import type { Keyframe } from './sim/Simulation.ts';
 import { Simulation } from './sim/Simulation.ts';
 import { SECOND } from './sim/time.ts';
-import { beginTerminalTask, beginTraffic, trafficError } from './traffic.ts';
+import { beginTerminalTask, beginTraffic, trafficError } from './operations/traffic.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
-import { switchProxyMode } from './switchProxyMode.ts';
+import { switchProxyMode } from './operations/switchProxyMode.ts';
 import { NO_USERSPACE } from './kubeproxy/RuleSource.ts';
-import { fileError, writeFile } from './machineFiles.ts';
-import { componentLog } from './componentLog.ts';
+import { fileError, writeFile } from './operations/machineFiles.ts';
+import { componentLog } from './operations/componentLog.ts';
 import { DaemonContainer } from './runtime/DaemonContainer.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */

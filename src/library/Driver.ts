@@ -1,5 +1,5 @@
 import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
-import type { StreamStep } from '../engine/KubectlActor.ts';
+import type { StreamStep } from '../engine/operations/KubectlActor.ts';
 import { stoppingFault } from '../engine/sim/StepFault.ts';
 import type {
   KubeRequest,

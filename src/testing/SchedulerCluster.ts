@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../engine/apiserver/Request.ts';
 import { ApiServerActor } from '../engine/apiserver/ApiServerActor.ts';
 import { EtcdActor } from '../engine/etcd/EtcdActor.ts';
-import { KubectlActor } from '../engine/KubectlActor.ts';
+import { KubectlActor } from '../engine/operations/KubectlActor.ts';
 import type { Scheduler } from '../engine/scheduler/Scheduler.ts';
 import { SchedulerActor } from '../engine/scheduler/SchedulerActor.ts';
 import { Simulation } from '../engine/sim/Simulation.ts';

@@ -1,5 +1,5 @@
 import type { ApiResponse } from '../engine/apiserver/Request.ts';
-import type { StreamStep } from '../engine/KubectlActor.ts';
+import type { StreamStep } from '../engine/operations/KubectlActor.ts';
 import type { Stream, ToPage, ToWorker } from '../protocol/messages.ts';
 import { EventFlow } from './EventFlow.ts';
 import { requestOf } from './requestOf.ts';

@@ -6,33 +6,44 @@ import type { WhySubject } from '../protocol/answers.ts';
 import type { LabQuestion } from '../protocol/labQuestion.ts';
 import type { ListQuestion } from '../protocol/overview.ts';
 import type { RunInput } from '../protocol/RunInput.ts';
-import { controlPlaneView } from './controlPlaneView.ts';
-import { containerView, imageNotes } from './imageAnswers.ts';
-import { labLatencies, labSyncs, labWays } from './labAnswer.ts';
+import { controlPlaneView } from './answers/controlPlaneView.ts';
+import { containerView, imageNotes } from './answers/imageAnswers.ts';
+import { labLatencies, labSyncs, labWays } from './answers/labAnswer.ts';
 import { lastChange } from './lastChange.ts';
-import { containerLog, etcdView, journal, machineView } from './machineAnswers.ts';
-import { loadRows } from './loadRows.ts';
+import { containerLog, etcdView, journal, machineView } from './answers/machineAnswers.ts';
+import { loadRows } from './answers/loadRows.ts';
 import { listPage } from './overview/listPage.ts';
 import { nodeField } from './overview/nodeField.ts';
 import { overview } from './overview/overview.ts';
 import { relatedGroups } from './overview/relatedGroups.ts';
 import { beginFork, endFork, forkOutlook, forkRequest, forkRun } from './preview/forks.ts';
-import { objectAnswer } from './objectAnswer.ts';
-import { connectionsAnswer, explainedRules, rulesAnswer } from './rulesAnswer.ts';
+import { objectAnswer } from './answers/objectAnswer.ts';
+import { connectionsAnswer, explainedRules, rulesAnswer } from './answers/rulesAnswer.ts';
 import type { Run } from './Run.ts';
-import { sceneAnswer } from './sceneAnswer.ts';
+import { sceneAnswer } from './answers/sceneAnswer.ts';
 import { schedulerOf } from './schedulerOf.ts';
 import { encodeSnapshot } from './snapshot.ts';
-import { traceRows } from './traceRows.ts';
-import type { TraceQuestion } from './traceRows.ts';
-import { trafficAnswer } from './trafficAnswer.ts';
-import { whoCan } from './whoCan.ts';
-import type { CellQuestion } from './why.ts';
-import { movesUnder, schedulerConfiguration, whatWouldHelp, whyAnswer, whyCell } from './why.ts';
-import { currentUsage, loadHistory, scalingDecisions, usageHistory } from './usageAnswers.ts';
+import { traceRows } from './answers/traceRows.ts';
+import type { TraceQuestion } from './answers/traceRows.ts';
+import { trafficAnswer } from './answers/trafficAnswer.ts';
+import { whoCan } from './answers/whoCan.ts';
+import type { CellQuestion } from './answers/why.ts';
+import {
+  movesUnder,
+  schedulerConfiguration,
+  whatWouldHelp,
+  whyAnswer,
+  whyCell,
+} from './answers/why.ts';
+import {
+  currentUsage,
+  loadHistory,
+  scalingDecisions,
+  usageHistory,
+} from './answers/usageAnswers.ts';
 import { checkSize, runHash } from './presetLimits.ts';
-import type { ExperimentId } from './experiments.ts';
-import { experiments } from './experiments.ts';
+import type { ExperimentId } from './answers/experiments.ts';
+import { experiments } from './answers/experiments.ts';
 
 /** A question about one node. */
 interface OfNode {

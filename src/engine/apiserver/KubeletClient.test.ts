@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../Cluster.ts';
-import { applyFault } from '../faults.ts';
+import { applyFault } from '../operations/faults.ts';
 import { SECOND } from '../sim/time.ts';
 
 const URL = 'Get "https://10.0.0.21:10250/containerLogs/default/a/a": dial tcp 10.0.0.21:10250';

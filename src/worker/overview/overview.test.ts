@@ -4,7 +4,7 @@ import { CELL, CELL_BYTES } from '../../protocol/overview.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { Observer } from '../Observer.ts';
 import { Run } from '../Run.ts';
-import { whyAnswer } from '../why.ts';
+import { whyAnswer } from '../answers/why.ts';
 import { listPage } from './listPage.ts';
 import { nodeField } from './nodeField.ts';
 import { overview } from './overview.ts';

@@ -5,7 +5,7 @@ import { stoppingFault } from '../../engine/sim/StepFault.ts';
 import type { TrafficAnswer } from '../../protocol/networkAnswers.ts';
 import { newestMember } from '../newestMember.ts';
 import { Refusal } from '../Refusal.ts';
-import { trafficAnswer } from '../trafficAnswer.ts';
+import { trafficAnswer } from '../answers/trafficAnswer.ts';
 import type { Outlook } from './outlook.ts';
 import { outlook } from './outlook.ts';
 

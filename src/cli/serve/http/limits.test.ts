@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { PassThrough } from 'node:stream';
 import { beforeEach, expect, it, vi } from 'vitest';
-import type { StreamStep } from '../../../engine/KubectlActor.ts';
+import type { StreamStep } from '../../../engine/operations/KubectlActor.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { BodyReader } from './BodyReader.ts';
 import { STALLED_MS } from './respond.ts';

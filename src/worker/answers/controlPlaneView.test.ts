@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Cluster } from '../engine/Cluster.ts';
-import type { Fault } from '../engine/api/ClusterCommand.ts';
-import { SECOND } from '../engine/sim/time.ts';
+import { Cluster } from '../../engine/Cluster.ts';
+import type { Fault } from '../../engine/api/ClusterCommand.ts';
+import { SECOND } from '../../engine/sim/time.ts';
 import { controlPlaneView } from './controlPlaneView.ts';
 
 function booted(controlPlanes: number): Cluster {

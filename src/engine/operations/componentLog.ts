@@ -1,9 +1,9 @@
-import { LeaderElector } from './client/LeaderElector.ts';
-import { klogLine } from './runtime/programs/common.ts';
-import type { LogLine } from './runtime/containerLog.ts';
-import { KubeProxyActor } from './kubeproxy/KubeProxyActor.ts';
-import type { Actor } from './sim/Actor.ts';
-import { parseRfc3339 } from './sim/rfc3339.ts';
+import { LeaderElector } from '../client/LeaderElector.ts';
+import { klogLine } from '../runtime/programs/common.ts';
+import type { LogLine } from '../runtime/containerLog.ts';
+import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
+import type { Actor } from '../sim/Actor.ts';
+import { parseRfc3339 } from '../sim/rfc3339.ts';
 
 // The wording of these lines and their places in the source are model-written.
 

@@ -1,9 +1,9 @@
-import type { Cluster } from '../engine/Cluster.ts';
-import type { LoadCall } from '../engine/network/load/LoadCall.ts';
-import { rank } from '../engine/network/load/LoadCall.ts';
-import type { LoadRuns } from '../engine/network/load/LoadRuns.ts';
-import { SECOND } from '../engine/sim/time.ts';
-import type { LoadRow } from '../protocol/networkAnswers.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { LoadCall } from '../../engine/network/load/LoadCall.ts';
+import { rank } from '../../engine/network/load/LoadCall.ts';
+import type { LoadRuns } from '../../engine/network/load/LoadRuns.ts';
+import { SECOND } from '../../engine/sim/time.ts';
+import type { LoadRow } from '../../protocol/networkAnswers.ts';
 
 /** The recent time window over which a mode's load is counted. */
 const SPAN_US = 10 * SECOND;

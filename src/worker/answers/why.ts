@@ -1,13 +1,13 @@
-import type { Pod } from '../engine/api/core/pod/fields.ts';
-import type { Cluster } from '../engine/Cluster.ts';
-import type { WhyCell } from '../engine/scheduler/why/cell/WhyCell.ts';
-import type { Counterfactual } from '../engine/scheduler/why/counterfactuals.ts';
-import type { Moves } from '../engine/scheduler/why/whoWouldMove.ts';
-import { readConfiguration } from '../engine/scheduler/config/readConfiguration.ts';
-import type { WhyAnswer, WhySubject } from '../protocol/answers.ts';
-import { newestMember } from './newestMember.ts';
-import { ZONE } from './rows/nodeRow.ts';
-import { schedulerOf } from './schedulerOf.ts';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { WhyCell } from '../../engine/scheduler/why/cell/WhyCell.ts';
+import type { Counterfactual } from '../../engine/scheduler/why/counterfactuals.ts';
+import type { Moves } from '../../engine/scheduler/why/whoWouldMove.ts';
+import { readConfiguration } from '../../engine/scheduler/config/readConfiguration.ts';
+import type { WhyAnswer, WhySubject } from '../../protocol/answers.ts';
+import { newestMember } from '../newestMember.ts';
+import { ZONE } from '../rows/nodeRow.ts';
+import { schedulerOf } from '../schedulerOf.ts';
 
 function podOf(cluster: Cluster, of: WhySubject): Pod | undefined {
   if ('pod' in of) return of.pod as Pod;

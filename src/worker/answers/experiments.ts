@@ -1,18 +1,18 @@
-import type { Deployment } from '../engine/api/apps/deployment/fields.ts';
-import type { Node } from '../engine/api/core/node/fields.ts';
-import type { Pod } from '../engine/api/core/pod/fields.ts';
-import { ZONE_LABEL } from '../engine/api/machines.ts';
-import { prefixEnd, prefixOf } from '../engine/apiserver/storage.ts';
-import type { Cluster } from '../engine/Cluster.ts';
-import { isPodReady } from '../engine/controllers/common/podCondition.ts';
-import type { RuleSource } from '../engine/kubeproxy/RuleSource.ts';
-import { sourceNetfilter } from '../engine/kubeproxy/sourceRules.ts';
-import { MEASURED_SYNCS, syncMs } from '../engine/network/latency/syncCosts.ts';
-import { IpvsBalancer } from '../engine/network/netfilter/IpvsBalancer.ts';
-import { judgeAtNode } from '../engine/network/netfilter/judgeAtNode.ts';
-import { PMap } from '../engine/sim/PMap.ts';
-import { newestMember } from './newestMember.ts';
-import { schedulerOf } from './schedulerOf.ts';
+import type { Deployment } from '../../engine/api/apps/deployment/fields.ts';
+import type { Node } from '../../engine/api/core/node/fields.ts';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import { ZONE_LABEL } from '../../engine/api/machines.ts';
+import { prefixEnd, prefixOf } from '../../engine/apiserver/storage.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import { isPodReady } from '../../engine/controllers/common/podCondition.ts';
+import type { RuleSource } from '../../engine/kubeproxy/RuleSource.ts';
+import { sourceNetfilter } from '../../engine/kubeproxy/sourceRules.ts';
+import { MEASURED_SYNCS, syncMs } from '../../engine/network/latency/syncCosts.ts';
+import { IpvsBalancer } from '../../engine/network/netfilter/IpvsBalancer.ts';
+import { judgeAtNode } from '../../engine/network/netfilter/judgeAtNode.ts';
+import { PMap } from '../../engine/sim/PMap.ts';
+import { newestMember } from '../newestMember.ts';
+import { schedulerOf } from '../schedulerOf.ts';
 
 function stored<T>(c: Cluster, prefix: string): T[] {
   const found: T[] = [];

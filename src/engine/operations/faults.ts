@@ -1,14 +1,14 @@
-import type { Fault } from './api/ClusterCommand.ts';
-import type { ClusterConfig, MachineConfig } from './api/ClusterConfig.ts';
-import type { Pod } from './api/core/pod/fields.ts';
-import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
-import { runsInContainer } from './runtime/daemons.ts';
-import type { ContainerdActor } from './runtime/ContainerdActor.ts';
-import type { Actor } from './sim/Actor.ts';
-import type { Simulation } from './sim/Simulation.ts';
-import { canonicalQuantity } from './api/quantity.ts';
-import { MS } from './sim/time.ts';
-import { ALL_MACHINES, ZONE_LABEL } from './api/machines.ts';
+import type { Fault } from '../api/ClusterCommand.ts';
+import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
+import type { Pod } from '../api/core/pod/fields.ts';
+import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
+import { runsInContainer } from '../runtime/daemons.ts';
+import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
+import type { Actor } from '../sim/Actor.ts';
+import type { Simulation } from '../sim/Simulation.ts';
+import { canonicalQuantity } from '../api/quantity.ts';
+import { MS } from '../sim/time.ts';
+import { ALL_MACHINES, ZONE_LABEL } from '../api/machines.ts';
 
 /** Exit code of a process that SIGKILL ended. */
 const KILLED = 137;

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { apiVersionOf } from './api/Kind.ts';
-import { kindOfObject } from './api/kinds.ts';
-import type { KubeObject } from './api/meta/ObjectMeta.ts';
-import { servedResources } from './apiserver/discovery/resources.ts';
-import type { ApiRequest, ApiResponse } from './apiserver/Request.ts';
-import { Cluster } from './Cluster.ts';
-import { SECOND } from './sim/time.ts';
+import { apiVersionOf } from '../api/Kind.ts';
+import { kindOfObject } from '../api/kinds.ts';
+import type { KubeObject } from '../api/meta/ObjectMeta.ts';
+import { servedResources } from '../apiserver/discovery/resources.ts';
+import type { ApiRequest, ApiResponse } from '../apiserver/Request.ts';
+import { Cluster } from '../Cluster.ts';
+import { SECOND } from '../sim/time.ts';
 
 // Rules that Kubernetes' conformance suite checks and the recordings do not cover.
 

@@ -1,19 +1,19 @@
-import type { Lease } from '../engine/api/coordination/lease/fields.ts';
-import type { Cluster } from '../engine/Cluster.ts';
-import type { Proposal } from '../engine/etcd/Etcd.ts';
-import { REQUEST_TIMEOUT_US } from '../engine/etcd/Etcd.ts';
-import type { EtcdActor } from '../engine/etcd/EtcdActor.ts';
-import type { Entry } from '../engine/etcd/raft/Message.ts';
-import type { RoleSpan } from '../engine/etcd/RoleSpan.ts';
-import { parseRfc3339 } from '../engine/sim/rfc3339.ts';
+import type { Lease } from '../../engine/api/coordination/lease/fields.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { Proposal } from '../../engine/etcd/Etcd.ts';
+import { REQUEST_TIMEOUT_US } from '../../engine/etcd/Etcd.ts';
+import type { EtcdActor } from '../../engine/etcd/EtcdActor.ts';
+import type { Entry } from '../../engine/etcd/raft/Message.ts';
+import type { RoleSpan } from '../../engine/etcd/RoleSpan.ts';
+import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import type {
   ControlPlaneView,
   EntryView,
   LeaseView,
   MemberRole,
   MemberView,
-} from '../protocol/controlPlane.ts';
-import { newestMember } from './newestMember.ts';
+} from '../../protocol/controlPlane.ts';
+import { newestMember } from '../newestMember.ts';
 
 /** Entries that are shown of each log. */
 const ENTRIES = 8;

@@ -1,4 +1,4 @@
-import type { EtcdSnapshot } from './api/etcdFiles.ts';
+import type { EtcdSnapshot } from '../api/etcdFiles.ts';
 import {
   DATABASE_IN_USE,
   ETCD_DATABASE,
@@ -7,10 +7,10 @@ import {
   etcdDirectory,
   parseSnapshot,
   snapshotText,
-} from './api/etcdFiles.ts';
-import { AREA } from './runtime/files/Disk.ts';
-import { fileNode } from './shell/fileNodes.ts';
-import type { MachineFiles } from './runtime/files/MachineFiles.ts';
+} from '../api/etcdFiles.ts';
+import { AREA } from '../runtime/files/Disk.ts';
+import { fileNode } from '../shell/fileNodes.ts';
+import type { MachineFiles } from '../runtime/files/MachineFiles.ts';
 
 /** Holds the path of the data directory in use, once that has changed. */
 const ACTIVE = `${AREA.host}/run/etcd-data-dir`;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
-import { SECOND } from '../engine/sim/time.ts';
-import type { LabQuestion } from '../protocol/labQuestion.ts';
-import { networked, postAll } from '../testing/networkWorld.ts';
+import type { TrafficFrom } from '../../engine/api/ClusterCommand.ts';
+import { SECOND } from '../../engine/sim/time.ts';
+import type { LabQuestion } from '../../protocol/labQuestion.ts';
+import { networked, postAll } from '../../testing/networkWorld.ts';
 import { labWays } from './labAnswer.ts';
 
 const WEB = `apiVersion: v1

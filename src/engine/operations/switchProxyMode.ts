@@ -1,8 +1,8 @@
-import type { ClusterCommand } from './api/ClusterCommand.ts';
-import type { ConfigMap } from './api/core/configmap/fields.ts';
-import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
-import type { KubeProxyActor } from './kubeproxy/KubeProxyActor.ts';
-import { editProxyFile } from './kubeproxy/ProxyFile.ts';
+import type { ClusterCommand } from '../api/ClusterCommand.ts';
+import type { ConfigMap } from '../api/core/configmap/fields.ts';
+import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
+import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
+import { editProxyFile } from '../kubeproxy/ProxyFile.ts';
 
 type Switch = Extract<ClusterCommand, { do: 'proxyMode' }>;
 

@@ -1,5 +1,5 @@
-import type { Cluster } from '../engine/Cluster.ts';
-import type { TrafficAnswer } from '../protocol/networkAnswers.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { TrafficAnswer } from '../../protocol/networkAnswers.ts';
 
 /** Returns the result of a `traffic` command; undefined while it runs. */
 export function trafficAnswer(cluster: Cluster, root: number): TrafficAnswer | undefined {

@@ -1,16 +1,16 @@
-import type { ClusterCommand, TrafficFrom } from './api/ClusterCommand.ts';
-import type { MachineConfig } from './api/ClusterConfig.ts';
-import type { ContainerdActor } from './runtime/ContainerdActor.ts';
-import type { Source } from './network/client/NetTask.ts';
-import { parseCommand } from './network/client/parseCommand.ts';
-import type { Traffic, TrafficAsked } from './network/client/Traffic.ts';
-import type { ResolverConfig } from './network/dns/ResolverConfig.ts';
-import { resolverConfig } from './network/dns/ResolverConfig.ts';
-import type { KernelActor } from './network/kernel/KernelActor.ts';
-import { OUTSIDE } from './network/path/Fabric.ts';
-import type { HttpRequest } from './network/client/NetRequest.ts';
-import type { TerminalTask } from './network/client/TerminalTask.ts';
-import type { Actor } from './sim/Actor.ts';
+import type { ClusterCommand, TrafficFrom } from '../api/ClusterCommand.ts';
+import type { MachineConfig } from '../api/ClusterConfig.ts';
+import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
+import type { Source } from '../network/client/NetTask.ts';
+import { parseCommand } from '../network/client/parseCommand.ts';
+import type { Traffic, TrafficAsked } from '../network/client/Traffic.ts';
+import type { ResolverConfig } from '../network/dns/ResolverConfig.ts';
+import { resolverConfig } from '../network/dns/ResolverConfig.ts';
+import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import { OUTSIDE } from '../network/path/Fabric.ts';
+import type { HttpRequest } from '../network/client/NetRequest.ts';
+import type { TerminalTask } from '../network/client/TerminalTask.ts';
+import type { Actor } from '../sim/Actor.ts';
 
 type TrafficCommand = Extract<ClusterCommand, { do: 'traffic' }>;
 

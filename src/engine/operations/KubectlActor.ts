@@ -1,16 +1,16 @@
-import type { RequestCommand } from './api/ClusterCommand.ts';
-import type { ApiResponse } from './apiserver/Request.ts';
-import { Kubeadm } from './bootstrap/Kubeadm.ts';
-import type { Answer, ClientRequest, WatchStep } from './client/ApiClient.ts';
-import { ApiClient } from './client/ApiClient.ts';
-import type { Handlers, Part } from './sim/Actor.ts';
-import { Actor } from './sim/Actor.ts';
-import { PMap } from './sim/PMap.ts';
-import type { Simulation } from './sim/Simulation.ts';
-import type { Finished } from './network/client/NetClients.ts';
-import type { KernelActor } from './network/kernel/KernelActor.ts';
-import { DOCKER_PATH } from './api/DockerCall.ts';
-import { sendDockerCall } from './runtime/docker/dockerd.ts';
+import type { RequestCommand } from '../api/ClusterCommand.ts';
+import type { ApiResponse } from '../apiserver/Request.ts';
+import { Kubeadm } from '../bootstrap/Kubeadm.ts';
+import type { Answer, ClientRequest, WatchStep } from '../client/ApiClient.ts';
+import { ApiClient } from '../client/ApiClient.ts';
+import type { Handlers, Part } from '../sim/Actor.ts';
+import { Actor } from '../sim/Actor.ts';
+import { PMap } from '../sim/PMap.ts';
+import type { Simulation } from '../sim/Simulation.ts';
+import type { Finished } from '../network/client/NetClients.ts';
+import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import { DOCKER_PATH } from '../api/DockerCall.ts';
+import { sendDockerCall } from '../runtime/docker/dockerd.ts';
 
 /** Steps that a request may take at most when it is waited for. */
 const STEPS_MAX = 2_000_000;

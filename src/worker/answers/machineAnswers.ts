@@ -1,26 +1,26 @@
-import type { MachineFile } from '../engine/api/ClusterCommand.ts';
-import { controlPlanePods } from '../engine/bootstrap/controlPlanePods.ts';
-import type { Cluster } from '../engine/Cluster.ts';
-import { imageId } from '../engine/runtime/images/imageName.ts';
-import { manifestErrors } from '../engine/kubelet/manifestFolder.ts';
-import type { Containerd } from '../engine/runtime/Containerd.ts';
-import { AREA } from '../engine/runtime/files/Disk.ts';
-import type { StaticPods } from '../engine/kubelet/StaticPods.ts';
-import { staticContainerId } from '../engine/kubelet/StaticPods.ts';
-import { parseRfc3339 } from '../engine/sim/rfc3339.ts';
+import type { MachineFile } from '../../engine/api/ClusterCommand.ts';
+import { controlPlanePods } from '../../engine/bootstrap/controlPlanePods.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import { imageId } from '../../engine/runtime/images/imageName.ts';
+import { manifestErrors } from '../../engine/kubelet/manifestFolder.ts';
+import type { Containerd } from '../../engine/runtime/Containerd.ts';
+import { AREA } from '../../engine/runtime/files/Disk.ts';
+import type { StaticPods } from '../../engine/kubelet/StaticPods.ts';
+import { staticContainerId } from '../../engine/kubelet/StaticPods.ts';
+import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import type {
   EtcdRange,
   EtcdView,
   JournalLine,
   MachinePod,
   MachineView,
-} from '../protocol/machine.ts';
-import { newestMember } from './newestMember.ts';
-import type { Run } from './Run.ts';
-import type { Pod } from '../engine/api/core/pod/fields.ts';
-import type { KubeEvent } from '../engine/api/core/event/fields.ts';
-import { EPOCH } from '../engine/sim/time.ts';
-import { DOCKER_UID } from '../engine/runtime/docker/DockerState.ts';
+} from '../../protocol/machine.ts';
+import { newestMember } from '../newestMember.ts';
+import type { Run } from '../Run.ts';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { KubeEvent } from '../../engine/api/core/event/fields.ts';
+import { EPOCH } from '../../engine/sim/time.ts';
+import { DOCKER_UID } from '../../engine/runtime/docker/DockerState.ts';
 
 function runtimeOf(cluster: Cluster, node: string): Containerd | undefined {
   return cluster.runtimes.find((r) => r.machine === node)?.containerd;

@@ -1,19 +1,19 @@
-import type { Pod } from '../engine/api/core/pod/fields.ts';
-import type { Service } from '../engine/api/core/service/fields.ts';
-import { hasLabels } from '../engine/api/meta/labelSelector.ts';
-import type { ScalingDecision } from '../engine/api/metrics/ScalingDecision.ts';
-import { milliValue, quantityValue } from '../engine/api/quantity.ts';
-import type { Cluster } from '../engine/Cluster.ts';
-import { HorizontalController } from '../engine/controllers/podautoscaler/HorizontalController.ts';
-import { allocatableOf } from '../engine/kubelet/allocatable.ts';
-import type { ContainerResources } from '../engine/runtime/RuntimePod.ts';
-import type { Counters, UsageTrack } from '../engine/runtime/usage/Cgroup.ts';
-import { countersAt, ranAt, totalOf } from '../engine/runtime/usage/Cgroup.ts';
-import { nodeStats, staticStats } from '../engine/runtime/usage/nodeStats.ts';
-import { HISTORY_US, SAMPLE_US } from '../engine/sim/sampling.ts';
-import { MINUTE, SECOND } from '../engine/sim/time.ts';
-import type { LoadHistory, Usage, UsageHistory } from '../protocol/usage.ts';
-import { newestMember } from './newestMember.ts';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { Service } from '../../engine/api/core/service/fields.ts';
+import { hasLabels } from '../../engine/api/meta/labelSelector.ts';
+import type { ScalingDecision } from '../../engine/api/metrics/ScalingDecision.ts';
+import { milliValue, quantityValue } from '../../engine/api/quantity.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import { HorizontalController } from '../../engine/controllers/podautoscaler/HorizontalController.ts';
+import { allocatableOf } from '../../engine/kubelet/allocatable.ts';
+import type { ContainerResources } from '../../engine/runtime/RuntimePod.ts';
+import type { Counters, UsageTrack } from '../../engine/runtime/usage/Cgroup.ts';
+import { countersAt, ranAt, totalOf } from '../../engine/runtime/usage/Cgroup.ts';
+import { nodeStats, staticStats } from '../../engine/runtime/usage/nodeStats.ts';
+import { HISTORY_US, SAMPLE_US } from '../../engine/sim/sampling.ts';
+import { MINUTE, SECOND } from '../../engine/sim/time.ts';
+import type { LoadHistory, Usage, UsageHistory } from '../../protocol/usage.ts';
+import { newestMember } from '../newestMember.ts';
 
 /** Returns the ends of the complete sampling intervals from `since` on, for at least a minute. */
 function sampleTimes({ sim: { now } }: Cluster, since: number): readonly number[] {

@@ -1,6 +1,6 @@
-import type { Cluster } from '../engine/Cluster.ts';
-import type { TraceRowView } from '../protocol/rows.ts';
-import { traceRowView } from './rows/traceRowView.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { TraceRowView } from '../../protocol/rows.ts';
+import { traceRowView } from '../rows/traceRowView.ts';
 
 const ROWS_MAX = 5_000;
 

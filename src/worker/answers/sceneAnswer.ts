@@ -1,10 +1,10 @@
-import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
-import type { SessionInput } from '../engine/apiserver/Request.ts';
-import type { ComponentRow } from '../protocol/rows.ts';
-import { newestMember } from './newestMember.ts';
-import type { Typed } from './preview/stored.ts';
-import { controlPlaneRows, otherRows } from './rows/componentRows.ts';
-import type { Run } from './Run.ts';
+import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
+import type { SessionInput } from '../../engine/apiserver/Request.ts';
+import type { ComponentRow } from '../../protocol/rows.ts';
+import { newestMember } from '../newestMember.ts';
+import type { Typed } from '../preview/stored.ts';
+import { controlPlaneRows, otherRows } from '../rows/componentRows.ts';
+import type { Run } from '../Run.ts';
 
 /** The state of a cluster at one moment, as the checks of a lesson read it. */
 export interface Scene {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { ClusterCommand, Fault } from './api/ClusterCommand.ts';
-import type { Deployment } from './api/apps/deployment/fields.ts';
-import type { Pod } from './api/core/pod/fields.ts';
-import { ClusterChecker } from './checkers/ClusterChecker.ts';
-import { Cluster } from './Cluster.ts';
-import { MINUTE, MS, SECOND } from './sim/time.ts';
+import type { ClusterCommand, Fault } from '../api/ClusterCommand.ts';
+import type { Deployment } from '../api/apps/deployment/fields.ts';
+import type { Pod } from '../api/core/pod/fields.ts';
+import { ClusterChecker } from './ClusterChecker.ts';
+import { Cluster } from '../Cluster.ts';
+import { MINUTE, MS, SECOND } from '../sim/time.ts';
 
 const SEEDS = Number(process.env['KUBARIUM_CLUSTER_SEEDS'] ?? 6);
 const FIRST = Number(process.env['KUBARIUM_CLUSTER_SEED'] ?? 1);

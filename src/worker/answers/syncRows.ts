@@ -1,7 +1,7 @@
-import type { SyncNote } from '../engine/kubeproxy/syncHistory.ts';
-import type { ProxyConfig } from '../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import { writtenBySync } from '../engine/kubeproxy/rules/written/writtenBySync.ts';
-import type { SyncSummary } from '../protocol/networkAnswers.ts';
+import type { SyncNote } from '../../engine/kubeproxy/syncHistory.ts';
+import type { ProxyConfig } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
+import { writtenBySync } from '../../engine/kubeproxy/rules/written/writtenBySync.ts';
+import type { SyncSummary } from '../../protocol/networkAnswers.ts';
 
 /** Caches what each sync wrote, which is found by running it again. Nodes share their notes. */
 const summaries = new WeakMap<ProxyConfig, WeakMap<SyncNote, SyncSummary>>();

@@ -1,12 +1,12 @@
-import type { ClusterCommand } from './api/ClusterCommand.ts';
-import { MANIFEST_FOLDER } from './api/ClusterCommand.ts';
-import type { ContainerdActor } from './runtime/ContainerdActor.ts';
-import { AREA } from './runtime/files/Disk.ts';
-import type { Simulation } from './sim/Simulation.ts';
-import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST } from './api/etcdFiles.ts';
+import type { ClusterCommand } from '../api/ClusterCommand.ts';
+import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
+import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
+import { AREA } from '../runtime/files/Disk.ts';
+import type { Simulation } from '../sim/Simulation.ts';
+import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST } from '../api/etcdFiles.ts';
 import type { ReplaceData } from './restoreEtcd.ts';
 import { followDataDirectory } from './restoreEtcd.ts';
-import { isWithin } from './shell/paths.ts';
+import { isWithin } from '../shell/paths.ts';
 
 type FileCommand = Extract<ClusterCommand, { do: 'writeFile' }>;
 

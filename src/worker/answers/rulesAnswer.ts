@@ -1,13 +1,17 @@
-import type { Cluster } from '../engine/Cluster.ts';
-import type { Tuple } from '../engine/network/kernel/Conntrack.ts';
-import { conntrackLine, secondsLeft } from '../engine/network/kernel/conntrackText.ts';
-import { rulesTextOf } from '../engine/network/kernel/rulesText.ts';
-import { rulesExplained } from '../engine/network/kernel/rulesExplained.ts';
-import type { ConnectionsAnswer, ExplainedGroup, RulesAnswer } from '../protocol/networkAnswers.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { Tuple } from '../../engine/network/kernel/Conntrack.ts';
+import { conntrackLine, secondsLeft } from '../../engine/network/kernel/conntrackText.ts';
+import { rulesTextOf } from '../../engine/network/kernel/rulesText.ts';
+import { rulesExplained } from '../../engine/network/kernel/rulesExplained.ts';
+import type {
+  ConnectionsAnswer,
+  ExplainedGroup,
+  RulesAnswer,
+} from '../../protocol/networkAnswers.ts';
 import { rulesChange } from './rulesChange.ts';
 import { syncRows } from './syncRows.ts';
-import type { Kernel } from '../engine/network/kernel/Kernel.ts';
-import { firstRules } from '../engine/kubeproxy/sourceRules.ts';
+import type { Kernel } from '../../engine/network/kernel/Kernel.ts';
+import { firstRules } from '../../engine/kubeproxy/sourceRules.ts';
 
 /** Maximum number of connections returned. */
 const ROWS_MAX = 500;

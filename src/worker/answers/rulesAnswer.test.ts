@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Cluster } from '../engine/Cluster.ts';
-import { SECOND } from '../engine/sim/time.ts';
-import { networked, post } from '../testing/networkWorld.ts';
+import { Cluster } from '../../engine/Cluster.ts';
+import { SECOND } from '../../engine/sim/time.ts';
+import { networked, post } from '../../testing/networkWorld.ts';
 import { connectionsAnswer, explainedRules, rulesAnswer } from './rulesAnswer.ts';
 import { trafficAnswer } from './trafficAnswer.ts';
 

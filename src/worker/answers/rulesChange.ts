@@ -1,6 +1,6 @@
-import type { NodeRules } from '../engine/network/kernel/NodeRules.ts';
-import { rulesTextOf } from '../engine/network/kernel/rulesText.ts';
-import type { RulesChange } from '../protocol/networkAnswers.ts';
+import type { NodeRules } from '../../engine/network/kernel/NodeRules.ts';
+import { rulesTextOf } from '../../engine/network/kernel/rulesText.ts';
+import type { RulesChange } from '../../protocol/networkAnswers.ts';
 
 /** Maximum number of lines returned. */
 const LINES_MAX = 40;

@@ -1,7 +1,7 @@
-import type { Cluster } from '../engine/Cluster.ts';
-import { lookUpImage } from '../engine/runtime/images/registry.ts';
-import { fullImageName, imageNameError } from '../engine/runtime/images/imageName.ts';
-import type { ContainerView, ImageNote } from '../protocol/imageAnswers.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import { lookUpImage } from '../../engine/runtime/images/registry.ts';
+import { fullImageName, imageNameError } from '../../engine/runtime/images/imageName.ts';
+import type { ContainerView, ImageNote } from '../../protocol/imageAnswers.ts';
 
 /** Returns a note for each well-formed name that is neither in the catalogue nor built with `docker`. */
 export function imageNotes(cluster: Cluster, images: readonly string[]): readonly ImageNote[] {
