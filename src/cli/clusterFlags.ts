@@ -1,4 +1,4 @@
-import { goDuration } from '../kubectl/cli/goDuration.ts';
+import { goDuration } from '../go/duration.ts';
 import type { ClusterOptions } from '../library/api.ts';
 import { OPTION_RANGES } from '../library/bootDriver.ts';
 import { integerFlag, UsageError } from './Subcommand.ts';

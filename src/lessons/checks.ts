@@ -2,7 +2,7 @@ import { goPattern } from '../engine/api/apiextensions/cel/functions/regularExpr
 import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
 import type { ForkHandle } from '../kubectl/client/forkTransport.ts';
 import { forkTransport, runFork } from '../kubectl/client/forkTransport.ts';
-import { JsonPath } from '../engine/api/print/jsonPath.ts';
+import { JsonPath } from '../go/jsonpath/jsonPath.ts';
 import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { Answers } from '../protocol/questions.ts';

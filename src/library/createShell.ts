@@ -1,5 +1,5 @@
 import type { KubeConfig } from '../kubectl/cli/Command.ts';
-import { durationText } from '../kubectl/cli/goDuration.ts';
+import { durationText } from '../go/duration.ts';
 import type { ProfileHost } from '../terminal/profileClusters.ts';
 import { profileClusters } from '../terminal/profileClusters.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';

@@ -1,5 +1,5 @@
 import { applyText } from '../kubectl/apply/applyText.ts';
-import { goDuration } from '../kubectl/cli/goDuration.ts';
+import { goDuration } from '../go/duration.ts';
 import { QUESTIONS } from '../worker/questions.ts';
 import { Refusal } from '../worker/Refusal.ts';
 import { Run } from '../worker/Run.ts';

@@ -5,7 +5,7 @@ import { ownConfig } from '../kubectl/cli/kubeconfig.ts';
 import { LocalPorts } from '../kubectl/client/LocalPorts.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import { untilAborted } from '../kubectl/client/untilAborted.ts';
-import { goYaml } from '../engine/api/print/goYaml.ts';
+import { goYaml } from '../go/yaml/goYaml.ts';
 import { textAt } from '../kubectl/print/read.ts';
 import { Bash } from './Bash.ts';
 import type { Clusters } from './Clusters.ts';

@@ -1,4 +1,4 @@
-import { base64Bytes, base64Encode } from '../engine/api/meta/base64.ts';
+import { base64Bytes, base64Encode } from '../go/base64.ts';
 import { checkCount } from '../engine/shell/limits.ts';
 import { dirName } from '../engine/shell/paths.ts';
 import { randomUuid } from '../engine/shell/system/KernelFiles.ts';

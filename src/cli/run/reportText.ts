@@ -1,4 +1,4 @@
-import { durationText } from '../../kubectl/cli/goDuration.ts';
+import { durationText } from '../../go/duration.ts';
 import type { Report, WorkloadReport } from './checkManifests.ts';
 
 /** Pods and warnings that are printed for one workload; `-o json` has all. */

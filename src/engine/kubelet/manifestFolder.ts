@@ -1,6 +1,6 @@
 import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import { bindAliases, composeYaml } from '../api/meta/composeYaml.ts';
+import { bindAliases, composeYaml } from '../../go/yaml/composeYaml.ts';
 import type { FileNode } from '../shell/FileSystem.ts';
 import { hashHex, hashString } from '../sim/hash.ts';
 import type { Disk } from '../runtime/files/Disk.ts';

@@ -1,6 +1,6 @@
 import type { Container, Volume } from '../api/core/pod/containerFields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import { base64Decode } from '../api/meta/base64.ts';
+import { base64Decode } from '../../go/base64.ts';
 import { fromBytes } from '../shell/text/bytes.ts';
 
 /** A ConfigMap, Secret or claim that a Pod names. */

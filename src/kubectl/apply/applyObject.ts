@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Client } from '../client/Client.ts';
 import { hasReason, KubectlError, StatusError, withSource } from '../client/errors.ts';
-import { goJson } from '../../engine/api/print/goJson.ts';
+import { goJson } from '../../go/json/goJson.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
 import { infoText } from '../manifest/manifestObjects.ts';
 import { annotated, LAST_APPLIED, lastApplied } from './lastApplied.ts';

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { goJson } from '../../engine/api/print/goJson.ts';
+import { goJson } from '../../go/json/goJson.ts';
 
 /** Annotation in which `kubectl apply` keeps the manifest that it applied last. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

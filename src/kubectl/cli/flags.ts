@@ -1,5 +1,5 @@
 import { ExitError, KubectlError } from '../client/errors.ts';
-import { goDuration } from './goDuration.ts';
+import { goDuration } from '../../go/duration.ts';
 import { isUnmodelledFlag } from './unmodelledFlags.ts';
 
 /** A flag's definition. `list` splits at commas, `array` does not. */

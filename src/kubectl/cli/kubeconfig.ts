@@ -1,7 +1,7 @@
 import { sameJson } from '../apply/threeWayPatch.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
 import { readManifest } from '../manifest/readManifest.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../print/read.ts';
 import { listAt, mapAt, textAt } from '../print/read.ts';
 import type { Env, Invocation, KubeConfig } from './Command.ts';

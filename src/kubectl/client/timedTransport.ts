@@ -1,4 +1,4 @@
-import { goDuration } from '../cli/goDuration.ts';
+import { goDuration } from '../../go/duration.ts';
 import { ExitError, KubectlError } from './errors.ts';
 import type { Transport } from './Transport.ts';
 

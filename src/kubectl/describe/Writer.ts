@@ -1,4 +1,4 @@
-import { TabWriter } from '../../engine/api/print/tabWriter.ts';
+import { TabWriter } from '../../go/tabWriter.ts';
 
 /** Text at levels of indentation, laid out in columns. Models: kubectl pkg/describe PrefixWriter */
 export class Writer {

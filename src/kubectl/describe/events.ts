@@ -1,7 +1,7 @@
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { ageOf } from '../../engine/api/meta/humanDuration.ts';
-import { goSort } from '../print/goSort.ts';
+import { goSort } from '../../go/goSort.ts';
 import { numberAt, textAt, valueAt } from '../print/read.ts';
 import { listObjects } from '../resources/targets.ts';
 import type { Describing } from './Describer.ts';

@@ -1,4 +1,4 @@
-import { base64Encode } from '../../engine/api/meta/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
 import { parseLabelSelector } from '../../engine/apiserver/selectors/labelSelector.ts';
@@ -8,7 +8,7 @@ import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import type { Env } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
 import { readManifest } from '../manifest/readManifest.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../print/read.ts';
 import { listAt, mapAt, maybeMap, textAt, textsAt } from '../print/read.ts';
 import { contentHash } from '../resources/contentHash.ts';

@@ -1,4 +1,4 @@
-import { resolvesToText } from '../../engine/api/print/yamlScalar.ts';
+import { resolvesToText } from '../../go/yaml/yamlScalar.ts';
 
 /** A problem where YAML reads a text differently than it looks, and the fixed text. */
 export interface OddText {

@@ -1,7 +1,7 @@
 import type { Document } from 'yaml';
-import { bindAliases, composeYaml } from '../../engine/api/meta/composeYaml.ts';
-import { TOO_DEEP } from '../../engine/api/meta/depth.ts';
-import { goYamlError } from './goYamlError.ts';
+import { bindAliases, composeYaml } from '../../go/yaml/composeYaml.ts';
+import { TOO_DEEP } from '../../go/depth.ts';
+import { goYamlError } from '../../go/yaml/goYamlError.ts';
 import { notJson } from './notJson.ts';
 import type { DocumentText } from './splitDocuments.ts';
 import { splitDocuments } from './splitDocuments.ts';

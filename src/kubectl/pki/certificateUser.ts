@@ -1,4 +1,4 @@
-import { base64Decode } from '../../engine/api/meta/base64.ts';
+import { base64Decode } from '../../go/base64.ts';
 import type { Env } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
 import type { Json } from '../print/read.ts';

@@ -1,5 +1,5 @@
 import type { CertificateSigningRequest } from '../../engine/api/certificates/certificatesigningrequest/fields.ts';
-import { base64Decode, base64Encode } from '../../engine/api/meta/base64.ts';
+import { base64Decode, base64Encode } from '../../go/base64.ts';
 import type { Env } from '../cli/Command.ts';
 import { Client } from '../client/Client.ts';
 import { CLUSTER_CA, DAY_US, fromPem, subjectValues, toPem } from './placeholders.ts';

@@ -1,5 +1,5 @@
 import { KubectlError } from '../client/errors.ts';
-import { JsonPath } from '../../engine/api/print/jsonPath.ts';
+import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
 
 /** One column of `-o custom-columns`. */
 interface Column {

@@ -2,12 +2,12 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Env, Invocation } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
 import { customColumns, parseCustomColumns } from './customColumns.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { indentedJson } from './indentedJson.ts';
-import { JsonPath } from '../../engine/api/print/jsonPath.ts';
+import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
 import { itemsOf, withoutManagedFields } from './objectYaml.ts';
-import { GoTemplate } from './template/GoTemplate.ts';
-import { TABLE_TABS, TabWriter } from '../../engine/api/print/tabWriter.ts';
+import { GoTemplate } from '../../go/template/GoTemplate.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { kyaml } from './kyaml.ts';
 
 /** Prints one object, or a list, in a format; '' after the last. */

@@ -7,7 +7,7 @@ import { LAST_APPLIED } from '../apply/lastApplied.ts';
 import type { Transport } from '../client/Transport.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { manifestYaml, objectYaml } from './objectYaml.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 
 /** Texts that YAML 1.1 reads as something else where they have no quotes. */
 const ODD = ['no', 'on', 'y', 'Yes', '~', '1_000', '0o7', '0x1F', '1:30', '1e3', '.5', '2026-01-02']

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { withoutLastApplied } from '../apply/lastApplied.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 
 const SERVERS_OWN = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid'];
 

@@ -2,7 +2,7 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import type { Invocation } from '../cli/Command.ts';
 import type { Table } from '../../engine/api/print/Table.ts';
 import { TablePrinter } from '../../engine/api/print/Table.ts';
-import { TABLE_TABS, TabWriter } from '../../engine/api/print/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { tableOptions } from './tableOptions.ts';
 
 /** Writes the tables of `kubectl get`, with a blank line between kinds. Columns can only grow. */

@@ -6,7 +6,7 @@ import { goList } from '../describe/common.ts';
 import { compactRules } from '../describe/policyRules.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { isTrue, listAt, textAt, textsAt } from '../print/read.ts';
-import { TABLE_TABS, tabbed } from '../../engine/api/print/tabWriter.ts';
+import { TABLE_TABS, tabbed } from '../../go/tabWriter.ts';
 import { findKind } from '../resources/resourceTypes.ts';
 import { discovered } from './discovery.ts';
 

@@ -1,6 +1,6 @@
 import type { Command } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { indentedJson } from '../print/indentedJson.ts';
 import { labelsAt, listAt, textAt } from '../print/read.ts';
 

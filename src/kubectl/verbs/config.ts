@@ -1,4 +1,4 @@
-import { base64Encode } from '../../engine/api/meta/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import type { ConfigFile, Section } from '../cli/ConfigFile.ts';
 import { configObject, SECTIONS } from '../cli/ConfigFile.ts';
@@ -7,7 +7,7 @@ import { configPath, loadConfig, saveConfig } from '../cli/kubeconfig.ts';
 import { KubectlError, quoted, usageError } from '../client/errors.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { textAt } from '../print/read.ts';
-import { TABLE_TABS, tabbed } from '../../engine/api/print/tabWriter.ts';
+import { TABLE_TABS, tabbed } from '../../go/tabWriter.ts';
 
 /** Returns the output of a verb. */
 type Action = (file: ConfigFile, c: Invocation) => string;

@@ -6,7 +6,7 @@ import { FILE_FLAGS } from '../cli/Command.ts';
 import { errorText, ExitError, hasReason, KubectlError, withSource } from '../client/errors.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
 import { gnuDiff } from '../print/gnuDiff.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../print/read.ts';
 import { labelsAt } from '../print/read.ts';
 import { namesFiles, readFiles } from '../resources/readFiles.ts';

@@ -2,7 +2,7 @@ import type { Command, Invocation } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
 import { textAt, textsAt, isTrue, listAt } from '../print/read.ts';
 import type { Json } from '../print/read.ts';
-import { TABLE_TABS, tabbed } from '../../engine/api/print/tabWriter.ts';
+import { TABLE_TABS, tabbed } from '../../go/tabWriter.ts';
 
 /** A resource as discovery lists it. */
 interface ApiResource {

@@ -5,10 +5,10 @@ import { PRINT_FLAGS } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
 import { pathOf } from '../../engine/api/pathOf.ts';
 import { intervalOf } from '../describe/events.ts';
-import { goSort } from '../print/goSort.ts';
+import { goSort } from '../../go/goSort.ts';
 import { objectPrinter } from '../print/objectPrinter.ts';
 import { textAt, valueAt } from '../print/read.ts';
-import { TABLE_TABS, TabWriter } from '../../engine/api/print/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 

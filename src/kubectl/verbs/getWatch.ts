@@ -7,7 +7,7 @@ import type { KubeWatchEvent } from '../client/Transport.ts';
 import type { ObjectPrinter } from '../print/objectPrinter.ts';
 import type { Table } from '../../engine/api/print/Table.ts';
 import { TablePrinter } from '../../engine/api/print/Table.ts';
-import { TABLE_TABS, TabWriter } from '../../engine/api/print/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import type { Target, Targets } from '../resources/targets.ts';
 import { selectorQuery, typedItems } from '../resources/targets.ts';
 import { TABLE_ACCEPT, tableOptions } from './tableOptions.ts';

@@ -12,7 +12,7 @@ import type { FlagTable } from '../cli/flags.ts';
 import { hasReason, KubectlError, usageError } from '../client/errors.ts';
 import type { KubeRequest } from '../client/Transport.ts';
 import { listAt, numberAt, textAt } from '../print/read.ts';
-import { TABLE_TABS, TabWriter } from '../../engine/api/print/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 

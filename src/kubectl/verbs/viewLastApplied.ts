@@ -2,7 +2,7 @@ import { LAST_APPLIED } from '../apply/lastApplied.ts';
 import type { Command } from '../cli/Command.ts';
 import { FILE_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';
 

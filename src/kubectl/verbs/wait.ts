@@ -4,7 +4,7 @@ import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
 import { hasReason, KubectlError, oneOrMany, quoted, StatusError } from '../client/errors.ts';
 import { follow } from '../client/follow.ts';
 import { relaxedPath } from '../print/customColumns.ts';
-import { JsonPath, valueText } from '../../engine/api/print/jsonPath.ts';
+import { JsonPath, valueText } from '../../go/jsonpath/jsonPath.ts';
 import { nameOf, objectPrinter } from '../print/objectPrinter.ts';
 import { listAt, numberAt, textAt } from '../print/read.ts';
 import type { Target } from '../resources/targets.ts';

@@ -1,8 +1,8 @@
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
-import { tabbed } from '../../engine/api/print/tabWriter.ts';
-import { GoTemplate, TemplateSet } from '../../kubectl/print/template/GoTemplate.ts';
-import { fixed } from '../../kubectl/print/template/templateFunctions.ts';
+import { tabbed } from '../../go/tabWriter.ts';
+import { GoTemplate, TemplateSet } from '../../go/template/GoTemplate.ts';
+import { fixed } from '../../go/template/templateFunctions.ts';
 import type { DockerRun } from './DockerRun.ts';
 
 type Row = Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-import { base64Encode } from '../../engine/api/meta/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { dirName } from '../../engine/shell/paths.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';

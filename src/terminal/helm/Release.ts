@@ -1,4 +1,4 @@
-import { base64Bytes, base64Decode, base64Encode } from '../../engine/api/meta/base64.ts';
+import { base64Bytes, base64Decode, base64Encode } from '../../go/base64.ts';
 import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { formatTime } from '../../engine/shell/text/formatTime.ts';
 import { toGzip } from '../../engine/shell/tools/files/gzip.ts';

@@ -2,7 +2,7 @@ import { baseName } from '../../engine/shell/paths.ts';
 import { toGzip } from '../../engine/shell/tools/files/gzip.ts';
 import { writeArchive } from '../../engine/shell/tools/files/tarFormat.ts';
 import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { textAt } from '../../kubectl/print/read.ts';
 import type { Chart } from './Chart.ts';
 import { chartTitle, loadChart } from './Chart.ts';

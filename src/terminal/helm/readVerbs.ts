@@ -1,6 +1,6 @@
 import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
 import type { FlagTable } from '../../kubectl/cli/flags.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { textAt } from '../../kubectl/print/read.ts';
 import { chartTitle } from './Chart.ts';
 import type { Release } from './Release.ts';

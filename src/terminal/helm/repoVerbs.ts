@@ -5,7 +5,7 @@ import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { alignRows } from '../../engine/shell/tools/units.ts';
 import { rfc3339 } from '../../engine/sim/rfc3339.ts';
 import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { listAt, textAt } from '../../kubectl/print/read.ts';
 import { loadChart } from './Chart.ts';
 import { parseValues } from './values.ts';

@@ -1,25 +1,21 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { base64Encode } from '../../engine/api/meta/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { checkCount, checkLength } from '../../engine/shell/limits.ts';
 import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { compileRegex } from '../../engine/shell/text/Regex.ts';
-import { goJson } from '../../engine/api/print/goJson.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goJson } from '../../go/json/goJson.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../../kubectl/print/read.ts';
-import type { TemplateFunction } from '../../kubectl/print/template/templateFunctions.ts';
-import {
-  fixed,
-  several,
-  TEMPLATE_FUNCTIONS,
-} from '../../kubectl/print/template/templateFunctions.ts';
+import type { TemplateFunction } from '../../go/template/templateFunctions.ts';
+import { fixed, several, TEMPLATE_FUNCTIONS } from '../../go/template/templateFunctions.ts';
 import {
   isMap,
   isTruth,
   plainText,
   sortedKeys,
   typeName,
-} from '../../kubectl/print/template/templateValues.ts';
+} from '../../go/template/templateValues.ts';
 import { mergeValues, parseValues } from './values.ts';
 
 function expect(value: unknown, type: string): unknown {

@@ -3,7 +3,7 @@ import type { Invocation } from '../../kubectl/cli/Command.ts';
 import type { FlagTable } from '../../kubectl/cli/flags.ts';
 import { readManifest } from '../../kubectl/manifest/readManifest.ts';
 import type { Json } from '../../kubectl/print/read.ts';
-import { isMap } from '../../kubectl/print/template/templateValues.ts';
+import { isMap } from '../../go/template/templateValues.ts';
 
 /** The flags that set values. */
 export const VALUE_FLAGS: FlagTable = {

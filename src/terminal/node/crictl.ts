@@ -3,7 +3,7 @@ import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { rfc3339 } from '../../engine/sim/rfc3339.ts';
-import { tabbed } from '../../engine/api/print/tabWriter.ts';
+import { tabbed } from '../../go/tabWriter.ts';
 import type { NodeRun, NodeTool } from './NodeTool.ts';
 import { sendFault } from './NodeTool.ts';
 

@@ -2,7 +2,7 @@ import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { MachineView } from '../../protocol/machine.ts';
 import { CLUSTER_CA, DAY_US, toPem } from '../../kubectl/pki/placeholders.ts';
-import { goYaml } from '../../engine/api/print/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { mapAt, textAt } from '../../kubectl/print/read.ts';
 import { DATABASE_IN_USE, ETCD_DATABASE, ETCD_DIRECTORY } from '../../engine/api/etcdFiles.ts';
 

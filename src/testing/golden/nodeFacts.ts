@@ -3,7 +3,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { parseRfc3339, rfc3339, rfc3339Micro } from '../../engine/sim/rfc3339.ts';
 import type { SimTime } from '../../engine/sim/time.ts';
 import { MS, SECOND } from '../../engine/sim/time.ts';
-import { goDuration } from '../../kubectl/cli/goDuration.ts';
+import { goDuration } from '../../go/duration.ts';
 
 /** The output of `describe node`, and its time. */
 export interface Described {

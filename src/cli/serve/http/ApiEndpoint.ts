@@ -14,7 +14,7 @@ import {
   panicked,
   unauthorized,
 } from '../../../engine/apiserver/status.ts';
-import { goDuration } from '../../../kubectl/cli/goDuration.ts';
+import { goDuration } from '../../../go/duration.ts';
 import { textOf } from '../../../worker/Refusal.ts';
 import type { Authenticator } from '../auth/Authenticator.ts';
 import type { KeyPair } from '../auth/certificates.ts';

@@ -1,6 +1,6 @@
 import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
-import { DEPTH_MAX, TOO_DEEP } from '../../../engine/api/meta/depth.ts';
-import { parseGoJson } from '../../../engine/api/meta/goJson.ts';
+import { DEPTH_MAX, TOO_DEEP } from '../../../go/depth.ts';
+import { parseGoJson } from '../../../go/json/parseGoJson.ts';
 import { rfc3339, rfc3339Micro } from '../../../engine/sim/rfc3339.ts';
 import type { Message, MessageField } from './messages.ts';
 import { messageName, MESSAGES, parseFields } from './messages.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { request as post } from 'node:https';
 import type { MutatingWebhook } from '../../../engine/api/admissionregistration/webhookFields.ts';
-import { parseGoJson } from '../../../engine/api/meta/goJson.ts';
+import { parseGoJson } from '../../../go/json/parseGoJson.ts';
 import { BODY_BYTES_MAX } from '../../../engine/apiserver/body/readBody.ts';
 
 /** The checked content of an AdmissionResponse, or why there is none. */

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../meta/ObjectMeta.ts';
-import type { TabWriter } from './tabWriter.ts';
+import type { TabWriter } from '../../../go/tabWriter.ts';
 
 /** A column as the API server describes it. Models: meta/v1 TableColumnDefinition */
 export interface Column {

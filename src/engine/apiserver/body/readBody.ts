@@ -1,4 +1,4 @@
-import { JsonSyntaxError, parseGoJson } from '../../api/meta/goJson.ts';
+import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
 import { byteLength } from '../../api/meta/names.ts';
 import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { badRequest, failure } from '../status.ts';

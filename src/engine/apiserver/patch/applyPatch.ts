@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import { JsonSyntaxError, parseGoJson } from '../../api/meta/goJson.ts';
+import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
 import type { BodyType, DecodedObject } from '../body/readAs.ts';
 import { typeMismatch } from '../body/decodeObject.ts';
 import { convertError } from '../../api/fields/convertError.ts';

@@ -6,7 +6,7 @@ import type { Bound } from '../../api/core/serviceaccount/token.ts';
 import { ISSUER, legacyBinding, readClaims } from '../../api/core/serviceaccount/token.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Secret } from '../../api/core/secret/fields.ts';
-import { base64Encode } from '../../api/meta/base64.ts';
+import { base64Encode } from '../../../go/base64.ts';
 
 const GROUPS_ALL = 'system:authenticated';
 const EXTRA = 'authentication.kubernetes.io/';

@@ -1,4 +1,4 @@
-import { base64Encode } from '../../api/meta/base64.ts';
+import { base64Encode } from '../../../go/base64.ts';
 import { toBytes } from '../../shell/text/bytes.ts';
 import { NotModelled, ToolError } from '../../shell/ToolError.ts';
 import type { Options } from '../../shell/tools/options.ts';

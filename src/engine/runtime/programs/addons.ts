@@ -1,5 +1,5 @@
 import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
-import { base64Encode } from '../../api/meta/base64.ts';
+import { base64Encode } from '../../../go/base64.ts';
 import {
   bind,
   failure,

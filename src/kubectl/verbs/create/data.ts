@@ -2,7 +2,7 @@ import { configMapKey } from '../../../engine/api/meta/names.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError, quoted } from '../../client/errors.ts';
 import { generator, objectOf } from './generator.ts';
-import { base64Bytes } from '../../../engine/api/meta/base64.ts';
+import { base64Bytes } from '../../../go/base64.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { childPath } from '../../../engine/shell/paths.ts';
 import { toBytes } from '../../../engine/shell/text/bytes.ts';

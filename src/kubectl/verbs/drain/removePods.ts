@@ -3,7 +3,7 @@ import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../cli/Command.ts';
 import { dryRunOf, dryRunSuffix } from '../../cli/dryRun.ts';
-import { durationText } from '../../cli/goDuration.ts';
+import { durationText } from '../../../go/duration.ts';
 import { hasReason, KubectlError, quoted, StatusError } from '../../client/errors.ts';
 import { pathOf } from '../../../engine/api/pathOf.ts';
 import { printResult } from '../changing.ts';

@@ -5,7 +5,7 @@ import { writePodTemplate } from '../../describe/podTemplate.ts';
 import { Writer } from '../../describe/Writer.ts';
 import { nameOf, objectPrinter } from '../../print/objectPrinter.ts';
 import type { Json } from '../../print/read.ts';
-import { tabbed } from '../../../engine/api/print/tabWriter.ts';
+import { tabbed } from '../../../go/tabWriter.ts';
 import type { Revision } from '../../resources/revisions.ts';
 import { hasHistory, revisionsOf } from '../../resources/revisions.ts';
 import type { Found } from '../../resources/targets.ts';

@@ -1,4 +1,4 @@
-import { base64Decode } from '../../meta/base64.ts';
+import { base64Decode } from '../../../../go/base64.ts';
 import type { SchemaProps } from '../schema/SchemaProps.ts';
 import { isMap, otherSchema } from '../schema/walkSchema.ts';
 import type { CelValue } from './CelValue.ts';

@@ -2,7 +2,7 @@ import type { Kind } from '../../Kind.ts';
 import { kind } from '../../Kind.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, required } from '../../meta/FieldError.ts';
-import { base64Decode } from '../../meta/base64.ts';
+import { base64Decode } from '../../../../go/base64.ts';
 import { pathSegment } from '../../meta/validateObjectMeta.ts';
 import type { CertificateSigningRequest } from './fields.ts';
 import { CERTIFICATE_SIGNING_REQUEST_FIELDS } from './fields.ts';

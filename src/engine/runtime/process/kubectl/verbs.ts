@@ -1,11 +1,11 @@
 import { kindName } from '../../../api/kindNames.ts';
 import type { KubeObject } from '../../../api/meta/ObjectMeta.ts';
-import { goJson } from '../../../api/print/goJson.ts';
-import { goYaml } from '../../../api/print/goYaml.ts';
-import { JsonPath } from '../../../api/print/jsonPath.ts';
+import { goJson } from '../../../../go/json/goJson.ts';
+import { goYaml } from '../../../../go/yaml/goYaml.ts';
+import { JsonPath } from '../../../../go/jsonpath/jsonPath.ts';
 import type { Table } from '../../../api/print/Table.ts';
 import { TablePrinter } from '../../../api/print/Table.ts';
-import { TABLE_TABS, TabWriter } from '../../../api/print/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../../../../go/tabWriter.ts';
 import { NotModelled } from '../../../shell/ToolError.ts';
 import { rfc3339 } from '../../../sim/rfc3339.ts';
 import type { InClusterCall } from './InClusterCall.ts';

@@ -1,4 +1,4 @@
-import { goJson } from './goJson.ts';
+import { goJson } from '../json/goJson.ts';
 import type { Segment, Step } from './jsonPathParse.ts';
 import { parseTemplate } from './jsonPathParse.ts';
 

@@ -1,4 +1,4 @@
-import { DEPTH_MAX, TOO_DEEP } from './depth.ts';
+import { DEPTH_MAX, TOO_DEEP } from '../depth.ts';
 
 /** Invalid JSON, with the message of Go's encoding/json. */
 export class JsonSyntaxError extends Error {}

@@ -1,6 +1,6 @@
 import type { Alias, CST, Document, Node, ParsedNode } from 'yaml';
 import { Composer, isAlias, isCollection, isPair, Lexer, LineCounter, Parser } from 'yaml';
-import { DEPTH_MAX, TOO_DEEP } from './depth.ts';
+import { DEPTH_MAX, TOO_DEEP } from '../depth.ts';
 import { LenientLexer } from './LenientLexer.ts';
 import { goTags } from './yamlSchema.ts';
 

@@ -4,8 +4,8 @@ import { parseTemplate } from './parseTemplate.ts';
 import { TEMPLATE_FUNCTIONS } from './templateFunctions.ts';
 import { isInteger, isMap, isTruth, printedText, sortedKeys, typeName } from './templateValues.ts';
 import type { TemplateFunction } from './templateFunctions.ts';
-import { checkLength } from '../../../engine/shell/limits.ts';
-import { NotModelled } from '../../../engine/shell/ToolError.ts';
+import { checkLength } from '../../engine/shell/limits.ts';
+import { NotModelled } from '../../engine/shell/ToolError.ts';
 
 const DEPTH_MAX = 100;
 

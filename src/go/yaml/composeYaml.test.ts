@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { composeYaml } from './composeYaml.ts';
-import { DEPTH_MAX } from './depth.ts';
+import { DEPTH_MAX } from '../depth.ts';
 
 it('stops reading where a text nests too deeply', () => {
   const { deepAt, lines } = composeYaml('[\n'.repeat(100_000));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { DEPTH_MAX, TOO_DEEP } from './depth.ts';
-import { parseGoJson } from './goJson.ts';
+import { DEPTH_MAX, TOO_DEEP } from '../depth.ts';
+import { parseGoJson } from './parseGoJson.ts';
 
 it.each([
   ['{"a":1,"a":2}', ['a']],
