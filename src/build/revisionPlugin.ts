@@ -7,7 +7,7 @@ const NAME = 'virtual:engine-revision';
 const RESOLVED = `\0${NAME}`;
 
 /** What decides how a run goes: the engine and the clusters it is started with. */
-const FOLDERS = ['engine', 'scenarios'];
+const FOLDERS = ['engine', 'go', 'scenarios'];
 
 /** 12 hexadecimal digits over the sources; tests are left out. */
 function revision(): string {

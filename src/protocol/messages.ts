@@ -154,12 +154,6 @@ export interface Crash {
   readonly keyframe: number;
 }
 
-/** The worker's second file could not be fetched; the messages that need it still wait. */
-interface Unloaded {
-  readonly type: 'unloaded';
-  readonly message: string;
-}
-
 /** A fault of the simulation that ended one piece of work only: the cluster runs on. */
 export interface Survived {
   readonly type: 'survived';
@@ -176,7 +170,6 @@ export type ToPage =
   | Stream
   | Crash
   | Survived
-  | Unloaded
   | { readonly type: 'done'; readonly id: number; readonly value: unknown }
   | {
       readonly type: 'failed';

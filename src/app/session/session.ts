@@ -222,8 +222,6 @@ class Session {
         if (m.step.step === 'closed') this.#streams.delete(m.id);
         if (m.step.step === 'events') this.send({ type: 'taken', id: m.id });
         return;
-      case 'unloaded':
-        return reportUnloaded(m.message);
       case 'survived':
         useCluster.setState({ survived: m.message });
         return;

@@ -1,5 +1,5 @@
 import { MS } from '../sim/time.ts';
-import { pullError } from './images/registry.ts';
+import { pullError as registryError } from './images/registry.ts';
 import { imageOf } from './images/imageOf.ts';
 import type { CriCall, NewContainer } from './Cri.ts';
 import { durationUs, fakeOf, optionsOf } from './fakes.ts';
@@ -15,7 +15,7 @@ export function pullError({
   image,
   hasCredentials = false,
 }: Extract<CriCall, { call: 'pullImage' }>) {
-  return pullError(image, hasCredentials);
+  return registryError(image, hasCredentials);
 }
 
 function fakeDelay(text: string | undefined, usual: number): number {
