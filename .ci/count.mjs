@@ -12,13 +12,10 @@ for (const file of readdirSync(folder).filter((f) => f.endsWith('.json'))) {
     passed += report.numPassedTests;
     failed += report.numFailedTests + report.numFailedTestSuites;
     skipped += report.numPendingTests;
-  } else if ('stats' in report) {
+  } else {
     passed += report.stats.expected;
     failed += report.stats.unexpected + report.stats.flaky;
     skipped += report.stats.skipped;
-  } else {
-    passed += report.passed ?? 0;
-    failed += report.failed ?? 0;
   }
 }
 console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);

@@ -1,4 +1,4 @@
-# Publishes the page. Enable it once: Settings > Pages > Source: GitHub Actions.
+# Publishes the page of a commit whose tests pass. Enable it once: Settings > Pages > Source: GitHub Actions.
 name: Pages
 
 on:
@@ -10,7 +10,21 @@ concurrency:
   group: pages
 
 jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci && npm test
+
   build:
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       contents: read

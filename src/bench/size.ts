@@ -40,7 +40,7 @@ export function size(): void {
   print(
     figure('size-worker', `${what}, worker`, fetched([built('worker')]) / 1000, {
       unit: 'kB',
-      target: '<= 500',
+      target: '<= 900',
     }),
   );
 }

@@ -1,14 +1,12 @@
 import { addQuantities, canonicalQuantity, quantityValue } from '../api/quantity.ts';
 import type { MachineFacts } from './MachineFacts.ts';
+import { MEMORY_THRESHOLD } from '../runtime/usage/Cgroups.ts';
 
 type Size = Pick<MachineFacts, 'cpu' | 'memory' | 'evictionHard'>;
 type Resources = Readonly<Record<string, string>>;
 
 /** Disk size of every machine. */
 export const DISK = '100Gi';
-
-/** Available memory below which Pods are evicted. */
-export const MEMORY_THRESHOLD = '100Mi';
 
 /** Part of the disk below which Pods are evicted: `nodefs.available<10%`, a float32 upstream. */
 const DISK_PART = Math.fround(0.1);

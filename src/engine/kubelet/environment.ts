@@ -1,4 +1,5 @@
 import type { Container } from '../api/core/pod/containerFields.ts';
+import { ARGUMENT_MAX } from '../runtime/argvOf.ts';
 import type { PodOnNode } from './downwardApi.ts';
 import { downwardText } from './downwardApi.ts';
 import type { Fetched } from './references.ts';
@@ -12,9 +13,6 @@ export interface EnvironmentSources extends PodOnNode {
   /** The variables for Services. */
   readonly services: Variables;
 }
-
-/** Linux refuses to start a program with a longer argument or variable (MAX_ARG_STRLEN). */
-export const ARGUMENT_MAX = 131_072;
 
 /**
  * Replaces `$(NAME)` by a variable's value and `$$` by `$`. Unknown names stay.

@@ -1,6 +1,7 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 import { canonicalQuantity, compareQuantities, quantityValue } from '../api/quantity.ts';
-import { DISK, MEMORY_THRESHOLD } from './allocatable.ts';
+import { MEMORY_THRESHOLD } from '../runtime/usage/Cgroups.ts';
+import { DISK } from './allocatable.ts';
 import { containersOf, initContainersOf } from './podSpec.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import { AREA } from '../runtime/files/Disk.ts';

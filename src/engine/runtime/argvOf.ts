@@ -1,6 +1,8 @@
 import { imageOf } from './images/imageOf.ts';
 import type { NewContainer } from './Cri.ts';
-import { ARGUMENT_MAX } from '../kubelet/environment.ts';
+
+/** Linux refuses to start a program with a longer argument or variable (MAX_ARG_STRLEN). */
+export const ARGUMENT_MAX = 131_072;
 
 /** Returns a container's command line: `command` replaces the entry point, `args` the image's command. */
 export function argvOf({ command, args, image }: NewContainer): readonly string[] {

@@ -1,5 +1,5 @@
-/** The result of replaying one recorded case. */
-export type GoldenResult =
+/** Whether a replay equals its recording. */
+export type Comparison =
   | { readonly equal: true }
   | {
       readonly equal: false;
@@ -8,6 +8,12 @@ export type GoldenResult =
       readonly expected: unknown;
       readonly got: unknown;
     };
+
+/** The result of replaying one recorded case. */
+export type GoldenResult = Comparison & {
+  /** The results of the case's commands, where each is listed by itself. */
+  readonly commands?: readonly Comparison[];
+};
 
 /** One collection of recordings and how its cases are replayed. */
 export interface GoldenKind {
@@ -24,6 +30,4 @@ export interface GoldenKind {
     read?: (name: string) => unknown,
     names?: readonly string[],
   ): GoldenResult | Promise<GoldenResult>;
-  /** A further line for the report, after the cases have run. */
-  summary?(): string;
 }

@@ -4,7 +4,7 @@ import { SECOND } from '../../engine/sim/time.ts';
 import type { Env } from '../../kubectl/cli/Command.ts';
 import { splitLine } from '../../kubectl/cli/splitLine.ts';
 import { kubectl } from '../../kubectl/kubectl.ts';
-import type { GoldenKind, GoldenResult } from './GoldenKind.ts';
+import type { Comparison, GoldenKind, GoldenResult } from './GoldenKind.ts';
 import { SimulatedServer, timeOf } from './SimulatedServer.ts';
 import { momentsOf } from './momentsOf.ts';
 import type { Difference } from './TemplateMatcher.ts';
@@ -26,8 +26,6 @@ function userOf(name: string): UserInfo {
 
 /** Exit code of the recordings' `timeout` where ours reports a cancellation. */
 const TIMEOUT = 124;
-
-const count = { equal: 0, all: 0 };
 
 async function say(server: SimulatedServer, t: Topic, c: RecordedCommand): Promise<Said> {
   let stdout = '';
@@ -129,21 +127,14 @@ async function runCase(
     ),
     at,
   );
-  const failures: string[] = [];
-  let first: GoldenResult | undefined;
+  const commands: Comparison[] = [];
   for (const [i, c] of t.commands.entries()) {
     const d = await compared(server, t, c, at + Math.round(c.secondsAfterState * SECOND));
-    count.all++;
-    if (!d) count.equal++;
-    else {
-      failures.push(
-        `${i}: ${c.command} [${d.path}]\n  - ${d.expected as string}\n  + ${d.got as string}`,
-      );
-      first ??= { equal: false, ...d, path: `command ${i} (${c.command}) ${d.path}` };
-    }
+    commands.push(
+      d ? { equal: false, ...d, path: `command ${i} (${c.command}) ${d.path}` } : { equal: true },
+    );
   }
-  if (process.env['KUBECTL_GOLDEN_ALL'] !== undefined) for (const f of failures) console.log(f);
-  return first ?? { equal: true };
+  return { ...(commands.find((c) => !c.equal) ?? { equal: true }), commands };
 }
 
 /** Commands of a real kubectl, run against the recorded objects on a simulated API server. */
@@ -152,5 +143,4 @@ export const KUBECTL_GOLDEN: GoldenKind = {
   isCase: (name) => name !== 'INDEX',
   areaOf: (name) => name.replace(/-.*$/, ''),
   runCase,
-  summary: () => `${count.equal} of ${count.all} commands equal`,
 };

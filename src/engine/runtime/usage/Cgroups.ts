@@ -2,7 +2,6 @@ import { milliValue, quantityValue } from '../../api/quantity.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import type { PMap } from '../../sim/PMap.ts';
 import { MS, SECOND } from '../../sim/time.ts';
-import { MEMORY_THRESHOLD } from '../../kubelet/allocatable.ts';
 import { AREA } from '../files/Disk.ts';
 import { mountsOf } from '../files/mountsOf.ts';
 import type { RuntimeContainer } from '../RuntimePod.ts';
@@ -14,6 +13,9 @@ import { divideCores } from './divideCores.ts';
 import { containerProfile } from './profiles.ts';
 import type { Process } from '../../shell/system/SystemState.ts';
 import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
+
+/** Available memory below which Pods are evicted. */
+export const MEMORY_THRESHOLD = '100Mi';
 
 /** Removed containers of a machine whose usage is kept. */
 const REMOVED_MAX = 100;

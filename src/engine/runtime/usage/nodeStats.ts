@@ -2,7 +2,7 @@ import type { Counters, UsageTrack } from './Cgroup.ts';
 import { countersAt, ranAt, totalOf } from './Cgroup.ts';
 import type { Cgroups, UsageState } from './Cgroups.ts';
 import { programProfile } from './profiles.ts';
-import type { StaticPods } from '../../kubelet/StaticPods.ts';
+import type { PMap } from '../../sim/PMap.ts';
 
 /** Cores that the kernel, the kubelet and the runtime use. Model-written. */
 const SYSTEM_CORES = 0.03;
@@ -34,11 +34,20 @@ export interface StatsSources {
   readonly statics: readonly Omit<ContainerStats, keyof Counters>[];
 }
 
+/** What a kubelet has seen of its static Pods, by name, and when it first read their folder. */
+interface SeenStaticPods {
+  readonly seen: Pick<
+    PMap<string, { readonly up: boolean; readonly since: number }>,
+    'get' | 'keys'
+  >;
+  readonly readAt: number;
+}
+
 /** Collects the sources of a node. A static Pod's name is that of its program. */
 export function statsSources(
   node: string,
   { cgroups, state }: { readonly cgroups: Cgroups; readonly state: UsageState },
-  { seen, readAt }: StaticPods['state'],
+  { seen, readAt }: SeenStaticPods,
 ): StatsSources {
   const statics = seen.keys().flatMap((pod) => {
     const { up, since } = seen.get(pod)!;

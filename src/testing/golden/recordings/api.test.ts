@@ -1,0 +1,4 @@
+import { API_GOLDEN } from '../api.ts';
+import { testRecordings } from './testRecordings.ts';
+
+testRecordings(API_GOLDEN);

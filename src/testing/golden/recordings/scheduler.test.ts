@@ -1,0 +1,4 @@
+import { SCHEDULER_GOLDEN } from '../scheduler.ts';
+import { testRecordings } from './testRecordings.ts';
+
+testRecordings(SCHEDULER_GOLDEN);

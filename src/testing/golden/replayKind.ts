@@ -1,0 +1,39 @@
+import type { GoldenKind, GoldenResult } from './GoldenKind.ts';
+import { goldenNames, readGolden } from './goldenFiles.ts';
+
+/** A replayed case. */
+export interface Outcome {
+  readonly name: string;
+  readonly area: string;
+  readonly result: GoldenResult;
+}
+
+async function replay(
+  kind: GoldenKind,
+  folder: string,
+  name: string,
+  names: readonly string[],
+): Promise<GoldenResult> {
+  try {
+    const read = (n: string): unknown => readGolden(folder, n);
+    return await kind.runCase(name, read(name), read, names);
+  } catch (error) {
+    const got = error instanceof Error ? `${error.message}\n${error.stack}` : String(error);
+    return { equal: false, path: 'replay', expected: 'no exception', got };
+  }
+}
+
+/** Replays the cases of a folder whose names begin with a prefix. */
+export async function replayKind(
+  kind: GoldenKind,
+  folder: string,
+  prefix = '',
+): Promise<readonly Outcome[]> {
+  const names = goldenNames(folder).filter((n) => kind.isCase?.(n) ?? true);
+  const outcomes: Outcome[] = [];
+  for (const name of names.filter((n) => n.startsWith(prefix))) {
+    const result = await replay(kind, folder, name, names);
+    outcomes.push({ name, area: kind.areaOf(name), result });
+  }
+  return outcomes;
+}
