@@ -58,6 +58,9 @@ const node: BuildOptions = {
   },
 };
 
+/** Test files that take more than about three seconds. `npm run test:quick` leaves them out. */
+const SLOW = 'src/**/*.slow.test.ts';
+
 const licenses = licensePlugins();
 
 export default defineConfig(({ isSsrBuild, mode }) => ({
@@ -95,17 +98,18 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     // The engine allocates quickly; a larger young generation is collected less often.
     execArgv: ['--max-semi-space-size=64'],
     projects: [
-      { extends: true, test: { name: 'page', include: ['src/app/**/*.test.ts'] } },
+      { extends: true, test: { name: 'page', include: ['src/app/**/*.test.ts'], exclude: [SLOW] } },
       {
         extends: true,
         test: {
           name: 'engine',
           include: ['src/**/*.test.ts'],
-          exclude: ['src/app/**'],
+          exclude: ['src/app/**', SLOW],
           // The engine keeps no state in its modules: they are read once, not for each file.
           isolate: false,
         },
       },
+      { extends: true, test: { name: 'slow', include: [SLOW], isolate: false } },
     ],
   },
 }));

@@ -1,121 +1,23 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
 
-/**
- * The house rules as a test. The arrow table lives only here: a folder (longest prefix wins) and
- * what it may import beside itself.
- */
-const ENGINE_PARTS = ['sim', 'api', 'etcd', 'apiserver', 'client', 'network', 'scheduler'];
-const ARROWS: Readonly<Record<string, readonly string[]>> = {
-  'engine/sim': [],
-  'engine/api': ['engine/sim'],
-  'engine/shell': ['engine/api/meta/base64.ts', 'engine/sim'],
-  'engine/etcd': ['engine/sim'],
-  'engine/apiserver': ['engine/sim', 'engine/api', 'engine/etcd'],
-  'engine/client': ['engine/sim', 'engine/api', 'engine/apiserver/Request.ts'],
-  'engine/network': [
-    'engine/shell',
-    'engine/sim',
-    'engine/api',
-    'engine/client',
-    'engine/proxy',
-    'engine/apiserver/Request.ts',
-  ],
-  'engine/scheduler': ['engine/sim', 'engine/api', 'engine/client', 'engine/apiserver/Request.ts'],
-  'engine/controllers/*': [
-    'engine/sim',
-    'engine/api',
-    'engine/client',
-    'engine/apiserver/Request.ts',
-    'engine/controllers/common',
-  ],
-  'engine/controllers': ['engine/sim', 'engine/api', 'engine/client', 'engine/controllers'],
-  'engine/kubelet': [
-    'engine/shell',
-    'engine/sim',
-    'engine/api',
-    'engine/client',
-    'engine/network',
-    'engine/apiserver/Request.ts',
-  ],
-  'engine/proxy': ['engine/sim', 'engine/api'],
-  'engine/addons': ['engine/shell', 'engine/sim', 'engine/api', 'engine/client', 'engine/network'],
-  'engine/bootstrap': ['engine/sim', 'engine/api', 'engine/client', 'engine/apiserver/Request.ts'],
-  'engine/checkers': ['engine'],
-  engine: ['engine'],
-  lab: ['engine'],
-  protocol: [
-    'engine/api',
-    'engine/sim',
-    'engine/apiserver/Request.ts',
-    'engine/scheduler',
-    'lab',
-    'worker/questions.ts',
-  ],
-  scenarios: ['engine/api', 'engine/sim', 'protocol'],
-  worker: ['engine', 'lab', 'protocol', 'scenarios'],
-  kubectl: [
-    'engine/apiserver/patch',
-    'engine/apiserver/selectors',
-    'engine/network/client',
-    'scenarios',
-    'engine/shell',
-    'engine/api',
-    'engine/sim',
-    'engine/apiserver/Request.ts',
-    'protocol',
-  ],
-  library: ['engine', 'worker', 'protocol', 'kubectl', 'scenarios'],
-  server: ['engine', 'worker', 'library', 'protocol', 'kubectl', 'scenarios'],
-  standalone: [],
-  lessons: ['engine/api', 'engine/sim', 'protocol', 'kubectl', 'scenarios'],
-  tools: [''],
-  'app/kit': [],
-  'app/i18n': ['app/kit/formatNumber.ts'],
-  'app/stores': [
-    'app/kit',
-    'protocol',
-    'engine/api',
-    'scenarios',
-    'app/story',
-    'app/graph/course.ts',
-    'app/graph/messageMark.ts',
-  ],
-  'app/story': ['protocol', 'engine/api'],
-  'app/graph': ['protocol', 'engine/api', 'app/kit'],
-  'app/session': ['protocol', 'engine/api', 'scenarios', 'app/stores', 'app/kit', 'kubectl'],
-  'app/link': [
-    'scenarios',
-    'kubectl/cli/suggestions.ts',
-    'protocol',
-    'app/stores',
-    'app/session',
-    'app/kit',
-    'app/i18n/languages.ts',
-  ],
-  'app/lessons': ['app', 'lessons', 'protocol', 'scenarios'],
-  'app/shell': ['app', 'kubectl', 'protocol', 'scenarios'],
-  app: [
-    'app/stores',
-    'app/story',
-    'app/graph',
-    'app/session',
-    'app/link',
-    'app/kit',
-    'app/i18n',
-    'kubectl',
-    'protocol',
-    'engine/api',
-    'scenarios',
-  ],
-  'main.tsx': ['app'],
-};
+const ROOT = import.meta.dirname;
+
+/** Reads the table of ARCHITECTURE.md: each folder, and what it may import beside itself. */
+function readArrows(): Readonly<Record<string, readonly string[]>> {
+  const text = readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8');
+  const rows = [...text.matchAll(/^\| `([^`]+)` \|.*\|(.*)\|\r?$/gm)];
+  const paths = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map((m) => m[1]!);
+  return Object.fromEntries(rows.map((row) => [row[1]!, ['go', ...paths(row[2]!)]]));
+}
+
+const ARROWS = readArrows();
 
 /** Files that hold each other by type and belong together. All other import circles are mistakes. */
 const CIRCLES = [
-  'engine/kubelet/runtime/Containerd.ts engine/kubelet/runtime/Processes.ts',
+  'engine/runtime/Containerd.ts engine/runtime/Processes.ts',
   'engine/sim/Actor.ts engine/sim/ActorSaves.ts engine/sim/Simulation.ts',
 ];
 
@@ -160,8 +62,6 @@ interface Source {
   readonly reexports: readonly string[];
 }
 
-const ROOT = import.meta.dirname;
-
 function read(path: string): Source {
   const text = readFileSync(join(ROOT, path), 'utf8');
   const parsed = parseSync(path, text);
@@ -193,13 +93,12 @@ function ruleOf(path: string): string {
 
 /** The folder that a file may import from freely. */
 function homeOf(path: string, rule: string): string {
-  if (rule === 'app') return path.split('/').slice(0, 2).join('/');
   if (!rule.endsWith('/*')) return rule;
   return path.split('/').slice(0, rule.split('/').length).join('/');
 }
 
 function within(path: string, folder: string): boolean {
-  return folder === '' || path === folder || path.startsWith(`${folder}/`);
+  return path === folder || path.startsWith(`${folder}/`);
 }
 
 function targetOf(source: Source, specifier: string): string {
@@ -370,11 +269,16 @@ function overloaded(source: Source): readonly string[] {
   return exportedNames(source).filter((n) => OVERLOADED.has(n));
 }
 
-const inEngine = (s: Source): boolean => /^(engine|lab)\//.test(s.path);
+const inEngine = (s: Source): boolean => /^(engine|go|lab)\//.test(s.path);
 
 describe('the house', () => {
   it('has import arrows only as the table says', () => {
     expect(sources.flatMap(badArrows)).toEqual([]);
+  });
+
+  it('names only existing paths in the table', () => {
+    const paths = Object.entries(ARROWS).flat(2);
+    expect(paths.filter((p) => !existsSync(join(ROOT, p.replace('/*', ''))))).toEqual([]);
   });
 
   it('has no import circles, types included', () => {
@@ -394,13 +298,12 @@ describe('the house', () => {
 
   it('lets the API server alone talk to etcd', () => {
     const allowed =
-      /^engine\/(etcd|apiserver|checkers|preset)\/|^engine\/Cluster|^(worker|tools)\//;
+      /^engine\/(etcd|apiserver|checkers|preset)\/|^engine\/Cluster|^(worker|testing|bench)\//;
     const others = sources.filter((s) => !allowed.test(s.path));
     const bad = others.filter((s) =>
       s.imports.some((i) => i.startsWith('.') && within(targetOf(s, i), 'engine/etcd')),
     );
     expect(bad.map((s) => s.path)).toEqual([]);
-    expect(ENGINE_PARTS.every((p) => ARROWS[`engine/${p}`] !== undefined)).toBe(true);
   });
 
   it('takes only pure packages into the engine', () => {
@@ -425,7 +328,7 @@ describe('the house', () => {
 
   it('posts between threads in the session and in workers only', () => {
     const allowed =
-      /^(worker|standalone|app\/shell\/block|app\/session|app\/present|app\/canvas\/(flying|tiles)|app\/shell\/clock)\/|^app\/editor\/[\w/]*[wW]orker\w*\.ts$/;
+      /^(worker|standalone|app\/frame\/block|app\/session|app\/present|app\/canvas\/(flying|tiles)|app\/frame\/clock)\/|^app\/editor\/[\w/]*[wW]orker\w*\.ts$/;
     const bad = sources.filter((s) => /\.postMessage\(/.test(s.text) && !allowed.test(s.path));
     expect(bad.map((s) => s.path)).toEqual([]);
   });
