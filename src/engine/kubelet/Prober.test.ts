@@ -13,15 +13,15 @@ function run(c: Cluster, seconds: number): void {
   expect(c.sim.faults).toEqual([]);
 }
 
-function probedNginx(): Cluster {
+const HTTP_PROBES = {
+  readinessProbe: { httpGet: { path: '/50x.html', port: 80 }, periodSeconds: 2 },
+  livenessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 5 },
+};
+
+function probedNginx(probes: object = HTTP_PROBES): Cluster {
   const c = new Cluster({ seed: 1, controlPlanes: 1, workers: 1 });
   c.boot();
-  const container = {
-    name: 'c',
-    image: 'nginx:1.27',
-    readinessProbe: { httpGet: { path: '/50x.html', port: 80 }, periodSeconds: 2 },
-    livenessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 5 },
-  };
+  const container = { name: 'c', image: 'nginx:1.27', ...probes };
   const body = { metadata: { name: 'web' }, spec: { containers: [container] } };
   c.command({ do: 'request', method: 'POST', path: POD.replace('/web', ''), body });
   run(c, 60);
@@ -84,5 +84,18 @@ describe('a probe whose reply does not change', () => {
       expect(statusOf(c).restartCount).toBe(1);
       return hashes;
     });
+  });
+});
+
+describe('a slow probe', () => {
+  it.each([
+    { seconds: 2, timeoutSeconds: undefined, ready: false },
+    { seconds: 2, timeoutSeconds: 3, ready: true },
+    { seconds: 4, timeoutSeconds: 3, ready: false },
+  ])('of $seconds s with timeoutSeconds $timeoutSeconds: ready is $ready', (probe) => {
+    const { seconds, timeoutSeconds, ready } = probe;
+    const exec = { command: ['sleep', `${seconds}`] };
+    const c = probedNginx({ readinessProbe: { exec, timeoutSeconds } });
+    expect(statusOf(c)).toMatchObject({ started: true, ready });
   });
 });

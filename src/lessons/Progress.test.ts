@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import type { Progress } from './Progress.ts';
+import { mergeProgress } from './Progress.ts';
+
+const NONE: Progress = { name: '', done: [], helped: [], exams: [] };
+
+describe('imported progress', () => {
+  it('gives its name only to a learner who has none', () => {
+    expect(mergeProgress({ ...NONE, name: 'Mina' }, { name: 'Jun' }).name).toBe('Mina');
+    expect(mergeProgress(NONE, { name: 'Jun' }).name).toBe('Jun');
+  });
+
+  it('adds its tasks; one counts as helped until either side did it without help', () => {
+    const own = { ...NONE, done: ['l.a', 'l.b', 'l.c'], helped: ['l.a', 'l.b'] };
+    const added = { done: ['l.b', 'l.c', 'l.d'], helped: ['l.c', 'l.d'] };
+    expect(mergeProgress(own, added)).toMatchObject({
+      done: ['l.a', 'l.b', 'l.c', 'l.d'],
+      helped: ['l.a', 'l.d'],
+    });
+  });
+
+  it('adds its exams: each once, newest first, 20 at most', () => {
+    const exams = (from: number) =>
+      Array.from({ length: 15 }, (_, i) => ({ seed: 1, begun: from + i, seconds: 60, tasks: [] }));
+    const merged = mergeProgress({ ...NONE, exams: exams(1) }, { exams: exams(11) });
+    expect(merged.exams.map((e) => e.begun)).toEqual(Array.from({ length: 20 }, (_, i) => 25 - i));
+  });
+});

@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import { Simulation } from '../engine/sim/Simulation.ts';
+import { MS, SECOND } from '../engine/sim/time.ts';
+import type { Pace } from '../protocol/Pace.ts';
+import { Pacer } from './Pacer.ts';
+
+/** `allowed` lets real time pass and returns how far the clock may then run. */
+function paced(pace: Pace) {
+  const sim = new Simulation(1);
+  const pacer = new Pacer();
+  pacer.pace = pace;
+  let nowMs = 0;
+  pacer.restart(nowMs, sim);
+  const allowed = (ms: number, keepsUp: boolean): number => {
+    const until = pacer.until((nowMs += ms), sim);
+    const us = until - sim.now;
+    if (keepsUp) sim.idleUntil(until);
+    pacer.ran(until, sim);
+    return us;
+  };
+  return { allowed, restart: () => pacer.restart(nowMs, sim) };
+}
+
+describe.each([1, 10] as const)('the clock at pace x%i', (pace) => {
+  it('follows real time, but not over a long gap', () => {
+    const { allowed } = paced(pace);
+    const steps = [20, 50, 60_000].map((ms) => allowed(ms, true));
+    expect(steps).toEqual([20, 50, 100].map((ms) => ms * MS * pace));
+  });
+
+  it('catches up one real second at most', () => {
+    const { allowed } = paced(pace);
+    const behind = Array.from({ length: 50 }, () => allowed(100, false));
+    expect(behind[4]).toBe(0.5 * SECOND * pace);
+    expect(behind.at(-1)).toBe(SECOND * pace);
+  });
+
+  it('catches up nothing after a pause', () => {
+    const { allowed, restart } = paced(pace);
+    allowed(100, false);
+    restart();
+    expect(allowed(20, true)).toBe(20 * MS * pace);
+  });
+});
