@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../engine/sim/time.ts';
+import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { Run } from './Run.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
@@ -16,7 +17,7 @@ function create(run: Run, name: string): void {
 
 describe('a run', () => {
   it('[WO5] reaches each moment of a branch by the history of that branch', () => {
-    const run = new Run({ seed: 1, controlPlanes: 1, workers: 1 });
+    const run = new Run(scenarioConfig('small', 1));
     const { sim } = run.cluster;
     const start = sim.now;
     const hashAt = (seconds: number, branch?: number) => {
