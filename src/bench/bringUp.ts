@@ -8,13 +8,11 @@ import { RIVAL } from './bringUpRound.ts';
 interface Size {
   readonly nodes: number;
   readonly pods: number;
-  readonly first: number;
-  readonly median: number;
 }
 
 const SIZES: Readonly<Record<string, Size>> = {
-  'bringup-3-100': { nodes: 3, pods: 100, first: 6, median: 10 },
-  'bringup-50-1000': { nodes: 50, pods: 1000, first: 6, median: 25 },
+  'bringup-3-100': { nodes: 3, pods: 100 },
+  'bringup-50-1000': { nodes: 50, pods: 1000 },
 };
 
 /** Ids of the bring-up figures. */
@@ -66,20 +64,14 @@ export async function bringUp(id: string): Promise<void> {
   if (!rival) return;
   printCpu('webernetes', rival);
   const faster = `times faster than webernetes 0.3.5, ${what}`;
-  const ratios = (name: string, all: readonly number[], first: string, mid: string): void => {
-    print(
-      figure(`${id}-${name}first`, `${faster}, first`, rival[0]! / all[0]!, {
-        unit: '×',
-        target: first,
-      }),
-    );
+  const ratios = (name: string, all: readonly number[]): void => {
+    print(figure(`${id}-${name}first`, `${faster}, first`, rival[0]! / all[0]!, { unit: '×' }));
     print(
       figure(`${id}-${name}median`, `${faster}, median`, median(rival) / median(all), {
         unit: '×',
-        target: mid,
       }),
     );
   };
-  ratios('', three!, `>= ${size.first}`, `>= ${size.median}`);
-  ratios('single-', one!, '', '');
+  ratios('', three!);
+  ratios('single-', one!);
 }

@@ -1,33 +1,26 @@
 import type { ClusterCommand, ClusterProxyMode } from './api/ClusterCommand.ts';
 import { CloudActor } from './addons/cloud/CloudActor.ts';
-import { CoreDnsActor } from './addons/coredns/CoreDnsActor.ts';
-import { IngressControllerActor } from './addons/ingress/IngressControllerActor.ts';
-import { OverlayCniActor } from './addons/overlaycni/OverlayCniActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { replaceData } from './etcd/replaceData.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { addonsReady } from './bootstrap/addonsReady.ts';
-import { controlPlanePods } from './bootstrap/controlPlanePods.ts';
-import { SYSTEM_IMAGES } from './bootstrap/manifests.ts';
 import { Informer } from './client/Informer.ts';
 import { ControllerManager } from './controllers/ControllerManager.ts';
 import { EtcdActor } from './etcd/EtcdActor.ts';
 import { KubectlActor, requestOf } from './operations/KubectlActor.ts';
 import { applyFault, faultError } from './operations/faults.ts';
-import { KubeletActor } from './kubelet/KubeletActor.ts';
 import { runsInContainer } from './runtime/daemons.ts';
-import { ContainerdActor } from './runtime/ContainerdActor.ts';
 import { Traffic } from './network/client/Traffic.ts';
 import { KernelActor } from './network/kernel/KernelActor.ts';
-import { KubeProxyActor } from './kubeproxy/KubeProxyActor.ts';
 import { ProxyModels } from './kubeproxy/ProxyModel.ts';
 import { ClusterFabric } from './network/path/ClusterFabric.ts';
-import type { NetMachine } from './network/path/Fabric.ts';
+import type { Machine, MachineContext } from './machine/Machine.ts';
+import { createMachine, netMachineOf } from './machine/Machine.ts';
+import { MachineList } from './machine/MachineList.ts';
 import { OUTSIDE } from './network/path/Fabric.ts';
 import { wireUs } from './network/path/wireUs.ts';
 import { controlPlaneMachine, workerMachine } from './api/machines.ts';
-import { milliValue } from './api/quantity.ts';
 import { SchedulerActor } from './scheduler/SchedulerActor.ts';
 import { readConfiguration } from './scheduler/config/readConfiguration.ts';
 import type { Actor, StopKind } from './sim/Actor.ts';
@@ -40,8 +33,6 @@ import { NETWORK_PATH } from './network/client/TerminalTask.ts';
 import { switchProxyMode } from './operations/switchProxyMode.ts';
 import { NO_USERSPACE } from './kubeproxy/RuleSource.ts';
 import { fileError, writeFile } from './operations/machineFiles.ts';
-import { componentLog } from './operations/componentLog.ts';
-import { DaemonContainer } from './runtime/DaemonContainer.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize {
@@ -95,7 +86,7 @@ function hasSynced(a: Actor): boolean {
 }
 
 /**
- * A Kubernetes cluster: the only file that imports every component. It constructs them in a fixed
+ * A Kubernetes cluster: it constructs its components in a fixed
  * order, so that a keyframe of one cluster can be loaded into another of the same config.
  */
 export class Cluster {
@@ -105,16 +96,6 @@ export class Cluster {
   readonly apiServers: readonly ApiServerActor[];
   readonly controllerManagers: readonly ControllerManager[];
   readonly schedulers: readonly SchedulerActor[];
-  readonly kubelets: readonly KubeletActor[] = [];
-  readonly runtimes: readonly ContainerdActor[] = [];
-  readonly kernels: readonly KernelActor[] = [];
-  readonly proxies: readonly KubeProxyActor[] = [];
-  /** One per machine; runs while its machine has a container of CoreDNS. */
-  readonly dns: readonly CoreDnsActor[] = [];
-  /** One per machine: the agent of the Pod network. */
-  readonly agents: readonly OverlayCniActor[] = [];
-  /** One per machine; runs while its machine has a container of ingress-nginx. */
-  readonly ingresses: readonly IngressControllerActor[] = [];
   /** The provider of load balancers; undefined without add-ons. */
   readonly cloud: CloudActor | undefined;
   /** The network between the machines. */
@@ -124,16 +105,12 @@ export class Cluster {
   /** Results of client programs that commands started. */
   readonly traffic: Traffic;
   readonly kubectl: KubectlActor;
-  /** All machines ever added, in order, including those in `removed`. */
-  readonly machines: readonly MachineConfig[] = [];
+  readonly #machines = new MachineList();
   #removed: readonly string[] = [];
-  readonly #models = new ProxyModels();
-  readonly #policyModels = new PolicyModels();
-  readonly #podCIDR: string;
+  readonly #context: MachineContext;
   /** Numbers of the processes and machines of the configuration. */
   readonly #actors: number;
   readonly #configured: number;
-  readonly #byMachine = new Map<string, Actor[]>();
 
   constructor(size: ClusterSize) {
     const controlPlanes = listOf(size.controlPlanes, controlPlaneMachine);
@@ -145,13 +122,13 @@ export class Cluster {
     const machines = [...controlPlanes, ...workers, ...listOf(preset?.nodes ?? 0, workerMachine)];
     this.#configured = machines.length;
     const wide = preset !== undefined || machines.length > WIDE;
-    this.#podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
+    const podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
     this.sim = new Simulation(seed, epoch);
     const etcds: EtcdActor[] = [];
     const apiServers: ApiServerActor[] = [];
     const managers: ControllerManager[] = [];
     const schedulers: SchedulerActor[] = [];
-    const flags = { clusterCIDR: this.#podCIDR, endpointBatchUs: preset ? SECOND : 0 };
+    const flags = { clusterCIDR: podCIDR, endpointBatchUs: preset ? SECOND : 0 };
     controlPlanes.forEach(({ name, ip }, i) => {
       etcds.push(
         new EtcdActor(this.sim, name, {
@@ -171,11 +148,21 @@ export class Cluster {
     this.controllerManagers = managers;
     this.schedulers = schedulers;
     this.fabric = new ClusterFabric(
-      this.#podCIDR,
-      () => this.#netMachines(),
+      podCIDR,
+      () =>
+        this.#machines.all.filter((m) => !this.#removed.includes(m.config.name)).map(netMachineOf),
       (from, to) => wireUs(this.sim.network.link(from, to), this.sim.prng),
       (p) => this.cloud?.balancers.machineFor(p),
     );
+    this.#context = {
+      sim: this.sim,
+      cluster: this.config,
+      fabric: this.fabric,
+      podCIDR,
+      servers: () => this.readyServers(),
+      proxyModels: new ProxyModels(),
+      policyModels: new PolicyModels(),
+    };
     for (const m of machines) this.#construct(m);
     this.outside = new KernelActor(this.sim, OUTSIDE, this.fabric, () => undefined);
     this.traffic = new Traffic(this.outside);
@@ -183,6 +170,35 @@ export class Cluster {
     this.cloud = addons ? new CloudActor(this.sim, () => this.readyServers()) : undefined;
     this.#actors = this.sim.actors.length;
     if (addons) this.#constructProvisioner();
+  }
+
+  /** All machines ever added, in order, including those in `removed`. */
+  get machines(): readonly Machine['config'][] {
+    return this.#machines.column('config');
+  }
+
+  get kubelets(): readonly Machine['kubelet'][] {
+    return this.#machines.column('kubelet');
+  }
+
+  get runtimes(): readonly Machine['runtime'][] {
+    return this.#machines.column('runtime');
+  }
+
+  get kernels(): readonly Machine['kernel'][] {
+    return this.#machines.column('kernel');
+  }
+
+  get proxies(): readonly Machine['proxy'][] {
+    return this.#machines.column('proxy');
+  }
+
+  get dns(): readonly Machine['dns'][] {
+    return this.#machines.column('dns');
+  }
+
+  get agents(): readonly Machine['agent'][] {
+    return this.#machines.column('agent');
   }
 
   /** Names of machines that were removed permanently. */
@@ -327,17 +343,7 @@ export class Cluster {
    */
   load(k: ClusterKeyframe): readonly Actor[] {
     this.sim.truncate(this.#actors);
-    const lists = [
-      this.machines,
-      this.kubelets,
-      this.runtimes,
-      this.kernels,
-      this.proxies,
-      this.dns,
-      this.agents,
-      this.ingresses,
-    ];
-    for (const list of lists) (list as unknown[]).length = this.#configured;
+    this.#machines.truncate(this.#configured);
     this.fabric.forget();
     // The provisioner follows the workers that existed when it was first constructed.
     for (const m of [...k.added, undefined]) {
@@ -368,79 +374,8 @@ export class Cluster {
   }
 
   #construct(machine: MachineConfig): void {
-    const runtime = new ContainerdActor(this.sim, machine.name, !this.config.addons, machine);
-    const system = this.config.addons ? SYSTEM_IMAGES : [];
-    runtime.containerd.preload([...machine.images, ...system]);
-    const servers = (): readonly Actor[] => this.readyServers();
-    const taints = machine.taints.length > 0 ? [...machine.taints] : undefined;
-    const facts = { ...machine, taints, staticPods: this.#staticPods(machine) };
-    const options = { servers, runtime: () => runtime.containerd, facts, componentLog };
-    const kubelet = new KubeletActor(this.sim, machine.name, options);
-    (this.machines as MachineConfig[]).push(machine);
-    (this.runtimes as ContainerdActor[]).push(runtime);
-    (this.kubelets as KubeletActor[]).push(kubelet);
-    const kernel = new KernelActor(this.sim, machine.name, this.fabric, () => runtime.servers);
-    (this.kernels as KernelActor[]).push(kernel);
-    const inside = (program: string) => new DaemonContainer(runtime, program);
-    const proxy = new KubeProxyActor(this.sim, machine.name, servers, {
-      ip: machine.ip,
-      clusterCIDR: this.#podCIDR,
-      cores: Math.max(1, Math.floor(milliValue(machine.cpu) / 1000)),
-      kernel: () => kernel,
-      file: () => inside('kube-proxy').file('/var/lib/kube-proxy/config.conf'),
-      podStartedAt: () => inside('kube-proxy').podStartedAt,
-      models: this.#models,
-      onDemand: this.config.preset !== undefined,
-    });
-    (this.proxies as KubeProxyActor[]).push(proxy);
-    const dns = new CoreDnsActor(this.sim, machine.name, servers, inside('coredns'));
-    (this.dns as CoreDnsActor[]).push(dns);
-    const agent = new OverlayCniActor(this.sim, machine.name, servers, {
-      cni: () => runtime.cni,
-      firewall: () => kernel.firewall,
-      models: this.#policyModels,
-    });
-    (this.agents as OverlayCniActor[]).push(agent);
-    const nginx = inside('nginx-ingress-controller');
-    const ingress = new IngressControllerActor(this.sim, machine.name, servers, nginx);
-    (this.ingresses as IngressControllerActor[]).push(ingress);
-    const isControlPlane = this.config.controlPlanes.includes(machine);
-    const actors = this.sim.actors.slice(isControlPlane ? 0 : runtime.id);
-    this.#byMachine.set(
-      machine.name,
-      actors.filter((a) => a.machine === machine.name),
-    );
+    this.#machines.add(createMachine(machine, this.#context));
     this.fabric.forget();
-  }
-
-  #netMachines(): readonly NetMachine[] {
-    return this.machines.flatMap(({ name, ip }, i): NetMachine[] => {
-      if (this.#removed.includes(name)) return [];
-      const kernel = this.kernels[i]!;
-      const { cni } = this.runtimes[i]!;
-      return [
-        {
-          name,
-          ip,
-          kernel: kernel.kernel,
-          firewall: kernel.firewall,
-          cni,
-          get up() {
-            return kernel.up;
-          },
-        },
-      ];
-    });
-  }
-
-  /** Returns the static Pods of a control-plane machine. */
-  #staticPods(machine: MachineConfig) {
-    const { addons, controlPlanes } = this.config;
-    if (!addons || !controlPlanes.includes(machine)) return [];
-    return controlPlanePods(machine, controlPlanes).map((pod) => {
-      const name = `${machine.name}/${pod.spec!.containers![0]!.name}`;
-      return { pod, process: () => this.sim.find(name)! };
-    });
   }
 
   #nextWorker(): MachineConfig {
@@ -470,7 +405,7 @@ export class Cluster {
   /** Returns the processes of one of `machines`; none when it was removed. */
   actorsOn(machine: string): readonly Actor[] {
     if (this.#removed.includes(machine)) return [];
-    return this.#byMachine.get(machine) ?? [];
+    return this.#machines.named(machine)?.actors ?? [];
   }
 
   #stored(key: string): unknown {

@@ -154,11 +154,11 @@ export class Host {
         return this.#requests.taken(m.id);
       default:
         if (this.#waits(m)) this.#later.push(m);
-        else this.#ask(m);
+        else this.#dispatch(m);
     }
   }
 
-  #ask(m: Asked): void {
+  #dispatch(m: Asked): void {
     if (m.type === 'order') this.#order(m.id, m.order);
     else if (m.type === 'cancel') this.#requests.cancel(m.id);
     else this.#requests.submit(m);
@@ -178,7 +178,8 @@ export class Host {
 
   /** Handles the messages that were deferred until the chosen moment. */
   #arrive(): void {
-    while (this.#later.length > 0 && !this.#waits(this.#later[0]!)) this.#ask(this.#later.shift()!);
+    while (this.#later.length > 0 && !this.#waits(this.#later[0]!))
+      this.#dispatch(this.#later.shift()!);
   }
 
   /** Runs one slice. Returns true when chain rows are pending and a frame is due at once. */

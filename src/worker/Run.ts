@@ -19,9 +19,6 @@ const BRANCHES_MAX = 5;
 /** A seek can leave a keyframe this long before its target, for further steps back, µs. */
 const LEAD_US = 3_000_000;
 
-/** Such a keyframe, or one for Undo, is made only when it saves this share of the usual gap. */
-const WORTH = 1 / 16;
-
 /** Where a run continues from. */
 export interface Origin {
   readonly cluster: ClusterKeyframe;
@@ -188,14 +185,14 @@ export class Run {
 
   /** Makes the periodic keyframes, and the one before the target of a seek. */
   #keepIfDue(): void {
-    if (this.#gapsPassed() >= 1 && (this.#policy.followsUser || !this.inPast)) this.keep();
+    if (this.#gapsPassed() >= 1 && (this.#policy.keepsInPast || !this.inPast)) this.keep();
     if (this.cluster.sim.now < this.#extraAt) return;
     this.#extraAt = Infinity;
     this.#keepExtra();
   }
 
   #keepExtra(): void {
-    if (this.#policy.followsUser && this.#gapsPassed() >= WORTH) this.keep();
+    if (this.#policy.wantsExtra(this.#gapsPassed())) this.keep();
   }
 
   /** Returns the steps since the last keyframe, in units of the policy's gap. */
@@ -220,7 +217,7 @@ export class Run {
   /** Executes a command and returns its root. In the past this starts a branch. */
   command(command: ClusterCommand): number {
     if (this.inPast) this.#fork(this.stamp());
-    if (this.#policy.followsUser && isChange(command)) this.#prepareUndo();
+    if (this.#policy.preparesUndo(command)) this.#prepareUndo();
     this.#branch.commands.push({ command, ...this.stamp() });
     this.#next++;
     const root = this.cluster.command(command);
@@ -248,15 +245,13 @@ export class Run {
     const stamp = this.stamp();
     this.advanceHead();
     this.#keyframeAt = stamp.step;
-    const { followsUser } = this.#policy;
     const old = this.#branch.keyframes;
-    const last = followsUser ? old.findLast((k) => !before(stamp, k.stamp)) : old.at(-1);
-    if (!this.keepsKeyframes || (last && !before(last.stamp, stamp))) return;
+    if (!this.keepsKeyframes || this.#policy.covers(old, stamp)) return;
     const marks = this.cluster.sim.trace.marks();
     const cluster = this.cluster.keyframe();
     const made = { stamp, cluster, marks, commands: this.#next };
     this.#branch.keyframes = this.#policy.add(old, made, lastChange(this));
-    if (followsUser) for (const b of this.#others) b.keyframes = b.keyframes.slice(0, 1);
+    for (const b of this.#others) b.keyframes = this.#policy.ofOtherBranch(b.keyframes);
   }
 
   /**
@@ -272,7 +267,7 @@ export class Run {
     const isNearer =
       to === this.#branch && this.inPast && frame.stamp.at <= sim.now && sim.now < at;
     this.#leave(to);
-    if (this.#policy.followsUser && isNearer) this.#version++;
+    if (this.#policy.seeksFromNow && isNearer) this.#version++;
     else this.#load(frame);
     this.#extraAt = at - LEAD_US;
     return true;

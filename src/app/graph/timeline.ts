@@ -27,11 +27,11 @@ export function spread(moments: readonly number[], x0: number, x1: number, zoom 
   const gaps = moments.slice(1).map((m, i) => Math.max(0, m - moments[i]!));
   const typical = median(gaps);
   const folded = gaps.map((g) => g > typical * FOLD && g > 50_000);
-  const wish = gaps.map((g, i) => {
+  const wanted = gaps.map((g, i) => {
     if (folded[i]) return BREAK_PX;
     return Math.min(STEP_MAX, STEP_MIN + Math.sqrt(g / typical) * 22);
   });
-  const total = wish.reduce((a, b) => a + b, 0);
+  const total = wanted.reduce((a, b) => a + b, 0);
   const room = x1 - x0;
   const fit = total > room || total === 0 ? 1 : Math.min(room / total, 1.5);
   const scale = fit * zoom;
@@ -40,7 +40,7 @@ export function spread(moments: readonly number[], x0: number, x1: number, zoom 
   let x = x0;
   moments.forEach((_, i) => {
     if (i > 0) {
-      const step = Math.max(wish[i - 1]! * scale, STEP_MIN * Math.min(zoom, 1));
+      const step = Math.max(wanted[i - 1]! * scale, STEP_MIN * Math.min(zoom, 1));
       if (folded[i - 1]) breaks.push({ x: x + step / 2, us: gaps[i - 1]! });
       x += step;
     }

@@ -7,11 +7,12 @@ import { mirror, readCluster } from './clusterStore.ts';
 import { useReading } from './reading.ts';
 import { recent } from './recent.ts';
 import { captionHop, usePlayback } from './playback.ts';
+import type { Seek, Seeker } from './SeekQueue.ts';
+import { SeekQueue } from './SeekQueue.ts';
 import { readTime, useTime } from './timeStore.ts';
 import { traffic } from './traffic.ts';
 import { captionMs } from './useSay.ts';
 import { useView } from './viewStore.ts';
-import { useLive } from './liveStore.ts';
 
 /** How long a hop travels at Story pace, ms of the viewer's time. */
 export const HOP_MS = 450;
@@ -28,7 +29,7 @@ const TRIES_MAX = 400;
 const BACK_US = 1_000_000;
 
 /** The worker operations that the director uses. */
-export interface Worker {
+export interface Worker extends Seeker {
   play(): void;
   pause(): void;
   /** Runs the clock to the next row of a user's chain, then pauses. */
@@ -37,10 +38,6 @@ export interface Worker {
   stepEvent(): void;
   /** Reports that rows up to this running number were shown. */
   shown(n: number): void;
-  /** Seeks to a time in µs on this or another branch, then pauses. */
-  seek(at: number, branch?: number): Promise<void>;
-  /** When the visitor changed something last before now, µs; 0: never. */
-  lastChange(): Promise<number>;
   /** Rows of one chain up to the present moment, or of all. */
   recall(root?: number): Promise<readonly TraceRowView[]>;
 }
@@ -48,16 +45,6 @@ export interface Worker {
 interface Clock {
   set(f: () => void, ms: number): number;
   clear(timer: number): void;
-}
-
-interface Seek {
-  /** A moment in µs, or `undo` for the moment before the last change, resolved at execution. */
-  readonly at: number | 'undo';
-  readonly branch: number | undefined;
-  /** Number of the hop to be lit there; 0: the last that has happened. */
-  readonly lit: number;
-  /** Only the story up to that moment is read; nothing is drawn. */
-  readonly unseen?: boolean;
 }
 
 /** Returns how many hops of a story lie at or before a moment. */
@@ -76,6 +63,7 @@ export class Director {
   readonly #clock: Clock;
   readonly #captionMs: (hop: Hop) => number;
   readonly #stories = new Stories();
+  readonly #seeks = new SeekQueue(() => this.#worker);
   #queue: Frame[] = [];
   #current: Frame | undefined;
   #waiting = 0;
@@ -85,12 +73,10 @@ export class Director {
   /** Remaining attempts to step to the next hop. */
   #stepping = 0;
   /** When the clock was paused; Infinity while it runs. */
-  #stood = Infinity;
+  #pausedAt = Infinity;
   #branch = 0;
   /** The rows before a new epoch are being fetched. */
   #recalling = false;
-  #sought: Seek | undefined;
-  #next: readonly Seek[] = [];
   /** Called once the next frame can be taken. */
   #taken: () => void = () => undefined;
   /** When the story was last updated, ms, and whether rows were read since. */
@@ -102,7 +88,7 @@ export class Director {
     this.#captionMs = readingTime;
   }
 
-  /** Sets the worker; called once by the shell. */
+  /** Sets the worker; called once by the frame. */
   connect(worker: Worker): void {
     this.#worker = worker;
   }
@@ -134,7 +120,7 @@ export class Director {
   /** Steps to the next hop: one seen before going back, a queued one, or the next to happen. */
   step(): void {
     const p = usePlayback.getState();
-    if (this.#target > 0) return this.look(this.#target + 1);
+    if (this.#seeks.targetHop > 0) return this.look(this.#seeks.targetHop + 1);
     if (p.playing) this.#worker?.pause();
     usePlayback.setState({ playing: false, grouped: false });
     if (p.lit < p.shown) {
@@ -161,7 +147,7 @@ export class Director {
 
   /** Steps back to the previous hop's moment, or by a second if there is no hop. */
   stepBack(): void {
-    const lit = this.#target || usePlayback.getState().lit;
+    const lit = this.#seeks.targetHop || usePlayback.getState().lit;
     if (lit > 1) this.look(lit - 1);
     else if (!useView.getState().presenting)
       this.seek(Math.max(readTime().now - BACK_US, readCluster().past?.from ?? 0));
@@ -207,7 +193,7 @@ export class Director {
   /** Seeks to before the last change. Repeated calls queue, each starting from the last result. */
   undo(): void {
     const seeking = usePlayback.getState().seeking || readTime().now;
-    this.#request(seeking, [...this.#next, { at: 'undo', branch: undefined, lit: 0 }]);
+    this.#request(seeking, [...this.#seeks.waiting, { at: 'undo', branch: undefined, lit: 0 }]);
   }
 
   /** Handles a change of pace. */
@@ -217,48 +203,12 @@ export class Director {
     this.#pump();
   }
 
-  /** Number of the hop that the last requested seek leads to; 0 for none. */
-  get #target(): number {
-    return (this.#next.at(-1) ?? this.#sought)?.lit ?? 0;
-  }
-
   #request(seeking: number, seeks: readonly Seek[]): void {
-    if (useLive.getState().connection !== 'off') {
-      // A served cluster has no past: a hop is only highlighted.
-      const { lit } = seeks.at(-1)!;
-      return lit > 0
-        ? usePlayback.setState({ lit, travels: false })
-        : useLive.setState({ refused: true });
-    }
-    usePlayback.setState({ playing: false, travels: false, seeking });
-    this.#stepping = 0;
-    this.#next = seeks;
-    if (!this.#sought) void this.#goOn();
+    if (this.#seeks.request(seeking, seeks)) this.#stepping = 0;
   }
 
   #epoch(): number {
     return this.#queue.at(-1)?.epoch ?? this.#current?.epoch ?? 0;
-  }
-
-  async #goOn(): Promise<void> {
-    const [seek, ...next] = this.#next;
-    this.#next = next;
-    this.#sought = seek;
-    if (!seek) {
-      usePlayback.setState({ seeking: 0, progress: undefined });
-      return;
-    }
-    const went = await this.#go(seek).catch(() => false);
-    // After a successful seek, the new moment's frame starts the next queued seek.
-    if (!went && this.#sought === seek) await this.#goOn();
-  }
-
-  /** Performs a seek. Returns false when there is no target. */
-  async #go({ at, branch }: Seek): Promise<boolean> {
-    const moment = at === 'undo' ? ((await this.#worker?.lastChange()) ?? 0) - 1 : at;
-    if (moment < 0) return false;
-    await this.#worker?.seek(moment, branch);
-    return true;
   }
 
   /** Handles a new epoch: fetches the rows that led to the new moment before showing its story. */
@@ -268,7 +218,7 @@ export class Director {
     this.#queue = [];
     this.#waiting = 0;
     const branch = f.past?.branch ?? 0;
-    const same = this.#sought !== undefined && branch === this.#branch;
+    const same = this.#seeks.running !== undefined && branch === this.#branch;
     this.#branch = branch;
     traffic.clear();
     const latest = usePlayback.getState().story;
@@ -297,12 +247,12 @@ export class Director {
   #recalled(rows: readonly TraceRowView[], now: number): void {
     const old = usePlayback.getState().story;
     this.#stories.push(rows);
-    if (this.#sought?.unseen) {
+    if (this.#seeks.running?.unseen) {
       const story = this.#stories.whole;
       if (story && story.root >= (old?.root ?? 0)) usePlayback.setState({ story });
       this.#current = this.#queue.splice(0).at(-1);
     } else {
-      const wanted = this.#sought?.lit ?? 0;
+      const wanted = this.#seeks.running?.lit ?? 0;
       const story = wanted > 0 ? old : this.#stories.whole;
       const hops = story?.hops ?? [];
       const lit = Math.min(wanted, hops.length) || happened(hops, now);
@@ -311,7 +261,7 @@ export class Director {
     }
     this.#recalling = false;
     this.#pump();
-    void this.#goOn();
+    void this.#seeks.next();
   }
 
   /** Shows frames and hops until a hop must be held, then accepts the next frame. */
@@ -360,8 +310,8 @@ export class Director {
     const calm = pace !== 'story' && f.running && performance.now() - this.#publishedAt < CALM_MS;
     this.#follow(f);
     const found = calm ? 0 : this.#publishStory();
-    const stood = (this.#stood = f.running ? Infinity : Math.min(this.#stood, f.now));
-    if (!f.base) traffic.receive(f.trace, pace, f.now > stood);
+    this.#pausedAt = f.running ? Infinity : Math.min(this.#pausedAt, f.now);
+    if (!f.base) traffic.receive(f.trace, pace, f.now > this.#pausedAt);
     this.#current = f;
     this.#waiting = found;
     if (found === 0) this.#draw(f);
@@ -430,7 +380,7 @@ export class Director {
     const grouped = was.playing && useReading.getState().grouped;
     usePlayback.setState({ lit: n, shown: n, travels: true, grouped });
     const hop = was.story?.hops[n - 1];
-    this.#comeTo(hop);
+    this.#advanceTimeTo(hop);
     const head = captionHop(usePlayback.getState());
     if (head && was.playing && head.n !== captionHop(was)?.n) this.#beginReading(head);
     this.#timer = this.#clock.set(() => {
@@ -457,7 +407,7 @@ export class Director {
   }
 
   /** Advances the displayed time to a hop's start, so that a pull ends before its image is used. */
-  #comeTo(hop: Hop | undefined): void {
+  #advanceTimeTo(hop: Hop | undefined): void {
     if (hop && hop.at > readTime().now) useTime.setState({ now: hop.at });
   }
 

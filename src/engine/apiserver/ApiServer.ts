@@ -160,7 +160,6 @@ export class ApiServer implements Part {
       reply,
       listed: (call, list) => this.#dispatcher.listed(call, list),
     });
-    const { hub, reader } = { hub: this.#hub, reader: this.#reader };
     const kubelets = new KubeletClient(actor, (call, r) =>
       this.#contain(call, () => reply(call, r)),
     );
@@ -172,8 +171,8 @@ export class ApiServer implements Part {
       env,
       tokens,
       cache,
-      hub,
-      reader,
+      hub: this.#hub,
+      reader: this.#reader,
       transactor,
       kubelets,
       health,

@@ -200,9 +200,9 @@ export class ContainerStarter implements Part {
   }
 
   /** Records an error as an Event and sets it as the waiting reason. */
-  #fail(uid: string, reason: string, message: string, told = message): void {
+  #fail(uid: string, reason: string, message: string, eventText = message): void {
     const s = this.state.starts.get(uid)!;
-    const text = `Error: ${told}`;
+    const text = `Error: ${eventText}`;
     this.#p.reporter.record(s.pod, {
       type: 'Warning',
       reason: 'Failed',

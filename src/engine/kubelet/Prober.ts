@@ -250,9 +250,11 @@ export class Prober implements Part, ProbeVerdicts {
     const w = this.state.workers.edit(key)!;
     const { last, run } = w;
     if (w.busy) w.missed = true;
-    if (w.busy || !this.#probe(key, w, ticker))
-      this.#options.runtime().processes.probeLogs.end(key);
-    else if (last && w.last && w.run === run && !w.onHold && !w.wanted) this.#steady.add(ticker);
+    if (w.busy || !this.#probe(key, w, ticker)) {
+      return this.#options.runtime().processes.probeLogs.end(key);
+    }
+    const stillSucceeds = last && w.last && w.run === run && !w.onHold && !w.wanted;
+    if (stillSucceeds) this.#steady.add(ticker);
   }
 
   #isSteady(ticker: Ticker): boolean {

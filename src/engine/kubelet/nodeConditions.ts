@@ -9,7 +9,7 @@ export interface NodeHealth {
 }
 
 /** A condition and the Event that is recorded when it changes. */
-export interface Told {
+export interface Verdict {
   readonly condition: NodeCondition;
   readonly event: string;
 }
@@ -32,7 +32,7 @@ function pressure(
  * Returns the conditions without times, in the kubelet's order.
  * Models: pkg/kubelet/nodestatus/setters.go
  */
-function verdicts(h: NodeHealth): readonly Told[] {
+function verdicts(h: NodeHealth): readonly Verdict[] {
   const ready = h.notReady === undefined;
   return [
     pressure('MemoryPressure', h.memoryPressure, 'HasInsufficientMemory', {
@@ -59,7 +59,7 @@ function verdicts(h: NodeHealth): readonly Told[] {
       },
       event: ready ? 'NodeReady' : 'NodeNotReady',
     },
-  ] as readonly Told[];
+  ] as readonly Verdict[];
 }
 
 /** Returns the current conditions, and the Events for the changes since `old`. */

@@ -7,14 +7,19 @@ import { upper } from './upper.ts';
 const WIDTH = 64;
 const THIN = 16;
 
-/** A tree node; plain data. A leaf has `v`, an inner node `c`; `k` are keys or children's least. */
+/** A tree node; plain data. Snapshots store it with these field names, so they cannot change. */
 interface TreeNode<K, V> {
+  /** The epoch that owns the node and may edit it in place. */
   e: number;
+  /** The keys of a leaf, or the least key of each child. */
   k: K[];
+  /** The values of a leaf; null in an inner node. */
   v: V[] | null;
   /** Epoch in which a leaf's value was last copied by `edit`; null until the first `edit`. */
   ve: number[] | null;
+  /** The children of an inner node; null in a leaf. */
   c: TreeNode<K, V>[] | null;
+  /** The cached hash of everything below; null after a change. */
   h: Hash | null;
 }
 

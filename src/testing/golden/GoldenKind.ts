@@ -30,4 +30,6 @@ export interface GoldenKind {
     read?: (name: string) => unknown,
     names?: readonly string[],
   ): GoldenResult | Promise<GoldenResult>;
+  /** A further line for the report, after the cases have run. */
+  summary?(): string;
 }

@@ -57,6 +57,7 @@ async function main(args: readonly string[]): Promise<void> {
     const folder = join(root, kind);
     const outcomes = await replayKind(golden, folder, prefix);
     report(kind, outcomes, ratchet);
+    if (golden.summary) console.log(`  ${golden.summary()}`);
     if (args.includes('--accept')) {
       for (const { name } of outcomes) copyGolden(folder, join(COPIES, kind), name);
       acceptOutcomes(kind, outcomes);

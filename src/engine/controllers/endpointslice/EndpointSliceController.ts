@@ -153,7 +153,7 @@ export class EndpointSliceController extends Controller<Own> {
       nodeOf: (name) => this.#nodes.byIndex('name', name)[0],
       nodes: () => this.#nodes.list(),
     });
-    for (const { type, reason, message } of c.told) this.event(s, type, reason, message);
+    for (const { type, reason, message } of c.notes) this.event(s, type, reason, message);
     const path = `/apis/discovery.k8s.io/v1/namespaces/${s.metadata?.namespace}/endpointslices`;
     const t = { then: 'written', failed: 'refused', data: s };
     if (s.metadata?.deletionTimestamp === undefined) {

@@ -77,10 +77,14 @@ export function endpointOf(
 
 /** Models: endpointslice/trafficdist ReconcileHints */
 function hintsOf(s: Service, e: Endpoint): Endpoint['hints'] {
-  const wish = s.spec?.trafficDistribution;
-  const close = wish === 'PreferClose' || wish === 'PreferSameZone' || wish === 'PreferSameNode';
+  const distribution = s.spec?.trafficDistribution;
+  const close =
+    distribution === 'PreferClose' ||
+    distribution === 'PreferSameZone' ||
+    distribution === 'PreferSameNode';
   if (!close || isTopologyAware(s) || e.conditions?.ready !== true) return undefined;
-  const forNodes = wish === 'PreferSameNode' && e.nodeName ? [{ name: e.nodeName }] : undefined;
+  const forNodes =
+    distribution === 'PreferSameNode' && e.nodeName ? [{ name: e.nodeName }] : undefined;
   const forZones = e.zone ? [{ name: e.zone }] : undefined;
   if (!forNodes && !forZones) return undefined;
   return { ...(forZones ? { forZones } : {}), ...(forNodes ? { forNodes } : {}) };

@@ -36,7 +36,7 @@ export interface SliceChanges {
   /** Errors for Pods whose node is unknown; the sync is retried. */
   readonly errors: readonly string[];
   /** Events about topology aware routing. */
-  readonly told: readonly HintsNote[];
+  readonly notes: readonly HintsNote[];
 }
 
 /** An Event about a Service's hints. */
@@ -229,7 +229,7 @@ function byType(
     }
   }
   remove.push(...owned.filter((x) => !groups.has(portKey(x.ports ?? []))));
-  return withPlaceholder(s, existing, { create, update, remove, errors: [], told: [] }, type);
+  return withPlaceholder(s, existing, { create, update, remove, errors: [], notes: [] }, type);
 }
 
 /** A Service without endpoints keeps one empty slice. */
@@ -289,18 +289,18 @@ export function reconcile(
 ): SliceChanges {
   const types = addressTypes(s);
   const errors: string[] = [];
-  const told: HintsNote[] = [];
+  const notes: HintsNote[] = [];
   const remove = existing.filter((x) => !types.includes(x.addressType as AddressType));
   const create: EndpointSlice[] = [];
   const update: EndpointSlice[] = [];
   for (const type of types) {
     const groups = wantedOf(s, pods, type, { nodeOf, errors });
     const own = existing.filter((x) => x.addressType === type);
-    if (isTopologyAware(s)) told.push(...hint(groups, own, nodes(), type));
+    if (isTopologyAware(s)) notes.push(...hint(groups, own, nodes(), type));
     const c = recycled(s, byType(s, own, groups, type));
     create.push(...c.create);
     update.push(...c.update);
     remove.push(...c.remove);
   }
-  return { create, update, remove, errors, told };
+  return { create, update, remove, errors, notes };
 }

@@ -42,7 +42,7 @@ interface Binding {
 }
 
 /** An Event that follows a write. */
-interface Tale {
+interface EventAfterWrite {
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
   readonly message: string;
@@ -73,10 +73,10 @@ export class PersistentVolumeController extends Controller<Own> {
       workers: 2,
       state: { newer: new PMap(), resyncing: false },
       handlers: {
-        volumeTold: (s: Step<Binding>) => this.#volumeTold(s),
+        volumeTold: (s: Step<Binding>) => this.#volumeStatusWritten(s),
         volumeBound: (s: Step<Binding>) => this.#volumeBound(s),
-        claimTold: (s: Step<Binding>) => this.#claimTold(s),
-        written: (s: Step<Tale | undefined>) => this.#written(s),
+        claimTold: (s: Step<Binding>) => this.#claimStatusWritten(s),
+        written: (s: Step<EventAfterWrite | undefined>) => this.#written(s),
         unbound: (s: Step) => this.#unbound(s),
         looked: (s: Step<Volume>) => this.#looked(s),
         released: (s: Step) => this.#released(s),
@@ -299,13 +299,13 @@ export class PersistentVolumeController extends Controller<Own> {
           'ClaimLost',
           `Bound claim has lost ${name === '' ? 'reference to PersistentVolume' : 'its PersistentVolume'}. Data on the volume is lost!`,
         ];
-    const tale: Tale = { type: 'Warning', reason: reason!, message: message! };
-    this.#writeClaim(key, claim, claimInPhase(claim, 'Lost'), tale);
+    const event: EventAfterWrite = { type: 'Warning', reason: reason!, message: message! };
+    this.#writeClaim(key, claim, claimInPhase(claim, 'Lost'), event);
   }
 
-  #writeClaim(key: string, old: Claim, next: Claim, tale?: Tale): void {
+  #writeClaim(key: string, old: Claim, next: Claim, event?: EventAfterWrite): void {
     if (next === old) return;
-    this.update(key, `${pathOf(next)}/status`, next, { then: 'written', data: tale });
+    this.update(key, `${pathOf(next)}/status`, next, { then: 'written', data: event });
   }
 
   // Binding: the volume, its phase, the claim, its phase
@@ -316,7 +316,7 @@ export class PersistentVolumeController extends Controller<Own> {
     else this.update(key, pathOf(next), next, { then: 'volumeTold', data: b });
   }
 
-  #volumeTold({ key, response, data }: Step<Binding>): void {
+  #volumeStatusWritten({ key, response, data }: Step<Binding>): void {
     const volume = response.body as Volume;
     this.#keep(volume);
     this.#markVolumeBound(key, { ...data, volume });
@@ -346,7 +346,7 @@ export class PersistentVolumeController extends Controller<Own> {
     else this.update(key, pathOf(next), next, { then: 'claimTold', data: b });
   }
 
-  #claimTold({ key, response, data }: Step<Binding>): void {
+  #claimStatusWritten({ key, response, data }: Step<Binding>): void {
     const claim = response.body as Claim;
     this.#keep(claim);
     this.#markClaimBound(key, { ...data, claim });
@@ -356,7 +356,7 @@ export class PersistentVolumeController extends Controller<Own> {
     this.#writeClaim(key, claim, claimInPhase(claim, 'Bound', volume));
   }
 
-  #written({ response, data }: Step<Tale | undefined>): void {
+  #written({ response, data }: Step<EventAfterWrite | undefined>): void {
     const o = response.body as Claim | Volume;
     this.#keep(o);
     if (data) this.event(o, data.type, data.reason, data.message);
@@ -463,7 +463,7 @@ export class PersistentVolumeController extends Controller<Own> {
       this.event(volume, 'Normal', 'VolumeRecycled', 'Volume recycled');
       this.update(key, pathOf(volume), unboundVolume(volume), { then: 'unbound' });
     } else if (step.do === 'fail' && volume.status?.phase !== 'Failed') {
-      const data: Tale = { type: 'Warning', reason: step.reason, message: step.message };
+      const data: EventAfterWrite = { type: 'Warning', reason: step.reason, message: step.message };
       this.update(key, `${pathOf(volume)}/status`, inPhase(volume, 'Failed'), {
         then: 'written',
         data,

@@ -28,7 +28,7 @@ interface Limited {
 }
 
 /** The input of the scaling rules. */
-interface Wish {
+interface Proposal {
   readonly current: number;
   readonly desired: number;
   readonly min: number;
@@ -37,21 +37,21 @@ interface Wish {
 }
 
 /** Models: horizontal.go stabilizeRecommendation */
-export function stabilized(past: Past, w: Wish): number {
-  const recent = past.recommendations.filter((r) => r.at >= w.now - DOWNSCALE_US);
-  return Math.max(w.desired, ...recent.map((r) => r.replicas));
+export function stabilized(past: Past, proposal: Proposal): number {
+  const recent = past.recommendations.filter((r) => r.at >= proposal.now - DOWNSCALE_US);
+  return Math.max(proposal.desired, ...recent.map((r) => r.replicas));
 }
 
 /**
  * Limits a scale-up to twice the current replicas, or to four.
  * Models: convertDesiredReplicasWithRules
  */
-export function withinRules(w: Wish): Limited {
-  if (w.desired < w.min) return { replicas: w.min, limit: 'TooFewReplicas' };
-  return cappedAt(Math.max(2 * w.current, 4), w);
+export function withinRules(proposal: Proposal): Limited {
+  if (proposal.desired < proposal.min) return { replicas: proposal.min, limit: 'TooFewReplicas' };
+  return cappedAt(Math.max(2 * proposal.current, 4), proposal);
 }
 
-function cappedAt(rateLimit: number, { desired, max }: Wish): Limited {
+function cappedAt(rateLimit: number, { desired, max }: Proposal): Limited {
   if (desired <= Math.min(max, rateLimit)) return { replicas: desired };
   return max > rateLimit
     ? { replicas: rateLimit, limit: 'ScaleUpLimit' }
@@ -67,16 +67,16 @@ function windowUs(b: Behavior | undefined, up: boolean): number {
 }
 
 /** Models: stabilizeRecommendationWithBehaviors */
-export function stabilizedBy(b: Behavior, past: Past, w: Wish): number {
-  const upSince = w.now - windowUs(b, true);
-  const downSince = w.now - windowUs(b, false);
-  let up = w.desired;
-  let most = w.desired;
+export function stabilizedBy(b: Behavior, past: Past, proposal: Proposal): number {
+  const upSince = proposal.now - windowUs(b, true);
+  const downSince = proposal.now - windowUs(b, false);
+  let up = proposal.desired;
+  let most = proposal.desired;
   for (const r of past.recommendations) {
     if (r.at > upSince) up = Math.min(r.replicas, up);
     if (r.at > downSince) most = Math.max(r.replicas, most);
   }
-  return Math.min(Math.max(w.current, up), most);
+  return Math.min(Math.max(proposal.current, up), most);
 }
 
 /** Sums the replicas added or removed within a policy's period. */
@@ -89,13 +89,20 @@ function changed(events: readonly Stamped[], seconds: number, now: SimTime): num
  * Returns the limit that policies set to a change.
  * Models: calculateScaleUpLimitWithScalingRules, …Down…
  */
-function limitOf(rules: HPAScalingRules | undefined, past: Past, w: Wish, up: boolean): number {
+function limitOf(
+  rules: HPAScalingRules | undefined,
+  past: Past,
+  proposal: Proposal,
+  up: boolean,
+): number {
   const select = rules?.selectPolicy ?? 'Max';
-  if (select === 'Disabled') return w.current;
+  if (select === 'Disabled') return proposal.current;
   const limits = (rules?.policies ?? []).map((p) => {
     const seconds = p.periodSeconds ?? 0;
     const start =
-      w.current - changed(past.ups, seconds, w.now) + changed(past.downs, seconds, w.now);
+      proposal.current -
+      changed(past.ups, seconds, proposal.now) +
+      changed(past.downs, seconds, proposal.now);
     const by = p.value ?? 0;
     if (p.type === 'Pods') return up ? start + by : start - by;
     return up ? Math.ceil(start * (1 + by / 100)) : Math.trunc(start * (1 - by / 100));
@@ -105,15 +112,15 @@ function limitOf(rules: HPAScalingRules | undefined, past: Past, w: Wish, up: bo
 }
 
 /** Models: convertDesiredReplicasWithBehaviorRate */
-export function withinBehavior(b: Behavior, past: Past, w: Wish): Limited {
-  if (w.desired === w.current) return { replicas: w.desired };
-  if (w.desired > w.current)
-    return cappedAt(Math.max(limitOf(b.scaleUp, past, w, true), w.current), w);
-  const down = Math.min(limitOf(b.scaleDown, past, w, false), w.current);
-  if (w.desired >= Math.max(down, w.min)) return { replicas: w.desired };
-  return w.min < down
+export function withinBehavior(b: Behavior, past: Past, proposal: Proposal): Limited {
+  if (proposal.desired === proposal.current) return { replicas: proposal.desired };
+  if (proposal.desired > proposal.current)
+    return cappedAt(Math.max(limitOf(b.scaleUp, past, proposal, true), proposal.current), proposal);
+  const down = Math.min(limitOf(b.scaleDown, past, proposal, false), proposal.current);
+  if (proposal.desired >= Math.max(down, proposal.min)) return { replicas: proposal.desired };
+  return proposal.min < down
     ? { replicas: down, limit: 'ScaleDownLimit' }
-    : { replicas: w.min, limit: 'TooFewReplicas' };
+    : { replicas: proposal.min, limit: 'TooFewReplicas' };
 }
 
 /** Returns the time at which the last recommendation that holds the count at `stable` expires. */
@@ -129,10 +136,13 @@ export function heldUntil(
 }
 
 /** Adds a recommendation and drops those that are outside of both windows. */
-export function withRecommendation(past: Past, b: Behavior | undefined, w: Wish): Past {
-  const since = w.now - Math.max(windowUs(b, true), windowUs(b, false));
+export function withRecommendation(past: Past, b: Behavior | undefined, proposal: Proposal): Past {
+  const since = proposal.now - Math.max(windowUs(b, true), windowUs(b, false));
   const recent = past.recommendations.filter((r) => r.at >= since);
-  return { ...past, recommendations: [...recent, { replicas: w.desired, at: w.now }] };
+  return {
+    ...past,
+    recommendations: [...recent, { replicas: proposal.desired, at: proposal.now }],
+  };
 }
 
 /**

@@ -105,9 +105,9 @@ function aborted(o: Outcome, error: string): Outcome {
 function normalized(o: Outcome, proposed: number): Outcome {
   const { behavior, minReplicas: min = 1, maxReplicas: max = 1 } = o.hpa.spec ?? {};
   const { current, at: now } = o.decision;
-  const wish = { current, desired: proposed, min, max, now };
-  const stable = behavior ? stabilizedBy(behavior, o.past, wish) : stabilized(o.past, wish);
-  const steady = { ...wish, desired: stable };
+  const proposal = { current, desired: proposed, min, max, now };
+  const stable = behavior ? stabilizedBy(behavior, o.past, proposal) : stabilized(o.past, proposal);
+  const steady = { ...proposal, desired: stable };
   const { replicas, limit } = behavior
     ? withinBehavior(behavior, o.past, steady)
     : withinRules(steady);
@@ -117,7 +117,7 @@ function normalized(o: Outcome, proposed: number): Outcome {
     limit ?? 'DesiredWithinRange',
   );
   return decided(
-    { ...next, past: withRecommendation(o.past, behavior, wish) },
+    { ...next, past: withRecommendation(o.past, behavior, proposal) },
     {
       proposed,
       stabilized: stable,

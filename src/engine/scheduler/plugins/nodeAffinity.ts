@@ -43,7 +43,7 @@ function restriction(pod: Pod): PreFilterAnswer {
   return names.size === 0 ? CONFLICT : { nodes: names };
 }
 
-function wishesOf({ spec }: Pod): PreScore {
+function preferencesOf({ spec }: Pod): PreScore {
   const terms = spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution;
   return { preferred: terms && new PreferredNodeAffinity(terms) };
 }
@@ -53,8 +53,8 @@ export function nodeAffinity(_: Handle, args: NodeAffinityArgs): Plugin {
   const { addedAffinity: added } = args;
   const enforced = added?.requiredDuringSchedulingIgnoredDuringExecution;
   const required = enforced && new NodeSelector(enforced.nodeSelectorTerms ?? []);
-  const wished = added?.preferredDuringSchedulingIgnoredDuringExecution;
-  const preferredByAll = wished?.length ? new PreferredNodeAffinity(wished) : undefined;
+  const addedTerms = added?.preferredDuringSchedulingIgnoredDuringExecution;
+  const preferredByAll = addedTerms?.length ? new PreferredNodeAffinity(addedTerms) : undefined;
   const allowed = (n: Node) =>
     !required || required.matches(n.metadata?.labels ?? {}, n.metadata?.name ?? '');
   return {
@@ -70,13 +70,13 @@ export function nodeAffinity(_: Handle, args: NodeAffinityArgs): Plugin {
       return pod.requiredNodeAffinity.matches(node) ? undefined : REFUSED;
     },
     preScore(cycle, { pod }) {
-      const wishes = wishesOf(pod);
-      if (!wishes.preferred && !preferredByAll) return SKIP;
-      cycle.write(STATE, wishes);
+      const preferences = preferencesOf(pod);
+      if (!preferences.preferred && !preferredByAll) return SKIP;
+      cycle.write(STATE, preferences);
       return undefined;
     },
     score(cycle, { pod }, { node }) {
-      const own = (cycle.read(STATE) ?? wishesOf(pod)).preferred?.score(node) ?? 0;
+      const own = (cycle.read(STATE) ?? preferencesOf(pod)).preferred?.score(node) ?? 0;
       return own + (preferredByAll?.score(node) ?? 0);
     },
     normalize: (__, ___, scores) => scaleToHighest(scores, false),

@@ -54,8 +54,8 @@ function normalize(scores: number[]): void {
 /** Returns the preferences between the Pod and existing Pods; undefined when there are none. */
 function preferredState(handle: Handle, args: InterPodAffinityArgs, pod: PodInfo) {
   const { preferredAffinity, preferredAntiAffinity } = pod.terms;
-  const wishes = preferredAffinity.length + preferredAntiAffinity.length > 0;
-  if (args.ignorePreferredTermsOfExistingPods && !wishes) return undefined;
+  const hasPreferredTerms = preferredAffinity.length + preferredAntiAffinity.length > 0;
+  if (args.ignorePreferredTermsOfExistingPods && !hasPreferredTerms) return undefined;
   const terms: PreferredTerms = {
     affinity: resolved(preferredAffinity, handle),
     antiAffinity: resolved(preferredAntiAffinity, handle),

@@ -21,7 +21,7 @@ interface Weighted {
 }
 
 /** Returns the existing Pods' preferences that match this Pod. */
-function theirWishes(pod: PodInfo, terms: PreferredTerms, snapshot: Snapshot): Weighted[] {
+function existingPodTerms(pod: PodInfo, terms: PreferredTerms, snapshot: Snapshot): Weighted[] {
   const out: Weighted[] = [];
   const near = terms.namespaceLabels;
   for (const g of snapshot.affinityGroups) {
@@ -49,7 +49,7 @@ export class PreferredState {
       ...terms.affinity.map((t) => ({ tally: tallyOf(snapshot, t), weight: t.weight })),
       ...terms.antiAffinity.map((t) => ({ tally: tallyOf(snapshot, t), weight: -t.weight })),
     ];
-    const all = [...own, ...theirWishes(pod, terms, snapshot)];
+    const all = [...own, ...existingPodTerms(pod, terms, snapshot)];
     this.#weighted = all.filter((w) => w.tally.total > 0);
   }
 

@@ -84,14 +84,14 @@ export function affinityFilter(pod: PodInfo, { node, labels }: NodeInfo): Workin
 export function affinityScore(pod: PodInfo, { node }: NodeInfo): Working {
   const w = new WorkingBuilder();
   const path = 'spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution';
-  const wishes =
+  const terms =
     pod.pod.spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   let sum = 0;
-  wishes.forEach((wish, i) => {
-    const points = new PreferredNodeAffinity([wish]).score(node);
+  terms.forEach((term, i) => {
+    const points = new PreferredNodeAffinity([term]).score(node);
     sum += points;
-    const name = (wish.preference?.matchExpressions ?? []).map((e) => e.key).join(', ');
-    const value = String(wish.weight ?? 0);
+    const name = (term.preference?.matchExpressions ?? []).map((e) => e.key).join(', ');
+    const value = String(term.weight ?? 0);
     const weight = w.fact({ value, of: 'pod', what: 'wish', name, field: `${path}[${i}]` });
     w.line(name, [weight], points > 0 ? `+${points}` : '0');
   });

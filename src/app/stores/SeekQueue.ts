@@ -1,0 +1,78 @@
+import { useLive } from './liveStore.ts';
+import { usePlayback } from './playback.ts';
+
+export interface Seek {
+  /** A moment in µs, or `undo` for the moment before the last change, resolved at execution. */
+  readonly at: number | 'undo';
+  readonly branch: number | undefined;
+  /** Number of the hop to be lit there; 0: the last that has happened. */
+  readonly lit: number;
+  /** Only the story up to that moment is read; nothing is drawn. */
+  readonly unseen?: boolean;
+}
+
+/** The worker operations that seeks use. */
+export interface Seeker {
+  /** Seeks to a time in µs on this or another branch, then pauses. */
+  seek(at: number, branch?: number): Promise<void>;
+  /** When the visitor changed something last before now, µs; 0: never. */
+  lastChange(): Promise<number>;
+}
+
+/** Runs one seek at a time. A new request replaces those that wait. */
+export class SeekQueue {
+  readonly #worker: () => Seeker | undefined;
+  #running: Seek | undefined;
+  #waiting: readonly Seek[] = [];
+
+  constructor(worker: () => Seeker | undefined) {
+    this.#worker = worker;
+  }
+
+  get running(): Seek | undefined {
+    return this.#running;
+  }
+
+  get waiting(): readonly Seek[] {
+    return this.#waiting;
+  }
+
+  /** Number of the hop that the last requested seek leads to; 0 for none. */
+  get targetHop(): number {
+    return (this.#waiting.at(-1) ?? this.#running)?.lit ?? 0;
+  }
+
+  /** Requests seeks that end at the time `seeking`, µs. Returns false for a served cluster. */
+  request(seeking: number, seeks: readonly Seek[]): boolean {
+    if (useLive.getState().connection !== 'off') {
+      // A served cluster has no past: a hop is only highlighted.
+      const { lit } = seeks.at(-1)!;
+      if (lit > 0) usePlayback.setState({ lit, travels: false });
+      else useLive.setState({ refused: true });
+      return false;
+    }
+    usePlayback.setState({ playing: false, travels: false, seeking });
+    this.#waiting = seeks;
+    if (!this.#running) void this.next();
+    return true;
+  }
+
+  /** Starts the next seek. Call it when the frame of the running one has been read. */
+  async next(): Promise<void> {
+    const [seek, ...waiting] = this.#waiting;
+    this.#waiting = waiting;
+    this.#running = seek;
+    if (!seek) return usePlayback.setState({ seeking: 0, progress: undefined });
+    const succeeded = await this.#perform(seek).catch(() => false);
+    // A seek that failed sends no frame.
+    if (!succeeded && this.#running === seek) await this.next();
+  }
+
+  /** Returns false when there is no target. */
+  async #perform({ at, branch }: Seek): Promise<boolean> {
+    const moment = at === 'undo' ? ((await this.#worker()?.lastChange()) ?? 0) - 1 : at;
+    if (moment < 0) return false;
+    await this.#worker()?.seek(moment, branch);
+    return true;
+  }
+}

@@ -1,0 +1,112 @@
+import { CoreDnsActor } from '../addons/coredns/CoreDnsActor.ts';
+import { IngressControllerActor } from '../addons/ingress/IngressControllerActor.ts';
+import { OverlayCniActor } from '../addons/overlaycni/OverlayCniActor.ts';
+import type { PolicyModels } from '../addons/overlaycni/PolicyModels.ts';
+import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
+import { milliValue } from '../api/quantity.ts';
+import { controlPlanePods } from '../bootstrap/controlPlanePods.ts';
+import { SYSTEM_IMAGES } from '../bootstrap/manifests.ts';
+import { KubeletActor } from '../kubelet/KubeletActor.ts';
+import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
+import type { ProxyModels } from '../kubeproxy/ProxyModel.ts';
+import { KernelActor } from '../network/kernel/KernelActor.ts';
+import type { ClusterFabric } from '../network/path/ClusterFabric.ts';
+import type { NetMachine } from '../network/path/Fabric.ts';
+import { componentLog } from '../operations/componentLog.ts';
+import { ContainerdActor } from '../runtime/ContainerdActor.ts';
+import { DaemonContainer } from '../runtime/DaemonContainer.ts';
+import type { Actor } from '../sim/Actor.ts';
+import type { Simulation } from '../sim/Simulation.ts';
+
+/** A machine with the processes that every node has. */
+export interface Machine {
+  readonly config: MachineConfig;
+  readonly runtime: ContainerdActor;
+  readonly kubelet: KubeletActor;
+  readonly kernel: KernelActor;
+  readonly proxy: KubeProxyActor;
+  /** Runs while the machine has a container of CoreDNS. */
+  readonly dns: CoreDnsActor;
+  /** The agent of the Pod network. */
+  readonly agent: OverlayCniActor;
+  /** Runs while the machine has a container of ingress-nginx. */
+  readonly ingress: IngressControllerActor;
+  /** All its processes, those of the control plane included. */
+  readonly actors: readonly Actor[];
+}
+
+/** What the machines of a cluster share. */
+export interface MachineContext {
+  readonly sim: Simulation;
+  readonly cluster: ClusterConfig;
+  readonly fabric: ClusterFabric;
+  readonly podCIDR: string;
+  readonly servers: () => readonly Actor[];
+  readonly proxyModels: ProxyModels;
+  readonly policyModels: PolicyModels;
+}
+
+function staticPodsOf(machine: MachineConfig, { sim, cluster }: MachineContext) {
+  if (!cluster.addons || !cluster.controlPlanes.includes(machine)) return [];
+  return controlPlanePods(machine, cluster.controlPlanes).map((pod) => {
+    const name = `${machine.name}/${pod.spec!.containers![0]!.name}`;
+    return { pod, process: () => sim.find(name)! };
+  });
+}
+
+/** Constructs a machine's processes. Keyframes depend on their order. */
+export function createMachine(config: MachineConfig, context: MachineContext): Machine {
+  const { sim, cluster, servers } = context;
+  const { name } = config;
+  const runtime = new ContainerdActor(sim, name, !cluster.addons, config);
+  runtime.containerd.preload([...config.images, ...(cluster.addons ? SYSTEM_IMAGES : [])]);
+  const taints = config.taints.length > 0 ? [...config.taints] : undefined;
+  const kubelet = new KubeletActor(sim, name, {
+    servers,
+    runtime: () => runtime.containerd,
+    facts: { ...config, taints, staticPods: staticPodsOf(config, context) },
+    componentLog,
+  });
+  const kernel = new KernelActor(sim, name, context.fabric, () => runtime.servers);
+  const inside = (program: string) => new DaemonContainer(runtime, program);
+  const proxy = new KubeProxyActor(sim, name, servers, {
+    ip: config.ip,
+    clusterCIDR: context.podCIDR,
+    cores: Math.max(1, Math.floor(milliValue(config.cpu) / 1000)),
+    kernel: () => kernel,
+    file: () => inside('kube-proxy').file('/var/lib/kube-proxy/config.conf'),
+    podStartedAt: () => inside('kube-proxy').podStartedAt,
+    models: context.proxyModels,
+    onDemand: cluster.preset !== undefined,
+  });
+  const dns = new CoreDnsActor(sim, name, servers, inside('coredns'));
+  const agent = new OverlayCniActor(sim, name, servers, {
+    cni: () => runtime.cni,
+    firewall: () => kernel.firewall,
+    models: context.policyModels,
+  });
+  const ingress = new IngressControllerActor(
+    sim,
+    name,
+    servers,
+    inside('nginx-ingress-controller'),
+  );
+  // The control plane's processes were constructed before all machines.
+  const first = cluster.controlPlanes.includes(config) ? 0 : runtime.id;
+  const actors = sim.actors.slice(first).filter((a) => a.machine === name);
+  return { config, runtime, kubelet, kernel, proxy, dns, agent, ingress, actors };
+}
+
+/** Returns a machine as the network sees it. */
+export function netMachineOf({ config, kernel, runtime }: Machine): NetMachine {
+  return {
+    name: config.name,
+    ip: config.ip,
+    kernel: kernel.kernel,
+    firewall: kernel.firewall,
+    cni: runtime.cni,
+    get up() {
+      return kernel.up;
+    },
+  };
+}
