@@ -23,7 +23,7 @@ export function parseFields(fields: readonly string[]): Message {
   );
 }
 
-/** The API's messages by names such as `core.v1.Pod`. `tools/reference/protobufTable.mjs` generates the table. */
+/** The API's messages by names such as `core.v1.Pod`. `build/reference/protobufTable.mjs` generates the table. */
 export const MESSAGES: ReadonlyMap<string, Message> = new Map(
   table
     .trim()
