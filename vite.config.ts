@@ -58,8 +58,10 @@ const node: BuildOptions = {
   },
 };
 
-/** Test files that take more than about three seconds. `npm run test:quick` leaves them out. */
-const SLOW = 'src/**/*.slow.test.ts';
+/** Returns the test files that a mode leaves out. Slow ones take more than about three seconds. */
+function leftOut(mode: string): string[] {
+  return mode === 'quick' ? ['**/*.slow.test.ts'] : [];
+}
 
 const licenses = licensePlugins();
 
@@ -72,7 +74,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     lateFilesPlugin(),
     schemaPlugin(),
     revisionPlugin(),
-    mode === 'test' && bindImportsPlugin(),
+    ['test', 'quick'].includes(mode) && bindImportsPlugin(),
     licenses.main,
     isSsrBuild ? [spreadPlugin(), libraryPlugin()] : [previewPlugin(), standalonePlugin()],
   ],
@@ -98,18 +100,20 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     // The engine allocates quickly; a larger young generation is collected less often.
     execArgv: ['--max-semi-space-size=64'],
     projects: [
-      { extends: true, test: { name: 'page', include: ['src/app/**/*.test.ts'], exclude: [SLOW] } },
+      {
+        extends: true,
+        test: { name: 'page', include: ['src/app/**/*.test.ts'], exclude: leftOut(mode) },
+      },
       {
         extends: true,
         test: {
           name: 'engine',
           include: ['src/**/*.test.ts'],
-          exclude: ['src/app/**', SLOW],
+          exclude: ['src/app/**', ...leftOut(mode)],
           // The engine keeps no state in its modules: they are read once, not for each file.
           isolate: false,
         },
       },
-      { extends: true, test: { name: 'slow', include: [SLOW], isolate: false } },
     ],
   },
 }));

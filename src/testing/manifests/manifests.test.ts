@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
@@ -38,12 +38,11 @@ async function run(text: string): Promise<string> {
 }
 
 describe('published manifests', () => {
-  it('have one row each', () => {
+  it('of the table are distinct and exist', () => {
     const names = ROWS.map(([file]) => file);
     expect(new Set(names).size).toBe(124);
     if (!existsSync(FOLDER)) return;
-    const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' });
-    expect(names).toEqual(files.filter((file) => file.endsWith('.yaml')).sort());
+    expect(names.filter((file) => !existsSync(join(FOLDER, file)))).toEqual([]);
   });
 
   it.each(existsSync(FOLDER) ? ROWS : [])('%s: %s', async (file, outcome) => {

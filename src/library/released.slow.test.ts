@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { createCluster } from './library.ts';
+
+const SNAPSHOT = new URL('../../e2e/released/e13d8b0b.snapshot.gz', import.meta.url);
+
+it('opens a released kubarium-2 snapshot with its volumes, schemas and controllers', async () => {
+  const cluster = await createCluster({ controlPlanes: 1 });
+  await cluster.restore(readFileSync(SNAPSHOT));
+  const output = async (line: string): Promise<string> => {
+    const { stdout, stderr } = await cluster.kubectl(line);
+    return stdout + stderr;
+  };
+  expect(await output('get sts db')).toContain('2/2');
+  expect(await output('get widget w1 -o jsonpath={.spec}')).toContain('"note":"파랑","size":7');
+  const patch = `patch widget w1 --type=merge -p '{"spec":{"size":10}}'`;
+  expect(await output(patch)).toContain('less than or equal to 9');
+  await output('delete pod db-1');
+  await output(
+    'run load --image=busybox:1.28 -- sh -c "while sleep 0.01; do wget -qO- php-apache; done"',
+  );
+  await cluster.advance('100s');
+  expect(await output('exec counter -- wget -qO- db-1.db')).toBe('kept-on-db-1\n');
+  expect(await output('get hpa php-apache -o jsonpath={.status.desiredReplicas}')).toMatch(
+    /^[3-6]$/,
+  );
+  expect(await output('get pod counter --no-headers')).toMatch(/Running +0 /);
+});
