@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { createCluster } from './library.ts';
 
@@ -6,7 +7,7 @@ const SNAPSHOT = new URL('../../e2e/released/e13d8b0b.snapshot.gz', import.meta.
 
 it('opens a released kubarium-2 snapshot with its volumes, schemas and controllers', async () => {
   const cluster = await createCluster({ controlPlanes: 1 });
-  await cluster.restore(readFileSync(SNAPSHOT));
+  await cluster.restore(gunzipSync(readFileSync(SNAPSHOT)));
   const output = async (line: string): Promise<string> => {
     const { stdout, stderr } = await cluster.kubectl(line);
     return stdout + stderr;
