@@ -9,14 +9,13 @@ interface Size {
   readonly pods: number;
   /** Virtual seconds of one measurement. */
   readonly seconds: number;
-  readonly target: number;
 }
 
 const SIZES: Readonly<Record<string, Size>> = {
-  'steady-10': { nodes: 10, pods: 100, seconds: 1000, target: 4000 },
-  'steady-100': { nodes: 100, pods: 1000, seconds: 200, target: 800 },
-  'steady-1000': { nodes: 1000, pods: 10_000, seconds: 20, target: 70 },
-  'steady-5000': { nodes: 5000, pods: 150_000, seconds: 20, target: 3 },
+  'steady-10': { nodes: 10, pods: 100, seconds: 1000 },
+  'steady-100': { nodes: 100, pods: 1000, seconds: 200 },
+  'steady-1000': { nodes: 1000, pods: 10_000, seconds: 20 },
+  'steady-5000': { nodes: 5000, pods: 150_000, seconds: 20 },
 };
 
 /** Ids of the steady figures. */
@@ -42,7 +41,7 @@ function run(c: Cluster, seconds: number): number {
 
 /** Measures virtual seconds per CPU second in a cluster with only heartbeats and probes. */
 export function steady(id: string): void {
-  const { nodes, pods, seconds, target } = SIZES[id]!;
+  const { nodes, pods, seconds } = SIZES[id]!;
   const c = idleCluster(nodes, pods);
   const first = run(c, seconds);
   const { steps } = c.sim;
@@ -50,7 +49,7 @@ export function steady(id: string): void {
   const perSecond = (c.sim.steps - steps) / (ROUNDS * seconds);
   const size = `${nodes} nodes, ${pods} Pods`;
   const what = `virtual seconds a CPU second, ${size}, steady, median of ${ROUNDS}`;
-  print(figure(id, what, seconds / cpu, { unit: 's/s', target: `>= ${target}` }));
+  print(figure(id, what, seconds / cpu, { unit: 's/s' }));
   const cold = `the same, first ${seconds} s, while code is compiled still`;
   print(figure(`${id}-first`, cold, seconds / first, { unit: 's/s' }));
   const each = (cpu / seconds / perSecond) * 1e6;

@@ -8,7 +8,7 @@ export const COPIES = join(process.cwd(), 'e2e/golden');
 
 const FILE = join(COPIES, 'expected.txt');
 
-/** Returns the keys that must be equal: `api/lists/paging`, and `kubectl/auth#3` for a command. */
+/** Returns the keys that must be equal: `api/apply/create-and-own`, and `kubectl/auth#3` for a command. */
 export function readExpected(): Set<string> {
   return new Set(readFileSync(FILE, 'utf8').split(/\r?\n/).filter(Boolean));
 }
