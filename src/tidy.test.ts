@@ -173,7 +173,9 @@ function isRecorded(name: string): boolean {
 /** Ids that tests cite: `[CL1]` in a title or a comment. */
 function citedIds(): ReadonlySet<string> {
   const browser = readdirSync(E2E, { encoding: 'utf8' }).filter((f) => f.endsWith('.spec.ts'));
+  const transcripts = join(ROOT, 'terminal/transcripts');
   const texts = [
+    ...readdirSync(transcripts).map((f) => readFileSync(join(transcripts, f), 'utf8')),
     ...all.filter((s) => /\.test\.tsx?$/.test(s.path)).map((s) => s.text),
     ...browser.map((f) => readFileSync(join(E2E, f), 'utf8')),
   ];

@@ -8,10 +8,12 @@ import { createShell, withTimeout } from '../library/createShell.ts';
 /**
  * A transcript has sessions (`## title`), each on a new cluster, with commands (`$ `, continued by
  * `> `) and their output. `…` matches any text within a line, or any lines when it is alone.
+ * A line that begins with `# [ID]` cites the rule of a SPEC.md that the next command checks.
  * The output in jq.txt, awk.txt and offline.txt was recorded from jq 1.8.2, mawk 1.3.4 and
  * kubectl 1.34.3. Other expectations are model-written, unless a session's title names a source.
  */
 const FOLDER = join(import.meta.dirname, 'transcripts');
+const CITATION = /^# \[[A-Z]{2}\d+\].*\n/gm;
 const COMMAND_US = 600e6;
 
 function fits(output: string, expected: string): boolean {
@@ -47,12 +49,12 @@ async function replay(steps: readonly string[]): Promise<void> {
   }
 }
 
-describe.each(readdirSync(FOLDER))(
-  '[KC11] [KC12] [KC13] [KC14] [KC20] [KC21] [KC22] [KC23] [KC24] [KC25] [AD32] [AD33] [AD34] [TK1] [KC28] %s',
-  (name) => {
-    const sessions = readFileSync(join(FOLDER, name), 'utf8').split(/^## /m).slice(1);
-    it.each(sessions.map((s) => [s.split('\n')[0], s.split(/^\$ /m).slice(1)]))('%s', (_, steps) =>
-      replay(steps),
-    );
-  },
-);
+describe.each(readdirSync(FOLDER))('%s', (name) => {
+  const sessions = readFileSync(join(FOLDER, name), 'utf8')
+    .replace(CITATION, '')
+    .split(/^## /m)
+    .slice(1);
+  it.each(sessions.map((s) => [s.split('\n')[0], s.split(/^\$ /m).slice(1)]))('%s', (_, steps) =>
+    replay(steps),
+  );
+});
