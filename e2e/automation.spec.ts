@@ -17,30 +17,29 @@ test.describe('the automation contract', () => {
     await page.evaluate(() => window.kubarium.ready);
   });
 
-  test('applies, advances, and keeps its time when paused', async ({ page }) => {
+  test('applies, advances, shows and traces while paused, and waits not a step too far', async ({
+    page,
+    cluster,
+  }) => {
     const before = await page.evaluate(() => window.kubarium.now());
-    const { results } = await page.evaluate((y) => window.kubarium.apply(y), POD);
+    const { results, commandId } = await page.evaluate((y) => window.kubarium.apply(y), POD);
     expect(results.map((r) => [r.key, r.verb])).toEqual([['Pod/default/web', 'created']]);
     const after = await page.evaluate(() => window.kubarium.now());
     expect(after).toBeGreaterThan(before);
     expect(await page.evaluate(() => window.kubarium.now())).toBe(after);
     const later = await page.evaluate(() => window.kubarium.advance('10s'));
     expect(later).toBe(after + 10_000);
-  });
 
-  test('shows what a script did while the clock is paused', async ({ page, cluster }) => {
-    await page.evaluate(async (y) => {
-      await window.kubarium.apply(y);
-      await window.kubarium.advance('30s');
-    }, POD);
+    const rows = await page.evaluate((root) => window.kubarium.trace({ root }), commandId);
+    expect(rows.length).toBeGreaterThan(10);
+    expect(new Set(rows.map((r) => r.root)).size).toBe(1);
+    expect(rows.some((r) => r.kind === 'raft')).toBe(true);
+
+    await page.evaluate(() => window.kubarium.advance('20s'));
     await expect(cluster.pod('default/web', 'Running, 1/1 ready')).toBeVisible();
     const { stdout } = await page.evaluate(() => window.kubarium.kubectl('kubectl get pod web'));
     expect(stdout).toMatch(/web +1\/1 +Running +0 /);
-  });
 
-  test('what waits for the cluster runs until it has come, and not a step further', async ({
-    page,
-  }) => {
     const run = (line: string) =>
       page.evaluate(async (l) => {
         const { stdout, stderr, exitCode } = await window.kubarium.kubectl(l);
@@ -60,7 +59,9 @@ test.describe('the automation contract', () => {
     expect(late.now - ready.now).toBeLessThan(5100);
   });
 
-  test('distinguishes refusals and rejects unknown input', async ({ page }) => {
+  test('distinguishes refusals from bad arguments, and repeats a hash from a snapshot', async ({
+    page,
+  }) => {
     const yaml = POD.replace('name: web', 'name: 파드');
     const { results } = await page.evaluate((y) => window.kubarium.apply(y), yaml);
     expect(results[0]).toMatchObject({ verb: 'failed', status: 422 });
@@ -72,9 +73,7 @@ test.describe('the automation contract', () => {
       ),
     );
     expect(code).toBe('BadArgument');
-  });
 
-  test('goes back to a snapshot, and the same input gives the same hash', async ({ page }) => {
     const first = await page.evaluate(async (y) => {
       const bytes = await window.kubarium.snapshot();
       await window.kubarium.apply(y);
@@ -87,16 +86,5 @@ test.describe('the automation contract', () => {
     }, POD);
     expect(first[1]).toBe(first[0]);
     expect(first[0]).toMatch(/^[0-9a-f]{16}$/);
-  });
-
-  test('traces a command by its root', async ({ page }) => {
-    const rows = await page.evaluate(async (y) => {
-      const { commandId } = await window.kubarium.apply(y);
-      await window.kubarium.advance('5s');
-      return window.kubarium.trace({ root: commandId });
-    }, POD);
-    expect(rows.length).toBeGreaterThan(10);
-    expect(new Set(rows.map((r) => r.root)).size).toBe(1);
-    expect(rows.some((r) => r.kind === 'raft')).toBe(true);
   });
 });

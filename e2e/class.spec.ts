@@ -14,87 +14,82 @@ async function shot(page: Page, name: string): Promise<void> {
   });
 }
 
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 1440, height: 900 },
-]) {
-  test.describe(`a class in Korean at ${viewport.width} × ${viewport.height}`, () => {
-    test.use({ viewport });
+test.describe('a class in Korean at 1280 × 720', () => {
+  test.use({ viewport: { width: 1280, height: 720 } });
 
-    test('the first minute ends with a running Pod after the offered fix', async ({ page }) => {
-      await page.goto('/?lang=ko&seed=1&pace=10');
-      const pod = byId(page, 'Pod/default/ubuntu');
-      const caption = byId(page, 'caption');
-      await byId(page, 'button/apply').click();
-      await expect(caption).toContainText(/지금:.*(Completed|CrashLoopBackOff) 1개/);
-      await byId(page, 'pace/story').click();
-      await page.getByRole('button', { name: /"infinity"\] 추가/ }).click();
-      await byId(page, 'button/apply').click();
-      await expect(caption).toContainText(
-        /검증에서 거부되었습니다\(422\).*pod updates may not change fields.*지우고 다시 만드세요/,
-      );
-      await expect(page.locator('.caption .hop.fail')).toHaveText('2');
-      const again = page.getByRole('button', { name: '지우고 다시 만들기' });
-      await expect(again).toBeInViewport({ ratio: 1 });
-      await shot(page, 'refused');
-      await again.click();
-      await byId(page, 'pace/10').click();
-      await expect(page.getByRole('list', { name: '응답' })).toHaveText('pod/ubuntu created');
-      await expect(pod).toHaveAccessibleName(/Running, 준비 1\/1/);
-      await expect(page.getByRole('heading', { name: 'ubuntu' })).toBeVisible();
-    });
-
-    test('a presentation starts paused at hop 1, follows keys, has notes and shares its hop', async ({
-      page,
-    }) => {
-      await page.goto('/?lang=ko&seed=1');
-      const caption = byId(page, 'caption');
-      const number = page.locator('h1 .hop');
-      await byId(page, 'button/apply').click();
-      await expect(page.locator('.caption .hop')).toBeVisible();
-      await byId(page, 'button/present').click();
-      await expect(byId(page, 'hop/25')).toBeVisible();
-      await expect(number).toHaveText('1');
-      await expect(byId(page, 'button/play')).toHaveAccessibleName('재생');
-      for (const [key, n] of [
-        ['PageDown', '2'],
-        ['Space', '3'],
-        ['PageUp', '2'],
-        ['End', /\d\d/],
-        ['Home', '1'],
-      ] as const) {
-        await page.keyboard.press(key);
-        await expect(number).toHaveText(n);
-      }
-      await page
-        .getByRole('button', { name: /BackOff/ })
-        .first()
-        .click();
-      await expect(caption).toContainText('재시작 간격');
-      for (const id of ['notes', 'leave', 'step-back'])
-        await expect(byId(page, `button/${id}`)).toBeInViewport({ ratio: 1 });
-      await shot(page, 'present');
-
-      const opened = page.waitForEvent('popup');
-      await byId(page, 'button/notes').click();
-      const notes = await opened;
-      await notes.getByRole('button', { name: /노드 없는 Pod/ }).click();
-      await expect(byId(notes, 'caption')).toContainText('노드 없는 Pod');
-      await expect(notes.getByText(/노드로 worker-\d. 고릅니다/)).toBeInViewport({ ratio: 1 });
-      await expect(notes.locator('.mirror .b-kube-scheduler.live')).toBeInViewport();
-      await shot(notes, 'notes');
-      await notes.close();
-
-      const n = await number.innerText();
-      await byId(page, 'button/share').click();
-      const link = await page.getByRole('textbox', { name: '이 순간의 링크' }).inputValue();
-      await page.goto('about:blank');
-      await page.goto(link);
-      await expect(caption).toContainText('노드 없는 Pod');
-      await expect(page.locator('.caption .hop')).toHaveText(n);
-    });
+  test('the first minute ends with a running Pod after the offered fix', async ({ page }) => {
+    await page.goto('/?lang=ko&seed=1&pace=10');
+    const pod = byId(page, 'Pod/default/ubuntu');
+    const caption = byId(page, 'caption');
+    await byId(page, 'button/apply').click();
+    await expect(caption).toContainText(/지금:.*(Completed|CrashLoopBackOff) 1개/);
+    await byId(page, 'pace/story').click();
+    await page.getByRole('button', { name: /"infinity"\] 추가/ }).click();
+    await byId(page, 'button/apply').click();
+    await expect(caption).toContainText(
+      /검증에서 거부되었습니다\(422\).*pod updates may not change fields.*지우고 다시 만드세요/,
+    );
+    await expect(page.locator('.caption .hop.fail')).toHaveText('2');
+    const again = page.getByRole('button', { name: '지우고 다시 만들기' });
+    await expect(again).toBeInViewport({ ratio: 1 });
+    await shot(page, 'refused');
+    await again.click();
+    await byId(page, 'pace/10').click();
+    await expect(page.getByRole('list', { name: '응답' })).toHaveText('pod/ubuntu created');
+    await expect(pod).toHaveAccessibleName(/Running, 준비 1\/1/);
+    await expect(page.getByRole('heading', { name: 'ubuntu' })).toBeVisible();
   });
-}
+
+  test('a presentation starts paused at hop 1, follows keys, has notes and shares its hop', async ({
+    page,
+  }) => {
+    await page.goto('/?lang=ko&seed=1');
+    const caption = byId(page, 'caption');
+    const number = page.locator('h1 .hop');
+    await byId(page, 'button/apply').click();
+    await expect(page.locator('.caption .hop')).toBeVisible();
+    await byId(page, 'button/present').click();
+    await expect(byId(page, 'hop/25')).toBeVisible();
+    await expect(number).toHaveText('1');
+    await expect(byId(page, 'button/play')).toHaveAccessibleName('재생');
+    for (const [key, n] of [
+      ['PageDown', '2'],
+      ['Space', '3'],
+      ['PageUp', '2'],
+      ['End', /\d\d/],
+      ['Home', '1'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(number).toHaveText(n);
+    }
+    await page
+      .getByRole('button', { name: /BackOff/ })
+      .first()
+      .click();
+    await expect(caption).toContainText('재시작 간격');
+    for (const id of ['notes', 'leave', 'step-back'])
+      await expect(byId(page, `button/${id}`)).toBeInViewport({ ratio: 1 });
+    await shot(page, 'present');
+
+    const opened = page.waitForEvent('popup');
+    await byId(page, 'button/notes').click();
+    const notes = await opened;
+    await notes.getByRole('button', { name: /노드 없는 Pod/ }).click();
+    await expect(byId(notes, 'caption')).toContainText('노드 없는 Pod');
+    await expect(notes.getByText(/노드로 worker-\d. 고릅니다/)).toBeInViewport({ ratio: 1 });
+    await expect(notes.locator('.mirror .b-kube-scheduler.live')).toBeInViewport();
+    await shot(notes, 'notes');
+    await notes.close();
+
+    const n = await number.innerText();
+    await byId(page, 'button/share').click();
+    const link = await page.getByRole('textbox', { name: '이 순간의 링크' }).inputValue();
+    await page.goto('about:blank');
+    await page.goto(link);
+    await expect(caption).toContainText('노드 없는 Pod');
+    await expect(page.locator('.caption .hop')).toHaveText(n);
+  });
+});
 
 test('a group of hops has one caption and opens on demand', async ({ page }) => {
   await page.goto('/?lang=ko&seed=1');

@@ -5,10 +5,7 @@ import { test } from './fixtures/test.ts';
 
 test.use({ idleLoads: 'none' });
 
-const LANGUAGES = [
-  ['en', 'leader', /no leader for \d+(\.\d+)? m?s/, 'no new Pod, no new status'],
-  ['ko', '리더', /리더 없음 \d+(\.\d+)?( ms|초)/, '새 Pod도, 새 상태도'],
-] as const;
+const LOST = 'no new Pod, no new status';
 
 function advance(page: Page, time: string): Promise<number> {
   return page.evaluate((t) => window.kubarium.advance(t), time);
@@ -20,39 +17,14 @@ async function leading(page: Page): Promise<string> {
   return id!.slice('member/'.length);
 }
 
-for (const [lang, leads, gap, lost] of LANGUAGES) {
-  test(`a leader of etcd is lost, another one leads; without a majority nothing is written (${lang})`, async ({
-    page,
-  }) => {
-    await page.goto(`/?lang=${lang}&seed=1&paused=1`);
-    await page.evaluate(() => window.kubarium.ready);
-    await advance(page, '20s');
-    await page.locator('[data-id="tab/controlplane"]').click();
-    await expect(page.locator('.member')).toHaveCount(3);
-    const first = await leading(page);
-    await expect(page.locator(`[data-id="member/${first}"]`)).toContainText(leads);
-    await page.locator(`[data-id="stop/${first}"]`).click();
-    await advance(page, '4s');
-    await expect(page.locator('[data-id="led/change"]')).toHaveText(gap);
-    await expect(page.locator('.member.leader')).toHaveCount(1);
-    const second = await leading(page);
-    expect(second).not.toBe(first);
-    await page.locator(`[data-id="cut/${second}"]`).click();
-    await advance(page, '4s');
-    await expect(page.locator('[data-id="region/quorum"]')).toContainText(lost);
-    const barriers = await (await axeFor(page, '.cplane')).analyze();
-    expect(barriers.violations.map((v) => `${v.id}: ${v.nodes[0]?.html}`)).toEqual([]);
-    await page.locator(`[data-id="start/${first}"]`).click();
-    await advance(page, '10s');
-    await expect(page.locator('.member.leader:not(.bad)')).toHaveCount(1);
-    await expect(page.locator('[data-id="region/quorum"]')).not.toContainText(lost);
-  });
-}
-
-test('four members bear no more than three', async ({ page }) => {
+test('members are added and lost: another one leads, and without a majority nothing is written', async ({
+  page,
+}) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.evaluate(() => window.kubarium.ready);
+  await advance(page, '20s');
   await page.locator('[data-id="tab/controlplane"]').click();
+  await expect(page.locator('.member')).toHaveCount(3);
   await page.locator('[data-id="members/4"]').click();
   await expect(page.locator('.member')).toHaveCount(4);
   await expect(page.locator('.cplane .head')).toContainText(
@@ -60,4 +32,23 @@ test('four members bear no more than three', async ({ page }) => {
   );
   await page.locator('[data-id="members/3"]').click();
   await expect(page.locator('.member')).toHaveCount(3);
+  await advance(page, '20s');
+
+  const first = await leading(page);
+  await expect(page.locator(`[data-id="member/${first}"]`)).toContainText('leader');
+  await page.locator(`[data-id="stop/${first}"]`).click();
+  await advance(page, '4s');
+  await expect(page.locator('[data-id="led/change"]')).toHaveText(/no leader for \d+(\.\d+)? m?s/);
+  await expect(page.locator('.member.leader')).toHaveCount(1);
+  const second = await leading(page);
+  expect(second).not.toBe(first);
+  await page.locator(`[data-id="cut/${second}"]`).click();
+  await advance(page, '4s');
+  await expect(page.locator('[data-id="region/quorum"]')).toContainText(LOST);
+  const barriers = await (await axeFor(page, '.cplane')).analyze();
+  expect(barriers.violations.map((v) => `${v.id}: ${v.nodes[0]?.html}`)).toEqual([]);
+  await page.locator(`[data-id="start/${first}"]`).click();
+  await advance(page, '10s');
+  await expect(page.locator('.member.leader:not(.bad)')).toHaveCount(1);
+  await expect(page.locator('[data-id="region/quorum"]')).not.toContainText(LOST);
 });

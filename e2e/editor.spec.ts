@@ -30,21 +30,18 @@ test('a file dropped onto the page opens, or is refused in words', async ({ page
   await expect(editor.region).toContainText('dropped');
 });
 
-test('quotes copied from a slide are named and mended', async ({ page, editor }) => {
-  await page.goto('/?lang=en&seed=1&pace=1');
+test('quotes from a slide are mended, problems are those of YAML 1.1, and the keyboard finds the way out', async ({
+  page,
+  editor,
+}) => {
+  await page.goto('/?lang=en&seed=1&paused=1');
   await editor.paste(`${MAP}data: { greeting: “hello” }\n`);
   const notes = editor.region.getByRole('list', { name: 'Notes' });
   await expect(notes).toContainText('Line 4 These are typographic quotes');
   await notes.getByRole('button', { name: 'Replace them by straight quotes' }).click();
   await expect(editor.region).toContainText('greeting: "hello"');
   await expect(notes).toBeHidden();
-});
 
-test('problems are those of YAML 1.1, and the keyboard finds the way out', async ({
-  page,
-  editor,
-}) => {
-  await page.goto('/?lang=en&seed=1&paused=1');
   await editor.paste(`apiVersion: v1
 kind: Pod
 metadata:

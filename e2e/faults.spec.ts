@@ -191,7 +191,10 @@ for (const [what, file] of [
   });
 }
 
-test('copying without a clipboard, as on plain http', async ({ page, context }) => {
+test('copying without a clipboard, as on plain http; where no script may copy, the text is selected', async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript(() => {
     Object.assign(window, { real: navigator.clipboard });
@@ -207,15 +210,8 @@ test('copying without a clipboard, as on plain http', async ({ page, context }) 
     (window as unknown as { real: Clipboard }).real.readText(),
   );
   expect(copied).toBe(address);
-});
 
-test('where no script may copy, the text is selected', async ({ page }) => {
-  await page.addInitScript(() => {
-    Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined });
-    document.execCommand = () => false;
-  });
-  await page.goto('/?lang=en&seed=1');
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.evaluate(() => void (document.execCommand = () => false));
   await page.locator('[data-id="button/copy"]').click();
   const byHand = page.getByRole('dialog', { name: /press Ctrl\+C/ });
   await expect(byHand).toBeVisible();

@@ -78,21 +78,10 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   expect(await hash(page)).toBe(before);
 });
 
-test('a closed or crashed tab leaves its clusters to the next one; a link that names one wins', async ({
+test('two tabs keep their own clusters; a closed one leaves its own to the next, unless a link names one', async ({
   page,
   context,
 }) => {
-  await open(page, '/?lang=en');
-  const before = await work(page);
-  await page.close({ runBeforeUnload: false });
-  const linked = await another(context, '/?lang=en&seed=5&paused=1');
-  expect(await hash(linked)).not.toBe(before);
-  await expect(linked.locator('[data-id="note/keep"]')).toContainText('is kept');
-  const next = await another(context, '/?lang=en');
-  expect(await hash(next)).toBe(before);
-});
-
-test('two tabs keep their own clusters and files', async ({ page, context }) => {
   await open(page, '/?lang=en');
   const first = await work(page);
   const other = await another(context, '/?lang=en&paused=1');
@@ -110,6 +99,13 @@ test('two tabs keep their own clusters and files', async ({ page, context }) => 
     await tab.evaluate(() => window.kubarium.ready);
     expect(await hash(tab)).toBe(expected);
   }
+
+  await page.close({ runBeforeUnload: false });
+  const linked = await another(context, '/?lang=en&seed=5&paused=1');
+  expect(await hash(linked)).not.toBe(first);
+  await expect(linked.locator('[data-id="note/keep"]')).toContainText('is kept');
+  const next = await another(context, '/?lang=en');
+  expect(await hash(next)).toBe(first);
 });
 
 test('a manifest of 5 MB is kept', async ({ page, editor }) => {

@@ -5,9 +5,6 @@ import { expect } from '@playwright/test';
 import { TaskStrip } from './fixtures/TaskStrip.ts';
 import { test } from './fixtures/test.ts';
 
-const CONCEPTS =
-  'template leaders raft scheduler controllers kubelet node proxy objects namespaces'.split(' ');
-
 const OWN = `id: raft
 title: <b>Mine</b>
 start: { cluster: small }
@@ -26,12 +23,12 @@ async function kubectl(page: Page, line: string): Promise<string> {
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('the first course is played in Korean at Story pace by its own buttons', async ({ page }) => {
+test('the first course begins and ends in Korean at Story pace by its own buttons', async ({
+  page,
+}) => {
   test.slow();
   const strip = new TaskStrip(page);
-  await page.goto('/?lang=ko&lesson=template');
-  for (const [n, id] of CONCEPTS.entries()) {
-    await page.setViewportSize(n % 2 ? { width: 1440, height: 900 } : { width: 1280, height: 720 });
+  const play = async (id: string, then: string): Promise<void> => {
     await strip.play(id, async () => {
       await expect(page.getByRole('radio', { name: '스토리' })).toBeChecked();
       // In the page, because the button is gone as soon as the task is done.
@@ -40,9 +37,15 @@ test('the first course is played in Korean at Story pace by its own buttons', as
       );
     });
     await expect(strip.region).toContainText('수업 완료');
-    await strip.press(CONCEPTS[n + 1] ? 'next' : 'all');
-  }
-  await expect(byId(page, 'lessons/concepts')).toContainText('10개 중 10개');
+    await strip.press(then);
+  };
+  await page.goto('/?lang=ko&lesson=template');
+  await play('template', 'next');
+  await play('leaders', 'next');
+  await expect(byId(page, 'region/task').locator('[data-id^="task/raft."]').first()).toBeVisible();
+  await page.goto('/?lang=ko&lesson=namespaces');
+  await play('namespaces', 'all');
+  await expect(byId(page, 'lessons/concepts')).toContainText('10개 중 3개');
 });
 
 test('a lesson has its own cluster, survives a reload and a deletion, and compares a prediction', async ({

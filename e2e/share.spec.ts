@@ -10,10 +10,10 @@ metadata: { name: shared }
 spec: { containers: [{ name: c, image: "nginx:1.27" }] }
 `;
 
-test('a link reproduces the run: same state, same selection, and it says so', async ({
+test('a link and a file reproduce the run: same state, same selection, and they say so', async ({
   page,
   cluster,
-}) => {
+}, info) => {
   await page.goto('/?lang=en&seed=9&paused=1');
   const hash = await page.evaluate(async (yaml) => {
     await window.kubarium.ready;
@@ -26,26 +26,19 @@ test('a link reproduces the run: same state, same selection, and it says so', as
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
   expect(link.length).toBeLessThan(8192);
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a file' }).click();
+  const file = info.outputPath('run.kubarium');
+  await (await saved).saveAs(file);
+  expect(readFileSync(file, 'utf8')).toMatch(/^1\./);
+
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.getByText('This is exactly the shared moment')).toBeVisible();
   expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
   await expect(cluster.pod('default/shared', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/shared$/);
-});
 
-test('a file holds the same run', async ({ page, cluster }, info) => {
-  await page.goto('/?lang=en&seed=9&paused=1');
-  await page.evaluate(async (yaml) => {
-    await window.kubarium.ready;
-    await window.kubarium.apply(yaml);
-  }, POD);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as a file' }).click();
-  const file = info.outputPath('run.kubarium');
-  await (await saved).saveAs(file);
-  expect(readFileSync(file, 'utf8')).toMatch(/^1\./);
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByLabel('Open a file…').setInputFiles(file);

@@ -19,7 +19,7 @@ test.describe('time', () => {
     await page.evaluate(() => window.kubarium.advance('30s'));
   });
 
-  test('a step back shows the cluster as it was, and back to now leads to the same end', async ({
+  test('a step back and Undo show the cluster as it was, and back to now leads to the same end', async ({
     page,
     cluster,
   }) => {
@@ -36,6 +36,21 @@ test.describe('time', () => {
     await page.getByRole('button', { name: 'Back to now' }).click();
     await expect(cluster.pod('default/web', 'Running')).toBeVisible();
     expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
+
+    await page.getByRole('button', { name: 'Undo the last change' }).click();
+    await expect(cluster.pod('default/web')).toHaveCount(0);
+    await expect(page.getByText('In the past')).toBeVisible();
+    await page.getByRole('button', { name: 'Back to now' }).click();
+    await expect(cluster.pod('default/web', 'Running')).toBeVisible();
+
+    // kubectl is answered from the moment that Undo leads to, not from one on the way.
+    await page.evaluate(() => window.kubarium.kubectl('kubectl delete pod web --wait=false'));
+    await page.evaluate(() => window.kubarium.advance('40s'));
+    const { stdout } = await page.evaluate(() => {
+      document.querySelector<HTMLElement>('[data-id="button/undo"]')!.click();
+      return window.kubarium.kubectl('kubectl get pods');
+    });
+    expect(stdout).toMatch(/web +1\/1 +Running +0 +3\ds/);
   });
 
   test('the scrubber goes to any moment; a change there starts a branch and the old future is kept', async ({
@@ -52,25 +67,6 @@ test.describe('time', () => {
     await page.getByRole('menuitemcheckbox', { name: /^Branch 1/ }).click();
     await expect(cluster.pod('default/web', 'Running')).toBeVisible();
     await expect(cluster.pod('default/other')).toHaveCount(0);
-  });
-
-  test('undo goes to before the last change', async ({ page, cluster }) => {
-    await expect(cluster.pod('default/web', 'Running')).toBeVisible();
-    await page.getByRole('button', { name: 'Undo the last change' }).click();
-    await expect(cluster.pod('default/web')).toHaveCount(0);
-    await expect(page.getByText('In the past')).toBeVisible();
-  });
-
-  test('kubectl is answered from the moment that Undo leads to, not from one on the way', async ({
-    page,
-  }) => {
-    await page.evaluate(() => window.kubarium.kubectl('kubectl delete pod web --wait=false'));
-    await page.evaluate(() => window.kubarium.advance('40s'));
-    const { stdout } = await page.evaluate(() => {
-      document.querySelector<HTMLElement>('[data-id="button/undo"]')!.click();
-      return window.kubarium.kubectl('kubectl get pods');
-    });
-    expect(stdout).toMatch(/web +1\/1 +Running +0 +3\ds/);
   });
 });
 

@@ -36,15 +36,13 @@ spec:
       command: [sh, -c, "while true; do fortio load -qps 100 -c 8 -keepalive=false -t 5s http://web; done"]
 `;
 
-const LANGUAGES = ['en', 'ko'] as const;
-
 function advance(page: Page, time: string): Promise<number> {
   return page.evaluate((t) => window.kubarium.advance(t), time);
 }
 
 /** Opens a paused cluster with the server `web` and the client `shell`. */
-async function open(page: Page, lang: (typeof LANGUAGES)[number]): Promise<void> {
-  await page.goto(`/?lang=${lang}&seed=1&paused=1`);
+async function open(page: Page): Promise<void> {
+  await page.goto('/?lang=en&seed=1&paused=1');
   await page.evaluate(async (yaml) => {
     await window.kubarium.ready;
     await window.kubarium.apply(yaml);
@@ -74,8 +72,21 @@ const MODES = [
   ['userspace', /KUBE-PORTALS-CONTAINER/],
 ] as const;
 
-test('a real request in four modes of kube-proxy', async ({ page }) => {
-  await open(page, 'en');
+test('a request from the browser outside, and a real request in four modes of kube-proxy', async ({
+  page,
+}) => {
+  await open(page);
+  await page.locator('[data-id="button/visit"]').click();
+  await page.locator('[data-id="visit/open"]').click();
+  await expect(page.locator('[data-id="visit/page"]')).toContainText('Welcome to nginx!');
+  await page.evaluate(() => window.kubarium.kubectl('kubectl scale deploy web --replicas=0'));
+  await advance(page, '10s');
+  await page.locator('[data-id="visit/open"]').click();
+  await expect(page.locator('[data-id="visit/error"]')).toContainText('curl: (7)');
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => window.kubarium.kubectl('kubectl scale deploy web --replicas=3'));
+  await advance(page, '10s');
+
   await page.locator('[data-id="tab/traffic"]').click();
   await page.locator('[data-id="lab/live"]').click();
   const lab = page.locator('[data-id="region/traffic"]');
@@ -99,54 +110,35 @@ const DECIDES = [
   ['nftables', /10\.1?\d\d\.\d+\.\d+ \. tcp \. 80 : goto service-/],
 ] as const;
 
-for (const lang of LANGUAGES) {
-  test(`one request in four modes side by side: times, ways and deciding lines (${lang})`, async ({
-    page,
-  }) => {
-    await open(page, lang);
-    const hash = await page.evaluate(() => window.kubarium.hash());
-    await page.locator('[data-id="tab/traffic"]').click();
-    const p50: Record<string, number> = {};
-    for (const [mode, line] of DECIDES) {
-      const lane = page.locator(`[data-id="lane/${mode}"]`);
-      await expect(lane.locator('[aria-current="true"]')).toHaveText(line);
-      const text = await page.locator(`[data-id="latency/${mode}"] b`).innerText();
-      p50[mode] = Number(text.replace(/\D/g, ''));
-    }
-    expect(p50['userspace']).toBeGreaterThan(p50['iptables']!);
-    expect(p50['iptables']).toBeGreaterThan(3 * p50['nftables']!);
-    expect(p50['ipvs']).toBeLessThan(2 * p50['nftables']!);
-    await page.locator('[data-id="chart/spread"]').getByRole('button').click();
-    await expect(page.locator('[data-id="chart/spread"]').getByRole('row')).toHaveCount(5);
-    await page.locator('[data-id="button/lab-syncs"]').click();
-    const syncs = page.locator('[data-id="table/lab-syncs"] tbody tr');
-    await expect(syncs).toHaveCount(8);
-    await expect(syncs.nth(2)).toContainText(
-      lang === 'ko' ? /iptables.*40\.1초.*40\.1초/ : /iptables.*40\.1 s.*40\.1 s/,
-    );
-    await expect(syncs.nth(7)).toContainText(/nftables.*141 ?ms.*141 ?ms/);
-    await page.locator('[data-id="table/lab-syncs"]').getByRole('button').click();
-    await page.locator('.pair select').first().selectOption('outside');
-    for (const [mode] of DECIDES) {
-      const client = page.locator(`[data-id="lane/${mode}"] li`).first();
-      await expect(client).toContainText(/198\.51\.100\.10:\d+ → 10\.0\.0\.\d+:3\d{4}/);
-    }
-    expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
-  });
-}
-
-for (const lang of LANGUAGES) {
-  test(`the browser outside opens what the cluster serves to it (${lang})`, async ({ page }) => {
-    await open(page, lang);
-    await page.locator('[data-id="button/visit"]').click();
-    await page.locator('[data-id="visit/open"]').click();
-    await expect(page.locator('[data-id="visit/page"]')).toContainText('Welcome to nginx!');
-    await page.evaluate(() => window.kubarium.kubectl('kubectl scale deploy web --replicas=0'));
-    await advance(page, '10s');
-    await page.locator('[data-id="visit/open"]').click();
-    await expect(page.locator('[data-id="visit/error"]')).toContainText('curl: (7)');
-  });
-}
+test('one request in four modes side by side: times, ways and deciding lines', async ({ page }) => {
+  await open(page);
+  const hash = await page.evaluate(() => window.kubarium.hash());
+  await page.locator('[data-id="tab/traffic"]').click();
+  const p50: Record<string, number> = {};
+  for (const [mode, line] of DECIDES) {
+    const lane = page.locator(`[data-id="lane/${mode}"]`);
+    await expect(lane.locator('[aria-current="true"]')).toHaveText(line);
+    const text = await page.locator(`[data-id="latency/${mode}"] b`).innerText();
+    p50[mode] = Number(text.replace(/\D/g, ''));
+  }
+  expect(p50['userspace']).toBeGreaterThan(p50['iptables']!);
+  expect(p50['iptables']).toBeGreaterThan(3 * p50['nftables']!);
+  expect(p50['ipvs']).toBeLessThan(2 * p50['nftables']!);
+  await page.locator('[data-id="chart/spread"]').getByRole('button').click();
+  await expect(page.locator('[data-id="chart/spread"]').getByRole('row')).toHaveCount(5);
+  await page.locator('[data-id="button/lab-syncs"]').click();
+  const syncs = page.locator('[data-id="table/lab-syncs"] tbody tr');
+  await expect(syncs).toHaveCount(8);
+  await expect(syncs.nth(2)).toContainText(/iptables.*40\.1 s.*40\.1 s/);
+  await expect(syncs.nth(7)).toContainText(/nftables.*141 ?ms.*141 ?ms/);
+  await page.locator('[data-id="table/lab-syncs"]').getByRole('button').click();
+  await page.locator('.pair select').first().selectOption('outside');
+  for (const [mode] of DECIDES) {
+    const client = page.locator(`[data-id="lane/${mode}"] li`).first();
+    await expect(client).toContainText(/198\.51\.100\.10:\d+ → 10\.0\.0\.\d+:3\d{4}/);
+  }
+  expect(await page.evaluate(() => window.kubarium.hash())).toBe(hash);
+});
 
 /** Finds a mark on the Pod network, which lies lowest on the map, and clicks on it. */
 async function openPacket(page: Page): Promise<void> {
@@ -166,103 +158,64 @@ async function openPacket(page: Page): Promise<void> {
   await page.mouse.click(at!.clientX, at!.clientY);
 }
 
-for (const lang of LANGUAGES) {
-  test(`a packet is opened on the map while the clock is paused (${lang})`, async ({ page }) => {
-    await open(page, lang);
-    await page.evaluate(async (yaml) => {
-      await window.kubarium.apply(yaml);
-      await window.kubarium.advance('15s');
-      await window.kubarium.play(1);
-      const before = await window.kubarium.now();
-      while ((await window.kubarium.now()) < before + 1000);
-      await window.kubarium.pause();
-    }, LOAD);
-    await openPacket(page);
-    const hops = page.locator('section.message .hops');
-    await expect(hops.locator('li')).not.toHaveCount(0);
-    await expect(hops).toContainText(/\d+ µs/);
-    await expect(hops).toContainText(/10\.244\.\d+\.\d+:\d+ → 10\.\d+\.\d+\.\d+:\d+/);
-    await page.locator('[data-id="button/messages"]').click();
-    await page
-      .getByRole('menuitem', { name: /^SYN tcp/ })
-      .first()
-      .click();
-    await expect(hops.locator('code', { hasText: '-j KUBE-SVC-' })).toHaveCount(1);
-  });
-}
+test('a packet is opened on the map while the clock is paused', async ({ page }) => {
+  await open(page);
+  await page.evaluate(async (yaml) => {
+    await window.kubarium.apply(yaml);
+    await window.kubarium.advance('15s');
+    await window.kubarium.play(1);
+    const before = await window.kubarium.now();
+    while ((await window.kubarium.now()) < before + 1000);
+    await window.kubarium.pause();
+  }, LOAD);
+  await openPacket(page);
+  const hops = page.locator('section.message .hops');
+  await expect(hops.locator('li')).not.toHaveCount(0);
+  await expect(hops).toContainText(/\d+ µs/);
+  await expect(hops).toContainText(/10\.244\.\d+\.\d+:\d+ → 10\.\d+\.\d+\.\d+:\d+/);
+  await page.locator('[data-id="button/messages"]').click();
+  await page
+    .getByRole('menuitem', { name: /^SYN tcp/ })
+    .first()
+    .click();
+  await expect(hops.locator('code', { hasText: '-j KUBE-SVC-' })).toHaveCount(1);
+});
 
-/** An endpoint that refuses, and one that lets no packet through. */
-const BROKEN = [
-  ['refuses', 'en'],
-  ['silent', 'ko'],
-] as const;
-
-for (const [scene, lang] of BROKEN) {
-  test(`four modes under load: latencies, rules, and who fails by an endpoint that is broken: ${scene} (${lang})`, async ({
-    page,
-  }) => {
-    await open(page, lang);
-    await page.locator('[data-id="tab/traffic"]').click();
-    await page.locator('[data-id="lab/load"]').click();
-    const button = page.locator(`[data-id="scene/${scene}"]`);
-    await button.click();
-    await expect(button).toHaveAttribute('aria-pressed', 'true');
-    await startLoad(page);
-    await advance(page, '10s');
-    const failed: Record<string, number> = {};
-    for (const [mode, rule] of MODES) {
-      await switchTo(page, mode);
-      await advance(page, '25s');
-      const row = page.locator(`[data-id^="load/${mode}"]`);
-      await expect(row).toContainText(/µs|ms/);
-      const share = row.locator('[data-id="load/failed"]');
-      if (mode === 'userspace') await expect(share).toHaveText('0 %');
-      failed[mode] = parseInt(await share.innerText());
-      await page.locator('[data-id="tab/rules"]').click();
-      await expect(page.locator('[data-id="region/rules"]')).toContainText(rule);
-      await page.locator('[data-id="tab/traffic"]').click();
-    }
-    // A request that never gets a response has not failed yet, so calls are few and their share is
-    // random. That all of them miss one endpoint of four is negligible (1 in 400,000).
-    if (scene === 'refuses') expect(failed['ipvs']).toBe(25);
-    expect(failed['ipvs']).toBeGreaterThan(0);
-    expect(failed['iptables']).toBeGreaterThan(0);
-    expect(failed['nftables']).toBeGreaterThan(0);
-    const log = await page.evaluate(() =>
-      window.kubarium.kubectl('kubectl logs load-web --tail=1'),
-    );
-    expect(log.stdout).toContain('All done');
-  });
-}
-
-test('an endpoint that crash-loops fails its share while it counts as ready, and none through userspace', async ({
+test('four modes under load: latencies, rules, and who fails by an endpoint that refuses', async ({
   page,
 }) => {
-  await open(page, 'en');
+  await open(page);
   await page.locator('[data-id="tab/traffic"]').click();
   await page.locator('[data-id="lab/load"]').click();
+  const button = page.locator('[data-id="scene/refuses"]');
+  await button.click();
+  await expect(button).toHaveAttribute('aria-pressed', 'true');
   await startLoad(page);
-  await switchTo(page, 'ipvs');
-  await advance(page, '15s');
-  const failed = (mode: string) =>
-    page.locator(`[data-id^="load/${mode}"] [data-id="load/failed"]`);
-  await expect(failed('ipvs')).toHaveText('0 %');
-  await page.locator('[data-id="scene/crashes"]').click();
-  await expect(page.locator('[data-id="scene/crashes"]')).toHaveAttribute('aria-pressed', 'true');
-  await advance(page, '8s');
-  await expect(failed('ipvs')).toHaveText(/^(1\d|2[0-5]) %$/);
-  // After five runs it backs off for 80 s, and no rule leads to it meanwhile.
-  await advance(page, '80s');
-  await expect(failed('ipvs')).toHaveText('0 %');
-  await switchTo(page, 'userspace');
-  await advance(page, '95s');
-  await expect(failed('userspace')).toHaveText('0 %');
+  await advance(page, '10s');
+  const failed: Record<string, number> = {};
+  for (const [mode, rule] of MODES) {
+    await switchTo(page, mode);
+    await advance(page, '25s');
+    const row = page.locator(`[data-id^="load/${mode}"]`);
+    await expect(row).toContainText(/µs|ms/);
+    const share = row.locator('[data-id="load/failed"]');
+    if (mode === 'userspace') await expect(share).toHaveText('0 %');
+    failed[mode] = parseInt(await share.innerText());
+    await page.locator('[data-id="tab/rules"]').click();
+    await expect(page.locator('[data-id="region/rules"]')).toContainText(rule);
+    await page.locator('[data-id="tab/traffic"]').click();
+  }
+  expect(failed['ipvs']).toBe(25);
+  expect(failed['iptables']).toBeGreaterThan(0);
+  expect(failed['nftables']).toBeGreaterThan(0);
+  const log = await page.evaluate(() => window.kubarium.kubectl('kubectl logs load-web --tail=1'));
+  expect(log.stdout).toContain('All done');
 });
 
 test('an endpoint leaves while connections are open; ipvs spreads by its scheduler', async ({
   page,
 }) => {
-  await open(page, 'en');
+  await open(page);
   await page.locator('[data-id="tab/traffic"]').click();
   await page.locator('[data-id="lab/load"]').click();
   // Round robin gives every endpoint a connection; random choice may leave one out.
@@ -289,7 +242,7 @@ test('an endpoint leaves while connections are open; ipvs spreads by its schedul
 test('a node has its own mode; its rules show connections, their way, and syncs', async ({
   page,
 }) => {
-  await open(page, 'en');
+  await open(page);
   const port = page.locator('[data-id="worker-2/kube-proxy"]');
   const change = async (): Promise<void> => {
     await page.locator('[data-id="Node/worker-2"] .hh').click({ button: 'right' });

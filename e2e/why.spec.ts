@@ -9,7 +9,7 @@ spec:
   containers: [{ name: c, image: "nginx:1.27" }]
 `;
 
-test('a nodeSelector that no node matches: read why, take the offered change, watch it bind', async ({
+test('a nodeSelector that no node matches: read why, take the offered change, watch it bind, preview another Pod', async ({
   page,
   cluster,
   editor,
@@ -29,6 +29,13 @@ test('a nodeSelector that no node matches: read why, take the offered change, wa
   await inspector.getByRole('button', { name: 'Label worker-1 as the Pod asks' }).click();
   await why.getByRole('button', { name: 'Close' }).click();
   await expect(cluster.pod('default/fast', 'Running')).toBeVisible({ timeout: 30_000 });
+
+  await editor.paste(SSD.replace('fast', 'next').replace('{ disk: ssd }', '{}'));
+  await editor.region.getByRole('button', { name: 'Preview' }).click();
+  await page.getByRole('button', { name: 'Where would it go?' }).click();
+  await expect(
+    why.getByRole('button', { name: /^NodeResourcesFit, worker-1: \d+$/ }),
+  ).toBeVisible();
 });
 
 test('a table shows every score, and a cell its formula, in Korean too', async ({ page }) => {
@@ -50,17 +57,6 @@ test('a table shows every score, and a cell its formula, in Korean too', async (
   await expect(page.getByRole('region', { name: 'TaintToleration, worker-2' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(why).toBeHidden();
-});
-
-test('the preview shows where a new Pod would go', async ({ page, editor }) => {
-  await page.goto('/?lang=en&seed=1&pace=10');
-  await editor.paste(SSD.replace('{ disk: ssd }', '{}'));
-  await editor.region.getByRole('button', { name: 'Preview' }).click();
-  await page.getByRole('button', { name: 'Where would it go?' }).click();
-  const why = page.getByRole('region', { name: 'Why', exact: true });
-  await expect(
-    why.getByRole('button', { name: /^NodeResourcesFit, worker-1: \d+$/ }),
-  ).toBeVisible();
 });
 
 test("the scheduler's configuration: mistakes in its words, who would move, and using it", async ({
