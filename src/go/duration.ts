@@ -1,27 +1,41 @@
-const UNITS_US: Readonly<Record<string, number>> = {
-  ns: 0.001,
-  us: 1,
-  µs: 1,
-  ms: 1_000,
-  s: 1_000_000,
-  m: 60_000_000,
-  h: 3_600_000_000,
+const SECOND_NS = 1_000_000_000n;
+
+const UNITS_NS: Readonly<Record<string, bigint>> = {
+  ns: 1n,
+  us: 1000n,
+  µs: 1000n,
+  μs: 1000n,
+  ms: 1_000_000n,
+  s: SECOND_NS,
+  m: 60n * SECOND_NS,
+  h: 3600n * SECOND_NS,
 };
 
-/** Parses a Go duration (`1h30m`, `500ms`) into µs. Returns undefined if it is invalid. */
-export function goDuration(s: string): number | undefined {
-  const m = /^([-+]?)(.*)$/.exec(s)!;
-  const rest = m[2]!;
-  const sign = m[1] === '-' ? -1 : 1;
-  if (rest === '0') return 0;
-  if (!/^(\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h)((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))*$/.test(rest)) {
-    return undefined;
-  }
-  let us = 0;
-  for (const p of rest.matchAll(/([\d.]+)(ns|us|µs|ms|s|m|h)/g)) {
-    us += Number(p[1]) * UNITS_US[p[2]!]!;
-  }
-  return sign * Math.round(us);
+/** A number and its unit. Go takes both the micro sign and the Greek letter mu. */
+const PART = /(?=\.?\d)(\d*)(?:\.(\d*))?(ns|us|µs|μs|ms|s|m|h)/y;
+
+/**
+ * Parses a duration (`1h30m`, `-1.5s`, `0`) into ns. Returns undefined if it is invalid.
+ * Models: time.ParseDuration
+ */
+export function goDurationNs(text: string): bigint | undefined {
+  const parts = text.replace(/^[+-]/, '');
+  if (parts === '0') return 0n;
+  let ns = 0n;
+  PART.lastIndex = 0;
+  do {
+    const [, whole = '', fraction = '', name] = PART.exec(parts) ?? [];
+    if (name === undefined) return undefined;
+    ns += (BigInt(whole + fraction) * UNITS_NS[name]!) / 10n ** BigInt(fraction.length);
+  } while (PART.lastIndex < parts.length);
+  const signed = text.startsWith('-') ? -ns : ns;
+  return BigInt.asIntN(64, signed) === signed ? signed : undefined;
+}
+
+/** Parses a duration into whole µs, the unit of virtual time. Returns undefined if it is invalid. */
+export function goDuration(text: string): number | undefined {
+  const ns = goDurationNs(text);
+  return ns === undefined ? undefined : Number((ns + (ns < 0n ? -500n : 500n)) / 1000n);
 }
 
 /**

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { goPattern } from '../engine/api/apiextensions/cel/functions/regularExpressions.ts';
 import { JsonPath } from '../go/jsonpath/jsonPath.ts';
+import { goPattern } from '../go/regexp.ts';
 import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import { ALL_SCENARIOS } from '../scenarios/scenarios.ts';
 import { DOMAIN_IDS } from './domains.ts';

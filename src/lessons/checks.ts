@@ -1,5 +1,5 @@
-import { goPattern } from '../engine/api/apiextensions/cel/functions/regularExpressions.ts';
 import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
+import { goPattern } from '../go/regexp.ts';
 import type { ForkHandle } from '../kubectl/client/forkTransport.ts';
 import { forkTransport, runFork } from '../kubectl/client/forkTransport.ts';
 import { JsonPath } from '../go/jsonpath/jsonPath.ts';

@@ -70,7 +70,7 @@ export function StandInForm({ read, isValid, effect, onSave }: Props) {
               {t(`field.${name}`)}
               <input
                 name={name}
-                defaultValue={new RegExp(`\\b${name}=(\\S+)`).exec(initial)?.[1]}
+                defaultValue={[...initial.matchAll(/(\w+)=(\S+)/g)].find((m) => m[1] === name)?.[2]}
                 placeholder={t('example', { example })}
                 autoComplete="off"
                 spellCheck={false}

@@ -1,3 +1,4 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Node } from '../api/core/node/fields.ts';
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
@@ -33,7 +34,6 @@ import { ServiceVariables } from './ServiceVariables.ts';
 import { isInertMirror } from '../api/core/pod/mirror.ts';
 import { StatusManager } from './status/StatusManager.ts';
 import { statusNamed } from './status/statusNamed.ts';
-import { equal } from './status/statusPatch.ts';
 import { SyncPod } from './SyncPod.ts';
 import { VolumeManager } from './VolumeManager.ts';
 import type { CriAnswer, MissingFeature } from '../runtime/Cri.ts';
@@ -412,9 +412,9 @@ function differs(old: Pod, now: Pod): boolean {
   return (
     a.deletionTimestamp !== b.deletionTimestamp ||
     a.deletionGracePeriodSeconds !== b.deletionGracePeriodSeconds ||
-    !equal(old.spec, now.spec) ||
-    !equal(a.labels, b.labels) ||
-    !equal(a.annotations, b.annotations)
+    !equalJson(old.spec, now.spec) ||
+    !equalJson(a.labels, b.labels) ||
+    !equalJson(a.annotations, b.annotations)
   );
 }
 

@@ -1,3 +1,4 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Node, NodeCondition } from '../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
@@ -10,7 +11,6 @@ import { NO_NETWORK } from './networkNotReady.ts';
 import { conditionsChanged, nodeConditions } from './nodeConditions.ts';
 import type { Reporter } from './Reporter.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
-import { equal } from './status/statusPatch.ts';
 import { initialLabels } from './MachineFacts.ts';
 
 const LOOK_US = 10 * SECOND;
@@ -307,5 +307,5 @@ export class NodeStatus implements Part {
 /** Whether any field that the kubelet writes differs, conditions aside. */
 function differs(old: Status, now: Status): boolean {
   const keys = ['capacity', 'allocatable', 'addresses', 'nodeInfo', 'images'] as const;
-  return keys.some((k) => !equal(old[k], now[k]));
+  return keys.some((k) => !equalJson(old[k], now[k]));
 }

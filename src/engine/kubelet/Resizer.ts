@@ -1,3 +1,4 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodCondition } from '../api/core/pod/fields.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
@@ -12,7 +13,6 @@ import type { Containerd } from '../runtime/Containerd.ts';
 import type { CriAnswer } from '../runtime/Cri.ts';
 import type { ContainerResources, RuntimeContainer, RuntimePod } from '../runtime/RuntimePod.ts';
 import { newest } from '../runtime/RuntimePod.ts';
-import { equal } from './status/statusPatch.ts';
 
 /** A resize that is deferred or in progress. */
 interface Resizing {
@@ -84,7 +84,7 @@ export class Resizer implements Part {
     const { uid = '', generation = 1 } = pod.metadata!;
     const rejection = sameResources(pod, allocated) ? undefined : admit();
     if (!rejection) {
-      if (!equal(pod.spec?.resources?.limits, allocated.spec?.resources?.limits)) {
+      if (!equalJson(pod.spec?.resources?.limits, allocated.spec?.resources?.limits)) {
         const message = 'not modelled: new Pod-level limits for running containers';
         this.#reporter.record(pod, { type: 'Warning', reason: 'NotModelled', message });
       }
@@ -200,7 +200,7 @@ function differing(pod: Pod, runtime: RuntimePod): readonly Differing[] {
     const running = newest(runtime, container.name ?? '');
     if (running?.state !== 'running') continue;
     const [has, wants] = [running.resources, container.resources];
-    if (!equal(has?.requests, wants?.requests) || !equal(has?.limits, wants?.limits))
+    if (!equalJson(has?.requests, wants?.requests) || !equalJson(has?.limits, wants?.limits))
       out.push({ container, running });
   }
   return out;

@@ -1,3 +1,4 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Volume } from '../api/core/pod/containerFields.ts';
 import type { PersistentVolume } from '../api/core/persistentvolume/fields.ts';
@@ -13,7 +14,6 @@ import type { Reporter } from './Reporter.ts';
 import type { MachineFacts } from './MachineFacts.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import type { Projection } from '../runtime/Cri.ts';
-import { equal } from './status/statusPatch.ts';
 import { isProjected, projectedFiles } from './volumes/projection.ts';
 import { driverOf, hostPathError, persistentVolumeOf } from './volumes/storage.ts';
 import type { CriClient } from './CriClient.ts';
@@ -132,7 +132,7 @@ export class VolumeManager implements Part {
     const m = needsRefresh(pod) ? this.state.pods.get(uid) : undefined;
     if (!m?.mounted) return;
     const { now, sim } = this.#actor;
-    const isEdited = m.pod !== pod && !equal(editableOf(m.pod), editableOf(pod));
+    const isEdited = m.pod !== pod && !equalJson(editableOf(m.pod), editableOf(pod));
     if (!isEdited && now - (m.readAt ?? 0) < FRESH_US) return;
     this.state.pods.set(uid, { ...m, pod, readAt: now });
     this.#project(uid);
@@ -175,7 +175,7 @@ export class VolumeManager implements Part {
         const mount = runtime.state.specs
           .get(id)
           ?.mounts?.find((m) => m.volume === v.name && !m.subPath);
-        if (!mount || equal(mount.files, files)) continue;
+        if (!mount || equalJson(mount.files, files)) continue;
         const projection: Projection = { id, volume: mount.volume, files };
         this.#cri.send('containerd.project', projection);
       }

@@ -1,10 +1,10 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodSpec } from '../api/core/pod/fields.ts';
 import { quantityValue } from '../api/quantity.ts';
 import { containerNamed, containersOf, initContainersOf } from './podSpec.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import { podRequests } from './status/podResources.ts';
-import { equal } from './status/statusPatch.ts';
 
 function resizable(pod: Pod): readonly Container[] {
   return [...initContainersOf(pod), ...containersOf(pod)];
@@ -14,7 +14,7 @@ function resizable(pod: Pod): readonly Container[] {
 export function sameResources(a: Pod, b: Pod): boolean {
   if (a.spec === b.spec) return true;
   const of = (pod: Pod) => [pod.spec?.resources, ...resizable(pod).map((c) => c.resources)];
-  return equal(of(a), of(b));
+  return equalJson(of(a), of(b));
 }
 
 /** Returns a Pod with the resources of another spec. Models: UpdatePodFromAllocation */

@@ -15,12 +15,10 @@ const MODES: readonly string[] = ['iptables', 'ipvs', 'nftables', 'userspace'];
  * Models: pkg/proxy/apis/config KubeProxyConfiguration
  */
 export function readProxyFile(text: string): ProxyFile {
-  const of = (key: string): string =>
-    new RegExp(`^ *${key}: *["']?(\\w*)`, 'm').exec(text)?.[1] ?? '';
-  const mode = of('mode');
+  const mode = /^ *mode: *["']?(\w*)/m.exec(text)?.[1] ?? '';
   return {
     mode: MODES.includes(mode) ? (mode as ProxyMode) : 'iptables',
-    scheduler: of('scheduler'),
+    scheduler: /^ *scheduler: *["']?(\w*)/m.exec(text)?.[1] ?? '',
   };
 }
 

@@ -1,6 +1,6 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { PMap } from '../sim/PMap.ts';
-import { equal } from '../kubelet/status/statusPatch.ts';
 import type { LogRun, Output } from './containerLog.ts';
 import { withRuns } from './containerLog.ts';
 
@@ -48,7 +48,7 @@ export class ProbeLogs {
     const { now, sim } = this.#actor;
     const old = this.#state.series.get(key);
     const isDue = old?.container === container && (now - old.since) % periodUs === 0;
-    if (isDue && equal(old.lines, lines)) return true;
+    if (isDue && equalJson(old.lines, lines)) return true;
     this.end(key);
     sim.changes(this.#actor);
     if (lines.length > 0) this.#state.series.set(key, { container, lines, since: now, periodUs });

@@ -1,4 +1,5 @@
-import { MS, SECOND } from '../sim/time.ts';
+import { goDuration } from '../../go/duration.ts';
+import { MS } from '../sim/time.ts';
 
 /**
  * Pod annotations such as `fake/run.<container>`, with which a scenario scripts process behaviour
@@ -8,12 +9,7 @@ export type Annotations = Readonly<Record<string, string>>;
 
 /** Parses `1.5s`, `300ms` or `2m` into µs. Returns 0 for other text. */
 export function durationUs(text: string | undefined): number {
-  let us = 0;
-  for (const m of (text ?? '').matchAll(/(\d+(?:\.\d+)?)(ms|us|s|m|h)/g)) {
-    const unit = { us: 1, ms: MS, s: SECOND, m: 60 * SECOND, h: 3600 * SECOND }[m[2]!]!;
-    us += Math.round(Number(m[1]) * unit);
-  }
-  return us;
+  return text === undefined ? 0 : Math.max(0, goDuration(text.trim()) ?? 0);
 }
 
 /** Parses `0.4s,fail=text,times=2`: the first word without `=` is `delay`. */

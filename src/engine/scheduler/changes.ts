@@ -1,7 +1,7 @@
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Node } from '../api/core/node/fields.ts';
 import type { ClusterEvent } from './framework/ClusterEvent.ts';
 import { ACTION } from './framework/ClusterEvent.ts';
-import { equal } from './framework/equal.ts';
 import type { PodInfo } from './framework/PodInfo.ts';
 import type { Resource } from './framework/Resource.ts';
 
@@ -20,7 +20,7 @@ export function podChanges(old: PodInfo, now: PodInfo): readonly ClusterEvent[] 
   const resource = now.nodeName === '' ? 'UnschedulablePod' : 'AssignedPod';
   const out: ClusterEvent[] = [];
   const is = (action: number) => out.push({ resource, action });
-  if (old.labels !== now.labels && !equal(old.labels, now.labels)) is(ACTION.UpdatePodLabel);
+  if (old.labels !== now.labels && !equalJson(old.labels, now.labels)) is(ACTION.UpdatePodLabel);
   if (old.requests !== now.requests && smaller(old.requests, now.requests)) {
     is(ACTION.UpdatePodScaleDown);
   }
@@ -39,7 +39,7 @@ function conditions(n: Node): Readonly<Record<string, string>> {
 
 /** Whether a field changed; the same reference did not. */
 function differs(a: unknown, b: unknown): boolean {
-  return a !== b && !equal(a, b);
+  return a !== b && !equalJson(a, b);
 }
 
 /**
@@ -55,7 +55,7 @@ export function nodeChanges(old: Node, now: Node): readonly ClusterEvent[] {
   if (differs(old.metadata?.labels, now.metadata?.labels)) is(ACTION.UpdateNodeLabel);
   if (differs(old.spec?.taints, now.spec?.taints)) is(ACTION.UpdateNodeTaint);
   if (old.status?.conditions !== now.status?.conditions) {
-    if (!equal(conditions(old), conditions(now))) is(ACTION.UpdateNodeCondition);
+    if (!equalJson(conditions(old), conditions(now))) is(ACTION.UpdateNodeCondition);
   }
   if (differs(old.metadata?.annotations, now.metadata?.annotations)) {
     is(ACTION.UpdateNodeAnnotation);

@@ -1,4 +1,5 @@
 import { goJson } from '../json/goJson.ts';
+import { isMap } from '../json/jsonValue.ts';
 import type { Segment, Step } from './jsonPathParse.ts';
 import { parseTemplate } from './jsonPathParse.ts';
 
@@ -100,10 +101,6 @@ function step(values: readonly unknown[], s: Step): readonly unknown[] {
     case 'filter':
       return values.flatMap((v) => filtered(v, s));
   }
-}
-
-function isMap(v: unknown): v is Readonly<Record<string, unknown>> {
-  return typeof v === 'object' && v !== null && !Array.isArray(v);
 }
 
 function childrenOf(v: unknown): readonly unknown[] {

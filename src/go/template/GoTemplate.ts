@@ -1,16 +1,21 @@
+import { isMap } from '../json/jsonValue.ts';
 import { TemplateMistake } from './lexTemplate.ts';
 import type { Control, Operand, Part, Pipe } from './parseTemplate.ts';
 import { parseTemplate } from './parseTemplate.ts';
 import { TEMPLATE_FUNCTIONS } from './templateFunctions.ts';
-import { isInteger, isMap, isTruth, printedText, sortedKeys, typeName } from './templateValues.ts';
+import { isInteger, isTruth, printedText, sortedKeys, typeName } from './templateValues.ts';
 import type { TemplateFunction } from './templateFunctions.ts';
-import { checkLength } from '../../engine/shell/limits.ts';
-import { NotModelled } from '../../engine/shell/ToolError.ts';
 
 const DEPTH_MAX = 100;
 
 /** Commands and iterations in one execution. */
 const STEPS_MAX = 2_000_000;
+
+/** Characters that one template prints. */
+const TEXT_MAX = 8 * 1024 * 1024;
+
+/** Begins the errors for limits that Go does not have. They pass through function calls unchanged. */
+const LIMIT = 'not modelled: ';
 
 /** Whether a missing key is allowed. With `zero` it is, but a field of the missing value is not. */
 type MayMiss = boolean | 'zero';
@@ -31,7 +36,7 @@ export class TemplateSet {
     const execute = this.named.get(name);
     if (!execute) throw new Error(`no template "${name}"`);
     if (this.#depth >= DEPTH_MAX)
-      throw new NotModelled(`more than ${DEPTH_MAX} nested templates ("${name}")`);
+      throw new Error(`${LIMIT}more than ${DEPTH_MAX} nested templates ("${name}")`);
     if (this.#depth++ === 0) this.#steps = 0;
     try {
       return execute(data, mayMiss);
@@ -43,7 +48,7 @@ export class TemplateSet {
   /** Accounts for work. Throws when one execution does too much. */
   spend(steps: number): void {
     this.#steps += steps;
-    if (this.#steps > STEPS_MAX) throw new NotModelled('a template that takes this long');
+    if (this.#steps > STEPS_MAX) throw new Error(`${LIMIT}a template that takes this long`);
   }
 }
 
@@ -140,7 +145,8 @@ class Run {
   #parts(parts: readonly Part[]): 'break' | 'continue' | undefined {
     this.#set.spend(1 + parts.length);
     for (const p of parts) {
-      checkLength(this.#out.length);
+      if (this.#out.length > TEXT_MAX)
+        throw new Error(`${LIMIT}more than 8 MiB of text in one piece`);
       if (p.type === 'text') this.#out += p.text;
       else if (p.type === 'action') {
         const value = this.#pipe(p.pipe);
@@ -258,7 +264,7 @@ class Run {
       else if (Array.isArray(result) && name !== 'index') this.#set.spend(result.length >> 2);
       return result;
     } catch (e) {
-      if (e instanceof NotModelled) throw e;
+      if ((e as Error).message.startsWith(LIMIT)) throw e;
       throw new Failure(`error calling ${name}: ${(e as Error).message}`, at);
     }
   }

@@ -1,12 +1,5 @@
-import {
-  isInteger,
-  isMap,
-  isTruth,
-  plainText,
-  sprint,
-  sprintf,
-  typeName,
-} from './templateValues.ts';
+import { isMap } from '../json/jsonValue.ts';
+import { isInteger, isTruth, plainText, sprint, sprintf, typeName } from './templateValues.ts';
 
 /** A function of templates and how many arguments it takes. Throws the reason of its failure. */
 export interface TemplateFunction {

@@ -1,3 +1,5 @@
+import { isMap } from '../json/jsonValue.ts';
+
 /**
  * A template value: any JSON value, where whole numbers are Go's int64 and others float64; `bigint`
  * for Go's int; undefined for a missing value.
@@ -5,11 +7,6 @@
 type Value = unknown;
 
 type Json = Readonly<Record<string, unknown>>;
-
-/** Whether it is a map. */
-export function isMap(v: Value): v is Json {
-  return typeof v === 'object' && v !== null && !Array.isArray(v);
-}
 
 /** Models: text/template IsTrue */
 export function isTruth(v: Value): boolean {

@@ -1,3 +1,4 @@
+import { isMap } from '../json/jsonValue.ts';
 import { BEST_WIDTH, resolvesToText, writeScalar } from './yamlScalar.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -8,7 +9,7 @@ type Json = Readonly<Record<string, unknown>>;
  * Models: sigs.k8s.io/yaml, go.yaml.in/yaml/v2 emitterc.go
  */
 export function goYaml(value: unknown, width = BEST_WIDTH): string {
-  if (isMap(value)) return mapLines(value, 0, '', width);
+  if (isFilledMap(value)) return mapLines(value, 0, '', width);
   if (isList(value)) return listLines(value, 0, '', width);
   return `${scalar(value, 0, 0, width)}\n`;
 }
@@ -31,7 +32,7 @@ function mapLines(m: Json, indent: number, lead: string, width: number): string 
 /** Writes the value after a key and its colon. */
 function entry(out: string[], v: unknown, indent: number, width: number): void {
   const column = out.at(-1)!.length;
-  if (isMap(v)) out.push('\n', mapLines(v, indent + 2, '', width));
+  if (isFilledMap(v)) out.push('\n', mapLines(v, indent + 2, '', width));
   else if (isList(v)) out.push('\n', listLines(v, indent, '', width));
   else out.push(` ${scalar(v, indent + 2, column + 1, width)}\n`);
 }
@@ -42,17 +43,15 @@ function listLines(l: readonly unknown[], indent: number, lead: string, width: n
   for (const v of l) {
     const start = `${first === '' ? ' '.repeat(indent) : first}- `;
     first = '';
-    if (isMap(v)) out.push(mapLines(v, indent + 2, start, width));
+    if (isFilledMap(v)) out.push(mapLines(v, indent + 2, start, width));
     else if (isList(v)) out.push(listLines(v, indent + 2, start, width));
     else out.push(`${start}${scalar(v, indent + 2, start.length, width)}\n`);
   }
   return out.join('');
 }
 
-function isMap(v: unknown): v is Json {
-  return (
-    typeof v === 'object' && v !== null && !Array.isArray(v) && Object.values(v).some(isDefined)
-  );
+function isFilledMap(v: unknown): v is Json {
+  return isMap(v) && Object.values(v).some(isDefined);
 }
 
 function isList(v: unknown): v is readonly unknown[] {

@@ -1,4 +1,5 @@
 import type { Field, Struct } from '../../engine/api/fields/Field.ts';
+import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -73,7 +74,7 @@ function diffValue(
     else diffMaps(patch, key, { original: o, modified, current }, field);
     return;
   }
-  if (!sameJson(modified, current)) patch[key] = modified;
+  if (!equalJson(modified, current)) patch[key] = modified;
 }
 
 /** The fields of a struct, by name. */
@@ -103,7 +104,7 @@ function diffScalars(
   } else {
     const fresh = modified.filter((x) => !current.includes(x));
     if (fresh.length > 0) patch[key] = fresh;
-    if (gone.length > 0 || !sameJson(current, modified)) {
+    if (gone.length > 0 || !equalJson(current, modified)) {
       patch[`$setElementOrder/${key}`] = modified;
     }
   }
@@ -167,19 +168,4 @@ function goMap(x: unknown): string {
   if (!isMap(x)) return String(x);
   const keys = Object.keys(x).sort();
   return `map[${keys.map((k) => `${k}:${goMap(x[k])}`).join(' ')}]`;
-}
-
-function isMap(v: unknown): v is Json {
-  return typeof v === 'object' && v !== null && !Array.isArray(v);
-}
-
-/** Returns whether two JSON values are equal; absent and undefined are the same. */
-export function sameJson(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (Array.isArray(a)) {
-    return Array.isArray(b) && a.length === b.length && a.every((x, i) => sameJson(x, b[i]));
-  }
-  if (!isMap(a) || !isMap(b)) return false;
-  const keys = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...keys].every((k) => sameJson(a[k], b[k]));
 }

@@ -1,4 +1,4 @@
-import { sameJson } from '../apply/threeWayPatch.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
@@ -87,7 +87,7 @@ async function saveOwn({ config }: Env, file: ConfigFile): Promise<void> {
   const fixed = profileEntries({ ...config, namespace }, profiles);
   for (const section of SECTIONS) {
     for (const [name, entry] of fixed[section]) {
-      if (!sameJson(entry, file[section].get(name))) {
+      if (!equalJson(entry, file[section].get(name))) {
         throw new KubectlError(
           `not modelled: changing the ${section} ${quoted(name)} of a minikube profile`,
         );

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { isMap } from '../../engine/apiserver/patch/json.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 
 /** An object on its way through kustomizations. */
 export interface Resource {

@@ -1,3 +1,4 @@
+import { goValue } from '../../go/json/jsonValue.ts';
 import { KubectlError } from '../client/errors.ts';
 import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
 
@@ -69,13 +70,4 @@ function cell(c: Column, o: unknown): string {
   const found = c.path.find(o);
   if (found.length === 0) return '<none>';
   return found.map(goValue).join(',');
-}
-
-/** A value as Go's `%v` prints it. */
-function goValue(v: unknown): string {
-  if (v === null || v === undefined) return '<nil>';
-  if (Array.isArray(v)) return `[${v.map(goValue).join(' ')}]`;
-  if (typeof v !== 'object') return String(v as string | number | boolean);
-  const keys = Object.keys(v).sort();
-  return `map[${keys.map((k) => `${k}:${goValue((v as Record<string, unknown>)[k])}`).join(' ')}]`;
 }

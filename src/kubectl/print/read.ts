@@ -1,3 +1,5 @@
+import { isMap } from '../../go/json/jsonValue.ts';
+
 /** An untyped JSON object. */
 export type Json = Readonly<Record<string, unknown>>;
 
@@ -34,13 +36,13 @@ export function isTrue(o: unknown, path: string): boolean {
 /** Returns the object at a path, or an empty one if missing. */
 export function mapAt(o: unknown, path: string): Json {
   const v = valueAt(o, path);
-  return typeof v === 'object' && v !== null && !Array.isArray(v) ? (v as Json) : EMPTY;
+  return isMap(v) ? v : EMPTY;
 }
 
 /** Returns the object at a path, or undefined. */
 export function maybeMap(o: unknown, path: string): Json | undefined {
   const v = valueAt(o, path);
-  return typeof v === 'object' && v !== null && !Array.isArray(v) ? (v as Json) : undefined;
+  return isMap(v) ? v : undefined;
 }
 
 /** Returns the list of objects at a path. */

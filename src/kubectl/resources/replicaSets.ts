@@ -1,6 +1,6 @@
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { sameJson } from '../apply/threeWayPatch.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { selectorText } from '../describe/common.ts';
 import { listAt, mapAt, valueAt } from '../print/read.ts';
@@ -44,7 +44,7 @@ function olderFirst(a: KubeObject, b: KubeObject): number {
 
 /** Compares templates, ignoring the hash label that the controller adds. */
 function sameTemplate(set: KubeObject, deployment: KubeObject): boolean {
-  return sameJson(withoutHash(set), withoutHash(deployment));
+  return equalJson(withoutHash(set), withoutHash(deployment));
 }
 
 function withoutHash(o: KubeObject): unknown {

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { sameJson } from '../apply/threeWayPatch.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { FILE_FLAGS, LOCAL_FLAG, PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
 import { hasReason, KubectlError, quoted } from '../client/errors.ts';
@@ -45,7 +45,7 @@ async function run(c: Invocation): Promise<void> {
       if (!hasReason(e, 'UnsupportedMediaType')) throw e;
       throw new KubectlError(`${type} is not supported by ${f.kind.kind}: ${(e as Error).message}`);
     }
-    const same = sameJson(f.object, patched);
+    const same = equalJson(f.object, patched);
     printResult(c, patched, same ? 'patched (no change)' : 'patched');
   });
   if (n === 0) throw new KubectlError('no objects passed to patch');

@@ -5,17 +5,12 @@ import { checkCount, checkLength } from '../../engine/shell/limits.ts';
 import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import { goJson } from '../../go/json/goJson.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../../kubectl/print/read.ts';
 import type { TemplateFunction } from '../../go/template/templateFunctions.ts';
 import { fixed, several, TEMPLATE_FUNCTIONS } from '../../go/template/templateFunctions.ts';
-import {
-  isMap,
-  isTruth,
-  plainText,
-  sortedKeys,
-  typeName,
-} from '../../go/template/templateValues.ts';
+import { isTruth, plainText, sortedKeys, typeName } from '../../go/template/templateValues.ts';
 import { mergeValues, parseValues } from './values.ts';
 
 function expect(value: unknown, type: string): unknown {

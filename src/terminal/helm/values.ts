@@ -1,9 +1,9 @@
 import { checkCount } from '../../engine/shell/limits.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';
 import type { FlagTable } from '../../kubectl/cli/flags.ts';
 import { readManifest } from '../../kubectl/manifest/readManifest.ts';
 import type { Json } from '../../kubectl/print/read.ts';
-import { isMap } from '../../go/template/templateValues.ts';
 
 /** The flags that set values. */
 export const VALUE_FLAGS: FlagTable = {

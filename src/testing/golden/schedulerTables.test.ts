@@ -9,6 +9,7 @@ import type { Plugin } from '../../engine/scheduler/framework/Plugin.ts';
 import { backoffEnd } from '../../engine/scheduler/queue/backoff.ts';
 import { QueueingHints } from '../../engine/scheduler/queue/hints.ts';
 import { SECOND } from '../../engine/sim/time.ts';
+import { goDuration } from '../../go/duration.ts';
 import { SchedulerWorld } from './schedulerWorld.ts';
 
 interface RegisteredEvents {
@@ -60,12 +61,6 @@ function framework(): Framework {
 function allPlugins({ points: p }: Framework): readonly Plugin[] {
   const scorers = p.score.map((s) => s.plugin);
   return [...new Set([...p.preEnqueue, ...p.preFilter, ...p.filter, ...p.reserve, ...scorers])];
-}
-
-/** `1m0.3s` in µs. */
-function duration(text: string): number {
-  const [, m = '0', s = '0', ms = '0'] = /^(?:(\d+)m)?(?:([\d.]+)s)?(?:(\d+)ms)?$/.exec(text)!;
-  return Math.round((Number(m) * 60 + Number(s) + Number(ms) / 1000) * SECOND);
 }
 
 describe('recorded tables of the scheduler', () => {
@@ -121,9 +116,9 @@ describe('recorded tables of the scheduler', () => {
   );
 
   it.each(hints.backoff.measured)('[SQ1] backs off after $failures failures', (m) => {
-    const failed = { timestamp: duration(m.failedAt), unschedulableCount: m.failures };
+    const failed = { timestamp: goDuration(m.failedAt)!, unschedulableCount: m.failures };
     const limits = { initialUs: SECOND, maxUs: 10 * SECOND };
     const end = backoffEnd({ ...failed, errorCount: 0 }, limits);
-    expect(end).toBe(duration(m.backoffExpires));
+    expect(end).toBe(goDuration(m.backoffExpires)!);
   });
 });

@@ -1,9 +1,9 @@
+import { isMap } from '../../../go/json/jsonValue.ts';
 import { decode } from '../fields/decode.ts';
 import type { Decoded } from '../fields/decodeWithPaths.ts';
 import { OBJECT_META } from '../meta/ObjectMeta.ts';
 import { pruneValue } from './schema/pruneValue.ts';
 import type { SchemaProps } from './schema/SchemaProps.ts';
-import { isMap } from './schema/walkSchema.ts';
 
 /**
  * Reads a custom resource: metadata as every object's, the rest by the schema of its version. Values

@@ -34,10 +34,10 @@ export function goTimeError(text: string, micro: boolean): string {
   for (const [before, element, digits] of ELEMENTS) {
     if (before !== '' && rest[0] !== before) return cannot(rest, before);
     rest = rest.slice(before.length);
-    const m = new RegExp(`^\\d{${digits}}`).exec(rest);
-    if (!m) return cannot(rest, element);
+    const number = rest.slice(0, digits);
+    if (number.length < digits || /\D/.test(number)) return cannot(rest, element);
     const range = RANGES[element];
-    const n = Number(m[0]);
+    const n = Number(number);
     if (range && (n < range[0] || n > range[1])) return `${parsing}: ${range[2]} out of range`;
     read.push(n);
     rest = rest.slice(digits);

@@ -1,6 +1,6 @@
+import { isMap } from '../../../go/json/jsonValue.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import { isMap } from '../apply/atom.ts';
 import { readAs } from '../body/readAs.ts';
 import { jsonPatch, JsonPatchError } from '../patch/jsonPatch.ts';
 

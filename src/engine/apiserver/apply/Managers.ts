@@ -1,6 +1,6 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { ManagedFieldsEntry } from '../../api/meta/ObjectMeta.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
-import { equalJson } from '../patch/json.ts';
 import type { FieldSet } from './FieldSet.ts';
 import { EMPTY, fromFieldsV1, isEmpty, toFieldsV1, union } from './FieldSet.ts';
 

@@ -1,3 +1,4 @@
+import { isMap } from '../../../go/json/jsonValue.ts';
 import { convertError } from '../../api/fields/convertError.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
@@ -12,7 +13,7 @@ import type { RequestContext } from '../RequestContext.ts';
 import { badRequest, failure, plainError } from '../status.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import type { Json } from './atom.ts';
-import { isMap, rootOf } from './atom.ts';
+import { rootOf } from './atom.ts';
 import { checkApplied } from './check.ts';
 import type { Applied, Conflict } from './fieldManager.ts';
 import { applyConfig, updateOwners } from './fieldManager.ts';

@@ -1,3 +1,4 @@
+import { isMap } from '../../../go/json/jsonValue.ts';
 import type { Field, Fields, Struct } from '../../api/fields/Field.ts';
 import type { PathElement } from './FieldSet.ts';
 
@@ -94,10 +95,6 @@ export function fieldBelow(a: Atom & { is: 'map' }, key: string): Field | undefi
 }
 
 export type Json = Readonly<Record<string, unknown>>;
-
-export function isMap(v: unknown): v is Json {
-  return typeof v === 'object' && v !== null && !Array.isArray(v);
-}
 
 /** Fields that are always there have their zero as default in the API's schema. */
 function defaultKey(f: Field | undefined): unknown {

@@ -1,6 +1,7 @@
+import { isMap } from '../../../go/json/jsonValue.ts';
 import type { Field } from '../../api/fields/Field.ts';
 import type { Atom, Json } from './atom.ts';
-import { atomOf, elementOf, fieldBelow, isMap } from './atom.ts';
+import { atomOf, elementOf, fieldBelow } from './atom.ts';
 import { elementText } from './FieldSet.ts';
 
 /** An error in an applied configuration: its path and Go's message. */

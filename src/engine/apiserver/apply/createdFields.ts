@@ -1,9 +1,9 @@
+import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
 import { decode } from '../../api/fields/decode.ts';
 import type { Field } from '../../api/fields/Field.ts';
 import type { Kind } from '../../api/Kind.ts';
-import { equalJson } from '../patch/json.ts';
 import type { Atom, Json } from './atom.ts';
-import { atomOf, isMap, rootOf } from './atom.ts';
+import { atomOf, rootOf } from './atom.ts';
 import { STRIPPED } from './fieldManager.ts';
 import type { FieldSet, FieldsV1, PathElement } from './FieldSet.ts';
 import { EMPTY } from './FieldSet.ts';

@@ -1,7 +1,7 @@
+import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
 import type { Field } from '../../api/fields/Field.ts';
-import { equalJson } from '../patch/json.ts';
 import type { Atom, Json } from './atom.ts';
-import { atomOf, elementOf, fieldBelow, isDeclared, isMap } from './atom.ts';
+import { atomOf, elementOf, fieldBelow, isDeclared } from './atom.ts';
 import type { FieldSet, PathElement } from './FieldSet.ts';
 import { EMPTY, FieldSetBuilder, isEmpty } from './FieldSet.ts';
 

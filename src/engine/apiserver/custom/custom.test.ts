@@ -72,3 +72,31 @@ test('[AS28] the objects of a deleted definition go with it', async () => {
   await say('wait --for=condition=Established crd/crontabs.stable.example.com');
   expect(await say('get ct')).toBe('No resources found in default namespace.\n');
 });
+
+function withPattern(pattern: string): string {
+  const property = `cronSpec: {type: string, pattern: '${pattern}'}`;
+  return DEFINITION.replace('cronSpec: {type: string}', () => property);
+}
+
+const withValue = (value: string): string => OBJECT.replace('* * * * */5', value);
+
+test.each([
+  // With backtracking, this wrong value takes hours.
+  ['^([a-z0-9]+-?)+$', 'payment-service', 'paymentservicebackendproductioneuwest1.'],
+  ['(?i)^ok', 'OK', 'no'],
+  ['^[a-z\\-\\_]+$', 'a-b_c', 'a.b'],
+  ['^[[:alpha:]]+$', 'abc', 'a1'],
+  ['^\\pL+$', '한글', 'a1'],
+])('[AS28] the pattern %s is matched as Go matches it', async (pattern, good, bad) => {
+  const say = terminal();
+  expect(await say('apply -f -', withPattern(pattern))).toContain('created');
+  await say('wait --for=condition=Established crd/crontabs.stable.example.com');
+  expect(await say('apply -f -', withValue(bad))).toContain(`should match '${pattern}'`);
+  expect(await say('apply -f -', withValue(good))).toContain('mine created');
+});
+
+test('[AS28] a pattern that Go cannot compile is refused', async () => {
+  expect(await terminal()('apply -f -', withPattern('^(?!x)'))).toContain(
+    "must be a valid regular expression, but isn't: error parsing regexp: invalid or unsupported Perl syntax: `(?!`",
+  );
+});

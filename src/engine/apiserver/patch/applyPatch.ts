@@ -1,3 +1,5 @@
+import type { Json } from '../../../go/json/jsonValue.ts';
+import { goValue, isMap } from '../../../go/json/jsonValue.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
 import type { BodyType, DecodedObject } from '../body/readAs.ts';
@@ -8,8 +10,6 @@ import { mediaType } from '../body/readBody.ts';
 import { fieldValidation } from '../options/writeOptions.ts';
 import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { badRequest, failure, invalidPatch, plainError, unprocessable } from '../status.ts';
-import type { Json } from './json.ts';
-import { goValue, isMap } from './json.ts';
 import type { JsonPatchOp } from './jsonPatch.ts';
 import { jsonPatch, JsonPatchError } from './jsonPatch.ts';
 import { mergePatch } from './mergePatch.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { goValue } from '../../../go/json/jsonValue.ts';
 import { decode } from '../../api/fields/decode.ts';
 import { POD } from '../../api/core/pod/fields.ts';
-import { goValue } from './json.ts';
 import { jsonPatch, JsonPatchError } from './jsonPatch.ts';
 import { mergePatch } from './mergePatch.ts';
 import { strategicMerge } from './strategicMerge.ts';

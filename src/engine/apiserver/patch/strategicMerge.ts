@@ -1,6 +1,6 @@
+import type { Json } from '../../../go/json/jsonValue.ts';
+import { goValue, isMap } from '../../../go/json/jsonValue.ts';
 import type { Field, Struct } from '../../api/fields/Field.ts';
-import type { Json } from './json.ts';
-import { goValue, isMap } from './json.ts';
 import { orderElements, positionOf } from './listOrder.ts';
 import { PatchError } from './PatchError.ts';
 

@@ -1,3 +1,4 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import { decode } from '../../api/fields/decode.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { SimTime } from '../../sim/time.ts';
@@ -9,7 +10,6 @@ import type { BodyType } from '../body/readAs.ts';
 import { decodeObject } from '../body/decodeObject.ts';
 import { readBody, tooLarge } from '../body/readBody.ts';
 import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOptions.ts';
-import { equalJson } from '../patch/json.ts';
 import { applyPatch, isApply, patchType } from '../patch/applyPatch.ts';
 import { parseVersion } from '../query.ts';
 import type { ApiResponse } from '../Request.ts';

@@ -1,9 +1,9 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';
 import { parseRfc3339, rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
-import { equalJson } from '../patch/json.ts';
 import type { DeleteOptions } from '../options/deleteOptions.ts';
 import type { ApiResponse } from '../Request.ts';
 import { conflictNamed } from '../status.ts';

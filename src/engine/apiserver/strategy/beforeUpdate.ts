@@ -1,3 +1,4 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { FieldError } from '../../api/meta/FieldError.ts';
 import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';
@@ -6,7 +7,6 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../../api/meta/validateObjectMeta.ts';
-import { equalJson } from '../patch/json.ts';
 import type { SimTime } from '../../sim/time.ts';
 import type { ApiResponse } from '../Request.ts';
 import { invalidObject } from '../status.ts';

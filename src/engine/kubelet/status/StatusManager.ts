@@ -1,3 +1,4 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { ContainerStatus } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodCondition, PodStatus } from '../../api/core/pod/fields.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
@@ -7,7 +8,7 @@ import { rfc3339 } from '../../sim/rfc3339.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import { initContainersOf, containersOf, isSidecar, isTerminalPhase } from '../podSpec.ts';
 import { isOwnCondition, readyConditions } from './conditionsOf.ts';
-import { equal, statusPatch } from './statusPatch.ts';
+import { statusPatch } from './statusPatch.ts';
 
 /** The last status that the kubelet reported for a Pod. */
 interface Said {
@@ -101,8 +102,8 @@ export class StatusManager implements Part {
     const old = said?.status ?? pod.status ?? {};
     const next = timed(status, old, rfc3339(this.#actor.now));
     const force = pod.metadata?.deletionTimestamp !== undefined || finished;
-    if (said && !force && equal(said.status, next)) return;
-    if (said && force && said.finished && equal(said.status, next)) return;
+    if (said && !force && equalJson(said.status, next)) return;
+    if (said && force && said.finished && equalJson(said.status, next)) return;
     const { cause, root } = this.#actor.sim;
     this.state.said.set(uid, {
       pod,

@@ -1,22 +1,7 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { PodStatus } from '../../api/core/pod/fields.ts';
 
 type Rec = Readonly<Record<string, unknown>>;
-
-/** Structural equality; absent and undefined fields are the same. */
-export function equal(x: unknown, y: unknown): boolean {
-  if (x === y) return true;
-  if (typeof x !== 'object' || typeof y !== 'object' || x === null || y === null) return false;
-  if (Array.isArray(x)) {
-    if (!Array.isArray(y) || x.length !== y.length) return false;
-    for (let i = 0; i < x.length; i++) if (!equal(x[i], y[i])) return false;
-    return true;
-  }
-  const a = x as Rec;
-  const b = y as Rec;
-  for (const k in a) if (!equal(a[k], b[k])) return false;
-  for (const k in b) if (a[k] === undefined && b[k] !== undefined) return false;
-  return true;
-}
 
 /** Lists that a strategic merge patch merges element by element, with their key. */
 const MERGED: Readonly<Record<string, string>> = {
@@ -28,7 +13,8 @@ const MERGED: Readonly<Record<string, string>> = {
 /** Returns changed fields, and `null` for removed ones; undefined when there are none. */
 function objectPatch(old: Rec, now: Rec): Rec | undefined {
   let out: Record<string, unknown> | undefined;
-  for (const k in now) if (now[k] !== undefined && !equal(old[k], now[k])) (out ??= {})[k] = now[k];
+  for (const k in now)
+    if (now[k] !== undefined && !equalJson(old[k], now[k])) (out ??= {})[k] = now[k];
   // An unset time is stored as `null`.
   for (const k in old)
     if ((old[k] ?? null) !== null && now[k] === undefined) (out ??= {})[k] = null;
@@ -48,7 +34,7 @@ function listPatch(old: readonly Rec[], now: readonly Rec[], key: string): reado
     const before = withKey(old, key, x[key]);
     const patch = before && objectPatch(before, x);
     if (!before) out.push(x);
-    else if (patch || (isReordered && !equal(before, x))) out.push({ ...patch, [key]: x[key] });
+    else if (patch || (isReordered && !equalJson(before, x))) out.push({ ...patch, [key]: x[key] });
   }
   for (const x of isReordered ? old : []) {
     if (!withKey(now, key, x[key])) out.push({ [key]: x[key], $patch: 'delete' });
@@ -63,7 +49,7 @@ function listPatch(old: readonly Rec[], now: readonly Rec[], key: string): reado
 export function statusPatch(old: PodStatus, now: PodStatus): Rec | undefined {
   const [a, b] = [old as Rec, now as Rec];
   let out: Record<string, unknown> | undefined;
-  for (const k in a) if (!equal(a[k], b[k])) (out ??= {})[k] = fieldPatch(k, a[k], b[k]);
+  for (const k in a) if (!equalJson(a[k], b[k])) (out ??= {})[k] = fieldPatch(k, a[k], b[k]);
   for (const k in b) {
     if (!(k in a) && b[k] !== undefined) (out ??= {})[k] = fieldPatch(k, undefined, b[k]);
   }

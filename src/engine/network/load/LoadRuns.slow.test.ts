@@ -89,3 +89,10 @@ it('[LD3] flags follow Go', () => {
   });
   expect(parseFortio(['fortio', 'server'])).toMatchObject({ kind: 'bad' });
 });
+
+it('takes any positive duration of Go for -t', () => {
+  const parsed = (t: string) => parseFortio(['fortio', 'load', '-t', t, 'http://web']);
+  expect(parsed('1m30s')).toMatchObject({ durationUs: 90 * SECOND });
+  expect(parsed('1h')).toMatchObject({ durationUs: 3600 * SECOND });
+  for (const t of ['0', '-5s', '90']) expect(parsed(t)).toMatchObject({ kind: 'bad' });
+});

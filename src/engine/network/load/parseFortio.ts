@@ -1,3 +1,4 @@
+import { goDuration } from '../../../go/duration.ts';
 import type { BadCommand } from '../client/NetRequest.ts';
 
 /** The parsed command line of `fortio load`. */
@@ -14,9 +15,6 @@ export interface LoadRequest {
   readonly calls?: number;
   readonly keepAlive: boolean;
 }
-
-const SECOND_US = 1_000_000;
-const UNITS: Readonly<Record<string, number>> = { ms: 1000, s: SECOND_US, m: 60 * SECOND_US };
 
 /** Flags with their defaults. Models: fortio.org/fortio/cli */
 const DEFAULTS: Readonly<Record<string, string>> = {
@@ -46,9 +44,9 @@ export function parseFortio(argv: readonly string[]): LoadRequest | BadCommand {
   }
   const url = words[0] ?? '';
   const m = /^(?:http:\/\/)?([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url);
-  const t = /^(\d+(?:\.\d+)?)(ms|s|m)$/.exec(flags['t']!);
+  const durationUs = goDuration(flags['t']!) ?? 0;
   if (!m) return bad('not modelled: fortio without an address over http');
-  if (!t || Number(t[1]) === 0) return bad(`not modelled: fortio -t ${flags['t']}`);
+  if (durationUs <= 0) return bad(`not modelled: fortio -t ${flags['t']}`);
   return {
     url,
     host: m[1]!,
@@ -56,7 +54,7 @@ export function parseFortio(argv: readonly string[]): LoadRequest | BadCommand {
     path: m[3] ?? '/',
     qps: Math.max(0, Number(flags['qps']) || 0),
     connections: Math.max(1, Math.round(Number(flags['c'])) || 1),
-    durationUs: Math.round(Number(t[1]) * UNITS[t[2]!]!),
+    durationUs,
     ...(Number(flags['n']) > 0 && { calls: Number(flags['n']) }),
     keepAlive: flags['keepalive'] === 'true',
   };

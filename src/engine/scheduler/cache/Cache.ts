@@ -1,5 +1,5 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Node } from '../../api/core/node/fields.ts';
-import { equal } from '../framework/equal.ts';
 import type { ImageState } from '../framework/NodeInfo.ts';
 import { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
@@ -175,7 +175,7 @@ export class Cache implements Snapshot {
     const labels = had.labels;
     had.setNode(node);
     this.softlyTainted += Number(hasSoftTaint(node)) - Number(hasSoftTaint(before));
-    if (labels !== had.labels && !equal(labels, had.labels)) this.#relabel(had, labels);
+    if (labels !== had.labels && !equalJson(labels, had.labels)) this.#relabel(had, labels);
     if (zoneKey(before) !== zoneKey(node)) {
       this.#tree.remove(zoneKey(before), name);
       this.#tree.add([node]);

@@ -1,4 +1,4 @@
-import { equal } from './equal.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { NodeInfo } from './NodeInfo.ts';
 
 /** Maximum number of inputs with a memo; the least recently used is evicted first. */
@@ -42,7 +42,7 @@ export class NodeMemos<T> {
   /** Returns the memo of deeply equal inputs, or an empty one. */
   for(inputs: unknown): NodeMemo<T> {
     const entries = this.#entries;
-    const at = entries.findIndex((e) => equal(e.inputs, inputs));
+    const at = entries.findIndex((e) => equalJson(e.inputs, inputs));
     if (at > 0) entries.unshift(...entries.splice(at, 1));
     else if (at < 0) {
       const memo = entries.length < MAX_MEMOS ? new NodeMemo<T>() : entries.pop()!.memo;

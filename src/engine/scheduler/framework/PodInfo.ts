@@ -1,9 +1,9 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { PodTerms } from './AffinityTerm.ts';
 import { podTerms } from './AffinityTerm.ts';
-import { equal } from './equal.ts';
 import type { PodRequests } from './podRequests.ts';
 import { mayBeResizing, podRequests, sameRequests } from './podRequests.ts';
 import type { HostPort } from './UsedPorts.ts';
@@ -81,8 +81,8 @@ export class PodInfo {
     this.priority = podPriority(pod);
     const { spec } = pod;
     const old = like?.pod.spec;
-    const sameAffinity = like?.namespace === namespace && equal(spec?.affinity, old?.affinity);
-    const sameNodes = sameAffinity && equal(spec?.nodeSelector, old?.nodeSelector);
+    const sameAffinity = like?.namespace === namespace && equalJson(spec?.affinity, old?.affinity);
+    const sameNodes = sameAffinity && equalJson(spec?.nodeSelector, old?.nodeSelector);
     const sameSizes =
       like && !like.#requests.resizing && !mayBeResizing(pod) && sameRequests(pod, like.pod);
     this.terms = sameAffinity ? like.terms : podTerms(pod);

@@ -1,7 +1,7 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { nanoValue } from '../../api/quantity.ts';
-import { equal } from './equal.ts';
 import type { ResourceList } from './Resource.ts';
 import { isScalarResource, Resource } from './Resource.ts';
 
@@ -154,8 +154,8 @@ function reportsOtherSizes(statuses: readonly ResizeStatus[] | undefined, list: 
     const wanted = list?.find((c) => c.name === name);
     if (!wanted) return true;
     const requests = wanted.resources?.requests;
-    if (resources?.requests && !equal(resources.requests, requests)) return true;
-    if (allocatedResources && !equal(allocatedResources, requests)) return true;
+    if (resources?.requests && !equalJson(resources.requests, requests)) return true;
+    if (allocatedResources && !equalJson(allocatedResources, requests)) return true;
   }
   return false;
 }
@@ -174,7 +174,7 @@ function sameContainerRequests(a: Containers, b: Containers): boolean {
   if (a === b) return true;
   if (!a || a.length !== b?.length) return false;
   return a.every(
-    (c, i) => c.restartPolicy === b[i]!.restartPolicy && equal(c.resources, b[i]!.resources),
+    (c, i) => c.restartPolicy === b[i]!.restartPolicy && equalJson(c.resources, b[i]!.resources),
   );
 }
 
@@ -183,7 +183,7 @@ export function sameRequests({ spec: a }: Pod, { spec: b }: Pod): boolean {
   return (
     sameContainerRequests(a?.containers, b?.containers) &&
     sameContainerRequests(a?.initContainers, b?.initContainers) &&
-    equal(a?.overhead, b?.overhead)
+    equalJson(a?.overhead, b?.overhead)
   );
 }
 

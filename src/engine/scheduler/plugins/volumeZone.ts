@@ -1,7 +1,7 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import { claimNotFound, classOfClaim } from '../framework/claims.ts';
 import { ACTION } from '../framework/ClusterEvent.ts';
 import { cycleKey } from '../framework/CycleState.ts';
-import { equal } from '../framework/equal.ts';
 import type { Claim, StorageClass, Volume } from '../framework/Listers.ts';
 import type { Handle, Plugin } from '../framework/Plugin.ts';
 import type { PluginStatus } from '../framework/PluginStatus.ts';
@@ -122,7 +122,7 @@ export function volumeZone(handle: Handle): Plugin {
       {
         event: { resource: 'PersistentVolume', action: ACTION.Add | ACTION.Update },
         hint: (_, old, now) =>
-          old === undefined || !equal(topologiesOf(old as Volume), topologiesOf(now as Volume)),
+          old === undefined || !equalJson(topologiesOf(old as Volume), topologiesOf(now as Volume)),
       },
     ],
   };

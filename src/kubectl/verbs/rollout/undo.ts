@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import { LAST_APPLIED } from '../../apply/lastApplied.ts';
-import { sameJson } from '../../apply/threeWayPatch.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../../cli/Command.ts';
 import { dryRunOf } from '../../cli/dryRun.ts';
@@ -87,7 +87,7 @@ function chosen(all: readonly Revision[], to: number, f: Found): Revision {
 }
 
 function sameTemplate(a: Json | undefined, b: Json | undefined): boolean {
-  return sameJson(withoutHash(a), withoutHash(b));
+  return equalJson(withoutHash(a), withoutHash(b));
 }
 
 function withoutHash(template: Json | undefined): Json {

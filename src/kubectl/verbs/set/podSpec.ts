@@ -43,6 +43,21 @@ function changed(o: Json, path: readonly string[], change: (spec: Json) => Json)
   return { ...o, [first]: changed(mapAt(o, first), rest, change) };
 }
 
+/** Whether a name matches a pattern in which `*` stands for any text. */
+function matchesStars(pattern: string, name: string): boolean {
+  const [first = '', ...rest] = pattern.split('*');
+  const last = rest.pop();
+  if (last === undefined) return name === first;
+  if (!name.startsWith(first)) return false;
+  let at = first.length;
+  for (const part of rest) {
+    const found = name.indexOf(part, at);
+    if (found < 0) return false;
+    at = found + part.length;
+  }
+  return name.slice(at).endsWith(last);
+}
+
 /**
  * Changes the containers and init containers whose names match `pattern` (with `*`). Returns the
  * new Pod spec and the number of matches.
@@ -52,12 +67,11 @@ export function changeContainers(
   pattern: string,
   change: (c: Json) => Json,
 ): { spec: Json; count: number } {
-  const matches = new RegExp(`^${pattern.split('*').map(escaped).join('.*')}$`);
   let count = 0;
   const all = (field: string): object => {
     if (maybeList(spec, field) === undefined) return {};
     const list = listAt(spec, field).map((c) => {
-      if (!matches.test(textAt(c, 'name'))) return c;
+      if (!matchesStars(pattern, textAt(c, 'name'))) return c;
       count++;
       return change(c);
     });
@@ -69,8 +83,4 @@ export function changeContainers(
 
 function maybeList(o: Json, field: string): unknown {
   return Array.isArray(o[field]) ? o[field] : maybeMap(o, field);
-}
-
-function escaped(s: string): string {
-  return s.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

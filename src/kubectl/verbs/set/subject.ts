@@ -1,4 +1,4 @@
-import { sameJson } from '../../apply/threeWayPatch.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Command } from '../../cli/Command.ts';
 import { KubectlError } from '../../client/errors.ts';
 import { listAt } from '../../print/read.ts';
@@ -28,7 +28,7 @@ export const SET_SUBJECT: Command = {
         const old = listAt(o, 'subjects');
         return {
           ...o,
-          subjects: [...old, ...added.filter((s) => !old.some((x) => sameJson(x, s)))],
+          subjects: [...old, ...added.filter((s) => !old.some((x) => equalJson(x, s)))],
         };
       },
     });

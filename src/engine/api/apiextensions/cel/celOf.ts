@@ -1,6 +1,7 @@
 import { base64Decode } from '../../../../go/base64.ts';
+import { isMap } from '../../../../go/json/jsonValue.ts';
 import type { SchemaProps } from '../schema/SchemaProps.ts';
-import { isMap, otherSchema } from '../schema/walkSchema.ts';
+import { otherSchema } from '../schema/walkSchema.ts';
 import type { CelValue } from './CelValue.ts';
 import { UNORDERED } from './CelValue.ts';
 import { readDuration, readTimestamp } from './functions/times.ts';

@@ -1,3 +1,4 @@
+import { patternMistake } from '../../../../go/regexp.ts';
 import type { CelMistake } from './CelError.ts';
 import { CelError } from './CelError.ts';
 import type { CelType } from './CelType.ts';
@@ -7,7 +8,6 @@ import type { Call, Cel, Entry, Item } from './celTree.ts';
 import { eachCel } from './celTree.ts';
 import { formatMistake } from './functions/formatText.ts';
 import { FUNCTIONS } from './functions/functions.ts';
-import { goPattern } from './functions/regularExpressions.ts';
 
 function valueOf(e: Cel | undefined): CelValue | undefined {
   return e?.op === 'value' ? e.value : undefined;
@@ -72,7 +72,7 @@ function literalMistake(e: Call, typeOf: TypeOf): CelMistake | undefined {
   if (e.name === 'matches') {
     const arg = e.args[e.args.length - 1]!;
     const text = valueOf(arg);
-    const wrong = typeof text === 'string' && failure(() => goPattern(text)) !== undefined;
+    const wrong = typeof text === 'string' && patternMistake(text) !== undefined;
     return wrong ? { at: arg.at, message: 'invalid matches argument' } : undefined;
   }
   const [arg] = e.args;
@@ -109,7 +109,7 @@ export function programMistake(tree: Cel): string | undefined {
     if (v === undefined) return;
     if (CONVERSIONS.has(e.name)) out = failure(apply(e.name, v));
     const finds = e.name === 'find' || e.name === 'findAll';
-    if (finds && typeof v === 'string') out = failure(() => goPattern(v));
+    if (finds && typeof v === 'string') out = patternMistake(v);
   });
   return out;
 }

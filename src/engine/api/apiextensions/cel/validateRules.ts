@@ -1,7 +1,8 @@
+import { isMap } from '../../../../go/json/jsonValue.ts';
 import type { FieldError, FieldErrorType } from '../../meta/FieldError.ts';
 import { invalid } from '../../meta/FieldError.ts';
 import type { SchemaProps, ValidationRule } from '../schema/SchemaProps.ts';
-import { isMap, propertySchema } from '../schema/walkSchema.ts';
+import { propertySchema } from '../schema/walkSchema.ts';
 import { CelError } from './CelError.ts';
 import type { CelValue } from './CelValue.ts';
 import { CelOptional } from './CelValue.ts';

@@ -1,7 +1,8 @@
+import { isMap } from '../../../../go/json/jsonValue.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate } from '../../meta/FieldError.ts';
 import type { SchemaProps } from './SchemaProps.ts';
-import { isMap, propertySchema } from './walkSchema.ts';
+import { propertySchema } from './walkSchema.ts';
 
 /** Returns the identity of a list element. */
 function identity(v: unknown, s: SchemaProps): unknown {

@@ -1,3 +1,4 @@
+import { patternMistake } from '../../../../go/regexp.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { forbidden, invalid, required } from '../../meta/FieldError.ts';
 import type { SchemaProps } from './SchemaProps.ts';
@@ -49,14 +50,6 @@ function checkNested(s: SchemaProps, path: string, out: FieldError[]): void {
   out.push(forbidden(`${path}.properties[metadata]`, text));
 }
 
-function regexMistake(pattern: string): string | undefined {
-  try {
-    return void new RegExp(pattern, 'u');
-  } catch (error) {
-    return `must be a valid regular expression, but isn't: ${(error as Error).message}`;
-  }
-}
-
 /** Models: validateValueValidation */
 function checkCombinations(s: SchemaProps, path: string, out: FieldError[]): void {
   if (!isIntOrString(s.anyOf))
@@ -66,8 +59,11 @@ function checkCombinations(s: SchemaProps, path: string, out: FieldError[]): voi
   });
   s.oneOf?.forEach((x, i) => checkNested(x, `${path}.oneOf[${i}]`, out));
   if (s.not) checkNested(s.not, `${path}.not`, out);
-  const wrong = s.pattern && regexMistake(s.pattern);
-  if (wrong) out.push(invalid(`${path}.pattern`, s.pattern, wrong));
+  const wrong = s.pattern && patternMistake(s.pattern);
+  if (wrong) {
+    const text = `must be a valid regular expression, but isn't: ${wrong}`;
+    out.push(invalid(`${path}.pattern`, s.pattern, text));
+  }
 }
 
 /** In an object's metadata, a schema may restrict only the names. */

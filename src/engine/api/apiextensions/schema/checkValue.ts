@@ -1,9 +1,11 @@
+import { isMap } from '../../../../go/json/jsonValue.ts';
+import { goPattern, patternMistake } from '../../../../go/regexp.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, notSupported, required, tooLong, tooMany } from '../../meta/FieldError.ts';
 import { failsFormat } from './formats.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 import type { JsonMap } from './walkSchema.ts';
-import { isMap, isSet, otherSchema } from './walkSchema.ts';
+import { isSet, otherSchema } from './walkSchema.ts';
 
 /** Path of errors without a field, as Go prints a nil path. */
 export const NOWHERE = '<nil>';
@@ -37,7 +39,11 @@ function checkText(v: string, s: SchemaProps, path: string, out: FieldError[]): 
   if (max !== undefined && length > max) out.push(tooLong(path, max));
   else if (min !== undefined && length < min) {
     out.push(invalid(path, v, `${path} in body should be at least ${min} chars long`));
-  } else if (pattern && !new RegExp(pattern, 'u').test(v)) {
+  } else if (pattern && patternMistake(pattern) !== undefined) {
+    // A definition in a stored state can have a pattern that only JavaScript accepts.
+    const why = `but pattern is invalid: ${patternMistake(pattern)}`;
+    out.push(invalid(path, v, `${path} in body should match '${pattern}, ${why}'`));
+  } else if (pattern && !goPattern(pattern).test(v)) {
     out.push(invalid(path, v, `${path} in body should match '${pattern}'`));
   }
   if (s.format && failsFormat(v, s.format)) out.push(wrongType(path, s.format, v));

@@ -1,4 +1,5 @@
-import { isMap, isSet, otherSchema } from './walkSchema.ts';
+import { isMap } from '../../../../go/json/jsonValue.ts';
+import { isSet, otherSchema } from './walkSchema.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 
 /** Whether a value is a null that the schema does not allow; it counts as absent. */

@@ -1,5 +1,6 @@
+import { isMap } from '../../../../go/json/jsonValue.ts';
 import type { JsonMap } from './walkSchema.ts';
-import { isMap, otherSchema } from './walkSchema.ts';
+import { otherSchema } from './walkSchema.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 
 const META = new Set(['apiVersion', 'kind', 'metadata']);

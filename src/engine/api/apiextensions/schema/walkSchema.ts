@@ -2,11 +2,6 @@ import type { SchemaProps } from './SchemaProps.ts';
 
 export type JsonMap = Readonly<Record<string, unknown>>;
 
-/** Whether a value is a JSON object. */
-export function isMap(v: unknown): v is JsonMap {
-  return typeof v === 'object' && v !== null && !Array.isArray(v);
-}
-
 /** The schema of other properties than the declared ones; undefined when there may be none. */
 export function otherSchema(s: SchemaProps): SchemaProps | undefined {
   const other = s.additionalProperties;

@@ -1,3 +1,5 @@
+import { goDuration } from '../../../../go/duration.ts';
+
 /** When a CronJob runs: a set of values for each field, or an interval in seconds. */
 export type Schedule =
   | { readonly type: 'every'; readonly seconds: number }
@@ -101,17 +103,14 @@ function fieldOf(text: string, b: Bounds): { values: readonly number[]; star: bo
   return { values, star: ranges.some((r) => r.star) };
 }
 
-const UNITS: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1, ms: 0.001 };
-
 function everyOf(text: string): Schedule {
   const length = text.slice('@every '.length);
-  const parts = [...length.matchAll(/(\d+(?:\.\d+)?)(h|ms|m|s)/g)];
-  if (parts.length === 0 || parts.map((p) => p[0]).join('') !== length) {
+  const us = goDuration(length);
+  if (us === undefined) {
     const why = `time: invalid duration ${JSON.stringify(length)}`;
     throw new ScheduleError(`failed to parse duration ${text}: ${why}`);
   }
-  const seconds = parts.reduce((n, [, count, unit]) => n + Number(count) * UNITS[unit!]!, 0);
-  return { type: 'every', seconds: Math.max(1, Math.floor(seconds)) };
+  return { type: 'every', seconds: Math.max(1, Math.floor(us / 1_000_000)) };
 }
 
 function parse(text: string): Schedule {

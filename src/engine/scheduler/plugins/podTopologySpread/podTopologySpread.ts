@@ -1,8 +1,8 @@
+import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { Node } from '../../../api/core/node/fields.ts';
 import type { PodTopologySpreadArgs } from '../../config/pluginArgs.ts';
 import { ACTION } from '../../framework/ClusterEvent.ts';
 import { cycleKey } from '../../framework/CycleState.ts';
-import { equal } from '../../framework/equal.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import type { Handle, HintFunction, Plugin } from '../../framework/Plugin.ts';
 import { MAX_NODE_SCORE } from '../../framework/Plugin.ts';
@@ -57,9 +57,10 @@ function involved(changed: PodInfo, pod: PodInfo): boolean {
 
 function updateHint(cs: readonly Constraint[], pod: PodInfo, was: PodInfo, is: PodInfo): boolean {
   const tolerations = is.pod.spec?.tolerations ?? [];
-  const moreTolerant = pod.uid === is.uid && !equal(tolerations, was.pod.spec?.tolerations ?? []);
+  const moreTolerant =
+    pod.uid === is.uid && !equalJson(tolerations, was.pod.spec?.tolerations ?? []);
   if (moreTolerant && cs.some((c) => c.honorTaints)) return true;
-  if (equal(was.labels, is.labels)) return false;
+  if (equalJson(was.labels, is.labels)) return false;
   return cs.some((c) => c.selector.matches(was.labels) !== c.selector.matches(is.labels));
 }
 
@@ -88,7 +89,7 @@ function nodeHint(hard: (p: PodInfo) => readonly Constraint[]): HintFunction {
     if (did !== does) return true;
     if (!does) return false;
     const moved = cs.some((c) => wasLabels[c.topologyKey] !== isLabels[c.topologyKey]);
-    return moved || !equal(was.spec?.taints ?? [], is.spec?.taints ?? []);
+    return moved || !equalJson(was.spec?.taints ?? [], is.spec?.taints ?? []);
   };
 }
 

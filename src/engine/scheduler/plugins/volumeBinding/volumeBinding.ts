@@ -1,8 +1,8 @@
+import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { usesClaim } from '../../framework/claims.ts';
 import { ACTION } from '../../framework/ClusterEvent.ts';
 import type { CycleState } from '../../framework/CycleState.ts';
 import { cycleKey } from '../../framework/CycleState.ts';
-import { equal } from '../../framework/equal.ts';
 import { compareQuantities } from '../../../api/quantity.ts';
 import type {
   Claim,
@@ -110,7 +110,7 @@ const EVENTS: readonly EventWithHint[] = [
     event: { resource: 'storage.k8s.io/StorageClass', action: CHANGED },
     hint: (_, old, now) =>
       old === undefined ||
-      !equal((old as StorageClass).allowedTopologies, (now as StorageClass).allowedTopologies),
+      !equalJson((old as StorageClass).allowedTopologies, (now as StorageClass).allowedTopologies),
   },
   {
     event: { resource: 'PersistentVolumeClaim', action: CHANGED },

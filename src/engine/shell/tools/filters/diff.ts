@@ -1,5 +1,7 @@
 import { toBytes } from '../../text/bytes.ts';
 import { formatTime } from '../../text/formatTime.ts';
+import type { LineEdit } from '../../text/lineChanges.ts';
+import { lineEdits } from '../../text/lineChanges.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { FileError, ToolError } from '../../ToolError.ts';
 import { printLines, readOperand } from '../input.ts';
@@ -7,12 +9,8 @@ import { parseOptions } from '../options.ts';
 import type { Options } from '../options.ts';
 import { childPath } from '../../paths.ts';
 
-/** A line of the comparison, and how many lines of each file precede it. */
-interface Edit {
-  readonly mark: ' ' | '-' | '+';
+interface Edit extends LineEdit {
   readonly line: string;
-  readonly a: number;
-  readonly b: number;
 }
 
 function readBoth(c: ToolContext, names: readonly string[]): readonly [string, string] {
@@ -24,35 +22,18 @@ function readBoth(c: ToolContext, names: readonly string[]): readonly [string, s
   }
 }
 
-/** Compares by the longest common subsequence. */
+/** Compares the lines of two texts by their keys. */
 function editsOf(c: ToolContext, texts: readonly string[], key: (line: string) => string): Edit[] {
   const [left = [], right = []] = texts.map((t): string[] => t.match(/[^\n]+\n?|\n/g) ?? []);
   const [x, y] = [left.map(key), right.map(key)];
   c.spend((x.length * y.length) / 10);
-  const width = y.length + 1;
-  const common = new Uint16Array((x.length + 1) * width);
-  const at = (a: number, b: number): number => common[a * width + b]!;
-  for (let a = x.length - 1; a >= 0; a--) {
-    for (let b = y.length - 1; b >= 0; b--) {
-      common[a * width + b] =
-        x[a] === y[b] ? at(a + 1, b + 1) + 1 : Math.max(at(a + 1, b), at(a, b + 1));
-    }
-  }
-  const edits: Edit[] = [];
-  for (let a = 0, b = 0; a < x.length || b < y.length;) {
-    const removes = b === y.length || (a < x.length && at(a + 1, b) >= at(a, b + 1));
-    const mark = x[a] === y[b] ? ' ' : removes ? '-' : '+';
-    const line = mark === '+' ? right[b]! : left[a]!;
-    edits.push({
-      mark,
+  return lineEdits(x, y).map((edit) => {
+    const line = edit.mark === '+' ? right[edit.b]! : left[edit.a]!;
+    return {
+      ...edit,
       line: line.endsWith('\n') ? line : `${line}\n\\ No newline at end of file\n`,
-      a,
-      b,
-    });
-    if (mark !== '+') a++;
-    if (mark !== '-') b++;
-  }
-  return edits;
+    };
+  });
 }
 
 function hunksOf(edits: readonly Edit[], context: number): readonly (readonly Edit[])[] {

@@ -1,3 +1,4 @@
+import { goDurationNs } from '../../../../../go/duration.ts';
 import { civil, daysOf, parseRfc3339, rfc3339 } from '../../../../sim/rfc3339.ts';
 import { CelError } from '../CelError.ts';
 import { CelDuration, CelTimestamp } from '../CelValue.ts';
@@ -41,38 +42,10 @@ export function timestampText({ ns }: CelTimestamp): string {
   return `${whole.slice(0, -1)}${fractionText(ns - s * SECOND)}Z`;
 }
 
-const UNITS = new Map([
-  ['ns', 1n],
-  ['us', 1000n],
-  ['µs', 1000n],
-  ['μs', 1000n],
-  ['ms', 1_000_000n],
-  ['s', SECOND],
-  ['m', 60n * SECOND],
-  ['h', 3600n * SECOND],
-]);
-
-const PART = /(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h)/y;
-
-/** Parses a duration; returns undefined when invalid. Models: Go's time.ParseDuration */
+/** Parses a duration; returns undefined when invalid. */
 export function readDuration(text: string): CelDuration | undefined {
-  const signed = /^[+-]/.test(text);
-  if (text.slice(signed ? 1 : 0) === '0') return new CelDuration(0n);
-  let ns = 0n;
-  PART.lastIndex = signed ? 1 : 0;
-  let at = PART.lastIndex;
-  if (at === text.length) return undefined;
-  while (at < text.length) {
-    const m = PART.exec(text);
-    if (!m) return undefined;
-    const [whole = '', fraction = ''] = m[1]!.split('.');
-    const unit = UNITS.get(m[2]!)!;
-    ns += BigInt(whole || '0') * unit;
-    ns += (BigInt(fraction || '0') * unit) / 10n ** BigInt(fraction.length);
-    at = PART.lastIndex;
-  }
-  if (ns >= 2n ** 63n) return undefined;
-  return new CelDuration(text.startsWith('-') ? -ns : ns);
+  const ns = goDurationNs(text);
+  return ns === undefined ? undefined : new CelDuration(ns);
 }
 
 /** Formats seconds as a decimal number: `5400s`, `1.5s`. */
