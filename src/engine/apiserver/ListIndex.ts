@@ -4,7 +4,7 @@ import type { KeyValue } from '../etcd/EtcdApi.ts';
 import type { PMap } from '../sim/PMap.ts';
 import { sharing } from '../sim/sharing.ts';
 import type { ParsedChange } from './ParsedChange.ts';
-import type { Requirement } from './selectors/Requirement.ts';
+import type { Requirement } from '../api/helpers/Requirement.ts';
 import { prefixEnd, prefixOf } from './storage.ts';
 
 const PODS = prefixOf('pods', '');

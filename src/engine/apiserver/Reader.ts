@@ -14,7 +14,7 @@ import type { RequestContext } from './RequestContext.ts';
 import { contextOf } from './RequestContext.ts';
 import type { ObjectList } from './respond/render.ts';
 import { fieldsMeet } from './selectors/fieldSelector.ts';
-import { matches } from './selectors/Requirement.ts';
+import { matches } from '../api/helpers/Requirement.ts';
 import {
   badRequest,
   expired,

@@ -1,5 +1,5 @@
 import type { OutputMedia } from './negotiate.ts';
-import type { Requirement } from './selectors/Requirement.ts';
+import type { Requirement } from '../api/helpers/Requirement.ts';
 
 /** An open watch. */
 export interface Watcher {

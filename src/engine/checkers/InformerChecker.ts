@@ -1,7 +1,7 @@
 import { inView } from '../apiserver/Reader.ts';
 import { requestInfo } from '../apiserver/requestInfo.ts';
 import { parseFieldSelector } from '../apiserver/selectors/fieldSelector.ts';
-import { parseLabelSelector } from '../apiserver/selectors/labelSelector.ts';
+import { parseLabelSelector } from '../api/helpers/parseLabelSelector.ts';
 import { objectOf, prefixOf } from '../apiserver/storage.ts';
 import { Informer, keyOfObject } from '../client/Informer.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';

@@ -1,6 +1,6 @@
 import { qosClass } from '../api/core/pod/qosClass.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import { untoleratedTaint } from '../api/core/pod/tolerates.ts';
+import { untoleratedTaint } from '../api/helpers/tolerates.ts';
 import type { Actor, Handlers, Part } from '../sim/Actor.ts';
 import type { SimTime } from '../sim/time.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';

@@ -1,7 +1,7 @@
 import type { Taint } from '../api/core/node/fields.ts';
 import type { NodeSelectorTerm, Pod } from '../api/core/pod/fields.ts';
 import { dottedSysctl, SAFE_SYSCTLS } from '../api/core/pod/safeSysctls.ts';
-import { untoleratedTaint } from '../api/core/pod/tolerates.ts';
+import { untoleratedTaint } from '../api/helpers/tolerates.ts';
 import { milliValue, quantityValue } from '../api/quantity.ts';
 import { containersOf, initContainersOf, isSidecar, isTerminalPhase } from './podSpec.ts';
 import { podRequests } from './status/podResources.ts';

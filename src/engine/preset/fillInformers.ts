@@ -2,7 +2,7 @@ import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import { inView } from '../apiserver/Reader.ts';
 import { requestInfo } from '../apiserver/requestInfo.ts';
 import { parseFieldSelector } from '../apiserver/selectors/fieldSelector.ts';
-import { parseLabelSelector } from '../apiserver/selectors/labelSelector.ts';
+import { parseLabelSelector } from '../api/helpers/parseLabelSelector.ts';
 import type { WatchCache } from '../apiserver/WatchCache.ts';
 import type { InformerOptions } from '../client/Informer.ts';
 import { Informer, keyOfObject } from '../client/Informer.ts';

@@ -19,7 +19,7 @@ import type {
   VolumeAttachment,
   WorkloadSelecting,
 } from './framework/Listers.ts';
-import type { Labels } from './framework/Selector.ts';
+import type { Labels } from '../api/helpers/Selector.ts';
 
 const STORAGE = '/apis/storage.k8s.io/v1';
 

@@ -1,8 +1,8 @@
 import { base64Encode } from '../../go/base64.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
-import { parseLabelSelector } from '../../engine/apiserver/selectors/labelSelector.ts';
-import { matches } from '../../engine/apiserver/selectors/Requirement.ts';
+import { parseLabelSelector } from '../../engine/api/helpers/parseLabelSelector.ts';
+import { matches } from '../../engine/api/helpers/Requirement.ts';
 import { baseName, childPath } from '../../engine/shell/paths.ts';
 import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import type { Env } from '../cli/Command.ts';

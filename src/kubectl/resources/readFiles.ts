@@ -1,5 +1,5 @@
-import { parseLabelSelector } from '../../engine/apiserver/selectors/labelSelector.ts';
-import { matches } from '../../engine/apiserver/selectors/Requirement.ts';
+import { parseLabelSelector } from '../../engine/api/helpers/parseLabelSelector.ts';
+import { matches } from '../../engine/api/helpers/Requirement.ts';
 import { baseName, childPath } from '../../engine/shell/paths.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { withChangeCause } from '../cli/changeCause.ts';

@@ -1,6 +1,6 @@
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../engine/api/core/service/fields.ts';
-import { hasLabels } from '../../engine/api/meta/labelSelector.ts';
+import { hasLabels } from '../../engine/api/helpers/labelSelector.ts';
 import type { ScalingDecision } from '../../engine/api/metrics/ScalingDecision.ts';
 import { milliValue, quantityValue } from '../../engine/api/quantity.ts';
 import type { Cluster } from '../../engine/Cluster.ts';

@@ -1,6 +1,6 @@
 import type { Namespace } from '../../api/core/namespace/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { sameLabels } from '../../api/meta/labelSelector.ts';
+import { sameLabels } from '../../api/helpers/labelSelector.ts';
 import type { NetworkPolicy } from '../../api/networking/networkpolicy/fields.ts';
 import type { Informer } from '../../client/Informer.ts';
 import type { Cni } from '../../network/cni/Cni.ts';

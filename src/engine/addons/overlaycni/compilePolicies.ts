@@ -1,6 +1,6 @@
 import type { Namespace } from '../../api/core/namespace/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import type {
   NetworkPolicy,
   NetworkPolicyPeer,

@@ -2,7 +2,7 @@ import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { LimitRange, LimitRangeItem } from '../../api/core/limitrange/fields.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistentvolumeclaim/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { podTotals } from '../../api/core/pod/podTotals.ts';
+import { podTotals } from '../../api/helpers/podTotals.ts';
 import { compareQuantities, milliValue } from '../../api/quantity.ts';
 import { forbiddenBy } from '../status.ts';
 import type { Environment } from '../Task.ts';

@@ -4,8 +4,8 @@ import { rfc3339 } from '../../sim/rfc3339.ts';
 import { param } from '../query.ts';
 import type { ApiCall, ApiResponse } from '../Request.ts';
 import { infoOf } from '../RequestContext.ts';
-import { parseLabelSelector } from '../selectors/labelSelector.ts';
-import { matches } from '../selectors/Requirement.ts';
+import { parseLabelSelector } from '../../api/helpers/parseLabelSelector.ts';
+import { matches } from '../../api/helpers/Requirement.ts';
 import { failure } from '../status.ts';
 import type { Environment } from '../Task.ts';
 

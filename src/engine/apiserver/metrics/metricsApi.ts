@@ -7,8 +7,8 @@ import { param } from '../query.ts';
 import type { ApiCall, ApiRequest, ApiResponse, MetricsCall, MetricsReply } from '../Request.ts';
 import { infoOf } from '../RequestContext.ts';
 import { parseFieldSelector } from '../selectors/fieldSelector.ts';
-import { parseLabelSelector } from '../selectors/labelSelector.ts';
-import { matches, SelectorError } from '../selectors/Requirement.ts';
+import { parseLabelSelector } from '../../api/helpers/parseLabelSelector.ts';
+import { matches, SelectorError } from '../../api/helpers/Requirement.ts';
 import {
   badRequest,
   failure,

@@ -5,9 +5,9 @@ import { flag, param, parseInteger } from '../query.ts';
 import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { requestInfo } from '../requestInfo.ts';
 import { checkFields, parseFieldSelector, renamedFields } from '../selectors/fieldSelector.ts';
-import { parseLabelSelector } from '../selectors/labelSelector.ts';
-import type { Requirement } from '../selectors/Requirement.ts';
-import { SelectorError } from '../selectors/Requirement.ts';
+import { parseLabelSelector } from '../../api/helpers/parseLabelSelector.ts';
+import type { Requirement } from '../../api/helpers/Requirement.ts';
+import { SelectorError } from '../../api/helpers/Requirement.ts';
 import { badRequest, invalidOptions } from '../status.ts';
 
 /**

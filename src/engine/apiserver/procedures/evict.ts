@@ -12,7 +12,7 @@ import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOp
 import type { ApiResponse } from '../Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
-import { matches } from '../selectors/Requirement.ts';
+import { matches } from '../../api/helpers/Requirement.ts';
 import { requirementsOf } from '../selectors/selectorOf.ts';
 import { badRequest, invalidOptions, notFound, plainError } from '../status.ts';
 import { keyOf } from '../storage.ts';

@@ -1,7 +1,7 @@
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { Requirement } from './Requirement.ts';
-import { meets, SelectorError } from './Requirement.ts';
+import type { Requirement } from '../../api/helpers/Requirement.ts';
+import { meets, SelectorError } from '../../api/helpers/Requirement.ts';
 
 /** Splits at commas; a backslash escapes the next character. */
 function split(text: string): string[] {

@@ -1,5 +1,5 @@
 import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
-import type { Requirement } from './Requirement.ts';
+import type { Requirement } from '../../api/helpers/Requirement.ts';
 
 const OPERATORS: Readonly<Record<string, Requirement['op']>> = {
   In: 'in',

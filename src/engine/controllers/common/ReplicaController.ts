@@ -11,7 +11,7 @@ import { Controller } from './Controller.ts';
 import { adoptPatch, claimOf, controllerOf, releasePatch } from './controllerRef.ts';
 import { Expectations } from './Expectations.ts';
 import type { Informers } from './Informers.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import { followPods } from './ownedPods.ts';
 import { isPodReady } from './podCondition.ts';
 import { isPodActive, isPodTerminating, pathOfPod, replicaFromTemplate, podsPath } from './pods.ts';

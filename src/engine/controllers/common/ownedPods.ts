@@ -2,7 +2,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { controllerOf } from './controllerRef.ts';
-import { sameLabels } from '../../api/meta/labelSelector.ts';
+import { sameLabels } from '../../api/helpers/labelSelector.ts';
 
 /** A controller's Pod owners, and its callbacks for changes of their Pods. */
 export interface PodOwners<T> {

@@ -2,7 +2,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { ReplicaSetCondition, ReplicaSetStatus } from '../../api/apps/replicaset/fields.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
-import { hasLabels } from '../../api/meta/labelSelector.ts';
+import { hasLabels } from '../../api/helpers/labelSelector.ts';
 import { isPodReady } from './podCondition.ts';
 import type { Replicated } from './Replicated.ts';
 import { isPodAvailable, nextAvailability } from './pods.ts';

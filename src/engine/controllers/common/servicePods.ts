@@ -2,7 +2,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
-import { hasLabels, sameLabels } from '../../api/meta/labelSelector.ts';
+import { hasLabels, sameLabels } from '../../api/helpers/labelSelector.ts';
 import { isPodReady, podConditionOf } from './podCondition.ts';
 import { isPodTerminal } from './pods.ts';
 

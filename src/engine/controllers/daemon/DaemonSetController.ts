@@ -15,7 +15,7 @@ import { Controller } from '../common/Controller.ts';
 import { adoptPatch, claimOf, controllerOf, releasePatch } from '../common/controllerRef.ts';
 import { Expectations } from '../common/Expectations.ts';
 import type { Informers } from '../common/Informers.ts';
-import { isEmptySelector, sameLabels, selects } from '../../api/meta/labelSelector.ts';
+import { isEmptySelector, sameLabels, selects } from '../../api/helpers/labelSelector.ts';
 import { followPods } from '../common/ownedPods.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { pathOfPod, podFromTemplate, podsPath } from '../common/pods.ts';

@@ -8,7 +8,7 @@ import type {
   PodTemplateSpec,
   Toleration,
 } from '../../api/core/pod/fields.ts';
-import { hasLabels } from '../../api/meta/labelSelector.ts';
+import { hasLabels } from '../../api/helpers/labelSelector.ts';
 import { untolerated } from '../common/taints.ts';
 
 const NODE = 'node.kubernetes.io/';

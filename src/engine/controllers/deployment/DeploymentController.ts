@@ -10,7 +10,7 @@ import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import { adoptPatch, claimOf, controllerOf, releasePatch } from '../common/controllerRef.ts';
 import type { Informers } from '../common/Informers.ts';
-import { isEmptySelector, selects } from '../../api/meta/labelSelector.ts';
+import { isEmptySelector, selects } from '../../api/helpers/labelSelector.ts';
 import { isPodTerminal } from '../common/pods.ts';
 import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';
 import { newCondition, withCondition } from './conditions.ts';

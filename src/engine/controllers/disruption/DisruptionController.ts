@@ -15,7 +15,7 @@ import { MINUTE } from '../../sim/time.ts';
 import { Controller } from '../common/Controller.ts';
 import { controllerOf } from '../common/controllerRef.ts';
 import type { Informers } from '../common/Informers.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import { podConditionOf, withPodCondition } from '../common/podCondition.ts';
 import { isPodTerminal, pathOfPod } from '../common/pods.ts';
 import {

@@ -7,7 +7,7 @@ import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { Step } from '../common/Controller.ts';
 import { adoptPatch, claimOf, controllerOf, releasePatch } from '../common/controllerRef.ts';
 import type { Informers } from '../common/Informers.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { pathOfPod, podsPath } from '../common/pods.ts';
 import { isNamespaceTerminating, messageOf } from '../common/refusal.ts';

@@ -11,7 +11,7 @@ import { Controller } from '../common/Controller.ts';
 import { controllerOf } from '../common/controllerRef.ts';
 import { Expectations } from '../common/Expectations.ts';
 import type { Informers } from '../common/Informers.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import type { BackoffRecord } from './backoff.ts';
 import { deadlineUs } from './context.ts';
 import { isFinished, isTracked } from './tracked.ts';

@@ -2,7 +2,7 @@ import type { PersistentVolume } from '../../api/core/persistentvolume/fields.ts
 import { STORAGE_CLASS } from '../../api/core/persistentvolume/accessModes.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistentvolumeclaim/fields.ts';
 import { compareQuantities } from '../../api/quantity.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import { reference } from '../common/reference.ts';
 
 export type Claim = PersistentVolumeClaim;

@@ -14,7 +14,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import { messageOf } from '../common/refusal.ts';
 import { metricRequest } from './metricsClient.ts';
 import type { Past } from './normalize.ts';

@@ -12,7 +12,7 @@ import { Controller } from '../common/Controller.ts';
 import { adoptPatch, claimOf, releasePatch } from '../common/controllerRef.ts';
 import { Expectations } from '../common/Expectations.ts';
 import type { Informers } from '../common/Informers.ts';
-import { selects } from '../../api/meta/labelSelector.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import { followPods } from '../common/ownedPods.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { pathOfPod, podsPath } from '../common/pods.ts';

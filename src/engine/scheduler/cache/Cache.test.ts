@@ -4,7 +4,7 @@ import type { Node } from '../../api/core/node/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import { PodInfo } from '../framework/PodInfo.ts';
-import { parseLabelSelector } from '../framework/Selector.ts';
+import { parseLabelSelector } from '../../api/helpers/Selector.ts';
 import { Cache } from './Cache.ts';
 import type { Zone } from './NodeTree.ts';
 

@@ -1,6 +1,6 @@
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import type { Selector } from '../framework/Selector.ts';
+import type { Selector } from '../../api/helpers/Selector.ts';
 import type { PodVisitor } from '../framework/Snapshot.ts';
 
 /** Pods with their nodes, by the value of one label. */

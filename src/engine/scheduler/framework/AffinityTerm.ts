@@ -1,7 +1,7 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
-import type { Labels, Selector } from './Selector.ts';
-import { parseLabelSelector } from './Selector.ts';
+import type { Labels, Selector } from '../../api/helpers/Selector.ts';
+import { parseLabelSelector } from '../../api/helpers/Selector.ts';
 
 /** A term of pod (anti-)affinity as a Pod writes it. */
 interface PodAffinityTerm {

@@ -7,9 +7,9 @@ import { podTerms } from './AffinityTerm.ts';
 import type { PodRequests } from './podRequests.ts';
 import { mayBeResizing, podRequests, sameRequests } from './podRequests.ts';
 import type { HostPort } from './UsedPorts.ts';
-import { RequiredNodeAffinity } from './nodeSelector.ts';
+import { RequiredNodeAffinity } from '../../api/helpers/nodeAffinity.ts';
 import type { Resource } from './Resource.ts';
-import type { Labels } from './Selector.ts';
+import type { Labels } from '../../api/helpers/Selector.ts';
 
 const NO_LABELS: Labels = {};
 const NONE: readonly never[] = [];

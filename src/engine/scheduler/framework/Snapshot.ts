@@ -1,7 +1,7 @@
 import type { PodTerms } from './AffinityTerm.ts';
 import type { ImageState, NodeInfo } from './NodeInfo.ts';
 import type { PodInfo } from './PodInfo.ts';
-import type { Selector } from './Selector.ts';
+import type { Selector } from '../../api/helpers/Selector.ts';
 import type { SelectorTally, TopologyTally } from './TopologyTally.ts';
 
 /** Scheduled Pods with equal affinity terms. */

@@ -3,7 +3,7 @@ import type { NodeSelectorTerm, Pod } from '../../api/core/pod/fields.ts';
 import type { NodeAffinityArgs } from '../config/pluginArgs.ts';
 import { ACTION } from '../framework/ClusterEvent.ts';
 import { cycleKey } from '../framework/CycleState.ts';
-import { NodeSelector, PreferredNodeAffinity } from '../framework/nodeSelector.ts';
+import { NodeSelector, PreferredNodeAffinity } from '../../api/helpers/nodeAffinity.ts';
 import type { Handle, Plugin, PreFilterAnswer } from '../framework/Plugin.ts';
 import { SKIP, unresolvable } from '../framework/PluginStatus.ts';
 import { scaleToHighest } from '../framework/scoring.ts';

@@ -3,7 +3,7 @@ import { ACTION } from '../framework/ClusterEvent.ts';
 import type { Plugin } from '../framework/Plugin.ts';
 import { unresolvable } from '../framework/PluginStatus.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import { tolerates } from '../../api/core/pod/tolerates.ts';
+import { tolerates } from '../../api/helpers/tolerates.ts';
 
 const NAME = 'NodeUnschedulable';
 const REFUSED = unresolvable(NAME, 'node(s) were unschedulable');

@@ -6,7 +6,7 @@ import type { Handle, Plugin } from '../framework/Plugin.ts';
 import { unresolvable } from '../framework/PluginStatus.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import { scaleToHighest } from '../framework/scoring.ts';
-import { tolerates, untoleratedTaint } from '../../api/core/pod/tolerates.ts';
+import { tolerates, untoleratedTaint } from '../../api/helpers/tolerates.ts';
 
 const NAME = 'TaintToleration';
 const REFUSED = unresolvable(NAME, 'node(s) had untolerated taint(s)');

@@ -7,7 +7,7 @@ import type { Handle, Plugin } from '../framework/Plugin.ts';
 import type { PluginStatus } from '../framework/PluginStatus.ts';
 import { SKIP, unresolvable } from '../framework/PluginStatus.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import type { Labels } from '../framework/Selector.ts';
+import type { Labels } from '../../api/helpers/Selector.ts';
 
 const NAME = 'VolumeZone';
 const REFUSED = unresolvable(NAME, 'node(s) had no available volume zone');

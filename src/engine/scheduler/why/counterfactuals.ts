@@ -2,7 +2,7 @@ import type { Node } from '../../api/core/node/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import { PodInfo } from '../framework/PodInfo.ts';
-import { untoleratedTaint } from '../../api/core/pod/tolerates.ts';
+import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
 import { isCondition, uncordoning, untainting } from './nodeRemedies.ts';
 import type { ForkSource } from './SchedulerFork.ts';
 import { SchedulerFork } from './SchedulerFork.ts';

@@ -1,6 +1,6 @@
 import type { Node, Taint } from '../../api/core/node/fields.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import { untoleratedTaint } from '../../api/core/pod/tolerates.ts';
+import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
 
 /** Taints that the node controller keeps as long as their reason lasts. */
 const CONDITIONS = 'node.kubernetes.io/';

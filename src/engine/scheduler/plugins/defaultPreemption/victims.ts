@@ -5,7 +5,7 @@ import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import type { PluginStatus } from '../../framework/PluginStatus.ts';
 import { unresolvable } from '../../framework/PluginStatus.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
-import { parseLabelSelector } from '../../framework/Selector.ts';
+import { parseLabelSelector } from '../../../api/helpers/Selector.ts';
 
 const NO_VICTIMS = unresolvable('', 'No preemption victims found for incoming pod');
 

@@ -3,11 +3,11 @@ import type { LabelSelector } from '../../../api/meta/ObjectMeta.ts';
 import type { Listers } from '../../framework/Listers.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
-import type { Labels } from '../../framework/Selector.ts';
+import type { Labels } from '../../../api/helpers/Selector.ts';
 import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { SelectorTally } from '../../framework/TopologyTally.ts';
-import { equalities, parseLabelSelector, Selector } from '../../framework/Selector.ts';
-import { untoleratedTaint } from '../../../api/core/pod/tolerates.ts';
+import { equalities, parseLabelSelector, Selector } from '../../../api/helpers/Selector.ts';
+import { untoleratedTaint } from '../../../api/helpers/tolerates.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 

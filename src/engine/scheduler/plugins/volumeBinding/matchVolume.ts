@@ -1,9 +1,9 @@
 import { compareQuantities } from '../../../api/quantity.ts';
 import { classOfClaim, classOfVolume } from '../../framework/claims.ts';
 import type { Claim, StorageClass, Volume } from '../../framework/Listers.ts';
-import { NodeSelector } from '../../framework/nodeSelector.ts';
-import type { Labels } from '../../framework/Selector.ts';
-import { parseLabelSelector } from '../../framework/Selector.ts';
+import { NodeSelector } from '../../../api/helpers/nodeAffinity.ts';
+import type { Labels } from '../../../api/helpers/Selector.ts';
+import { parseLabelSelector } from '../../../api/helpers/Selector.ts';
 
 /** Whether a volume may be used from a node. Models: CheckNodeAffinity */
 export function volumeReaches(v: Volume, labels: Labels): boolean {

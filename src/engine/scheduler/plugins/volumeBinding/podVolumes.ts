@@ -3,8 +3,8 @@ import { compareQuantities } from '../../../api/quantity.ts';
 import { claimOf, classOfClaim, classOfVolume } from '../../framework/claims.ts';
 import type { Claim, StorageCapacity, StorageClass, Volume } from '../../framework/Listers.ts';
 import type { Handle } from '../../framework/Plugin.ts';
-import type { Labels } from '../../framework/Selector.ts';
-import { parseLabelSelector } from '../../framework/Selector.ts';
+import type { Labels } from '../../../api/helpers/Selector.ts';
+import { parseLabelSelector } from '../../../api/helpers/Selector.ts';
 import { fullyBound, SELECTED_NODE } from './claimTrouble.ts';
 import { classReaches, matchVolume, volumeReaches } from './matchVolume.ts';
 

@@ -1,6 +1,6 @@
-import { tolerates, untoleratedTaint } from '../../../api/core/pod/tolerates.ts';
+import { tolerates, untoleratedTaint } from '../../../api/helpers/tolerates.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
-import { PreferredNodeAffinity } from '../../framework/nodeSelector.ts';
+import { PreferredNodeAffinity } from '../../../api/helpers/nodeAffinity.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
 import type { Taint } from '../../../api/core/node/fields.ts';
 import type { Working } from './WhyCell.ts';

@@ -1,5 +1,5 @@
-import { invalid } from '../../api/meta/FieldError.ts';
-import { labelValue, qualifiedName } from '../../api/meta/names.ts';
+import { invalid } from '../meta/FieldError.ts';
+import { labelValue, qualifiedName } from '../meta/names.ts';
 import type { Requirement } from './Requirement.ts';
 import { SelectorError } from './Requirement.ts';
 

@@ -1,5 +1,5 @@
-import type { Taint } from '../node/fields.ts';
-import type { Toleration } from './fields.ts';
+import type { Taint } from '../core/node/fields.ts';
+import type { Toleration } from '../core/pod/fields.ts';
 
 /**
  * Whether a toleration covers a taint. `Lt` and `Gt` are behind a gate that is off: they cover

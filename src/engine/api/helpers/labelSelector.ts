@@ -1,4 +1,4 @@
-import type { KubeObject, LabelSelector } from './ObjectMeta.ts';
+import type { KubeObject, LabelSelector } from '../meta/ObjectMeta.ts';
 
 type Labels = Readonly<Record<string, string>>;
 type Expression = NonNullable<LabelSelector['matchExpressions']>[number];

@@ -1,6 +1,6 @@
-import { addQuantities } from '../../quantity.ts';
-import type { PodSpec } from './fields.ts';
-import { aggregate } from './podLevelResources.ts';
+import { addQuantities } from '../quantity.ts';
+import type { PodSpec } from '../core/pod/fields.ts';
+import { aggregate } from '../core/pod/podLevelResources.ts';
 
 type Quantities = Readonly<Record<string, string>>;
 

@@ -1,5 +1,5 @@
-import type { Node } from '../../api/core/node/fields.ts';
-import type { NodeSelectorTerm, PodSpec } from '../../api/core/pod/fields.ts';
+import type { Node } from '../core/node/fields.ts';
+import type { NodeSelectorTerm, PodSpec } from '../core/pod/fields.ts';
 import type { Labels, Operator, Requirement } from './Selector.ts';
 import { equalities, meets } from './Selector.ts';
 

@@ -1,4 +1,4 @@
-import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
+import type { LabelSelector } from '../meta/ObjectMeta.ts';
 
 /** Labels of an object; absent is empty. */
 export type Labels = Readonly<Record<string, string>>;
