@@ -367,4 +367,33 @@ describe('the house', () => {
     const tests = all.filter((s) => s.path.endsWith('.test.ts') && s.path !== 'tidy.test.ts');
     expect(tests.filter((s) => skipped.test(s.text)).map((s) => s.path)).toEqual([]);
   });
+
+  it('makes no RegExp from text that a user can write', () => {
+    // JavaScript's engine backtracks, so a user's pattern can freeze it: use go/regexp.ts.
+    const reasons: Readonly<Record<string, string>> = {
+      'engine/preset/Stencil.ts': 'alternatives of names that the preset generates',
+      'engine/shell/text/Regex.ts': 'one character class, tested against one character',
+      'engine/shell/tools/filters/columns.ts': 'a character class from a constant table',
+      'go/yaml/yamlSchema.ts': 'its own constant patterns',
+      'testing/golden/TemplateMatcher.ts': 'texts of recordings',
+      'testing/golden/tracesNames.ts': 'names in recordings',
+    };
+    const isConstant = (node: unknown): boolean => {
+      const n = node as SourceNode;
+      if (n.type === 'Identifier') return /^[A-Z][A-Z\d_]+$/.test(n['name'] as string);
+      if (n.type === 'TaggedTemplateExpression') return isConstant(n['quasi']);
+      if (n.type === 'TemplateLiteral') return (n['expressions'] as unknown[]).every(isConstant);
+      return n.type === 'Literal';
+    };
+    const found = new Set<string>();
+    for (const s of sources.filter(({ text }) => text.includes('RegExp'))) {
+      visit(s.program, (n) => {
+        const callee = n['callee'] as SourceNode | undefined;
+        const name = ((callee?.['property'] as SourceNode | undefined) ?? callee)?.['name'];
+        const [pattern] = (n['arguments'] as unknown[] | undefined) ?? [];
+        if (name === 'RegExp' && !isConstant(pattern)) found.add(s.path);
+      });
+    }
+    expect([...found].sort()).toEqual(Object.keys(reasons));
+  });
 });

@@ -1,33 +1,28 @@
-interface Workload {
+import { isRolloutComplete, rolloutOf } from '../engine/api/helpers/rollout.ts';
+
+interface Checked {
   readonly kind?: string;
-  readonly metadata?: { readonly generation?: number; readonly deletionTimestamp?: unknown };
-  readonly spec?: { readonly replicas?: number };
-  readonly status?: Readonly<Record<string, unknown>> & {
+  readonly metadata?: { readonly deletionTimestamp?: unknown };
+  readonly status?: {
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
   };
 }
 
-/** The counts in a status that equal the wanted number when a rollout is complete. */
-const COUNTS: Readonly<Record<string, readonly string[]>> = {
-  Deployment: ['replicas', 'updatedReplicas', 'availableReplicas'],
-  StatefulSet: ['replicas', 'updatedReplicas', 'readyReplicas'],
-  ReplicaSet: ['replicas', 'readyReplicas'],
-  DaemonSet: ['updatedNumberScheduled', 'numberReady'],
-};
+const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'ReplicaSet', 'DaemonSet']);
 
 /**
  * Returns whether a workload has at least one Pod and all its Pods are current and ready, a Job is
  * complete, or another object has the condition Ready.
  */
 export function isReady(object: object): boolean {
-  const { kind = '', metadata, spec, status = {} } = object as Workload;
+  const { kind = '', metadata, status } = object as Checked;
   if (metadata?.deletionTimestamp) return false;
-  const counts = COUNTS[kind];
-  if (!counts) {
+  if (!WORKLOADS.has(kind)) {
     const type = kind === 'Job' ? 'Complete' : 'Ready';
-    return status.conditions?.some((c) => c.type === type && c.status === 'True') ?? false;
+    return status?.conditions?.some((c) => c.type === type && c.status === 'True') ?? false;
   }
-  const wanted = spec?.replicas ?? status['desiredNumberScheduled'];
-  const isCurrent = status['observedGeneration'] === metadata?.generation;
-  return isCurrent && !!wanted && counts.every((count) => status[count] === wanted);
+  const rollout = rolloutOf(object);
+  return (
+    rollout.wanted > 0 && isRolloutComplete(rollout, kind === 'Deployment' ? 'available' : 'ready')
+  );
 }

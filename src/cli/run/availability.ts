@@ -1,3 +1,4 @@
+import { rolloutOf } from '../../engine/api/helpers/rollout.ts';
 import type { Json } from '../../kubectl/print/read.ts';
 import { isTrue, listAt, numberAt, textAt } from '../../kubectl/print/read.ts';
 
@@ -14,16 +15,14 @@ function trueCondition(o: Json, type: string): Json | undefined {
   return listAt(o, 'status.conditions').find((c) => c['type'] === type && c['status'] === 'True');
 }
 
-function replicated(o: Json, wanted: number, ready: number, outdated = 0): Availability {
-  const observed = count(o, 'status.observedGeneration') >= count(o, 'metadata.generation');
+/** More available Pods than wanted are fine; only a Deployment must also have updated them all. */
+function replicated(o: Json): Availability {
+  const { isObserved, wanted, total, updated, available } = rolloutOf(o);
+  const outdated = o['kind'] === 'Deployment' ? total - updated : 0;
   return {
-    available: observed && ready >= wanted && outdated === 0,
-    status: `${ready}/${wanted} available${outdated > 0 ? `, ${outdated} not updated` : ''}`,
+    available: isObserved && available >= wanted && outdated === 0,
+    status: `${available}/${wanted} available${outdated > 0 ? `, ${outdated} not updated` : ''}`,
   };
-}
-
-function replicaSet(o: Json, outdated = 0): Availability {
-  return replicated(o, count(o, 'spec.replicas'), count(o, 'status.availableReplicas'), outdated);
 }
 
 function job(o: Json): Availability {
@@ -75,18 +74,11 @@ interface WorkloadKind {
 
 /** The kinds that `kubarium run` checks. */
 export const WORKLOAD_KINDS: Readonly<Record<string, WorkloadKind>> = {
-  Deployment: {
-    path: '/apis/apps/v1/deployments',
-    assess: (o) => replicaSet(o, count(o, 'status.replicas') - count(o, 'status.updatedReplicas')),
-  },
-  StatefulSet: { path: '/apis/apps/v1/statefulsets', assess: (o) => replicaSet(o) },
-  ReplicaSet: { path: '/apis/apps/v1/replicasets', assess: (o) => replicaSet(o) },
-  ReplicationController: { path: '/api/v1/replicationcontrollers', assess: (o) => replicaSet(o) },
-  DaemonSet: {
-    path: '/apis/apps/v1/daemonsets',
-    assess: (o) =>
-      replicated(o, count(o, 'status.desiredNumberScheduled'), count(o, 'status.numberAvailable')),
-  },
+  Deployment: { path: '/apis/apps/v1/deployments', assess: replicated },
+  StatefulSet: { path: '/apis/apps/v1/statefulsets', assess: replicated },
+  ReplicaSet: { path: '/apis/apps/v1/replicasets', assess: replicated },
+  ReplicationController: { path: '/api/v1/replicationcontrollers', assess: replicated },
+  DaemonSet: { path: '/apis/apps/v1/daemonsets', assess: replicated },
   Job: { path: '/apis/batch/v1/jobs', assess: job },
   CronJob: { path: '/apis/batch/v1/cronjobs', assess: cronJob },
   Pod: { path: '/api/v1/pods', assess: pod },

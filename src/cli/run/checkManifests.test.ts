@@ -44,6 +44,19 @@ describe('kubarium run', () => {
     }
   });
 
+  it('fails a rollout that is stuck while the old Pods are still available', async () => {
+    const { text } = (await templates('deployment'))[0]!;
+    const cluster = await createCluster({ controlPlanes: 1 });
+    await cluster.apply(text);
+    await cluster.advance('30s');
+    const stuck = { name: 'web.yaml', text: text.replace('nginx:1.27', 'nginx:no-such-tag') };
+    const report = await checkManifests(cluster, [stuck], { ms: 60_000, namespace: 'default' });
+    expect(report.workloads).toMatchObject([
+      { available: false, status: '3/3 available, 3 not updated' },
+    ]);
+    expect(report.ok).toBe(false);
+  });
+
   it('assesses deleted Jobs by their last state and CronJobs by their Jobs', async () => {
     const files = ['true', 'false'].flatMap((command) => [
       batch('Job', `job-${command}`, `ttlSecondsAfterFinished: 0, ${jobSpec(command)}`),

@@ -1,10 +1,11 @@
 import type { Taint } from '../api/core/node/fields.ts';
-import type { NodeSelectorTerm, Pod } from '../api/core/pod/fields.ts';
+import type { Pod } from '../api/core/pod/fields.ts';
 import { dottedSysctl, SAFE_SYSCTLS } from '../api/core/pod/safeSysctls.ts';
+import { matchesNode } from '../api/helpers/nodeAffinity.ts';
+import { podTotals } from '../api/helpers/podTotals.ts';
 import { untoleratedTaint } from '../api/helpers/tolerates.ts';
 import { milliValue, quantityValue } from '../api/quantity.ts';
 import { containersOf, initContainersOf, isSidecar, isTerminalPhase } from './podSpec.ts';
-import { podRequests } from './status/podResources.ts';
 
 /** The reason why the node rejects a Pod. */
 export interface Rejection {
@@ -74,54 +75,19 @@ function lacking(
     const message = `Node didn't have enough resource: pods, requested: 1, used: ${others.length}, capacity: ${max}`;
     return { reason: 'OutOfpods', message };
   }
-  const wants = podRequests(pod, 'requests');
+  const wants = podTotals(pod.spec, 'requests');
   for (const resource of Object.keys(wants)) {
     const requested = amount(resource, wants[resource]);
     // An extended resource that the node does not list may be provided by the cluster.
     if (requested === 0 || (resource.includes('/') && !allocatable[resource])) continue;
     const capacity = amount(resource, allocatable[resource]);
     let used = 0;
-    for (const o of others) used += amount(resource, podRequests(o, 'requests')[resource]);
+    for (const o of others) used += amount(resource, podTotals(o.spec, 'requests')[resource]);
     if (used + requested <= capacity) continue;
     const message = `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`;
     return { reason: `OutOf${resource}`, message };
   }
   return undefined;
-}
-
-type Requirement = NonNullable<NodeSelectorTerm['matchExpressions']>[number];
-
-function fits(r: Requirement, labels: Readonly<Record<string, string>>): boolean {
-  const value = labels[r.key ?? ''];
-  const values = r.values ?? [];
-  switch (r.operator) {
-    case 'In':
-      return value !== undefined && values.includes(value);
-    case 'NotIn':
-      return value === undefined || !values.includes(value);
-    case 'Exists':
-      return value !== undefined;
-    case 'DoesNotExist':
-      return value === undefined;
-    case 'Gt':
-      return Number(value) > Number(values[0]);
-    default:
-      return Number(value) < Number(values[0]);
-  }
-}
-
-/** Models: component-helpers scheduling/corev1/nodeaffinity GetRequiredNodeAffinity */
-function selects(pod: Pod, name: string, labels: Readonly<Record<string, string>>): boolean {
-  const selector = Object.entries(pod.spec?.nodeSelector ?? {});
-  if (selector.some(([k, v]) => labels[k] !== v)) return false;
-  const required = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  if (!required) return true;
-  return (required.nodeSelectorTerms ?? []).some((t) => {
-    const all = [...(t.matchExpressions ?? []), ...(t.matchFields ?? [])];
-    if (all.length === 0) return false;
-    const byName = (t.matchFields ?? []).every((r) => fits(r, { 'metadata.name': name }));
-    return byName && (t.matchExpressions ?? []).every((r) => fits(r, labels));
-  });
 }
 
 /** The node's data that admission checks. */
@@ -140,7 +106,7 @@ export function rejectionOf(pod: Pod, there: readonly Pod[], node: OwnNode): Rej
   const others = there.filter((p) => active(p) && p.metadata?.uid !== pod.metadata?.uid);
   const lacks = unsafeSysctl(pod) ?? otherSystem(pod) ?? lacking(pod, others, node.allocatable);
   if (lacks) return lacks;
-  if (!selects(pod, node.name, node.labels)) {
+  if (!matchesNode(pod.spec ?? {}, { metadata: { name: node.name, labels: node.labels } })) {
     return failedPredicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
   }
   if (hasPortConflict(pod, others)) {

@@ -1,10 +1,10 @@
 import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodSpec } from '../api/core/pod/fields.ts';
+import { podTotals } from '../api/helpers/podTotals.ts';
 import { quantityValue } from '../api/quantity.ts';
 import { containerNamed, containersOf, initContainersOf } from './podSpec.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
-import { podRequests } from './status/podResources.ts';
 
 function resizable(pod: Pod): readonly Container[] {
   return [...initContainersOf(pod), ...containersOf(pod)];
@@ -55,7 +55,7 @@ export function memoryLimitError(pod: Pod, runtime: Containerd): string | undefi
       : [];
   });
   if (errors.length === 0) return undefined;
-  const podLimit = quantityValue(podRequests(pod, 'limits')['memory']);
+  const podLimit = quantityValue(podTotals(pod.spec, 'limits')['memory']);
   const isLimited = resizable(pod).every((c) => c.resources?.limits?.['memory']);
   if (isLimited && usage >= podLimit) errors.unshift(error('pod', podLimit));
   return `cannot decrease memory limits: ${errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]}`;

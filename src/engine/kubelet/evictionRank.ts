@@ -1,11 +1,11 @@
 import type { Pod } from '../api/core/pod/fields.ts';
+import { podTotals } from '../api/helpers/podTotals.ts';
 import { canonicalQuantity, compareQuantities, quantityValue } from '../api/quantity.ts';
 import { MEMORY_THRESHOLD } from '../runtime/usage/Cgroups.ts';
 import { DISK } from './allocatable.ts';
 import { containersOf, initContainersOf } from './podSpec.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import { AREA } from '../runtime/files/Disk.ts';
-import { podRequests } from './status/podResources.ts';
 
 const STORAGE = 'ephemeral-storage';
 
@@ -105,7 +105,7 @@ export function rankedForEviction(
     .map((pod) => ({
       pod,
       over:
-        podUsage(runtime, pod, resource) - quantityValue(podRequests(pod, 'requests')[resource]),
+        podUsage(runtime, pod, resource) - quantityValue(podTotals(pod.spec, 'requests')[resource]),
       priority: pod.spec?.priority ?? 0,
     }))
     .sort(
@@ -136,7 +136,7 @@ export function storageViolation(runtime: Containerd, pod: Pod): string | undefi
   const volume = emptyDirUsage(runtime, pod).find(isOver);
   if (volume)
     return `Usage of EmptyDir volume "${volume.name}" exceeds the limit "${volume.limit}". `;
-  const limit = podRequests(pod, 'limits')[STORAGE];
+  const limit = podTotals(pod.spec, 'limits')[STORAGE];
   if (isOver({ bytes: podUsage(runtime, pod, STORAGE), limit })) {
     return `Pod ephemeral local storage usage exceeds the total limit of containers ${limit}. `;
   }

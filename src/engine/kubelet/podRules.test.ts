@@ -126,3 +126,23 @@ describe('the kubelet', () => {
     expect(await c.run('get events')).toContain('unknown state: strconv.Atoi: parsing "htpp"');
   });
 });
+
+describe('node affinity', () => {
+  it.each([
+    ['1.5', 'Failed NodeAffinity', 'Pending'],
+    ['2', 'Running', 'Running'],
+  ])('[KU11] kubelet and scheduler agree whether %s is greater than 1', async (n, bound, free) => {
+    const c = await testCluster();
+    await c.run(`label node worker-1 n=${n}`);
+    await c.advance('2s');
+    const nodeSelectorTerms = [{ matchExpressions: [{ key: 'n', operator: 'Gt', values: ['1'] }] }];
+    const affinity = {
+      nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } },
+    };
+    await c.pod('bound', {}, { affinity, ...ON_NODE });
+    await c.pod('free', {}, { affinity });
+    await c.advance('20s');
+    expect(await c.run(show('bound', '{.status.phase} {.status.reason}'))).toContain(bound);
+    expect(await c.run(show('free', '{.status.phase}'))).toBe(free);
+  });
+});

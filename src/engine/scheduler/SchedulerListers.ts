@@ -1,3 +1,4 @@
+import type { Labels } from '../api/helpers/Requirement.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { ApiClient } from '../client/ApiClient.ts';
 import { Informer, keyOfObject } from '../client/Informer.ts';
@@ -19,7 +20,6 @@ import type {
   VolumeAttachment,
   WorkloadSelecting,
 } from './framework/Listers.ts';
-import type { Labels } from '../api/helpers/Selector.ts';
 
 const STORAGE = '/apis/storage.k8s.io/v1';
 

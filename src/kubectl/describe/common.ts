@@ -1,7 +1,8 @@
+import { selectorText } from '../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { LAST_APPLIED } from '../apply/lastApplied.ts';
 import type { Json } from '../print/read.ts';
-import { labelsAt, listAt, textAt, textsAt } from '../print/read.ts';
+import { labelsAt, listAt, textAt } from '../print/read.ts';
 import type { Writer } from './Writer.ts';
 
 const ANNOTATION_MAX = 140;
@@ -74,36 +75,8 @@ export function controllerOf(o: KubeObject): string {
   return owner ? `${textAt(owner, 'kind')}/${textAt(owner, 'name')}` : '';
 }
 
-/** A label selector as text, requirements sorted; '' for none. */
-export function selectorText(s: unknown): string {
-  const parts: [string, string][] = Object.entries(labelsAt(s, 'matchLabels')).map(([k, v]) => [
-    k,
-    `${k}=${v}`,
-  ]);
-  for (const e of listAt(s, 'matchExpressions')) parts.push([textAt(e, 'key'), expression(e)]);
-  return parts
-    .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
-    .map(([, text]) => text)
-    .join(',');
-}
-
-function expression(e: Json): string {
-  const key = textAt(e, 'key');
-  const values = [...textsAt(e, 'values')].sort().join(',');
-  switch (textAt(e, 'operator')) {
-    case 'In':
-      return `${key} in (${values})`;
-    case 'NotIn':
-      return `${key} notin (${values})`;
-    case 'DoesNotExist':
-      return `!${key}`;
-    default:
-      return key;
-  }
-}
-
 /** A label selector as most descriptions show it. Models: meta/v1 FormatLabelSelector */
-export function selectorOrNone(s: unknown): string {
+export function selectorOrNone(s: Json | undefined): string {
   return orNone(selectorText(s));
 }
 

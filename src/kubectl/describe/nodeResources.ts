@@ -1,10 +1,11 @@
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { Quantities } from '../../engine/api/helpers/podTotals.ts';
+import { podTotals, podTotalsWith } from '../../engine/api/helpers/podTotals.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { ageOf } from '../../engine/api/meta/humanDuration.ts';
 import { addQuantities, milliValue, quantityValue } from '../../engine/api/quantity.ts';
 import { labelsAt, textAt } from '../print/read.ts';
 import type { Describing } from './Describer.ts';
-import type { Amounts } from './podResources.ts';
-import { podResources } from './podResources.ts';
 
 const STANDARD = ['cpu', 'memory', 'ephemeral-storage'];
 
@@ -26,7 +27,9 @@ export function writeNodeResources(
   );
   const now = c.client.transport.now();
   for (const p of pods) {
-    const [requests, limits] = [podResources(p, 'requests', true), podResources(p, 'limits', true)];
+    const { spec = {}, status } = p as Pod;
+    const requests = podTotalsWith(spec, 'requests', { status });
+    const limits = podTotalsWith(spec, 'limits', { status });
     const cells = [
       share(requests, all, 'cpu'),
       share(limits, all, 'cpu'),
@@ -55,7 +58,7 @@ export function writeNodeResources(
 }
 
 /** Formats an amount with its share: `250m (12%)`. */
-function share(of: Amounts, all: Amounts, resource: string): string {
+function share(of: Quantities, all: Quantities, resource: string): string {
   const amount = of[resource] ?? '0';
   const value = resource === 'cpu' ? milliValue : quantityValue;
   const whole = value(all[resource] ?? '0');
@@ -63,10 +66,10 @@ function share(of: Amounts, all: Amounts, resource: string): string {
   return `${amount} (${percent}%)`;
 }
 
-function total(pods: readonly KubeObject[], what: 'requests' | 'limits'): Amounts {
+function total(pods: readonly KubeObject[], what: 'requests' | 'limits'): Quantities {
   const sum: Record<string, string> = {};
   for (const p of pods) {
-    for (const [r, amount] of Object.entries(podResources(p, what, false))) {
+    for (const [r, amount] of Object.entries(podTotals((p as Pod).spec, what))) {
       const before = sum[r];
       sum[r] = before === undefined ? amount : addQuantities(before, amount);
     }

@@ -1,6 +1,7 @@
+import { selectorText } from '../../engine/api/helpers/labelSelector.ts';
 import type { Json } from '../print/read.ts';
-import { labelsAt, listAt, mapAt, numberAt, textAt } from '../print/read.ts';
-import { selectorText, writeAnnotations, writeLabels, writeLines } from './common.ts';
+import { labelsAt, listAt, mapAt, maybeMap, numberAt, textAt } from '../print/read.ts';
+import { writeAnnotations, writeLabels, writeLines } from './common.ts';
 import { byText, writeContainers } from './containers.ts';
 import { writeVolumes } from './volumes.ts';
 import type { Writer } from './Writer.ts';
@@ -38,7 +39,9 @@ export function writePodTemplate(w: Writer, template: Json | undefined): void {
 export function writeSpread(w: Writer, constraints: readonly Json[], space: string): void {
   if (constraints.length === 0) return;
   const lines = byText(constraints, 'topologyKey').map((c) => {
-    const selector = c['labelSelector'] ? ` for selector ${selectorText(c['labelSelector'])}` : '';
+    const selector = c['labelSelector']
+      ? ` for selector ${selectorText(maybeMap(c, 'labelSelector'))}`
+      : '';
     return `${textAt(c, 'topologyKey')}:${textAt(c, 'whenUnsatisfiable')} when max skew ${numberAt(c, 'maxSkew') ?? 0} is exceeded${selector}`;
   });
   w.write(0, `${space}Topology Spread Constraints:\t${lines.join(`\n${space}\t`)}\n`);

@@ -1,4 +1,4 @@
-import { selectorText } from '../describe/common.ts';
+import { selectorText } from '../../engine/api/helpers/labelSelector.ts';
 import { labelsAt, maybeMap } from '../print/read.ts';
 
 /** Returns the Pod selector of an object (a Deployment, a Service …), or '' if it has none. */

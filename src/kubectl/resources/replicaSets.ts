@@ -1,9 +1,9 @@
+import { selectorText } from '../../engine/api/helpers/labelSelector.ts';
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { selectorText } from '../describe/common.ts';
-import { listAt, mapAt, valueAt } from '../print/read.ts';
+import { listAt, mapAt, maybeMap } from '../print/read.ts';
 import { listObjects } from './targets.ts';
 
 const HASH = 'pod-template-hash';
@@ -24,7 +24,7 @@ export async function replicaSetsOf(c: Invocation, deployment: KubeObject): Prom
   const kind = kindOfObject('apps/v1', 'ReplicaSet');
   if (!kind) return { newest: undefined, older: [], all: [] };
   const namespace = deployment.metadata?.namespace ?? '';
-  const labelSelector = selectorText(valueAt(deployment, 'spec.selector'));
+  const labelSelector = selectorText(maybeMap(deployment, 'spec.selector'));
   const found = await listObjects(c, kind, namespace, { labelSelector });
   const all = found.filter((s) =>
     listAt(s, 'metadata.ownerReferences').some(

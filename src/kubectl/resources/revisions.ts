@@ -1,10 +1,10 @@
+import { selectorText } from '../../engine/api/helpers/labelSelector.ts';
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { selectorText } from '../describe/common.ts';
 import type { Json } from '../print/read.ts';
-import { listAt, mapAt, maybeMap, numberAt, valueAt } from '../print/read.ts';
+import { listAt, mapAt, maybeMap, numberAt } from '../print/read.ts';
 import { replicaSetsOf } from './replicaSets.ts';
 import { listObjects } from './targets.ts';
 
@@ -52,7 +52,7 @@ async function ofReplicaSets(c: Invocation, o: KubeObject): Promise<Revision[]> 
 async function ofControllerRevisions(c: Invocation, o: KubeObject): Promise<Revision[]> {
   const kind = kindOfObject('apps/v1', 'ControllerRevision');
   if (!kind) return [];
-  const labelSelector = selectorText(valueAt(o, 'spec.selector'));
+  const labelSelector = selectorText(maybeMap(o, 'spec.selector'));
   const all = await listObjects(c, kind, o.metadata?.namespace ?? '', { labelSelector });
   const own = all.filter((r) =>
     listAt(r, 'metadata.ownerReferences').some(

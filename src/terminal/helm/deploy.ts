@@ -1,3 +1,4 @@
+import { isRolloutComplete, rolloutOf } from '../../engine/api/helpers/rollout.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
 import { infoKey } from '../../kubectl/apply/applyObject.ts';
@@ -6,7 +7,7 @@ import { hasReason } from '../../kubectl/client/errors.ts';
 import { follow } from '../../kubectl/client/follow.ts';
 import type { Info } from '../../kubectl/manifest/manifestObjects.ts';
 import { manifestObjects } from '../../kubectl/manifest/manifestObjects.ts';
-import { listAt, numberAt, textAt } from '../../kubectl/print/read.ts';
+import { listAt, textAt } from '../../kubectl/print/read.ts';
 import { learnKinds } from '../../kubectl/resources/customKinds.ts';
 import type { Release } from './Release.ts';
 import { saveRelease } from './Release.ts';
@@ -54,22 +55,14 @@ async function checkOwner(
 }
 
 function isReady(o: KubeObject | undefined): boolean {
-  const count = (field: string): number => numberAt(o, `status.${field}`) ?? 0;
-  if (o?.kind === 'Pod') {
+  if (!o) return false;
+  if (o.kind === 'Pod') {
     const ready = listAt(o, 'status.conditions').find((x) => x['type'] === 'Ready');
     return ready?.['status'] === 'True' || textAt(o, 'status.phase') === 'Succeeded';
   }
-  if (o?.kind === 'PersistentVolumeClaim') return textAt(o, 'status.phase') === 'Bound';
-  if (!/^(?:Deployment|StatefulSet|DaemonSet)$/.test(o?.kind ?? '')) return o !== undefined;
-  const wanted = numberAt(o, 'spec.replicas') ?? count('desiredNumberScheduled');
-  const fields =
-    o?.kind === 'DaemonSet'
-      ? ['updatedNumberScheduled', 'numberAvailable']
-      : ['replicas', 'updatedReplicas', 'availableReplicas'];
-  return (
-    count('observedGeneration') === o?.metadata?.generation &&
-    fields.every((f) => count(f) === wanted)
-  );
+  if (o.kind === 'PersistentVolumeClaim') return textAt(o, 'status.phase') === 'Bound';
+  const isWorkload = /^(?:Deployment|StatefulSet|DaemonSet)$/.test(o.kind ?? '');
+  return !isWorkload || isRolloutComplete(rolloutOf(o));
 }
 
 async function waitFor(c: Invocation, infos: readonly Info[], done: typeof isReady): Promise<void> {

@@ -1,3 +1,4 @@
+import { isRolloutComplete, rolloutOf } from '../../engine/api/helpers/rollout.ts';
 import type { Stored, Typed } from './stored.ts';
 
 /** An object's progress towards its desired state. */
@@ -25,9 +26,7 @@ export type ObjectState =
     };
 
 interface Loose {
-  readonly metadata?: { readonly generation?: number; readonly namespace?: string };
   readonly spec?: {
-    readonly replicas?: number;
     readonly completions?: number;
     readonly selector?: object;
     readonly volumeName?: string;
@@ -38,11 +37,13 @@ interface Loose {
 
 const SERVICE_NAME = 'kubernetes.io/service-name';
 
-function rollout(o: Loose, wanted: number, fields: readonly string[], ready: string): ObjectState {
-  const count = (field: string): number => (o.status?.[field] as number | undefined) ?? 0;
-  const seen = count('observedGeneration') >= (o.metadata?.generation ?? 0);
-  const done = seen && fields.every((f) => count(f) === wanted);
-  return { what: 'rollout', done, ready: count(ready), wanted };
+function rollout(o: Typed): ObjectState {
+  const r = rolloutOf(o);
+  // A partition or OnDelete keeps old Pods of a StatefulSet for good.
+  const counts = o.kind === 'StatefulSet' ? { ...r, updated: r.total } : r;
+  const needsAvailable = o.kind === 'Deployment' || o.kind === 'DaemonSet';
+  const done = isRolloutComplete(counts, needsAvailable ? 'available' : 'ready');
+  return { what: 'rollout', done, ready: r.ready, wanted: r.wanted };
 }
 
 function endpoints(service: Typed, s: Stored): ObjectState | undefined {
@@ -68,23 +69,12 @@ function claim(o: Typed, s: Stored): ObjectState {
 /** Returns an object's state if its kind has one. Rollouts follow `kubectl rollout status`. */
 export function objectState(o: Typed, s: Stored): ObjectState | undefined {
   const { spec, status } = o as Loose;
-  const replicas = spec?.replicas ?? 1;
   switch (o.kind) {
     case 'Deployment':
-      return rollout(
-        o as Loose,
-        replicas,
-        ['replicas', 'updatedReplicas', 'availableReplicas'],
-        'readyReplicas',
-      );
     case 'StatefulSet':
     case 'ReplicaSet':
-      return rollout(o as Loose, replicas, ['replicas', 'readyReplicas'], 'readyReplicas');
-    case 'DaemonSet': {
-      const wanted = (status?.['desiredNumberScheduled'] as number | undefined) ?? 0;
-      const fields = ['updatedNumberScheduled', 'numberAvailable'];
-      return rollout(o as Loose, wanted, fields, 'numberReady');
-    }
+    case 'DaemonSet':
+      return rollout(o);
     case 'Job': {
       const ready = (status?.['succeeded'] as number | undefined) ?? 0;
       const wanted = spec?.completions ?? 1;

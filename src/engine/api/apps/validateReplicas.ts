@@ -1,10 +1,11 @@
 import type { PodTemplateSpec } from '../core/pod/fields.ts';
 import { checkPodTemplate } from '../core/pod/validatePodTemplate.ts';
+import { isEmptySelector, selects } from '../helpers/labelSelector.ts';
 import { checkImmutable, checkNonnegative } from '../meta/checks.ts';
 import type { FieldError } from '../meta/FieldError.ts';
 import { forbidden, invalid, notSupported, required } from '../meta/FieldError.ts';
 import type { LabelSelector } from '../meta/ObjectMeta.ts';
-import { checkSelector, isEmptySelector, selects } from '../meta/validateSelector.ts';
+import { checkSelector } from '../meta/validateSelector.ts';
 
 /** Whether a selector can be used at all. Models: metav1.LabelSelectorAsSelector */
 export function isUsable(s: LabelSelector | undefined): boolean {

@@ -1,46 +1,8 @@
 import type { LabelSelector } from '../meta/ObjectMeta.ts';
+import type { Labels, Requirement } from './Requirement.ts';
+import { matches, requirementOf } from './Requirement.ts';
 
-/** Labels of an object; absent is empty. */
-export type Labels = Readonly<Record<string, string>>;
-
-/** How a requirement compares. */
-export type Operator = 'In' | 'NotIn' | 'Exists' | 'DoesNotExist' | 'Gt' | 'Lt';
-
-/** One requirement of a selector. */
-export interface Requirement {
-  readonly key: string;
-  readonly operator: Operator;
-  readonly values: readonly string[];
-}
-
-const INTEGER = /^[+-]?\d+$/;
 const NO_LABELS: Labels = {};
-
-function greater(value: string, bound: string | undefined): number {
-  if (bound === undefined || !INTEGER.test(value) || !INTEGER.test(bound)) return 0;
-  const v = BigInt(value);
-  const b = BigInt(bound);
-  return v > b ? 1 : v < b ? -1 : 0;
-}
-
-/** Whether labels meet one requirement. Models: apimachinery pkg/labels Requirement.Matches */
-export function meets(r: Requirement, labels: Labels): boolean {
-  const v = labels[r.key];
-  switch (r.operator) {
-    case 'In':
-      return v !== undefined && (r.values.length === 1 ? r.values[0] === v : r.values.includes(v));
-    case 'NotIn':
-      return v === undefined || !r.values.includes(v);
-    case 'Exists':
-      return v !== undefined;
-    case 'DoesNotExist':
-      return v === undefined;
-    case 'Gt':
-      return v !== undefined && greater(v, r.values[0]) > 0;
-    case 'Lt':
-      return v !== undefined && greater(v, r.values[0]) < 0;
-  }
-}
 
 /** A parsed label selector. Models: apimachinery pkg/labels Selector */
 export class Selector {
@@ -58,11 +20,7 @@ export class Selector {
   }
 
   matches(labels: Labels | undefined): boolean {
-    const rs = this.requirements;
-    if (!rs) return false;
-    const l = labels ?? NO_LABELS;
-    for (let i = 0; i < rs.length; i++) if (!meets(rs[i]!, l)) return false;
-    return true;
+    return this.requirements !== undefined && matches(this.requirements, labels ?? NO_LABELS);
   }
 
   /** Returns this selector with more requirements; `NOTHING` stays unchanged. */
@@ -74,7 +32,7 @@ export class Selector {
   get signature(): string {
     if (!this.requirements) return '!';
     this.#signature ??= this.requirements
-      .map((r) => `${r.key} ${r.operator} ${r.values.toSorted().join(',')}`)
+      .map((r) => `${r.key} ${r.op} ${r.values.toSorted().join(',')}`)
       .toSorted()
       .join(';');
     return this.#signature;
@@ -88,14 +46,14 @@ export const NOTHING = new Selector(undefined);
 export function equalities(labels: Labels): Requirement[] {
   return Object.keys(labels)
     .sort()
-    .map((key) => ({ key, operator: 'In' as const, values: [labels[key]!] }));
+    .map((key) => ({ key, op: 'in' as const, values: [labels[key]!] }));
 }
 
 /** Cache of parsed selectors; updated objects keep theirs. Derived, not state. */
 const parsed = new WeakMap<LabelSelector, Selector>();
 
 /** Parses a selector; absent matches nothing. Models: meta/v1 LabelSelectorAsSelector */
-export function parseLabelSelector(s: LabelSelector | undefined): Selector {
+export function selectorOf(s: LabelSelector | undefined): Selector {
   if (!s) return NOTHING;
   let selector = parsed.get(s);
   if (!selector) parsed.set(s, (selector = newSelector(s)));
@@ -104,12 +62,6 @@ export function parseLabelSelector(s: LabelSelector | undefined): Selector {
 
 function newSelector(s: LabelSelector): Selector {
   const requirements = equalities(s.matchLabels ?? NO_LABELS);
-  for (const e of s.matchExpressions ?? []) {
-    requirements.push({
-      key: e.key ?? '',
-      operator: e.operator as Operator,
-      values: e.values ?? [],
-    });
-  }
+  for (const e of s.matchExpressions ?? []) requirements.push(requirementOf(e));
   return new Selector(requirements);
 }

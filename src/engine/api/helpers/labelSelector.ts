@@ -1,25 +1,8 @@
 import type { KubeObject, LabelSelector } from '../meta/ObjectMeta.ts';
-
-type Labels = Readonly<Record<string, string>>;
-type Expression = NonNullable<LabelSelector['matchExpressions']>[number];
+import type { Labels, Expression } from './Requirement.ts';
+import { meets, requirementOf } from './Requirement.ts';
 
 const NONE: Labels = {};
-
-function holds(e: Expression, labels: Labels): boolean {
-  const v = labels[e.key ?? ''];
-  switch (e.operator) {
-    case 'In':
-      return v !== undefined && (e.values?.includes(v) ?? false);
-    case 'NotIn':
-      return v === undefined || !(e.values?.includes(v) ?? false);
-    case 'Exists':
-      return v !== undefined;
-    case 'DoesNotExist':
-      return v === undefined;
-    default:
-      return false;
-  }
-}
 
 /** Whether labels have all of some pairs. */
 export function hasLabels(want: Labels, labels: Labels = NONE): boolean {
@@ -33,7 +16,7 @@ export function hasLabels(want: Labels, labels: Labels = NONE): boolean {
  */
 export function selects(s: LabelSelector | undefined, labels: Labels = NONE): boolean {
   if (!s || !hasLabels(s.matchLabels ?? NONE, labels)) return false;
-  return s.matchExpressions?.every((e) => holds(e, labels)) ?? true;
+  return s.matchExpressions?.every((e) => meets(requirementOf(e), labels[e.key ?? ''])) ?? true;
 }
 
 /** Whether a selector has no requirements. */
@@ -49,4 +32,24 @@ export function sameLabels(a: KubeObject, b: KubeObject): boolean {
   const y = b.metadata?.labels ?? NONE;
   if (x === y) return true;
   return Object.keys(x).length === Object.keys(y).length && hasLabels(x, y);
+}
+
+function expressionText(e: Expression): string {
+  const { key, op, values } = requirementOf(e);
+  if (op === 'exists') return key;
+  return op === '!' ? `!${key}` : `${key} ${op} (${values.toSorted().join(',')})`;
+}
+
+/**
+ * Formats a selector, sorted by keys: `a=b,c in (d,e)`; '' for an absent or empty one.
+ * Models: apimachinery pkg/labels Selector.String
+ */
+export function selectorText(s: LabelSelector | undefined): string {
+  return [
+    ...Object.entries(s?.matchLabels ?? NONE).map(([key, v]) => ({ key, text: `${key}=${v}` })),
+    ...(s?.matchExpressions ?? []).map((e) => ({ key: e.key ?? '', text: expressionText(e) })),
+  ]
+    .sort((x, y) => (x.key < y.key ? -1 : x.key > y.key ? 1 : 0))
+    .map((part) => part.text)
+    .join(',');
 }

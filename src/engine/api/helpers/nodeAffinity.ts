@@ -1,46 +1,29 @@
 import type { Node } from '../core/node/fields.ts';
 import type { NodeSelectorTerm, PodSpec } from '../core/pod/fields.ts';
-import type { Labels, Operator, Requirement } from './Selector.ts';
-import { equalities, meets } from './Selector.ts';
+import type { Labels, Requirement } from './Requirement.ts';
+import { matches, meets, requirementOf } from './Requirement.ts';
+import { equalities } from './Selector.ts';
 
-type Expression = NonNullable<NodeSelectorTerm['matchExpressions']>[number];
-
-/** A parsed term; undefined: it cannot be parsed and matches no node. */
+/** A valid term of a node selector. */
 interface ParsedTerm {
   readonly labels: readonly Requirement[];
   readonly fields: readonly Requirement[];
 }
 
-const OPERATORS: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'];
 const NO_LABELS: Labels = {};
-
-function parsed(expressions: readonly Expression[]): Requirement[] {
-  return expressions.map((e) => ({
-    key: e.key ?? '',
-    operator: e.operator as Operator,
-    values: e.values ?? [],
-  }));
-}
 
 /** Returns undefined for an empty or invalid term. */
 function parseTerm(t: NodeSelectorTerm): ParsedTerm | undefined {
-  const labels = parsed(t.matchExpressions ?? []);
-  const fields = parsed(t.matchFields ?? []);
+  const labels = (t.matchExpressions ?? []).map(requirementOf);
+  const fields = (t.matchFields ?? []).map(requirementOf);
   if (labels.length + fields.length === 0) return undefined;
-  if (labels.some((r) => !OPERATORS.includes(r.operator))) return undefined;
-  const single = (r: Requirement) =>
-    (r.operator === 'In' || r.operator === 'NotIn') && r.values.length === 1;
+  const single = (r: Requirement) => (r.op === 'in' || r.op === 'notin') && r.values.length === 1;
   return fields.every(single) ? { labels, fields } : undefined;
 }
 
-function fieldMeets(r: Requirement, name: string): boolean {
-  const value = r.key === 'metadata.name' ? name : '';
-  return (value === r.values[0]) === (r.operator === 'In');
-}
-
 function termMatches(t: ParsedTerm, labels: Labels, name: string): boolean {
-  for (const r of t.labels) if (!meets(r, labels)) return false;
-  for (const r of t.fields) if (!fieldMeets(r, name)) return false;
+  if (!matches(t.labels, labels)) return false;
+  for (const r of t.fields) if (!meets(r, r.key === 'metadata.name' ? name : '')) return false;
   return true;
 }
 
@@ -75,6 +58,17 @@ export class RequiredNodeAffinity {
 
 function parseTerms(terms: readonly NodeSelectorTerm[]): ParsedTerm[] {
   return terms.map(parseTerm).filter((t) => t !== undefined);
+}
+
+/** Cache by the immutable spec. Derived, not state. */
+const requiredBySpec = new WeakMap<PodSpec, RequiredNodeAffinity>();
+
+/** Whether a node matches a Pod's nodeSelector and its required node affinity. */
+export function matchesNode(spec: PodSpec, node: Node): boolean {
+  if (!spec.nodeSelector && !spec.affinity) return true;
+  let required = requiredBySpec.get(spec);
+  if (!required) requiredBySpec.set(spec, (required = new RequiredNodeAffinity(spec)));
+  return required.matches(node);
 }
 
 /** A node selector of its own: one of its terms must match. */

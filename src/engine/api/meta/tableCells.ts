@@ -1,3 +1,4 @@
+import { selectorText } from '../helpers/labelSelector.ts';
 import { column } from './TablePrinter.ts';
 import type { LabelSelector } from './ObjectMeta.ts';
 
@@ -24,22 +25,9 @@ export function labelsCell(labels: Readonly<Record<string, string>> | undefined)
   return all.sort().join(',') || NONE;
 }
 
-const OPERATORS: Readonly<Record<string, string>> = { In: 'in', NotIn: 'notin' };
-
 /** Formats a selector as text. Models: meta/v1 FormatLabelSelector */
 export function selectorCell(s: LabelSelector | undefined): string {
-  if (!s) return NONE;
-  const equal = Object.entries(s.matchLabels ?? {}).map(([key, v]) => ({
-    key,
-    text: `${key}=${v}`,
-  }));
-  const others = (s.matchExpressions ?? []).map(({ key = '', operator = '', values = [] }) => {
-    if (operator === 'Exists') return { key, text: key };
-    if (operator === 'DoesNotExist') return { key, text: `!${key}` };
-    return { key, text: `${key} ${OPERATORS[operator] ?? ''} (${[...values].sort().join(',')})` };
-  });
-  const all = [...equal, ...others].sort((x, y) => (x.key < y.key ? -1 : x.key > y.key ? 1 : 0));
-  return all.map((r) => r.text).join(',') || NONE;
+  return selectorText(s) || NONE;
 }
 
 /** Returns the first three of a list, and how many more there are. */

@@ -41,31 +41,3 @@ export function checkSelector(s: LabelSelector | undefined, path: string, out: F
   checkLabels(s.matchLabels, `${path}.matchLabels`, out);
   s.matchExpressions?.forEach((r, i) => checkRequirement(r, `${path}.matchExpressions[${i}]`, out));
 }
-
-/** Whether a selector has no requirements. */
-export function isEmptySelector(s: LabelSelector | undefined): boolean {
-  if (!s) return true;
-  return Object.keys(s.matchLabels ?? {}).length + (s.matchExpressions?.length ?? 0) === 0;
-}
-
-function matches(r: Requirement, labels: Strings): boolean {
-  const value = r.key === undefined ? undefined : labels[r.key];
-  switch (r.operator) {
-    case 'In':
-      return value !== undefined && (r.values ?? []).includes(value);
-    case 'NotIn':
-      return value === undefined || !(r.values ?? []).includes(value);
-    case 'Exists':
-      return value !== undefined;
-    default:
-      return value === undefined;
-  }
-}
-
-/** Whether labels are selected. Absent selects nothing, empty everything. */
-export function selects(s: LabelSelector | undefined, labels: Strings | undefined): boolean {
-  if (!s) return false;
-  const have = labels ?? {};
-  for (const k in s.matchLabels) if (have[k] !== s.matchLabels[k]) return false;
-  return (s.matchExpressions ?? []).every((r) => matches(r, have));
-}

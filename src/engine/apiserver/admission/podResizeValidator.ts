@@ -1,6 +1,6 @@
 import type { Node } from '../../api/core/node/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { requestsOfPod } from '../../api/core/pod/podAmounts.ts';
+import { podTotals } from '../../api/helpers/podTotals.ts';
 import { compareQuantities, milliValue, quantityValue } from '../../api/quantity.ts';
 import { forbiddenBy } from '../status.ts';
 import type { AdmissionPlugin } from './Admission.ts';
@@ -17,7 +17,7 @@ function refuse(a: Attributes, why: string, cause?: string): Refusal {
 
 /** Describes the Pod's requests that exceed the node's allocatable resources. */
 function excess(pod: Pod, node: Node): string | undefined {
-  const asks = requestsOfPod(pod);
+  const asks = podTotals(pod.spec, 'requests');
   const has = node.status?.allocatable ?? {};
   const parts: string[] = [];
   for (const [name, value] of [

@@ -19,7 +19,7 @@ import {
   NOTHING,
   resourceCheck,
 } from '../../api/apiextensions/cel/functions/authorization.ts';
-import { isEmptySelector, selects } from '../../api/meta/validateSelector.ts';
+import { isEmptySelector, selects } from '../../api/helpers/labelSelector.ts';
 import { isTrusted } from '../authorize.ts';
 import { decide } from '../rbac/RbacAuthorizer.ts';
 import type { Environment } from '../Task.ts';

@@ -1,6 +1,7 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { TypeOf } from '../../api/fields/Field.ts';
 import { obj } from '../../api/fields/Field.ts';
+import { selects } from '../../api/helpers/labelSelector.ts';
 import type { KubeObject, LabelSelector } from '../../api/meta/ObjectMeta.ts';
 import { kindStruct } from '../../api/meta/ObjectMeta.ts';
 import type { SimTime } from '../../sim/time.ts';
@@ -12,8 +13,6 @@ import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOp
 import type { ApiResponse } from '../Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
-import { matches } from '../../api/helpers/Requirement.ts';
-import { requirementsOf } from '../selectors/selectorOf.ts';
 import { badRequest, invalidOptions, notFound, plainError } from '../status.ts';
 import { keyOf } from '../storage.ts';
 import { checkPreconditions } from '../strategy/beforeDelete.ts';
@@ -83,8 +82,7 @@ function budgetsOf(pod: Pod, env: Environment): readonly DisruptionBudget[] {
   const labels = pod.metadata?.labels ?? {};
   return env.list('poddisruptionbudgets', pod.metadata?.namespace ?? '').filter((o) => {
     const { selector } = (o as { spec?: { selector?: LabelSelector } }).spec ?? {};
-    const requirements = requirementsOf(selector);
-    return requirements !== undefined && matches(requirements, labels);
+    return selects(selector, labels);
   });
 }
 

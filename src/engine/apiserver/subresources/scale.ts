@@ -1,11 +1,11 @@
 import { valueAt, withValueAt } from '../../api/apiextensions/valueAt.ts';
+import { selectorText } from '../../api/helpers/labelSelector.ts';
 import type { Kind } from '../../api/Kind.ts';
 import { int32, obj, str, struct } from '../../api/fields/Field.ts';
 import { invalid } from '../../api/meta/FieldError.ts';
 import type { KubeObject, LabelSelector } from '../../api/meta/ObjectMeta.ts';
 import { kindStruct } from '../../api/meta/ObjectMeta.ts';
 import type { ApiResponse } from '../Request.ts';
-import { selectorText } from '../selectors/selectorOf.ts';
 import { invalidObject } from '../status.ts';
 import type { Endpoint } from './Endpoint.ts';
 

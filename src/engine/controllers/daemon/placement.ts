@@ -1,18 +1,16 @@
 import type { DaemonSet } from '../../api/apps/daemonset/fields.ts';
-import type { Node, Taint } from '../../api/core/node/fields.ts';
+import type { Node } from '../../api/core/node/fields.ts';
 import type {
   Affinity,
-  NodeSelectorTerm,
   Pod,
   PodSpec,
   PodTemplateSpec,
   Toleration,
 } from '../../api/core/pod/fields.ts';
-import { hasLabels } from '../../api/helpers/labelSelector.ts';
-import { untolerated } from '../common/taints.ts';
+import { matchesNode } from '../../api/helpers/nodeAffinity.ts';
+import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
 
 const NODE = 'node.kubernetes.io/';
-const INTEGER = /^[+-]?\d+$/;
 
 /** Whether a DaemonSet's Pod belongs on a node, and whether one that is there may stay. */
 export interface Fit {
@@ -21,47 +19,6 @@ export interface Fit {
 }
 
 const NEVER: Fit = { run: false, stay: false };
-
-type Requirement = NonNullable<NodeSelectorTerm['matchExpressions']>[number];
-
-function holds(r: Requirement, labels: Readonly<Record<string, string>>): boolean {
-  const v = labels[r.key ?? ''];
-  const values = r.values ?? [];
-  switch (r.operator) {
-    case 'In':
-      return v !== undefined && values.includes(v);
-    case 'NotIn':
-      return v === undefined || !values.includes(v);
-    case 'Exists':
-      return v !== undefined;
-    case 'DoesNotExist':
-      return v === undefined;
-    default: {
-      if (v === undefined || !INTEGER.test(v) || !INTEGER.test(values[0] ?? '')) return false;
-      return r.operator === 'Gt' ? Number(v) > Number(values[0]) : Number(v) < Number(values[0]);
-    }
-  }
-}
-
-/** A term without any requirement matches nothing. */
-function termMatches(t: NodeSelectorTerm, node: Node): boolean {
-  const expressions = t.matchExpressions ?? [];
-  const fields = t.matchFields ?? [];
-  if (expressions.length + fields.length === 0) return false;
-  const named = { 'metadata.name': node.metadata?.name ?? '' };
-  const labels = node.metadata?.labels ?? {};
-  return expressions.every((r) => holds(r, labels)) && fields.every((r) => holds(r, named));
-}
-
-/**
- * Whether a node matches the nodeSelector and the required node affinity.
- * Models: component-helpers nodeaffinity
- */
-function matchesAffinity(spec: PodSpec, node: Node): boolean {
-  if (!hasLabels(spec.nodeSelector ?? {}, node.metadata?.labels)) return false;
-  const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  return !required || (required.nodeSelectorTerms ?? []).some((t) => termMatches(t, node));
-}
 
 function exists(key: string, effect: 'NoExecute' | 'NoSchedule'): Toleration {
   return { key: NODE + key, operator: 'Exists', effect };
@@ -99,22 +56,15 @@ export function daemonTolerations(spec: PodSpec): readonly Toleration[] {
   return out;
 }
 
-function relevant(taints: readonly Taint[], scheduling: boolean): readonly Taint[] {
-  return taints.filter(
-    (t) => t.effect === 'NoExecute' || (scheduling && t.effect === 'NoSchedule'),
-  );
-}
-
 /** Models: pkg/controller/daemon NodeShouldRunDaemonPod */
 export function fitOf(ds: DaemonSet, tolerations: readonly Toleration[], node: Node): Fit {
   const spec = ds.spec?.template?.spec ?? {};
   if (spec.nodeName && spec.nodeName !== node.metadata?.name) return NEVER;
-  if (!matchesAffinity(spec, node)) return NEVER;
+  if (!matchesNode(spec, node)) return NEVER;
   const taints = node.spec?.taints ?? [];
-  if (taints.length === 0 || !untolerated(relevant(taints, true), tolerations)) {
-    return { run: true, stay: true };
-  }
-  return { run: false, stay: !untolerated(relevant(taints, false), tolerations) };
+  if (!untoleratedTaint(taints, tolerations)) return { run: true, stay: true };
+  const evicting = taints.filter((t) => t.effect === 'NoExecute');
+  return { run: false, stay: !untoleratedTaint(evicting, tolerations) };
 }
 
 /** Returns the affinity by which a Pod can only go to one node. */

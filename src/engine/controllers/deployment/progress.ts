@@ -1,9 +1,9 @@
 import type { Deployment, DeploymentStatus } from '../../api/apps/deployment/fields.ts';
+import { isRolloutComplete, rolloutOf } from '../../api/helpers/rollout.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import { conditionOf } from './conditions.ts';
-import { sizeOf } from './replicaSets.ts';
 
 /** Final reasons, which the progress deadline does not affect. */
 const SETTLED = new Set(['ProgressDeadlineExceeded', 'NewReplicaSetAvailable']);
@@ -16,18 +16,9 @@ export function hasDeadline(d: Deployment): boolean {
   return seconds !== undefined && seconds !== FOREVER;
 }
 
-/**
- * Whether all replicas are updated and available, and no old ones remain.
- * Models: DeploymentComplete
- */
-export function isComplete(d: Deployment, s: DeploymentStatus): boolean {
-  const n = sizeOf(d);
-  return (
-    (s.updatedReplicas ?? 0) === n &&
-    (s.replicas ?? 0) === n &&
-    (s.availableReplicas ?? 0) === n &&
-    (s.observedGeneration ?? 0) >= (d.metadata?.generation ?? 0)
-  );
+/** Whether a Deployment's rollout is complete with this status. */
+export function isComplete({ metadata, spec }: Deployment, status: DeploymentStatus): boolean {
+  return isRolloutComplete(rolloutOf({ metadata, spec, status }));
 }
 
 /** Whether the rollout progressed since the last status. Models: DeploymentProgressing */

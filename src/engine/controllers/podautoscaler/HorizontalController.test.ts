@@ -5,10 +5,10 @@ import { Cluster } from '../../Cluster.ts';
 import { MINUTE, SECOND } from '../../sim/time.ts';
 import type { Past } from './normalize.ts';
 import { stabilized, stabilizedBy, withinBehavior, withinRules } from './normalize.ts';
-import { parseSelector } from './parseSelector.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { scaleSelector } from './scaleSelector.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default/deployments';
 const AUTOSCALERS = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';
@@ -134,15 +134,14 @@ describe('HorizontalPodAutoscaler', () => {
   });
 
   it('[HP5] parses the selector of a Scale', () => {
-    expect(parseSelector('app=web,tier in (a,b),!x,y,z!=1')).toEqual({
-      matchLabels: { app: 'web' },
-      matchExpressions: [
-        { key: 'tier', operator: 'In', values: ['a', 'b'] },
-        { key: 'x', operator: 'DoesNotExist' },
-        { key: 'y', operator: 'Exists' },
-        { key: 'z', operator: 'NotIn', values: ['1'] },
-      ],
-    });
+    const selector = scaleSelector('app=web,tier in (a,b),!x,y,z!=1');
+    const labels = { app: 'web', tier: 'b', y: '' };
+    expect(selector.matches(labels)).toBe(true);
+    for (const other of [{ app: 'db' }, { tier: 'c' }, { x: '' }, { z: '1' }]) {
+      expect(selector.matches({ ...labels, ...other })).toBe(false);
+    }
+    expect(selector.matches({ app: 'web', tier: 'b' })).toBe(false);
+    expect(scaleSelector('app in web').matches(labels)).toBe(false);
   });
 
   it('[HP6] says that its target cannot be scaled', () => {

@@ -14,13 +14,12 @@ import { SECOND } from '../../sim/time.ts';
 import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { selects } from '../../api/helpers/labelSelector.ts';
 import { messageOf } from '../common/refusal.ts';
 import { metricRequest } from './metricsClient.ts';
 import type { Past } from './normalize.ts';
-import { parseSelector } from './parseSelector.ts';
 import type { Fetched, Outcome, Scale } from './reconcile.ts';
 import { neededMetrics, reconcile, rescaled, withStatus } from './reconcile.ts';
+import { scaleSelector } from './scaleSelector.ts';
 import { withCondition } from './status.ts';
 
 /** Sync period of every autoscaler. Models: --horizontal-pod-autoscaler-sync-period */
@@ -141,17 +140,17 @@ export class HorizontalController extends Controller<Own> {
   #autoscalersOf(namespace: string, pods: readonly Pod[]): readonly string[] {
     const names: string[] = [];
     this.state.selectors.range(`${namespace}/`, `${namespace}0`, (text, key) => {
-      const selector = parseSelector(text);
-      if (pods.some((p) => selects(selector, p.metadata?.labels))) names.push(key.split('/')[1]!);
+      const selector = scaleSelector(text);
+      if (pods.some((p) => selector.matches(p.metadata?.labels))) names.push(key.split('/')[1]!);
     });
     return names;
   }
 
   #podsOf(namespace: string, selector: string): readonly Pod[] {
-    const parsed = parseSelector(selector);
+    const parsed = scaleSelector(selector);
     const out: Pod[] = [];
     this.#pods.eachIn(namespace, (pod) => {
-      if (selects(parsed, pod.metadata?.labels)) out.push(pod);
+      if (parsed.matches(pod.metadata?.labels)) out.push(pod);
     });
     return out;
   }

@@ -1,5 +1,6 @@
 import type { Node, Taint } from '../../api/core/node/fields.ts';
 import type { Pod, Toleration } from '../../api/core/pod/fields.ts';
+import { tolerates, untoleratedTaint } from '../../api/helpers/tolerates.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
@@ -11,7 +12,6 @@ import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
 import { disruptionTarget, withPodCondition } from '../common/podCondition.ts';
-import { tolerates, untolerated } from '../common/taints.ts';
 
 /** An eviction that was decided. */
 interface Planned {
@@ -91,7 +91,7 @@ export class TaintEvictionController extends Controller<Evictions> {
       return;
     }
     const tolerations = pod.spec?.tolerations ?? [];
-    if (untolerated(taints, tolerations)) {
+    if (untoleratedTaint(taints, tolerations)) {
       this.#cancel(pod);
       this.#plan(pod, now, now);
       return;

@@ -1,6 +1,7 @@
 import type { ContainerStatus } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../../api/core/pod/fields.ts';
 import { qosClass } from '../../api/core/pod/qosClass.ts';
+import { podTotals } from '../../api/helpers/podTotals.ts';
 import { containersOf, ephemeralOf, initContainersOf, isTerminalPhase } from '../podSpec.ts';
 import { restartAllCondition } from '../restartAll.ts';
 import type { RuntimePod } from '../../runtime/RuntimePod.ts';
@@ -8,7 +9,6 @@ import { readySandbox } from '../../runtime/RuntimePod.ts';
 import { conditionsOf, isOwnCondition } from './conditionsOf.ts';
 import type { StatusInput } from './containerStatuses.ts';
 import { containerStatuses } from './containerStatuses.ts';
-import { podRequests } from './podResources.ts';
 import { phaseOf } from './phaseOf.ts';
 
 /** Inputs of a Pod's status. */
@@ -127,8 +127,8 @@ function allConditions(
 }
 
 function podResources(pod: Pod): object {
-  const requests = podRequests(pod, 'requests');
-  const limits = podRequests(pod, 'limits');
+  const requests = podTotals(pod.spec, 'requests');
+  const limits = podTotals(pod.spec, 'limits');
   const resources = Object.keys(limits).length > 0 ? { limits } : {};
   if (Object.keys(requests).length === 0) return { resources };
   return { allocatedResources: requests, resources: { ...resources, requests } };

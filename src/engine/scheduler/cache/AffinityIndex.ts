@@ -1,6 +1,6 @@
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import type { AffinityTerm, PodTerms } from '../framework/AffinityTerm.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import type { Labels } from '../../api/helpers/Selector.ts';
 import type { AffinityGroup } from '../framework/Snapshot.ts';
 import { TopologyTally } from '../framework/TopologyTally.ts';
 

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Node } from '../../api/core/node/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
+import { selectorOf } from '../../api/helpers/Selector.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import { PodInfo } from '../framework/PodInfo.ts';
-import { parseLabelSelector } from '../../api/helpers/Selector.ts';
 import { Cache } from './Cache.ts';
 import type { Zone } from './NodeTree.ts';
 
 const ZONE = 'topology.kubernetes.io/zone';
-const BLUE = parseLabelSelector({ matchLabels: { color: 'blue' } });
+const BLUE = selectorOf({ matchLabels: { color: 'blue' } });
 
 function node(name: string, zone: number): Node {
   const labels = { [ZONE]: `z${zone}` };

@@ -1,9 +1,10 @@
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Node } from '../../api/core/node/fields.ts';
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import type { ImageState } from '../framework/NodeInfo.ts';
 import { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import type { Labels, Selector } from '../../api/helpers/Selector.ts';
+import type { Selector } from '../../api/helpers/Selector.ts';
 import type { AffinityGroup, PodVisitor, Snapshot } from '../framework/Snapshot.ts';
 import type { SelectorTally } from '../framework/TopologyTally.ts';
 import { TopologyTally } from '../framework/TopologyTally.ts';

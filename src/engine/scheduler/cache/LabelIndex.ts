@@ -45,7 +45,7 @@ export class LabelIndex {
     const check: PodVisitor = (p, n) => {
       if (selector.matches(p.labels)) visit(p, n);
     };
-    const required = selector.requirements?.find((r) => r.operator === 'In');
+    const required = selector.requirements?.find((r) => r.op === 'in');
     if (!required) {
       this.#scan(check);
       return;

@@ -1,6 +1,7 @@
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import type { Labels, Selector } from '../../api/helpers/Selector.ts';
+import type { Selector } from '../../api/helpers/Selector.ts';
 import type { Snapshot } from '../framework/Snapshot.ts';
 import type { SelectorTally } from '../framework/TopologyTally.ts';
 import { TopologyTally } from '../framework/TopologyTally.ts';

@@ -1,7 +1,8 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
+import type { Labels } from '../../api/helpers/Requirement.ts';
+import { selectorOf } from '../../api/helpers/Selector.ts';
 import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
-import type { Labels, Selector } from '../../api/helpers/Selector.ts';
-import { parseLabelSelector } from '../../api/helpers/Selector.ts';
+import type { Selector } from '../../api/helpers/Selector.ts';
 
 /** A term of pod (anti-)affinity as a Pod writes it. */
 interface PodAffinityTerm {
@@ -29,9 +30,9 @@ function parseAffinityTerm(namespace: string, t: PodAffinityTerm): AffinityTerm 
   const own = !t.namespaces?.length && t.namespaceSelector === undefined;
   return {
     topologyKey: t.topologyKey ?? '',
-    selector: parseLabelSelector(t.labelSelector),
+    selector: selectorOf(t.labelSelector),
     namespaces: own ? [namespace] : (t.namespaces ?? []),
-    namespaceSelector: parseLabelSelector(t.namespaceSelector),
+    namespaceSelector: selectorOf(t.namespaceSelector),
   };
 }
 

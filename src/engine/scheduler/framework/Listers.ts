@@ -1,7 +1,7 @@
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import type { LabelSelector, KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { NodeSelectorTerm } from '../../api/core/pod/fields.ts';
 import type { ResourceList } from './Resource.ts';
-import type { Labels } from '../../api/helpers/Selector.ts';
 
 /** The fields that the scheduler reads from a PersistentVolumeClaim. */
 export interface Claim extends KubeObject {

@@ -1,7 +1,7 @@
 import type { Node } from '../../api/core/node/fields.ts';
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import type { PodInfo } from './PodInfo.ts';
 import { Resource } from './Resource.ts';
-import type { Labels } from '../../api/helpers/Selector.ts';
 import { UsedPorts } from './UsedPorts.ts';
 
 /** An image in the cluster. Models: kube-scheduler framework/types.go ImageStateSummary */

@@ -1,6 +1,7 @@
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { PodTerms } from './AffinityTerm.ts';
 import { podTerms } from './AffinityTerm.ts';
@@ -9,7 +10,6 @@ import { mayBeResizing, podRequests, sameRequests } from './podRequests.ts';
 import type { HostPort } from './UsedPorts.ts';
 import { RequiredNodeAffinity } from '../../api/helpers/nodeAffinity.ts';
 import type { Resource } from './Resource.ts';
-import type { Labels } from '../../api/helpers/Selector.ts';
 
 const NO_LABELS: Labels = {};
 const NONE: readonly never[] = [];

@@ -1,5 +1,5 @@
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import type { NodeInfo } from './NodeInfo.ts';
-import type { Labels } from '../../api/helpers/Selector.ts';
 
 /** How many Pods there are by the value of a topology key. */
 export class TopologyTally {

@@ -1,4 +1,5 @@
 import { equalJson } from '../../../go/json/jsonValue.ts';
+import type { Labels } from '../../api/helpers/Requirement.ts';
 import { claimNotFound, classOfClaim } from '../framework/claims.ts';
 import { ACTION } from '../framework/ClusterEvent.ts';
 import { cycleKey } from '../framework/CycleState.ts';
@@ -7,7 +8,6 @@ import type { Handle, Plugin } from '../framework/Plugin.ts';
 import type { PluginStatus } from '../framework/PluginStatus.ts';
 import { SKIP, unresolvable } from '../framework/PluginStatus.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import type { Labels } from '../../api/helpers/Selector.ts';
 
 const NAME = 'VolumeZone';
 const REFUSED = unresolvable(NAME, 'node(s) had no available volume zone');

@@ -1,6 +1,7 @@
+import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { listAt, maybeMap, numberAt, textAt, valueAt } from '../../print/read.ts';
-import { boolText, longTime, orNone, selectorText, writeLabelsAndAnnotations } from '../common.ts';
+import { boolText, longTime, orNone, writeLabelsAndAnnotations } from '../common.ts';
 import type { Describing } from '../Describer.ts';
 import { describeEvents } from '../events.ts';
 import { writePodTemplate } from '../podTemplate.ts';

@@ -1,7 +1,8 @@
+import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { labelsText } from '../../../engine/api/print/Table.ts';
 import { labelsAt, maybeMap, numberAt, textAt } from '../../print/read.ts';
-import { selectorText, writeLabelsAndAnnotations } from '../common.ts';
+import { writeLabelsAndAnnotations } from '../common.ts';
 import type { Describing } from '../Describer.ts';
 import { describeEvents } from '../events.ts';
 import { writePodTemplate } from '../podTemplate.ts';

@@ -1,7 +1,8 @@
+import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { listAt, maybeMap, numberAt, textAt } from '../../print/read.ts';
 import { replicaSetsOf } from '../../resources/replicaSets.ts';
-import { orNone, longTime, selectorText, writeLabelsAndAnnotations } from '../common.ts';
+import { orNone, longTime, writeLabelsAndAnnotations } from '../common.ts';
 import type { Describing } from '../Describer.ts';
 import { describeEvents } from '../events.ts';
 import { writePodTemplate } from '../podTemplate.ts';

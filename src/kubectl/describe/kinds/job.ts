@@ -1,7 +1,8 @@
+import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { humanDuration } from '../../../engine/api/meta/humanDuration.ts';
 import { maybeMap, numberAt, textAt, valueAt } from '../../print/read.ts';
-import { controllerOf, longTime, selectorText, writeLabelsAndAnnotations } from '../common.ts';
+import { controllerOf, longTime, writeLabelsAndAnnotations } from '../common.ts';
 import type { Describing } from '../Describer.ts';
 import { describeEvents } from '../events.ts';
 import { writePodTemplate } from '../podTemplate.ts';

@@ -1,7 +1,8 @@
+import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, mapAt, maybeMap, numberAt, textAt, textsAt } from '../../print/read.ts';
-import { orNone, selectorOrNone, selectorText, writeLabelsAndAnnotations } from '../common.ts';
+import { orNone, selectorOrNone, writeLabelsAndAnnotations } from '../common.ts';
 import type { Describing } from '../Describer.ts';
 import type { Writer } from '../Writer.ts';
 
@@ -15,7 +16,7 @@ export async function describeNetworkPolicy({ w }: Describing, o: KubeObject): P
   writeLabelsAndAnnotations(w, o);
   const spec = mapAt(o, 'spec');
   const types = textsAt(spec, 'policyTypes');
-  const pods = selectorText(spec['podSelector']);
+  const pods = selectorText(maybeMap(spec, 'podSelector'));
   w.write(0, 'Spec:\n');
   w.write(1, 'PodSelector: ');
   w.write(

@@ -1,13 +1,8 @@
+import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Json } from '../../print/read.ts';
 import { labelsAt, listAt, maybeMap, numberAt, textAt, textsAt } from '../../print/read.ts';
-import {
-  goList,
-  longTime,
-  selectorText,
-  writeLabels,
-  writeLabelsAndAnnotations,
-} from '../common.ts';
+import { goList, longTime, writeLabels, writeLabelsAndAnnotations } from '../common.ts';
 import type { Describing } from '../Describer.ts';
 import { describeEvents } from '../events.ts';
 import { writePodTemplate } from '../podTemplate.ts';

@@ -1,9 +1,10 @@
 import { checkPodTemplate } from '../../core/pod/validatePodTemplate.ts';
 import { goForm } from '../../fields/goForm.ts';
+import { isEmptySelector, selects } from '../../helpers/labelSelector.ts';
 import { checkImmutable, checkNonnegative } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, notSupported, required } from '../../meta/FieldError.ts';
-import { checkSelector, isEmptySelector, selects } from '../../meta/validateSelector.ts';
+import { checkSelector } from '../../meta/validateSelector.ts';
 import { checkAtMost100, checkIntOrPercent, intOrPercentValue } from '../intOrPercent.ts';
 import {
   checkAlwaysRunning,

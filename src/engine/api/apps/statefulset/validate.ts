@@ -3,12 +3,13 @@ import { checkPodAnnotations } from '../../core/pod/validateAnnotations.ts';
 import { checkAnnotations, checkPodTemplate } from '../../core/pod/validatePodTemplate.ts';
 import { checkClaimSpec } from '../../core/persistentvolumeclaim/validate.ts';
 import { goForm } from '../../fields/goForm.ts';
+import { isEmptySelector, selects } from '../../helpers/labelSelector.ts';
 import { checkNonnegative, checkOneOf } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { forbidden, invalid, invalidEach, required } from '../../meta/FieldError.ts';
 import { dns1123Label } from '../../meta/names.ts';
 import { semanticEqual } from '../../meta/semanticEqual.ts';
-import { checkLabels, isEmptySelector, selects } from '../../meta/validateSelector.ts';
+import { checkLabels } from '../../meta/validateSelector.ts';
 import {
   checkAlwaysRunning,
   checkAtMost,

@@ -3,6 +3,7 @@ import { POD_SPEC, POD_TEMPLATE_SPEC } from '../../core/pod/fields.ts';
 import { goForm } from '../../fields/goForm.ts';
 import { checkPodTemplate } from '../../core/pod/validatePodTemplate.ts';
 import { isUsable, NO_MATCH } from '../../apps/validateReplicas.ts';
+import { selects } from '../../helpers/labelSelector.ts';
 import {
   checkImmutable,
   checkImmutableStruct,
@@ -13,7 +14,7 @@ import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, invalidEach, notSupported, required, tooLong } from '../../meta/FieldError.ts';
 import { dns1123Label, dns1123Subdomain, regexError } from '../../meta/names.ts';
 import { semanticEqual } from '../../meta/semanticEqual.ts';
-import { checkSelector, selects } from '../../meta/validateSelector.ts';
+import { checkSelector } from '../../meta/validateSelector.ts';
 import type { Job, JobSpec } from './fields.ts';
 import { POD_FAILURE_POLICY, SUCCESS_POLICY } from './fields.ts';
 import { CONTROLLER_UID_LABELS, JOB_NAME_LABELS } from './generateSelector.ts';

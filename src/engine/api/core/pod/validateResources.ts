@@ -1,3 +1,4 @@
+import { aggregate } from '../../helpers/podTotals.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import {
   duplicate,
@@ -19,7 +20,6 @@ import {
 } from '../resourceNames.ts';
 import type { ResourceRequirements } from './containerFields.ts';
 import type { PodSpec } from './fields.ts';
-import { aggregate } from './podLevelResources.ts';
 
 type CheckName = (name: string, field: string, out: FieldError[]) => void;
 type Quantities = Readonly<Record<string, string>>;

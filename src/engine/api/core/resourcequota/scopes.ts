@@ -1,3 +1,4 @@
+import { meets, requirementOf } from '../../helpers/Requirement.ts';
 import type { Pod } from '../pod/fields.ts';
 import { qosClass } from '../pod/qosClass.ts';
 import type { Kind } from '../../Kind.ts';
@@ -24,20 +25,6 @@ function crossesNamespaces(pod: Pod): boolean {
   return terms.some((t) => (t?.namespaces?.length ?? 0) > 0 || t?.namespaceSelector !== undefined);
 }
 
-function hasPriority(pod: Pod, r: Requirement): boolean {
-  const name = pod.spec?.priorityClassName ?? '';
-  switch (r.operator) {
-    case 'In':
-      return name !== '' && (r.values?.includes(name) ?? false);
-    case 'NotIn':
-      return name === '' || !(r.values?.includes(name) ?? false);
-    case 'DoesNotExist':
-      return name === '';
-    default:
-      return name !== '';
-  }
-}
-
 /** Models: pods.go podMatchesScopeFunc */
 function inScope(pod: Pod, r: Requirement): boolean {
   switch (r.scopeName) {
@@ -50,7 +37,7 @@ function inScope(pod: Pod, r: Requirement): boolean {
     case 'NotBestEffort':
       return qosClass(pod.spec ?? {}) !== 'BestEffort';
     case 'PriorityClass':
-      return hasPriority(pod, r);
+      return meets(requirementOf(r), pod.spec?.priorityClassName || undefined);
     case 'CrossNamespacePodAffinity':
       return crossesNamespaces(pod);
     default:

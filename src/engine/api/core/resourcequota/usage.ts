@@ -1,5 +1,5 @@
+import { podTotals } from '../../helpers/podTotals.ts';
 import type { PersistentVolumeClaim } from '../persistentvolumeclaim/fields.ts';
-import { limitsOfPod, requestsOfPod } from '../pod/podAmounts.ts';
 import type { Pod } from '../pod/fields.ts';
 import type { Service } from '../service/fields.ts';
 import type { Kind } from '../../Kind.ts';
@@ -104,7 +104,10 @@ export function containerUsage(requests: Amounts = {}, limits: Amounts = {}): Am
 
 function podUsage(pod: Pod, now: SimTime): Amounts {
   if (!isCharged(pod, now)) return { 'count/pods': '1' };
-  return { 'count/pods': '1', ...computeUsage(requestsOfPod(pod), limitsOfPod(pod)) };
+  return {
+    'count/pods': '1',
+    ...computeUsage(podTotals(pod.spec, 'requests'), podTotals(pod.spec, 'limits')),
+  };
 }
 
 function serviceUsage(s: Service): Amounts {

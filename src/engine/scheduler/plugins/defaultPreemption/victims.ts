@@ -1,3 +1,4 @@
+import { selectorOf } from '../../../api/helpers/Selector.ts';
 import type { CycleState } from '../../framework/CycleState.ts';
 import type { Framework } from '../../framework/Framework.ts';
 import type { Budget } from '../../framework/Listers.ts';
@@ -5,7 +6,6 @@ import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import type { PluginStatus } from '../../framework/PluginStatus.ts';
 import { unresolvable } from '../../framework/PluginStatus.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
-import { parseLabelSelector } from '../../../api/helpers/Selector.ts';
 
 const NO_VICTIMS = unresolvable('', 'No preemption victims found for incoming pod');
 
@@ -24,7 +24,7 @@ function moreImportant(a: PodInfo, b: PodInfo): number {
 
 function covers(b: Budget, p: PodInfo): boolean {
   if (b.metadata?.namespace !== p.namespace) return false;
-  const selector = parseLabelSelector(b.spec?.selector);
+  const selector = selectorOf(b.spec?.selector);
   if (selector.empty || !selector.matches(p.labels)) return false;
   return b.status?.disruptedPods?.[p.name] === undefined;
 }

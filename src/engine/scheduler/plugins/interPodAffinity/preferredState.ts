@@ -1,7 +1,7 @@
+import type { Labels } from '../../../api/helpers/Requirement.ts';
 import type { WeightedAffinityTerm } from '../../framework/AffinityTerm.ts';
 import { termMeans } from '../../framework/AffinityTerm.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
-import type { Labels } from '../../../api/helpers/Selector.ts';
 import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { TopologyTally } from '../../framework/TopologyTally.ts';
 import { tallyOf } from './requiredState.ts';

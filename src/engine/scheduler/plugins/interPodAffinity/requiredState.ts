@@ -1,8 +1,8 @@
+import type { Labels } from '../../../api/helpers/Requirement.ts';
 import type { AffinityTerm } from '../../framework/AffinityTerm.ts';
 import { allTermsMean, termMeans } from '../../framework/AffinityTerm.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
-import type { Labels } from '../../../api/helpers/Selector.ts';
 import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { TopologyTally } from '../../framework/TopologyTally.ts';
 import { TopologyCounts } from './topologyCounts.ts';

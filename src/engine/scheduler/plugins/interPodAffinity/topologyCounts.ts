@@ -1,4 +1,4 @@
-import type { Labels } from '../../../api/helpers/Selector.ts';
+import type { Labels } from '../../../api/helpers/Requirement.ts';
 import type { TopologyTally } from '../../framework/TopologyTally.ts';
 
 /** Changes by topology pair. */

@@ -1,12 +1,12 @@
 import type { Pod } from '../../../api/core/pod/fields.ts';
+import type { Labels } from '../../../api/helpers/Requirement.ts';
 import type { LabelSelector } from '../../../api/meta/ObjectMeta.ts';
 import type { Listers } from '../../framework/Listers.ts';
 import type { NodeInfo } from '../../framework/NodeInfo.ts';
 import type { PodInfo } from '../../framework/PodInfo.ts';
-import type { Labels } from '../../../api/helpers/Selector.ts';
 import type { Snapshot } from '../../framework/Snapshot.ts';
 import type { SelectorTally } from '../../framework/TopologyTally.ts';
-import { equalities, parseLabelSelector, Selector } from '../../../api/helpers/Selector.ts';
+import { equalities, Selector, selectorOf } from '../../../api/helpers/Selector.ts';
 import { untoleratedTaint } from '../../../api/helpers/tolerates.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
@@ -48,8 +48,8 @@ export const SYSTEM_DEFAULTS: readonly WrittenConstraint[] = [
   },
 ];
 
-function selectorOf(c: WrittenConstraint, labels: Labels): Selector {
-  const own = parseLabelSelector(c.labelSelector);
+function constraintSelector(c: WrittenConstraint, labels: Labels): Selector {
+  const own = selectorOf(c.labelSelector);
   const same: Record<string, string> = {};
   for (const k of c.matchLabelKeys ?? []) if (labels[k] !== undefined) same[k] = labels[k];
   if (Object.keys(same).length === 0 || !own.requirements) return own;
@@ -66,7 +66,7 @@ function parse(
     .map((c) => ({
       maxSkew: c.maxSkew ?? 0,
       topologyKey: c.topologyKey ?? '',
-      selector: selectorOf(c, labels),
+      selector: constraintSelector(c, labels),
       minDomains: c.minDomains ?? 1,
       honorAffinity: (c.nodeAffinityPolicy ?? 'Honor') === 'Honor',
       honorTaints: c.nodeTaintsPolicy === 'Honor',
@@ -89,7 +89,7 @@ function ownerSelector(pod: PodInfo, owner: Owner, listers: Listers): Selector |
       : of === 'apps/v1 StatefulSet'
         ? listers.statefulSet(key)
         : undefined;
-  return workload && parseLabelSelector(workload.spec?.selector);
+  return workload && selectorOf(workload.spec?.selector);
 }
 
 /**

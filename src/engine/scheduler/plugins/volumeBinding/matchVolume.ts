@@ -1,9 +1,9 @@
+import type { Labels } from '../../../api/helpers/Requirement.ts';
+import { selectorOf } from '../../../api/helpers/Selector.ts';
 import { compareQuantities } from '../../../api/quantity.ts';
 import { classOfClaim, classOfVolume } from '../../framework/claims.ts';
 import type { Claim, StorageClass, Volume } from '../../framework/Listers.ts';
 import { NodeSelector } from '../../../api/helpers/nodeAffinity.ts';
-import type { Labels } from '../../../api/helpers/Selector.ts';
-import { parseLabelSelector } from '../../../api/helpers/Selector.ts';
 
 /** Whether a volume may be used from a node. Models: CheckNodeAffinity */
 export function volumeReaches(v: Volume, labels: Labels): boolean {
@@ -36,7 +36,7 @@ function suits(v: Volume, c: Claim): boolean {
 
 function offered(v: Volume, c: Claim, labels: Labels): boolean {
   if (v.status?.phase !== 'Available') return false;
-  if (c.spec?.selector && !parseLabelSelector(c.spec.selector).matches(v.metadata?.labels)) {
+  if (c.spec?.selector && !selectorOf(c.spec.selector).matches(v.metadata?.labels)) {
     return false;
   }
   if (classOfVolume(v) !== classOfClaim(c) || !volumeReaches(v, labels)) return false;

@@ -1,10 +1,10 @@
 import type { Pod } from '../../../api/core/pod/fields.ts';
+import type { Labels } from '../../../api/helpers/Requirement.ts';
+import { selectorOf } from '../../../api/helpers/Selector.ts';
 import { compareQuantities } from '../../../api/quantity.ts';
 import { claimOf, classOfClaim, classOfVolume } from '../../framework/claims.ts';
 import type { Claim, StorageCapacity, StorageClass, Volume } from '../../framework/Listers.ts';
 import type { Handle } from '../../framework/Plugin.ts';
-import type { Labels } from '../../../api/helpers/Selector.ts';
-import { parseLabelSelector } from '../../../api/helpers/Selector.ts';
 import { fullyBound, SELECTED_NODE } from './claimTrouble.ts';
 import { classReaches, matchVolume, volumeReaches } from './matchVolume.ts';
 
@@ -79,7 +79,7 @@ function enough(s: StorageCapacity, c: Claim, className: string, labels: Labels)
   if (s.storageClassName !== className || !s.nodeTopology) return false;
   const limit = s.maximumVolumeSize ?? s.capacity;
   if (limit === undefined || compareQuantities(limit, sizeOf(c)) < 0) return false;
-  return parseLabelSelector(s.nodeTopology).matches(labels);
+  return selectorOf(s.nodeTopology).matches(labels);
 }
 
 /** Models: checkVolumeProvisions, hasEnoughCapacity */
