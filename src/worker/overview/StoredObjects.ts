@@ -1,3 +1,4 @@
+import { hasLabels } from '../../engine/api/helpers/labelSelector.ts';
 import { KINDS } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { prefixEnd, prefixOf } from '../../engine/apiserver/storage.ts';
@@ -27,9 +28,8 @@ export function objectKey(o: Stored): string {
 export function selects(o: Stored, pod: Stored): boolean {
   const selector = o.spec?.selector as Record<string, unknown> | undefined;
   if (!selector) return false;
-  const wanted = (selector['matchLabels'] ?? selector) as Record<string, unknown>;
-  const keys = Object.keys(wanted);
-  return keys.length > 0 && keys.every((k) => wanted[k] === pod.metadata?.labels?.[k]);
+  const wanted = (selector['matchLabels'] ?? selector) as Record<string, string>;
+  return Object.keys(wanted).length > 0 && hasLabels(wanted, pod.metadata?.labels);
 }
 
 /** Reads the objects in a member of etcd by kind and name, without a pass over the whole store. */

@@ -137,8 +137,8 @@ describe('HorizontalPodAutoscaler', () => {
     const selector = scaleSelector('app=web,tier in (a,b),!x,y,z!=1');
     const labels = { app: 'web', tier: 'b', y: '' };
     expect(selector.matches(labels)).toBe(true);
-    for (const other of [{ app: 'db' }, { tier: 'c' }, { x: '' }, { z: '1' }]) {
-      expect(selector.matches({ ...labels, ...other })).toBe(false);
+    for (const [key, value] of Object.entries({ app: 'db', tier: 'c', x: '', z: '1' })) {
+      expect(selector.matches({ ...labels, [key]: value })).toBe(false);
     }
     expect(selector.matches({ app: 'web', tier: 'b' })).toBe(false);
     expect(scaleSelector('app in web').matches(labels)).toBe(false);
