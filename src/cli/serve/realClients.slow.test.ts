@@ -1,6 +1,5 @@
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { buildKubectl } from '../../testing/buildKubectl.ts';
@@ -8,13 +7,13 @@ import { TestServer } from '../../testing/TestServer.ts';
 import session from './kubectlSession.txt?raw';
 
 // These tests run the programs that are on the PATH, and are skipped for the others.
-// A missing kubectl is built where Go is installed. `.ci/fetch-helm` gets Helm and the charts.
+// A missing kubectl is built where Go is installed. `.ci/fetch-helm` gets Helm.
 
 const TEMPLATES = `${import.meta.dirname}/../../scenarios/templates`;
 const BUILT = resolve(import.meta.dirname, '../../../.cache/kubectl');
 const FETCHED = resolve(BUILT, '../helm');
 const PATH = `${FETCHED}:${process.env['PATH']}:${BUILT}`;
-const CHARTS = resolve(process.env['KUBARIUM_CHARTS'] || FETCHED);
+const CHARTS = resolve(import.meta.dirname, '../../../e2e/charts');
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const SESSION_MS = 600_000;
 
@@ -27,8 +26,9 @@ if (!isInstalled('kubectl') && isInstalled('go')) {
   process.stdout.write(`kubectl: ${buildKubectl(BUILT) ?? 'built'}\n`);
 }
 
-/** Prints and returns whether a program or chart is there. */
-function has(name: string, found = isInstalled(name)): boolean {
+/** Prints and returns whether a program is there. */
+function has(name: string): boolean {
+  const found = isInstalled(name);
   process.stdout.write(
     `${name}: ${found ? 'found, its tests run' : 'not found, its tests are skipped'}\n`,
   );
@@ -115,42 +115,79 @@ describe.runIf(has('helm'))('Helm installs, upgrades, rolls back and uninstalls'
     return () => server.stop();
   }, SESSION_MS);
 
-  async function release(name: string, folder: string, replicas: string): Promise<void> {
-    const path = `/apis/apps/v1/namespaces/${name}/deployments`;
-    for (const [command, ready] of [
-      [`install a "${folder}/${name}" --create-namespace`, [1]],
-      [`upgrade a "${folder}/${name}" --set ${replicas}=2`, [2]],
-      ['rollback a 1', [1]],
-      ['uninstall a', []],
-    ] as const) {
-      const { failed, output } = await shell(
-        server,
-        `helm ${command} -n ${name} --wait --kubeconfig "$KUBECONFIG"`,
-      );
-      expect(failed, output).toBe(false);
-      // Helm 3 returns while a Deployment is still within its `maxUnavailable`.
-      for (const n of ready) await server.until(path, new RegExp(`"readyReplicas":${n}`));
-      expect((await server.send(path)).json).toMatchObject({
-        items: ready.map((n) => ({ spec: { replicas: n } })),
-      });
-    }
+  /** Runs Helm in a namespace, and returns its output. */
+  async function helm(namespace: string, command: string): Promise<string> {
+    const line = `helm ${command} -n ${namespace} --kubeconfig "$KUBECONFIG"`;
+    const { failed, output } = await shell(server, line);
+    expect(failed, output).toBe(false);
+    return output;
+  }
+
+  async function items(namespace: string, group: string, resource: string): Promise<unknown[]> {
+    const path = `/${group}/namespaces/${namespace}/${resource}`;
+    return (await server.send<{ items: unknown[] }>(path)).json.items;
+  }
+
+  /** Runs a command that leaves one Deployment with that many ready replicas, or none. */
+  async function change(namespace: string, command: string, replicas?: number): Promise<string> {
+    const output = await helm(namespace, `${command} --wait`);
+    // Helm 3 returns while a Deployment is still within its `maxUnavailable`.
+    const path = `/apis/apps/v1/namespaces/${namespace}/deployments`;
+    if (replicas) await server.until(path, new RegExp(`"readyReplicas":${replicas}`));
+    expect(await items(namespace, 'apis/apps/v1', 'deployments')).toMatchObject(
+      replicas ? [{ spec: { replicas } }] : [],
+    );
+    return output;
   }
 
   it('the chart of `helm create`', async () => {
-    await shell(server, 'helm create web');
-    await release('web', '.', 'replicaCount');
+    await helm('web', 'create web');
+    await change('web', 'install a ./web --create-namespace', 1);
+    await change('web', 'upgrade a ./web --set replicaCount=2', 2);
+    await change('web', 'rollback a 1', 1);
+    await change('web', 'uninstall a');
   });
 
-  for (const [name, replicas] of [
-    ['ingress-nginx', 'controller.replicaCount'],
-    ['metrics-server', 'replicas'],
-    ['podinfo', 'replicaCount'],
-  ] as const) {
-    const folder = `${CHARTS}/${name}`;
-    it.runIf(has(folder, existsSync(folder)))(`the chart ${name}`, () =>
-      release(name, '$CHARTS', replicas),
+  it('a chart with a subchart, a hook, a test, lookup and Capabilities', async () => {
+    const notes = await change('shop', 'install a "$CHARTS/shop" --create-namespace', 1);
+    expect(notes).toContain('The shop is at http://a-shop.shop.svc');
+    expect(await items('shop', 'apis/apps/v1', 'statefulsets')).toMatchObject([
+      { metadata: { labels: { team: 'sales' } }, status: { readyReplicas: 1 } },
+    ]);
+    expect(await items('shop', 'apis/policy/v1', 'poddisruptionbudgets')).toMatchObject([
+      { spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } },
+    ]);
+    expect(await helm('shop', 'test a --logs')).toContain('Hello from a');
+
+    await change(
+      'shop',
+      'upgrade a "$CHARTS/shop" --set replicas=2,greeting=Hi,cache.enabled=false',
+      2,
     );
-  }
+    expect(await items('shop', 'apis/apps/v1', 'replicasets')).toHaveLength(2);
+    expect(await items('shop', 'apis/apps/v1', 'statefulsets')).toEqual([]);
+    const jobs = await items('shop', 'apis/batch/v1', 'jobs');
+    expect(jobs).toMatchObject([{ status: { succeeded: 1 } }]);
+    expect(JSON.stringify(jobs)).toContain('migrated to revision 2');
+
+    await change('shop', 'rollback a 1', 1);
+    expect(await items('shop', 'apis/apps/v1', 'statefulsets')).toHaveLength(1);
+    await change('shop', 'uninstall a');
+  });
+
+  it('a chart with a CRD, RBAC, a webhook and hooks that are deleted', async () => {
+    const backups = () => items('ops', 'apis/example.com/v1', 'backups');
+    const role = '/apis/rbac.authorization.k8s.io/v1/clusterroles/a-operator';
+    await change('ops', 'install a "$CHARTS/operator" --create-namespace', 1);
+    expect((await server.send(role)).code).toBe(200);
+    expect(await items('ops', 'apis/batch/v1', 'jobs')).toEqual([]);
+    await change('ops', 'upgrade a "$CHARTS/operator" --set replicas=2,schedule=weekly', 2);
+    expect(await backups()).toMatchObject([{ spec: { schedule: 'weekly' } }]);
+    await change('ops', 'rollback a 1', 1);
+    await change('ops', 'uninstall a');
+    expect((await server.send(role)).code).toBe(404);
+    expect(await backups()).toMatchObject([{ spec: { schedule: 'daily', keep: 7 } }]);
+  });
 });
 
 const COMPONENTS = ['kube-scheduler', 'kube-controller-manager'];
