@@ -22,7 +22,14 @@ const CIRCLES = [
 ];
 
 /** npm packages that the engine may import: synchronous, pure, without real time or randomness. */
-const ENGINE_PACKAGES = new Set(['yaml', 'ipaddr.js', '@bufbuild/re2', '@noble/hashes', 'unbash']);
+const ENGINE_PACKAGES = new Set([
+  'yaml',
+  'ipaddr.js',
+  '@bufbuild/re2',
+  '@noble/hashes',
+  'unbash',
+  'fflate',
+]);
 
 /** Banned in the engine, each with what to use instead. */
 const BANNED: readonly (readonly [RegExp, string])[] = [

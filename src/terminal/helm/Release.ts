@@ -68,7 +68,7 @@ export async function saveRelease(
 ): Promise<Release> {
   const r = { ...old, info: { ...old.info, status, description } };
   const labels = { name: r.name, owner: 'helm', status, version: String(r.version) };
-  const data = { release: base64Encode(base64Bytes(toBytes(toGzip(JSON.stringify(r))))) };
+  const data = { release: base64Encode(base64Bytes(toBytes(toGzip(JSON.stringify(r), 0)))) };
   const body = {
     apiVersion: 'v1',
     kind: 'Secret',

@@ -1,12 +1,20 @@
 import { concatBytes } from '@noble/hashes/utils.js';
+import { Gunzip, gzipSync } from 'fflate/browser';
+import { checkLength } from '../../limits.ts';
 import { fromBytes, toBytes } from '../../text/bytes.ts';
 import type { Tool } from '../../Tool.ts';
-import { NotModelled, ToolError } from '../../ToolError.ts';
+import { ToolError } from '../../ToolError.ts';
 import { forOperands, orStandardInput, readOperand } from '../input.ts';
 import { parseOptions } from '../options.ts';
 
-const HEADER = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3];
-const BLOCK_MAX = 0xffff;
+const MAGIC = fromBytes([0x1f, 0x8b]);
+const LEVEL_HINT_AT = 8;
+/** The bytes of header, empty data and trailer. */
+const MEMBER_MIN = 20;
+const DAMAGED = 'invalid compressed data';
+
+/** Deflate expands at most about 1,000 times, so the limit is checked after each MiB of output. */
+const INPUT_CHUNK = 1024;
 
 function crc32(bytes: Uint8Array): number {
   let crc = -1;
@@ -21,36 +29,48 @@ const word = (n: number): Uint8Array => Uint8Array.of(n, n >> 8, n >> 16, n >> 2
 
 /** Returns whether data is in the gzip format. */
 export function isGzip(data: string): boolean {
-  return data.startsWith(fromBytes(HEADER.slice(0, 2)));
+  return data.startsWith(MAGIC);
 }
 
-/** Returns valid gzip data whose blocks are stored without compression. */
-export function toGzip(text: string): string {
-  const bytes = toBytes(text);
-  const parts: Uint8Array[] = [Uint8Array.from(HEADER)];
-  for (let at = 0; at <= bytes.length; at += BLOCK_MAX) {
-    const block = bytes.subarray(at, at + BLOCK_MAX);
-    const { length } = block;
-    parts.push(Uint8Array.of(length < BLOCK_MAX ? 1 : 0), word(length | (~length << 16)), block);
-  }
-  return fromBytes(concatBytes(...parts, word(crc32(bytes)), word(bytes.length)));
+/** Returns gzip data with neither name nor time in its header. Level 0 does not compress. */
+export function toGzip(text: string, level: 0 | 6 = 6): string {
+  const bytes = gzipSync(toBytes(text), { level, mtime: 0 });
+  bytes[LEVEL_HINT_AT] = 0;
+  return fromBytes(bytes);
 }
 
-/** Reverses `toGzip`. */
+/** Returns whether a member ends in the checksum and length of its content. Zeros may follow. */
+function isIntact(member: Uint8Array, content: Uint8Array): boolean {
+  const trailer = concatBytes(word(crc32(content)), word(content.length));
+  const at = member.findLastIndex(Boolean) - trailer.findLastIndex(Boolean);
+  return member.length >= MEMBER_MIN && trailer.every((byte, i) => member[at + i] === byte);
+}
+
+/** Returns the content of gzip data, which may have several members. */
 export function fromGzip(data: string): string {
   if (!isGzip(data)) throw new ToolError('not in gzip format');
   const bytes = toBytes(data);
-  const parts: Uint8Array[] = [];
-  for (let at = HEADER.length, isLast = false; !isLast;) {
-    if (at + 5 > bytes.length) throw new ToolError('unexpected end of file');
-    if (bytes[3] !== 0 || bytes[at]! > 1)
-      throw new NotModelled('data that a real gzip has compressed');
-    isLast = bytes[at] === 1;
-    const end = at + 5 + bytes[at + 1]! + 256 * bytes[at + 2]!;
-    parts.push(bytes.subarray(at + 5, end));
-    at = end;
+  const members = [{ start: 0, parts: [] as Uint8Array[] }];
+  let length = 0;
+  const stream = new Gunzip((part) => {
+    checkLength((length += part.length));
+    members.at(-1)!.parts.push(part);
+  });
+  stream.onmember = (start) => members.push({ start, parts: [] });
+  try {
+    for (let at = 0; at < bytes.length; at += INPUT_CHUNK)
+      stream.push(bytes.subarray(at, at + INPUT_CHUNK), at + INPUT_CHUNK >= bytes.length);
+  } catch (error) {
+    // fflate also refuses the zeros that pad an archive, so the trailers decide.
+    if (error instanceof ToolError) throw error;
+    if (length === 0) throw new ToolError(DAMAGED);
   }
-  return fromBytes(concatBytes(...parts));
+  const contents = members.map(({ start, parts }, i) => {
+    const content = concatBytes(...parts);
+    if (isIntact(bytes.subarray(start, members[i + 1]?.start), content)) return content;
+    throw new ToolError(DAMAGED);
+  });
+  return fromBytes(concatBytes(...contents));
 }
 
 /** `gzip`, `gunzip` and `zcat`. */
