@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { base64Encode } from '../../go/base64.ts';
+import { base64Bytes } from '../../go/base64.ts';
 import { checkCount, checkLength } from '../../engine/shell/limits.ts';
 import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { compileRegex } from '../../engine/shell/text/Regex.ts';
@@ -11,6 +11,7 @@ import type { Json } from '../../kubectl/print/read.ts';
 import type { TemplateFunction } from '../../go/template/templateFunctions.ts';
 import { fixed, several, TEMPLATE_FUNCTIONS } from '../../go/template/templateFunctions.ts';
 import { isTruth, plainText, sortedKeys, typeName } from '../../go/template/templateValues.ts';
+import { semverCompare } from './semverCompare.ts';
 import { mergeValues, parseValues } from './values.ts';
 
 function expect(value: unknown, type: string): unknown {
@@ -58,20 +59,6 @@ function kindOf(v: unknown): string {
   return Array.isArray(v) ? 'slice' : isMap(v) ? 'map' : typeName(v).replace('nil', 'invalid');
 }
 
-/** Reduced: one comparison, such as `>=1.19-0`. */
-function semverCompare(constraint: string, version: string): boolean {
-  const [, sign, bound] =
-    /^([<>]=?) *v?([\d.]+)(?:-0)?$/.exec(constraint) ??
-    fail(`not modelled: the constraint ${constraint}`);
-  const own = version.match(/\d+/g) ?? [];
-  const order =
-    bound!
-      .split('.')
-      .map((n, i) => int(own[i]) - int(n))
-      .find(Boolean) ?? 0;
-  return sign!.includes(order === 0 ? '=' : order < 0 ? '<' : '>');
-}
-
 const withKeys = (keeps: boolean): TemplateFunction =>
   several(1, ([m, ...keys]) =>
     Object.fromEntries(Object.entries(dict(m)).filter(([k]) => keys.includes(k) === keeps)),
@@ -115,7 +102,7 @@ export const SPRIG: Readonly<Record<string, TemplateFunction>> = {
   splitList: onTexts((separator, s) => s.split(separator)),
   regexMatch: onTexts((pattern, s) => compileRegex(pattern, 'extended').test(s)),
   semverCompare: onTexts(semverCompare),
-  b64enc: onTexts(base64Encode),
+  b64enc: onTexts((s) => base64Bytes(toBytes(s))),
   b64dec: TEMPLATE_FUNCTIONS['base64decode']!,
   sha256sum: onTexts((s) => bytesToHex(sha256(toBytes(s)))),
   trunc: fixed(2, ([n, s]) => (int(n) < 0 ? text(s).slice(int(n)) : text(s).slice(0, int(n)))),
