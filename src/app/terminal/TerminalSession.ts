@@ -169,9 +169,9 @@ export class TerminalSession {
     const pause = async (always = false): Promise<void> => {
       const isLast =
         ENDS_WITH_EDITOR.test(input) && this.#queue.every((l) => /^\s*(?:#|$)/.test(l));
-      if (always || !isLast) await this.#ask(EDITING);
+      if (always || !isLast) await this.#prompt(EDITING);
     };
-    void this.#run(input, { ask: (prompt, signal) => this.#ask(prompt, signal), pause });
+    void this.#run(input, { ask: (prompt, signal) => this.#prompt(prompt, signal), pause });
   }
 
   async #run(input: string, more: Partial<ShellIo>): Promise<number> {
@@ -205,7 +205,7 @@ export class TerminalSession {
     return this.#takeLastLine() + last.text.slice(at);
   }
 
-  #ask(prompt: string, signal?: AbortSignal): Promise<string | undefined> {
+  #prompt(prompt: string, signal?: AbortSignal): Promise<string | undefined> {
     return new Promise((resolve) => {
       const withdraw = (): void => answer();
       const answer = (line?: string): void => {
