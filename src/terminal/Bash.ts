@@ -7,6 +7,7 @@ import type { Stream } from '../engine/shell/SystemHost.ts';
 import type { Tool } from '../engine/shell/Tool.ts';
 import { STANDARD_TOOL_NAMES, standardTool } from '../engine/shell/tools/standardTools.ts';
 import { Prng } from '../engine/sim/Prng.ts';
+import { decodeFile } from '../kubectl/manifest/decodeManifest.ts';
 import { AsyncPrograms } from './AsyncPrograms.ts';
 import { HOME } from './HomeFiles.ts';
 import { terminalTools } from './terminalTools.ts';
@@ -89,6 +90,7 @@ export class Bash {
       hostname: w.node?.name ?? 'workstation',
       busybox: false,
       virtualTime: false,
+      decodeScript: (name, content) => decodeFile(name, content).replace(/^\uFEFF/, ''),
       now: () => this.#now(),
       random: () => prng.u32() / 2 ** 32,
       tool: (name) => this.#discovering(own.get(name) ?? standardTool(name)),
@@ -185,6 +187,11 @@ export class Bash {
         c.state === undefined ? c.args.filter((a) => /^[^\s]{0,255}\/[\w.-]+$/.test(a)) : [];
       const { files, node } = this.#workstation;
       for (const path of paths) files.discover?.(absolutePath(c.cwd, path));
+      const output = c.state === undefined ? this.system.process(c.pid)?.fds[1] : undefined;
+      if (output?.kind === 'file') {
+        const inputs = c.args.map((word) => absolutePath(c.cwd, word.replace(/^.*=/, '')));
+        files.spare?.(output.path, inputs);
+      }
       if (c.state === undefined && !node && needsNodeFiles(c)) {
         c.err(firstNodeHint(c.name));
         const words = c.args.map((word) =>

@@ -4,6 +4,12 @@ import { MemoryFiles } from '../engine/shell/system/MemoryFiles.ts';
 import { FileError } from '../engine/shell/ToolError.ts';
 import type { TerminalFiles } from './Workstation.ts';
 
+/** A file of the host that can be listed, but neither read nor replaced. */
+export interface UnreadableFile {
+  readonly reason: string;
+  readonly size: number;
+}
+
 /**
  * The files that a shell shares with its host: the page's editor, or a real folder. Names are
  * relative to `directory`, or absolute outside of it.
@@ -14,7 +20,9 @@ export interface ShellFiles {
   readonly names: () => readonly string[];
   /** Returns the entries of a directory ('' is the top), for hosts with too many files for `names`. */
   readonly list?: (name: string) => readonly string[] | undefined;
-  readonly read: (name: string) => string | undefined;
+  readonly read: (name: string) => string | UnreadableFile | undefined;
+  /** Returns whether `write` takes a file, binary or not. Without it, the host takes texts below `directory`. */
+  readonly stores?: (name: string) => boolean;
   /** Replaces a file or creates it. */
   readonly write: (name: string, text: string) => void;
   /** Without it, `rm` hides a file from this shell only. */
@@ -37,6 +45,8 @@ export class HomeFiles implements TerminalFiles {
   /** Paths whose content is in memory, or that were removed there. */
   readonly #private = new Set<string>();
   readonly #plain: FileNode;
+  /** The real file that the last write emptied, with what it held. */
+  #emptied: { readonly path: string; readonly text: string } | undefined;
 
   constructor(host: ShellFiles | undefined, now: number) {
     this.#host = host;
@@ -61,8 +71,10 @@ export class HomeFiles implements TerminalFiles {
   get(path: string): FileNode | undefined {
     const own = this.#memory.get(path);
     if (own?.kind === 'directory' || this.#private.has(path) || SYSTEM.test(path)) return own;
-    const text = this.#host?.read(this.#nameOf(path));
-    if (text !== undefined) return { ...(own ?? this.#plain), text };
+    const content = this.#host?.read(this.#nameOf(path));
+    const node = own ?? this.#plain;
+    if (typeof content === 'string') return { ...node, text: content };
+    if (content) return { ...node, text: '', zeros: content.size, unreadable: content.reason };
     return this.#hostEntries(path) && this.#memory.get('/');
   }
 
@@ -75,17 +87,20 @@ export class HomeFiles implements TerminalFiles {
   }
 
   put(path: string, node: FileNode): void {
-    const name = this.#nameOf(path);
-    const isText = node.kind === 'file' && !node.zeros && !node.text.includes('\0');
-    if (this.#host && isText && (name !== path || this.#host.names().includes(name))) {
-      try {
-        this.#host.write(name, node.text);
-      } catch (error) {
-        throw new FileError(name, (error as Error).message);
-      }
-      this.#private.delete(path);
+    // Only its mode, owner or time has changed.
+    if (node.unreadable)
+      return this.#memory.put(path, { ...node, zeros: undefined, unreadable: undefined });
+    if (this.#host && this.#isShared(this.#host, path, node)) {
+      this.#share(this.#host, path, node.text);
     } else if (node.kind !== 'directory') this.remove(path, true);
     this.#memory.put(path, node);
+  }
+
+  spare(path: string, inputs: readonly string[]): void {
+    if (this.#emptied?.path !== path || !inputs.some((p) => this.get(p)?.unreadable)) return;
+    this.#host?.write(this.#nameOf(path), this.#emptied.text);
+    // The shell still sees it empty, so that output replaces the old content.
+    this.#private.add(path);
   }
 
   remove(path: string, hide = !this.#host?.remove): void {
@@ -114,6 +129,26 @@ export class HomeFiles implements TerminalFiles {
     this.#host.open(this.#nameOf(path), text);
     this.#private.delete(path);
     return true;
+  }
+
+  #isShared(host: ShellFiles, path: string, node: FileNode): boolean {
+    if (node.kind !== 'file' || node.zeros) return false;
+    const name = this.#nameOf(path);
+    if (host.stores) return name !== path && host.stores(name);
+    return !node.text.includes('\0') && (name !== path || host.names().includes(name));
+  }
+
+  #share(host: ShellFiles, path: string, text: string): void {
+    const name = this.#nameOf(path);
+    const old = host.read(name);
+    if (typeof old === 'object') throw new FileError(name, old.reason);
+    try {
+      host.write(name, text);
+    } catch (error) {
+      throw new FileError(name, (error as Error).message);
+    }
+    this.#emptied = old && text === '' ? { path, text: old } : undefined;
+    this.#private.delete(path);
   }
 
   #keepParents(path: string): void {

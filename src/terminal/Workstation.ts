@@ -16,6 +16,8 @@ export interface TerminalFiles extends FileSystem {
   provide(path: string, text: string): void;
   /** Makes a file reachable that the host can read but does not list. */
   discover?(path: string): void;
+  /** Gives the host back a file that a redirection has just emptied, if one of the inputs is unreadable. */
+  spare?(path: string, inputs: readonly string[]): void;
   /** Shows a file in the host's editor; returns false when it has none. */
   open?(path: string, text: string): boolean;
 }

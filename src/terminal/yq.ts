@@ -8,6 +8,7 @@ import { readJsonValues } from '../engine/shell/tools/jq/JsonReader.ts';
 import type { Value } from '../engine/shell/tools/jq/values.ts';
 import { JqError, toJson } from '../engine/shell/tools/jq/values.ts';
 import { parseOptions } from '../engine/shell/tools/options.ts';
+import { decodeFile } from '../kubectl/manifest/decodeManifest.ts';
 import { readManifest } from '../kubectl/manifest/readManifest.ts';
 
 function asYaml(value: Value): string {
@@ -42,7 +43,7 @@ export const yq: Tool = (c) => {
     ? [(v: Value) => `${toJson(v, { indent: '  ' })}\n`, '']
     : [asYaml, '---\n'];
   for (const name of files.length > 0 ? files : ['-']) {
-    const text = readOperand(c, name);
+    const text = decodeFile(name, readOperand(c, name));
     if (o.has('i') && /(?:^|\s)#/.test(text)) throw new NotModelled('-i on a file with comments');
     const results = readManifest(text).map(({ value, mistake }) => {
       if (mistake) throw new ToolError(`bad file '${name}': ${mistake.message}`);

@@ -1,7 +1,7 @@
 import { createReadStream, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { decodeManifest, MANIFEST_MAX } from '../../kubectl/manifest/decodeManifest.ts';
+import { decodeManifest, MANIFEST_MAX, notText } from '../../kubectl/manifest/decodeManifest.ts';
 import { UsageError } from '../Subcommand.ts';
 
 /** The text of a manifest and its name in messages. */
@@ -20,9 +20,7 @@ async function read(name: string, stream: Readable): Promise<ManifestFile> {
   }
   const decoded = decodeManifest(Buffer.concat(chunks));
   if ('text' in decoded) return { name, text: decoded.text };
-  throw new UsageError(
-    `${name}:${'line' in decoded ? decoded.line : 1}: not a text in UTF-8 or UTF-16`,
-  );
+  throw new UsageError(notText(name, 'line' in decoded ? decoded.line : 1));
 }
 
 function filesAt(path: string): readonly string[] {

@@ -1,9 +1,25 @@
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, parse, resolve, sep } from 'node:path';
-import type { ShellFiles } from '../../terminal/HomeFiles.ts';
+import { isUtf8 } from 'node:buffer';
+import {
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { homedir } from 'node:os';
+import { basename, dirname, join, parse, resolve, sep } from 'node:path';
+import { NO_SUCH_FILE } from '../../engine/shell/Files.ts';
+import { fromBytes, toBytes } from '../../engine/shell/text/bytes.ts';
+import type { ShellFiles, UnreadableFile } from '../../terminal/HomeFiles.ts';
+import { HOME } from '../../terminal/HomeFiles.ts';
 
-/** Larger files are not visible: the shell reads a file whenever it lists it. */
+/** Larger files are listed and not read: the shell reads a file whenever it looks at it. */
 const BYTES_MAX = 10_000_000;
+
+/** Where the real programs keep keys and settings in a home folder. */
+const PROGRAM_FOLDERS = ['.ssh', '.docker', '.kube', '.config/helm'];
 
 function orUndefined<T>(read: () => T): T | undefined {
   try {
@@ -13,26 +29,52 @@ function orUndefined<T>(read: () => T): T | undefined {
   }
 }
 
-/** Gives a shell the real files. It writes only below `folder`, and never deletes. */
-export function folderFiles(folder: string): ShellFiles {
+const entryAt = (path: string) => orUndefined(() => lstatSync(path, { throwIfNoEntry: false }));
+
+/** Returns where a write would land, or undefined behind a link that leads nowhere. */
+function realTarget(path: string): string | undefined {
+  if (entryAt(path)) return orUndefined(() => realpathSync.native(path));
+  const parent = dirname(path) === path ? undefined : realTarget(dirname(path));
+  return parent && join(parent, basename(path));
+}
+
+function isBelow(path: string, folder: string): boolean {
+  const real = realTarget(folder);
+  return real !== undefined && join(path, sep).startsWith(join(real, sep));
+}
+
+function readFile(path: string): string | UnreadableFile | undefined {
+  if (!entryAt(path)) return undefined;
+  const stats = orUndefined(() => statSync(path));
+  if (!stats) return { reason: NO_SUCH_FILE, size: 0 };
+  if (stats.isDirectory()) return undefined;
+  const { size } = stats;
+  if (!stats.isFile()) return { reason: 'not a regular file', size };
+  if (size > BYTES_MAX) return { reason: 'larger than 10 MB', size };
+  const bytes = orUndefined(() => readFileSync(path));
+  if (!bytes) return { reason: 'Permission denied', size };
+  return isUtf8(bytes) ? bytes.toString() : fromBytes(bytes);
+}
+
+/**
+ * Gives a shell the real files, byte for byte. It never deletes, and writes only what really lies
+ * below `folder` and is not a program's file in one of the `homes`.
+ */
+export function folderFiles(folder: string, homes = [HOME, homedir()]): ShellFiles {
+  const kept = homes.flatMap((home) => PROGRAM_FOLDERS.map((name) => resolve(home, name)));
   return {
     directory: `/${folder.slice(parse(folder).root.length).replaceAll(sep, '/')}`,
     names: () => readdirSync(folder),
     list: (name) => orUndefined(() => readdirSync(resolve(folder, name))),
-    read: (name) =>
-      orUndefined(() => {
-        const path = resolve(folder, name);
-        const stats = statSync(path);
-        return stats.isFile() && stats.size <= BYTES_MAX ? readFileSync(path, 'utf8') : undefined;
-      }),
+    read: (name) => readFile(resolve(folder, name)),
+    stores(name) {
+      const path = realTarget(resolve(folder, name));
+      return path !== undefined && isBelow(path, folder) && !kept.some((k) => isBelow(path, k));
+    },
     write(name, text) {
       const path = resolve(folder, name);
-      // Bytes that are no UTF-8 were replaced when they were read; writing would damage the file.
-      if (text.includes('\uFFFD')) throw new Error('not modelled: writing binary files');
-      const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
-      if (size > BYTES_MAX) throw new Error('File too large');
       mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, text);
+      writeFileSync(path, toBytes(text));
     },
   };
 }

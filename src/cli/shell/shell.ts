@@ -1,6 +1,5 @@
-import { createReadStream, statSync } from 'node:fs';
-import { createInterface } from 'node:readline';
-import { Readable } from 'node:stream';
+import { fstatSync, readFileSync, statSync } from 'node:fs';
+import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { bootDriver } from '../../library/bootDriver.ts';
 import { createShell } from '../../library/createShell.ts';
 import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterOptions, durationFlag } from '../clusterFlags.ts';
@@ -8,6 +7,7 @@ import { parseFlags, UsageError } from '../Subcommand.ts';
 import { folderFiles } from './folderFiles.ts';
 import { runInteractive } from './runInteractive.ts';
 import { runScript } from './runScript.ts';
+import { fileLines, pipeLines, textLines } from './scriptLines.ts';
 
 /** The text of `--help`. */
 export const USAGE = `Usage: kubarium shell [FILE | -c COMMANDS] [--seed N] [--nodes N]
@@ -19,15 +19,22 @@ keyboard, and exits with the code of the last one. "wait 30s" runs the cluster's
   --timeout DURATION   Cluster time after which a command of a script is interrupted (default: 1h)
 ${CLUSTER_USAGE}`;
 
-function openInput(files: readonly string[], command: string | undefined): Readable {
+/** Returns the lines of the script, or undefined at a keyboard. */
+function openScript(
+  files: readonly string[],
+  command: string | undefined,
+): AsyncIterator<string, undefined> | undefined {
   if (files.length > (command === undefined ? 1 : 0))
     throw new UsageError('Name one file, or use -c');
-  if (command !== undefined) return Readable.from([command]);
+  if (command !== undefined) return textLines(command);
   const [file = '-'] = files;
-  if (file === '-') return process.stdin;
+  if (file === '-') {
+    if (fstatSync(0).isFile()) return fileLines('STDIN', readFileSync(0));
+    return process.stdin.isTTY ? undefined : pipeLines(process.stdin);
+  }
   const stats = statSync(file, { throwIfNoEntry: false });
   if (!stats || stats.isDirectory()) throw new UsageError(`${file}: no such file`);
-  return createReadStream(file);
+  return fileLines(file, readFileSync(file));
 }
 
 /** Runs a shell until its input ends. */
@@ -42,21 +49,19 @@ export async function main(args: readonly string[]): Promise<number> {
     },
   });
   const timeoutUs = durationFlag('--timeout', values.timeout);
-  const input = openInput(positionals, values.command);
+  const lines = openScript(positionals, values.command);
   const driver = bootDriver(clusterOptions(values));
   const shell = createShell(driver, folderFiles(process.cwd()));
   const io = {
-    out: (text: string) => void process.stdout.write(text),
-    err: (text: string) => void process.stderr.write(text),
+    out: (text: string) => void process.stdout.write(toBytes(text)),
+    err: (text: string) => void process.stderr.write(toBytes(text)),
     clear: () => console.clear(),
   };
   try {
-    if (input === process.stdin && process.stdin.isTTY)
-      return await runInteractive({ driver, shell, io });
-    const lines = createInterface({ input, crlfDelay: Infinity })[Symbol.asyncIterator]();
+    if (!lines) return await runInteractive({ driver, shell, io });
     return await runScript({ driver, shell, io }, lines, timeoutUs);
   } finally {
     shell.close();
-    input.destroy();
+    process.stdin.destroy();
   }
 }

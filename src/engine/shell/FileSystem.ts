@@ -5,6 +5,8 @@ export interface FileNode {
   readonly text: string;
   /** Bytes after `text` that count for the size and are not stored (`dd`, `fallocate`). */
   readonly zeros?: number;
+  /** Why the content of a real file is not available; `zeros` then gives its size. */
+  readonly unreadable?: string;
   /** Permission bits: `0o644`. */
   readonly mode: number;
   readonly uid: number;

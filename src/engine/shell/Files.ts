@@ -96,6 +96,7 @@ export class Files {
     const node = this.stat(name);
     if (!this.allows(node, ACCESS.read)) throw new FileError(name, DENIED);
     if (node.kind === 'directory') throw new FileError(name, 'Is a directory');
+    if (node.unreadable) throw new FileError(name, node.unreadable);
     return node;
   }
 
@@ -129,6 +130,7 @@ export class Files {
   /** Appends to a file, which is created if necessary. */
   append(name: string, text: string): void {
     const old = this.find(name);
+    if (old?.unreadable) throw new FileError(name, old.unreadable);
     this.write(name, (old?.text ?? '') + text, old?.zeros);
   }
 

@@ -34,6 +34,8 @@ export interface PidNamespace {
 
 /** The surroundings of a `System`: a container, or the page's terminal. */
 export interface SystemHost {
+  /** Converts the content of a script file to text, or throws `ToolError`. */
+  decodeScript?(name: string, content: string): string;
   readonly fs: FileSystem;
   readonly hostname: string;
   readonly pidNamespace?: PidNamespace | undefined;

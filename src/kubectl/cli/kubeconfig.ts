@@ -1,5 +1,6 @@
 import { equalJson } from '../../go/json/jsonValue.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
+import { decodeFile } from '../manifest/decodeManifest.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../print/read.ts';
@@ -64,7 +65,7 @@ export async function loadConfig(c: Caller): Promise<ConfigFile> {
 async function loadFile(c: Caller, path: string): Promise<ConfigFile> {
   if (path === '' || OWN_FILE.test(path))
     return ownConfig(c.env.config, await c.env.config.others?.names());
-  const [doc] = readManifest(c.env.readFile?.(path) ?? '');
+  const [doc] = readManifest(decodeFile(path, c.env.readFile?.(path) ?? ''));
   if (doc && typeof doc.value !== 'object') {
     throw new KubectlError(
       `error loading config file ${quoted(path)}: ${doc.mistake?.message ?? "couldn't get version/kind"}`,

@@ -1,16 +1,19 @@
-import { base64Encode } from '../../go/base64.ts';
+import { base64Bytes } from '../../go/base64.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
 import { parseLabelSelector } from '../../engine/api/helpers/parseLabelSelector.ts';
 import { matches } from '../../engine/api/helpers/Requirement.ts';
 import { baseName, childPath } from '../../engine/shell/paths.ts';
+import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import type { Env } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
+import { decodeFile } from '../manifest/decodeManifest.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../print/read.ts';
 import { listAt, mapAt, maybeMap, textAt, textsAt } from '../print/read.ts';
+import { configMapData } from '../resources/configMapData.ts';
 import { contentHash } from '../resources/contentHash.ts';
 import { patchLocally } from '../resources/patchLocally.ts';
 import type { Resource } from './Resource.ts';
@@ -39,12 +42,16 @@ interface Root {
   readonly visited: string[];
 }
 
-function fileText({ directory, env }: Root, name: string): string {
+function fileContent({ directory, env }: Root, name: string): string {
   const text = env.readFile?.(childPath(directory, name));
   if (text !== undefined) return text;
   throw new KubectlError(
     `accumulating resources from '${name}': no such file or directory in '${directory}'`,
   );
+}
+
+function fileText(root: Root, name: string): string {
+  return decodeFile(childPath(root.directory, name), fileContent(root, name));
 }
 
 function documents(text: string, source: string): readonly Json[] {
@@ -77,7 +84,7 @@ function generatedData(root: Root, entry: Json): readonly (readonly [string, str
     ...textsAt(entry, 'literals').map((l) => pair(l.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'))),
     ...textsAt(entry, 'files').map((source) => {
       const [key, path] = source.includes('=') ? pair(source) : [baseName(source), source];
-      return [key, fileText(root, path)] as const;
+      return [key, fileContent(root, path)] as const;
     }),
   ];
 }
@@ -88,15 +95,17 @@ function generate(root: Root, all: Resource[], k: Json, kind: 'ConfigMap' | 'Sec
     const { name, namespace, behavior = 'create', type = isSecret ? 'Opaque' : undefined } = entry;
     const options = mergePatch(mapAt(k, 'generatorOptions'), mapAt(entry, 'options')) as Json;
     const { labels, annotations, immutable, disableNameSuffixHash } = options;
-    const data = Object.fromEntries(
-      generatedData(root, entry).map(([key, v]) => [key, isSecret ? base64Encode(v) : v]),
+    const contents = Object.fromEntries(
+      generatedData(root, entry).map(([key, v]) => [key, isSecret ? base64Bytes(toBytes(v)) : v]),
     );
+    const { data = {}, binaryData } = configMapData(contents);
     if (behavior === 'create') {
       const made = {
         apiVersion: 'v1',
         kind,
         metadata: { name, namespace, labels, annotations },
-        data,
+        data: binaryData && Object.keys(data).length === 0 ? undefined : data,
+        binaryData,
         type,
         immutable,
       };
@@ -109,8 +118,12 @@ function generate(root: Root, all: Resource[], k: Json, kind: 'ConfigMap' | 'Sec
       throw new KubectlError(
         `merging from generator: ${kind} ${String(name)} does not exist; cannot merge or replace`,
       );
-    const kept = behavior === 'merge' ? mapAt(old.object, 'data') : {};
-    old.object = { ...old.object, data: { ...kept, ...data } } as KubeObject;
+    const kept = (field: string): Json => (behavior === 'merge' ? mapAt(old.object, field) : {});
+    old.object = {
+      ...old.object,
+      data: { ...kept('data'), ...data },
+      ...(binaryData && { binaryData: { ...kept('binaryData'), ...binaryData } }),
+    } as KubeObject;
   }
 }
 
@@ -221,14 +234,15 @@ export function kustomize(directory: string, env: Root['env']): string {
   const all = build({ directory: local(directory), env, visited: [] });
   const ids = new Set<string>();
   for (const r of all) {
-    const { kind, data, type } = r.object as Json;
+    const { kind, data, binaryData, type } = r.object as Json;
     if (ids.has(sortKey(r.object))) {
       throw new KubectlError(
         `may not add resource with an already registered id: ${r.object.kind}/${r.names.at(-1)}`,
       );
     }
     ids.add(sortKey(r.object));
-    if (r.hashed) rename(r, `${r.names.at(-1)}-${contentHash({ kind, name: '', data, type })}`);
+    if (r.hashed)
+      rename(r, `${r.names.at(-1)}-${contentHash({ kind, name: '', data, binaryData, type })}`);
   }
   updateReferences(all);
   const objects = all.map((r) => r.object).sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));

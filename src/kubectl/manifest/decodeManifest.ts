@@ -1,3 +1,6 @@
+import { isUtf8, toBytes } from '../../engine/shell/text/bytes.ts';
+import { ToolError } from '../../engine/shell/ToolError.ts';
+
 /** Maximum manifest size, in bytes of a file or characters of a text. */
 export const MANIFEST_MAX = 10_000_000;
 
@@ -39,4 +42,18 @@ export function decodeManifest(bytes: Uint8Array): Decoded {
     const line = text.slice(0, text.indexOf('\uFFFD')).split('\n').length;
     return { refused: 'encoding', line };
   }
+}
+
+/** Returns the message for a file that `decodeManifest` refuses at a line. */
+export function notText(name: string, line: number): string {
+  return `${name}:${line}: not a text in UTF-8 or UTF-16`;
+}
+
+/** Returns the text of a shell's file or pipe, which may hold UTF-16. Throws at other encodings. */
+export function decodeFile(name: string, content: string): string {
+  if (isUtf8(content) && !content.includes('\0')) return content;
+  const decoded = decodeManifest(toBytes(content));
+  if ('text' in decoded) return decoded.text;
+  if (isUtf8(content)) return content;
+  throw new ToolError(notText(name, 'line' in decoded ? decoded.line : 1));
 }

@@ -1,3 +1,4 @@
+import { decodeFile } from '../manifest/decodeManifest.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Env, Invocation } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
@@ -75,7 +76,7 @@ export function objectPrinter({ flags, env }: Invocation): ObjectPrinter | undef
 
 function templateFile(env: Env, path: string): string {
   const text = env.readFile?.(path);
-  if (text !== undefined) return text;
+  if (text !== undefined) return decodeFile(path, text);
   throw new KubectlError(
     `error reading --template ${path}, open ${path}: no such file or directory`,
   );

@@ -1,5 +1,6 @@
 import { parseLabelSelector } from '../../engine/api/helpers/parseLabelSelector.ts';
 import { matches } from '../../engine/api/helpers/Requirement.ts';
+import { decodeFile } from '../manifest/decodeManifest.ts';
 import { baseName, childPath } from '../../engine/shell/paths.ts';
 import type { Invocation } from '../cli/Command.ts';
 import { withChangeCause } from '../cli/changeCause.ts';
@@ -35,7 +36,7 @@ function textsOf(
   c: Invocation,
   path: string,
 ): readonly (readonly [source: string, text: string])[] {
-  if (path === '-' || path === '/dev/stdin') return [['STDIN', c.env.stdin]];
+  if (path === '-' || path === '/dev/stdin') return [['STDIN', decodeFile('STDIN', c.env.stdin)]];
   const builtIn = builtInManifest(path);
   if (builtIn !== undefined) {
     c.env.err('Warning: nothing is downloaded; using a built-in equivalent of this file\n');
@@ -43,7 +44,7 @@ function textsOf(
   }
   if (/^https?:/.test(path)) throw noNetwork(c, path);
   const text = c.env.readFile?.(path);
-  if (text !== undefined) return [[path, text]];
+  if (text !== undefined) return [[path, decodeFile(path, text)]];
   if (!c.env.listFiles?.(path)) throw new KubectlError(`the path ${quoted(path)} does not exist`);
   const inside = manifestsIn(c, path);
   if (inside.length > 0) return inside.flatMap((p) => textsOf(c, p));

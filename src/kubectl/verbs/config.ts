@@ -1,4 +1,5 @@
-import { base64Encode } from '../../go/base64.ts';
+import { toBytes } from '../../engine/shell/text/bytes.ts';
+import { base64Bytes } from '../../go/base64.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import type { ConfigFile, Section } from '../cli/ConfigFile.ts';
 import { configObject, SECTIONS } from '../cli/ConfigFile.ts';
@@ -83,7 +84,7 @@ function fieldOf(c: Invocation, flag: string): readonly [string, unknown] {
   const text = c.env.readFile?.(value);
   if (text === undefined)
     throw new KubectlError(`could not stat ${flag} file ${value}: no such file or directory`);
-  return [`${flag}-data`, base64Encode(text)];
+  return [`${flag}-data`, base64Bytes(toBytes(text))];
 }
 
 function setEntry(section: Section, fields: readonly string[], option: string): Command {

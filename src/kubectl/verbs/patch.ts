@@ -1,3 +1,4 @@
+import { decodeFile } from '../manifest/decodeManifest.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
@@ -62,10 +63,11 @@ function patchOf(c: Invocation): unknown {
       'must specify --patch or --patch-file containing the contents of the patch',
     );
   }
-  const content = file === '' ? text : file === '-' ? c.env.stdin : c.env.readFile?.(file);
-  if (content === undefined) {
+  const raw = file === '' ? text : file === '-' ? c.env.stdin : c.env.readFile?.(file);
+  if (raw === undefined) {
     throw new KubectlError(`unable to read patch file: open ${file}: no such file or directory`);
   }
+  const content = decodeFile(file || '--patch', raw);
   if (content.trimStart().startsWith('{')) {
     try {
       return JSON.parse(content) as unknown;

@@ -1,3 +1,4 @@
+import { decodeFile } from '../../kubectl/manifest/decodeManifest.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { readContext } from './buildContext.ts';
@@ -22,7 +23,8 @@ function readDockerfile(
   if (directory === '-' || given === '-') return stdin;
   const names = [...(isPodman ? ['Containerfile'] : []), 'Dockerfile', 'dockerfile'];
   const found = names.map((name) => `${directory}/${name}`).find((path) => files.find(path));
-  return files.read(given ?? found ?? `${directory}/Dockerfile`);
+  const path = given ?? found ?? `${directory}/Dockerfile`;
+  return decodeFile(path, files.read(path));
 }
 
 function upToStage(

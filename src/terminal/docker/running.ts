@@ -1,3 +1,4 @@
+import { decodeFile } from '../../kubectl/manifest/decodeManifest.ts';
 import type { ContainerOptions, ImageConfig } from '../../engine/api/DockerCall.ts';
 import { readTree } from '../../engine/shell/fileSets.ts';
 import { absolutePath } from '../../engine/shell/paths.ts';
@@ -45,7 +46,9 @@ export function runProcess(run: DockerRun, ref: string, o: SessionOptions): Prom
 
 function configOf({ files, variables }: DockerRun, o: Options, image: ImageConfig): ImageConfig {
   const [entrypoint, args] = [o.value('entrypoint'), o.operands.slice(1)];
-  const lines = o.values('env-file').flatMap((path) => files.read(path).match(/^[^#\s].*/gm) ?? []);
+  const lines = o
+    .values('env-file')
+    .flatMap((path) => decodeFile(path, files.read(path)).match(/^[^#\s].*/gm) ?? []);
   return {
     ...image,
     ...(entrypoint !== undefined && { entrypoint: entrypoint ? [entrypoint] : [], cmd: [] }),

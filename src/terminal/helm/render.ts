@@ -1,6 +1,7 @@
 import { apiVersionOf } from '../../engine/api/Kind.ts';
 import { KINDS } from '../../engine/api/kinds.ts';
 import { baseName } from '../../engine/shell/paths.ts';
+import { decodeFile } from '../../kubectl/manifest/decodeManifest.ts';
 import { readManifest } from '../../kubectl/manifest/readManifest.ts';
 import type { Json } from '../../kubectl/print/read.ts';
 import { labelsAt, listAt, textAt } from '../../kubectl/print/read.ts';
@@ -104,7 +105,13 @@ export function render(
   });
   const templates = paths
     .filter((path) => path.startsWith('templates/'))
-    .map((path) => [path, new GoTemplate(chart.files.get(path)!, `${name}/${path}`, set)] as const);
+    .map(
+      (path) =>
+        [
+          path,
+          new GoTemplate(decodeFile(path, chart.files.get(path)!), `${name}/${path}`, set),
+        ] as const,
+    );
   const objects = builtInObjects(chart, target);
   const documents: Rendered[] = [];
   let notes = '';

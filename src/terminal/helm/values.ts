@@ -2,6 +2,7 @@ import { checkCount } from '../../engine/shell/limits.ts';
 import { isMap } from '../../go/json/jsonValue.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';
 import type { FlagTable } from '../../kubectl/cli/flags.ts';
+import { decodeFile } from '../../kubectl/manifest/decodeManifest.ts';
 import { readManifest } from '../../kubectl/manifest/readManifest.ts';
 import type { Json } from '../../kubectl/print/read.ts';
 
@@ -14,7 +15,7 @@ export const VALUE_FLAGS: FlagTable = {
 
 /** Parses a YAML map. */
 export function parseValues(text: string, source: string): Json {
-  const [doc] = readManifest(text);
+  const [doc] = readManifest(decodeFile(source, text));
   const value = doc?.value ?? {};
   if (isMap(value) && !doc?.mistake) return value;
   throw new Error(`failed to parse ${source}: ${doc?.mistake?.message ?? 'it is not a map'}`);

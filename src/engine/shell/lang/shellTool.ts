@@ -17,7 +17,7 @@ const QUANTUM = 250;
 
 function scriptFile(c: ProcessContext, path: string): string {
   try {
-    return c.files.read(path);
+    return c.files.readScript(path);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     if (c.name === 'bash') throw new ToolError(error.message, 127);

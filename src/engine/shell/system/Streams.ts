@@ -70,6 +70,12 @@ export class Streams extends Files {
     return text;
   }
 
+  /** Returns the text of a script file, as the host decodes it. */
+  readScript(name: string): string {
+    const content = this.read(name);
+    return this.#table.host.decodeScript?.(name, content) ?? content;
+  }
+
   override write(name: string, text: string, zeros = 0): void {
     const path = this.realPath(name);
     if (isDevice(path)) this.send(this.#device(path, 1), text, zeros);

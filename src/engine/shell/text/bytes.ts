@@ -51,6 +51,11 @@ export function fromBytes(bytes: ArrayLike<number>): string {
   return text + String.fromCodePoint(...codes);
 }
 
+/** Returns whether the bytes of a text are valid UTF-8. */
+export function isUtf8(text: string): boolean {
+  return !/[\udc80-\udcff]/u.test(text);
+}
+
 /** Returns the number of bytes of a text. */
 export function byteLength(text: string): number {
   return NOT_ASCII.test(text) ? toBytes(text).length : text.length;

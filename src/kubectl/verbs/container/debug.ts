@@ -13,6 +13,7 @@ import { attaches, attachNew } from './attach.ts';
 import { STREAM_FLAGS } from './session.ts';
 import { namedObject } from './target.ts';
 import { mergePatch } from '../../../engine/apiserver/patch/mergePatch.ts';
+import { decodeFile } from '../../manifest/decodeManifest.ts';
 import { readManifest } from '../../manifest/readManifest.ts';
 
 /** The Pod and the container to attach to. */
@@ -70,7 +71,7 @@ function configured(c: Invocation, base: Json): Json {
   };
   if (!flags.has('custom')) return container;
   const path = flags.text('custom');
-  const custom = readManifest(c.env.readFile?.(path) ?? '')[0]?.value;
+  const custom = readManifest(decodeFile(path, c.env.readFile?.(path) ?? ''))[0]?.value;
   if (!custom)
     throw new KubectlError(`must pass a container spec json file for custom profile: ${path}`);
   return mergePatch(container, custom) as Json;

@@ -6,6 +6,8 @@ import { base64Bytes } from '../../../go/base64.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { childPath } from '../../../engine/shell/paths.ts';
 import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { decodeFile } from '../../manifest/decodeManifest.ts';
+import { configMapData } from '../../resources/configMapData.ts';
 import { contentHash } from '../../resources/contentHash.ts';
 
 const SOURCES = {
@@ -42,7 +44,7 @@ function dataOf(c: Invocation, what: string, name: string): Readonly<Record<stri
     add(eq < 0 ? path.split('/').at(-1)! : source.slice(0, eq), fileText(c, path));
   }
   for (const path of c.flags.list('from-env-file')) {
-    for (const line of fileText(c, path).split('\n')) {
+    for (const line of decodeFile(path, fileText(c, path)).split('\n')) {
       const clean = line.trim();
       if (clean !== '' && !clean.startsWith('#')) add(...literalPair(clean));
     }
@@ -85,9 +87,7 @@ export const CREATE_CONFIG_MAP: Command = generator({
   flags: SOURCES,
   failure: 'failed to create configmap:',
   make: (c, name) => {
-    const data = dataOf(c, 'ConfigMap', name);
-    const some = Object.keys(data).length > 0 ? { data } : {};
-    return named(c, 'ConfigMap', name, some);
+    return named(c, 'ConfigMap', name, configMapData(dataOf(c, 'ConfigMap', name)));
   },
 });
 

@@ -59,7 +59,7 @@ const source: Builtin = (sh, { name, args: [path, ...args] }) => {
   if (path === undefined) throw new ToolError('filename argument required', 2);
   let text;
   try {
-    text = sh.c.files.read(path);
+    text = sh.c.files.readScript(path);
   } catch (error) {
     if (error instanceof Blocked) return { input: 'all', fd: error.fd };
     if (!(error instanceof FileError) || sh.isBash) return sh.report(error);
