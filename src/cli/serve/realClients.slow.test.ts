@@ -48,7 +48,9 @@ function environment({ home, served }: TestServer): NodeJS.ProcessEnv {
 
 function shell(server: TestServer, command: string): Promise<{ failed: boolean; output: string }> {
   const script = `exec 2>&1; k() { kubectl --kubeconfig "$KUBECONFIG" "$@"; }; ${command}`;
-  const options = { env: environment(server), cwd: server.home, timeout: 100_000 };
+  // These programs end at once, and Go's collector would take a third of their time.
+  const env = { ...environment(server), GOGC: 'off', GOMAXPROCS: '1' };
+  const options = { env, cwd: server.home, timeout: 100_000 };
   return new Promise((done) => {
     execFile('bash', ['-c', script], options, (error, output) =>
       done({ failed: error !== null, output }),
