@@ -26,6 +26,7 @@ import { readConfiguration } from './scheduler/config/readConfiguration.ts';
 import type { Actor, StopKind } from './sim/Actor.ts';
 import type { Keyframe } from './sim/Simulation.ts';
 import { Simulation } from './sim/Simulation.ts';
+import type { Steps } from './sim/Steps.ts';
 import { SECOND } from './sim/time.ts';
 import { beginTerminalTask, beginTraffic, trafficError } from './operations/traffic.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
@@ -293,7 +294,11 @@ export class Cluster {
         break;
       case 'resume':
         this.sim.because(c.root, c.root);
-        this.apiServers[c.server]?.after(0, 'apiserver.resume', c.call);
+        this.apiServers[c.server]?.after(
+          0,
+          'apiserver.resume',
+          c.call as Steps['apiserver.resume'],
+        );
         break;
       case 'fault':
         applyFault(this, c.fault);

@@ -1,8 +1,8 @@
 import type { EtcdWatchReply, KeyValue } from '../etcd/EtcdApi.ts';
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
-import type { Handler } from '../sim/Mailbox.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PLog } from '../sim/PLog.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
 import type { TokenFile } from './authenticate.ts';
@@ -20,6 +20,7 @@ import { LeaseRenewals } from './LeaseRenewals.ts';
 import { KubeletClient } from './KubeletClient.ts';
 import { negotiate, PLAIN } from './negotiate.ts';
 import { param } from './query.ts';
+import type { Reading, Scan } from './Reader.ts';
 import { Reader } from './Reader.ts';
 import type { Handling } from './callOf.ts';
 import { callOf } from './callOf.ts';
@@ -31,7 +32,8 @@ import { render } from './respond/render.ts';
 import { panicked, warned, warnedFirst } from './status.ts';
 import { prefixOf } from './storage.ts';
 import type { Environment } from './Task.ts';
-import type { EventLease } from './Transactor.ts';
+import type { Task } from './Task.ts';
+import type { Committing, EventLease } from './Transactor.ts';
 import { NO_LEASE, Transactor } from './Transactor.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
 import { parseChange } from './ParsedChange.ts';
@@ -66,6 +68,10 @@ interface ApiServerState extends Record<string, unknown>, HealthState {
   eventLease: EventLease;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'apiserver', ApiServer> {}
+}
+
 /**
  * kube-apiserver: the only client of etcd. All requests pass the same stages: authentication,
  * authorization, decoding, defaults, admission, validation, storage. Lists and watches are served
@@ -86,30 +92,30 @@ export class ApiServer implements Part {
     eventLease: NO_LEASE,
     ...newHealthState(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     request: this.#contained((call: ApiCall) => this.#onRequest(call)),
     resume: this.#contained((call: ApiCall) => this.#dispatch(call)),
     compact: () => compactTo(this.#etcd, this.#cache.shorten()),
     cancel: (d: { id: number; client: number }) => this.#hub.cancel(d),
     afterSync: (a: EtcdAnswer<undefined>) => this.#afterSync(a),
-    afterWatch: () => undefined,
+    afterWatch: (_: EtcdAnswer<undefined>) => undefined,
     sync: () => this.#sync(),
     expire: (id: number) => this.#hub.expire(id),
     bookmark: () => this.#hub.bookmark(),
-    afterGet: this.#stored((a) => this.#reader.afterGet(a)),
-    afterFresh: this.#stored((a) => this.#reader.afterFresh(a)),
-    afterExact: this.#stored((a) => this.#reader.afterExact(a)),
+    afterGet: this.#stored<Reading>((a) => this.#reader.afterGet(a)),
+    afterFresh: this.#stored<Reading>((a) => this.#reader.afterFresh(a)),
+    afterExact: this.#stored<Reading & Scan>((a) => this.#reader.afterExact(a)),
     lateRead: this.#contained((d: { readonly call: ApiCall }) => this.#reader.lateRead(d)),
-    afterRead: this.#stored((a) => this.#transactor.afterRead(a)),
-    afterGrant: this.#stored((a) => this.#transactor.afterGrant(a)),
-    afterCommit: this.#stored((a) => this.#transactor.afterCommit(a)),
+    afterRead: this.#stored<Task>((a) => this.#transactor.afterRead(a)),
+    afterGrant: this.#stored<Committing>((a) => this.#transactor.afterGrant(a)),
+    afterCommit: this.#stored<Committing>((a) => this.#transactor.afterCommit(a)),
     afterCheck: (a: EtcdAnswer<number>) => this.#health.afterCheck(a),
     lateCheck: (id: number) => this.#health.lateCheck(id),
     afterMetrics: this.#contained((d: MetricsReply) =>
       this.#reply(d.call, metricsResponse(d, this.#env)),
     ),
     again: this.#contained((d: Postponed) => this.#dispatcher.again(d)),
-    afterNamespace: this.#stored((a) => this.#dispatcher.afterNamespace(a)),
+    afterNamespace: this.#stored<ApiCall>((a) => this.#dispatcher.afterNamespace(a)),
   };
   /** Called with the name of each new or changed CustomResourceDefinition. */
   onDefinition: ((name: string) => void) | undefined;
@@ -268,13 +274,13 @@ export class ApiServer implements Part {
   }
 
   /** Wraps a request's step in `#contain`. */
-  #contained(step: (d: never) => void): Handler {
-    return (d: Handling) => this.#contain(callOf(d), () => step(d as never));
+  #contained<D extends Handling>(step: (d: D) => void): (d: D) => void {
+    return (d) => this.#contain(callOf(d), () => step(d));
   }
 
   /** Wraps a step that continues a request after etcd's response in `#contain`. */
-  #stored(step: (a: EtcdAnswer<never>) => void): Handler {
-    return (a: EtcdAnswer<never>) => this.#contain(callOf(a.data), () => step(a));
+  #stored<D extends Handling>(step: (a: EtcdAnswer<D>) => void): (a: EtcdAnswer<D>) => void {
+    return (a) => this.#contain(callOf(a.data), () => step(a));
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { EtcdRequest } from '../etcd/EtcdApi.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MINUTE } from '../sim/time.ts';
 import type { EtcdAnswer, EtcdClient } from './EtcdClient.ts';
 
@@ -7,6 +8,10 @@ const INTERVAL_US = 5 * MINUTE;
 
 /** Holds the revision to compact to; its version counts the rounds of all API servers. */
 const KEY = 'compact_rev_key';
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'compactor', Compactor> {}
+}
 
 /**
  * Every 5 minutes, compacts etcd's history up to the previous round. With several API servers, the
@@ -20,10 +25,10 @@ export class Compactor implements Part {
     /** Revision at that time; 0 before the first. */
     revision: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     tick: () => this.#tick(),
     after: (a: EtcdAnswer<undefined>) => this.#after(a),
-    compacted: () => undefined,
+    compacted: (_: EtcdAnswer<undefined>) => undefined,
   };
   readonly #actor: Actor;
   readonly #etcd: EtcdClient;

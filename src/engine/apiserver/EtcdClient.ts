@@ -1,10 +1,11 @@
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import type { EtcdRequest, EtcdResponse, EtcdWatchReply } from '../etcd/EtcdApi.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
+import type { Continuation, DataOf, StepsOf } from '../sim/Steps.ts';
 
 interface Waiting {
-  readonly then: string;
+  readonly then: EtcdStep;
   readonly data: unknown;
 }
 
@@ -14,16 +15,22 @@ export interface EtcdAnswer<D> {
   readonly data: D;
 }
 
+type EtcdStep = Continuation<EtcdAnswer<never>>;
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'etcdClient', EtcdClient> {}
+}
+
 /** The API server's connection to the etcd member on its own machine. */
 export class EtcdClient implements Part {
   readonly state = { next: 1, waiting: new PMap<number, Waiting>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     response: (d: { id: number; response: EtcdResponse }, e: SimEvent) =>
       this.#answer(d.id, d.response, e),
     refused: (d: { id: number }, e: SimEvent) =>
       this.#answer(d.id, { type: 'error', reason: 'stopped', revision: 0 }, e),
     event: (d: EtcdWatchReply) => this.#onEvent(d),
-    closed: () => this.#onClosed(),
+    closed: (_: { reason: string }) => this.#onClosed(),
   };
   readonly #actor: Actor;
   readonly #member: () => Actor;
@@ -51,7 +58,7 @@ export class EtcdClient implements Part {
   }
 
   /** Sends a request to the member. The actor's handler `then` receives an `EtcdAnswer`. */
-  call(request: EtcdRequest, then: string, data: unknown): void {
+  call<K extends EtcdStep>(request: EtcdRequest, then: K, data: DataOf<K>): void {
     const id = this.state.next++;
     this.state.waiting.set(id, { then, data });
     const verb = request.type === 'txn' ? (request.success[0]?.op ?? 'txn') : request.type;
@@ -73,6 +80,6 @@ export class EtcdClient implements Part {
     const w = this.state.waiting.get(id);
     if (!w) return;
     this.state.waiting.delete(id);
-    this.#actor.call(w.then, { response, data: w.data }, e);
+    this.#actor.call(w.then, { response, data: w.data as never }, e);
   }
 }

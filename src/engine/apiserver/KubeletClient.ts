@@ -1,7 +1,8 @@
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import { param } from './query.ts';
 import type { ApiCall, ApiResponse, KubeletCall, KubeletReply } from './Request.ts';
@@ -32,13 +33,17 @@ interface Waiting {
   readonly incarnation: number;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'kubeletClient', KubeletClient> {}
+}
+
 /**
  * The API server's client of the kubelets, for container logs and exec.
  * Models: pkg/registry/core/pod/strategy.go LogLocation, pkg/kubelet/client
  */
 export class KubeletClient implements Part {
   readonly state = { next: 1, waiting: new PMap<number, Waiting>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     response: (d: KubeletReply) => this.#answer(d.id, d.response),
     refused: (d: KubeletCall) => this.#refused(d.id),
     unreachable: (id: number) => this.#fail(id, 'connect: no route to host'),

@@ -3,7 +3,8 @@ import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { EtcdRequest } from '../etcd/EtcdApi.ts';
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { EtcdAnswer, EtcdClient } from './EtcdClient.ts';
 import type { Loopback } from './Loopback.ts';
@@ -73,6 +74,10 @@ function sliceOf(addresses: readonly string[]): EndpointSlice {
   };
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'kubernetes', KubernetesService> {}
+}
+
 /**
  * Maintains the Service `kubernetes`, through which Pods reach the API. Every 10 s each server
  * renews its key in etcd (lease of 15 s) and writes the addresses of all live servers. It compares
@@ -82,9 +87,9 @@ function sliceOf(addresses: readonly string[]): EndpointSlice {
  */
 export class KubernetesService implements Part {
   readonly state = {};
-  readonly handlers: Handlers = {
+  readonly handlers = {
     round: () => this.#round(),
-    removed: () => this.#wait(),
+    removed: (_: EtcdAnswer<undefined>) => this.#wait(),
     granted: (a: EtcdAnswer<undefined>) => this.#granted(a),
     renewed: (a: EtcdAnswer<undefined>) => this.#renewed(a),
     listed: (a: EtcdAnswer<undefined>) => this.#listed(a),

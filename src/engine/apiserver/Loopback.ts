@@ -1,11 +1,12 @@
 import type { Lease } from '../api/coordination/lease/fields.ts';
 import { renewedLease } from '../api/coordination/lease/renewedLease.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
 import { MINUTE, MS, SECOND } from '../sim/time.ts';
 import { bootstrapObjects } from './rbac/bootstrapObjects.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
+import type { Steps, StepsOf, StepTaking } from '../sim/Steps.ts';
 import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from './Request.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import { requestInfo } from './requestInfo.ts';
@@ -48,6 +49,12 @@ interface Server {
   readonly cache: WatchCache;
 }
 
+type ResponseStep = StepTaking<{ response: ApiResponse }>;
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'api', Loopback> {}
+}
+
 /**
  * An API server's requests to itself: creates the missing namespaces, priorities and roles, and its
  * identity Lease in kube-system. It also passes on the requests that arrive at port 6443.
@@ -59,13 +66,13 @@ export class Loopback implements Part {
     next: 1,
     lease: undefined as Lease | undefined,
     /** Handlers that wait for an answer, by the request's id. */
-    waiting: new PMap<number, string>(),
+    waiting: new PMap<number, ResponseStep>(),
     /** Requests that came over the simulated network, by id. */
     fromNetwork: new PMap<number, HttpCall>(),
     /** True once the bootstrap policy was requested since the start. */
     policy: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     response: (d: ApiReply, e: SimEvent) => this.#onResponse(d, e),
     https: (call: HttpCall) => this.#https(call),
     leased: (a: { response: ApiResponse }) => this.#leased(a.response),
@@ -103,7 +110,7 @@ export class Loopback implements Part {
   }
 
   /** Sends a loopback request. The optional handler `then` receives the response. */
-  ask(request: ApiRequest, then?: string): void {
+  ask(request: ApiRequest, then?: ResponseStep): void {
     const id = this.state.next++;
     if (then !== undefined) this.state.waiting.set(id, then);
     const call = { id, client: this.#actor.id, request: { ...request, user: USER } };
@@ -120,7 +127,9 @@ export class Loopback implements Part {
 
   #respond(call: HttpCall, response: ApiResponse): void {
     const { sim, machine, now } = this.#actor;
-    const answer = { ...call, response: httpResponseOf(response) };
+    // The call is the whole packet, so it also has the fields that the kernel reads.
+    const packet = call as HttpCall & Steps['sockets.respond'];
+    const answer = { ...packet, response: httpResponseOf(response) };
     sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', answer);
   }
 

@@ -33,7 +33,7 @@ import { withReadDefaults } from './custom/withReadDefaults.ts';
 const LATE_US = 3 * SECOND;
 
 /** The data of a read that waits for etcd. */
-interface Reading {
+export interface Reading {
   readonly call: ApiCall;
 }
 
@@ -41,7 +41,7 @@ interface Reading {
 const SCAN_MAX = 10_000;
 
 /** The progress of a list that reads etcd. */
-interface Scan {
+export interface Scan {
   readonly revision: number;
   /** Records in the range request; 0 for all. */
   readonly limit: number;

@@ -30,7 +30,7 @@ const PROCEDURES: Readonly<Record<string, Procedure>> = {
 };
 
 /** A task whose transaction is under way. */
-interface Committing {
+export interface Committing {
   readonly task: Task;
   readonly outcome: Extract<Outcome, { do: 'put' | 'delete' }>;
   /** The record that the outcome was computed on. */

@@ -1,6 +1,7 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Manifest } from './manifests.ts';
 import { MANIFESTS } from './manifests.ts';
@@ -15,6 +16,10 @@ function isReady({ spec, status }: Node): boolean {
   return ready === true && !spec?.taints?.some((t) => t.key === 'node.kubernetes.io/not-ready');
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'kubeadm', Kubeadm> {}
+}
+
 /**
  * The one-time setup of a new cluster: `kubeadm init`'s uploads and add-ons, and the CNI plugin.
  * Creates the objects one by one and skips existing ones.
@@ -25,7 +30,7 @@ export class Kubeadm implements Part {
     /** Manifests that are in the cluster. */
     applied: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     apply: () => this.#apply(),
     applied: (a: Answer) => this.#applied(a),
     nodes: (a: Answer) => this.#nodes(a),
@@ -50,12 +55,12 @@ export class Kubeadm implements Part {
 
   #apply(): void {
     const next = MANIFESTS[this.state.applied];
-    if (next?.needsNodes) this.#api.get('/api/v1/nodes', 'kubeadm.nodes');
+    if (next?.needsNodes) this.#api.get('/api/v1/nodes', 'kubeadm.nodes', undefined);
     else if (next) this.#create(next);
   }
 
   #create({ path, object }: Manifest): void {
-    this.#api.create(path, object, 'kubeadm.applied');
+    this.#api.create(path, object, 'kubeadm.applied', undefined);
   }
 
   #nodes({ response }: Answer): void {

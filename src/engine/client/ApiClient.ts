@@ -7,9 +7,10 @@ import type {
   ApiWatchReply,
   UserInfo,
 } from '../apiserver/Request.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
+import type { Continuation, DataOf, StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 
 /** Timeout of a request. Models: client-go rest.Config Timeout of components */
@@ -21,7 +22,7 @@ const UNLIMITED = /\/(?:exec|attach|portforward|log)$/;
 const LEASE = /^\/apis\/coordination\.k8s\.io\//;
 
 interface Waiting {
-  readonly then: string;
+  readonly then: AnswerStep;
   readonly data: unknown;
   readonly server: number;
   /** Incarnation of the server's process; a connection does not outlive it. */
@@ -44,6 +45,9 @@ export interface Answer<D = undefined> {
   readonly response: ApiResponse;
   readonly data: D;
 }
+
+/** The name of a step that takes an `Answer`. */
+export type AnswerStep = Continuation<Answer<never>>;
 
 /** The argument of a watch's continuation, for each event and once at its end. */
 export type WatchStep<D = unknown> =
@@ -70,6 +74,10 @@ const STRATEGIC: Readonly<Record<string, string>> = {
   'content-type': 'application/strategic-merge-patch+json',
 };
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'api', ApiClient> {}
+}
+
 /**
  * A process's connection to the API: the part `api`. Requests go to one API server until the
  * connection is lost, then to another. Models: client-go rest, transport
@@ -86,7 +94,7 @@ export class ApiClient implements Part {
     sweeping: false,
     watching: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     response: (d: ApiReply, e: SimEvent) => this.#onResponse(d, e),
     watch: (d: ApiWatchReply, e: SimEvent) => this.#onWatch(d, e),
     closed: (d: { id: number; reason: string }, e: SimEvent) => this.#onClosed(d, e),
@@ -117,7 +125,7 @@ export class ApiClient implements Part {
   }
 
   /** Sends a request. The actor's handler `then` receives an `Answer`. */
-  request(r: ClientRequest, then: string, data?: unknown): number {
+  request<K extends AnswerStep>(r: ClientRequest, then: K, data: DataOf<K>): number {
     const id = this.state.next++;
     const server = this.#dial();
     const { cause, root } = this.#actor.sim;
@@ -152,30 +160,35 @@ export class ApiClient implements Part {
     return id;
   }
 
-  get(path: string, then: string, data?: unknown): number {
+  get<K extends AnswerStep>(path: string, then: K, data: DataOf<K>): number {
     return this.request({ method: 'GET', path, user: this.#options.user }, then, data);
   }
 
   /** POST to a collection (or a subresource such as `binding`). */
-  create(path: string, body: unknown, then: string, data?: unknown): number {
+  create<K extends AnswerStep>(path: string, body: unknown, then: K, data: DataOf<K>): number {
     return this.request(this.#write('POST', path, JSON_HEADERS, body), then, data);
   }
 
-  update(path: string, body: KubeObject, then: string, data?: unknown): number {
+  update<K extends AnswerStep>(path: string, body: KubeObject, then: K, data: DataOf<K>): number {
     return this.request(this.#write('PUT', path, JSON_HEADERS, body), then, data);
   }
 
   /** Sends a merge patch. */
-  patch(path: string, body: unknown, then: string, data?: unknown): number {
+  patch<K extends AnswerStep>(path: string, body: unknown, then: K, data: DataOf<K>): number {
     return this.request(this.#write('PATCH', path, MERGE, body), then, data);
   }
 
   /** Sends a strategic merge patch. */
-  strategicPatch(path: string, body: unknown, then: string, data?: unknown): number {
+  strategicPatch<K extends AnswerStep>(
+    path: string,
+    body: unknown,
+    then: K,
+    data: DataOf<K>,
+  ): number {
     return this.request(this.#write('PATCH', path, STRATEGIC, body), then, data);
   }
 
-  delete(path: string, options: unknown, then: string, data?: unknown): number {
+  delete<K extends AnswerStep>(path: string, options: unknown, then: K, data: DataOf<K>): number {
     return this.request(this.#write('DELETE', path, JSON_HEADERS, options), then, data);
   }
 

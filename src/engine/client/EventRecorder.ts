@@ -1,9 +1,11 @@
 import type { KubeEvent } from '../api/core/event/fields.ts';
 import type { ObjectReference } from '../api/core/references.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
+import type { DataOf, PartName, StepsOf } from '../sim/Steps.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
+import type { Answer, AnswerStep } from './ApiClient.ts';
 
 /** Rate limit per source, type and object: a burst of 25, then one in 300 s. Others are dropped. */
 const BURST = 25;
@@ -33,8 +35,8 @@ interface Seen {
 
 /** The destination of events: an `ApiClient`, or one with an identity and limits of its own. */
 export interface EventSink {
-  create(path: string, body: unknown, then: string, data?: unknown): unknown;
-  patch(path: string, body: unknown, then: string, data?: unknown): unknown;
+  create<K extends AnswerStep>(path: string, body: unknown, then: K, data: DataOf<K>): unknown;
+  patch<K extends AnswerStep>(path: string, body: unknown, then: K, data: DataOf<K>): unknown;
 }
 
 /** An event as a component reports it. */
@@ -43,6 +45,10 @@ export interface Report {
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
   readonly message: string;
+}
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<PartName<'eventRecorder'>, EventRecorder> {}
 }
 
 /**
@@ -58,19 +64,18 @@ export class EventRecorder implements Part {
     named: 0,
     sameTime: 0,
   };
-  readonly handlers: Handlers = { written: () => undefined };
+  readonly handlers = { written: (_: Answer) => undefined };
   readonly #actor: Actor;
   readonly #api: EventSink;
   readonly #component: string;
-  readonly #part: string;
+  readonly #part: PartName<'eventRecorder'>;
 
   /** `component` is the source (`kubelet`, `replicaset-controller`); `name` the part's name. */
   constructor(actor: Actor, name: string, api: EventSink, component: string) {
     this.#actor = actor;
-    this.#part = name;
     this.#api = api;
     this.#component = component;
-    actor.addPart(name, this);
+    this.#part = actor.addNamedPart(name, this);
   }
 
   onStart(): void {
@@ -148,7 +153,12 @@ export class EventRecorder implements Part {
       reportingComponent: this.#component,
       reportingInstance: this.#component === 'kubelet' ? this.#actor.machine : '',
     };
-    this.#api.create(`/api/v1/namespaces/${namespace}/events`, event, `${this.#part}.written`);
+    this.#api.create(
+      `/api/v1/namespaces/${namespace}/events`,
+      event,
+      `${this.#part}.written`,
+      undefined,
+    );
   }
 
   /** Nanoseconds in hexadecimal, as upstream names Events; never twice the same. */
@@ -162,6 +172,6 @@ export class EventRecorder implements Part {
   #again({ name, count }: Seen, message: string, namespace: string): void {
     const path = `/api/v1/namespaces/${namespace}/events/${name}`;
     const patch = { count, lastTimestamp: rfc3339(this.#actor.now), message };
-    this.#api.patch(path, patch, `${this.#part}.written`);
+    this.#api.patch(path, patch, `${this.#part}.written`, undefined);
   }
 }

@@ -1,8 +1,9 @@
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { ApiWatchReply } from '../apiserver/Request.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import type { Backlog } from '../sim/Mailbox.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { PartName, StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient, WatchStep } from './ApiClient.ts';
 import type { Cached, Indexers } from './CacheIndexes.ts';
@@ -59,6 +60,10 @@ const BACKOFF_US_MAX = 30 * SECOND;
 /** Watches request a timeout of 5 to 10 minutes. */
 const WATCH_SECONDS = 300;
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<PartName<'informer'>, Informer<KubeObject>> {}
+}
+
 /**
  * A local copy of a resource, kept by one list and a watch from its resourceVersion, with indexes
  * and handlers. Models: client-go tools/cache (Reflector, Indexer, SharedInformer)
@@ -75,14 +80,14 @@ export class Informer<T extends KubeObject> implements Part {
     request: 0,
     running: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     list: () => void (this.state.running && this.#list()),
     listed: (a: Answer) => this.#listed(a),
     stream: (s: WatchStep | Answer) => this.#stream(s),
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
-  readonly #name: string;
+  readonly #name: PartName<'informer'>;
   readonly options: InformerOptions<T>;
   readonly #listeners: ResourceEventHandler<T>[] = [];
   readonly #onSynced: (() => void)[] = [];
@@ -94,11 +99,10 @@ export class Informer<T extends KubeObject> implements Part {
   /** `name` is the part's name. An informer starts with its process unless `start` is called. */
   constructor(actor: Actor, name: string, api: ApiClient, options: InformerOptions<T>) {
     this.#actor = actor;
-    this.#name = name;
     this.#api = api;
     this.options = options;
     this.#shared = options.shared ? sharedCache(actor.sim, options.shared) : undefined;
-    actor.addPart(name, this);
+    this.#name = actor.addNamedPart(name, this);
   }
 
   get synced(): boolean {
@@ -210,7 +214,7 @@ export class Informer<T extends KubeObject> implements Part {
     const known = this.state.resourceVersion === '' ? '0' : this.state.resourceVersion;
     const resourceVersion = this.state.versionUnavailable ? '' : known;
     const request = { method: 'GET', path, query: { ...query, resourceVersion } };
-    this.state.request = this.#api.request(request, `${this.#name}.listed`);
+    this.state.request = this.#api.request(request, `${this.#name}.listed`, undefined);
   }
 
   #listed({ response }: Answer): void {
@@ -278,7 +282,7 @@ export class Informer<T extends KubeObject> implements Part {
         timeoutSeconds: String(timeout),
       },
     };
-    this.state.request = this.#api.request(request, `${this.#name}.stream`);
+    this.state.request = this.#api.request(request, `${this.#name}.stream`, undefined);
   }
 
   #stream(s: WatchStep | Answer): void {

@@ -1,8 +1,9 @@
 import type { Lease } from '../api/coordination/lease/fields.ts';
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { hashHex, hashString } from '../sim/hash.ts';
 import { noteAfterFault } from '../sim/noteAfterFault.ts';
 import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient } from './ApiClient.ts';
 import type { EventRecorder } from './EventRecorder.ts';
@@ -25,6 +26,10 @@ export interface LeaderElectorOptions {
   readonly onStoppedLeading: () => void;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'elector', LeaderElector> {}
+}
+
 /**
  * Elects one of several processes by a Lease: the holder renews every 2 s, another takes over when
  * it has seen no renewal for 15 s. Models: client-go tools/leaderelection
@@ -39,7 +44,7 @@ export class LeaderElector implements Part {
     /** Time of the next attempt. */
     nextAt: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     tick: () => this.#tick(),
     got: (a: Answer) => this.#got(a),
     written: (a: Answer) => this.#written(a),
@@ -82,7 +87,7 @@ export class LeaderElector implements Part {
       acquireTime: now,
     };
     const body: Lease = { ...this.state.observed, spec };
-    this.#api.update(this.#path, body, 'elector.written');
+    this.#api.update(this.#path, body, 'elector.written', undefined);
   }
 
   /** Host and a UUID of the process: a new one after each start. */
@@ -112,7 +117,7 @@ export class LeaderElector implements Part {
     }
     const wait = RETRY_US + this.#actor.prng.int(Math.floor(RETRY_US * 1.2));
     this.#arm(wait);
-    this.#api.get(this.#path, 'elector.got');
+    this.#api.get(this.#path, 'elector.got', undefined);
   }
 
   #got({ response }: Answer): void {
@@ -151,13 +156,13 @@ export class LeaderElector implements Part {
         leaseTransitions: 0,
       },
     };
-    this.#api.create(LEASES, body, 'elector.written');
+    this.#api.create(LEASES, body, 'elector.written', undefined);
   }
 
   #write(lease: Lease): void {
     const now = rfc3339Micro(this.#actor.now);
     const body = renewedLease(lease, this.identity, LEASE_SECONDS, now) ?? this.#taken(lease, now);
-    this.#api.update(this.#path, body, 'elector.written');
+    this.#api.update(this.#path, body, 'elector.written', undefined);
   }
 
   #taken(lease: Lease, now: string): Lease {
@@ -178,7 +183,7 @@ export class LeaderElector implements Part {
     if (response.code !== 200 && response.code !== 201) {
       if (response.code === 409) this.state.observed = undefined;
       if (this.state.leading && response.code === 409) {
-        this.#api.get(this.#path, 'elector.got');
+        this.#api.get(this.#path, 'elector.got', undefined);
       }
       return;
     }

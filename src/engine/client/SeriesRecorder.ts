@@ -1,9 +1,10 @@
 import type { KubeEvent } from '../api/core/event/fields.ts';
 import type { ObjectReference } from '../api/core/references.ts';
-import type { ApiClient } from './ApiClient.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Answer, ApiClient } from './ApiClient.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MINUTE } from '../sim/time.ts';
 
 /** Interval at which a series is rewritten, and the idle time after which it ends. */
@@ -28,6 +29,10 @@ interface Known {
   readonly lastAt: number;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'events', SeriesRecorder> {}
+}
+
 /**
  * Writes events of events.k8s.io: the first occurrence at once, the second as the beginning of a
  * series, further ones are counted and written every 30 minutes and when 6 minutes pass without
@@ -40,8 +45,8 @@ export class SeriesRecorder implements Part {
     known: new PMap<string, Known>(),
     armed: false,
   };
-  readonly handlers: Handlers = {
-    written: () => undefined,
+  readonly handlers = {
+    written: (_: Answer) => undefined,
     refresh: () => this.#refresh(),
     finish: () => this.#finish(),
   };
@@ -100,13 +105,13 @@ export class SeriesRecorder implements Part {
       reportingComponent: this.#controller,
       reportingInstance: `${this.#controller}-${this.#actor.machine}`,
     };
-    this.#api.create(`/api/v1/namespaces/${namespace}/events`, event, 'events.written');
+    this.#api.create(`/api/v1/namespaces/${namespace}/events`, event, 'events.written', undefined);
   }
 
   #write(k: Known): void {
     const series = { count: k.count, lastObservedTime: rfc3339Micro(k.lastAt) };
     const path = `/api/v1/namespaces/${k.namespace}/events/${k.name}`;
-    this.#api.strategicPatch(path, { series }, 'events.written');
+    this.#api.strategicPatch(path, { series }, 'events.written', undefined);
   }
 
   #arm(): void {

@@ -1,12 +1,13 @@
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { PartName, StepsOf, StepTaking } from '../sim/Steps.ts';
 import type { SimTime } from '../sim/time.ts';
 import { MS, SECOND } from '../sim/time.ts';
 
 /** Options of a queue. */
 export interface WorkQueueOptions {
   /** Handler that gets `{key}`, as `<part>.<handler>`; it calls `done` when it is finished. */
-  readonly then: string;
+  readonly then: StepTaking<{ key: string }>;
   /** Keys worked on at a time. */
   readonly workers: number;
   readonly baseDelayUs?: number;
@@ -30,6 +31,10 @@ interface Later {
 
 const NEW: Item = { dirty: false, processing: false, failures: 0, cause: 0, root: 0 };
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<PartName<'workQueue'>, WorkQueue> {}
+}
+
 /**
  * A queue of keys. A key added twice is processed once; a key added during its processing is
  * processed again afterwards; failures are retried with back-off. A key keeps its newest cause.
@@ -46,19 +51,18 @@ export class WorkQueue implements Part {
     busy: 0,
     scheduled: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     run: () => this.#run(),
     later: (l: Later) => this.#due(l),
   };
   readonly #actor: Actor;
-  readonly #name: string;
+  readonly #name: PartName<'workQueue'>;
   readonly #options: WorkQueueOptions;
 
   constructor(actor: Actor, name: string, options: WorkQueueOptions) {
     this.#actor = actor;
-    this.#name = name;
     this.#options = options;
-    actor.addPart(name, this);
+    this.#name = actor.addNamedPart(name, this);
   }
 
   /** Keys that wait. */

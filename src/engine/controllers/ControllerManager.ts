@@ -1,9 +1,10 @@
 import { ApiClient } from '../client/ApiClient.ts';
 import { EventRecorder } from '../client/EventRecorder.ts';
 import { LeaderElector } from '../client/LeaderElector.ts';
-import type { Handlers, Part } from '../sim/Actor.ts';
+import type { Part } from '../sim/Actor.ts';
 import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS } from '../sim/time.ts';
 import type { Controller } from './common/Controller.ts';
 import { Informers } from './common/Informers.ts';
@@ -45,6 +46,10 @@ interface ManagerFlags {
   readonly endpointBatchUs: number;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'manager', ControllerManager> {}
+}
+
 /**
  * The process `<machine>/kube-controller-manager`: an election, and for the leader one set of
  * shared informers and the controllers, each with a client of its own.
@@ -53,7 +58,7 @@ interface ManagerFlags {
  */
 export class ControllerManager extends Actor implements Part {
   readonly state = { working: false };
-  readonly handlers: Handlers = { begin: () => this.#begin() };
+  readonly handlers = { begin: () => this.#begin() };
   readonly elector: LeaderElector;
   readonly #informers: Informers;
   readonly #controllers: readonly Controller[];

@@ -1,6 +1,7 @@
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { Prng } from '../sim/Prng.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
 import type { EtcdErrorReason, EtcdRequest, EtcdResponse } from './EtcdApi.ts';
@@ -95,6 +96,10 @@ interface ServerState extends Record<string, unknown> {
   roles: readonly RoleSpan[];
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'etcd', Etcd> {}
+}
+
 /**
  * One etcd member: Raft driven by ticks, messages and a disk that takes a while, under the store.
  * While an fsync is in flight further proposals gather, as in etcd, and leave with the next batch.
@@ -102,7 +107,7 @@ interface ServerState extends Record<string, unknown> {
  */
 export class Etcd implements Part, RaftHost {
   readonly state: RaftState & StoreState & ServerState;
-  readonly handlers: Handlers = {
+  readonly handlers = {
     tick: () => this.#onTick(),
     raft: (m: Message) => this.#onRaft(m),
     saved: (d: Save) => this.#onSaved(d),

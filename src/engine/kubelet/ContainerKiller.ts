@@ -1,6 +1,7 @@
 import type { Pod } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf, StepTaking } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import type { HookRunner } from './HookRunner.ts';
@@ -15,6 +16,8 @@ import {
 import type { Reporter } from './Reporter.ts';
 import type { CriAnswer } from '../runtime/Cri.ts';
 
+type KilledStep = StepTaking<{ uid: string; id: string }>;
+
 /** A container that is being stopped. */
 interface Kill {
   readonly uid: string;
@@ -28,7 +31,7 @@ interface Kill {
   /** Containers that must have ended first. */
   readonly after: readonly string[];
   /** Handler that is called with `data` when the container has ended. */
-  readonly then: string;
+  readonly then: KilledStep;
 }
 
 /** A request to kill a container. */
@@ -46,6 +49,10 @@ export interface KillOrder {
 /** Minimum grace period after SIGTERM. */
 const MINIMUM_S = 2;
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'killer', ContainerKiller> {}
+}
+
 /**
  * Stops containers gracefully: preStop hook, wait for the sidecar order, SIGTERM, SIGKILL.
  * Models: kuberuntime_container.go killContainer, kuberuntime_termination_order.go
@@ -56,7 +63,7 @@ export class ContainerKiller implements Part {
     /** Names of a Pod's containers that are being killed together. */
     groups: new PMap<string, readonly string[]>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     hooked: (d: { id: string }) => this.#leave(d.id, 'preStop'),
     hookLate: (d: { id: string }) => this.#leave(d.id, 'preStop'),
     turnLate: (d: { id: string }) => this.#leave(d.id, 'turn'),
@@ -81,12 +88,12 @@ export class ContainerKiller implements Part {
   }
 
   /** Kills one container, then calls the handler `then` with {uid, id}. */
-  kill(order: KillOrder, then: string): void {
+  kill(order: KillOrder, then: KilledStep): void {
     this.#begin(order, [], then);
   }
 
   /** Kills containers of a Pod in parallel, sidecars after the others. */
-  killAll(orders: readonly KillOrder[], then: string): void {
+  killAll(orders: readonly KillOrder[], then: KilledStep): void {
     const first = orders[0];
     if (!first) return;
     const running = orders.map((o) => o.name);
@@ -94,7 +101,7 @@ export class ContainerKiller implements Part {
     for (const o of orders) this.#begin(o, prerequisites(first.pod, o.name, running), then);
   }
 
-  #begin(order: KillOrder, after: readonly string[], then: string): void {
+  #begin(order: KillOrder, after: readonly string[], then: KilledStep): void {
     const { uid, pod, id, name, message, reason } = order;
     if (this.state.kills.has(id)) return;
     this.#reporter.record(pod, {

@@ -1,7 +1,7 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { BackOffEntry } from './BackOff.ts';
 import { BackOff, goSeconds } from './BackOff.ts';
@@ -23,6 +23,7 @@ import type { WaitingReason } from './status/containerStatuses.ts';
 import type { VolumeManager } from './VolumeManager.ts';
 import { containerConfig } from './containerConfig.ts';
 import { hashHex, hashValue } from '../sim/hash.ts';
+import type { Continuation, StepsOf } from '../sim/Steps.ts';
 
 /** A container that is being started. A Pod starts one at a time. */
 interface Start {
@@ -71,6 +72,10 @@ interface Parts {
   readonly services: ServiceVariables;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'starter', ContainerStarter> {}
+}
+
 /**
  * Starts a container: back-off, image, environment, create, start, postStart. Calls
  * `workers.started` with {uid, name, failure} at the end.
@@ -81,7 +86,7 @@ export class ContainerStarter implements Part {
     starts: new PMap<string, Start>(),
     backOff: new PMap<string, BackOffEntry>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     imaged: (d: { uid: string; failed?: WaitingReason }) => this.#imaged(d.uid, d.failed),
     read: (a: Answer<Reading>) => this.#read(a, (uid) => this.#create(uid)),
     pullSecret: (a: Answer<Reading>) => this.#read(a, (uid) => this.#ensureImage(uid)),
@@ -159,7 +164,7 @@ export class ContainerStarter implements Part {
       });
     }
     const dockerConfigs = Object.values(fetched).flatMap(dockerConfigOf);
-    const order = { dockerConfigs, then: 'starter.imaged', data: { uid } };
+    const order = { dockerConfigs, then: 'starter.imaged', data: { uid } } as const;
     const ensured = this.#p.images.ensure(pod, container, order);
     if (ensured === 'pulling') return;
     this.#imaged(uid, ensured === 'present' ? undefined : ensured);
@@ -229,7 +234,7 @@ export class ContainerStarter implements Part {
     else this.#fetch(uid, refs, 'starter.read');
   }
 
-  #fetch(uid: string, refs: readonly Reference[], then: string): void {
+  #fetch(uid: string, refs: readonly Reference[], then: Continuation<Answer<Reading>>): void {
     const s = this.state.starts.get(uid)!;
     this.state.starts.set(uid, { ...s, open: refs.length });
     for (const ref of refs) {

@@ -1,6 +1,7 @@
 import type { Actor, SendOptions } from '../sim/Actor.ts';
+import type { DataOf, StepName, Steps } from '../sim/Steps.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
-import type { CriAsked, CriCall } from '../runtime/Cri.ts';
+import type { CriAsked, CriCall, CriStep } from '../runtime/Cri.ts';
 
 /** Client of the container runtime on the same machine. */
 export class CriClient {
@@ -13,14 +14,14 @@ export class CriClient {
   }
 
   /** Sends a CRI call. The handler `then` receives a `CriAnswer` with `data`. */
-  ask(request: CriCall, then: string, data: unknown): void {
+  ask<K extends CriStep>(request: CriCall, then: K, data: DataOf<K>): void {
     const asked: CriAsked = { request, client: this.#actor.id, then, data };
     const options = TOLD[request.call] ? { trace: traceOf(request) } : undefined;
     this.send('containerd.cri', asked, options);
   }
 
   /** Sends a message to a handler of the runtime. */
-  send(what: string, data: unknown, options?: SendOptions): void {
+  send<K extends StepName>(what: K, data: Steps[K], options?: Pick<SendOptions, 'trace'>): void {
     this.#runtime ??= this.#actor.sim.find(`${this.#actor.machine}/containerd`);
     if (this.#runtime) this.#actor.send(this.#runtime, what, data, options);
   }

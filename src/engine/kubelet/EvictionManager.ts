@@ -1,7 +1,8 @@
 import { qosClass } from '../api/core/pod/qosClass.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { untoleratedTaint } from '../api/helpers/tolerates.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import type { SimTime } from '../sim/time.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
 import type { Rejection } from './admission.ts';
@@ -42,6 +43,10 @@ interface Surroundings {
   readonly setPressure: (memory: boolean, disk: boolean) => void;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'eviction', EvictionManager> {}
+}
+
 /**
  * Evicts Pods one at a time when the machine runs out of memory or disk, and rejects new Pods
  * meanwhile. Upstream checks every 10 s; this one checks only when usage requires it.
@@ -59,7 +64,7 @@ export class EvictionManager implements Part {
     evicted: '',
     since: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     changed: () => this.#arm(),
     look: () => this.#look(),
     poll: () => this.#poll(),

@@ -1,6 +1,7 @@
 import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
+import type { Steps, StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import { portOf, requestOf } from './ports.ts';
@@ -26,11 +27,13 @@ interface HookOrder {
   readonly podIP?: string;
 }
 
+type HookedStep = 'starter.hooked' | 'killer.hooked';
+
 interface Running extends Pick<HookOrder, 'pod' | 'name' | 'failure' | 'podIP'> {
   /** Is absent in hooks that an earlier version started. */
   readonly hook?: Hook;
-  readonly then: string;
-  readonly data: object;
+  readonly then: HookedStep;
+  readonly data: Steps[HookedStep];
 }
 
 /** Returns the message of a failed hook. An HTTP hook succeeds with any status. */
@@ -62,13 +65,17 @@ function invalidHandler({ tcpSocket: { port, host = '' } = {} }: Hook): string {
   return `Cannot run handler: invalid handler: &LifecycleHandler{Exec:nil,HTTPGet:nil,TCPSocket:&TCPSocketAction{${action}},Sleep:nil,}`;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'hooks', HookRunner> {}
+}
+
 /**
  * Runs lifecycle hooks: exec, httpGet, sleep.
  * Models: pkg/kubelet/lifecycle/handlers.go
  */
 export class HookRunner implements Part {
   readonly state = {};
-  readonly handlers: Handlers = {
+  readonly handlers = {
     done: (a: CriAnswer<Running>) => this.#report(a.data, failureOf(a)),
     slept: (r: Running) => this.#report(r, undefined),
   };
@@ -84,7 +91,7 @@ export class HookRunner implements Part {
   }
 
   /** Runs a hook, then calls the handler `then` with `data` and the failure's text, if any. */
-  run({ id, ...order }: HookOrder, then: string, data: object): void {
+  run<K extends HookedStep>({ id, ...order }: HookOrder, then: K, data: Steps[K]): void {
     const { pod, name, hook } = order;
     const running: Running = { ...order, then, data };
     if (hook.exec) {

@@ -1,7 +1,8 @@
 import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf, StepTaking } from '../sim/Steps.ts';
 import { MS } from '../sim/time.ts';
 import type { BackOffEntry } from './BackOff.ts';
 import { BackOff } from './BackOff.ts';
@@ -23,8 +24,8 @@ interface Pull {
   readonly asked: number;
   readonly begun: number;
   readonly hasCredentials: boolean;
-  readonly then: string;
-  readonly data: object;
+  readonly then: StepTaking<{ uid: string; failed?: WaitingReason }>;
+  readonly data: { readonly uid: string };
 }
 
 interface ImageOrder extends Pick<Pull, 'then' | 'data'> {
@@ -34,6 +35,10 @@ interface ImageOrder extends Pick<Pull, 'then' | 'data'> {
 
 /** Immediate result of `ensure`: the image is present, is being pulled, or is unavailable. */
 export type Ensured = 'present' | 'pulling' | WaitingReason;
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'images', ImageManager> {}
+}
 
 /**
  * Ensures that a container's image is on the node. Pulls are serial, as by default.
@@ -50,7 +55,7 @@ export class ImageManager implements Part {
     seq: 0,
     busy: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     pulled: (a: CriAnswer<Pull>) => this.#pulled(a),
   };
   readonly #actor: Actor;

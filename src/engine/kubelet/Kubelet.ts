@@ -6,9 +6,10 @@ import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { allocatableOf } from './allocatable.ts';
 import { keyOfObject } from '../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { parseRfc3339 } from '../sim/rfc3339.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { OwnNode, Rejection } from './admission.ts';
 import { rejectionOf } from './admission.ts';
@@ -54,6 +55,10 @@ interface KubeletParts {
   readonly setPressure: (memory: boolean, disk: boolean) => void;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'kubelet', Kubelet> {}
+}
+
 /**
  * The kubelet's sync loop: dispatches updates from the API server, the PLEG and the probes to the
  * pod workers.
@@ -64,11 +69,11 @@ export class Kubelet implements Part {
     /** Pods whose API object is gone. */
     gone: new PMap<string, true>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     deadline: (uid: string) => this.#deadline(uid),
     cleanup: (uid: string) => this.#cleanup(uid),
     cleaned: (a: CriAnswer<string>) => this.#restartReturned(a.data),
-    removed: () => undefined,
+    removed: (_: CriAnswer) => undefined,
     orphanStopped: (a: { data: string }) => this.#removeOrphan(a.data),
     notModelled: (d: MissingFeature) => this.#notModelled(d),
     podRequest: (d: PodRequest) => this.#podRequest(d),

@@ -1,14 +1,17 @@
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { ApiResponse, ExecResult, KubeletCall, KubeletReply } from '../apiserver/Request.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
+import type { SimEvent } from '../sim/SimEvent.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import { CriClient } from './CriClient.ts';
 import type { CriAnswer } from '../runtime/Cri.ts';
 import type { LogLine } from '../runtime/containerLog.ts';
 import { LINES_MAX, lineText } from '../runtime/containerLog.ts';
 import type { Finished } from '../network/client/NetClients.ts';
+import type { Fetching } from './podHttp.ts';
 import { fetchFromPod, fetchResult } from './podHttp.ts';
 import type { StatsSources } from '../runtime/usage/nodeStats.ts';
 import { nodeStats } from '../runtime/usage/nodeStats.ts';
@@ -102,13 +105,17 @@ function chosen(
   return Number(tail) === 0 ? [] : recent.slice(-Number(tail));
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'server', KubeletServer> {}
+}
+
 /**
  * The kubelet's server for container logs and exec. Clients follow a log by polling.
  * Models: pkg/kubelet/server getContainerLogs, kubelet_pods.go validateContainerLogStatus
  */
 export class KubeletServer implements Part {
   readonly state = {};
-  readonly handlers: Handlers = {
+  readonly handlers = {
     logs: (c: KubeletCall) => this.#reply(c, this.#read(c)),
     exec: (c: KubeletCall) => this.#exec(c, false),
     attach: (c: KubeletCall) => this.#exec(c, true),
@@ -116,11 +123,11 @@ export class KubeletServer implements Part {
     proxy: (c: KubeletCall) => this.#fetch(c, 'proxy'),
     stats: (c: KubeletCall) =>
       this.#reply(c, statsResponse(c.path!, this.#options.stats!(), this.#actor.now)),
-    scrape: (id: string, { from }) => {
+    scrape: (id: string, { from }: SimEvent) => {
       const stats = nodeStats(this.#options.stats!(), this.#actor.now);
       this.#actor.send(this.#actor.sim.actor(from), 'containerd.scraped', { id, stats });
     },
-    fetched: (f: Finished) => this.#reply(...fetchResult(f)),
+    fetched: (f: Finished<Fetching>) => this.#reply(...fetchResult(f)),
     ran: (a: CriAnswer<KubeletCall>) => this.#reply(a.data, ranAnswer(a)),
   };
   readonly #cri: CriClient;

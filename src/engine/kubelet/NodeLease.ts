@@ -3,8 +3,9 @@ import type { Node } from '../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { renewedLease } from '../api/coordination/lease/renewedLease.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 
 const RENEW_US = 10 * SECOND;
@@ -16,13 +17,17 @@ const RETRY_US_MAX = 7 * SECOND;
 
 const PATH = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'nodeLease', NodeLease> {}
+}
+
 /**
  * Renews the node's Lease every 10 s with 4 % jitter: the heartbeat that controllers monitor.
  * Models: component-helpers apimachinery/lease/controller.go
  */
 export class NodeLease implements Part {
   readonly state = { lease: undefined as Lease | undefined, retryUs: RETRY_US };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     look: () => this.#look(),
     renew: () => this.#renew(),
     renewed: (a: Answer) => this.#renewed(a),
@@ -49,7 +54,7 @@ export class NodeLease implements Part {
   /** Reads the Lease, which may already exist. Waits one period when the Node is not cached. */
   #look(): void {
     if (this.#node.get(this.#actor.machine)) {
-      this.#api.get(this.#path, 'nodeLease.renewed');
+      this.#api.get(this.#path, 'nodeLease.renewed', undefined);
       return;
     }
     const wait = this.#actor.prng.jitter(RENEW_US, 4);
@@ -66,14 +71,14 @@ export class NodeLease implements Part {
     };
     const isOwned = lease?.metadata?.ownerReferences?.length;
     const renewed = isOwned && renewedLease(lease, name, LEASE_SECONDS, own.renewTime);
-    if (renewed) this.#api.update(this.#path, renewed, 'nodeLease.renewed');
+    if (renewed) this.#api.update(this.#path, renewed, 'nodeLease.renewed', undefined);
     else if (lease) {
       const metadata = { ...lease.metadata, ...this.#owner(lease) };
       const body: Lease = { ...lease, metadata, spec: { ...lease.spec, ...own } };
-      this.#api.update(this.#path, body, 'nodeLease.renewed');
+      this.#api.update(this.#path, body, 'nodeLease.renewed', undefined);
     } else {
       const metadata = { name, namespace: 'kube-node-lease', ...this.#owner(undefined) };
-      this.#api.create(PATH, { metadata, spec: own } as Lease, 'nodeLease.renewed');
+      this.#api.create(PATH, { metadata, spec: own } as Lease, 'nodeLease.renewed', undefined);
     }
   }
 
@@ -98,7 +103,7 @@ export class NodeLease implements Part {
     }
     if (response.code === 409) {
       s.lease = undefined;
-      this.#api.get(this.#path, 'nodeLease.renewed');
+      this.#api.get(this.#path, 'nodeLease.renewed', undefined);
       return;
     }
     if (response.code === 404) {

@@ -2,8 +2,9 @@ import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Node, NodeCondition } from '../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MINUTE, MS, SECOND } from '../sim/time.ts';
 import { allocatableOf, capacityOf } from './allocatable.ts';
 import type { MachineFacts } from './MachineFacts.ts';
@@ -48,6 +49,10 @@ interface NodeStatusParts {
   readonly facts: MachineFacts;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'nodeStatus', NodeStatus> {}
+}
+
 /**
  * Registers the Node, and writes its status on every change, otherwise about every 5 minutes.
  * Models: pkg/kubelet/kubelet_node_status.go
@@ -65,7 +70,7 @@ export class NodeStatus implements Part {
     /** True after the first check since the start. */
     seen: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     register: () => this.#register(),
     registered: (a: Answer) => this.#registered(a),
     look: () => this.#look(),
@@ -128,7 +133,7 @@ export class NodeStatus implements Part {
   }
 
   #register(): void {
-    this.#api.create('/api/v1/nodes', this.#initialNode(), 'nodeStatus.registered');
+    this.#api.create('/api/v1/nodes', this.#initialNode(), 'nodeStatus.registered', undefined);
   }
 
   #registered({ response }: Answer): void {
@@ -285,7 +290,7 @@ export class NodeStatus implements Part {
     this.#recordEvents(events);
     s.reportedAt = this.#actor.now;
     const path = `/api/v1/nodes/${this.#name}/status`;
-    this.#api.strategicPatch(path, { status }, 'nodeStatus.reported');
+    this.#api.strategicPatch(path, { status }, 'nodeStatus.reported', undefined);
   }
 
   #isAsLooked(): boolean {

@@ -1,5 +1,6 @@
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import type { RuntimePod } from '../runtime/RuntimePod.ts';
@@ -31,6 +32,10 @@ export interface PlegListener {
   cacheReady(uid: string): void;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'pleg', Pleg> {}
+}
+
 /**
  * The pod lifecycle event generator: relists the runtime every second, caches the result, and
  * reports containers that started or died. It skips a relist unless the runtime has changed or a
@@ -51,7 +56,7 @@ export class Pleg implements Part {
     phase: 0,
     armed: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     changed: (d: { podUid: string }) => this.#changed(d.podUid),
     relist: () => this.#relist(),
     relistPod: (uid: string) => this.#relistPod(uid),

@@ -1,6 +1,7 @@
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { Pleg } from './Pleg.ts';
 import { isTerminalPhase } from './podSpec.ts';
@@ -71,6 +72,10 @@ const TICK_US = SECOND;
 /** Delay between an update and the start of the worker. */
 const START_US = 200;
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'podWorkers', PodWorkers> {}
+}
+
 /**
  * One worker per Pod. Syncs never overlap, updates during a sync cause one more sync, and each sync
  * waits for a relist newer than the previous sync.
@@ -78,7 +83,7 @@ const START_US = 200;
  */
 export class PodWorkers implements Part {
   readonly state = { workers: new PMap<string, PodWorker>(), phase: 0 };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     begin: (uid: string) => this.#begin(uid),
     due: (d: { uid: string; at: number }) => this.#due(d.uid, d.at),
   };

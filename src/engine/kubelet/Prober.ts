@@ -1,10 +1,11 @@
 import type { ContainerStatus, Probe } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { parseRfc3339 } from '../sim/rfc3339.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import { sharing } from '../sim/sharing.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { CriClient } from './CriClient.ts';
 import type { ProbeVerdicts } from './podActions.ts';
@@ -97,6 +98,10 @@ function specOf(c: AnyContainer, type: ProbeType): Probe | undefined {
   return all[type];
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'prober', Prober> {}
+}
+
 /**
  * Probes containers. Each probe has an exact ticker that starts with its worker and keeps its phase
  * across container restarts. Computing an unready container's status triggers an extra probe.
@@ -109,7 +114,7 @@ export class Prober implements Part, ProbeVerdicts {
     results: new PMap<string, boolean | null>(),
     startedAt: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     tick: (key: string, e: SimEvent) => this.#firstTick(key, e),
     again: (ticker: Ticker, e: SimEvent) => this.#tick(ticker, e),
     answered: (a: CriAnswer<Asked>) => this.#answered(a),

@@ -1,9 +1,10 @@
 import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Container } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodCondition } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { parseRfc3339, rfc3339 } from '../sim/rfc3339.ts';
+import type { StepsOf, StepTaking } from '../sim/Steps.ts';
 import type { Rejection } from './admission.ts';
 import { memoryLimitError, sameResources, withResourcesOf } from './allocation.ts';
 import type { CriClient } from './CriClient.ts';
@@ -31,8 +32,12 @@ export interface Resized {
 
 interface Updating {
   readonly uid: string;
-  readonly then: string;
+  readonly then: StepTaking<Resized>;
   readonly left: number;
+}
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'resizer', Resizer> {}
 }
 
 /**
@@ -43,7 +48,7 @@ interface Updating {
  */
 export class Resizer implements Part {
   readonly state = { pods: new PMap<string, Resizing>(), deferred: new PMap<string, Resizing>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     updated: (a: CriAnswer<Updating>) => this.#updated(a.data),
   };
   readonly #actor: Actor;
@@ -134,7 +139,7 @@ export class Resizer implements Part {
   }
 
   /** Applies the spec's resources in the runtime, then calls `then` with a `Resized`. */
-  resize(pod: Pod, runtime: Containerd, then: string): void {
+  resize(pod: Pod, runtime: Containerd, then: StepTaking<Resized>): void {
     const uid = pod.metadata!.uid!;
     const all = differing(pod, runtime.pod(uid));
     const error = all.length > 0 ? memoryLimitError(pod, runtime) : undefined;

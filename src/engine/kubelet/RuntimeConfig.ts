@@ -1,7 +1,13 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { Informer } from '../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { CriClient } from './CriClient.ts';
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'runtimeConfig', RuntimeConfig> {}
+}
 
 /**
  * Sends the node's Pod CIDR to the container runtime once it is assigned. This configures the CNI
@@ -13,7 +19,7 @@ export class RuntimeConfig implements Part {
     /** The CIDR last sent to the runtime. */
     podCIDR: '',
   };
-  readonly handlers: Handlers = { told: () => undefined };
+  readonly handlers = { told: (_: CriAnswer) => undefined };
   readonly #cri: CriClient;
 
   constructor(actor: Actor, node: Informer<Node>) {

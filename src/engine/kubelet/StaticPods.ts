@@ -2,10 +2,11 @@ import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { hashHex, hashString } from '../sim/hash.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { StaticPod } from './MachineFacts.ts';
 import { imageId } from '../runtime/images/imageName.ts';
@@ -49,6 +50,10 @@ interface StaticPodsParts {
   readonly node: { readonly ip: string; uid(): string | undefined };
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'static', StaticPods> {}
+}
+
 /**
  * Static Pods from the kubelet's manifest folder: the machine's control plane. Each gets a
  * read-only mirror Pod in the API, which is recreated when deleted. The containers are the
@@ -69,11 +74,11 @@ export class StaticPods implements Part {
     /** The API server's last refusal of a mirror Pod. */
     refusal: null as { readonly at: number; readonly text: string } | null,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     relist: () => this.#relist(),
     folderChanged: () => this.#folderChanged(),
     asked: (a: Answer<string>) => this.#answered(a),
-    told: () => undefined,
+    told: (_: Answer<unknown>) => undefined,
   };
   readonly #actor: Actor;
   readonly #disk: () => Disk;

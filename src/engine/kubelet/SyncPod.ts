@@ -1,7 +1,7 @@
 import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
-import type { Handler } from '../sim/Mailbox.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { ContainerKiller, KillOrder } from './ContainerKiller.ts';
 import type { ContainerStarter, StartFailure } from './ContainerStarter.ts';
@@ -86,6 +86,10 @@ interface Parts {
   readonly onFinished: (uid: string) => void;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'workers', SyncPod> {}
+}
+
 /**
  * A pod worker's syncs: report the status, reconcile the runtime with the spec, terminate the Pod.
  * Models: pkg/kubelet/kubelet.go SyncPod, SyncTerminatingPod, SyncTerminatedPod;
@@ -97,14 +101,14 @@ export class SyncPod implements Part, PodSyncer {
     /** Why containers do not run, by `uid/container`. */
     reasons: new PMap<string, WaitingReason>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     mounted: this.#step((d: { uid: string; failed: boolean }) => this.#mounted(d.uid, d.failed)),
     killed: this.#step((d: { uid: string; id: string }) => this.#killed(d.uid, d.id)),
     sandboxStopped: (a: CriAnswer<{ uid: string }>) =>
       this.#contain(a.data.uid, () => this.#podKilled(a.data.uid)),
     sandbox: (a: CriAnswer<{ uid: string }>) => this.#contain(a.data.uid, () => this.#sandbox(a)),
     started: this.#step((d: Started) => this.#started(d)),
-    removed: () => undefined,
+    removed: (_: CriAnswer) => undefined,
     reset: (a: CriAnswer<string>) => this.#contain(a.data, () => this.#next(a.data)),
     resized: this.#step((d: Resized) => this.#resized(d)),
   };
@@ -137,8 +141,8 @@ export class SyncPod implements Part, PodSyncer {
     for (const k of keys) this.state.reasons.delete(k);
   }
 
-  #step(step: (d: never) => void): Handler {
-    return (d: { readonly uid: string }) => this.#contain(d.uid, () => step(d as never));
+  #step<D extends { readonly uid: string }>(step: (d: D) => void): (d: D) => void {
+    return (d) => this.#contain(d.uid, () => step(d));
   }
 
   /** Runs a step of a sync. An exception fails this sync only; other Pods continue. */

@@ -5,8 +5,9 @@ import type { PersistentVolume } from '../api/core/persistentvolume/fields.ts';
 import type { PersistentVolumeClaim } from '../api/core/persistentvolumeclaim/fields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { Continuation, StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Fetched, Reference } from './references.ts';
 import { isTokenVolume, keyOf, volumeReferences } from './references.ts';
@@ -59,13 +60,17 @@ interface Parts {
   readonly runtime: () => Containerd;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'volumes', VolumeManager> {}
+}
+
 /**
  * Sets up the volumes of Pods, and updates the files of projected ones at each sync.
  * Models: pkg/kubelet/volumemanager, with configMapAndSecretChangeDetectionStrategy Get
  */
 export class VolumeManager implements Part {
   readonly state = { pods: new PMap<string, Mounting>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     read: (a: Answer<Reading>) => this.#read(a),
     volume: (a: Answer<Reading>) => this.#volumeRead(a),
     reread: (a: Answer<Reading>) => this.#reread(a),
@@ -146,7 +151,7 @@ export class VolumeManager implements Part {
     sim.because(cause, root);
   }
 
-  #get({ metadata }: Pod, ref: Reference, then: string): void {
+  #get({ metadata }: Pod, ref: Reference, then: Continuation<Answer<Reading>>): void {
     const path = `/api/v1/namespaces/${metadata?.namespace}/${ref.kind}s/${ref.name}`;
     this.#api.get(path, then, { uid: metadata!.uid!, ref } satisfies Reading);
   }

@@ -8,7 +8,7 @@ import type { Actor } from '../sim/Actor.ts';
 /** The subresource that a request came through. `forward` connects inside the Pod, `proxy` from its node. */
 type Via = 'forward' | 'proxy';
 
-interface Fetching {
+export interface Fetching {
   readonly call: KubeletCall;
   readonly via: Via;
 }
@@ -45,14 +45,17 @@ export function fetchFromPod(
         ? { from: 'pod', machine, ip }
         : { from: 'host', machine, ip: '' },
     resolver: resolverConfig('', ''),
-    then: { actor: kubelet.id, what: 'server.fetched', data: { call, via } satisfies Fetching },
+    then: { actor: kubelet.id, what: 'server.fetched', data: { call, via } },
   });
   return undefined;
 }
 
 /** Returns the call of a finished `fetchFromPod` and its response. */
-export function fetchResult({ data, finding }: Finished): readonly [KubeletCall, ApiResponse] {
-  const { call, via } = data as Fetching;
+export function fetchResult({
+  data,
+  finding,
+}: Finished<Fetching>): readonly [KubeletCall, ApiResponse] {
+  const { call, via } = data;
   const { response, outcome } = finding;
   if (response && via === 'forward') return [call, { code: 101, body: response }];
   if (response) {

@@ -2,7 +2,7 @@ import type { ProxyHealthFacts } from './rules/model/proxyHealth.ts';
 import { isProxyHealthy, proxyHealth } from './rules/model/proxyHealth.ts';
 import type { ProxiedPort } from './rules/model/ProxyTracker.ts';
 import { serviceHealth } from './rules/model/serviceHealth.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import type { Kernel } from '../network/kernel/Kernel.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 
@@ -19,7 +19,7 @@ export class HealthPorts implements Part {
     /** Service ports with a health check node port, as of the last sync. */
     checked: [] as readonly ProxiedPort[],
   };
-  readonly handlers: Handlers = {};
+  readonly handlers = {};
   readonly #kernel: () => Kernel;
   readonly #facts: () => ProxyHealthFacts;
 

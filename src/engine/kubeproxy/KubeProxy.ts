@@ -6,8 +6,9 @@ import { keyOfObject } from '../client/Informer.ts';
 import type { ProxiedPort } from './rules/model/ProxyTracker.ts';
 import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
 import type { ProxyHealthFacts } from './rules/model/proxyHealth.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Tuple } from '../network/kernel/Conntrack.ts';
 import type { Kernel } from '../network/kernel/Kernel.ts';
@@ -76,6 +77,10 @@ export interface KubeProxyOptions {
   readonly recordEvent: (type: 'Normal' | 'Warning', reason: string, note: string) => void;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'proxier', KubeProxy> {}
+}
+
 /**
  * The proxier of a node in one of the modes: notes which Services changed, and after at least a
  * second writes rules for them into the node's kernel. Nothing happens while nothing changes.
@@ -124,7 +129,7 @@ export class KubeProxy implements Part {
     /** When the oldest change came that is not in the kernel yet; 0: there is none. */
     pendingSince: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     run: (at: number) => this.#run(at),
     written: () => this.#written(),
     hourly: () => this.#hourly(),
@@ -162,8 +167,8 @@ export class KubeProxy implements Part {
       add: (n) => this.#onNode(undefined, n),
       update: (old, n) => this.#onNode(old, n),
     });
-    services.onSynced(() => this.#ask());
-    slices.onSynced(() => this.#ask());
+    services.onSynced(() => this.#scheduleSync());
+    slices.onSynced(() => this.#scheduleSync());
   }
 
   /** Its configuration, and the facts of its node. */
@@ -258,12 +263,12 @@ export class KubeProxy implements Part {
     if (of(old) === of(now)) return;
     this.state.full = true;
     this.#model = undefined;
-    this.#ask();
+    this.#scheduleSync();
   }
 
   #touch(service: string): void {
     this.#addChanged([service]);
-    this.#ask();
+    this.#scheduleSync();
   }
 
   #addChanged(services: readonly string[]): void {
@@ -287,7 +292,7 @@ export class KubeProxy implements Part {
     s.scheduler = scheduler;
     s.full = true;
     this.#model = undefined;
-    if (this.#actor.up) this.#ask();
+    if (this.#actor.up) this.#scheduleSync();
   }
 
   /** Records the file that a switch has written, so that a later edit of it takes effect. */
@@ -322,11 +327,11 @@ export class KubeProxy implements Part {
   #hourly(): void {
     this.#actor.after(FULL_SYNC_US, 'proxier.hourly', undefined);
     this.state.full = true;
-    this.#ask();
+    this.#scheduleSync();
   }
 
   /** Schedules a run: at once, or when a second has passed since the last. */
-  #ask(): void {
+  #scheduleSync(): void {
     const s = this.state;
     if (s.pendingSince === 0) s.pendingSince = this.#actor.now;
     const { services, slices } = this.#o;
@@ -440,7 +445,7 @@ export class KubeProxy implements Part {
     } else if (s.source) this.#writeSource(s.source, kernel);
     s.rules = null;
     s.ports = null;
-    if (s.full || s.changed.size > 0) this.#ask();
+    if (s.full || s.changed.size > 0) this.#scheduleSync();
   }
 
   #writeSource(source: RuleSource, kernel: Kernel): void {

@@ -1,9 +1,11 @@
 import type { Dial } from './rules/userspace/dial.ts';
 import type { UserspaceProxier } from './rules/userspace/UserspaceProxier.ts';
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepName, Steps, StepsOf } from '../sim/Steps.ts';
 import { MS } from '../sim/time.ts';
 import type { Finished } from '../network/client/NetClients.ts';
+import type { ThenCall } from '../network/client/Then.ts';
 import type { Source } from '../network/client/NetTask.ts';
 import type { ResolverConfig } from '../network/dns/ResolverConfig.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
@@ -43,6 +45,10 @@ interface Dialled {
 /** Returns kube-proxy's own response on a port; undefined for other ports. */
 export type OwnAnswer = (port: number, path: string) => HttpResponse | undefined;
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'ports', ProxySockets> {}
+}
+
 /**
  * The process of the userspace mode: accepts connections that the portal rules redirect to its
  * ports, dials endpoints until one responds, and copies data both ways. A port accepts the next
@@ -57,18 +63,18 @@ export class ProxySockets implements Part {
     /** Connections without an endpoint by Service port, in order; the first is being dialled. */
     backlog: new PMap<string, readonly string[]>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     accepted: (a: Arrived) => this.#accepted(a),
     dial: (key: string) => this.#dial(key),
     connect: (d: Dialled) => this.#connect(d),
-    dialled: (f: Finished) => this.#dialled(f),
+    dialled: (f: Finished<Dialled>) => this.#dialled(f),
     read: (a: HttpArrived) => this.#read(a),
     finished: (a: Arrived) => this.#finished(a),
-    upstreamClosed: (f: Finished) => this.#hangUp(f.data as string),
+    upstreamClosed: (f: Finished<string>) => this.#hangUp(f.data),
     copy: (key: string) => this.#copy(key),
-    answered: (f: Finished) => this.#answered(f),
+    answered: (f: Finished<string>) => this.#answered(f),
     datagram: (a: DnsArrived) => this.#datagram(a),
-    relayed: (f: Finished) => this.#relayed(f),
+    relayed: (f: Finished<DnsArrived>) => this.#relayed(f),
     idle: (task: number) => this.#node().clients.cancel(task),
   };
   readonly #actor: Actor;
@@ -138,15 +144,15 @@ export class ProxySockets implements Part {
     const c = this.state.connections.get(key);
     if (!c) return;
     const [host, port] = addressOf(dial.endpoint);
-    const closed = { actor: this.#actor.id, what: 'ports.upstreamClosed', data: key };
+    const closed = { actor: this.#actor.id, what: 'ports.upstreamClosed', data: key } as const;
     const how = { connectTimeoutUs: dial.timeoutMs * MS, keep: true, closed };
     const request = { kind: 'dial', host, port, ...how } as const;
-    const upstream = this.#begin(request, 'ports.dialled', data);
+    const upstream = this.#begin(request, { what: 'ports.dialled', data });
     this.state.connections.set(key, { ...c, upstream });
   }
 
-  #dialled({ data, finding }: Finished): void {
-    const { key, dial } = data as Dialled;
+  #dialled({ data, finding }: Finished<Dialled>): void {
+    const { key, dial } = data;
     const c = this.state.connections.get(key);
     if (!c) return;
     if (finding.outcome !== 'ok') {
@@ -186,15 +192,14 @@ export class ProxySockets implements Part {
   #copy(key: string): void {
     const c = this.state.connections.get(key);
     if (!c?.open || c.upstream === undefined || !c.request) return;
-    const then = { actor: this.#actor.id, what: 'ports.answered', data: key };
+    const then = { actor: this.#actor.id, what: 'ports.answered', data: key } as const;
     this.#node().clients.write(c.upstream, c.request, then, {
       maxTimeUs: 0,
       last: !c.request.keep,
     });
   }
 
-  #answered({ data, finding }: Finished): void {
-    const key = data as string;
+  #answered({ data: key, finding }: Finished<string>): void {
     const c = this.state.connections.get(key);
     const { response } = finding;
     if (!c?.request) return;
@@ -236,29 +241,28 @@ export class ProxySockets implements Part {
     if (!dial) return;
     const [server, port] = addressOf(dial.endpoint);
     const request = { kind: 'relay', ...a.question, server, port } as const;
-    const task = this.#begin(request, 'ports.relayed', a);
+    const task = this.#begin(request, { what: 'ports.relayed', data: a });
     this.#actor.after(UDP_IDLE_US, 'ports.idle', task);
   }
 
-  #relayed({ data, finding }: Finished): void {
+  #relayed({ data, finding }: Finished<DnsArrived>): void {
     const answer = finding.asked.at(-1)?.answer;
     if (!answer) return;
-    const answering: Answering = { ...(data as DnsArrived), answer };
+    const answering: Answering = { ...data, answer };
     this.#syscall('sockets.resolved', answering, PROXY_US.copy);
   }
 
   #begin(
     request: Parameters<KernelActor['clients']['begin']>[0]['request'],
-    what: string,
-    data: unknown,
+    call: ThenCall,
   ): number {
     const source: Source = { from: 'host', machine: this.#actor.machine, ip: '' };
-    const then = { actor: this.#actor.id, what, data };
+    const then = { actor: this.#actor.id, ...call };
     return this.#node().clients.begin({ request, source, resolver: NO_RESOLVER, then });
   }
 
   /** Schedules a system call in the node's kernel. */
-  #syscall(what: string, data: unknown, afterUs = 0): void {
+  #syscall<K extends StepName>(what: K, data: Steps[K], afterUs = 0): void {
     this.#actor.sim.schedule(this.#node(), this.#actor.now + afterUs, what, data);
   }
 }

@@ -173,7 +173,7 @@ describe('from a Pod to a Service by name', () => {
     } as const;
     const resolver = { nameservers: [], search: [], ndots: 1, hosts: {} };
     const source = { from: 'host', machine: here, ip: '' } as const;
-    const then = { actor: kernel.id, what: 'kernel.none', data: undefined };
+    const then = { actor: kernel.id, what: 'loads.found', data: 0 } as const;
     kernel.clients.begin({ request, source, resolver, then });
     while (kernel.clients.state.tasks.size > 0) c.sim.step();
     const seconds = (c.sim.now - start) / SECOND;

@@ -3,12 +3,14 @@ import type { ApiResponse } from '../apiserver/Request.ts';
 import { Kubeadm } from '../bootstrap/Kubeadm.ts';
 import type { Answer, ClientRequest, WatchStep } from '../client/ApiClient.ts';
 import { ApiClient } from '../client/ApiClient.ts';
-import type { Handlers, Part } from '../sim/Actor.ts';
+import type { Part } from '../sim/Actor.ts';
 import { Actor } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import type { DockerCall } from '../api/DockerCall.ts';
 import { DOCKER_PATH } from '../api/DockerCall.ts';
 import { sendDockerCall } from '../runtime/docker/dockerd.ts';
 
@@ -24,6 +26,16 @@ export interface KubectlListener {
   streamed(ticket: number, step: StreamStep): void;
 }
 
+/** A request of the terminal, and the id of the kernel that sends it. */
+interface TerminalTask {
+  readonly ticket: number;
+  readonly kernel: number;
+}
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'kubectl', KubectlActor> {}
+}
+
 /**
  * The client for all actions from outside: the page's Apply, terminal and menus. It is an ordinary
  * client on its own machine, with administrator rights. A request's ticket is its root.
@@ -33,10 +45,10 @@ export class KubectlActor extends Actor implements Part {
     /** Request ids of open streams by ticket. */
     streams: new PMap<number, number>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     answered: (a: Answer<number>) => this.listener?.answered(a.data, a.response),
-    fetched: (f: Finished) => this.#fetched(f),
-    dockerAnswered: (body: { data: number }) =>
+    fetched: (f: Finished<TerminalTask>) => this.#fetched(f),
+    dockerAnswered: (body: { data: number; error?: string }) =>
       this.listener?.answered(body.data, { code: 200, body }),
     streamed: (s: StreamStep) => this.#streamed(s),
   };
@@ -55,7 +67,7 @@ export class KubectlActor extends Actor implements Part {
 
   /** Sends a request, within a command; the listener gets its answer under the ticket. */
   submit(request: ClientRequest, ticket: number): void {
-    if (request.path === DOCKER_PATH) sendDockerCall(this, request.body, ticket);
+    if (request.path === DOCKER_PATH) sendDockerCall(this, request.body as DockerCall, ticket);
     else this.#api.request(request, 'kubectl.answered', ticket);
   }
 
@@ -96,8 +108,8 @@ export class KubectlActor extends Actor implements Part {
   }
 
   /** Delivers the result of `beginTerminalTask` and closes its connection. */
-  #fetched({ task, data, finding }: Finished): void {
-    const { ticket, kernel } = data as { ticket: number; kernel: number };
+  #fetched({ task, data, finding }: Finished<TerminalTask>): void {
+    const { ticket, kernel } = data;
     (this.sim.actor(kernel) as KernelActor).clients.close(task);
     this.listener?.answered(ticket, { code: 200, body: finding });
   }

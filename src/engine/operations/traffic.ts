@@ -77,7 +77,7 @@ export function beginTraffic(c: Networked, t: TrafficCommand, root: number): voi
   const place = placeOf(c, t.from);
   if (request.kind === 'bad' || typeof place === 'string') return;
   const asked: TrafficAsked = { root, from: t.from, command: t.command };
-  const then = { actor: c.outside.id, what: 'traffic.done', data: asked };
+  const then = { actor: c.outside.id, what: 'traffic.done', data: asked } as const;
   const { source, resolver, kernel } = place;
   kernel.clients.begin({ request, source, resolver, then });
 }
@@ -103,6 +103,6 @@ export function beginTerminalTask(
     actor: c.kubectl.id,
     what: 'kubectl.fetched',
     data: { ticket, kernel: kernel.id },
-  };
+  } as const;
   kernel.clients.begin({ request: request!, source, resolver: resolverConfig('', hosts!), then });
 }

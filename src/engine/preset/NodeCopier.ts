@@ -115,7 +115,7 @@ export class NodeCopier {
       connect(actor, apiServers[(i + n) % apiServers.length]!, this.#watchers[n]!);
     });
     for (const { event, data } of this.#timers)
-      actors[event.to]!.at(timeOfCopy(event, sim), event.what, data.value);
+      actors[event.to]!.copyStep(timeOfCopy(event, sim), event, data.value);
     const status = kubelets[i]!.nodeStatus.state;
     status.shiftUs = sim.now - status.reportedAt - sim.prng.int(REPORT_US);
     runtimes[i]!.cni.state.lastReserved = '';

@@ -78,7 +78,7 @@ export class PodCopier {
       (stateAt(actors, field)[field.name] as PMap<string, unknown>).set(key.value, value.value);
     }
     for (const { event, at, data } of this.#timers)
-      actors[event.to]!.at(at.value, event.what, data.value);
+      actors[event.to]!.copyStep(at.value, event, data.value);
     return pod;
   }
 

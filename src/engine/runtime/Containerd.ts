@@ -1,6 +1,7 @@
 import type { Cni } from '../network/cni/Cni.ts';
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepName, Steps, StepsOf } from '../sim/Steps.ts';
 import type {
   CriAnswer,
   CriAsked,
@@ -10,6 +11,7 @@ import type {
   Projection,
 } from './Cri.ts';
 import { optionsOf } from './fakes.ts';
+import type { Waiting } from './Listeners.ts';
 import { Listeners } from './Listeners.ts';
 import { Processes } from './Processes.ts';
 import type { RuntimeContainer, RuntimePod, Sandbox } from './RuntimePod.ts';
@@ -25,7 +27,7 @@ import { argvOf, sizeError } from './argvOf.ts';
 import { AREA } from './files/Disk.ts';
 import { MachineFiles } from './files/MachineFiles.ts';
 import { writtenLines } from './containerLog.ts';
-import type { PodRequest } from './Programs.ts';
+import type { PodRequest, Resolving } from './Programs.ts';
 import { isSystemImage, Programs } from './Programs.ts';
 import { callDuration, pullError } from './callDuration.ts';
 import type { MetricsCall } from '../apiserver/Request.ts';
@@ -59,6 +61,10 @@ export interface RunningPull {
 /** The payload of `pleg.changed`, which notifies the kubelet of a change. */
 interface PodChanged {
   readonly podUid: string;
+}
+
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'containerd', Containerd> {}
 }
 
 /**
@@ -96,14 +102,14 @@ export class Containerd implements Part {
     /** Samples of metrics-server, by container and node. */
     scrapes: new PMap<string, Scrapes>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     cri: (a: CriAsked) => this.begin(a),
     docker: (a: DockerAsked) => serveDocker(this.#actor, this, a),
-    hostAnswered: (d: Finished) => onHostAnswer(this.#actor, this, d),
+    hostAnswered: (d: Finished<CriAsked>) => onHostAnswer(this.#actor, this, d),
     project: (p: Projection) => this.files.project(p.id, p.volume, p.files),
     removeHostPath: (path: string) => this.files.disk.removeAll(AREA.host + path),
-    upstream: (d: Finished) => this.listeners.onUpstream(d),
-    resolved: (d: Finished) => this.programs.onResolved(d),
+    upstream: (d: Finished<Waiting>) => this.listeners.onUpstream(d),
+    resolved: (d: Finished<Resolving>) => this.programs.onResolved(d),
     apiResponse: (a: ApiAnswer<PodRequest>) => this.programs.onApiResponse(a),
     balance: () => this.cgroups.balance(),
     scrape: (id: string) => this.#metricsServer().scrape(id),
@@ -253,7 +259,7 @@ export class Containerd implements Part {
     if (notModelled) this.notModelled(id, notModelled);
   }
 
-  #sendToKubelet(what: string, data: unknown): void {
+  #sendToKubelet<K extends StepName>(what: K, data: Steps[K]): void {
     const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`);
     if (kubelet?.up) this.#actor.send(kubelet, what, data);
   }
@@ -299,7 +305,7 @@ export class Containerd implements Part {
   /** Sends the response to a CRI call. */
   answer(a: CriAsked, answer: Answer): void {
     const client = this.#actor.sim.actor(a.client);
-    this.#actor.send(client, a.then, { ...answer, data: a.data });
+    this.#actor.send(client, a.then, { ...answer, data: a.data as never });
   }
 
   /** Applies a CRI call whose duration has passed. */

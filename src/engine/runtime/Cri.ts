@@ -6,6 +6,7 @@ import type { User } from '../shell/FileSystem.ts';
 import type { ContainerMount, ProjectedFiles } from './files/ContainerMount.ts';
 import type { BuiltImage } from '../api/DockerCall.ts';
 import type { PortMapping } from '../network/cni/portmap.ts';
+import type { Continuation } from '../sim/Steps.ts';
 
 /** The spec from which a container is created. */
 export interface NewContainer {
@@ -113,7 +114,7 @@ export type CriCall =
 export interface CriAsked {
   readonly request: CriCall;
   readonly client: number;
-  readonly then: string;
+  readonly then: CriStep;
   readonly data: unknown;
 }
 
@@ -135,6 +136,9 @@ export interface CriAnswer<D = unknown> {
   /** Is set for `connect` with `grpcService`. */
   readonly health?: GrpcHealth;
 }
+
+/** The name of a step that takes a `CriAnswer`. */
+export type CriStep = Continuation<CriAnswer<never>>;
 
 /** The result of `grpc.health.v1.Health/Check`: a status, or the error for an unknown service. */
 export type GrpcHealth = 'SERVING' | 'NOT_SERVING' | 'NotFound';

@@ -31,7 +31,7 @@ export interface Reached {
 }
 
 /** A request whose server waits for a request of its own. */
-interface Waiting {
+export interface Waiting {
   readonly container: string;
   readonly request: ServerRequest;
   /** A client on the network, or the kubelet. */
@@ -156,8 +156,8 @@ export class Listeners implements PodServers {
   }
 
   /** Completes a request with the result of the one that its server sent. */
-  onUpstream({ data, finding }: Finished): void {
-    const { container, request, client } = data as Waiting;
+  onUpstream({ data, finding }: Finished<Waiting>): void {
+    const { container, request, client } = data;
     const upstream = finding.response ?? (finding.outcome === 'timeout' ? 'timeout' : 'failed');
     const bound = this.#programs.findIn(container, request.port);
     const reply = bound ? this.#reply(bound, { ...request, upstream }) : {};
@@ -234,7 +234,7 @@ export class Listeners implements PodServers {
       : upstream.host;
     const limitUs = 'packet' in client ? UPSTREAM_US : (client.request as Connect).timeoutUs;
     const request = proxyRequest({ ...upstream, host }, 0, limitUs);
-    const then = { what: 'containerd.upstream', data };
+    const then = { what: 'containerd.upstream', data } as const;
     return beginRequest(this.#actor, this.#programs.hostOf(container), request, then);
   }
 

@@ -1,7 +1,8 @@
 import type { Finished } from '../network/client/NetClients.ts';
 import { KernelActor } from '../network/kernel/KernelActor.ts';
-import type { Actor, Handlers, Part, StopKind } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { imageOf } from './images/imageOf.ts';
 import { argvOf } from './argvOf.ts';
@@ -35,6 +36,10 @@ interface ProcessRef {
 /** A process notices a file that another container has changed after this time. */
 const FILE_CHANGE_US = 10 * MS;
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'processes', Processes> {}
+}
+
 /**
  * The processes and logs of a machine's containers. A main process that is a program of its image
  * is only a timer and a reaction to SIGTERM. Scripts and commands run in the shell's `System`.
@@ -53,11 +58,11 @@ export class Processes implements Part {
     /** Processes of the cluster that run in containers, by container. */
     daemons: new PMap<string, string>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     tick: (id: string) => this.#run(id, { kind: 'tick' }),
     change: (d: { id: string; change: SystemChange }) => this.#run(d.id, d.change),
-    answered: ({ data, finding }: Finished) => {
-      const { id, pid } = data as ProcessRef;
+    answered: ({ data, finding }: Finished<ProcessRef>) => {
+      const { id, pid } = data;
       this.#run(id, { kind: 'resume', pid, result: finding });
     },
     flush: (key: string) => this.#sessions.flush(key),
@@ -71,7 +76,7 @@ export class Processes implements Part {
       this.#runtime.answer(d.asked, { error: d.error, errorCode: 'DeadlineExceeded' }),
     // These two are only in the queues of older snapshots; see `worker/keep/convertScripts.ts`.
     wake: (d: { id: string }) => this.#continueConverted(d.id),
-    netDone: (d: Finished) => this.#continueConverted((d.data as ProcessRef).id),
+    netDone: (d: Finished<ProcessRef>) => this.#continueConverted(d.data.id),
   };
   readonly probeLogs: ProbeLogs;
   readonly #actor: Actor;

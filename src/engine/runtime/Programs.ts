@@ -38,7 +38,7 @@ export interface PodRequest {
   readonly request: ApiRequest;
 }
 
-interface Resolving {
+export interface Resolving {
   readonly container: string;
   readonly model: string;
   readonly name: string;
@@ -147,8 +147,8 @@ export class Programs {
   }
 
   /** Stores the address of a name that a server needs. Without one the container fails. */
-  onResolved({ data, finding }: Finished): void {
-    const { container, model, name, error } = data as Resolving;
+  onResolved({ data, finding }: Finished<Resolving>): void {
+    const { container, model, name, error } = data;
     const server = this.serversOf(container).find((s) => s.model === model);
     if (!server) return;
     const record = finding.asked.flatMap((a) => a.answer.answers).find((r) => r.type === 'A');

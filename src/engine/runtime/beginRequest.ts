@@ -1,4 +1,5 @@
 import type { TaskRequest } from '../network/client/NetRequest.ts';
+import type { ThenCall } from '../network/client/Then.ts';
 import { resolverConfig } from '../network/dns/ResolverConfig.ts';
 import { KernelActor } from '../network/kernel/KernelActor.ts';
 import type { Actor } from '../sim/Actor.ts';
@@ -15,7 +16,7 @@ export function beginRequest(
   actor: Actor,
   { fs, ip }: ProgramHost,
   request: TaskRequest,
-  then: { readonly what: string; readonly data: unknown },
+  then: ThenCall,
 ): boolean {
   const { machine, sim } = actor;
   const kernel = sim.find(`${machine}/kernel`);

@@ -43,12 +43,12 @@ export function connectToHost(actor: Actor, runtime: RuntimeView, asked: CriAske
 export function onHostAnswer(
   actor: Actor,
   runtime: RuntimeView,
-  { task, data, finding }: Finished,
+  { task, data, finding }: Finished<CriAsked>,
 ): void {
   const { outcome, response } = finding;
   kernelOf(actor).clients.close(task);
   runtime.answer(
-    data as CriAsked,
+    data,
     outcome === 'ok' ? { status: response?.status ?? 0 } : { error: ERRORS[outcome] ?? 'EOF' },
   );
 }

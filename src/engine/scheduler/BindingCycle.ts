@@ -2,8 +2,9 @@ import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import { keyOfObject } from '../client/Informer.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { Claim, Volume } from './framework/Listers.ts';
 import { claimKey, fullyBound, SELECTED_NODE } from './plugins/volumeBinding/claimTrouble.ts';
@@ -57,6 +58,10 @@ export function scheduledEvent(pod: Pod, task: BindingTask) {
   } as const;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'binding', BindingCycle> {}
+}
+
 /**
  * The binding cycle of Pods that have a node: PreBind writes the volumes and waits until they are
  * bound, polling every second; then the Binding is posted.
@@ -64,11 +69,11 @@ export function scheduledEvent(pod: Pod, task: BindingTask) {
  */
 export class BindingCycle implements Part {
   readonly state = { tasks: new PMap<string, BindingTask>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     wrote: (a: Answer<Ref>) => this.#wrote(a),
     look: (d: Ref) => this.#look(d.key),
     bound: (a: Answer<Ref>) => this.#bound(a),
-    told: () => undefined,
+    told: (_: Answer) => undefined,
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
@@ -107,7 +112,7 @@ export class BindingCycle implements Part {
       return;
     }
     const status = { nominatedNodeName: node };
-    this.#api.strategicPatch(podPath(pod, 'status'), { status }, 'binding.told');
+    this.#api.strategicPatch(podPath(pod, 'status'), { status }, 'binding.told', undefined);
     for (const b of bindings)
       this.#write(task, `persistentvolumes/${keyOfObject(b.volume)}`, b.volume);
     for (const c of provisions) {

@@ -1,4 +1,4 @@
-import type { Handlers, Part } from '../sim/Actor.ts';
+import type { Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { Attempt, Decision } from './Decision.ts';
 
@@ -21,7 +21,7 @@ export class DecisionLog implements Part {
     cells: 0,
     age: 0,
   };
-  readonly handlers: Handlers = {};
+  readonly handlers = {};
 
   get(key: string): Decision | undefined {
     return this.state.decisions.get(key);

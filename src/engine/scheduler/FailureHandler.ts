@@ -80,6 +80,6 @@ export class FailureHandler {
       ...(condition ? { conditions: [condition] } : {}),
       ...(renominated ? { nominatedNodeName: nominate === '' ? null : nominate } : {}),
     };
-    this.#api.strategicPatch(podPath(p.pod, 'status'), { status }, 'binding.told');
+    this.#api.strategicPatch(podPath(p.pod, 'status'), { status }, 'binding.told', undefined);
   }
 }

@@ -1,8 +1,9 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { ObjectReference } from '../api/core/references.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import type { PodInfo } from './framework/PodInfo.ts';
 import { changedCondition } from './podConditions.ts';
 import { podPath, podReference } from './podReference.ts';
@@ -35,6 +36,10 @@ export interface ExecutorOptions {
   readonly activate: (key: string) => void;
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'preemption', PreemptionExecutor> {}
+}
+
 /**
  * Evicts the victims of a preemption in the background: writes the reason to their status, deletes
  * them, the last one after all others, and reports it. Until the last is terminating, the preemptor
@@ -43,10 +48,10 @@ export interface ExecutorOptions {
  */
 export class PreemptionExecutor implements Part {
   readonly state = { tasks: new PMap<string, Task>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     marked: (a: Answer<Step>) => this.#marked(a),
     deleted: (a: Answer<Step>) => this.#deleted(a),
-    cleared: () => undefined,
+    cleared: (_: Answer) => undefined,
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
@@ -86,7 +91,7 @@ export class PreemptionExecutor implements Part {
     for (const p of displaced) {
       if (p.nominatedNodeName === '') continue;
       const patch = { status: { nominatedNodeName: null } };
-      this.#api.strategicPatch(podPath(p.pod, 'status'), patch, 'preemption.cleared');
+      this.#api.strategicPatch(podPath(p.pod, 'status'), patch, 'preemption.cleared', undefined);
     }
     this.state.tasks.set(preemptor.uid, {
       key: preemptor.key,

@@ -3,8 +3,9 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import type { ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { keyOfObject } from '../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../sim/Actor.ts';
+import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
+import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { BindingTask } from './BindingCycle.ts';
 import { BindingCycle, scheduledEvent } from './BindingCycle.ts';
@@ -46,6 +47,10 @@ function ended(p: Pod): boolean {
   return p.status?.phase === 'Succeeded' || p.status?.phase === 'Failed';
 }
 
+declare module '../sim/Steps.ts' {
+  interface Steps extends StepsOf<'scheduler', Scheduler> {}
+}
+
 /**
  * kube-scheduler: assigns each unscheduled Pod the best node by its profile's plugins, or reports
  * why none fits. Only the leader is active.
@@ -70,7 +75,7 @@ export class Scheduler implements Part {
     nextStart: 0,
     configuration: DEFAULT_CONFIGURATION,
   };
-  readonly handlers: Handlers = { cycle: () => this.#cycle() };
+  readonly handlers = { cycle: () => this.#cycle() };
   readonly queue: SchedulingQueue;
   readonly binding: BindingCycle;
   readonly log: DecisionLog;

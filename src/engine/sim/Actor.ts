@@ -5,6 +5,7 @@ import type { Prng } from './Prng.ts';
 import type { SimEvent } from './SimEvent.ts';
 import type { Simulation } from './Simulation.ts';
 import type { StateRecord } from './state.ts';
+import type { PartName, StepName, Steps, StepTaking } from './Steps.ts';
 import type { SimTime } from './time.ts';
 import type { TraceInfo } from './Trace.ts';
 
@@ -13,7 +14,8 @@ export type Handlers = Readonly<Record<string, Handler>>;
 
 /**
  * A piece of an actor with state and handlers of its own (a client, an informer, a work queue, a
- * controller). Its handlers are registered in the actor's table as `<part>.<handler>`.
+ * controller). Its handlers are registered in the actor's table as `<part>.<handler>`,
+ * and declared in `Steps`.
  */
 export interface Part {
   /** The part's whole state. See `StateRecord` for the allowed values. */
@@ -35,7 +37,7 @@ export interface SendOptions {
   /** Delay before it is sent, in µs of virtual time. */
   readonly delayUs?: number;
   /** Handler of the sender that is called, with the same data, when no process listens there. */
-  readonly bounce?: string;
+  readonly bounce?: StepName;
   /** Its connection; absent when the two processes have only one. */
   readonly stream?: Stream;
   /** Its description for the trace and the page; not traced when absent. */
@@ -87,6 +89,12 @@ export abstract class Actor {
     return part;
   }
 
+  /** Adds a part whose name is chosen at run time. Returns the name, to name its steps with. */
+  addNamedPart<Kind extends string>(name: string, part: Part): PartName<Kind> {
+    this.addPart(name, part);
+    return name as PartName<Kind>;
+  }
+
   get now(): SimTime {
     return this.sim.now;
   }
@@ -96,24 +104,34 @@ export abstract class Actor {
   }
 
   /** Queues a step of this actor after a delay in µs. `what` is `<part>.<handler>`. */
-  after(delayUs: number, what: string, data: unknown): void {
+  after<K extends StepName>(delayUs: number, what: K, data: Steps[K]): void {
     const { sim } = this;
     sim.schedule(this, sim.now + delayUs, what, data);
   }
 
   /** Queues a step of this actor at a time. */
-  at(at: SimTime, what: string, data: unknown): void {
+  at<K extends StepName>(at: SimTime, what: K, data: Steps[K]): void {
     const { sim } = this;
     sim.schedule(this, at < sim.now ? sim.now : at, what, data);
   }
 
+  /** Queues a copy of another entry at a time. `data` must be a copy of that entry's data. */
+  copyStep(at: SimTime, { what }: SimEvent, data: unknown): void {
+    this.at(at, what as StepName, data as never);
+  }
+
   /** Sends a message over the Link between the two machines; returns the entry's sequence. */
-  send(to: Actor, what: string, data: unknown, options?: SendOptions): number {
+  send<K extends StepName, B extends StepName = never>(
+    to: Actor,
+    what: K,
+    data: Steps[K],
+    options?: Omit<SendOptions, 'bounce'> & { readonly bounce?: B & StepTaking<Steps[K], B> },
+  ): number {
     return this.sim.send(this.mailbox, to.mailbox, { what, data }, options);
   }
 
   /** Calls a handler of this actor at once, within the present step. */
-  call(what: string, data: unknown, e: SimEvent): void {
+  call<K extends StepName>(what: K, data: Steps[K], e: SimEvent): void {
     this.mailbox.call(what, data, e);
   }
 

@@ -1,15 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { Handlers, Part } from './Actor.ts';
+import type { Part } from './Actor.ts';
 import { Actor } from './Actor.ts';
 import type { Stream } from './Connections.ts';
 import { PLog } from './PLog.ts';
 import { Simulation } from './Simulation.ts';
+import type { StepsOf } from './Steps.ts';
 import { MS, SECOND } from './time.ts';
+
+declare module './Steps.ts' {
+  interface Steps extends StepsOf<'ear', Ear> {}
+}
 
 /** Records the numbers that it receives, with their times. */
 class Ear implements Part {
   readonly state = { heard: new PLog<{ n: number; at: number }>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     hear: (n: number) => this.state.heard.push({ n, at: this.actor.now }),
   };
   readonly actor: Actor;

@@ -1,3 +1,4 @@
+import type { StepName } from './Steps.ts';
 import type { SimTime } from './time.ts';
 
 /** An entry of the event queue: one step of one component. Immutable, shared with keyframes. */
@@ -20,7 +21,7 @@ export interface SimEvent {
   /** Actor that sent it over a Link, or the actor itself for its own timers. */
   readonly from: number;
   /** Handler of `from` that is called with the same data when the receiver is down. */
-  readonly bounce: string | undefined;
+  readonly bounce: StepName | undefined;
 }
 
 /** Placeholder for the current entry outside of steps. */

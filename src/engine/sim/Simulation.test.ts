@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Handlers, Part } from './Actor.ts';
+import type { Part } from './Actor.ts';
 import { Actor } from './Actor.ts';
 import { PMap } from './PMap.ts';
 import { Simulation } from './Simulation.ts';
+import type { StepsOf } from './Steps.ts';
+
+declare module './Steps.ts' {
+  interface Steps extends StepsOf<'toy', Toy> {}
+}
 
 class Toy implements Part {
   readonly state = {
@@ -10,7 +15,7 @@ class Toy implements Part {
     last: undefined as string | undefined,
     seen: new PMap<number, number>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     tick: () => {
       this.state.count++;
       const peer = this.actor.sim.actor(this.actor.prng.int(this.actor.sim.actors.length));
@@ -26,7 +31,7 @@ class Toy implements Part {
       this.state.last = data.text;
       this.state.seen.set(this.actor.now, this.state.count);
     },
-    back: () => void (this.state.last = 'refused'),
+    back: (_: { text: string }) => void (this.state.last = 'refused'),
   };
   readonly actor: Actor;
 

@@ -19,6 +19,7 @@ import type { SimEvent } from './SimEvent.ts';
 import { NOTHING } from './SimEvent.ts';
 import type { StepFault } from './StepFault.ts';
 import { hashState } from './state.ts';
+import type { StepName, Steps } from './Steps.ts';
 import type { SimTime } from './time.ts';
 import { EPOCH } from './time.ts';
 import type { TraceInfo } from './Trace.ts';
@@ -172,7 +173,7 @@ export class Simulation {
    * Queues a step of an actor. A tick that re-arms itself becomes background activity, so that a
    * command's chain ends.
    */
-  schedule(actor: Actor, at: SimTime, what: string, data: unknown): number {
+  schedule<K extends StepName>(actor: Actor, at: SimTime, what: K, data: Steps[K]): number {
     const { id, incarnation } = actor.mailbox;
     const last = this.#current;
     const isTick = this.#root !== 0 && data === undefined && last.what === what && last.to === id;
@@ -197,10 +198,10 @@ export class Simulation {
    * Sends a message over the Link between two machines; returns the entry's sequence. Messages of
    * one connection arrive in their order; lost ones are retransmitted.
    */
-  send(
+  send<K extends StepName>(
     from: Mailbox,
     to: Mailbox,
-    { what, data }: Pick<SimEvent, 'what' | 'data'>,
+    { what, data }: { readonly what: K; readonly data: Steps[K] },
     o?: SendOptions,
   ): number {
     const leave = this.#now + (o?.delayUs ?? 0);
@@ -228,10 +229,10 @@ export class Simulation {
    * Has the effect of a `send` to each member of an audience, with one queue entry. The network must
    * be perfect, and no member may be on the sender's machine.
    */
-  broadcast(
+  broadcast<K extends StepName>(
     from: Mailbox,
     { actors, calls }: Audience,
-    { what, payload }: { readonly what: string; readonly payload: object },
+    { what, payload }: { readonly what: K; readonly payload: Omit<Steps[K], 'id'> },
     trace: TraceInfo,
   ): void {
     const at = this.#now + this.network.latency(from.machine, this.#mailboxes[actors[0]!]!.machine);
@@ -457,6 +458,6 @@ export class Simulation {
     };
     this.trace.add(present, this.#now, this.#now, { kind: 'lost', verb: e.what, object: '' });
     if (e.bounce === undefined || !from.up) return;
-    actor.send(from, e.bounce, e.data);
+    actor.send(from, e.bounce, e.data as never);
   }
 }

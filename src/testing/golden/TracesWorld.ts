@@ -293,8 +293,13 @@ export class TracesWorld {
     const runtime = this.cluster.runtimes.find((r) => r.machine === node)!;
     const client = this.cluster.sim.find(`${node}/kubelet`)!.id;
     for (const podUid of runtime.containerd.state.pods.keys()) {
-      const request = { call: 'stopPodSandbox', podUid };
-      runtime.after(0, 'containerd.cri', { request, client, then: 'kubelet.removed' });
+      const request = { call: 'stopPodSandbox', podUid } as const;
+      runtime.after(0, 'containerd.cri', {
+        request,
+        client,
+        then: 'kubelet.removed',
+        data: undefined,
+      });
     }
   }
 

@@ -4,8 +4,9 @@ import type { EventRecorder, Report } from '../../client/EventRecorder.ts';
 import { keyOfObject } from '../../client/Informer.ts';
 import { WorkQueue } from '../../client/WorkQueue.ts';
 import type { Tuple } from '../../network/kernel/Conntrack.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { Continuation, StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { RouteSources } from './balancerRoutes.ts';
 import { backendOf, BY_EXTERNAL_IP } from './balancerRoutes.ts';
@@ -19,6 +20,10 @@ const LAST = 250;
 /** Time to create or delete a balancer; an assumption, not a Kubernetes value. */
 const BUILD_US = SECOND;
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'balancers', LoadBalancers> {}
+}
+
 /**
  * Implements Services of type LoadBalancer: assigns each an address from the lab's pool and routes
  * outside traffic to the nodes. `externalIPs` are routed to the nodes too.
@@ -29,7 +34,7 @@ export class LoadBalancers implements Part {
     /** The Service (`namespace/name`) that has an address of the pool. */
     owners: new PMap<string, string>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     sync: ({ key }: { key: string }) => this.#sync(key),
     held: (a: Answer<string>) => this.#held(a),
     build: (key: string) => this.#build(key),
@@ -93,7 +98,12 @@ export class LoadBalancers implements Part {
     else this.#finalizers(s, [...(s.metadata?.finalizers ?? []), FINALIZER], 'balancers.held', key);
   }
 
-  #finalizers(s: Service, finalizers: readonly string[], then: string, key: string): void {
+  #finalizers(
+    s: Service,
+    finalizers: readonly string[],
+    then: Continuation<Answer<string>>,
+    key: string,
+  ): void {
     const { resourceVersion } = s.metadata ?? {};
     this.#api.patch(pathOf(key), { metadata: { finalizers, resourceVersion } }, then, key);
   }

@@ -4,8 +4,9 @@ import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts'
 import type { Informer } from '../../client/Informer.ts';
 import type { DnsAnswer } from '../../network/dns/Dns.ts';
 import type { DnsArrived } from '../../network/sockets/messages.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Kept } from './AnswerCache.ts';
 import { AnswerCache } from './AnswerCache.ts';
@@ -38,6 +39,10 @@ export interface CoreDnsOptions {
   readonly container: OwnContainer;
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'dns', CoreDns> {}
+}
+
 /**
  * CoreDNS with kubeadm's Corefile: resolves cluster names from its informers, and does not answer
  * until these have synced. The Corefile controls the log and the cache; kubeadm's caches nothing of the cluster's zone.
@@ -50,7 +55,7 @@ export class CoreDns implements Part, DnsSources {
     /** When a Service or an endpoint changed last: the zone's serial. */
     changedAt: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     query: (a: DnsArrived) => this.#query(a),
     give: (d: { a: DnsArrived; answer: DnsAnswer }) => this.#give(d.a, d.answer),
   };

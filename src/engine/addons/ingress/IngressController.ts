@@ -9,8 +9,9 @@ import type { Finished } from '../../network/client/NetClients.ts';
 import { KernelActor } from '../../network/kernel/KernelActor.ts';
 import type { HttpArrived } from '../../network/sockets/messages.ts';
 import type { HttpResponse } from '../../network/sockets/PodServers.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import type { Route } from './routeOf.ts';
 import { routeOf } from './routeOf.ts';
@@ -53,6 +54,10 @@ interface Proxied {
   readonly rest: readonly Upstream[];
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'ingress', IngressController> {}
+}
+
 /**
  * The controller and its nginx in one Pod: accepts requests, chooses a backend by host and path,
  * and forwards to one of its Pods over a connection of its own.
@@ -67,10 +72,10 @@ export class IngressController implements Part {
     /** Round-robin position, by backend. */
     turns: new PMap<string, number>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     sync: () => this.#sync(),
     request: (a: HttpArrived) => this.#request(a),
-    upstream: (d: Finished) => this.#answered(d),
+    upstream: (d: Finished<Proxied>) => this.#answered(d),
   };
   readonly #actor: Actor;
   readonly #o: IngressOptions;
@@ -193,8 +198,8 @@ export class IngressController implements Part {
   }
 
   /** Sends the response, or tries the next Pod when this one did not respond. */
-  #answered({ data, finding }: Finished): void {
-    const { arrived, rest } = data as Proxied;
+  #answered({ data, finding }: Finished<Proxied>): void {
+    const { arrived, rest } = data;
     const { outcome, response } = finding;
     if (response) this.#respond(arrived, response);
     else if (rest.length > 1) this.#forward({ arrived, rest: rest.slice(1) });

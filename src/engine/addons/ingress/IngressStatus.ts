@@ -2,7 +2,8 @@ import type { Service } from '../../api/core/service/fields.ts';
 import type { Ingress } from '../../api/networking/ingress/fields.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { OwnContainer } from '../OwnContainer.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
@@ -42,6 +43,10 @@ interface StatusOptions {
   readonly own: () => readonly Ingress[];
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'status', IngressStatus> {}
+}
+
 /**
  * Writes the controller's address into each Ingress's status, once a minute: `kubectl get ingress`
  * shows no address before. Every replica does it, there is no election.
@@ -49,12 +54,12 @@ interface StatusOptions {
  */
 export class IngressStatus implements Part {
   readonly state = {};
-  readonly handlers: Handlers = {
+  readonly handlers = {
     look: () => this.#look(),
     listed: ({ response: { code, body } }: Answer) => {
       if (code === 200) this.#publish(nodeAddresses((body as { items: readonly Pod[] }).items));
     },
-    written: () => undefined,
+    written: (_: Answer) => undefined,
   };
   readonly #actor: Actor;
   readonly #o: StatusOptions;
@@ -79,7 +84,7 @@ export class IngressStatus implements Part {
         fixed.split(',').map((a) => (/^[\d.]+$/.test(a) ? { ip: a } : { hostname: a })),
       );
     else if (service) this.#publish(addressesOf(services.get(service)));
-    else api.get(PODS, 'status.listed');
+    else api.get(PODS, 'status.listed', undefined);
   }
 
   /** The published role allows `update` of the status, and not `patch`. */
@@ -91,7 +96,7 @@ export class IngressStatus implements Part {
       const { name, namespace } = old.metadata!;
       const path = `/apis/networking.k8s.io/v1/namespaces/${namespace}/ingresses/${name}/status`;
       const body: Ingress = { ...old, status: { loadBalancer: { ingress } } };
-      this.#o.api.update(path, body, 'status.written');
+      this.#o.api.update(path, body, 'status.written', undefined);
     }
   }
 }

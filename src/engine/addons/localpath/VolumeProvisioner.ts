@@ -4,8 +4,9 @@ import type { StorageClass } from '../../api/storage/storageclass/fields.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 import { EventRecorder } from '../../client/EventRecorder.ts';
 import { Informer, keyOfObject } from '../../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { MS } from '../../sim/time.ts';
 
 /** The provisioner's name in a StorageClass, such as `standard` in a new cluster. */
@@ -23,6 +24,10 @@ const VOLUMES = '/api/v1/persistentvolumes';
 /** Time to create a folder; an assumption, not a Kubernetes value. */
 const BUILD_US = 300 * MS;
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'provisioner', VolumeProvisioner> {}
+}
+
 /**
  * Creates a folder on the chosen node for each claim of its StorageClass, and deletes it with the
  * claim.
@@ -33,11 +38,11 @@ export class VolumeProvisioner implements Part {
     /** Claims (`namespace/name`) whose volume is being made. */
     making: new PMap<string, true>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     make: (key: string) => this.#make(key),
     classed: (a: Answer<string>) => this.#classed(a),
     made: (a: Answer<string>) => this.#made(a),
-    gone: () => undefined,
+    gone: (_: Answer) => undefined,
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
@@ -101,7 +106,7 @@ export class VolumeProvisioner implements Part {
     const runtime = this.#actor.sim.find(`${term?.matchExpressions?.[0]?.values?.[0]}/containerd`);
     const path = v.spec.hostPath?.path;
     if (runtime && path) this.#actor.send(runtime, 'containerd.removeHostPath', path);
-    this.#api.delete(`${VOLUMES}/${v.metadata?.name}`, {}, 'provisioner.gone');
+    this.#api.delete(`${VOLUMES}/${v.metadata?.name}`, {}, 'provisioner.gone', undefined);
   }
 
   #recordEvent(c: PersistentVolumeClaim, reason: string, message: string): void {

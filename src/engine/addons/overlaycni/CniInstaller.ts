@@ -1,11 +1,16 @@
 import type { Node } from '../../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 import type { Cni } from '../../network/cni/Cni.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { MS } from '../../sim/time.ts';
 
 /** Retry delay while the node has no Pod CIDR. */
 const RETRY_US = 500 * MS;
+
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'installer', CniInstaller> {}
+}
 
 /**
  * The half of the CNI that installs it: reads which range the node has, and writes the plugin's
@@ -15,7 +20,7 @@ const RETRY_US = 500 * MS;
  */
 export class CniInstaller implements Part {
   readonly state = {};
-  readonly handlers: Handlers = {
+  readonly handlers = {
     ask: () => this.#ask(),
     node: (a: Answer) => this.#node(a),
   };
@@ -35,7 +40,7 @@ export class CniInstaller implements Part {
   }
 
   #ask(): void {
-    this.#api.get(`/api/v1/nodes/${this.#actor.machine}`, 'installer.node');
+    this.#api.get(`/api/v1/nodes/${this.#actor.machine}`, 'installer.node', undefined);
   }
 
   #node({ response }: Answer): void {

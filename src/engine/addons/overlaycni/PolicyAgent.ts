@@ -5,12 +5,13 @@ import type { NetworkPolicy } from '../../api/networking/networkpolicy/fields.ts
 import type { Informer } from '../../client/Informer.ts';
 import type { Cni } from '../../network/cni/Cni.ts';
 import type { PodFirewall } from '../../network/cni/policy/PodFirewall.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { MS } from '../../sim/time.ts';
 import type { PolicyModels } from './PolicyModels.ts';
 import type { PolicyWorld } from './compilePolicies.ts';
 import { peerNamespaces, policyTable } from './compilePolicies.ts';
-import type { ApiClient } from '../../client/ApiClient.ts';
+import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 
 /** Time for which changes are batched before the kernel is updated. */
 const GATHER_US = 10 * MS;
@@ -53,6 +54,10 @@ function addressChanged(old: Pod, now: Pod): boolean {
   );
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'policyAgent', PolicyAgent> {}
+}
+
 /**
  * The half of the CNI that enforces NetworkPolicies: it follows policies, Pods and namespaces, and
  * writes into its node's kernel what the node's own Pods may send and get. A new Pod's rules are
@@ -65,14 +70,14 @@ export class PolicyAgent implements Part {
     due: false,
     syncs: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     sync: () => this.#sync(),
     /** Called when the CNI plugin has assigned or released a Pod's address. */
     podChanged: (ip: string | undefined) => {
       if (ip) this.#announce(ip);
       this.#ask();
     },
-    announced: () => undefined,
+    announced: (_: Answer) => undefined,
   };
   readonly #actor: Actor;
   readonly #o: PolicyAgentOptions;
@@ -141,7 +146,7 @@ export class PolicyAgent implements Part {
     const { name, namespace, uid } = pod.metadata!;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     const metadata = { annotations: { [POD_IP]: ip, [POD_UID]: uid } };
-    api.patch(path, { metadata }, 'policyAgent.announced');
+    api.patch(path, { metadata }, 'policyAgent.announced', undefined);
   }
 
   #world(): PolicyWorld {

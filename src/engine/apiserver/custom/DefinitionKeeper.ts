@@ -5,8 +5,9 @@ import type {
 } from '../../api/apiextensions/customresourcedefinition/fields.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Loopback } from '../Loopback.ts';
 import type { WatchCache } from '../WatchCache.ts';
@@ -24,6 +25,10 @@ interface Surroundings {
   readonly loopback: Loopback;
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'definitions', DefinitionKeeper> {}
+}
+
 /**
  * Establishes CustomResourceDefinitions: accepts their names unless another definition of the group
  * has them, after which their resources are served. Deletes a definition's objects before the
@@ -32,7 +37,7 @@ interface Surroundings {
  */
 export class DefinitionKeeper implements Part {
   readonly state = {};
-  readonly handlers: Handlers = { look: (name: string) => this.#look(name) };
+  readonly handlers = { look: (name: string) => this.#look(name) };
   readonly #actor: Actor;
   readonly #in: Surroundings;
 

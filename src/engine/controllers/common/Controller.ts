@@ -3,8 +3,9 @@ import type { ApiResponse } from '../../apiserver/Request.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 import { EventRecorder } from '../../client/EventRecorder.ts';
 import { WorkQueue } from '../../client/WorkQueue.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { PartName, PayloadOf, StepName, StepsOf, WithHandlers } from '../../sim/Steps.ts';
 import type { ClientLimits } from './ControllerClient.ts';
 import { ControllerClient, MERGE, STRATEGIC } from './ControllerClient.ts';
 import { reference } from './reference.ts';
@@ -16,15 +17,29 @@ interface Turn {
 }
 
 /** The handling of a request's response. */
-export interface Then<D = unknown> {
+interface Handling {
   /** Handler that gets the answer as a `Step` when it succeeded or its code is tolerated. */
   readonly then?: string;
   /** Handler for any other response; the key is retried in any case. */
   readonly failed?: string;
-  readonly data?: D;
+  readonly data?: unknown;
   /** Codes that are no failure: 404 of a deletion, 409 of a creation. */
   readonly tolerate?: readonly number[];
 }
+
+/** A handler's name in `Field`, with the data that the handler takes as a continuation. */
+type Choice<Field extends string, Name, Payload> = [Payload] extends [Step<infer D>]
+  ? Record<Field, Name> & (undefined extends D ? { readonly data?: D } : { readonly data: D })
+  : never;
+
+type Choices<Field extends string, H> =
+  | { [Name in keyof H]: Choice<Field, Name, PayloadOf<H[Name]>> }[keyof H]
+  | Partial<Record<Field, never>>;
+
+/** A `Handling` that names only handlers of the controller `C`, with the data that they take. */
+export type Then<C extends WithHandlers> = Handling &
+  Choices<'then', C['handlers']> &
+  Choices<'failed', C['handlers']>;
 
 /** The argument of a continuation. */
 export interface Step<D = unknown> {
@@ -33,7 +48,7 @@ export interface Step<D = unknown> {
   readonly data: D;
 }
 
-interface Asked extends Then {
+interface Asked extends Handling {
   readonly key: string;
 }
 
@@ -50,37 +65,42 @@ export interface ControllerOptions<S extends object> {
   readonly limits?: ClientLimits;
   /** First and longest pause of a failing key, where it is not the queue's own. */
   readonly backoffUs?: readonly [number, number];
-  /** Continuations and timers of its own. */
-  readonly handlers?: Handlers;
   /** State of its own: containers are emptied at each start. */
   readonly state: S;
+}
+
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<PartName<'controller'>, Controller> {}
 }
 
 /**
  * The runner that all controllers share: event handlers add keys, `sync` does the work for one key,
  * a key is finished when all requests of its sync are answered, and is retried when one of them
  * failed. A controller works only while its process leads and its informers have synced.
+ * A controller with handlers of its own passes its class as `C`.
  * Models: pkg/controller/replicaset/replica_set.go processNextWorkItem
  */
-export abstract class Controller<S extends object = object> implements Part {
+export abstract class Controller<
+  S extends object = object,
+  C extends WithHandlers = WithHandlers,
+> implements Part {
   readonly state: { readonly turns: PMap<string, Turn>; active: boolean } & S;
-  readonly handlers: Handlers;
+  /** A controller with continuations or timers overrides `handlers` with these and its own. */
+  protected readonly runner = {
+    work: (d: { key: string }) => this.#work(d.key),
+    answered: (a: Answer<Asked>) => this.#answered(a),
+  };
+  readonly handlers = this.runner;
   protected readonly actor: Actor;
   protected readonly client: ControllerClient;
   protected readonly queue: WorkQueue;
-  protected readonly name: string;
+  protected readonly name: PartName<'controller'>;
   readonly #events: EventRecorder;
 
   constructor(actor: Actor, api: ApiClient, o: ControllerOptions<S>) {
     this.state = { turns: new PMap<string, Turn>(), active: false, ...o.state };
     this.actor = actor;
-    this.name = o.name;
-    this.handlers = {
-      work: (d: { key: string }) => this.#work(d.key),
-      answered: (a: Answer<Asked>) => this.#answered(a),
-      ...o.handlers,
-    };
-    actor.addPart(o.name, this);
+    this.name = actor.addNamedPart(o.name, this);
     this.client = new ControllerClient(actor, `${o.name}Client`, api, {
       account: o.account,
       o: o.limits,
@@ -88,7 +108,7 @@ export abstract class Controller<S extends object = object> implements Part {
     const component = o.component ?? o.account;
     this.#events = new EventRecorder(actor, `${o.name}Events`, this.client, component);
     this.queue = new WorkQueue(actor, `${o.name}Queue`, {
-      then: `${o.name}.work`,
+      then: `${this.name}.work`,
       workers: o.workers,
       ...(o.backoffUs ? { baseDelayUs: o.backoffUs[0], maxDelayUs: o.backoffUs[1] } : {}),
     });
@@ -139,33 +159,51 @@ export abstract class Controller<S extends object = object> implements Part {
     if (this.state.active) this.queueOf(key).addAfter(key, Math.max(0, delayUs));
   }
 
+  /** Queues a handler of this controller after a delay in µs. */
+  protected after<H extends keyof C['handlers'] & string>(
+    delayUs: number,
+    handler: H,
+    data: PayloadOf<C['handlers'][H]>,
+  ): void {
+    this.actor.after(delayUs, this.#stepOf(handler), data as never);
+  }
+
+  /** Returns the step of a handler whose name and payload were checked against `C`. */
+  #stepOf(handler: string): StepName {
+    return `${this.name}.${handler}` as StepName;
+  }
+
   /** Sends a request for the current sync; the key is not finished before its response. */
-  protected ask(key: string, request: Parameters<ControllerClient['request']>[0], t?: Then): void {
+  protected ask(
+    key: string,
+    request: Parameters<ControllerClient['request']>[0],
+    t?: Then<C>,
+  ): void {
     const turn = this.state.turns.get(key) ?? { open: 0, failed: false };
     this.state.turns.set(key, { ...turn, open: turn.open + 1 });
     this.client.request(request, `${this.name}.answered`, { ...t, key } satisfies Asked);
   }
 
-  protected create(key: string, path: string, body: unknown, t?: Then): void {
+  protected create(key: string, path: string, body: unknown, t?: Then<C>): void {
     this.ask(key, { method: 'POST', path, body }, t);
   }
 
-  protected update(key: string, path: string, body: KubeObject, t?: Then): void {
+  protected update(key: string, path: string, body: KubeObject, t?: Then<C>): void {
     this.ask(key, { method: 'PUT', path, body }, t);
   }
 
   /** Sends a merge patch. */
-  protected patch(key: string, path: string, body: unknown, t?: Then): void {
+  protected patch(key: string, path: string, body: unknown, t?: Then<C>): void {
     this.ask(key, { method: 'PATCH', path, body, headers: { 'content-type': MERGE } }, t);
   }
 
   /** Sends a strategic merge patch. */
-  protected strategicPatch(key: string, path: string, body: unknown, t?: Then): void {
+  protected strategicPatch(key: string, path: string, body: unknown, t?: Then<C>): void {
     this.ask(key, { method: 'PATCH', path, body, headers: { 'content-type': STRATEGIC } }, t);
   }
 
   /** Sends a DELETE; an object that is already gone is not a failure. */
-  protected remove(key: string, path: string, options?: unknown, t?: Then): void {
+  protected remove(key: string, path: string, options?: unknown, t?: Then<C>): void {
     const request = { method: 'DELETE', path, ...(options === undefined ? {} : { body: options }) };
     this.ask(key, request, { tolerate: [404], ...t });
   }
@@ -220,7 +258,7 @@ export abstract class Controller<S extends object = object> implements Part {
     const next = fine ? then : failed;
     if (next !== undefined) {
       const step: Step = { key, response: a.response, data };
-      const go = (): void => this.actor.call(`${this.name}.${next}`, step, this.actor.sim.current);
+      const go = (): void => this.actor.call(this.#stepOf(next), step, this.actor.sim.current);
       this.#contain(key, go);
     }
     this.#close(key, !fine);

@@ -1,6 +1,7 @@
 import type { UserInfo } from '../../apiserver/Request.ts';
-import type { ApiClient, ClientRequest } from '../../client/ApiClient.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { AnswerStep, ApiClient, ClientRequest } from '../../client/ApiClient.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
+import type { DataOf, PartName, StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 
 /**
@@ -22,8 +23,12 @@ export interface ClientLimits {
 
 interface Waiting {
   readonly request: ClientRequest;
-  readonly then: string;
+  readonly then: AnswerStep;
   readonly data: unknown;
+}
+
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<PartName<'controllerClient'>, ControllerClient> {}
 }
 
 /**
@@ -36,12 +41,12 @@ export class ControllerClient implements Part {
     /** Time at which the bucket would be full again. */
     fullAt: 0,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     send: (w: Waiting) => this.#api.request(w.request, w.then, w.data),
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
-  readonly #name: string;
+  readonly #name: PartName<'controllerClient'>;
   readonly #user: UserInfo;
   readonly #agent: string;
   readonly #tokenUs: number;
@@ -56,7 +61,6 @@ export class ControllerClient implements Part {
   ) {
     this.#actor = actor;
     this.#api = api;
-    this.#name = name;
     const username = `system:serviceaccount:kube-system:${account}`;
     this.#user = {
       username,
@@ -69,7 +73,7 @@ export class ControllerClient implements Part {
     this.#agent = `${api.userAgent}/v1.36.3 (linux/amd64) kubernetes/${username}`;
     this.#tokenUs = Math.floor(SECOND / (o.qps ?? QPS));
     this.#slackUs = this.#tokenUs * ((o.burst ?? BURST) - 1);
-    actor.addPart(name, this);
+    this.#name = actor.addNamedPart(name, this);
   }
 
   onStart(): void {
@@ -77,7 +81,7 @@ export class ControllerClient implements Part {
   }
 
   /** Sends a request now, or when the bucket has a token for it. */
-  request(request: ClientRequest, then: string, data?: unknown): void {
+  request<K extends AnswerStep>(request: ClientRequest, then: K, data: DataOf<K>): void {
     const { now } = this.#actor;
     const type = request.headers?.['content-type'] ?? 'application/json';
     const headers = { 'content-type': type, 'user-agent': this.#agent };
@@ -89,12 +93,12 @@ export class ControllerClient implements Part {
     else this.#actor.at(at, `${this.#name}.send`, { request: whole, then, data });
   }
 
-  create(path: string, body: unknown, then: string, data?: unknown): void {
+  create<K extends AnswerStep>(path: string, body: unknown, then: K, data: DataOf<K>): void {
     this.request({ method: 'POST', path, body }, then, data);
   }
 
   /** Sends a merge patch. */
-  patch(path: string, body: unknown, then: string, data?: unknown): void {
+  patch<K extends AnswerStep>(path: string, body: unknown, then: K, data: DataOf<K>): void {
     const headers = { 'content-type': MERGE };
     this.request({ method: 'PATCH', path, body, headers }, then, data);
   }

@@ -1,4 +1,4 @@
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { MINUTE } from '../../sim/time.ts';
@@ -20,7 +20,7 @@ interface Expected {
  */
 export class Expectations implements Part {
   readonly state = { expected: new PMap<string, Expected>() };
-  readonly handlers: Handlers = {};
+  readonly handlers = {};
   readonly #actor: Actor;
 
   constructor(actor: Actor, name: string) {

@@ -75,7 +75,16 @@ function selectorOf(rs: Replicated): LabelSelector | undefined {
  * re-reading the owner from the API.
  * Models: pkg/controller/replicaset/replica_set.go
  */
-export abstract class ReplicaController extends Controller<Own> {
+export abstract class ReplicaController extends Controller<Own, ReplicaController> {
+  override readonly handlers = {
+    ...this.runner,
+    claimed: (s: Step<Work>) => this.#claimed(s),
+    created: (s: Step<Batch>) => this.#created(s),
+    createFailed: (s: Step<Batch>) => this.#createFailed(s),
+    deleted: (s: Step<Deleting>) => this.#deleted(s),
+    deleteFailed: (s: Step<Deleting>) => this.#deleteFailed(s),
+    written: (s: Step<Counts>) => this.#written(s),
+  };
   readonly #kind: ReplicaKind;
   readonly #sets: Informer<Replicated>;
   readonly #pods: Informer<Pod>;
@@ -87,14 +96,6 @@ export abstract class ReplicaController extends Controller<Own> {
       account: kind.name,
       workers: 5,
       state: { wrote: new PMap(), errors: new PMap() },
-      handlers: {
-        claimed: (s: Step<Work>) => this.#claimed(s),
-        created: (s: Step<Batch>) => this.#created(s),
-        createFailed: (s: Step<Batch>) => this.#createFailed(s),
-        deleted: (s: Step<Deleting>) => this.#deleted(s),
-        deleteFailed: (s: Step<Deleting>) => this.#deleteFailed(s),
-        written: (s: Step<Counts>) => this.#written(s),
-      },
     });
     this.#kind = kind;
     this.#expectations = new Expectations(actor, `${kind.name}Expectations`);
@@ -180,7 +181,7 @@ export abstract class ReplicaController extends Controller<Own> {
       return;
     }
     const data: Work = { rs, active: [...active, ...adopting], terminating };
-    const t = { then: 'claimed', data, tolerate: [404] };
+    const t = { then: 'claimed', data, tolerate: [404] } as const;
     for (const pod of adopting) {
       this.strategicPatch(key, pathOfPod(pod), adoptPatch(rs, pod), t);
     }
@@ -212,7 +213,7 @@ export abstract class ReplicaController extends Controller<Own> {
 
   #createBatch(key: string, b: Batch): void {
     const body = replicaFromTemplate(b.rs, b.rs.spec?.template ?? {});
-    const t = { then: 'created', failed: 'createFailed', data: b };
+    const t = { then: 'created', failed: 'createFailed', data: b } as const;
     for (let i = 0; i < b.size; i++) this.create(key, podsPath(b.rs.metadata?.namespace), body, t);
   }
 

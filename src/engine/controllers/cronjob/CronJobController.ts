@@ -9,7 +9,7 @@ import { PMap } from '../../sim/PMap.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
-import type { Step } from '../common/Controller.ts';
+import type { Step, Then } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import { controllerOf } from '../common/controllerRef.ts';
 import type { Informers } from '../common/Informers.ts';
@@ -57,7 +57,20 @@ function withoutJob(l: Look, uid: string | undefined): Look {
  * active list, may create a Job, and then writes the status.
  * Models: pkg/controller/cronjob/cronjob_controllerv2.go
  */
-export class CronJobController extends Controller<Own> {
+export class CronJobController extends Controller<Own, CronJobController> {
+  override readonly handlers = {
+    ...this.runner,
+    cleaned: (s: Step<Job>) => this.#cleaned(s, false),
+    notCleaned: (s: Step<Job>) => this.#cleaned(s, true),
+    fresh: (s: Step) => this.#fresh(s),
+    looked: (s: Step<NonNullable<CronJobStatus['active']>[number]>) => this.#looked(s),
+    replacing: (s: Step<Due>) => this.#replacing(s),
+    replaced: (s: Step<Due & About>) => this.#replaced(s, false),
+    notReplaced: (s: Step<Due & About>) => this.#replaced(s, true),
+    created: (s: Step<Due>) => this.#created(s),
+    createFailed: (s: Step<Due>) => this.#createFailed(s),
+    existing: (s: Step<Due>) => this.#existing(s),
+  };
   readonly #cronJobs: Informer<CronJob>;
   readonly #jobs: Informer<Job>;
 
@@ -67,18 +80,6 @@ export class CronJobController extends Controller<Own> {
       account: 'cronjob-controller',
       workers: 5,
       state: { looks: new PMap() },
-      handlers: {
-        cleaned: (s: Step<Job>) => this.#cleaned(s, false),
-        notCleaned: (s: Step<Job>) => this.#cleaned(s, true),
-        fresh: (s: Step) => this.#fresh(s),
-        looked: (s: Step<NonNullable<CronJobStatus['active']>[number]>) => this.#looked(s),
-        replacing: (s: Step<Due>) => this.#replacing(s),
-        replaced: (s: Step<Due & About>) => this.#replaced(s, false),
-        notReplaced: (s: Step<Due & About>) => this.#replaced(s, true),
-        created: (s: Step<Due>) => this.#created(s),
-        createFailed: (s: Step<Due>) => this.#createFailed(s),
-        existing: (s: Step<Due>) => this.#existing(s),
-      },
     });
     this.#cronJobs = informers.of('batch/v1', 'cronjobs');
     this.#jobs = informers.of('batch/v1', 'jobs');
@@ -123,17 +124,12 @@ export class CronJobController extends Controller<Own> {
     this.state.looks.set(key, look);
     if (doomed.length === 0) this.#reconcile(key);
     for (const job of doomed)
-      this.#deleteJob(key, job, 'cleaned', { failed: 'notCleaned', data: job });
+      this.#deleteJob(key, job, { then: 'cleaned', failed: 'notCleaned', data: job });
   }
 
-  #deleteJob(
-    key: string,
-    job: Job,
-    then: string,
-    { failed, data }: { readonly failed: string; readonly data: unknown },
-  ): void {
+  #deleteJob(key: string, job: Job, t: Then<CronJobController>): void {
     const options = { propagationPolicy: 'Background' };
-    this.remove(key, pathOfJob(job), options, { then, failed, data, tolerate: [] });
+    this.remove(key, pathOfJob(job), options, { ...t, tolerate: [] });
   }
 
   /** Records a deletion's result as an Event; returns whether the Job is gone. */
@@ -289,7 +285,7 @@ export class CronJobController extends Controller<Own> {
 
   #replacing({ key, response, data }: Step<Due>): void {
     const job = response.body as Job;
-    this.#deleteJob(key, job, 'replaced', { failed: 'notReplaced', data: { ...data, job } });
+    this.#deleteJob(key, job, { then: 'replaced', failed: 'notReplaced', data: { ...data, job } });
   }
 
   #replaced(s: Step<Due & About>, kept: boolean): void {
@@ -300,7 +296,7 @@ export class CronJobController extends Controller<Own> {
   #create(key: string, due: Due): void {
     const { cj } = this.state.looks.get(key)!;
     const path = `/apis/batch/v1/namespaces/${cj.metadata?.namespace}/jobs`;
-    const t = { then: 'created', failed: 'createFailed', data: due, tolerate: [409] };
+    const t = { then: 'created', failed: 'createFailed', data: due, tolerate: [409] } as const;
     this.create(key, path, jobOf(cj, due.at, due.calendar), t);
   }
 

@@ -64,7 +64,18 @@ interface Own {
  * DaemonSet's, and `node <name>` for a node whose labels or taints changed.
  * Models: pkg/controller/daemon; two revisions of the same template are not deduplicated
  */
-export class DaemonSetController extends Controller<Own> {
+export class DaemonSetController extends Controller<Own, DaemonSetController> {
+  override readonly handlers = {
+    ...this.runner,
+    claimed: (s: Step<DaemonSet>) => this.#claimed(s),
+    revision: (s: Step<Work>) => this.#revisionMade(s),
+    raised: (s: Step<Work>) => this.#go(s.key, s.data),
+    created: (s: Step<Changing>) => this.#created(s),
+    createFailed: (s: Step<Changing>) => this.#createFailed(s),
+    deleted: (s: Step<Changing>) => this.#deleted(s),
+    deleteFailed: (s: Step<Changing>) => this.#deleteFailed(s),
+    written: (s: Step) => this.#written(s),
+  };
   readonly #sets: Informer<DaemonSet>;
   readonly #revisions: Informer<ControllerRevision>;
   readonly #pods: Informer<Pod>;
@@ -79,16 +90,6 @@ export class DaemonSetController extends Controller<Own> {
       component: 'daemonset-controller',
       workers: 2,
       state: { backoff: new PMap(), wrote: new PMap() },
-      handlers: {
-        claimed: (s: Step<DaemonSet>) => this.#claimed(s),
-        revision: (s: Step<Work>) => this.#revisionMade(s),
-        raised: (s: Step<Work>) => this.#go(s.key, s.data),
-        created: (s: Step<Changing>) => this.#created(s),
-        createFailed: (s: Step<Changing>) => this.#createFailed(s),
-        deleted: (s: Step<Changing>) => this.#deleted(s),
-        deleteFailed: (s: Step<Changing>) => this.#deleteFailed(s),
-        written: (s: Step) => this.#written(s),
-      },
     });
     this.#expectations = new Expectations(actor, 'daemonset-controllerExpectations');
     this.#sets = informers.of('apps/v1', 'daemonsets');
@@ -182,7 +183,7 @@ export class DaemonSetController extends Controller<Own> {
   }
 
   #claim(key: string, ds: DaemonSet): void {
-    const t = { then: 'claimed', data: ds, tolerate: [404] };
+    const t = { then: 'claimed', data: ds, tolerate: [404] } as const;
     let asked = false;
     for (const r of this.#revisions.byIndex('orphan', ds.metadata?.namespace ?? '')) {
       if (claimOf(ds, r, selects(ds.spec?.selector, r.metadata?.labels)) !== 'adopt') continue;
@@ -221,7 +222,7 @@ export class DaemonSetController extends Controller<Own> {
     const work: Work = { ds, hash: own?.metadata?.labels?.[HASH] ?? '', old, rolled: false };
     const path = `/apis/apps/v1/namespaces/${ds.metadata?.namespace}/controllerrevisions`;
     if (!own) {
-      const t = { then: 'revision', data: work, tolerate: [409] };
+      const t = { then: 'revision', data: work, tolerate: [409] } as const;
       this.create(key, path, snapshot(ds, next), t);
     } else if ((own.revision ?? 0) < next) {
       const body = { ...own, revision: next } as ControllerRevision;
@@ -306,7 +307,7 @@ export class DaemonSetController extends Controller<Own> {
   #createBatch(key: string, c: Changing): void {
     const { ds, hash } = c.work;
     const path = podsPath(ds.metadata?.namespace);
-    const t = { then: 'created', failed: 'createFailed', data: c };
+    const t = { then: 'created', failed: 'createFailed', data: c } as const;
     for (const node of c.create.slice(0, c.size)) {
       this.create(key, path, podFromTemplate(ds, daemonTemplate(ds, node, hash)), t);
     }
@@ -345,7 +346,7 @@ export class DaemonSetController extends Controller<Own> {
     }
     for (const pod of c.remove) {
       const path = `${podsPath(c.work.ds.metadata?.namespace)}/${pod}`;
-      const t = { then: 'deleted', failed: 'deleteFailed', data: { ...c, pod } };
+      const t = { then: 'deleted', failed: 'deleteFailed', data: { ...c, pod } } as const;
       this.remove(key, path, undefined, t);
     }
   }

@@ -33,7 +33,14 @@ interface Asked {
  * to the strategy.
  * Models: pkg/controller/deployment
  */
-export class DeploymentController extends Controller {
+export class DeploymentController extends Controller<object, DeploymentController> {
+  override readonly handlers = {
+    ...this.runner,
+    claimed: (s: Step<readonly ReplicaSet[]>) => this.#claimed(s),
+    done: (s: Step<Asked>) => this.#done(s),
+    refused: (s: Step<Asked>) => this.#refused(s),
+    created: (s: Step<Asked>) => this.#created(s),
+  };
   readonly #deployments: Informer<Deployment>;
   readonly #sets: Informer<ReplicaSet>;
   readonly #pods: Informer<Pod>;
@@ -44,12 +51,6 @@ export class DeploymentController extends Controller {
       account: 'deployment-controller',
       workers: 5,
       state: {},
-      handlers: {
-        claimed: (s: Step<readonly ReplicaSet[]>) => this.#claimed(s),
-        done: (s: Step<Asked>) => this.#done(s),
-        refused: (s: Step<Asked>) => this.#refused(s),
-        created: (s: Step<Asked>) => this.#created(s),
-      },
     });
     this.#deployments = informers.of('apps/v1', 'deployments');
     this.#sets = informers.of('apps/v1', 'replicasets');
@@ -131,7 +132,7 @@ export class DeploymentController extends Controller {
       this.#begin(key, d, own);
       return;
     }
-    const t = { then: 'claimed', data: [...own, ...adopting], tolerate: [404] };
+    const t = { then: 'claimed', data: [...own, ...adopting], tolerate: [404] } as const;
     for (const rs of adopting) this.strategicPatch(key, pathOfSet(rs), adoptPatch(d, rs), t);
     for (const rs of releasing) this.strategicPatch(key, pathOfSet(rs), releasePatch(d, rs), t);
   }
@@ -179,7 +180,7 @@ export class DeploymentController extends Controller {
 
   #act(key: string, asked: Asked): void {
     const { action, work } = asked;
-    const t = { then: 'done', failed: 'refused', data: asked };
+    const t = { then: 'done', failed: 'refused', data: asked } as const;
     switch (action.do) {
       case 'create': {
         const path = `/apis/apps/v1/namespaces/${work.d.metadata?.namespace}/replicasets`;

@@ -35,7 +35,12 @@ interface EndpointsWrite {
  * Writes a Service's addresses into the older kind Endpoints.
  * Models: pkg/controller/endpoint/endpoints_controller.go
  */
-export class EndpointsController extends Controller<Own> {
+export class EndpointsController extends Controller<Own, EndpointsController> {
+  override readonly handlers = {
+    ...this.runner,
+    written: (s: Step) => this.#written(s),
+    refused: (s: Step<Endpoints>) => this.#refused(s),
+  };
   readonly #services: Informer<Service>;
   readonly #endpoints: Informer<Endpoints>;
   readonly #pods: Informer<Pod>;
@@ -47,10 +52,6 @@ export class EndpointsController extends Controller<Own> {
       account: 'endpoint-controller',
       workers: 5,
       state: { triggers: new PMap(), wrote: new PMap() },
-      handlers: {
-        written: (s: Step) => this.#written(s),
-        refused: (s: Step<Endpoints>) => this.#refused(s),
-      },
     });
     this.#services = informers.of('v1', 'services');
     this.#endpoints = informers.of('v1', 'endpoints');
@@ -115,7 +116,7 @@ export class EndpointsController extends Controller<Own> {
       semanticEqual(old.metadata?.labels, labels);
     if (same && truncated === made.metadata?.annotations?.[OVER_CAPACITY]) return;
     const path = `/api/v1/namespaces/${namespace}/endpoints`;
-    const t = { then: 'written', failed: 'refused', data: made };
+    const t = { then: 'written', failed: 'refused', data: made } as const;
     if (old) this.update(key, `${path}/${name}`, made, t);
     else this.create(key, path, made, t);
   }

@@ -32,7 +32,13 @@ interface Own {
  * Writes the addresses of a Service's Pods into EndpointSlices of at most 100.
  * Models: pkg/controller/endpointslice/endpointslice_controller.go
  */
-export class EndpointSliceController extends Controller<Own> {
+export class EndpointSliceController extends Controller<Own, EndpointSliceController> {
+  override readonly handlers = {
+    ...this.runner,
+    written: (s: Step) => this.#written(s),
+    removed: (s: Step<EndpointSlice>) => this.#removed(s),
+    refused: (s: Step<Service>) => this.#refused(s),
+  };
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
   readonly #pods: Informer<Pod>;
@@ -49,11 +55,6 @@ export class EndpointSliceController extends Controller<Own> {
       workers: 5,
       backoffUs: [SECOND, 1000 * SECOND],
       state: { triggers: new PMap(), expected: new PMap() },
-      handlers: {
-        written: (s: Step) => this.#written(s),
-        removed: (s: Step<EndpointSlice>) => this.#removed(s),
-        refused: (s: Step<Service>) => this.#refused(s),
-      },
     });
     this.#services = informers.of('v1', 'services');
     this.#slices = informers.of('discovery.k8s.io/v1', 'endpointslices');
@@ -155,7 +156,7 @@ export class EndpointSliceController extends Controller<Own> {
     });
     for (const { type, reason, message } of c.notes) this.event(s, type, reason, message);
     const path = `/apis/discovery.k8s.io/v1/namespaces/${s.metadata?.namespace}/endpointslices`;
-    const t = { then: 'written', failed: 'refused', data: s };
+    const t = { then: 'written', failed: 'refused', data: s } as const;
     if (s.metadata?.deletionTimestamp === undefined) {
       for (const x of c.create) this.create(key, path, withTrigger(x, at), t);
     }
@@ -163,7 +164,7 @@ export class EndpointSliceController extends Controller<Own> {
       this.update(key, `${path}/${x.metadata?.name}`, withTrigger(x, at), t);
     }
     for (const x of c.remove) {
-      const removed = { then: 'removed', data: x };
+      const removed = { then: 'removed', data: x } as const;
       this.remove(key, `${path}/${x.metadata?.name}`, undefined, removed);
     }
     if (c.errors.length > 0) this.#fails(key, s, c.errors.join(', '));

@@ -38,7 +38,18 @@ interface Classified {
  * owner that no informer has observed.
  * Models: pkg/controller/garbagecollector; metadata is read from whole objects
  */
-export class GarbageCollector extends Controller<{ readonly absent: PMap<string, true> }> {
+export class GarbageCollector extends Controller<
+  { readonly absent: PMap<string, true> },
+  GarbageCollector
+> {
+  override readonly handlers = {
+    ...this.runner,
+    latest: (s: Step<Item>) => this.#latest(s),
+    owner: (s: Step<Classified>) => this.#owner(s),
+    unseen: (s: Step<Item>) => this.#unseen(s),
+    orphaned: (s: Step) => this.#orphaned(s),
+    unfinalize: (s: Step<string>) => this.#unfinalize(s),
+  };
   readonly #graph: Graph;
   readonly #monitors: Monitors;
 
@@ -49,13 +60,6 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
       workers: 20,
       limits: { qps: 40 },
       state: { absent: new PMap() },
-      handlers: {
-        latest: (s: Step<Item>) => this.#latest(s),
-        owner: (s: Step<Classified>) => this.#owner(s),
-        unseen: (s: Step<Item>) => this.#unseen(s),
-        orphaned: (s: Step) => this.#orphaned(s),
-        unfinalize: (s: Step<string>) => this.#unfinalize(s),
-      },
     });
     this.#monitors = new Monitors(actor, api, informers, (resource, old, o) => {
       if (old && o) this.#updated(resource, old, o);
@@ -165,13 +169,13 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     else this.#attemptToDelete(key, itemOf(key));
   }
 
-  #get(key: string, item: Item, then: string, data: unknown): void {
+  #get(key: string, item: Item, t: Then<GarbageCollector>): void {
     const request = { method: 'GET', path: pathOfItem(item) };
-    this.ask(key, request, { then, data, tolerate: [404] });
+    this.ask(key, request, { ...t, tolerate: [404] });
   }
 
   #lookUp(key: string, item: Item): void {
-    if (!this.#graph.object(item)) this.#get(key, item, 'unseen', item);
+    if (!this.#graph.object(item)) this.#get(key, item, { then: 'unseen', data: item });
   }
 
   #unseen({ response, data: item }: Step<Item>): void {
@@ -184,7 +188,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     const o = this.#graph.object(item);
     if (!o) return;
     if (o.metadata?.deletionTimestamp !== undefined && !deletesDependents(o)) return;
-    this.#get(key, item, 'latest', item);
+    this.#get(key, item, { then: 'latest', data: item });
   }
 
   #latest({ key, response, data: item }: Step<Item>): void {
@@ -203,7 +207,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
   #deletingDependents(key: string, item: Item): void {
     const blocking = this.#graph.blocking(item.uid);
     if (blocking.length === 0) {
-      this.#get(key, item, 'unfinalize', FOREGROUND);
+      this.#get(key, item, { then: 'unfinalize', data: FOREGROUND });
       return;
     }
     for (const d of blocking) {
@@ -221,7 +225,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     const owner = this.#monitors.ownerOf(r, c.item.namespace);
     if (this.state.absent.has(r.uid ?? '')) {
       this.#classify(key, { ...c, left, dangling: [...c.dangling, r] });
-    } else if (owner) this.#get(key, owner, 'owner', c);
+    } else if (owner) this.#get(key, owner, { then: 'owner', data: c });
     else this.#classify(key, { ...c, left, solid: [...c.solid, r] });
   }
 
@@ -269,7 +273,12 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
   }
 
   /** Custom resources take no strategic merge patch. */
-  #removeOwners(key: string, item: Item, uids: readonly string[], then?: Then): void {
+  #removeOwners(
+    key: string,
+    item: Item,
+    uids: readonly string[],
+    then?: Then<GarbageCollector>,
+  ): void {
     const path = pathOfItem(item);
     if (this.#monitors.hasInformer(item.resource)) {
       return this.strategicPatch(key, path, withoutOwners(item, uids), then);
@@ -283,7 +292,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
     if (!this.#graph.object(item)) return;
     const dependents = this.#graph.dependents(item.uid);
     if (dependents.length === 0) {
-      this.#get(key, item, 'unfinalize', ORPHAN);
+      this.#get(key, item, { then: 'unfinalize', data: ORPHAN });
       return;
     }
     for (const d of dependents) {
@@ -295,7 +304,7 @@ export class GarbageCollector extends Controller<{ readonly absent: PMap<string,
   #orphaned({ key }: Step): void {
     const open = this.state.turns.get(key);
     if (open?.open !== 1 || open.failed) return;
-    this.#get(key, itemOf(key.slice('orphan '.length)), 'unfinalize', ORPHAN);
+    this.#get(key, itemOf(key.slice('orphan '.length)), { then: 'unfinalize', data: ORPHAN });
   }
 
   #unfinalize({ key, response, data: finalizer }: Step<string>): void {

@@ -4,8 +4,9 @@ import type { KubeObject, OwnerReference } from '../../api/meta/ObjectMeta.ts';
 import type { Answer, ApiClient, WatchStep } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { Continuation, StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { ResourceNames } from '../common/customResources.ts';
 import { customResources } from '../common/customResources.ts';
@@ -18,6 +19,10 @@ type Listener = (resource: string, old: KubeObject | undefined, o: KubeObject | 
 const RETRY_US = 5 * SECOND;
 
 const resourceOf = (r: ResourceNames): string => `${apiVersionOf(r)}/${r.resource}`;
+
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'monitors', Monitors> {}
+}
 
 /**
  * The garbage collector's view of all objects but Events. It uses the shared informers, and lists
@@ -32,7 +37,7 @@ export class Monitors implements Part {
     /** Their objects by `RESOURCE NAMESPACE/NAME`. */
     objects: new PMap<string, KubeObject>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     listed: (a: Answer<string>) => this.#listed(a),
     stream: (s: Answer<string> | WatchStep<string>) => this.#stream(s),
     retry: () => this.#sync(),
@@ -137,7 +142,11 @@ export class Monitors implements Part {
       this.#request(resource, { resourceVersion: '0' }, 'monitors.listed');
   }
 
-  #request(resource: string, query: Readonly<Record<string, string>>, then: string): void {
+  #request(
+    resource: string,
+    query: Readonly<Record<string, string>>,
+    then: Continuation<Answer<string>>,
+  ): void {
     const request = { method: 'GET', path: `/apis/${resource}`, query };
     this.state.requests.set(resource, this.#api.request(request, then, resource));
   }

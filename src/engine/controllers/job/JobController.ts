@@ -1,12 +1,9 @@
 import type { Job, JobCondition } from '../../api/batch/job/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { ApiClient } from '../../client/ApiClient.ts';
-import type { Actor } from '../../sim/Actor.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
-import type { Step } from '../common/Controller.ts';
+import type { Step, Then } from '../common/Controller.ts';
 import { adoptPatch, claimOf, controllerOf, releasePatch } from '../common/controllerRef.ts';
-import type { Informers } from '../common/Informers.ts';
 import { selects } from '../../api/helpers/labelSelector.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { pathOfPod, podsPath } from '../common/pods.ts';
@@ -52,23 +49,22 @@ interface Tracked {
  * Keys: a Job's, and `orphan <pod>` for Pods to be freed of their finalizer.
  * Models: pkg/controller/job/job_controller.go; without gang scheduling (PodGroups)
  */
-export class JobController extends JobWatcher {
-  constructor(actor: Actor, api: ApiClient, informers: Informers) {
-    super(actor, api, informers, {
-      claimed: (s: Step<{ job: Job; pods: readonly Pod[] }>) => this.#claimed(s),
-      activeDeleted: (s: Step<Deleting>) => this.#activeDeleted(s, false),
-      activeKept: (s: Step<Deleting>) => this.#activeDeleted(s, true),
-      unfinalized: (s: Step<Deleting>) => this.#unfinalized(s),
-      surplusDeleted: (s: Step<Deleting>) => this.#surplusDeleted(s, false),
-      surplusKept: (s: Step<Deleting>) => this.#surplusDeleted(s, true),
-      created: (s: Step<Creating>) => this.#created(s),
-      createFailed: (s: Step<Creating>) => this.#createFailed(s),
-      flushed: (s: Step<Tracked>) => this.#flushed(s),
-      released: (s: Step<Tracked>) => this.#released(s),
-      notReleased: (s: Step<Tracked>) => this.#notReleased(s),
-      written: (s: Step<Tracked>) => this.#written(s),
-    });
-  }
+export class JobController extends JobWatcher<JobController> {
+  override readonly handlers = {
+    ...this.runner,
+    claimed: (s: Step<{ job: Job; pods: readonly Pod[] }>) => this.#claimed(s),
+    activeDeleted: (s: Step<Deleting>) => this.#activeDeleted(s, false),
+    activeKept: (s: Step<Deleting>) => this.#activeDeleted(s, true),
+    unfinalized: (s: Step<Deleting>) => this.#unfinalized(s),
+    surplusDeleted: (s: Step<Deleting>) => this.#surplusDeleted(s, false),
+    surplusKept: (s: Step<Deleting>) => this.#surplusDeleted(s, true),
+    created: (s: Step<Creating>) => this.#created(s),
+    createFailed: (s: Step<Creating>) => this.#createFailed(s),
+    flushed: (s: Step<Tracked>) => this.#flushed(s),
+    released: (s: Step<Tracked>) => this.#released(s),
+    notReleased: (s: Step<Tracked>) => this.#notReleased(s),
+    written: (s: Step<Tracked>) => this.#written(s),
+  };
 
   protected override abandoned(key: string): void {
     this.expectations.forget(key);
@@ -131,7 +127,7 @@ export class JobController extends JobWatcher {
       return;
     }
     const data = { job, pods: [...own, ...adopting.map(tracked)] };
-    const t = { then: 'claimed', data, tolerate: [404] };
+    const t = { then: 'claimed', data, tolerate: [404] } as const;
     for (const p of adopting)
       this.strategicPatch(key, pathOfPod(p), adoptPatch(job, p, TRACKING), t);
     for (const p of releasing) {
@@ -169,7 +165,7 @@ export class JobController extends JobWatcher {
     }
     for (const pod of w.activePods) {
       const data: Deleting = { work: w, pod, doomed: w.activePods };
-      const t = { then: 'activeDeleted', failed: 'activeKept', data };
+      const t = { then: 'activeDeleted', failed: 'activeKept', data } as const;
       this.remove(key, pathOfPod(pod), undefined, t);
     }
   }
@@ -241,7 +237,7 @@ export class JobController extends JobWatcher {
 
   #createBatch(key: string, c: Creating): void {
     const { work } = c;
-    const t = { then: 'created', failed: 'createFailed', data: c };
+    const t = { then: 'created', failed: 'createFailed', data: c } as const;
     const path = podsPath(work.job.metadata?.namespace);
     for (const i of c.todo.slice(0, c.size)) {
       const pod = newPod(work.job, i < 0 ? undefined : i, work.delayed[i]);
@@ -288,7 +284,11 @@ export class JobController extends JobWatcher {
       return;
     }
     for (const pod of doomed) {
-      const t = { then: 'unfinalized', failed: 'surplusKept', data: { work: w, pod, doomed } };
+      const t = {
+        then: 'unfinalized',
+        failed: 'surplusKept',
+        data: { work: w, pod, doomed },
+      } as const;
       if (isTracked(pod)) this.strategicPatch(key, pathOfPod(pod), UNFINALIZE, t);
       else this.#deleteOne(key, t.data);
     }
@@ -299,7 +299,7 @@ export class JobController extends JobWatcher {
   }
 
   #deleteOne(key: string, data: Deleting): void {
-    const t = { then: 'surplusDeleted', failed: 'surplusKept', data };
+    const t = { then: 'surplusDeleted', failed: 'surplusKept', data } as const;
     this.remove(key, pathOfPod(data.pod), undefined, t);
   }
 
@@ -359,12 +359,12 @@ export class JobController extends JobWatcher {
     const job = withStatus(w.job, { active, ready, terminating });
     const t = track({ ...w, job }, changed, this.actor.now);
     const data: Tracked = { work: w, job: t.job, finished: t.finished, release: t.release };
-    if (t.flush) this.#write(key, t.job, 'flushed', data);
+    if (t.flush) this.#write(key, t.job, { then: 'flushed', data });
     else this.#release(key, data);
   }
 
-  #write(key: string, job: Job, then: string, data: Tracked): void {
-    this.update(key, `${pathOf(job)}/status`, job, { then, data });
+  #write(key: string, job: Job, t: Then<JobController>): void {
+    this.update(key, `${pathOf(job)}/status`, job, t);
   }
 
   #remember(key: string, body: unknown): Job {
@@ -423,7 +423,8 @@ export class JobController extends JobWatcher {
     const over = whole ? enacted(counted, t.finished, terminating, this.actor.now) : undefined;
     const next = over ?? counted;
     if (next === t.job) return;
-    this.#write(key, next, 'written', { ...t, finished: over ? t.finished : undefined });
+    const data = { ...t, finished: over ? t.finished : undefined };
+    this.#write(key, next, { then: 'written', data });
   }
 
   #written({ key, response, data }: Step<Tracked>): void {

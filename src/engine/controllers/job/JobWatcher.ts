@@ -4,8 +4,9 @@ import type { OwnerReference } from '../../api/meta/ObjectMeta.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';
-import type { Actor, Handlers } from '../../sim/Actor.ts';
+import type { Actor } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { WithHandlers } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import { Controller } from '../common/Controller.ts';
 import { controllerOf } from '../common/controllerRef.ts';
@@ -37,12 +38,12 @@ interface Own {
  * The Job controller's event handlers: they enqueue Jobs when a Job or Pod changes.
  * Models: pkg/controller/job/job_controller.go, its event handlers
  */
-export abstract class JobWatcher extends Controller<Own> {
+export abstract class JobWatcher<C extends WithHandlers> extends Controller<Own, C> {
   protected readonly jobs: Informer<Job>;
   protected readonly pods: Informer<Pod>;
   protected readonly expectations: Expectations;
 
-  constructor(actor: Actor, api: ApiClient, informers: Informers, handlers: Handlers) {
+  constructor(actor: Actor, api: ApiClient, informers: Informers) {
     super(actor, api, {
       name: 'job-controller',
       account: 'job-controller',
@@ -56,7 +57,6 @@ export abstract class JobWatcher extends Controller<Own> {
         lost: new PMap(),
         wrote: new PMap(),
       },
-      handlers,
     });
     this.expectations = new Expectations(actor, 'job-controllerExpectations');
     this.jobs = informers.of('batch/v1', 'jobs');

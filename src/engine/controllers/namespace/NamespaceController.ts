@@ -54,7 +54,16 @@ const NOTHING: Remaining = { resources: {}, finalizers: {}, errors: [] };
  * finalizes it when it is empty.
  * Models: pkg/controller/namespace (+ deletion)
  */
-export class NamespaceController extends Controller {
+export class NamespaceController extends Controller<object, NamespaceController> {
+  override readonly handlers = {
+    ...this.runner,
+    got: (s: Step) => this.#got(s),
+    pods: (s: Step<Look>) => this.#podsListed(s),
+    deleted: (s: Step<Look>) => this.#listRest(s.key, s.data),
+    refused: (s: Step<Look>) => this.#refused(s),
+    left: (s: Step<Look>) => this.#left(s),
+    told: (s: Step<Look>) => this.#conditionsWritten(s.key, s.data),
+  };
   readonly #namespaces: Informer<Namespace>;
   readonly #informers: Informers;
 
@@ -66,14 +75,6 @@ export class NamespaceController extends Controller {
       limits: { qps: 400, burst: 3000 },
       backoffUs: [5 * MS, 60 * SECOND],
       state: {},
-      handlers: {
-        got: (s: Step) => this.#got(s),
-        pods: (s: Step<Look>) => this.#podsListed(s),
-        deleted: (s: Step<Look>) => this.#listRest(s.key, s.data),
-        refused: (s: Step<Look>) => this.#refused(s),
-        left: (s: Step<Look>) => this.#left(s),
-        told: (s: Step<Look>) => this.#conditionsWritten(s.key, s.data),
-      },
     });
     this.#informers = informers;
     this.#namespaces = informers.of('v1', 'namespaces');
@@ -124,7 +125,7 @@ export class NamespaceController extends Controller {
 
   #deleteKind(key: string, look: Look): void {
     const path = collection(key, resourceAt(look));
-    const t = { then: 'deleted', failed: 'refused', data: look, tolerate: [404, 405] };
+    const t = { then: 'deleted', failed: 'refused', data: look, tolerate: [404, 405] } as const;
     this.remove(key, path, { propagationPolicy: 'Background' }, t);
   }
 

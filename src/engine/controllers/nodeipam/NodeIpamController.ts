@@ -21,7 +21,11 @@ interface Ranges {
  * Gives every node its own range of Pod addresses, the next free /24 out of the cluster's range.
  * Models: pkg/controller/nodeipam/ipam/range_allocator.go
  */
-export class NodeIpamController extends Controller<Ranges> {
+export class NodeIpamController extends Controller<Ranges, NodeIpamController> {
+  override readonly handlers = {
+    ...this.runner,
+    refused: (s: Step) => this.#release(s.key),
+  };
   readonly #nodes: Informer<Node>;
   readonly #set: CidrSet;
 
@@ -32,7 +36,6 @@ export class NodeIpamController extends Controller<Ranges> {
       component: 'cidrAllocator',
       workers: 30,
       state: { owners: new PMap(), pieces: new PMap(), cursor: new PMap() },
-      handlers: { refused: (s: Step) => this.#release(s.key) },
     });
     this.#set = cidrSet(clusterCIDR);
     this.#nodes = informers.of('v1', 'nodes');

@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Node } from '../../api/core/node/fields.ts';
 import { Cluster } from '../../Cluster.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
+import type { NodeLifecycleController } from './NodeLifecycleController.ts';
+
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'node-lifecycle-controller', NodeLifecycleController> {}
+}
 
 function booted(seed: number): Cluster {
   const c = new Cluster({ seed, controlPlanes: 1, workers: 3 });
@@ -72,7 +78,7 @@ describe('a node that falls silent', () => {
       spec: { containers: [{ name: 'web', image: 'nginx' }] },
     };
     const pod = c.kubectl.ask({ method: 'POST', path: `${path}/pods`, body }).response.body;
-    const step = { key: 'lost worker-2', response: { code: 200, body: pod }, data: pod };
+    const step = { key: 'lost worker-2', response: { code: 200, body: pod }, data: pod as Pod };
     c.sim
       .find('cp-1/kube-controller-manager')!
       .after(0, 'node-lifecycle-controller.podMarked', step);

@@ -49,7 +49,16 @@ interface Tainting {
  * silent for too long, `noexec <node>` and `reach <node>` NoExecute taints, `pod <key>`.
  * Models: pkg/controller/nodelifecycle/node_lifecycle_controller.go
  */
-export class NodeLifecycleController extends Controller<Lifecycle> {
+export class NodeLifecycleController extends Controller<Lifecycle, NodeLifecycleController> {
+  override readonly handlers = {
+    ...this.runner,
+    monitor: () => this.#monitor(),
+    taints: () => this.#taintWaiting(),
+    marked: (s: Step<Node>) => this.#marked(s.key, s.data),
+    // A request in stored state can have a single Pod.
+    podMarked: (s: Step<Pod | Pod[]>) => this.#podMarked({ ...s, data: [s.data].flat() }),
+    change: (s: Step<Tainting>) => this.#change(s),
+  };
   readonly #nodes: Informer<Node>;
   readonly #leases: Informer<Lease>;
   readonly #pods: Informer<Pod>;
@@ -68,14 +77,6 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
         known: new PMap(),
         zones: new PMap(),
         taintTimer: false,
-      },
-      handlers: {
-        monitor: () => this.#monitor(),
-        taints: () => this.#taintWaiting(),
-        marked: (s: Step<Node>) => this.#marked(s.key, s.data),
-        // A request in stored state can have a single Pod.
-        podMarked: (s: Step<Pod | Pod[]>) => this.#podMarked({ ...s, data: [s.data].flat() }),
-        change: (s: Step<Tainting>) => this.#change(s),
       },
     });
     this.#lostNodes = new WorkQueue(actor, `${this.name}Lost`, {
@@ -112,7 +113,7 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
 
   protected begin(): void {
     for (const n of this.#nodes.list()) this.enqueue(`taint ${nameOf(n)}`);
-    this.actor.after(0, `${this.name}.monitor`, undefined);
+    this.after(0, 'monitor', undefined);
   }
 
   /** Handles a Pod that was bound to a node that is not Ready. */
@@ -128,7 +129,7 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
 
   #monitor(): void {
     if (!this.active) return;
-    this.actor.after(MONITOR_US, `${this.name}.monitor`, undefined);
+    this.after(MONITOR_US, 'monitor', undefined);
     const nodes = this.#nodes.list();
     this.#monitored = nodes.map((node, i) => {
       const last = this.#monitored[i];
@@ -223,7 +224,7 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
   #armTaints(delayUs: number): void {
     if (this.state.taintTimer) return;
     this.state.taintTimer = true;
-    this.actor.after(delayUs, `${this.name}.taints`, undefined);
+    this.after(delayUs, 'taints', undefined);
   }
 
   /** Gives the next waiting node of each zone its NoExecute taint, if the limit allows. */
@@ -334,7 +335,7 @@ export class NodeLifecycleController extends Controller<Lifecycle> {
       metadata: { resourceVersion },
       spec: { taints: taints.length > 0 ? taints : null },
     };
-    const t = removing ? {} : { then: 'change', data: next };
+    const t = removing ? {} : ({ then: 'change', data: next } as const);
     this.strategicPatch(key, pathOf(node), body, t);
   }
 

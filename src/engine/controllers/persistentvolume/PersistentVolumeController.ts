@@ -59,7 +59,19 @@ interface Own {
  * `volume <name>`. A class with a provisioner waits for an external one, as upstream.
  * Models: pkg/controller/volume/persistentvolume
  */
-export class PersistentVolumeController extends Controller<Own> {
+export class PersistentVolumeController extends Controller<Own, PersistentVolumeController> {
+  override readonly handlers = {
+    ...this.runner,
+    volumeTold: (s: Step<Binding>) => this.#volumeStatusWritten(s),
+    volumeBound: (s: Step<Binding>) => this.#volumeBound(s),
+    claimTold: (s: Step<Binding>) => this.#claimStatusWritten(s),
+    written: (s: Step<EventAfterWrite | undefined>) => this.#written(s),
+    unbound: (s: Step) => this.#unbound(s),
+    looked: (s: Step<Volume>) => this.#looked(s),
+    released: (s: Step) => this.#released(s),
+    provisioner: (s: Step<string>) => this.#provisioner(s),
+    resync: () => this.#resync(),
+  };
   readonly #claims: Informer<Claim>;
   readonly #volumes: Informer<Volume>;
   readonly #classes: Informer<StorageClass>;
@@ -72,17 +84,6 @@ export class PersistentVolumeController extends Controller<Own> {
       component: 'persistentvolume-controller',
       workers: 2,
       state: { newer: new PMap(), resyncing: false },
-      handlers: {
-        volumeTold: (s: Step<Binding>) => this.#volumeStatusWritten(s),
-        volumeBound: (s: Step<Binding>) => this.#volumeBound(s),
-        claimTold: (s: Step<Binding>) => this.#claimStatusWritten(s),
-        written: (s: Step<EventAfterWrite | undefined>) => this.#written(s),
-        unbound: (s: Step) => this.#unbound(s),
-        looked: (s: Step<Volume>) => this.#looked(s),
-        released: (s: Step) => this.#released(s),
-        provisioner: (s: Step<string>) => this.#provisioner(s),
-        resync: () => this.#resync(),
-      },
     });
     this.#claims = informers.of('v1', 'persistentvolumeclaims');
     this.#volumes = informers.of('v1', 'persistentvolumes');
@@ -107,7 +108,7 @@ export class PersistentVolumeController extends Controller<Own> {
 
   protected begin(): void {
     this.state.resyncing = true;
-    this.actor.after(RESYNC_US, `${this.name}.resync`, undefined);
+    this.after(RESYNC_US, 'resync', undefined);
     for (const v of this.#volumes.list()) this.enqueue(VOLUME + keyOfObject(v));
     for (const c of this.#claims.list()) this.enqueue(CLAIM + keyOfObject(c));
   }
@@ -115,7 +116,7 @@ export class PersistentVolumeController extends Controller<Own> {
   /** Skips bound objects, for which a resync changes nothing. */
   #resync(): void {
     if (!this.active || !this.state.resyncing) return;
-    this.actor.after(RESYNC_US, `${this.name}.resync`, undefined);
+    this.after(RESYNC_US, 'resync', undefined);
     for (const c of this.#claims.list()) {
       if (c.status?.phase === 'Pending') this.enqueue(CLAIM + keyOfObject(c));
     }
@@ -389,7 +390,7 @@ export class PersistentVolumeController extends Controller<Own> {
       return;
     }
     const path = `/api/v1/namespaces/${ref.namespace}/persistentvolumeclaims/${ref.name}`;
-    const t = { then: 'looked', data: volume, tolerate: [404] };
+    const t = { then: 'looked', data: volume, tolerate: [404] } as const;
     this.ask(key, { method: 'GET', path }, t);
   }
 

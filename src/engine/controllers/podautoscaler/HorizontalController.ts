@@ -39,7 +39,18 @@ interface Own {
  * Scales replicas by the values of the metrics APIs, every 15 s.
  * Models: pkg/controller/podautoscaler/horizontal.go
  */
-export class HorizontalController extends Controller<Own> {
+export class HorizontalController extends Controller<Own, HorizontalController> {
+  override readonly handlers = {
+    ...this.runner,
+    scaleGot: (s: Step<HorizontalPodAutoscaler>) =>
+      this.#fetch(s.key, { hpa: s.data, scale: s.response.body as Scale, responses: [] }),
+    metricGot: ({ key, data, response }: Step<Fetched>) =>
+      this.#fetch(key, { ...data, responses: [...data.responses, response] }),
+    noScale: (s: Step<HorizontalPodAutoscaler>) => this.#noScale(s.key, s.data, s.response),
+    rescaled: (s: Step<Outcome>) => this.#rescaled(s, undefined),
+    notRescaled: (s: Step<Outcome>) => this.#rescaled(s, messageOf(s.response)),
+    notWritten: (s: Step<HorizontalPodAutoscaler>) => this.#notWritten(s),
+  };
   readonly #autoscalers: Informer<HorizontalPodAutoscaler>;
   readonly #pods: Informer<Pod>;
 
@@ -50,16 +61,6 @@ export class HorizontalController extends Controller<Own> {
       workers: 5,
       backoffUs: [SYNC_US, SYNC_US],
       state: { past: new PMap(), selectors: new PMap(), decisions: new PMap() },
-      handlers: {
-        scaleGot: (s: Step<HorizontalPodAutoscaler>) =>
-          this.#fetch(s.key, { hpa: s.data, scale: s.response.body as Scale, responses: [] }),
-        metricGot: ({ key, data, response }: Step<Fetched>) =>
-          this.#fetch(key, { ...data, responses: [...data.responses, response] }),
-        noScale: (s: Step<HorizontalPodAutoscaler>) => this.#noScale(s.key, s.data, s.response),
-        rescaled: (s: Step<Outcome>) => this.#rescaled(s, undefined),
-        notRescaled: (s: Step<Outcome>) => this.#rescaled(s, messageOf(s.response)),
-        notWritten: (s: Step<HorizontalPodAutoscaler>) => this.#notWritten(s),
-      },
     });
     this.#autoscalers = informers.of('autoscaling/v2', 'horizontalpodautoscalers');
     this.#pods = informers.of('v1', 'pods');
@@ -94,7 +95,7 @@ export class HorizontalController extends Controller<Own> {
       this.#noScale(key, hpa, { code: 404, body });
       return;
     }
-    const t = { then: 'scaleGot', failed: 'noScale', data: hpa };
+    const t = { then: 'scaleGot', failed: 'noScale', data: hpa } as const;
     this.ask(key, { method: 'GET', path }, t);
   }
 

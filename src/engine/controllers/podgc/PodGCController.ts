@@ -30,7 +30,13 @@ interface Garbage {
  * Models: pkg/controller/podgc/gc_controller.go; the removal of terminated Pods beyond 12,500 is
  * not modelled
  */
-export class PodGCController extends Controller<Garbage> {
+export class PodGCController extends Controller<Garbage, PodGCController> {
+  override readonly handlers = {
+    ...this.runner,
+    tick: () => this.#tick(),
+    looked: (s: Step) => this.#looked(s),
+    failedPod: (s: Step<Pod>) => this.#delete(s.key, s.data),
+  };
   readonly #pods: Informer<Pod>;
   readonly #nodes: Informer<Node>;
 
@@ -40,11 +46,6 @@ export class PodGCController extends Controller<Garbage> {
       account: 'pod-garbage-collector',
       workers: 1,
       state: { missing: new PMap(), unscheduled: new PMap() },
-      handlers: {
-        tick: () => this.#tick(),
-        looked: (s: Step) => this.#looked(s),
-        failedPod: (s: Step<Pod>) => this.#delete(s.key, s.data),
-      },
     });
     this.#pods = informers.of('v1', 'pods');
     this.#nodes = informers.of('v1', 'nodes');
@@ -61,7 +62,7 @@ export class PodGCController extends Controller<Garbage> {
 
   protected begin(): void {
     for (const pod of this.#pods.list()) this.#note(pod);
-    this.actor.after(0, `${this.name}.tick`, undefined);
+    this.after(0, 'tick', undefined);
   }
 
   #note(pod: Pod): void {
@@ -80,7 +81,7 @@ export class PodGCController extends Controller<Garbage> {
 
   #tick(): void {
     if (!this.active) return;
-    this.actor.after(PERIOD_US, `${this.name}.tick`, undefined);
+    this.after(PERIOD_US, 'tick', undefined);
     for (const node of this.#nodes.list())
       if (isOutOfService(node)) this.enqueue(`out ${nameOf(node)}`);
     this.state.missing.forEach((since, node) => this.#consider(node, since));

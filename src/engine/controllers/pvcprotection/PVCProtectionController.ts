@@ -30,7 +30,11 @@ function uses(pod: Pod, claim: PersistentVolumeClaim): boolean {
  * Blocks the deletion of a claim until no Pod uses it.
  * Models: pkg/controller/volume/pvcprotection
  */
-export class PVCProtectionController extends Controller {
+export class PVCProtectionController extends Controller<object, PVCProtectionController> {
+  override readonly handlers = {
+    ...this.runner,
+    listed: (s: Step<PersistentVolumeClaim>) => this.#listed(s),
+  };
   readonly #claims: Informer<PersistentVolumeClaim>;
   readonly #pods: Informer<Pod>;
 
@@ -40,7 +44,6 @@ export class PVCProtectionController extends Controller {
       account: 'pvc-protection-controller',
       workers: 30,
       state: {},
-      handlers: { listed: (s: Step<PersistentVolumeClaim>) => this.#listed(s) },
     });
     this.#claims = informers.of('v1', 'persistentvolumeclaims');
     this.#pods = informers.of('v1', 'pods');

@@ -40,7 +40,11 @@ interface Own {
  * Recounts a namespace's quota usage when objects are removed. The API server charges new ones.
  * Models: pkg/controller/resourcequota
  */
-export class ResourceQuotaController extends Controller<Own> {
+export class ResourceQuotaController extends Controller<Own, ResourceQuotaController> {
+  override readonly handlers = {
+    ...this.runner,
+    resync: () => this.#resync(),
+  };
   readonly #quotas: Informer<ResourceQuota>;
   readonly #content: readonly { readonly kind: Kind; readonly objects: Informer<KubeObject> }[];
 
@@ -50,7 +54,6 @@ export class ResourceQuotaController extends Controller<Own> {
       account: 'resourcequota-controller',
       workers: 5,
       state: { armed: false },
-      handlers: { resync: () => this.#resync() },
     });
     this.#quotas = informers.of('v1', 'resourcequotas');
     this.#quotas.onEvent({
@@ -80,7 +83,7 @@ export class ResourceQuotaController extends Controller<Own> {
     this.enqueue(keyOfObject(q));
     if (this.state.armed) return;
     this.state.armed = true;
-    this.actor.after(RESYNC_US, `${this.name}.resync`, undefined);
+    this.after(RESYNC_US, 'resync', undefined);
   }
 
   #resync(): void {

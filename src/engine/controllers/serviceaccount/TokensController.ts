@@ -18,7 +18,11 @@ const UID = 'kubernetes.io/service-account.uid';
  * Writes a token into each Secret of the type `service-account-token`, and deletes such a Secret when
  * its ServiceAccount does not exist. Models: pkg/controller/serviceaccount/tokens_controller.go
  */
-export class TokensController extends Controller {
+export class TokensController extends Controller<object, TokensController> {
+  override readonly handlers = {
+    ...this.runner,
+    account: (step: Step<Secret>) => this.#onAccount(step),
+  };
   readonly #secrets: Informer<Secret>;
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
@@ -27,7 +31,6 @@ export class TokensController extends Controller {
       account: 'tokens-controller',
       workers: 5,
       state: {},
-      handlers: { account: (step: Step<Secret>) => this.#onAccount(step) },
     });
     this.#secrets = informers.of('v1', 'secrets');
     const add = (secret: Secret): void => this.#add(secret);

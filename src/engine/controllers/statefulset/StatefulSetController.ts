@@ -42,7 +42,20 @@ interface Doing extends Work {
  * Manages Pods with stable names and their own claims, one Pod at a time.
  * Models: pkg/controller/statefulset
  */
-export class StatefulSetController extends Controller {
+export class StatefulSetController extends Controller<object, StatefulSetController> {
+  override readonly handlers = {
+    ...this.runner,
+    claimed: (s: Step<StatefulSet>) => this.#claimed(s),
+    revision: (s: Step<Work>) => this.#revisionMade(s),
+    retained: ({ key, data }: Step<Retaining>) => {
+      if (this.isLast(key) && !this.hasFailed(key)) this.#go(key, data, data.update);
+    },
+    claimMade: (s: Step<Doing>) => this.#claimMade(s),
+    created: (s: Step<Doing>) => this.#recordPodEvent(s, 'Create', true),
+    createFailed: (s: Step<Doing>) => this.#recordPodEvent(s, 'Create', false),
+    deleted: (s: Step<Doing>) => this.#recordPodEvent(s, 'Delete', true),
+    deleteFailed: (s: Step<Doing>) => this.#recordPodEvent(s, 'Delete', false),
+  };
   readonly #sets: Informer<StatefulSet>;
   readonly #revisions: Informer<ControllerRevision>;
   readonly #pods: Informer<Pod>;
@@ -55,18 +68,6 @@ export class StatefulSetController extends Controller {
       account: 'statefulset-controller',
       workers: 5,
       state: {},
-      handlers: {
-        claimed: (s: Step<StatefulSet>) => this.#claimed(s),
-        revision: (s: Step<Work>) => this.#revisionMade(s),
-        retained: ({ key, data }: Step<Retaining>) => {
-          if (this.isLast(key) && !this.hasFailed(key)) this.#go(key, data, data.update);
-        },
-        claimMade: (s: Step<Doing>) => this.#claimMade(s),
-        created: (s: Step<Doing>) => this.#recordPodEvent(s, 'Create', true),
-        createFailed: (s: Step<Doing>) => this.#recordPodEvent(s, 'Create', false),
-        deleted: (s: Step<Doing>) => this.#recordPodEvent(s, 'Delete', true),
-        deleteFailed: (s: Step<Doing>) => this.#recordPodEvent(s, 'Delete', false),
-      },
     });
     this.#expectations = new Expectations(actor, 'statefulset-controllerExpectations');
     this.#sets = informers.of('apps/v1', 'statefulsets');
@@ -111,7 +112,7 @@ export class StatefulSetController extends Controller {
   }
 
   #claim(key: string, set: StatefulSet): void {
-    const t = { then: 'claimed', data: set, tolerate: [404] };
+    const t = { then: 'claimed', data: set, tolerate: [404] } as const;
     const owned = this.#pods.byIndex('controller', set.metadata?.uid ?? '');
     const orphans = this.#pods.byIndex('orphan', set.metadata?.namespace ?? '');
     let asked = false;
@@ -149,7 +150,7 @@ export class StatefulSetController extends Controller {
     const next = (newest?.revision ?? 0) + 1;
     const path = `${namespacePath(set)}/controllerrevisions`;
     const same = [...all].reverse().find((r) => isOf(set, r));
-    const t = { then: 'revision', data: { set, all } };
+    const t = { then: 'revision', data: { set, all } } as const;
     if (same) {
       const body = { ...same, revision: next } as ControllerRevision;
       this.update(key, `${path}/${same.metadata?.name}`, body, t);

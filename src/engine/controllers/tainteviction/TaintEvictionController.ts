@@ -30,7 +30,13 @@ interface Evictions {
  * Deletes Pods from nodes with NoExecute taints: at once, or when their tolerations end.
  * Models: pkg/controller/tainteviction/taint_eviction.go
  */
-export class TaintEvictionController extends Controller<Evictions> {
+export class TaintEvictionController extends Controller<Evictions, TaintEvictionController> {
+  override readonly handlers = {
+    ...this.runner,
+    fire: (d: { key: string; fireAt: SimTime }) => this.#fire(d.key, d.fireAt),
+    got: (s: Step) => this.#got(s),
+    told: (s: Step) => this.#conditionWritten(s),
+  };
   readonly #nodes: Informer<Node>;
   readonly #pods: Informer<Pod>;
 
@@ -41,11 +47,6 @@ export class TaintEvictionController extends Controller<Evictions> {
       component: 'taint-eviction-controller',
       workers: 8,
       state: { planned: new PMap() },
-      handlers: {
-        fire: (d: { key: string; fireAt: SimTime }) => this.#fire(d.key, d.fireAt),
-        got: (s: Step) => this.#got(s),
-        told: (s: Step) => this.#conditionWritten(s),
-      },
     });
     this.#nodes = informers.of('v1', 'nodes');
     this.#pods = informers.of('v1', 'pods');
@@ -112,7 +113,7 @@ export class TaintEvictionController extends Controller<Evictions> {
   #plan(pod: Pod, createdAt: SimTime, fireAt: SimTime): void {
     const key = keyOfObject(pod);
     this.state.planned.set(key, { createdAt, fireAt });
-    this.actor.at(fireAt, `${this.name}.fire`, { key, fireAt });
+    this.after(Math.max(0, fireAt - this.actor.now), 'fire', { key, fireAt });
   }
 
   #cancel(pod: Pod): void {

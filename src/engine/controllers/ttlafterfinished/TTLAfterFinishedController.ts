@@ -13,7 +13,11 @@ import type { Informers } from '../common/Informers.ts';
  * Deletes finished Jobs when their `ttlSecondsAfterFinished` is over.
  * Models: pkg/controller/ttlafterfinished
  */
-export class TTLAfterFinishedController extends Controller {
+export class TTLAfterFinishedController extends Controller<object, TTLAfterFinishedController> {
+  override readonly handlers = {
+    ...this.runner,
+    fresh: (s: Step) => this.#fresh(s),
+  };
   readonly #jobs: Informer<Job>;
 
   constructor(actor: Actor, api: ApiClient, informers: Informers) {
@@ -22,7 +26,6 @@ export class TTLAfterFinishedController extends Controller {
       account: 'ttl-after-finished-controller',
       workers: 5,
       state: {},
-      handlers: { fresh: (s: Step) => this.#fresh(s) },
     });
     this.#jobs = informers.of('batch/v1', 'jobs');
     const changed = (job: Job): void => {

@@ -2,9 +2,10 @@ import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { ContainerStatus } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodCondition, PodStatus } from '../../api/core/pod/fields.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import { initContainersOf, containersOf, isSidecar, isTerminalPhase } from '../podSpec.ts';
 import { isOwnCondition, readyConditions } from './conditionsOf.ts';
@@ -47,6 +48,10 @@ export interface StatusManagerOptions {
   readonly mayRun: (uid: string) => boolean;
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'status', StatusManager> {}
+}
+
 /**
  * Writes Pod statuses to the API server, one at a time, and deletes a Pod that is marked for
  * deletion once it is cleaned up. Patches are based on the last read, with no GET before each
@@ -63,7 +68,7 @@ export class StatusManager implements Part {
     busy: false,
     scheduled: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     sync: () => this.#sync(),
     patched: (a: Answer<Writing>) => this.#patched(a),
     deleted: (a: Answer<Writing>) => this.#deleted(a),

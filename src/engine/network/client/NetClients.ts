@@ -1,5 +1,6 @@
-import type { Actor, Handlers, Part, StopKind } from '../../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { DnsQuestion, DnsType } from '../dns/Dns.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
@@ -43,9 +44,9 @@ export interface NewTask {
 }
 
 /** The argument of the handler `then`. */
-export interface Finished {
+export interface Finished<D = unknown> {
   readonly task: number;
-  readonly data: unknown;
+  readonly data: D;
   readonly finding: Finding;
 }
 
@@ -63,6 +64,10 @@ interface WriteOptions {
   readonly last?: boolean;
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'clients', NetClients> {}
+}
+
 /**
  * Runs a machine's client programs: they resolve names by the search path, connect, send a request,
  * wait and retry, all with packets through the kernel.
@@ -70,7 +75,7 @@ interface WriteOptions {
  */
 export class NetClients implements Part {
   readonly state = { next: 1, tasks: new PMap<number, NetTask>() };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     answered: (r: Returned) => this.#answered(r),
     opened: (r: Returned) => this.#opened(r),
     response: (r: Returned) => this.#response(r),
@@ -124,7 +129,7 @@ export class NetClients implements Part {
     };
     this.state.tasks.set(id, task);
     if ('host' in request) this.#beginFetch(id, task);
-    else this.#ask(id, task);
+    else this.#sendQuery(id, task);
     return id;
   }
 
@@ -190,7 +195,7 @@ export class NetClients implements Part {
     if (limitsLookup(request)) this.#startTimeouts(id, request);
     const own = ipv4Number(host) >= 0 ? host : resolver.hosts[host];
     const known = given === '' ? own : given;
-    if (typeof known !== 'string') this.#ask(id, task);
+    if (typeof known !== 'string') this.#sendQuery(id, task);
     else this.#connect(id, { ...task, ip: known });
   }
 
@@ -205,7 +210,7 @@ export class NetClients implements Part {
   }
 
   /** Queries a name server for the first name: IPv4 and IPv6 addresses in parallel. */
-  #ask(id: number, old: NetTask): void {
+  #sendQuery(id: number, old: NetTask): void {
     const name = old.names[0];
     if (name === undefined || old.server === '') return this.#end(id, old, 'not found');
     const sport = this.#kernel.port();
@@ -275,7 +280,7 @@ export class NetClients implements Part {
     const ip = records.find((r) => r.type === 'A')?.data;
     const isLookup = !('host' in t.request);
     if (isLookup ? records.length === 0 : ip === undefined) {
-      if (rest.length > 0) return this.#ask(id, { ...t, names: rest });
+      if (rest.length > 0) return this.#sendQuery(id, { ...t, names: rest });
       const codes = heard.map((h) => h.answer.rcode);
       const failed = codes.includes('SERVFAIL') || codes.includes('REFUSED');
       return this.#end(id, t, failed ? 'dns failed' : 'not found');
@@ -402,7 +407,7 @@ export class NetClients implements Part {
   #dnsFailed(id: number, t: NetTask): void {
     const tries = t.tries + 1;
     if (tries >= DNS_ATTEMPTS || t.request.kind === 'relay') this.#end(id, t, 'dns timeout');
-    else this.#ask(id, { ...t, tries });
+    else this.#sendQuery(id, { ...t, tries });
   }
 
   #deadline(id: number, of: 'connect' | 'all'): void {
@@ -432,7 +437,7 @@ export class NetClients implements Part {
     };
     const { sim } = this.#actor;
     const { actor, what, data } = t.then;
-    sim.schedule(sim.actor(actor), sim.now, what, { task: id, data, finding } satisfies Finished);
+    sim.schedule(sim.actor(actor), sim.now, what, { task: id, data: data as never, finding });
   }
 }
 

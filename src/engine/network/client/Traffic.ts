@@ -1,6 +1,7 @@
 import type { TrafficFrom } from '../../api/ClusterCommand.ts';
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import type { ClientOutput } from './clientProgram.ts';
 import type { Finished } from './NetClients.ts';
 import type { Finding } from './NetTask.ts';
@@ -22,10 +23,14 @@ export interface TrafficResult {
 /** The data that such a program carries until it ends. */
 export type TrafficAsked = Pick<TrafficResult, 'root' | 'from' | 'command'>;
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'traffic', Traffic> {}
+}
+
 /** Collects the results of client programs that commands started. */
 export class Traffic implements Part {
   readonly state = { results: new PMap<number, TrafficResult>() };
-  readonly handlers: Handlers = { done: (d: Finished) => this.#done(d) };
+  readonly handlers = { done: (d: Finished<TrafficAsked>) => this.#done(d) };
 
   constructor(actor: Actor) {
     actor.addPart('traffic', this);
@@ -36,8 +41,7 @@ export class Traffic implements Part {
     return this.state.results.get(root);
   }
 
-  #done({ data, finding }: Finished): void {
-    const asked = data as TrafficAsked;
+  #done({ data: asked, finding }: Finished<TrafficAsked>): void {
     const request = parseCommand(asked.command);
     if (request.kind === 'bad') return;
     const { results } = this.state;

@@ -1,4 +1,4 @@
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { ipv4Text } from '../netfilter/ranges.ts';
 import { nextAddress, rangeOf } from './hostLocal.ts';
@@ -23,7 +23,7 @@ export class Cni implements Part {
     lastReserved: '',
     hostPorts: NO_PORTS,
   };
-  readonly handlers: Handlers = {};
+  readonly handlers = {};
   readonly #actor: Actor;
 
   /** containerd writes the configuration itself, from its template; else an agent has to do it. */

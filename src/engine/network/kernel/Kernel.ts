@@ -1,4 +1,4 @@
-import type { Actor, Handlers, Part, StopKind } from '../../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Load } from '../netfilter/IpvsBalancer.ts';
@@ -66,7 +66,7 @@ export class Kernel implements Part {
     /** Programs of the node that listen beside its containers, by `tcp 34567`. */
     listening: new PMap<string, string>(),
   };
-  readonly handlers: Handlers = {};
+  readonly handlers = {};
   readonly conntrack: Conntrack;
   readonly log: RuleLog;
   readonly balancer: IpvsBalancer;

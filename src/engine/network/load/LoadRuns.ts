@@ -1,4 +1,4 @@
-import type { Actor, Handlers, Part, StopKind } from '../../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Finished, NetClients } from '../client/NetClients.ts';
@@ -12,6 +12,7 @@ import type { LoadCall } from './LoadCall.ts';
 import { fortioOutput } from './fortioOutput.ts';
 import type { LoadRequest } from './parseFortio.ts';
 import { HISTORY_US, SAMPLE_US } from '../../sim/sampling.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 
 /** fortio gives up on a request after this. Models: fhttp HTTPReqTimeOutDefaultValue */
 const PATIENCE_US = 3 * SECOND;
@@ -59,6 +60,10 @@ function key(a: number | string, b: number): string {
   return `${a} ${String(b).padStart(9, '0')}`;
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'loads', LoadRuns> {}
+}
+
 /**
  * Load generators at work on a machine: each thread sends a request when it is due and the one before
  * has ended, on a new connection or on its own. Models: fortio.org/fortio/periodic
@@ -75,11 +80,11 @@ export class LoadRuns implements Part {
     /** Recent totals by interval and target. */
     samples: new PMap<string, LoadSample>(),
   };
-  readonly handlers: Handlers = {
-    found: (f: Finished) => this.#found(f),
+  readonly handlers = {
+    found: (f: Finished<number>) => this.#found(f),
     turn: (t: Turn) => this.#turn(t),
-    opened: (f: Finished) => this.#opened(f),
-    done: (f: Finished) => this.#done(f),
+    opened: (f: Finished<Turn>) => this.#opened(f),
+    done: (f: Finished<Turn>) => this.#done(f),
   };
   readonly #actor: Actor;
   readonly #kernel: Kernel;
@@ -130,8 +135,7 @@ export class LoadRuns implements Part {
     return undefined;
   }
 
-  #found({ data, finding }: Finished): void {
-    const run = data as number;
+  #found({ data: run, finding }: Finished<number>): void {
     const r = this.state.runs.get(run);
     if (!r) return;
     const answers = finding.asked.at(-1)?.answer.answers ?? [];
@@ -160,7 +164,11 @@ export class LoadRuns implements Part {
       ? (t.sent ?? 0) * connections + t.thread >= calls
       : this.#actor.now >= r.startedAt + durationUs;
     if (isOver) return this.#leave(t, r);
-    const then = (what: string): Then => ({ actor: this.#actor.id, what, data: t });
+    const then = (what: 'loads.opened' | 'loads.done'): Then => ({
+      actor: this.#actor.id,
+      what,
+      data: t,
+    });
     const { host: _, ...target } = { ...r.request, host: r.ip };
     const kept = this.state.kept.get(key(t.run, t.thread));
     if (kept !== undefined && this.#clients.isOpen(kept)) {
@@ -191,9 +199,9 @@ export class LoadRuns implements Part {
     return undefined;
   }
 
-  #opened(f: Finished): void {
+  #opened(f: Finished<Turn>): void {
     this.#kernel.touched();
-    const t = f.data as Turn;
+    const t = f.data;
     const r = this.state.runs.get(t.run);
     if (!r || f.finding.outcome !== 'ok') return this.#done(f);
     this.state.kept.set(key(t.run, t.thread), f.task);
@@ -202,9 +210,8 @@ export class LoadRuns implements Part {
     return this.#clients.write(f.task, line, then, { maxTimeUs: PATIENCE_US });
   }
 
-  #done({ data, finding }: Finished): void {
+  #done({ data: t, finding }: Finished<Turn>): void {
     this.#kernel.touched();
-    const t = data as Turn;
     const r = this.state.runs.get(t.run);
     if (!r) return;
     const own = key(t.run, t.thread);
@@ -278,7 +285,7 @@ export class LoadRuns implements Part {
       totalUs: 0,
     };
     const { sim } = this.#actor;
-    const done: Finished = { task: 0, data: then.data, finding };
+    const done = { task: 0, data: then.data as never, finding };
     sim.schedule(sim.actor(then.actor), sim.now, then.what, done);
   }
 }

@@ -1,4 +1,5 @@
 import type { Actor } from '../../sim/Actor.ts';
+import type { StepName, Steps } from '../../sim/Steps.ts';
 import type { TraceKind } from '../../sim/Trace.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Fabric } from '../path/Fabric.ts';
@@ -48,7 +49,7 @@ export class Sender {
   }
 
   /** Sends a packet. On delivery, calls the receiving kernel's `what` with `arrived(flight)`. */
-  send(o: Outgoing, what: string, arrived: (f: Flight) => unknown): Flight {
+  send<K extends StepName>(o: Outgoing, what: K, arrived: (f: Flight) => Steps[K]): Flight {
     const { sim } = this.#actor;
     const flight = new Walker(this.#fabric, sim.prng, sim.now, o.costs).fly(
       o.origin,

@@ -1,5 +1,6 @@
-import type { Actor, Handlers, Part, StopKind } from '../../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { StepName, Steps, StepsOf, StepTaking } from '../../sim/Steps.ts';
 import { reversed, tupleKey } from '../kernel/Conntrack.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import type { Flag, Origin } from '../path/Walker.ts';
@@ -35,7 +36,7 @@ interface Back {
   readonly a: Arrived;
   readonly flag: Flag;
   readonly verb: string;
-  readonly what: string;
+  readonly what: StepTaking<Returned>;
   readonly more: Partial<Returned>;
   readonly tries: number;
 }
@@ -46,7 +47,11 @@ const RESENT = new Set(['clients.response', 'clients.closed']);
 interface ReplyPacket {
   readonly flag: Flag;
   readonly verb: string;
-  readonly what: string;
+  readonly what: StepTaking<Returned>;
+}
+
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'sockets', Sockets> {}
 }
 
 /**
@@ -59,7 +64,7 @@ export class Sockets implements Part {
     /** Keep-alive connections to Pods with their last request, by Pod and tuple. */
     kept: new PMap<string, Arrived>(),
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     syn: (a: Arrived) => this.#syn(a),
     http: (a: HttpArrived) => this.#http(a),
     respond: (a: Answering) => this.#respond(a),
@@ -104,7 +109,7 @@ export class Sockets implements Part {
   }
 
   /** Passes a packet to the node process that listens on its port; returns false without one. */
-  #handed(a: Arrived, what: string): boolean {
+  #handed<K extends StepName>(a: Arrived & Steps[K], what: K): boolean {
     const { protocol, dport } = a.packet;
     const process = a.to === 'host' ? this.#kernel.listener(protocol, dport) : undefined;
     if (process) this.#actor.sim.schedule(process, this.#actor.now, what, a);

@@ -23,7 +23,7 @@ const HOST = `${DOCKER_NODE}/containerd`;
 const ANSWER = 'kubectl.dockerAnswered';
 
 /** Sends a call of the terminal. It begins no chain, because Kubernetes takes no part in it. */
-export function sendDockerCall(client: Actor, call: unknown, ticket: number): void {
+export function sendDockerCall(client: Actor, call: DockerCall, ticket: number): void {
   const { sim } = client;
   const host = sim.find(HOST);
   sim.endCommand();

@@ -241,7 +241,7 @@ export class ContainerHost implements SystemHost, Container {
     return {
       source: { from: ip === '' ? 'host' : 'pod', machine, ip } as const,
       resolver: resolverConfig(text('/etc/resolv.conf'), text('/etc/hosts')),
-      then: { actor, what: 'processes.answered', data: { id: this.#id, pid } },
+      then: { actor, what: 'processes.answered', data: { id: this.#id, pid } } as const,
     };
   }
 }

@@ -1,5 +1,6 @@
-import type { Actor, Handlers, Part } from '../../sim/Actor.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
 import { MINUTE, SECOND } from '../../sim/time.ts';
 import type { ClusterEvent } from '../framework/ClusterEvent.ts';
 import { eventLabel, UNSCHEDULABLE_TIMEOUT } from '../framework/ClusterEvent.ts';
@@ -37,6 +38,10 @@ export interface Failure {
   readonly refusedBy: readonly string[];
 }
 
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'queue', SchedulingQueue> {}
+}
+
 /**
  * Pods that wait: activeQ by priority, backoffQ by the end of their back-off, unschedulablePods
  * until an event that their plugins registered. A cycle is one step, so no event happens while a
@@ -53,7 +58,7 @@ export class SchedulingQueue implements Part {
     flushAt: 0,
     running: false,
   };
-  readonly handlers: Handlers = {
+  readonly handlers = {
     backoff: () => this.#flushBackoff(),
     leftover: () => this.#flushLeftover(),
   };

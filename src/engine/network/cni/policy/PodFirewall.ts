@@ -1,4 +1,4 @@
-import type { Actor, Handlers, Part, StopKind } from '../../../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../../../sim/Actor.ts';
 import type { Tuple } from '../../kernel/Conntrack.ts';
 import type { PolicyVerdict } from './judgePolicies.ts';
 import { judgePolicies } from './judgePolicies.ts';
@@ -12,7 +12,7 @@ const NOTHING: readonly PolicyVerdict[] = [];
  */
 export class PodFirewall implements Part {
   readonly state = { table: null as PolicyTable | null };
-  readonly handlers: Handlers = {};
+  readonly handlers = {};
   readonly #actor: Actor;
 
   constructor(actor: Actor) {
