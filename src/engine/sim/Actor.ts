@@ -5,7 +5,7 @@ import type { Prng } from './Prng.ts';
 import type { SimEvent } from './SimEvent.ts';
 import type { Simulation } from './Simulation.ts';
 import type { StateRecord } from './state.ts';
-import type { PartName, StepName, Steps, StepTaking } from './Steps.ts';
+import type { PartName, StepName, Steps } from './Steps.ts';
 import type { SimTime } from './time.ts';
 import type { TraceInfo } from './Trace.ts';
 
@@ -33,11 +33,11 @@ export interface Part {
 export type StopKind = 'term' | 'kill' | 'power';
 
 /** Options of a message. */
-export interface SendOptions {
+export interface SendOptions<B extends StepName = StepName> {
   /** Delay before it is sent, in µs of virtual time. */
   readonly delayUs?: number;
   /** Handler of the sender that is called, with the same data, when no process listens there. */
-  readonly bounce?: StepName;
+  readonly bounce?: B;
   /** Its connection; absent when the two processes have only one. */
   readonly stream?: Stream;
   /** Its description for the trace and the page; not traced when absent. */
@@ -121,11 +121,11 @@ export abstract class Actor {
   }
 
   /** Sends a message over the Link between the two machines; returns the entry's sequence. */
-  send<K extends StepName, B extends StepName = never>(
+  send<K extends StepName, B extends StepName = K>(
     to: Actor,
     what: K,
     data: Steps[K],
-    options?: Omit<SendOptions, 'bounce'> & { readonly bounce?: B & StepTaking<Steps[K], B> },
+    options?: SendOptions<[Steps[K]] extends [Steps[B]] ? B : never>,
   ): number {
     return this.sim.send(this.mailbox, to.mailbox, { what, data }, options);
   }
