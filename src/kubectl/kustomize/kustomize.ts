@@ -5,7 +5,7 @@ import { parseLabelSelector } from '../../engine/api/helpers/parseLabelSelector.
 import { matches } from '../../engine/api/helpers/Requirement.ts';
 import { baseName, childPath } from '../../engine/shell/paths.ts';
 import { toBytes } from '../../engine/shell/text/bytes.ts';
-import { compileRegex } from '../../engine/shell/text/Regex.ts';
+import { goPattern, patternMistake } from '../../go/regexp.ts';
 import type { Env } from '../cli/Command.ts';
 import { KubectlError, quoted } from '../client/errors.ts';
 import { decodeFile } from '../manifest/decodeManifest.ts';
@@ -127,6 +127,14 @@ function generate(root: Root, all: Resource[], k: Json, kind: 'ConfigMap' | 'Sec
   }
 }
 
+/** Returns whether a Go pattern matches one of the values from start to end. */
+function matchesWhole(pattern: string, values: readonly string[]): boolean {
+  const anchored = `^(?:${pattern})$`;
+  const mistake = patternMistake(anchored);
+  if (mistake) throw new KubectlError(mistake);
+  return values.some((value) => goPattern(anchored).test(value));
+}
+
 function isTarget({ object, names }: Resource, target: Json): boolean {
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse();
   const { namespace = 'default', labels = {}, annotations = {} } = object.metadata ?? {};
@@ -139,7 +147,7 @@ function isTarget({ object, names }: Resource, target: Json): boolean {
   };
   return (
     Object.entries(own).every(([field, values]) =>
-      values.some((v) => compileRegex(`^(${textAt(target, field) || '.*'})$`, 'perl').test(v)),
+      matchesWhole(textAt(target, field) || '.*', values),
     ) &&
     matches(parseLabelSelector(textAt(target, 'labelSelector')), labels) &&
     matches(parseLabelSelector(textAt(target, 'annotationSelector')), annotations)

@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { base64Bytes } from '../../go/base64.ts';
 import { checkCount, checkLength } from '../../engine/shell/limits.ts';
 import { toBytes } from '../../engine/shell/text/bytes.ts';
-import { compileRegex } from '../../engine/shell/text/Regex.ts';
+import { goPattern, patternMistake } from '../../go/regexp.ts';
 import { goJson } from '../../go/json/goJson.ts';
 import { isMap } from '../../go/json/jsonValue.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
@@ -100,7 +100,7 @@ export const SPRIG: Readonly<Record<string, TemplateFunction>> = {
   hasSuffix: onTexts((end, s) => s.endsWith(end)),
   replace: onTexts(replace),
   splitList: onTexts((separator, s) => s.split(separator)),
-  regexMatch: onTexts((pattern, s) => compileRegex(pattern, 'extended').test(s)),
+  regexMatch: onTexts((pattern, s) => !patternMistake(pattern) && goPattern(pattern).test(s)),
   semverCompare: onTexts(semverCompare),
   b64enc: onTexts((s) => base64Bytes(toBytes(s))),
   b64dec: TEMPLATE_FUNCTIONS['base64decode']!,
