@@ -74,3 +74,21 @@ it('[LB5] the same question has the same answer', () => {
   one.ways(request({ nth: 3 }));
   expect(one.ways(request({ nth: 7 }))).toEqual(new ModeLab().ways(request({ nth: 7 })));
 });
+
+const other = backgroundPorts(2002).at(-1)!;
+const moved = { ...asked, endpoints: other.endpoints, choice: other.choice };
+
+it.each<[string, Partial<LabRequest>]>([
+  ['other endpoints', { own: [moved], asked: moved, version: '2' }],
+  ['another Service', { own: [other], asked: other }],
+  ['more Services', { services: 40 }],
+  ['another place', { place: 'last' }],
+])('[LB5] the rules of an earlier question do not answer one with %s', (_, change) => {
+  const before = { services: 20, place: 'first' } as const;
+  const lab = new ModeLab();
+  const first = lab.ways(request(before));
+  const next = request({ ...before, ...change });
+  const fresh = new ModeLab().ways(next);
+  expect(fresh).not.toEqual(first);
+  expect(lab.ways(next)).toEqual(fresh);
+});

@@ -75,6 +75,21 @@ describe('a snapshot', () => {
     expect(podsOf(run)).toEqual(pods);
   });
 
+  it('[WO19] of the first release, which names no parts, gets the right name for each', () => {
+    const { config, cluster } = decodeSnapshot(released());
+    const fresh = new Cluster(config).sim;
+    const misnamed = cluster.sim.actors.flatMap(({ name, saved }) =>
+      (saved?.parts ?? []).flatMap((state, i) => {
+        const part = saved!.names![i];
+        if (part === undefined) return [`${name} ${i}`];
+        // Some parts and fields no longer exist; a wrong name shows as a part with no field in common.
+        const present = Object.keys(fresh.find(name)!.parts.get(part)?.state ?? {});
+        return present.length === 0 || present.some((f) => f in state) ? [] : [`${name} ${part}`];
+      }),
+    );
+    expect(misnamed).toEqual([]);
+  });
+
   it('[WO19] that was cut is refused, of whatever format', () => {
     const old = released();
     const now = encodeSnapshot(decodeSnapshot(old));

@@ -22,14 +22,19 @@ it.each(['week', 'week/', '/lab/week/course.yaml'])('fetches the folder of %s', 
   });
 });
 
-it.each(['https://other.test/a.yaml', '//other.test/', 'data:,a.yaml', 'http://'])(
-  'refuses %s without a request',
-  async (address) => {
-    const fetch = serve({});
-    expect(await fetchCourse(address, PAGE)).toMatchObject({ problems: [{ code: 'origin' }] });
-    expect(fetch).not.toHaveBeenCalled();
-  },
-);
+it.each([
+  'https://other.test/a.yaml',
+  '//other.test/',
+  'data:,a.yaml',
+  'http://',
+  'http://school.test/a.yaml',
+  'https://school.test:8443/a.yaml',
+  'https://www.school.test/a.yaml',
+])('refuses %s without a request', async (address) => {
+  const fetch = serve({});
+  expect(await fetchCourse(address, PAGE)).toMatchObject({ problems: [{ code: 'origin' }] });
+  expect(fetch).not.toHaveBeenCalled();
+});
 
 it('names a missing file, and stops reading one that does not end', async () => {
   const fetch = serve({});

@@ -109,7 +109,8 @@ describe('Services of type LoadBalancer', () => {
   });
 
   it('[AD12] addresses of externalIPs lead from outside to the nodes', () => {
-    const c = world(5, { type: 'ClusterIP', externalIPs: ['192.0.2.7'] });
+    const c = world(5, { type: 'ClusterIP', externalIPs: ['192.0.2.7', '192.0.2.9'] });
+    expect(fromOutside(c, 'http://192.0.2.9').finding.outcome).toBe('ok');
     expect(fromOutside(c, 'http://192.0.2.7').finding.outcome).toBe('ok');
     expect(fromOutside(c, 'http://192.0.2.8').finding.outcome).toBe('timeout');
   });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Pod } from '../../api/core/pod/fields.ts';
 import type { ExecResult } from '../../apiserver/Request.ts';
 import type { Cluster } from '../../Cluster.ts';
 import type { Flight } from '../../network/path/Flight.ts';
@@ -116,6 +117,19 @@ describe('NetworkPolicies on the nodes', () => {
     });
     expect(reaches(c, 'friend')).toBe(true);
     expect(reaches(c, 'stranger')).toBe(false);
+  });
+
+  it('[AD3] an isolated Pod is reached from its own node, and from no other', () => {
+    const c = world(7);
+    policy(c, 'deny-all', { podSelector: {}, policyTypes: ['Ingress', 'Egress'] });
+    const web = c.kubectl.ask({ method: 'GET', path: `${PODS}/web` }).response.body as Pod;
+    const reaching = c.machines.filter(({ name }) => {
+      const command = ['curl', '-s', '-m', '1', `http://${web.status!.podIP}`];
+      const root = c.command({ do: 'traffic', from: { at: 'node', name }, command });
+      while (!c.traffic.result(root)) c.sim.step();
+      return c.traffic.result(root)!.output.exit === 0;
+    });
+    expect(reaching.map((m) => m.name)).toEqual([web.spec!.nodeName]);
   });
 
   it('[AD5] a connection that is open stays open; the next one is refused', () => {
