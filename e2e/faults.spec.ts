@@ -178,7 +178,7 @@ test('a fault of the whole page is no empty page', async ({ page }) => {
 
 for (const [what, file] of [
   ['its script', /assets\/main-.*js/],
-  ['its language', /assets\/shell\.en-.*js/],
+  ['its language', /assets\/frame\.en-.*js/],
 ] as const) {
   test(`plain words when the page cannot fetch ${what}`, async ({ page }) => {
     await page.route(file, (r) => r.abort());

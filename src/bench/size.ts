@@ -9,7 +9,7 @@ export const SIZE = ['size'];
 
 const ASSETS = 'dist/page/assets';
 
-/** The built script of a source: `worker`, `shell.ko`. */
+/** The built script of a source: `worker`, `frame.ko`. */
 function built(name: string): string {
   return readdirSync(ASSETS).find((f) => f.startsWith(`${name}-`) && f.endsWith('.js'))!;
 }

@@ -39,7 +39,7 @@ function GuardedInspector() {
 
 /** Bar, editor, cluster, inspector, dock and caption. Panels resize, fold and are remembered. */
 export function Desktop({ machines }: { machines: ExpectedMachines }) {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const size = useMemo(() => ({ ...defaults(), ...rememberedSizes.read() }), []);
   const dock = usePanelRef();
   const open = useView((s) => s.dockOpen);

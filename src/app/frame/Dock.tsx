@@ -12,7 +12,7 @@ import { PanelBody } from './PanelBody.tsx';
 
 /** Timeline, terminal, labs, rules, sequence; folded it has only its tabs. */
 export function Dock() {
-  const { t, i18n } = useTranslation('shell');
+  const { t, i18n } = useTranslation('frame');
   const tab = useView((s) => s.tab);
   const open = useView((s) => s.dockOpen);
   const openTab = useView((s) => s.openTab);

@@ -9,7 +9,7 @@ async function recover(): Promise<void> {
 }
 
 function CrashNote() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const crash = useCluster((s) => s.crash);
   if (crash === '') return null;
   return (

@@ -63,7 +63,7 @@ function TabBody({ tab, machines }: { tab: Tab; machines: ExpectedMachines }) {
 
 /** Renders the settings that a wide window shows in the bar beside the clock. */
 function Settings() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   return (
     <section className="settings" id="settings" aria-label={t('settings')}>
       <PaceChoice />
@@ -80,7 +80,7 @@ function Settings() {
 }
 
 function Head() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
   return (
     <>
@@ -109,7 +109,7 @@ function Head() {
 
 /** Renders the menu of the dock's panels, labelled with the open one. */
 function MorePanels() {
-  const { t, i18n } = useTranslation('shell');
+  const { t, i18n } = useTranslation('frame');
   const open = useView((s) => (s.dockOpen ? s.tab : undefined));
   const openTab = useView((s) => s.openTab);
   const shown = open ? panelName(open, i18n.language) : t('narrow.more');
@@ -164,7 +164,7 @@ function useTab(): readonly [Tab, (tab: Tab) => void] {
 
 /** The frame of a phone, and of any window that is enlarged: one panel at a time, in one column. */
 export function Narrow({ machines }: { machines: ExpectedMachines }) {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const [tab, choose] = useTab();
   const panel = useView((s) => (s.dockOpen ? s.tab : undefined));
   const onKeyDown = (e: KeyboardEvent<HTMLElement>): void => {

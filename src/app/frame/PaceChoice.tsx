@@ -9,7 +9,7 @@ const SPARE = new Set<Pace>([0.1, 10, 1000]);
 
 /** How fast the cluster's clock runs. */
 export function PaceChoice() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const pace = useView((s) => s.pace);
 
   return (

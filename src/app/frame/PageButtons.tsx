@@ -26,7 +26,7 @@ function present(): void {
 }
 
 function LanguageMenu() {
-  const { t, i18n } = useTranslation('shell');
+  const { t, i18n } = useTranslation('frame');
   const entries = (): readonly MenuEntry[] =>
     LANGUAGES.map(({ id, name: label }) => ({
       id: `language/${id}`,
@@ -48,7 +48,7 @@ function LanguageMenu() {
 
 /** Share, present, keys, language and theme. */
 export function PageButtons() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   return (
     <div className="icons">
       <ShareButton />

@@ -13,7 +13,7 @@ const BODIES = Object.fromEntries(
 
 /** The region of a panel. */
 export function PanelBody({ tab }: { tab: PanelId }) {
-  const { i18n } = useTranslation('shell');
+  const { i18n } = useTranslation('frame');
   const Inside = BODIES[tab];
   return (
     <section

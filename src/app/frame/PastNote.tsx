@@ -5,7 +5,7 @@ import { backToNow } from './undo.ts';
 
 /** Shows in the bar that the view is in the past, with a button to return to now. */
 export function PastNote() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const until = useCluster((s) => (s.past?.inPast ? s.past.until : 0));
   if (until === 0) return null;
   return (

@@ -67,7 +67,7 @@ function PresentKeys() {
 
 /** Renders presentation mode: a large caption, a close-up of the current hop, clicker keys. */
 export function Present({ machines }: { machines: ExpectedMachines }) {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const hop = useCaptionHop();
   const view = useRef<HTMLDivElement>(null);
   const { blank, spot, notes, closed, toggles } = usePresenting();

@@ -10,7 +10,7 @@ import { offeredModes, proxyModeOrder, proxyModes } from '../stores/proxyModes.t
 
 /** The mode of kube-proxy on all nodes, and the others that it can take. */
 export function ProxyMenu() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const modes = useCluster(proxyModes);
   const entries = (): readonly MenuEntry[] =>
     offeredModes().map((m) => ({

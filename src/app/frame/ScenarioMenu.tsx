@@ -24,7 +24,7 @@ function useSize(): { controlPlanes: number; workers: number } {
 
 /** Sizes of cluster to begin with; choosing one begins the open profile anew. */
 export function ScenarioMenu() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const title = t('scenarioNodes', useSize());
   const entries = (): readonly MenuEntry[] =>
     [...SCENARIOS, ...PRESETS].map((s) => {

@@ -4,7 +4,7 @@ import { litHop, usePlayback } from '../stores/playback.ts';
 
 /** `hop 14 · 541 ms since your command` */
 export function StorySoFar() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const hop = usePlayback(litHop);
   const first = usePlayback((p) => p.story?.hops[0]?.at ?? 0);
   const more = usePlayback((p) => p.story?.more ?? 0);

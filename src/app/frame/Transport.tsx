@@ -12,7 +12,7 @@ const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Pauses when the button goes down: at pace x1000 a click lasts over a minute of cluster time. */
 function PlayButton() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const playing = usePlayback((p) => p.playing);
   const pausedByPress = useRef(false);
   const onPointerDown = (e: PointerEvent): void => {
@@ -45,7 +45,7 @@ function PlayButton() {
 
 /** Step back, play or pause, step. */
 export function Transport() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const from = useCluster((s) => s.past?.from ?? Infinity);
   const canBack = useTime((s) => s.now > from);
   return (

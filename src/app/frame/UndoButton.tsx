@@ -5,7 +5,7 @@ import { undo } from './undo.ts';
 
 /** Renders Undo, which seeks to before the last change and keeps its effects as the future. */
 export function UndoButton() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const nothing = useCluster((s) => {
     const { past } = s;
     return !past || !past.branches.some((b) => b.id === past.branch && b.commands > 0);

@@ -7,7 +7,7 @@ import './way.css';
 
 /** Renders the progress towards another moment. Stop halts the clock where it is. */
 export function Way() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const progress = usePlayback((p) => p.progress);
   if (!progress) return null;
   const { from, now, until } = progress;

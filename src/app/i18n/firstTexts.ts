@@ -1,7 +1,7 @@
 /** Namespaces that the first picture needs. All others are loaded on first use. */
 export const FIRST_TEXTS = [
   'faults',
-  'shell',
+  'frame',
   'canvas',
   'editor',
   'inspector',

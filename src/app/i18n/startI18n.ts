@@ -34,13 +34,13 @@ export async function startI18n(lang: Language): Promise<void> {
     fallbackLng: false,
     load: 'currentOnly',
     ns: FIRST_TEXTS,
-    defaultNS: 'shell',
+    defaultNS: 'frame',
     keySeparator: false,
     postProcess: ['josa'],
     interpolation: { escapeValue: false },
     react: { useSuspense: false },
     parseMissingKeyHandler: (key: string, _: unknown, options?: { ns?: string }) =>
-      i18next.hasLoadedNamespace(options?.ns ?? 'shell') ? key : '',
+      i18next.hasLoadedNamespace(options?.ns ?? 'frame') ? key : '',
   });
   i18next.services.formatter?.add('grouped', formatNumber);
   await loadTexts(lang, FIRST_TEXTS);

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 
 /** Renders the placeholder of a panel whose code or data has not arrived. */
 export function Loading() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   return (
     <output className="skeleton" aria-label={t('loading')}>
       <i style={{ width: '40%' }} />

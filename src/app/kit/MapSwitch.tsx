@@ -10,7 +10,7 @@ interface Props {
 
 /** Gives a large panel the whole page, or shows the map above it. */
 export function MapSwitch({ whole, onChange }: Props) {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const Icon = whole ? MapIcon : Maximize2;
   const label = t(whole ? 'showMap' : 'hideMap');
   return (

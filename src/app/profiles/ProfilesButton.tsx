@@ -13,7 +13,7 @@ const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Shows kubectl's current profile and namespace, and opens the tree of all profiles. */
 export function ProfilesButton() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
   const profile = useContextOf((c) => c.profile);
   const namespace = useContextOf(namespaceOf);

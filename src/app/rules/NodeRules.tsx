@@ -12,7 +12,7 @@ const LINES_MAX = 400;
 
 function Head({ rules }: { rules: NonNullable<Answers['rules']> }) {
   const { t } = useTranslation('lab');
-  const { t: say } = useTranslation('shell');
+  const { t: say } = useTranslation('frame');
   const { mode, running, fullSyncs, partialSyncs } = rules;
   return (
     <p>

@@ -11,7 +11,7 @@ export const ShareDialog = late(
 
 /** Opens the dialog whose code is loaded at its first use. */
 export function ShareButton() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
   return (
     <>

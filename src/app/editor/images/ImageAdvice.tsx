@@ -15,7 +15,7 @@ const Hints = late(
 export function ImageAdvice({ file }: { file: EditorFile }) {
   const fields = useMemo(() => imageFields(file.text), [file.text]);
   const images = fields.map((field) => field.image);
-  // The question waits for the worker's second file, which must not delay the first picture.
+  // The question must not delay the first picture.
   const isDue = useTime((s) => s.now > 0) && file.text !== UBUNTU && images.length > 0;
   const notes = useAsked(isDue ? { ask: 'imageNotes', images } : undefined, 0).value;
   return notes?.length ? <Hints key={file.id} file={file} fields={fields} notes={notes} /> : null;

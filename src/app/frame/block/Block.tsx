@@ -46,7 +46,7 @@ function wholePage(panels: readonly BlockPanel[]): string {
 }
 
 function PaceSelect() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const pace = useView((s) => s.pace);
   return (
     <select

@@ -27,7 +27,7 @@ function shownTime(): number {
  * is exact while paused and has whole seconds while running.
  */
 export function Clock({ short = false }: { short?: boolean }) {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const past = useCluster((s) => s.past?.inPast === true);
   const canvas = useRef<HTMLCanvasElement>(null);
   const text = useRef<HTMLSpanElement>(null);

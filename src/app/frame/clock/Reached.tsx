@@ -4,7 +4,7 @@ import { useView } from '../../stores/viewStore.ts';
 
 /** Renders the clock's measured speed when it differs from the chosen pace. */
 export function Reached() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   const pace = useView((s) => s.pace);
   const reached = useTime((s) => (s.running ? s.reached : undefined));
   if (reached === undefined || pace === 'story') return null;

@@ -4,7 +4,7 @@ import { useKeysOpen } from '../useShortcuts.ts';
 
 /** Opens the list of keys, as `?` does. */
 export function KeysButton() {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('frame');
   return (
     <button
       type="button"

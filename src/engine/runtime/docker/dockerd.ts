@@ -10,8 +10,6 @@ import type { DockerRuntime } from './DockerRuntime.ts';
 import { runtimeOf } from './DockerRuntime.ts';
 import { pullFromRegistry, storeOnNode } from './registries.ts';
 
-// The engine reaches this folder's code only through this module, which the worker loads late.
-
 /** A call with the address for its response. */
 export interface DockerAsked {
   readonly call: DockerCall;

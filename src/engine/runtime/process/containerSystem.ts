@@ -14,9 +14,6 @@ import { EMPTY_SYSTEM } from './ContainerSystemState.ts';
 import { MAIN_PROCESS, SERVER_SIGNALS } from './programTool.ts';
 import type { Sessions } from './Sessions.ts';
 
-// The runtime reaches the interpreter and its tools only through this module, which the worker
-// loads late.
-
 /** The reason for a run of a container's processes. */
 export type SystemChange =
   | { readonly kind: 'start'; readonly argv: readonly string[] }
