@@ -58,7 +58,7 @@ const node: BuildOptions = {
   },
 };
 
-/** Returns the test files that a mode leaves out. Slow ones take more than about three seconds. */
+/** Returns the test files that a mode leaves out. Slow ones take more than a few seconds. */
 function leftOut(mode: string): string[] {
   return mode === 'quick' ? ['**/*.slow.test.ts'] : [];
 }

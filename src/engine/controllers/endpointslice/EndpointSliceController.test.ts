@@ -84,7 +84,7 @@ describe('EndpointSlice', () => {
       update: [],
       remove: [],
       errors: [],
-      told: [],
+      notes: [],
     });
     const more = reconcile(service, [...pods, pod(300)], existing, { nodeOf: node });
     expect(more.create).toEqual([]);
