@@ -1,6 +1,7 @@
 import { useLive } from './liveStore.ts';
 import { usePlayback } from './playback.ts';
 
+/** A request to go to another moment of the run. */
 export interface Seek {
   /** A moment in µs, or `undo` for the moment before the last change, resolved at execution. */
   readonly at: number | 'undo';

@@ -43,5 +43,5 @@ export type DataOf<K extends StepName> = Steps[K] extends { readonly data: infer
 
 declare const KIND: unique symbol;
 
-/** The name of a part that is named at run time, such as an informer. `Kind` tells its class. */
+/** The name of a part that is named at run time, such as an informer. `Kind` is its class. */
 export type PartName<Kind extends string> = string & { readonly [KIND]: Kind };

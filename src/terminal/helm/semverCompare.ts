@@ -54,7 +54,7 @@ function compareNumbers(a: Version, b: Version, count: number): number {
 const compare = (a: Version, b: Version): number =>
   compareNumbers(a, b, 3) || comparePrereleases(a, b);
 
-/** Compares with all versions that a bound such as `1.2` or `1.x` stands for. */
+/** Compares with all versions that a bound such as `1.2` or `1.x` covers. */
 const compareGiven = (v: Version, b: Bound): number =>
   b.given === 3 ? compare(v, b) : compareNumbers(v, b, b.given);
 

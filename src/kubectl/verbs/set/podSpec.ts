@@ -43,7 +43,7 @@ function changed(o: Json, path: readonly string[], change: (spec: Json) => Json)
   return { ...o, [first]: changed(mapAt(o, first), rest, change) };
 }
 
-/** Whether a name matches a pattern in which `*` stands for any text. */
+/** Whether a name matches a pattern in which `*` matches any text. */
 function matchesStars(pattern: string, name: string): boolean {
   const [first = '', ...rest] = pattern.split('*');
   const last = rest.pop();
