@@ -1,6 +1,6 @@
 import { goDuration } from '../go/duration.ts';
 import type { ClusterOptions } from '../library/api.ts';
-import { OPTION_RANGES } from '../library/bootDriver.ts';
+import { OPTION_RANGES, SCENARIO_NAMES } from '../library/clusterConfig.ts';
 import { integerFlag, UsageError } from './Subcommand.ts';
 
 const DAY_US = 86_400e6;
@@ -10,18 +10,30 @@ export const CLUSTER_FLAGS = {
   seed: { type: 'string' },
   nodes: { type: 'string' },
   'control-planes': { type: 'string' },
+  scenario: { type: 'string' },
 } as const;
 
 /** Their lines of `--help`. */
 export const CLUSTER_USAGE = `  --seed N             Seed of all random choices (default: 1)
   --nodes N            Workers with 4 CPUs and 8Gi each, up to 1000 (default: 3)
-  --control-planes N   Control-plane nodes, 1 to 7 (default: 3)`;
+  --control-planes N   Control-plane nodes, 1 to 7 (default: 3)
+  --scenario NAME      A cluster for kubeadm, in place of these two: spare, bare or old`;
 
 /** Converts the values of `CLUSTER_FLAGS`. */
 export function clusterOptions(
   values: Partial<Record<keyof typeof CLUSTER_FLAGS, string>>,
 ): ClusterOptions {
+  const { scenario } = values;
+  if (scenario !== undefined && !SCENARIO_NAMES.includes(scenario))
+    throw new UsageError(
+      `--scenario must be one of ${SCENARIO_NAMES.join(', ')}, not "${scenario}"`,
+    );
+  if (scenario !== undefined && (values.nodes ?? values['control-planes']) !== undefined)
+    throw new UsageError(
+      '--scenario excludes --nodes and --control-planes: it has its own machines',
+    );
   return {
+    scenario: scenario as ClusterOptions['scenario'],
     seed: integerFlag('--seed', values.seed, ...OPTION_RANGES.seed),
     nodes: integerFlag('--nodes', values.nodes, ...OPTION_RANGES.nodes),
     controlPlanes: integerFlag(

@@ -3,11 +3,13 @@ import { CloudActor } from './addons/cloud/CloudActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { replaceData } from './etcd/replaceData.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
-import { ApiServerActor } from './apiserver/ApiServerActor.ts';
+import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { addonsReady } from './bootstrap/addonsReady.ts';
+import type { Manifest } from './bootstrap/manifests.ts';
+import { bootManifests } from './bootstrap/manifests.ts';
 import { Informer } from './client/Informer.ts';
-import { ControllerManager } from './controllers/ControllerManager.ts';
-import { EtcdActor } from './etcd/EtcdActor.ts';
+import type { ControllerManager } from './controllers/ControllerManager.ts';
+import type { EtcdActor } from './etcd/EtcdActor.ts';
 import { KubectlActor, requestOf } from './operations/KubectlActor.ts';
 import { applyFault, faultError } from './operations/faults.ts';
 import { runsInContainer } from './runtime/daemons.ts';
@@ -17,11 +19,15 @@ import { ProxyModels } from './kubeproxy/ProxyModel.ts';
 import { ClusterFabric } from './network/path/ClusterFabric.ts';
 import type { Machine, MachineContext } from './machine/Machine.ts';
 import { createMachine, netMachineOf } from './machine/Machine.ts';
+import { ControlPlanes } from './machine/ControlPlanes.ts';
+import { KubeadmRuns } from './machine/KubeadmRuns.ts';
+import type { KubeadmRequest } from './api/KubeadmCall.ts';
+import { KUBEADM_PATH } from './api/KubeadmCall.ts';
 import { MachineList } from './machine/MachineList.ts';
 import { OUTSIDE } from './network/path/Fabric.ts';
 import { wireUs } from './network/path/wireUs.ts';
 import { controlPlaneMachine, workerMachine } from './api/machines.ts';
-import { SchedulerActor } from './scheduler/SchedulerActor.ts';
+import type { SchedulerActor } from './scheduler/SchedulerActor.ts';
 import { readConfiguration } from './scheduler/config/readConfiguration.ts';
 import type { Actor, StopKind } from './sim/Actor.ts';
 import type { Keyframe } from './sim/Simulation.ts';
@@ -38,8 +44,7 @@ import { NO_USERSPACE } from './kubeproxy/RuleSource.ts';
 import { fileError, writeFile } from './operations/machineFiles.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
-export interface ClusterSize {
-  readonly seed: number;
+export interface ClusterSize extends Pick<ClusterConfig, 'seed' | 'prepared' | 'version'> {
   readonly controlPlanes: number | readonly MachineConfig[];
   readonly workers: number | readonly MachineConfig[];
   /** When absent, the cluster starts without add-ons. */
@@ -95,6 +100,7 @@ function hasSynced(a: Actor): boolean {
 export class Cluster {
   readonly config: ClusterConfig;
   readonly sim: Simulation;
+  /** These four lists have an entry for each machine that is or was a control-plane node. */
   readonly etcds: readonly EtcdActor[];
   readonly apiServers: readonly ApiServerActor[];
   readonly controllerManagers: readonly ControllerManager[];
@@ -108,6 +114,8 @@ export class Cluster {
   /** Results of client programs that commands started. */
   readonly traffic: Traffic;
   readonly kubectl: KubectlActor;
+  readonly kubeadm: KubeadmRuns;
+  readonly #planes: ControlPlanes;
   readonly #machines = new MachineList();
   #removed: readonly string[] = [];
   readonly #context: MachineContext;
@@ -119,37 +127,25 @@ export class Cluster {
     const controlPlanes = listOf(size.controlPlanes, controlPlaneMachine);
     const workers = listOf(size.workers, workerMachine);
     const addons = size.addons ?? false;
-    const { seed, epoch, preset } = size;
-    const optional = { ...(epoch !== undefined && { epoch }), ...(preset && { preset }) };
+    const { seed, epoch, preset, prepared, version } = size;
+    const given = Object.entries({ epoch, preset, prepared, version });
+    const optional = Object.fromEntries(given.filter(([, value]) => value !== undefined));
     this.config = { seed, controlPlanes, workers, addons, ...optional };
-    const machines = [...controlPlanes, ...workers, ...listOf(preset?.nodes ?? 0, workerMachine)];
+    const others = prepared ?? listOf(preset?.nodes ?? 0, workerMachine);
+    const machines = [...controlPlanes, ...workers, ...others];
     this.#configured = machines.length;
     const wide = preset !== undefined || machines.length > WIDE;
     const podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
     this.sim = new Simulation(seed, epoch);
-    const etcds: EtcdActor[] = [];
-    const apiServers: ApiServerActor[] = [];
-    const managers: ControllerManager[] = [];
-    const schedulers: SchedulerActor[] = [];
     const flags = { clusterCIDR: podCIDR, endpointBatchUs: preset ? SECOND : 0 };
-    controlPlanes.forEach(({ name, ip }, i) => {
-      etcds.push(
-        new EtcdActor(this.sim, name, {
-          id: i + 1,
-          members: controlPlanes.length,
-          peers: () => etcds,
-        }),
-      );
-      apiServers.push(
-        new ApiServerActor(this.sim, name, { member: () => etcds[i]!, tokens: undefined, ip }),
-      );
-      managers.push(new ControllerManager(this.sim, name, () => [apiServers[i]!], flags));
-      schedulers.push(new SchedulerActor(this.sim, name, () => [apiServers[i]!]));
-    });
-    this.etcds = etcds;
-    this.apiServers = apiServers;
-    this.controllerManagers = managers;
-    this.schedulers = schedulers;
+    const planes = (this.#planes = new ControlPlanes(this.sim, controlPlanes.length, flags));
+    // Without a control plane the first machine has a stopped one, so that the lists are not empty.
+    for (const m of machines.slice(0, controlPlanes.length || 1)) planes.add(m);
+    this.etcds = planes.etcds;
+    this.apiServers = planes.apiServers;
+    this.controllerManagers = planes.managers;
+    this.schedulers = planes.schedulers;
+    this.kubeadm = new KubeadmRuns(this, planes);
     this.fabric = new ClusterFabric(
       podCIDR,
       () =>
@@ -170,7 +166,7 @@ export class Cluster {
     this.outside = new KernelActor(this.sim, OUTSIDE, this.fabric, () => undefined);
     this.outside.loads.hosts = (host) => outsideIP(this, host);
     this.traffic = new Traffic(this.outside);
-    this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), addons);
+    this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), this.#bootObjects());
     this.cloud = addons ? new CloudActor(this.sim, () => this.readyServers()) : undefined;
     this.#actors = this.sim.actors.length;
     if (addons) this.#constructProvisioner();
@@ -216,6 +212,17 @@ export class Cluster {
     return this.machines.filter((m) => !this.#removed.includes(m.name));
   }
 
+  /** Whether kubeadm has made a machine a control-plane node, before the boot or later. */
+  isControlPlane(machine: string): boolean {
+    return this.kubeadm.roleOf(machine) === 'control-plane';
+  }
+
+  /** Returns the present control-plane nodes, in the order of `etcds`. */
+  controlPlaneMachines(): readonly MachineConfig[] {
+    const current = this.etcds.filter((e) => this.isControlPlane(e.machine));
+    return current.map((e) => this.#machines.named(e.machine)!.config);
+  }
+
   /** Returns the objects in a range of keys, as the first running member of etcd has them. */
   stored(from: string, to: string): readonly unknown[] {
     const found: unknown[] = [];
@@ -236,13 +243,20 @@ export class Cluster {
   boot(later: readonly string[] = []): void {
     const skipped = new Set(later);
     for (const a of this.sim.actors) {
-      if (!skipped.has(a.machine) && !runsInContainer(a)) this.sim.start(a);
+      if (!skipped.has(a.machine) && !runsInContainer(a) && !this.isDormant(a)) this.sim.start(a);
     }
+    if (this.config.controlPlanes.length === 0) return this.sim.runUntil(this.sim.now + SECOND);
     const until = this.sim.now + BOOT_US;
     while (!this.#booted()) {
       if (this.sim.now >= until) throw new Error('the cluster did not boot');
       this.sim.runUntil(this.sim.now + SECOND);
     }
+  }
+
+  /** Whether a process exists only as a record: an ended kubeadm, or a control plane on another kind of machine. */
+  isDormant(a: Actor): boolean {
+    if (a === this.kubeadm.on(a.machine)) return !a.up;
+    return !this.isControlPlane(a.machine) && this.#planes.on(a.machine).includes(a);
   }
 
   /** Returns why a command is invalid, or undefined. */
@@ -262,10 +276,11 @@ export class Cluster {
         return c.machine && this.sim.actors.some((a) => a.machine === c.machine!.name)
           ? `machine ${c.machine.name} exists`
           : undefined;
+      case 'kubeadm':
+        return this.kubeadm.refusal(c);
       case 'removeWorker': {
-        const controlPlane = this.config.controlPlanes.some((m) => m.name === c.machine);
-        if (controlPlane)
-          return `${c.machine} is a control-plane machine: etcd's members are fixed`;
+        if (this.isControlPlane(c.machine))
+          return `${c.machine} is a control-plane machine: run "kubeadm reset" on it first`;
         return this.present().some((m) => m.name === c.machine)
           ? undefined
           : `no machine ${c.machine}`;
@@ -291,6 +306,7 @@ export class Cluster {
       case 'request':
         if (c.background) this.sim.endCommand();
         if (c.path === NETWORK_PATH) beginTerminalTask(this, c.body, root);
+        else if (c.path === KUBEADM_PATH) this.kubeadm.submit(c.body as KubeadmRequest, root);
         else this.kubectl.submit(requestOf(c), root);
         break;
       case 'open':
@@ -334,6 +350,9 @@ export class Cluster {
       case 'stopLoad':
         this.outside.loads.stopEndless();
         break;
+      case 'kubeadm':
+        this.kubeadm.take(c);
+        break;
       case 'addWorker':
         this.#add(c.machine ?? this.#nextWorker());
         break;
@@ -370,11 +389,12 @@ export class Cluster {
     this.sim.truncate(this.#actors);
     this.#machines.truncate(this.#configured);
     this.fabric.forget();
-    // The provisioner follows the workers that existed when it was first constructed.
-    for (const m of [...k.added, undefined]) {
-      const next = k.sim.actors[this.sim.actors.length];
-      if (next?.name === LOCAL_PATH_PROCESS) this.#constructProvisioner();
-      if (m) this.#construct(m);
+    this.#planes.truncate(this.config.controlPlanes.length || 1);
+    this.kubeadm.clear();
+    const { actors } = k.sim;
+    for (let n = -1; n < this.sim.actors.length && this.sim.actors.length < actors.length;) {
+      n = this.sim.actors.length;
+      this.#constructLater(actors[n]!.name, k.added);
     }
     this.#removed = k.removed;
     this.fabric.forget();
@@ -383,6 +403,20 @@ export class Cluster {
     // In the first release the provisioner was a part of the cloud's process.
     this.sim.start(this.#constructProvisioner());
     return [...outdated, this.cloud];
+  }
+
+  /** Constructs what came to exist after the boot, by the name of its first process. */
+  #constructLater(name: string, added: readonly MachineConfig[]): void {
+    const [machine = '', program] = name.split('/');
+    if (name === LOCAL_PATH_PROCESS) this.#constructProvisioner();
+    else if (program === 'kubeadm') this.kubeadm.add(machine);
+    else if (program === 'etcd') this.#planes.add(this.#machines.named(machine)!.config);
+    else for (const m of added) if (m.name === machine) this.#construct(m);
+  }
+
+  #bootObjects(): readonly Manifest[] {
+    const { addons, controlPlanes } = this.config;
+    return addons && controlPlanes.length > 0 ? bootManifests(this.config) : [];
   }
 
   #constructProvisioner(): Actor {
@@ -404,7 +438,7 @@ export class Cluster {
   }
 
   #nextWorker(): MachineConfig {
-    const n = this.machines.length - this.config.controlPlanes.length;
+    const n = this.machines.filter((m) => m.name.startsWith('worker-')).length;
     const last = this.present().at(-1);
     const fresh = workerMachine(n);
     if (!last || last.taints.length > 0) return fresh;
@@ -430,7 +464,8 @@ export class Cluster {
   /** Returns the processes of one of `machines`; none when it was removed. */
   actorsOn(machine: string): readonly Actor[] {
     if (this.#removed.includes(machine)) return [];
-    return this.#machines.named(machine)?.actors ?? [];
+    const own = this.#machines.named(machine)?.actors ?? [];
+    return this.isControlPlane(machine) ? [...this.#planes.on(machine), ...own] : own;
   }
 
   #stored(key: string): unknown {
@@ -439,14 +474,15 @@ export class Cluster {
 
   #booted(): boolean {
     const account = '/registry/serviceaccounts/default/default';
+    const isAside = (a: Actor): boolean => !a.up || this.kubeadm.roleOf(a.machine) === 'prepared';
     return (
       this.readyServers().length === this.apiServers.length &&
       this.controllerManagers.some((m) => m.elector.leading) &&
       this.schedulers.some((m) => m.elector.leading) &&
-      this.kubelets.every((k) => !k.up || k.nodeStatus.state.registered) &&
-      this.sim.actors.every((a) => !a.up || hasSynced(a)) &&
+      this.kubelets.every((k) => isAside(k) || k.nodeStatus.state.registered) &&
+      this.sim.actors.every((a) => isAside(a) || hasSynced(a)) &&
       this.apiServers.every((s) => s.apiServer.state.cache.has(account)) &&
-      (!this.config.addons || addonsReady((key) => this.#stored(key)))
+      addonsReady(this.#bootObjects(), (key) => this.#stored(key))
     );
   }
 }

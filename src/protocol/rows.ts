@@ -1,3 +1,4 @@
+import type { KubeadmAction } from '../engine/api/KubeadmCall.ts';
 /** A component of a machine as the picture shows it. */
 export interface ComponentRow {
   /** `cp-1/etcd` */
@@ -28,6 +29,18 @@ export interface RaftRow {
 export interface NodeRow {
   readonly name: string;
   readonly controlPlane: boolean;
+  /** Is false until it has joined and has a Node, and after `kubeadm reset`. */
+  readonly joined: boolean;
+  /** The kubelet's version as its Node reports it, `v1.35.7`; '' without a Node. */
+  readonly version: string;
+  /** The last run of kubeadm that changed it, with the phases that have begun, the present one last. */
+  readonly kubeadm?:
+    | {
+        readonly action: KubeadmAction;
+        readonly phases: readonly string[];
+        readonly state: 'running' | 'done' | 'failed';
+      }
+    | undefined;
   readonly ip: string;
   readonly podCIDR: string;
   /** The Node's Ready condition; Absent: the API has no such Node. */

@@ -1,12 +1,9 @@
-import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
-import type { ClusterConfig, MachineConfig, Preset } from '../engine/api/ClusterConfig.ts';
+import { controlPlaneMachine, preparedMachine, workerMachine } from '../engine/api/machines.ts';
+import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 
 /** A cluster that the page can open, by its name in the URL (`?scenario=`). */
-export interface Scenario {
+export interface Scenario extends Omit<ClusterConfig, 'seed' | 'addons' | 'epoch'> {
   readonly id: string;
-  readonly controlPlanes: readonly MachineConfig[];
-  readonly workers: readonly MachineConfig[];
-  readonly preset?: Preset;
 }
 
 function scenario(id: string, controlPlanes: number, workers: number): Scenario {
@@ -32,6 +29,21 @@ export const PRESETS: readonly Scenario[] = [
   { ...scenario('large', 3, 0), preset: { nodes: 5000, pods: 150_000, services: 10_000 } },
 ];
 
+/** Clusters for kubeadm: with machines to join, with no node yet, and one release behind. */
+export const KUBEADM_SCENARIOS: readonly Scenario[] = [
+  {
+    ...scenario('spare', 1, 1),
+    prepared: [preparedMachine('node-a', '10.0.0.18'), preparedMachine('node-b', '10.0.0.19')],
+  },
+  {
+    ...scenario('bare', 0, 0),
+    prepared: [controlPlaneMachine(0), workerMachine(0), workerMachine(1)].map((m) =>
+      preparedMachine(m.name, m.ip),
+    ),
+  },
+  { ...scenario('old', 1, 2), version: 'v1.35.7' },
+];
+
 /** Clusters of the control-plane lab: as many members of etcd as there can be. */
 const MEMBERS: readonly Scenario[] = [2, 4, 5, 6, 7].map((n) => scenario(`members-${n}`, n, 3));
 
@@ -39,7 +51,13 @@ const MEMBERS: readonly Scenario[] = [2, 4, 5, 6, 7].map((n) => scenario(`member
 const LESSON = scenario('lesson', 1, 3);
 
 /** Every cluster that a link may name. */
-export const ALL_SCENARIOS: readonly Scenario[] = [LESSON, ...SCENARIOS, ...MEMBERS, ...PRESETS];
+export const ALL_SCENARIOS: readonly Scenario[] = [
+  LESSON,
+  ...SCENARIOS,
+  ...KUBEADM_SCENARIOS,
+  ...MEMBERS,
+  ...PRESETS,
+];
 
 /** The scenario of a name; an unknown name and '' get the default: three and three machines. */
 export function scenarioOf(id: string): Scenario {
@@ -48,6 +66,6 @@ export function scenarioOf(id: string): Scenario {
 
 /** A scenario's cluster. */
 export function scenarioConfig(id: string, seed: number): ClusterConfig {
-  const { controlPlanes, workers, preset } = scenarioOf(id);
-  return { seed, controlPlanes, workers, addons: true, ...(preset && { preset }) };
+  const { id: _, ...machines } = scenarioOf(id);
+  return { seed, ...machines, addons: true };
 }

@@ -105,8 +105,8 @@ export class Observer {
   readonly #cluster: Cluster;
   readonly #large: boolean;
   #revision = 0;
-  /** Modes of the kube-proxies, in order. */
-  #modes = '';
+  /** Modes of the kube-proxies, in order, and the progress of kubeadm. */
+  #settings = '';
   #lifecycle = -1;
   #marks: TraceMarks;
   /** Rows sent of each chain, by root. */
@@ -225,16 +225,15 @@ export class Observer {
   }
 
   #node(name: string, out: RowChanges): void {
-    const { machines, config, sim } = this.#cluster;
+    const { machines, sim, kubeadm } = this.#cluster;
     const i = this.#index.get(name);
     const machine = i === undefined ? undefined : machines[i];
     if (i === undefined || !machine) return;
     const node = newestMember(this.#cluster).state.kvs.get(`/registry/nodes/${name}`)?.value as
       | Node
       | undefined;
-    const controlPlane = i < config.controlPlanes.length;
     const powered = sim.find(`${name}/containerd`)?.up ?? false;
-    const fresh = nodeRow(machine, node, controlPlane, powered);
+    const fresh = nodeRow(machine, node, kubeadm, powered);
     if (!changed(this.#nodes.get(name), fresh)) return;
     this.#nodes.set(name, fresh);
     out.nodes.push(fresh);
@@ -248,9 +247,10 @@ export class Observer {
     const modes = this.#cluster.proxies
       .map(({ proxier: { state } }) => `${state.mode} ${state.scheduler}`)
       .join();
-    if (sim.lifecycle === this.#lifecycle && modes === this.#modes) return;
+    const settings = modes + this.#cluster.kubeadm.progress;
+    if (sim.lifecycle === this.#lifecycle && settings === this.#settings) return;
     this.#lifecycle = sim.lifecycle;
-    this.#modes = modes;
+    this.#settings = settings;
     this.#count();
     const present = new Set(rows.map((r) => r.id));
     for (const r of otherRows(this.#cluster, present)) {

@@ -32,7 +32,7 @@ function rowOf(name: string, run: Run, open: boolean): ProfileRow {
     pods.set(namespace, (pods.get(namespace) ?? 0) + 1);
   });
   const machines = cluster.present();
-  const controlPlanes = cluster.config.controlPlanes.length;
+  const controlPlanes = cluster.controlPlaneMachines().length;
   return {
     name,
     open,

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { clusterConfig } from '../../library/clusterConfig.ts';
 import { CLUSTER_FLAGS, clusterOptions } from '../clusterFlags.ts';
 import { printable } from '../printable.ts';
 import { readManifests, skippedLines } from '../run/readManifests.ts';
@@ -19,6 +20,7 @@ libraries, and a page that shows it live. Keys and kubeconfig go to $KUBARIUM_HO
 
   --nodes N               Workers with 4 CPUs and 8Gi each, up to 1000 (default: 3)
   --control-planes N      Control-plane nodes, 1 to 7 (default: 1)
+  --scenario NAME         A cluster for kubeadm, in place of these two: spare, bare or old
   --seed N                Seed of all random choices (default: 1)
   --speed X               Cluster seconds per second, 0.1 to 1000 (default: 1)
   --port P                Port of the API; the page takes the next (default: ${USUAL_API_PORT}; 0: any)
@@ -92,6 +94,10 @@ export async function main(args: readonly string[]): Promise<number> {
       `${options.data} has a cluster already: --seed, --nodes and --control-planes are ignored.`,
     );
   }
+  const { prepared, version } = live.run.cluster.config;
+  const wanted = options.scenario && clusterConfig({ scenario: options.scenario });
+  if (wanted && (wanted.version !== version || wanted.prepared?.length !== prepared?.length))
+    options.log(`${options.data} has a cluster already: --scenario is ignored.`);
   const stopped = new Promise((done) => process.once('SIGINT', done).once('SIGTERM', done));
   process.stdout.write(
     `API:  ${apiUrl}\nPage: ${pageUrl}\n\nIn another terminal:\n${exportLine(kubeconfig)}\n`,

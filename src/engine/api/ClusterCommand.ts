@@ -1,4 +1,5 @@
 import type { MachineConfig } from './ClusterConfig.ts';
+import type { KubeadmStep } from './KubeadmCall.ts';
 
 /** A request to the API by the administrator outside; the body is decoded JSON or text. */
 export interface RequestCommand {
@@ -112,6 +113,8 @@ export type ClusterCommand =
       readonly path: string;
       readonly file: MachineFile | null;
     }
+  /** Marks a step of a run of kubeadm. Its writes and requests are commands of their own. */
+  | ({ readonly do: 'kubeadm'; readonly machine: string } & KubeadmStep)
   /** Adds a worker. Without a config it gets the next free name and the last worker's settings. */
   | { readonly do: 'addWorker'; readonly machine?: MachineConfig }
   /** Deletes the Node object and removes the machine permanently. */

@@ -36,10 +36,14 @@ export type OnProgress = (stage: OpeningStage, done: number) => void;
 /** A cluster's configuration. Together with the commands it is the whole input of a run. */
 export interface ClusterConfig {
   readonly seed: number;
-  /** 1 to 7; each has etcd, kube-apiserver, kube-scheduler and kube-controller-manager. */
+  /** 0 to 7; each has etcd, kube-apiserver, kube-scheduler and kube-controller-manager. */
   readonly controlPlanes: readonly MachineConfig[];
   /** 0 and more; each has a kubelet and a container runtime, as control-plane machines do. */
   readonly workers: readonly MachineConfig[];
+  /** Machines that have the packages of Kubernetes and have not joined. */
+  readonly prepared?: readonly MachineConfig[];
+  /** The release that the machines start with, `v1.35.7`; absent: the simulated one. */
+  readonly version?: string;
   /**
    * Whether to include kube-proxy, CoreDNS, a CNI plugin and control-plane Pods, as with kubeadm.
    */

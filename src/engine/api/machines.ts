@@ -36,3 +36,8 @@ export function workerMachine(i: number): MachineConfig {
     images: [],
   };
 }
+
+/** Returns a machine on which kubeadm has not run yet. */
+export function preparedMachine(name: string, ip: string): MachineConfig {
+  return { name, ip, cpu: '4', memory: '8Gi', labels: {}, taints: [], images: [] };
+}

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
-import { MANIFESTS } from './manifests.ts';
+import { bootManifests } from './manifests.ts';
 
 function systemPods(c: Cluster): readonly Pod[] {
   const out: Pod[] = [];
@@ -47,7 +47,7 @@ describe('Kubeadm', () => {
     c.sim.stop(c.kubectl, 'power');
     c.sim.start(c.kubectl);
     c.sim.runUntil(c.sim.now + 10 * SECOND);
-    expect(c.kubectl.kubeadm!.state.applied).toBe(MANIFESTS.length);
+    expect(c.kubectl.kubeadm!.state.applied).toBe(bootManifests({}).length);
     expect(count(systemPods(c), 'overlay-cni')).toBe(0);
   });
 

@@ -4,7 +4,6 @@ import type { Actor, Part } from '../sim/Actor.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Manifest } from './manifests.ts';
-import { MANIFESTS } from './manifests.ts';
 
 /** Delays before the first request, and before a retry after a rejection. */
 const BEGIN_US = 2 * SECOND;
@@ -37,8 +36,10 @@ export class Kubeadm implements Part {
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
+  readonly #manifests: readonly Manifest[];
 
-  constructor(actor: Actor, api: ApiClient) {
+  constructor(actor: Actor, api: ApiClient, manifests: readonly Manifest[]) {
+    this.#manifests = manifests;
     this.#actor = actor;
     this.#api = api;
     actor.addPart('kubeadm', this);
@@ -46,7 +47,7 @@ export class Kubeadm implements Part {
 
   /** Whether everything was created. */
   get done(): boolean {
-    return this.state.applied === MANIFESTS.length;
+    return this.state.applied === this.#manifests.length;
   }
 
   onStart(): void {
@@ -54,7 +55,7 @@ export class Kubeadm implements Part {
   }
 
   #apply(): void {
-    const next = MANIFESTS[this.state.applied];
+    const next = this.#manifests[this.state.applied];
     if (next?.needsNodes) this.#api.get('/api/v1/nodes', 'kubeadm.nodes', undefined);
     else if (next) this.#create(next);
   }
@@ -66,7 +67,7 @@ export class Kubeadm implements Part {
   #nodes({ response }: Answer): void {
     const { items = [] } = (response.body ?? {}) as { readonly items?: readonly Node[] };
     if (response.code === 200 && items.length > 0 && items.every(isReady)) {
-      this.#create(MANIFESTS[this.state.applied]!);
+      this.#create(this.#manifests[this.state.applied]!);
     } else this.#actor.after(RETRY_US, 'kubeadm.apply', undefined);
   }
 

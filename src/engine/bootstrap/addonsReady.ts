@@ -1,10 +1,13 @@
 import type { DaemonSet } from '../api/apps/daemonset/fields.ts';
 import type { Deployment } from '../api/apps/deployment/fields.ts';
-import { MANIFESTS } from './manifests.ts';
+import type { Manifest } from './manifests.ts';
 
-/** Whether everything that `MANIFESTS` start runs; `get` reads an object by its key in the store. */
-export function addonsReady(get: (key: string) => unknown): boolean {
-  return MANIFESTS.every(({ path, object }) => {
+/** Whether everything that manifests start runs; `get` reads an object by its key in the store. */
+export function addonsReady(
+  manifests: readonly Manifest[],
+  get: (key: string) => unknown,
+): boolean {
+  return manifests.every(({ path, object }) => {
     const resource = path.slice(path.lastIndexOf('/') + 1);
     const { name, namespace } = object.metadata!;
     const place = namespace === undefined ? name : `${namespace}/${name}`;

@@ -1,3 +1,4 @@
+import type { ClusterConfig } from '../api/ClusterConfig.ts';
 import { SERVICE_CIDR } from '../api/core/service/serviceRange.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 
@@ -20,8 +21,27 @@ const DNS_IP = '10.96.0.10';
 const POD_CIDR = '10.244.0.0/16';
 
 const REGISTRY = 'registry.k8s.io';
-const KUBE_PROXY_IMAGE = `${REGISTRY}/kube-proxy:${VERSION}`;
-const COREDNS_IMAGE = `${REGISTRY}/coredns/coredns:v1.14.2`;
+
+/** What `kubeadm init` was given. */
+export interface ClusterSettings {
+  readonly version: string;
+  /** `--control-plane-endpoint`, or ''. */
+  readonly endpoint: string;
+  /** `--pod-network-cidr`, or ''. */
+  readonly podSubnet: string;
+}
+
+/** Returns the images that go with a release of 1.35 or 1.36, beside those of the control plane. */
+export function releaseImages(version: string) {
+  const isOld = version.startsWith('v1.35.');
+  return {
+    proxy: `${REGISTRY}/kube-proxy:${version}`,
+    coredns: `${REGISTRY}/coredns/coredns:${isOld ? 'v1.13.1' : 'v1.14.2'}`,
+    pause: `${REGISTRY}/pause:${isOld ? '3.10.1' : '3.10.2'}`,
+    etcd: `${REGISTRY}/etcd:${isOld ? '3.6.6-0' : '3.6.8-0'}`,
+  };
+}
+
 /** Ours: routes between the nodes' ranges, one hop of encapsulation. */
 const CNI_IMAGE = 'docker.io/kubarium/overlay-cni:v1.0.0';
 
@@ -44,12 +64,13 @@ function serviceAccount(name: string): Manifest {
   return { path: `${SYSTEM}/serviceaccounts`, object: { metadata } };
 }
 
-const CLUSTER_CONFIGURATION = `apiServer: {}
+function clusterConfiguration({ version, endpoint, podSubnet }: ClusterSettings): string {
+  return `apiServer: {}
 apiVersion: kubeadm.k8s.io/v1beta4
 caCertificateValidityPeriod: 87600h0m0s
 certificateValidityPeriod: 8760h0m0s
 certificatesDir: /etc/kubernetes/pki
-clusterName: kubernetes
+clusterName: kubernetes${endpoint && `\ncontrolPlaneEndpoint: ${endpoint}`}
 controllerManager: {}
 dns: {}
 encryptionAlgorithm: RSA-2048
@@ -58,14 +79,14 @@ etcd:
     dataDir: /var/lib/etcd
 imageRepository: ${REGISTRY}
 kind: ClusterConfiguration
-kubernetesVersion: ${VERSION}
+kubernetesVersion: ${version}
 networking:
-  dnsDomain: cluster.local
-  podSubnet: ${POD_CIDR}
+  dnsDomain: cluster.local${podSubnet && `\n  podSubnet: ${podSubnet}`}
   serviceSubnet: ${SERVICE_CIDR}
 proxy: {}
 scheduler: {}
 `;
+}
 
 const CLUSTER_INFO = `apiVersion: v1
 kind: Config
@@ -103,9 +124,9 @@ const COREFILE = `.:53 {
 }
 `;
 
-const PROXY_CONFIG = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+const proxyConfig = (podSubnet: string): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
-clusterCIDR: ${POD_CIDR}
+clusterCIDR: ${podSubnet || '""'}
 ipvs:
   scheduler: ""
 kind: KubeProxyConfiguration
@@ -147,31 +168,32 @@ function nodeAgent(name: string, image: string, pod: object, container: object):
   };
 }
 
-const KUBE_PROXY = nodeAgent(
-  'kube-proxy',
-  KUBE_PROXY_IMAGE,
-  {
-    volumes: [
-      { name: 'kube-proxy', configMap: { name: 'kube-proxy' } },
-      { name: 'xtables-lock', hostPath: { path: '/run/xtables.lock', type: 'FileOrCreate' } },
-      { name: 'lib-modules', hostPath: { path: '/lib/modules' } },
-    ],
-  },
-  {
-    command: [
-      '/usr/local/bin/kube-proxy',
-      '--config=/var/lib/kube-proxy/config.conf',
-      '--hostname-override=$(NODE_NAME)',
-    ],
-    env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
-    securityContext: { privileged: true },
-    volumeMounts: [
-      { name: 'kube-proxy', mountPath: '/var/lib/kube-proxy' },
-      { name: 'xtables-lock', mountPath: '/run/xtables.lock' },
-      { name: 'lib-modules', mountPath: '/lib/modules', readOnly: true },
-    ],
-  },
-);
+const kubeProxy = (image: string): Manifest =>
+  nodeAgent(
+    'kube-proxy',
+    image,
+    {
+      volumes: [
+        { name: 'kube-proxy', configMap: { name: 'kube-proxy' } },
+        { name: 'xtables-lock', hostPath: { path: '/run/xtables.lock', type: 'FileOrCreate' } },
+        { name: 'lib-modules', hostPath: { path: '/lib/modules' } },
+      ],
+    },
+    {
+      command: [
+        '/usr/local/bin/kube-proxy',
+        '--config=/var/lib/kube-proxy/config.conf',
+        '--hostname-override=$(NODE_NAME)',
+      ],
+      env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
+      securityContext: { privileged: true },
+      volumeMounts: [
+        { name: 'kube-proxy', mountPath: '/var/lib/kube-proxy' },
+        { name: 'xtables-lock', mountPath: '/run/xtables.lock' },
+        { name: 'lib-modules', mountPath: '/lib/modules', readOnly: true },
+      ],
+    },
+  );
 
 const CNI = nodeAgent(
   'overlay-cni',
@@ -224,7 +246,6 @@ const DNS_SERVICE: Manifest = {
 
 const COREDNS_CONTAINER = {
   name: 'coredns',
-  image: COREDNS_IMAGE,
   imagePullPolicy: 'IfNotPresent',
   args: ['-conf', '/etc/coredns/Corefile'],
   resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
@@ -251,7 +272,7 @@ const COREDNS_CONTAINER = {
   },
 };
 
-const COREDNS: Manifest = {
+const coreDns = (image: string): Manifest => ({
   needsNodes: true,
   path: `${APPS}/deployments`,
   object: {
@@ -286,7 +307,7 @@ const COREDNS: Manifest = {
           ],
           nodeSelector: LINUX,
           dnsPolicy: 'Default',
-          containers: [COREDNS_CONTAINER],
+          containers: [{ ...COREDNS_CONTAINER, image }],
           volumes: [
             {
               name: 'config-volume',
@@ -297,7 +318,7 @@ const COREDNS: Manifest = {
       },
     },
   } as KubeObject,
-};
+});
 
 /** The rights of the group in `admin.conf`. */
 const CLUSTER_ADMINS: Manifest = {
@@ -323,33 +344,53 @@ const STANDARD_CLASS: Manifest = {
   } as KubeObject,
 };
 
-/**
- * The initial objects of a new cluster, in this order: the uploads of `kubeadm init`, its two
- * add-ons, a CNI plugin, without which no node is ready, and a StorageClass; CoreDNS' Pods come
- * last.
- * Models: cmd/kubeadm/app/phases/addons, uploadconfig, bootstraptoken
- */
-export const MANIFESTS: readonly Manifest[] = [
-  CLUSTER_ADMINS,
-  configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: CLUSTER_CONFIGURATION }),
-  configMap('kube-public', 'cluster-info', { kubeconfig: CLUSTER_INFO }),
-  serviceAccount('coredns'),
-  configMap('kube-system', 'coredns', { Corefile: COREFILE }),
-  DNS_SERVICE,
-  serviceAccount('kube-proxy'),
-  configMap('kube-system', 'kube-proxy', { 'config.conf': PROXY_CONFIG }, { app: 'kube-proxy' }),
-  KUBE_PROXY,
+/** Returns the ConfigMap `kubeadm-config`. Models: cmd/kubeadm/app/phases/uploadconfig */
+export function kubeadmConfig(s: ClusterSettings): Manifest {
+  const data = { ClusterConfiguration: clusterConfiguration(s) };
+  return configMap('kube-system', 'kubeadm-config', data);
+}
+
+/** Returns the objects of CoreDNS, its Deployment last. Models: cmd/kubeadm/app/phases/addons/dns */
+export function dnsAddon({ version }: ClusterSettings): readonly Manifest[] {
+  const config = configMap('kube-system', 'coredns', { Corefile: COREFILE });
+  return [serviceAccount('coredns'), config, DNS_SERVICE, coreDns(releaseImages(version).coredns)];
+}
+
+/** Returns the objects of kube-proxy, its DaemonSet last. Models: cmd/kubeadm/app/phases/addons/proxy */
+export function proxyAddon({ version, podSubnet }: ClusterSettings): readonly Manifest[] {
+  const data = { 'config.conf': proxyConfig(podSubnet) };
+  const config = configMap('kube-system', 'kube-proxy', data, { app: 'kube-proxy' });
+  return [serviceAccount('kube-proxy'), config, kubeProxy(releaseImages(version).proxy)];
+}
+
+/** The objects of the Pod network, without which no node is ready. */
+export const POD_NETWORK: readonly Manifest[] = [
   serviceAccount('overlay-cni'),
   configMap('kube-system', 'overlay-cni', { '10-overlay.conflist': CNI_CONFIG }),
   CNI,
-  STANDARD_CLASS,
-  COREDNS,
 ];
 
-/** Images that are on every machine's disk before its kubelet starts, as `kubeadm config images pull` leaves them. */
-export const SYSTEM_IMAGES: readonly string[] = [
-  `${REGISTRY}/pause:3.10.2`,
-  KUBE_PROXY_IMAGE,
-  COREDNS_IMAGE,
-  CNI_IMAGE,
-];
+/**
+ * Returns the initial objects of a cluster that boots with nodes, in this order: the uploads of
+ * `kubeadm init`, its two add-ons, a CNI plugin and a StorageClass; CoreDNS' Pods come last.
+ */
+export function bootManifests({ version = VERSION }: Pick<ClusterConfig, 'version'>): Manifest[] {
+  const settings = { version, endpoint: '10.0.0.10:6443', podSubnet: POD_CIDR };
+  const dns = dnsAddon(settings);
+  return [
+    CLUSTER_ADMINS,
+    kubeadmConfig(settings),
+    configMap('kube-public', 'cluster-info', { kubeconfig: CLUSTER_INFO }),
+    ...dns.slice(0, -1),
+    ...proxyAddon(settings),
+    ...POD_NETWORK,
+    STANDARD_CLASS,
+    dns.at(-1)!,
+  ];
+}
+
+/** Returns the images that are on every machine's disk before its kubelet starts, as `kubeadm config images pull` leaves them. */
+export function systemImages(version = VERSION): readonly string[] {
+  const { pause, proxy, coredns } = releaseImages(version);
+  return [pause, proxy, coredns, CNI_IMAGE];
+}

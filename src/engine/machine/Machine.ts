@@ -5,7 +5,7 @@ import type { PolicyModels } from '../addons/overlaycni/PolicyModels.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
 import { milliValue } from '../api/quantity.ts';
 import { controlPlanePods } from '../bootstrap/controlPlanePods.ts';
-import { SYSTEM_IMAGES } from '../bootstrap/manifests.ts';
+import { systemImages } from '../bootstrap/manifests.ts';
 import { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { ProxyModels } from '../kubeproxy/ProxyModel.ts';
@@ -31,7 +31,7 @@ export interface Machine {
   readonly agent: OverlayCniActor;
   /** Runs while the machine has a container of ingress-nginx. */
   readonly ingress: IngressControllerActor;
-  /** All its processes, those of the control plane included. */
+  /** Its processes, except those of a control plane. */
   readonly actors: readonly Actor[];
 }
 
@@ -59,7 +59,8 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   const { sim, cluster, servers } = context;
   const { name } = config;
   const runtime = new ContainerdActor(sim, name, !cluster.addons, config);
-  runtime.containerd.preload([...config.images, ...(cluster.addons ? SYSTEM_IMAGES : [])]);
+  const system = cluster.addons ? systemImages(cluster.version) : [];
+  runtime.containerd.preload([...config.images, ...system]);
   const taints = config.taints.length > 0 ? [...config.taints] : undefined;
   const kubelet = new KubeletActor(sim, name, {
     servers,
@@ -91,9 +92,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     servers,
     inside('nginx-ingress-controller'),
   );
-  // The control plane's processes were constructed before all machines.
-  const first = cluster.controlPlanes.includes(config) ? 0 : runtime.id;
-  const actors = sim.actors.slice(first).filter((a) => a.machine === name);
+  const actors = sim.actors.slice(runtime.id);
   return { config, runtime, kubelet, kernel, proxy, dns, agent, ingress, actors };
 }
 

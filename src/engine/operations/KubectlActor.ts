@@ -1,6 +1,7 @@
 import type { RequestCommand } from '../api/ClusterCommand.ts';
 import type { ApiResponse } from '../apiserver/Request.ts';
 import { Kubeadm } from '../bootstrap/Kubeadm.ts';
+import type { Manifest } from '../bootstrap/manifests.ts';
 import type { Answer, ClientRequest, WatchStep } from '../client/ApiClient.ts';
 import { ApiClient } from '../client/ApiClient.ts';
 import type { Part } from '../sim/Actor.ts';
@@ -57,12 +58,12 @@ export class KubectlActor extends Actor implements Part {
   readonly kubeadm: Kubeadm | undefined;
   readonly #api: ApiClient;
 
-  constructor(sim: Simulation, servers: () => readonly Actor[], addons: boolean) {
+  constructor(sim: Simulation, servers: () => readonly Actor[], manifests: readonly Manifest[]) {
     super(sim, 'client', 'kubectl');
     const user = { username: 'admin', groups: ['system:masters', 'system:authenticated'] };
     this.#api = new ApiClient(this, { user, userAgent: 'kubectl', servers });
     this.addPart('kubectl', this);
-    this.kubeadm = addons ? new Kubeadm(this, this.#api) : undefined;
+    this.kubeadm = manifests.length > 0 ? new Kubeadm(this, this.#api, manifests) : undefined;
   }
 
   /** Sends a request, within a command; the listener gets its answer under the ticket. */

@@ -36,9 +36,8 @@ export function decisionView(
   const findings = scheduler.why.findings(pod.pod);
   const statusOf = decision ? refusals(decision) : () => gate;
   const feasible = new Set(decision?.feasible);
-  const controlPlanes = new Set(cluster.config.controlPlanes.map((m) => m.name));
   const nodeOf = (name: string): NodeAtDecision => {
-    const node = { name, controlPlane: controlPlanes.has(name) };
+    const node = { name, controlPlane: cluster.isControlPlane(name) };
     const status = statusOf(name);
     if (!status)
       return unchanged && feasible.has(name) ? { ...node, room: findings.room(name) } : node;

@@ -136,11 +136,10 @@ export class ClusterIndex {
   /** Returns a machine's row, or undefined if there is no such machine. */
   nodeRow(name: string): NodeRow | undefined {
     const entry = this.node(name);
-    const { machines, config } = this.cluster;
+    const { machines, kubeadm } = this.cluster;
     const machine = machines[entry.machine];
     const node = this.objects.get(`Node/${name}`) as Node | undefined;
-    const isControlPlane = entry.machine < config.controlPlanes.length;
-    return machine && nodeRow(machine, node, isControlPlane, this.isPowered(entry));
+    return machine && nodeRow(machine, node, kubeadm, this.isPowered(entry));
   }
 
   #read(keys: readonly string[]): readonly Stored[] {

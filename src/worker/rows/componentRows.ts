@@ -32,7 +32,7 @@ export function controlPlaneRows(c: Cluster): readonly ComponentRow[] {
   for (const m of [...c.schedulers, ...c.controllerManagers]) {
     rows.push(row(m, m.elector.leading ? 'leader' : 'standby', ''));
   }
-  return rows;
+  return rows.filter((r) => c.isControlPlane(r.machine));
 }
 
 /**
@@ -45,7 +45,7 @@ export function otherRows(
   actors: readonly Actor[] = c.sim.actors,
 ): readonly ComponentRow[] {
   return actors
-    .filter((a) => !(a instanceof KernelActor) && (a.up || !runsInContainer(a)))
+    .filter((a) => !(a instanceof KernelActor) && (a.up || !runsInContainer(a)) && !c.isDormant(a))
     .filter((a) => a !== c.kubectl && !except.has(a.name) && !c.removed.includes(a.machine))
     .map((a) => (a instanceof KubeProxyActor ? proxyRow(a) : row(a, 'running', '')));
 }

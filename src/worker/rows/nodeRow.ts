@@ -1,6 +1,7 @@
 import { milliValue, quantityValue } from '../../engine/api/quantity.ts';
 import type { MachineConfig } from '../../engine/api/ClusterConfig.ts';
 import type { Node } from '../../engine/api/core/node/fields.ts';
+import type { KubeadmRuns } from '../../engine/machine/KubeadmRuns.ts';
 import type { NodeRow } from '../../protocol/rows.ts';
 
 /** The label of a node's zone. */
@@ -14,19 +15,31 @@ export function statusOf(node: Node | undefined): NodeRow['status'] {
   return ready === 'False' ? 'NotReady' : 'Unknown';
 }
 
+function runOf(kubeadm: KubeadmRuns, machine: string): NodeRow['kubeadm'] {
+  const actor = kubeadm.on(machine);
+  if (!actor || actor.state.action === 'token') return undefined;
+  const { action, phases, failed } = actor.state;
+  const ended = failed || actor.up ? 'failed' : 'done';
+  return { action, phases, state: actor.running ? 'running' : ended };
+}
+
 /** Returns the row for a machine and its Node object. */
 export function nodeRow(
   machine: MachineConfig,
   node: Node | undefined,
-  controlPlane: boolean,
+  kubeadm: KubeadmRuns,
   powered: boolean,
 ): NodeRow {
   const taints = node?.spec?.taints ?? [];
   const { cpu, memory } = node?.status?.allocatable ?? {};
   const conditions = node?.status?.conditions ?? [];
+  const role = kubeadm.roleOf(machine.name);
   return {
     name: machine.name,
-    controlPlane,
+    controlPlane: role === 'control-plane',
+    joined: role !== 'prepared' && node !== undefined,
+    version: node?.status?.nodeInfo?.kubeletVersion ?? '',
+    kubeadm: runOf(kubeadm, machine.name),
     ip: node?.status?.addresses?.[0]?.address ?? machine.ip,
     podCIDR: node?.spec?.podCIDR ?? '',
     status: statusOf(node),

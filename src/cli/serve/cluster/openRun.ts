@@ -1,8 +1,8 @@
 import type { ConfigMap } from '../../../engine/api/core/configmap/fields.ts';
 import { keysOf } from '../../../engine/api/core/serviceaccount/token.ts';
-import { controlPlaneMachine, workerMachine } from '../../../engine/api/machines.ts';
 import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';
 import type { ClusterOptions } from '../../../library/api.ts';
+import { clusterConfig } from '../../../library/clusterConfig.ts';
 import { Run } from '../../../worker/Run.ts';
 import type { DataFile } from './DataFile.ts';
 
@@ -21,8 +21,8 @@ export function switchComponents(
   binaries: readonly string[],
   kind: 'stop' | 'start' | 'restart',
 ): void {
-  const { config, sim } = run.cluster;
-  for (const { name } of config.controlPlanes) {
+  const { sim } = run.cluster;
+  for (const { name } of run.cluster.controlPlaneMachines()) {
     for (const target of binaries.map((binary) => `${name}/${binary}`)) {
       const applies = sim.find(target)!.up !== (kind === 'start') && sim.find(`${name}/kernel`)!.up;
       if (applies) run.command({ do: 'fault', fault: { kind, target } });
@@ -64,12 +64,9 @@ export function skipTime(run: Run, to: number): void {
   switchComponents(run, OPTIONAL, 'restart');
 }
 
-function boot({ seed = 1, nodes = 3, controlPlanes = 1 }: ClusterOptions): Run {
+function boot({ seed, nodes, controlPlanes, scenario }: ClusterOptions): Run {
   return new Run({
-    seed,
-    controlPlanes: Array.from({ length: controlPlanes }, (_, i) => controlPlaneMachine(i)),
-    workers: Array.from({ length: nodes }, (_, i) => workerMachine(i)),
-    addons: true,
+    ...clusterConfig({ seed, nodes, controlPlanes, scenario }, 1),
     epoch: Math.floor(Date.now() / 1000) * SECOND - BOOT_US,
   });
 }

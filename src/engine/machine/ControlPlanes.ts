@@ -1,0 +1,58 @@
+import type { MachineConfig } from '../api/ClusterConfig.ts';
+import { ApiServerActor } from '../apiserver/ApiServerActor.ts';
+import { ControllerManager } from '../controllers/ControllerManager.ts';
+import { EtcdActor } from '../etcd/EtcdActor.ts';
+import { SchedulerActor } from '../scheduler/SchedulerActor.ts';
+import type { Actor } from '../sim/Actor.ts';
+import type { Simulation } from '../sim/Simulation.ts';
+
+type ManagerFlags = ConstructorParameters<typeof ControllerManager>[3];
+
+/**
+ * The four processes of each machine that is or was a control-plane node, in the order of their
+ * construction. The lists keep their identity.
+ */
+export class ControlPlanes {
+  readonly etcds: EtcdActor[] = [];
+  readonly apiServers: ApiServerActor[] = [];
+  readonly managers: ControllerManager[] = [];
+  readonly schedulers: SchedulerActor[] = [];
+  readonly #sim: Simulation;
+  readonly #members: number;
+  readonly #flags: ManagerFlags;
+
+  /** `members` is the number of etcd's members at the boot. */
+  constructor(sim: Simulation, members: number, flags: ManagerFlags) {
+    this.#sim = sim;
+    this.#members = members;
+    this.#flags = flags;
+  }
+
+  /** Constructs the processes of a machine, stopped. Keyframes depend on their order. */
+  add({ name, ip }: MachineConfig): void {
+    const sim = this.#sim;
+    const { etcds } = this;
+    const membership = { id: etcds.length + 1, members: this.#members, peers: () => etcds };
+    const etcd = new EtcdActor(sim, name, membership);
+    const server = new ApiServerActor(sim, name, { member: () => etcd, tokens: undefined, ip });
+    etcds.push(etcd);
+    this.apiServers.push(server);
+    this.managers.push(new ControllerManager(sim, name, () => [server], this.#flags));
+    this.schedulers.push(new SchedulerActor(sim, name, () => [server]));
+  }
+
+  /** Returns the processes of a machine; none when it never had a control plane. */
+  on(machine: string): readonly Actor[] {
+    const i = this.etcds.findIndex((e) => e.machine === machine);
+    return i < 0 ? [] : this.#lists().map((list) => list[i]!);
+  }
+
+  /** Drops the control planes after the first `count`. */
+  truncate(count: number): void {
+    for (const list of this.#lists()) list.length = count;
+  }
+
+  #lists(): readonly Actor[][] {
+    return [this.etcds, this.apiServers, this.managers, this.schedulers];
+  }
+}
