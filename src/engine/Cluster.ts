@@ -1,4 +1,4 @@
-import type { ClusterCommand, ClusterProxyMode } from './api/ClusterCommand.ts';
+import type { ClusterCommand } from './api/ClusterCommand.ts';
 import { CloudActor } from './addons/cloud/CloudActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { replaceData } from './etcd/replaceData.ts';
@@ -39,8 +39,7 @@ import { beginLoad, loadError } from './operations/browserLoad.ts';
 import { outsideIP } from './operations/outsideHosts.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
-import { switchProxyMode } from './operations/switchProxyMode.ts';
-import { NO_USERSPACE } from './kubeproxy/RuleSource.ts';
+import { proxyModeError, switchProxyMode } from './operations/switchProxyMode.ts';
 import { fileError, writeFile } from './operations/machineFiles.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
@@ -62,9 +61,6 @@ export interface ClusterKeyframe {
   /** Workers that were removed permanently. */
   readonly removed: readonly string[];
 }
-
-const PROXY_MODES: readonly ClusterProxyMode[] = ['iptables', 'nftables', 'ipvs', 'userspace'];
-const SCHEDULERS = new Set(['rr', 'wrr', 'lc', 'wlc', 'sh', 'dh', 'sed', 'nq', 'mh']);
 
 /**
  * The range of all Pod addresses, one /24 per node: kubeadm's --pod-network-cidr, or a wider one.
@@ -286,14 +282,7 @@ export class Cluster {
           : `no machine ${c.machine}`;
       }
       case 'proxyMode':
-        if (!PROXY_MODES.includes(c.mode)) return `not modelled: kube-proxy mode ${c.mode}`;
-        if (c.mode === 'userspace' && this.config.preset) return NO_USERSPACE;
-        if (c.scheduler !== undefined && !SCHEDULERS.has(c.scheduler)) {
-          return `not modelled: ipvs scheduler ${c.scheduler}`;
-        }
-        return c.machine === undefined || this.present().some((m) => m.name === c.machine)
-          ? undefined
-          : `no machine ${c.machine}`;
+        return proxyModeError(this, c);
       default:
         return undefined;
     }

@@ -1,4 +1,5 @@
 import type { KubeadmAction } from '../engine/api/KubeadmCall.ts';
+
 /** A component of a machine as the picture shows it. */
 export interface ComponentRow {
   /** `cp-1/etcd` */

@@ -28,7 +28,7 @@ export class SchedulerCluster {
     members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
     const server = new ApiServerActor(sim, 'cp-1', { member: () => members[0]! });
     this.#actor = new SchedulerActor(sim, 'cp-1', () => [server]);
-    this.#kubectl = new KubectlActor(sim, () => [server], false);
+    this.#kubectl = new KubectlActor(sim, () => [server], []);
     this.#kubectl.listener = {
       answered: (_, r) => {
         if (r.code >= 400) throw new Error(JSON.stringify(r.body));

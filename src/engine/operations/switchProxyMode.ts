@@ -1,3 +1,5 @@
+import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
+import { NO_USERSPACE } from '../kubeproxy/RuleSource.ts';
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import type { ConfigMap } from '../api/core/configmap/fields.ts';
 import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
@@ -37,4 +39,20 @@ function writeConfigMap(servers: readonly ApiServerActor[], c: Switch): string |
     body: { data: { 'config.conf': text } },
   });
   return text;
+}
+
+const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'];
+const SCHEDULERS = ['rr', 'wrr', 'lc', 'wlc', 'sh', 'dh', 'sed', 'nq', 'mh'];
+
+/** Returns why a `proxyMode` command is invalid, or undefined. */
+export function proxyModeError(
+  cluster: { readonly config: ClusterConfig; present(): readonly MachineConfig[] },
+  { mode, scheduler, machine }: Extract<ClusterCommand, { do: 'proxyMode' }>,
+): string | undefined {
+  if (!MODES.includes(mode)) return `not modelled: kube-proxy mode ${mode}`;
+  if (mode === 'userspace' && cluster.config.preset) return NO_USERSPACE;
+  if (scheduler !== undefined && !SCHEDULERS.includes(scheduler))
+    return `not modelled: ipvs scheduler ${scheduler}`;
+  const exists = machine === undefined || cluster.present().some((m) => m.name === machine);
+  return exists ? undefined : `no machine ${machine}`;
 }
