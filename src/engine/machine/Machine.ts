@@ -14,7 +14,6 @@ import type { ClusterFabric } from '../network/path/ClusterFabric.ts';
 import type { NetMachine } from '../network/path/Fabric.ts';
 import { componentLog } from '../operations/componentLog.ts';
 import { ContainerdActor } from '../runtime/ContainerdActor.ts';
-import { DaemonContainer } from '../runtime/DaemonContainer.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 
@@ -69,13 +68,13 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     componentLog,
   });
   const kernel = new KernelActor(sim, name, context.fabric, () => runtime.servers);
-  const inside = (program: string) => new DaemonContainer(runtime, program);
+  const inside = (program: string) => runtime.daemonContainer(program);
   const proxy = new KubeProxyActor(sim, name, servers, {
     ip: config.ip,
     clusterCIDR: context.podCIDR,
     cores: Math.max(1, Math.floor(milliValue(config.cpu) / 1000)),
     kernel: () => kernel,
-    file: () => inside('kube-proxy').file('/var/lib/kube-proxy/config.conf'),
+    file: () => inside('kube-proxy').read('/var/lib/kube-proxy/config.conf') ?? '',
     podStartedAt: () => inside('kube-proxy').podStartedAt,
     models: context.proxyModels,
     onDemand: cluster.preset !== undefined,

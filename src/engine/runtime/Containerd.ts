@@ -15,6 +15,8 @@ import { optionsOf } from './fakes.ts';
 import type { CommandResult } from './programs/Program.ts';
 import type { Waiting } from './Waiting.ts';
 import { Listeners } from './Listeners.ts';
+import type { FailuresState } from './ProgramFailures.ts';
+import { ProgramFailures } from './ProgramFailures.ts';
 import { Processes } from './Processes.ts';
 import type { RuntimeContainer, RuntimePod, Sandbox } from './RuntimePod.ts';
 import { NO_POD } from './RuntimePod.ts';
@@ -103,6 +105,7 @@ export class Containerd implements Part {
     balanceAt: 0,
     /** Samples of metrics-server, by container and node. */
     scrapes: new PMap<string, Scrapes>(),
+    failures: {} as FailuresState,
   };
   readonly handlers = {
     cri: (a: CriAsked) => this.begin(a),
@@ -132,6 +135,7 @@ export class Containerd implements Part {
   readonly listeners: Listeners;
   readonly programs: Programs;
   readonly files: MachineFiles;
+  readonly failures: ProgramFailures;
   readonly #actor: Actor;
   /** Derived: containers by id. */
   readonly #byId = new Map<string, RuntimeContainer>();
@@ -145,6 +149,7 @@ export class Containerd implements Part {
     this.#size = size;
     this.#actor = actor;
     this.#cni = cni;
+    this.failures = new ProgramFailures(actor, this.state);
     this.processes = new Processes(actor, this);
     this.programs = new Programs(actor, this);
     this.listeners = new Listeners(actor, this, this.programs);
@@ -408,6 +413,7 @@ export class Containerd implements Part {
     for (const c of pod.containers) this.#forget(c.id);
     this.files.disk.removeAll(AREA.pod + uid);
     this.#release(pod);
+    this.failures.clear(pod.key);
     this.state.pods.delete(uid);
     this.#notifyPleg(uid);
   }

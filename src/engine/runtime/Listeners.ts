@@ -313,7 +313,7 @@ export class Listeners implements PodServers {
   #reply({ container, server }: Bound, request: ServerRequest): Reply {
     const host = this.#programs.hostOf(container);
     const model = modelOf(server.model, host);
-    const page = !model && daemonPage(this.#actor, server.model, request.path);
+    const page = !model && daemonPage(this.#actor, server.model, request);
     if (page) return { response: page };
     const reply = model?.respond?.(request, server, host) ?? { response: OK, cacheable: true };
     const { annotations, name, attempt } = host.spec;

@@ -11,7 +11,7 @@ import type { Containerd } from './Containerd.ts';
 import type { LogLine, LogRun, Output } from './containerLog.ts';
 import { isCut, linesOf, lineText, withLines } from './containerLog.ts';
 import type { CriAsked, CriCall, ExecCall, NewContainer } from './Cri.ts';
-import { isDaemon, startDaemon, stopDaemon } from './daemons.ts';
+import { configureDaemon, isDaemon, startDaemon, stopDaemon } from './daemons.ts';
 import { environmentIn } from './environmentIn.ts';
 import type { FakeRun } from './fakes.ts';
 import { fakeOf, fakeRun, optionsOf, phaseOf } from './fakes.ts';
@@ -174,6 +174,7 @@ export class Processes implements Part {
     const hasOwnPids = spec.pidsOf === undefined || isDaemon(spec.image);
     if (!hasOwnPids || !this.#runsOwnProgram(id, spec))
       return this.#run(id, { kind: 'start', argv });
+    if (!configureDaemon(this.#actor, this.#runtime, id, spec.image)) return undefined;
     const { programs } = this.#runtime;
     const command = { argv, env: environmentIn(spec), cwd: spec.workingDir ?? '/' };
     const launch = programs.launch({ container: id, pid: 1, ...command });

@@ -2,6 +2,7 @@ import type { Received } from '../network/client/tools/NetAccess.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { Server, Written } from './programs/Program.ts';
 import type { ProbeLogs } from './ProbeLogs.ts';
+import type { ProgramFailures } from './ProgramFailures.ts';
 import type { CriAnswer, CriAsked, NewContainer } from './Cri.ts';
 import type { MachineFiles } from './files/MachineFiles.ts';
 import type { RuntimeContainer, RuntimePod } from './RuntimePod.ts';
@@ -16,6 +17,7 @@ export interface RuntimeView {
     readonly disk: { readonly version: number };
   };
   readonly files: MachineFiles;
+  readonly failures: ProgramFailures;
   pod(uid: string): RuntimePod;
   container(id: string): RuntimeContainer | undefined;
   answer(asked: CriAsked, answer: Omit<CriAnswer, 'data'>): void;

@@ -3,6 +3,10 @@ import { imageOf } from './images/imageOf.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
+import { asContained } from '../startup/OwnContainer.ts';
+import { DaemonContainer } from './DaemonContainer.ts';
+import type { ServerRequest } from './programs/Program.ts';
+import type { RuntimeView } from './RuntimeView.ts';
 
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */
 const DAEMONS = new Set(['kube-proxy', 'coredns', 'overlay-cni', 'nginx-ingress-controller']);
@@ -15,6 +19,20 @@ export function isDaemon(image: string): boolean {
 /** Returns whether a process is started by its container rather than by its machine. */
 export function runsInContainer(a: Actor): boolean {
   return DAEMONS.has(a.name.slice(a.machine.length + 1));
+}
+
+/** Lets the process of a starting container read its configuration. Returns false when that ends it. */
+export function configureDaemon(
+  host: Actor,
+  runtime: RuntimeView,
+  container: string,
+  image: string,
+): boolean {
+  const process = isDaemon(image) && host.sim.find(`${host.machine}/${imageOf(image).main}`);
+  const program = process && asContained(process);
+  if (!program) return true;
+  host.sim.changes(process);
+  return new DaemonContainer(host, runtime, () => container).configure(program);
 }
 
 /** Starts the process of a container's program. `running` maps containers to processes. */
@@ -39,16 +57,22 @@ export function stopDaemon(host: Actor, running: PMap<string, string>, container
   if (actor && !running.values().includes(name)) host.sim.stop(actor, 'kill');
 }
 
-/** Returns the page of a system image's server; undefined for its health checks. */
+/** Returns the page of a system image's server; undefined for health checks that always pass. */
 export function daemonPage(
   { sim, machine }: Actor,
   program: string,
-  path: string,
+  { path, port, to: host = '' }: ServerRequest,
 ): HttpResponse | undefined {
   if (program === 'kube-proxy' && path === '/proxyMode') {
     const { proxier } = sim.find(`${machine}/${program}`) as KubeProxyActor;
     return { status: 200, server: '', body: proxier.state.mode };
   }
-  if (!DAEMONS.has(program) || /^\/(?:health|ready|live)/.test(path)) return undefined;
+  if (!DAEMONS.has(program)) return undefined;
+  if (/^\/(?:health|ready|live)/.test(path)) {
+    const process = asContained(sim.find(`${machine}/${program}`));
+    if (!process?.probe) return undefined;
+    const status = process.probe({ host, port, path }) ?? 404;
+    return { status, server: '', body: status === 200 ? 'OK' : '' };
+  }
   return { status: 501, server: '', body: `not modelled: ${path} of ${program}\n` };
 }

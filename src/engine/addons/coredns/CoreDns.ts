@@ -16,7 +16,7 @@ import type { Kept } from './AnswerCache.ts';
 import { AnswerCache } from './AnswerCache.ts';
 import type { DnsSources } from './clusterRecords.ts';
 import { clusterAnswer, zoneRecord } from './clusterRecords.ts';
-import type { OwnContainer } from '../OwnContainer.ts';
+import type { OwnContainer } from '../../startup/OwnContainer.ts';
 
 /** Time to look up a cluster name. */
 const LOOKUP_US = 60;
@@ -125,7 +125,7 @@ export class CoreDns implements Part, DnsSources {
     if (kept) return this.#after(CACHED_US, a, kept);
     const own = clusterAnswer(question, this);
     const answer = own ? this.#withZone(own) : NO_SUCH_NAME;
-    this.#cache.keep(question, answer, this.#o.container.file(COREFILE), this.#actor.now);
+    this.#cache.keep(question, answer, this.#o.container.read(COREFILE) ?? '', this.#actor.now);
     return this.#after(own ? LOOKUP_US : NODE_DNS_US, a, answer);
   }
 
@@ -137,7 +137,7 @@ export class CoreDns implements Part, DnsSources {
 
   #after(us: number, a: DnsArrived, answer: DnsAnswer): void {
     const { container } = this.#o;
-    if (/^[ \t]*log\b/m.test(container.file(COREFILE))) container.log(logLine(a, answer, us));
+    if (/^[ \t]*log\b/m.test(container.read(COREFILE) ?? '')) container.log(logLine(a, answer, us));
     this.#actor.after(us, 'dns.give', { a, answer });
   }
 

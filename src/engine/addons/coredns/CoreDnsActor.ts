@@ -6,7 +6,7 @@ import { Informer } from '../../client/Informer.ts';
 import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import { BY_IP, CoreDns, OF_SERVICE } from './CoreDns.ts';
-import type { OwnContainer } from '../OwnContainer.ts';
+import type { OwnContainer } from '../../startup/OwnContainer.ts';
 
 function ipsOf(s: Service): readonly string[] {
   const ip = s.spec?.clusterIP ?? '';

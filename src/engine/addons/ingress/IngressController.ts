@@ -19,7 +19,8 @@ import type { Upstream } from './upstreams.ts';
 import { upstreamsOf } from './upstreams.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
 import { ignoredSettings } from './annotations.ts';
-import type { OwnContainer } from '../OwnContainer.ts';
+import type { OwnContainer } from '../../startup/OwnContainer.ts';
+import { flagIn } from '../../startup/OwnContainer.ts';
 
 /** `controller` of the classes that it serves. */
 export const CONTROLLER = 'k8s.io/ingress-nginx';
@@ -117,7 +118,8 @@ export class IngressController implements Part {
   /** Returns whether an Ingress has one of its classes. */
   serves({ metadata, spec }: Ingress): boolean {
     const name = spec?.ingressClassName ?? metadata?.annotations?.['kubernetes.io/ingress.class'];
-    if (name === undefined) return this.#o.container.flag('watch-ingress-without-class') === 'true';
+    if (name === undefined)
+      return flagIn(this.#o.container, 'watch-ingress-without-class') === 'true';
     return this.#o.classes.get(name)?.spec?.controller === CONTROLLER;
   }
 

@@ -9,7 +9,7 @@ import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import { IngressController, OF_SERVICE } from './IngressController.ts';
 import { IngressStatus } from './IngressStatus.ts';
-import type { OwnContainer } from '../OwnContainer.ts';
+import type { OwnContainer } from '../../startup/OwnContainer.ts';
 
 const NETWORKING = '/apis/networking.k8s.io/v1';
 

@@ -5,7 +5,8 @@ import type { Informer } from '../../client/Informer.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
-import type { OwnContainer } from '../OwnContainer.ts';
+import type { OwnContainer } from '../../startup/OwnContainer.ts';
+import { flagIn } from '../../startup/OwnContainer.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 
 /** Interval of status updates. */
@@ -77,8 +78,8 @@ export class IngressStatus implements Part {
   #look(): void {
     this.#actor.after(UPDATE_US, 'status.look', undefined);
     const { api, services, container } = this.#o;
-    const fixed = container.flag('publish-status-address');
-    const service = container.flag('publish-service');
+    const fixed = flagIn(container, 'publish-status-address');
+    const service = flagIn(container, 'publish-service');
     if (fixed)
       this.#publish(
         fixed.split(',').map((a) => (/^[\d.]+$/.test(a) ? { ip: a } : { hostname: a })),

@@ -1,6 +1,7 @@
 import { Files } from '../../shell/Files.ts';
-import { rfc3339, rfc3339Micro } from '../../sim/rfc3339.ts';
+import { rfc3339 } from '../../sim/rfc3339.ts';
 import { MS } from '../../sim/time.ts';
+import { klog } from '../../startup/klog.ts';
 import type { Socket } from '../images/Image.ts';
 import { parseImageName } from '../images/imageName.ts';
 import { userOf } from '../environmentIn.ts';
@@ -146,8 +147,7 @@ export function logTime(now: number): string {
 
 /** Formats a line as klog does. */
 export function klogLine(now: number, source: string, message: string): string {
-  const t = rfc3339Micro(now);
-  return `I${t.slice(5, 7)}${t.slice(8, 10)} ${t.slice(11, -1)}       1 ${source}] ${message}\n`;
+  return `${klog('I', now, source, message)}\n`;
 }
 
 /** Returns a request with its headers and body. */

@@ -1,0 +1,66 @@
+import type { Actor } from '../sim/Actor.ts';
+import type { FailureCause } from './ProgramFailure.ts';
+
+/** The container in which a program of the cluster runs: of a static Pod or of an add-on. */
+export interface OwnContainer {
+  /** The address of its Pod; '' on the host network. */
+  readonly ip: string;
+  readonly image: string;
+  /** The command with its arguments. */
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  /** Returns the text of a file through its mounts; undefined when there is no such file. */
+  read(path: string): string | undefined;
+  /** Returns the path on the machine that a path shows through a `hostPath` volume. */
+  hostPath(path: string): string | undefined;
+  /** Writes a line to its log. */
+  log(line: string): void;
+  /** Reports a real setting that has no effect here, in the log and as an Event of its Pod. */
+  notModelled(feature: string): void;
+  /** Logs the cause's line and records it as the reason why the running program cannot work. */
+  cripple(cause: FailureCause): void;
+  /** Withdraws the record of `cripple`. */
+  recover(): void;
+  /** Logs the cause's line and ends the container after the present step. The kubelet restarts it. */
+  exit(cause: FailureCause, code: number): void;
+}
+
+/** A request of a probe. `host` is an address. */
+export interface ProbeTarget {
+  readonly host: string;
+  readonly port: number;
+  readonly path: string;
+}
+
+/** A process of the cluster that takes its configuration from its container. */
+export interface ContainedProgram {
+  /**
+   * Reads flags and files into the state, just before the process starts. Throws `ProgramExit`. A
+   * control plane boots without this call, so the initial state holds kubeadm's settings.
+   */
+  configure(container: OwnContainer): void;
+  /** Returns the HTTP status for a probe, or undefined when nothing listens there. Without it probes pass. */
+  probe?(target: ProbeTarget): number | undefined;
+}
+
+/** The process that keeps the containers of a machine. */
+export interface ContainerKeeper {
+  containerOf(program: string): OwnContainer | undefined;
+}
+
+/** Returns a process as a program that reads its container, if it is one. */
+export function asContained(process: Actor | undefined): ContainedProgram | undefined {
+  return process && 'configure' in process ? (process as Actor & ContainedProgram) : undefined;
+}
+
+/** Returns the container of a running process. A cluster without add-ons has no containers for them. */
+export function ownContainer({ sim, machine, name }: Actor): OwnContainer | undefined {
+  const keeper = sim.find(`${machine}/containerd`) as (Actor & ContainerKeeper) | undefined;
+  return keeper?.containerOf(name.slice(machine.length + 1));
+}
+
+/** Returns the value of `--name=value` for a program without a table of flags; `true` for `--name` alone. */
+export function flagIn({ argv }: OwnContainer, name: string): string | undefined {
+  const word = argv.findLast((w) => `${w}=`.startsWith(`--${name}=`));
+  return word && (word.split('=')[1] ?? 'true');
+}

@@ -1,0 +1,27 @@
+import type { CauseKind } from '../../engine/startup/ProgramFailure.ts';
+
+/** A way to break a component and to mend it by commands of the terminal. `{node}` stands for a machine's name. */
+export interface UsualFault {
+  readonly id: string;
+  /** The program's name, or `certificates`. */
+  readonly component: string;
+  readonly title: { readonly en: string; readonly ko: string };
+  /** The role of the machine that `{node}` must name. */
+  readonly on: 'control-plane' | 'worker';
+  readonly breaks: readonly string[];
+  readonly mends: readonly string[];
+  readonly symptom: {
+    readonly command: string;
+    /** A part of the command's output, which is there while the fault holds and not otherwise. */
+    readonly shows: string;
+    /** The longest wait for it to appear or to go; 60 when absent. */
+    readonly seconds?: number;
+  };
+  /** The kind of the `ProgramFailure` that it leaves, if it leaves one. */
+  readonly cause?: CauseKind;
+}
+
+/** Returns a command or a symptom of a fault for a machine. */
+export function forNode(text: string, node: string): string {
+  return text.replaceAll('{node}', node);
+}

@@ -1,0 +1,8 @@
+import { SCHEDULER_FAULTS } from './scheduler.ts';
+import type { UsualFault } from './UsualFault.ts';
+
+/** The usual faults of all components. */
+export const USUAL_FAULTS: readonly UsualFault[] = [
+  // One line for each component's file.
+  SCHEDULER_FAULTS,
+].flat();
