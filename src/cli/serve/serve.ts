@@ -24,6 +24,7 @@ libraries, and a page that shows it live. Keys and kubeconfig go to $KUBARIUM_HO
   --seed N                Seed of all random choices (default: 1)
   --speed X               Cluster seconds per second, 0.1 to 1000 (default: 1)
   --port P                Port of the API; the page takes the next (default: ${USUAL_API_PORT}; 0: any)
+  --outside-port P        Open an HTTP proxy into the cluster's network on this port (0: any)
   --data FILE             Keep the cluster in this file and continue from it
   --manifests DIR         Apply a folder or a file at the start
   -R, --recursive         Also apply the subfolders of that folder
@@ -41,6 +42,7 @@ async function parseOptions(args: readonly string[]): Promise<ServeOptions> {
       ...CLUSTER_FLAGS,
       speed: TEXT,
       port: TEXT,
+      'outside-port': TEXT,
       data: TEXT,
       manifests: { ...TEXT, multiple: true },
       recursive: { type: 'boolean', short: 'R' },
@@ -62,6 +64,7 @@ async function parseOptions(args: readonly string[]): Promise<ServeOptions> {
     ...clusterOptions(values),
     speed,
     port: integerFlag('--port', values.port, 0, 65_500),
+    outsidePort: integerFlag('--outside-port', values['outside-port'], 0, 65_535),
     data: values.data,
     without: without.map((name) => `kube-${name}`),
     manifests: files,
@@ -82,7 +85,7 @@ function exportLine(path: string): string {
 /** Serves a cluster until SIGINT or SIGTERM. */
 export async function main(args: readonly string[]): Promise<number> {
   const options = await parseOptions(args);
-  const { live, apiUrl, pageUrl, kubeconfig, close } = await startServer(options);
+  const { live, apiUrl, pageUrl, outsideUrl, kubeconfig, close } = await startServer(options);
   const { seed, workers, controlPlanes } = live.run.cluster.config;
   const actual = [seed, workers.length, controlPlanes.length];
   if (
@@ -99,8 +102,9 @@ export async function main(args: readonly string[]): Promise<number> {
   if (wanted && (wanted.version !== version || wanted.prepared?.length !== prepared?.length))
     options.log(`${options.data} has a cluster already: --scenario is ignored.`);
   const stopped = new Promise((done) => process.once('SIGINT', done).once('SIGTERM', done));
+  const proxy = outsideUrl === undefined ? '' : `Proxy: ${outsideUrl}\n`;
   process.stdout.write(
-    `API:  ${apiUrl}\nPage: ${pageUrl}\n\nIn another terminal:\n${exportLine(kubeconfig)}\n`,
+    `API:  ${apiUrl}\nPage: ${pageUrl}\n${proxy}\nIn another terminal:\n${exportLine(kubeconfig)}\n`,
   );
   await stopped;
   close();

@@ -20,6 +20,7 @@ import { LiveCluster } from './cluster/LiveCluster.ts';
 import { openRun } from './cluster/openRun.ts';
 import { ApiEndpoint } from './http/ApiEndpoint.ts';
 import { LivePages } from './LivePages.ts';
+import { OutsideProxy } from './outside/OutsideProxy.ts';
 import { Webhooks } from './webhooks/Webhooks.ts';
 
 /** The API's port when none is given. When it is busy, every second one after it is tried. */
@@ -31,6 +32,8 @@ export interface ServeOptions extends ClusterOptions, Omit<LiveOptions, 'file'> 
   /** The folder for keys and kubeconfigs. */
   readonly home: string;
   readonly port: number | undefined;
+  /** The port of the proxy for real clients, which is off without one. */
+  readonly outsidePort?: number | undefined;
   readonly data: string | undefined;
   readonly manifests: readonly ManifestFile[];
   readonly tokens: readonly StaticToken[];
@@ -41,6 +44,7 @@ export interface Served {
   readonly live: LiveCluster;
   readonly apiUrl: string;
   readonly pageUrl: string;
+  readonly outsideUrl: string | undefined;
   /** The path of the administrator's kubeconfig. */
   readonly kubeconfig: string;
   readonly close: () => void;
@@ -69,7 +73,11 @@ function startCluster(
   return (started[0] = new LiveCluster(openRun(options, file, prepare), { ...options, file }));
 }
 
-async function listenOnLoopback(server: Server, given: number | undefined): Promise<number> {
+async function listenOnLoopback(
+  server: Server,
+  given: number | undefined,
+  flag = '--port',
+): Promise<number> {
   for (let i = 0; i < (given === undefined ? PORTS_TRIED : 1); i++) {
     try {
       await once(server.listen(given ?? USUAL_API_PORT + 2 * i, '127.0.0.1'), 'listening');
@@ -78,7 +86,7 @@ async function listenOnLoopback(server: Server, given: number | undefined): Prom
       if ((error as { code?: string }).code !== 'EADDRINUSE') throw error;
     }
   }
-  throw new Error(`port ${given ?? USUAL_API_PORT} is busy; choose another one with --port`);
+  throw new Error(`port ${given ?? USUAL_API_PORT} is busy; choose another one with ${flag}`);
 }
 
 /** Returns a function that closes a server with all its connections, upgraded ones too. */
@@ -108,8 +116,11 @@ export async function startServer(options: ServeOptions): Promise<Served> {
       .forEach((cleanup) => cleanup());
   try {
     const live = startCluster(options, file, authenticator);
+    const proxy = options.outsidePort === undefined ? undefined : new OutsideProxy(live).server;
     const api = new ApiEndpoint(live, authenticator, tls, options.log).server;
     cleanups.push(() => live.close(), closer(api));
+    if (proxy) cleanups.push(closer(proxy));
+    const outside = proxy && (await listenOnLoopback(proxy, options.outsidePort, '--outside-port'));
     const port = await listenOnLoopback(api, options.port);
     const page = await listen(PAGE_FOLDER, options.port === 0 ? 0 : undefined, port + 1);
     cleanups.push(closer(page.server));
@@ -125,6 +136,7 @@ export async function startServer(options: ServeOptions): Promise<Served> {
       live,
       apiUrl,
       pageUrl: `http://127.0.0.1:${page.port}/?live=${pageToken}`,
+      outsideUrl: proxy && `http://127.0.0.1:${outside}`,
       kubeconfig,
       close,
     };

@@ -10,6 +10,12 @@ import type {
 import { nginxPage } from '../network/sockets/nginxPage.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 import { isRaw, PLAIN_HTTP } from '../network/sockets/PodServers.ts';
+import {
+  isClientHello,
+  NO_HANDSHAKE,
+  serverHello,
+  UNKNOWN_CERTIFICATE,
+} from '../network/tls/handshake.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { modelNamed } from './programs/models.ts';
@@ -45,7 +51,6 @@ const NOT_TLS = 'http: server gave HTTP response to HTTPS client';
 const OK: HttpResponse = { status: 200, server: '', body: 'OK\n' };
 const CLOSED: HttpResponse = { status: 0, server: '', body: '' };
 const RAW = { path: '', headers: { Protocol: 'raw' } };
-const NO_HANDSHAKE: HttpResponse = { status: 0, server: '', body: 'HTTP/1.1 400 Bad Request' };
 
 /** nginx's proxy_connect_timeout and proxy_read_timeout. */
 const UPSTREAM_US = 60 * SECOND;
@@ -153,6 +158,10 @@ export class Listeners implements PodServers {
       return { delayUs: 0, response: { ...CLOSED, staysOpen: true } };
     if ((bound.socket.protocol === 'tls') !== (arrived.tls === true))
       return { delayUs: 0, response: arrived.tls ? NO_HANDSHAKE : PLAIN_HTTP };
+    if (isClientHello(arrived)) {
+      const pem = modelNamed(server.model)?.certificate?.(server, packet.dport, arrived.serverName);
+      return { delayUs: 0, response: serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE) };
+    }
     const line = { path, headers, ...(method && { method }), ...(body && { body }) };
     const request = { ...line, ...endsOf(packet), ...(keep && { keep }) };
     const reply = this.#serve(bound, { container, request, client: arrived });

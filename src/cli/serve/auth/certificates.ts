@@ -2,6 +2,8 @@
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import { createPrivateKey, KeyObject } from 'node:crypto';
+import type { Certificate } from '../../../engine/api/certificates/Certificate.ts';
+import { namesOfType } from '../../../engine/api/certificates/Certificate.ts';
 import type { CertificateSigningRequest } from '../../../engine/api/certificates/certificatesigningrequest/fields.ts';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
@@ -96,6 +98,37 @@ export async function createServerCertificate(authority: KeyPair): Promise<KeyPa
     seconds: YEAR_SECONDS,
   };
   return { cert: await sign(authority, leaf), key: pemOf(privateKey) };
+}
+
+/** Parses `/CN=jane/O=dev`. Attributes that X.509 does not name are left out. */
+function nameOf(text: string): x509.Name {
+  const parts = text.matchAll(/\/(CN|C|ST|L|O|OU)=([^/]*)/g);
+  return new x509.Name(
+    Array.from(parts, ([, type, value]) => ({ [type!]: [{ utf8String: value! }] })),
+  );
+}
+
+/** Creates a real certificate with the subject, issuer, names and dates of another, and its own key. */
+export async function createStandIn(facts: Certificate): Promise<KeyPair> {
+  const { publicKey, privateKey } = await generateKeys();
+  const names = [
+    ...namesOfType(facts, 'DNS').map((value) => ({ type: 'dns', value }) as const),
+    ...namesOfType(facts, 'IP').map((value) => ({ type: 'ip', value }) as const),
+  ];
+  const cert = await x509.X509CertificateGenerator.create({
+    subject: nameOf(facts.subject),
+    issuer: nameOf(facts.issuer),
+    publicKey,
+    signingKey: privateKey,
+    signingAlgorithm: ALGORITHM,
+    notBefore: new Date(facts.from / 1000),
+    notAfter: new Date(facts.until / 1000),
+    extensions: [
+      new x509.BasicConstraintsExtension(facts.isCA, undefined, true),
+      ...(names.length > 0 ? [new x509.SubjectAlternativeNameExtension(names)] : []),
+    ],
+  });
+  return { cert: `${cert.toString('pem')}\n`, key: pemOf(privateKey) };
 }
 
 /** The signers of kube-controller-manager, with the usage that each requires. */

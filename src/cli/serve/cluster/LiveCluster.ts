@@ -112,11 +112,15 @@ export class LiveCluster {
     return this.run.command(command);
   }
 
-  /** Sends a request. `done` gets code 0 when no API server answers. */
-  send(request: ApiRequest, done: (response: ApiResponse) => void): void {
+  /** Sends a request. `done` gets code 0 when no API server answers. `bytes` is the size of its body. */
+  send(
+    request: ApiRequest,
+    done: (response: ApiResponse) => void,
+    bytes = typeof request.body === 'string' ? request.body.length : 0,
+  ): void {
     const ticket = this.command(this.#commandOf(request));
     this.#calls.set(ticket, done);
-    if (typeof request.body === 'string') this.#receivedBytes += request.body.length;
+    this.#receivedBytes += bytes;
     if (!LONG_RUNNING.test(request.path)) this.#urgent.add(ticket);
   }
 

@@ -1,7 +1,6 @@
-import type { IncomingMessage } from 'node:http';
 import { createServer } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { ApiRequest, ApiResponse, PodRequest } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, PodRequest } from '../../../engine/apiserver/Request.ts';
 import { parseJson } from '../../../engine/runtime/programs/parseJson.ts';
 import type { RedisReply } from '../../../engine/runtime/programs/redis/commands.ts';
 import type { HttpResponse } from '../../../engine/network/sockets/PodServers.ts';
@@ -9,6 +8,7 @@ import { toBytes } from '../../../engine/shell/text/bytes.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { BodyReader } from '../http/BodyReader.ts';
 import { respond, STALLED_MS, withStatus } from '../http/respond.ts';
+import { canonicalHeaders, sendSimulated } from '../http/simulatedHttp.ts';
 import { encodeRedisReply, parseRedisCommand } from './redisProtocol.ts';
 
 /** One TCP connection of `port-forward`. */
@@ -23,32 +23,13 @@ type Exchange = (request: Partial<PodRequest>) => Promise<HttpResponse>;
 
 const bodies = new BodyReader();
 
-/** Returns the headers with names as the simulated servers read them: `User-Agent`. */
-function canonicalHeaders({ headers }: IncomingMessage): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(headers).map(([name, value]) => [
-      name.replace(/\b[a-z]/g, (c) => c.toUpperCase()),
-      String(value),
-    ]),
-  );
-}
-
-function toResponse({ status, server: Server, headers, body }: HttpResponse): ApiResponse {
-  const type = `text/${/^\s*</.test(body) ? 'html' : 'plain'}; charset=utf-8`;
-  return {
-    code: status,
-    headers: { 'Content-Type': type, ...(Server && { Server }), ...headers },
-    body: Buffer.from(toBytes(body)),
-  };
-}
-
 function serveHttp(data: Duplex, exchange: Exchange, fail: (error: Error) => void): void {
   const server = createServer({ requireHostHeader: false }, (message, response) =>
     bodies.read(message, STALLED_MS, (bytes) => {
       if (!Buffer.isBuffer(bytes)) return respond(response, bytes);
       const { method = 'GET', url: path = '/' } = message;
       exchange({ method, path, headers: canonicalHeaders(message), body: bytes.toString() })
-        .then((answer) => respond(response, toResponse(answer)))
+        .then((answer) => sendSimulated(response, answer))
         .catch(fail);
     }),
   );

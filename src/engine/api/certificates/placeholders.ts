@@ -17,6 +17,12 @@ export interface Placeholder {
   readonly issuer?: string;
   readonly from?: number;
   readonly until?: number;
+  /** Alternative names: `DNS:example.com`, `IP:10.0.0.1`. */
+  readonly names?: readonly string[];
+  /** Without it, a certificate that names itself as its issuer is an authority. */
+  readonly isCA?: boolean;
+  /** The `key` of the issuer. Without it, only the issuer's name counts. */
+  readonly issuerKey?: string;
 }
 
 /** Returns a placeholder as PEM. */
@@ -30,22 +36,43 @@ export function pemBytes(label: string, pem: string): string {
   return base64Decode(pem.split(`-----BEGIN ${label}-----`)[1]?.split('-----')[0] ?? '');
 }
 
+/** Decodes UTF-8 that has one byte in each character; undefined when it is invalid. */
+export function utf8Text(bytes: string): string | undefined {
+  try {
+    return decodeURIComponent(
+      bytes.replace(/[%\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`),
+    );
+  } catch {
+    return undefined;
+  }
+}
+
+/** A user can edit a placeholder, so the types of its fields are checked. */
+function isPlaceholder({ key, subject, issuer, issuerKey, from, until, names = [] }: Placeholder) {
+  const texts = [key, subject ?? '', issuer ?? '', issuerKey ?? '', ...names];
+  const hasTimes = [from ?? 0, until ?? 0].every(
+    (us) => Number.isFinite(us) && us >= 0 && us < 3e17,
+  );
+  return hasTimes && Array.isArray(names) && texts.every((text) => typeof text === 'string');
+}
+
 /** Returns the content of a placeholder; undefined for any other text. */
 export function fromPem(label: string, pem: string): Placeholder | undefined {
-  const escaped = pemBytes(label, pem).replace(
-    /[%\x80-\xff]/g,
-    (byte) => `%${byte.charCodeAt(0).toString(16)}`,
-  );
+  const bytes = pemBytes(label, pem);
+  if (!bytes.startsWith(MARK)) return undefined;
   try {
-    const text = decodeURIComponent(escaped);
-    return text.startsWith(MARK) ? (JSON.parse(text.slice(MARK.length)) as Placeholder) : undefined;
+    const content = JSON.parse(utf8Text(bytes.slice(MARK.length)) ?? '') as Placeholder;
+    return isPlaceholder(content) ? content : undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Returns the values of an attribute of the subject: `CN`, `O`. */
-export function subjectValues({ subject = '' }: Placeholder, name: string): readonly string[] {
+export function subjectValues(
+  { subject = '' }: Pick<Placeholder, 'subject'>,
+  name: string,
+): readonly string[] {
   return subject
     .split('/')
     .flatMap((part) => (part.startsWith(`${name}=`) ? part.slice(name.length + 1) : []));

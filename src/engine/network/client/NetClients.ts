@@ -16,12 +16,15 @@ import type { HttpRequestLine } from '../sockets/PodServers.ts';
 import { endsConnection } from '../sockets/PodServers.ts';
 import { hasArrived, resendUs } from '../sockets/resend.ts';
 import type { Outgoing, Sender } from '../sockets/Sender.ts';
+import type { Handshake } from '../tls/handshake.ts';
+import { clientHello, isClientHello, judgeHandshake } from '../tls/handshake.ts';
 import { asksAtOnce, attemptOf, inOrder, lookupEnd, namesOf, questionsOf } from './dnsQuestions.ts';
 import type { HostFetch } from './hostFetch.ts';
 import { hostTask } from './hostFetch.ts';
-import type { TaskRequest } from './NetRequest.ts';
+import type { HttpRequest, TaskRequest } from './NetRequest.ts';
 import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
 import { requestLine } from './requestLine.ts';
+import { arrivedAt, FIRST_PACKETS, tcp } from './taskPackets.ts';
 import type { Then } from './Then.ts';
 
 /**
@@ -34,16 +37,6 @@ const SYN_WAITS_US: readonly number[] = [1, 1, 1, 1, 1, 2, 4, 8, 16, 32, 64].map
 
 /** Time for three unanswered ARP requests, after which the host is unreachable. */
 const ARP_US = 3_060_000;
-
-const SYN = { protocol: 'tcp', verb: 'SYN', step: 'sockets.syn' } as const;
-
-/** The packet with which each kind of request begins. */
-const FIRST_PACKETS = {
-  http: SYN,
-  dial: SYN,
-  echo: { protocol: 'icmp', verb: 'echo request', step: 'sockets.syn' },
-  datagram: { protocol: 'udp', verb: 'datagram', step: 'sockets.datagram' },
-} as const;
 
 /** The input of a client program. */
 export interface NewTask {
@@ -329,8 +322,10 @@ export class NetClients implements Part {
     const t = { ...old, connectedUs: Math.max(1, this.#actor.now - old.startedAt) };
     for (const l of this.#sender.fabric.listeners) l.answered?.(t, true);
     const { request } = t;
-    if (request.kind === 'http') this.#request(r.task, t, request.method, requestLine(request));
-    else if (request.kind !== 'dial') this.#end(r.task, t, 'ok', r.response);
+    if (request.kind === 'http') {
+      const first = request.handshake ? clientHello : requestLine;
+      this.#request(r.task, t, request.method, first(request));
+    } else if (request.kind !== 'dial') this.#end(r.task, t, 'ok', r.response);
     else {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
       this.#report(r.task, t, 'ok');
@@ -348,7 +343,8 @@ export class NetClients implements Part {
   #transmit(d: Transmission): void {
     const t = this.#current(d);
     if (!t || !('host' in t.request)) return;
-    const { path, headers, method, body, tls } = d.line;
+    const { path, headers, method, body, tls, serverName } = d.line;
+    const keep = t.request.kind === 'dial' ? t.request.keep : isClientHello(d.line);
     const client = this.#ref(d.task, t);
     const packet = tcp(t, t.request.port);
     const verb = headers['Protocol'] ?? `${method ?? d.method} ${path}`;
@@ -360,7 +356,8 @@ export class NetClients implements Part {
       ...(method && { method }),
       ...(body && { body }),
       ...(tls && { tls }),
-      ...(t.request.kind === 'dial' && t.request.keep ? { keep: true } : {}),
+      ...(serverName && { serverName }),
+      ...(keep && { keep }),
     }));
     if (d.tries === 0 && t.request.kind === 'dial')
       for (const l of this.#sender.fabric.listeners) l.requested?.(t, f);
@@ -373,11 +370,23 @@ export class NetClients implements Part {
   #response(r: Returned): void {
     const t = this.#current(r);
     if (!t || !r.response) return;
+    if (t.request.kind === 'http' && t.request.handshake && !t.handshake) {
+      const handshake = judgeHandshake(t.request, r.response, this.#actor.now);
+      return this.#greeted(r.task, { ...t, handshake }, t.request, handshake);
+    }
     const outcome = r.response.status === 0 ? 'not http' : 'ok';
     if (t.request.kind === 'dial' && t.request.keep && !endsConnection(r.response)) {
       this.state.tasks.set(r.task, { ...t, phase: 'open', round: t.round + 1 });
       this.#report(r.task, t, outcome, r.response);
     } else this.#end(r.task, t, outcome, r.response);
+  }
+
+  /** Sends the request after a handshake, or closes the connection. */
+  #greeted(id: number, t: NetTask, request: HttpRequest, { failure, served }: Handshake): void {
+    if (!failure && request.handshake === 'first')
+      return this.#request(id, t, request.method, requestLine(request));
+    if (served) this.close(id);
+    this.#end(id, t, failure ? 'tls failed' : 'ok');
   }
 
   #failed(r: Returned): void {
@@ -442,6 +451,7 @@ export class NetClients implements Part {
       localIP: t.source.ip,
       localPort: t.sport,
       ...(response && (response.status === 0 ? { rawReply: response.body } : { response })),
+      ...(t.handshake && { handshake: t.handshake }),
       ...(t.endpoint === undefined ? {} : { endpoint: t.endpoint }),
       ...(this.isOpen(id) && { isOpen: true }),
       resolvedUs: t.resolvedUs,
@@ -458,15 +468,4 @@ export class NetClients implements Part {
 /** curl's time limits include the look-up of the name. Those of other clients begin after it. */
 function limitsLookup(r: TaskRequest): boolean {
   return r.kind === 'http' && r.tool === 'curl';
-}
-
-function tcp(t: NetTask, dport: number) {
-  const usual = t.source.from === 'host' && t.ip.startsWith('127.') ? '127.0.0.1' : t.source.ip;
-  const src = ('host' in t.request && t.request.local?.ip) || usual;
-  return { protocol: 'tcp' as const, src, sport: t.sport, dst: t.ip, dport };
-}
-
-function arrivedAt(f: Flight, client: ClientRef): Arrived {
-  const to = f.end.end === 'pod' ? f.end.uid : 'host';
-  return { packet: f.packet, to, client };
 }

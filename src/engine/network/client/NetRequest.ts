@@ -1,3 +1,4 @@
+import type { Trust } from '../../api/certificates/verify.ts';
 import type { DnsType } from '../dns/Dns.ts';
 import type { Then } from './Then.ts';
 
@@ -22,10 +23,15 @@ export interface HttpRequest {
   readonly ipv4Only: boolean;
   readonly path: string;
   readonly tls?: boolean;
+  /** The client asks for the certificate `first`, or does `only` that. Without it TLS is implied. */
+  readonly handshake?: 'first' | 'only';
+  readonly trust?: Trust;
   readonly method: string;
   readonly body?: string;
   /** Headers beside those that the program sends by itself; `Host` may be among them. */
   readonly headers: Readonly<Record<string, string>>;
+  /** The program adds no headers but `Host`, as a proxy does. */
+  readonly relays?: boolean;
   readonly quiet: boolean;
   /** Headers are printed too. */
   readonly include: boolean;

@@ -2,6 +2,7 @@ import type { DnsAnswer, DnsQuestion, DnsType } from '../dns/Dns.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
 import type { HopCosts } from '../path/HopList.ts';
 import type { HttpResponse } from '../sockets/PodServers.ts';
+import type { Handshake } from '../tls/handshake.ts';
 import type { SimTime } from '../../sim/time.ts';
 import type { TaskRequest } from './NetRequest.ts';
 import type { Then } from './Then.ts';
@@ -26,7 +27,9 @@ export type Outcome =
   /** The other side closed the connection without an answer. */
   | 'closed'
   /** The other side does not speak HTTP. */
-  | 'not http';
+  | 'not http'
+  /** The finding's `handshake` has the reason. */
+  | 'tls failed';
 
 /** A DNS query and its result. */
 export interface Asked {
@@ -62,6 +65,7 @@ export interface Finding {
   readonly localIP: string;
   readonly localPort: number;
   readonly response?: HttpResponse;
+  readonly handshake?: Handshake;
   /** What a server sent that is not HTTP. */
   readonly rawReply?: string;
   /** The connection is open for another request. */
@@ -101,6 +105,7 @@ export interface NetTask {
   /** IP at which its first packet arrived. */
   readonly endpoint?: string;
   readonly sport: number;
+  readonly handshake?: Handshake;
   readonly resolvedUs: number;
   readonly connectedUs: number;
 }

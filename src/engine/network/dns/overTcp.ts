@@ -7,7 +7,9 @@ import { DNS_TYPES } from './Dns.ts';
 const SERVER = 'dns';
 
 /** Returns the request that carries a query. */
-export function tcpQuery(question: DnsQuestion): Required<Omit<HttpRequestLine, 'tls'>> {
+export function tcpQuery(
+  question: DnsQuestion,
+): Required<Omit<HttpRequestLine, 'tls' | 'serverName'>> {
   const headers = { Protocol: `${question.type}? ${question.name}` };
   return { method: 'POST', path: '/', headers, body: question.edns ? 'edns' : '' };
 }

@@ -1,10 +1,14 @@
+import type { ServedCertificate } from '../../api/certificates/Certificate.ts';
+
 /** An HTTP request. */
 export interface HttpRequestLine {
   /** Is undefined for GET. */
   readonly method?: string;
   readonly body?: string;
-  /** It is sent as HTTPS. Neither encryption nor certificates are modelled. */
+  /** It is sent as HTTPS. Encryption is not modelled. */
   readonly tls?: boolean;
+  /** The name that the client has asked for in its handshake (SNI). */
+  readonly serverName?: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
 }
@@ -15,10 +19,12 @@ export interface HttpResponse {
   readonly status: number;
   readonly server: string;
   readonly body: string;
-  /** Headers besides the standard ones. */
+  /** Headers besides the standard ones. A line break separates the values of a repeated one. */
   readonly headers?: Readonly<Record<string, string>>;
   /** With the status 0: the server does not close the connection. The body may be empty. */
   readonly staysOpen?: boolean;
+  /** Makes it the server's part of a handshake. */
+  readonly certificate?: ServedCertificate;
   /** IP of the responding Pod. Not part of the message; used for counting responses. */
   readonly by?: string;
 }

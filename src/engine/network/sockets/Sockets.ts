@@ -6,6 +6,7 @@ import { reversed, tupleKey } from '../kernel/Conntrack.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import { SERVE_US } from '../latency/responseTime.ts';
 import type { Flag, Origin } from '../path/Walker.ts';
+import { isClientHello, serverHello, UNKNOWN_CERTIFICATE } from '../tls/handshake.ts';
 import { afterAnswer } from './messages.ts';
 import type {
   Answering,
@@ -150,7 +151,9 @@ export class Sockets implements Part {
     } else if (this.#listens(a.to, a.packet)) {
       const { sim, machine, now } = this.#actor;
       const api = a.tls && a.packet.dport === 6443 && sim.find(`${machine}/kube-apiserver`);
-      if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
+      if (isClientHello(a))
+        this.#after(SERVE_US, { ...a, response: serverHello(UNKNOWN_CERTIFICATE) });
+      else if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
       else this.#after(SERVE_US, { ...a, response: a.tls ? NO_HTTPS : PLAIN_HTTP });
     } else
       this.#back(a, { flag: 'reset', verb: 'RST', what: 'clients.failed' }, { why: 'refused' });
@@ -178,12 +181,11 @@ export class Sockets implements Part {
     }
     if (keeps && a.to !== 'host') this.state.kept.set(keyOf(a), a);
     else this.state.kept.delete(keyOf(a));
+    const verb = response.certificate ? 'ServerHello' : `${response.status}`;
     this.#back(
       a,
-      { flag: keeps ? 'answer' : 'close', verb: `${response.status}`, what: 'clients.response' },
-      {
-        response,
-      },
+      { flag: keeps ? 'answer' : 'close', verb, what: 'clients.response' },
+      { response },
     );
   }
 

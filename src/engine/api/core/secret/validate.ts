@@ -1,3 +1,4 @@
+import { secretCertificate } from '../../certificates/keyPair.ts';
 import { base64Decode, base64Length } from '../../../../go/base64.ts';
 import { IMMUTABLE } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
@@ -70,37 +71,8 @@ export function validateSecretUpdate(o: Secret, old: Secret): readonly FieldErro
   return [...out, ...validateSecret(o)];
 }
 
-const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g;
-
-/** Returns a warning when a text has no PEM block of this kind, otherwise undefined. */
-function pemWarning(text: string, of: 'certificate' | 'key'): string | undefined {
-  const types = [...text.matchAll(BLOCK)].map((m) => m[1]!);
-  const wanted = (t: string): boolean =>
-    of === 'certificate' ? t === 'CERTIFICATE' : t === 'PRIVATE KEY' || t.endsWith(' PRIVATE KEY');
-  if (types.some(wanted)) return undefined;
-  if (types.length === 0) return `tls: failed to find any PEM data in ${of} input`;
-  const skipped = `after skipping PEM blocks of the following types: [${types.join(' ')}]`;
-  const [type] = types;
-  if (of === 'certificate') {
-    if (types.length === 1 && type!.endsWith('PRIVATE KEY')) {
-      return 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched';
-    }
-    return `tls: failed to find "CERTIFICATE" PEM block in certificate input ${skipped}`;
-  }
-  if (types.length === 1 && type === 'CERTIFICATE') {
-    return 'tls: found a certificate rather than a key in the PEM for the private key';
-  }
-  return `tls: failed to find PEM block with type ending in "PRIVATE KEY" in key input ${skipped}`;
-}
-
-/**
- * Returns warnings for a certificate and key. Does not check that they match, because cryptography
- * is not modelled.
- * Models: registry/core/secret warningsForSecret
- */
+/** Models: registry/core/secret warningsForSecret */
 export function secretWarnings(o: Secret): readonly string[] {
-  if (o.type !== TLS) return [];
-  const text = (k: string): string => base64Decode(o.data?.[k] ?? '');
-  const why = pemWarning(text('tls.crt'), 'certificate') ?? pemWarning(text('tls.key'), 'key');
-  return why === undefined ? [] : [why];
+  const served = o.type === TLS && secretCertificate(o);
+  return typeof served === 'string' ? [served] : [];
 }

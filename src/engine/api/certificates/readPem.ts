@@ -1,0 +1,133 @@
+import type { Certificate } from './Certificate.ts';
+import type { DerElement } from './der.ts';
+import { bytesOf, elementsOf, fieldsOf, hexOf } from './der.ts';
+import type { Placeholder } from './placeholders.ts';
+import { fromPem, pemBytes, utf8Text } from './placeholders.ts';
+
+/** A block of PEM. `text` includes its first and last line. */
+export interface PemBlock {
+  readonly label: string;
+  readonly text: string;
+}
+
+/** Object identifiers, in hexadecimal. */
+const ATTRIBUTES: Readonly<Record<string, string>> = {
+  '550403': 'CN',
+  '550405': 'serialNumber',
+  '550406': 'C',
+  '550407': 'L',
+  '550408': 'ST',
+  '55040a': 'O',
+  '55040b': 'OU',
+  '2a864886f70d010901': 'emailAddress',
+};
+const RSA = '2a864886f70d010101';
+const EC = '2a8648ce3d0201';
+
+const NAME_TYPES: Readonly<Record<number, string>> = { 0x81: 'email', 0x82: 'DNS', 0x86: 'URI' };
+const IP_ADDRESS = 0x87;
+
+/** Returns the blocks of a text. */
+export function pemBlocks(pem: string): readonly PemBlock[] {
+  const blocks = pem.matchAll(/-----BEGIN ([A-Z\d ]+)-----(?:[^-]|-(?!-))*-----END \1-----/g);
+  return Array.from(blocks, ([text, label]) => ({ label: label!, text: `${text}\n` }));
+}
+
+/** Returns a distinguished name as `/CN=jane/O=dev`. */
+export function distinguishedName(name: DerElement | undefined): string {
+  return elementsOf(name)
+    .flatMap((set) => elementsOf(set).map(elementsOf))
+    .map(([type, value]) => {
+      const text = value?.content ?? '';
+      return `/${ATTRIBUTES[hexOf(type)] ?? hexOf(type)}=${utf8Text(text) ?? text}`;
+    })
+    .join('');
+}
+
+function timeOf(time: DerElement | undefined): number {
+  const text = time?.content ?? '';
+  const century = text.length > 13 ? '' : text < '50' ? '20' : '19';
+  const iso = (century + text).replace(/^(\d{4})(..)(..)(..)(..)(..)Z$/, '$1-$2-$3T$4:$5:$6Z');
+  return iso.length === 20 ? Date.parse(iso) * 1000 : NaN;
+}
+
+function alternativeName(name: DerElement): string {
+  if (name.tag !== IP_ADDRESS) return `${NAME_TYPES[name.tag] ?? 'other'}:${name.content}`;
+  const isV4 = name.content.length === 4;
+  return `IP:${isV4 ? bytesOf(name).join('.') : hexOf(name).replace(/.{4}(?!$)/g, '$&:')}`;
+}
+
+/** A real key is identified by its type and the end of its modulus or public point. */
+function keyName(type: string, number?: DerElement): string {
+  return `${type}:${hexOf(number).slice(-40)}`;
+}
+
+function publicKey(info: DerElement | undefined): string {
+  const [algorithm, bits] = elementsOf(info);
+  const type = hexOf(elementsOf(algorithm)[0]);
+  return keyName(type, type === RSA ? fieldsOf(bits?.content.slice(1))[0] : bits);
+}
+
+/** Models: RFC 5280, 4.1. Signatures are not checked. */
+function realCertificate(bytes: string): Certificate | undefined {
+  const [signed, , signature] = fieldsOf(bytes);
+  const fields = elementsOf(signed);
+  const [, , issuer, validity, subject, key, ...rest] = fields.slice(
+    fields[0]?.tag === 0xa0 ? 1 : 0,
+  );
+  const [from = NaN, until = NaN] = elementsOf(validity).map(timeOf);
+  if (!signature || !key || Number.isNaN(from + until)) return undefined;
+  const extensions = fieldsOf(rest.find((e) => e.tag === 0xa3)?.content).map(elementsOf);
+  const extension = (id: string) => extensions.find(([t]) => hexOf(t) === id)?.at(-1)?.content;
+  const keyId = hexOf(elementsOf({ content: extension('551d0e') ?? '' })[0]);
+  const issuerKeyId = hexOf(fieldsOf(extension('551d23')).find((e) => e.tag === 0x80));
+  return {
+    key: publicKey(key),
+    subject: distinguishedName(subject),
+    issuer: distinguishedName(issuer),
+    from,
+    until,
+    names: fieldsOf(extension('551d11')).map(alternativeName),
+    isCA: fieldsOf(extension('551d13'))[0]?.content === '\xff',
+    ...(keyId && { keyId }),
+    ...(issuerKeyId && { issuerKeyId }),
+    isReal: true,
+  };
+}
+
+function placeholderCertificate(p: Placeholder): Certificate {
+  const { key, subject = '', issuer = '', from = 0, until = 0, names = [], issuerKey } = p;
+  const facts = { key, subject, issuer, from, until, names, isCA: p.isCA ?? subject === issuer };
+  return { ...facts, keyId: key, ...(issuerKey && { issuerKeyId: issuerKey }) };
+}
+
+/** Returns the certificates of a text, up to the first one that is malformed. */
+export function readCertificates(pem: string): readonly Certificate[] {
+  const out: Certificate[] = [];
+  for (const { label, text } of pemBlocks(pem)) {
+    if (label !== 'CERTIFICATE') continue;
+    const content = fromPem(label, text);
+    const one = content ? placeholderCertificate(content) : realCertificate(pemBytes(label, text));
+    if (!one) break;
+    out.push(one);
+  }
+  return out;
+}
+
+function privateKey(fields: readonly DerElement[]): string | undefined {
+  const [, second, third] = fields;
+  if (fields.length > 8) return keyName(RSA, second);
+  if (second?.tag === 4) return keyName(EC, elementsOf(fields.find((e) => e.tag === 0xa1))[0]);
+  if (second?.tag !== 0x30 || !third) return undefined;
+  const type = hexOf(elementsOf(second)[0]);
+  return type === RSA || type === EC ? privateKey(fieldsOf(third.content)) : keyName(type);
+}
+
+/**
+ * Returns the `key` of the certificates of a private key; undefined when it is malformed. A real
+ * key that does not hold its public part yields only its type, with the colon.
+ * Models: PKCS #1, PKCS #8, SEC 1
+ */
+export function readKey({ label, text }: PemBlock): string | undefined {
+  return fromPem(label, text)?.key ?? privateKey(fieldsOf(pemBytes(label, text)));
+}

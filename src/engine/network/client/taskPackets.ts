@@ -1,0 +1,27 @@
+import type { Tuple } from '../kernel/Conntrack.ts';
+import type { Flight } from '../path/Flight.ts';
+import type { Arrived, ClientRef } from '../sockets/messages.ts';
+import type { NetTask } from './NetTask.ts';
+
+const SYN = { protocol: 'tcp', verb: 'SYN', step: 'sockets.syn' } as const;
+
+/** The packet with which each kind of request begins. */
+export const FIRST_PACKETS = {
+  http: SYN,
+  dial: SYN,
+  echo: { protocol: 'icmp', verb: 'echo request', step: 'sockets.syn' },
+  datagram: { protocol: 'udp', verb: 'datagram', step: 'sockets.datagram' },
+} as const;
+
+/** Returns a packet of a client's connection. */
+export function tcp(t: NetTask, dport: number): Tuple {
+  const usual = t.source.from === 'host' && t.ip.startsWith('127.') ? '127.0.0.1' : t.source.ip;
+  const src = ('host' in t.request && t.request.local?.ip) || usual;
+  return { protocol: 'tcp', src, sport: t.sport, dst: t.ip, dport };
+}
+
+/** Returns a packet as the sockets of its last machine get it. */
+export function arrivedAt(f: Flight, client: ClientRef): Arrived {
+  const to = f.end.end === 'pod' ? f.end.uid : 'host';
+  return { packet: f.packet, to, client };
+}
