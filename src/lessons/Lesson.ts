@@ -158,6 +158,9 @@ const start = v.strictObject({
   steps: v.optional(list(step), []),
 });
 
+/** The parts of the schema that lectures share. */
+export const PARTS = { id, words, scalar, language, text, seconds, step, check, start, list };
+
 /** The schema of a lesson file. */
 export const LESSON = v.strictObject({
   id,

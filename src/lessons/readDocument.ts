@@ -59,13 +59,28 @@ function keepSpelling(doc: Document): void {
 /** The hints for manifests that also apply to lessons. */
 const HINTS = new Set(['fence', 'slashes', 'tabs', 'blanks', 'dashes', 'quotes']);
 
+/** A value that begins with the markup of a text, which YAML reads as its own syntax. */
+const MARKUP_FIRST = /^\s*(?:- +)*(?:[\w-]+: +|- +)(`|\*\*)/;
+
+/** Replaces the parser's message about such a value by the advice to quote it. */
+function withQuoteAdvice(lines: readonly string[], problem: Problem): Problem {
+  if (problem.code !== 'yaml') return problem;
+  // The error of an unresolved alias has no position.
+  const line = /alias/i.test(problem.detail)
+    ? lines.findIndex((l) => MARKUP_FIRST.exec(l)?.[1] === '**') + 1
+    : problem.line;
+  const detail = MARKUP_FIRST.exec(lines[line - 1] ?? '')?.[1];
+  return detail ? { line, code: 'markup', detail } : problem;
+}
+
 /** Adds the likely causes to the mistakes of a text that was copied from a web page or a slide. */
 export function withHints<T>(text: string, read: Read<T>): Read<T> {
   if ('value' in read || text.length > FILE_MAX) return read;
-  const hints = oddText(text.split(/\r?\n/))
+  const lines = text.split(/\r?\n/);
+  const hints = oddText(lines)
     .filter(({ code }) => HINTS.has(code))
     .map(({ code, line }) => ({ line, code, detail: '' }));
-  return { problems: [...hints, ...read.problems] };
+  return { problems: [...hints, ...read.problems.map((p) => withQuoteAdvice(lines, p))] };
 }
 
 /** Parses one YAML document. */

@@ -9,7 +9,7 @@ import { variablesIn } from './variables.ts';
 const FRONT_MATTER = /^((?:[ \t]*\n)*---[ \t]*\n.*?\n)---[ \t]*(?:\n|$)(.*)$/s;
 
 /** Yields every string below a value with its path. */
-function* stringsIn(value: unknown, path: Path): Generator<readonly [string, Path]> {
+export function* stringsIn(value: unknown, path: Path): Generator<readonly [string, Path]> {
   if (typeof value === 'string') yield [value, path];
   else if (typeof value === 'object' && value) {
     const entries = Array.isArray(value) ? value.entries() : Object.entries(value);

@@ -3,22 +3,16 @@ import type { TaskRecord, TaskStatus } from '../../lessons/Attempt.ts';
 import type { Lesson, Task } from '../../lessons/Lesson.ts';
 import type { ExamResult } from '../../lessons/Progress.ts';
 import type { Outcome } from '../../lessons/runCommand.ts';
-import type { Pace } from '../../protocol/Pace.ts';
 import { readTab } from '../keep/tab.ts';
 import { storage } from '../kit/storage.ts';
 import { queryParameters } from '../link/address.ts';
 import { useCausesHidden, useTrafficHidden } from '../stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
+import type { Home } from './spareProfile.ts';
 
 /** The part of the player's state that survives a reload. */
 interface Lasting {
-  /** The visitor's own cluster, pace and file, restored when the lesson is left. */
-  readonly home: {
-    readonly profile: string;
-    readonly pace: Pace;
-    readonly playing: boolean;
-    readonly file: number;
-  };
+  readonly home: Home;
   /** Files that the lesson added to the editor, with their text at that time. */
   readonly opened: readonly { readonly id: number; readonly text: string }[];
   /** The chosen option of each task's question, by the task's index. */

@@ -1,0 +1,58 @@
+import { TEMPLATES } from '../../scenarios/templates.ts';
+import type { Located, Path, Problem, Read } from '../readDocument.ts';
+import { readDocument, validate, withHints } from '../readDocument.ts';
+import { stringsIn } from '../readLesson.ts';
+import { variablesIn } from '../variables.ts';
+import type { Lecture } from './Lecture.ts';
+import { LECTURE } from './Lecture.ts';
+
+/** Returns whether a file is meant as a lecture, and not as a lesson. */
+export function isLecture(text: string): boolean {
+  return /^\uFEFF?chapters:/m.test(text);
+}
+
+/** Finds repeated ids, questions without one source, and names of missing files and variables. */
+function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Problem[] {
+  const problems: Problem[] = [];
+  const add = (path: Path, code: string, detail: string): void =>
+    void problems.push({ line: lineOf(path), code, detail });
+  const files = new Set([...Object.keys(lecture.files), ...TEMPLATES.map((t) => t.id)]);
+  const visit = (part: unknown, from: Path, defined: readonly string[]): void => {
+    for (const [text, path] of stringsIn(part, from)) {
+      const isFile = ['apply', 'file'].includes(String(path.at(-1))) && path.at(-2) !== 'labels';
+      if (isFile && !files.has(text)) add(path, 'file', text);
+      for (const name of variablesIn(text))
+        if (!defined.includes(name)) add(path, 'chapterVariable', name);
+    }
+  };
+  const ids = new Set<string>();
+  for (const [c, { steps, start }] of lecture.chapters.entries()) {
+    const defined: string[] = [];
+    visit(start, ['chapters', c, 'start'], []);
+    for (const [s, step] of steps.entries()) {
+      const path = ['chapters', c, 'steps', s];
+      if (ids.has(step.id)) add([...path, 'id'], 'twice', step.id);
+      ids.add(step.id);
+      if (step.kind === 'question' && !step.observe === !step.measure)
+        add(path, 'oneOf', 'observe, measure');
+      if ('let' in step) defined.push(...Object.keys(step.let));
+      // Titles and recaps are shown without a cluster.
+      visit(step, path, 'let' in step ? defined : []);
+    }
+  }
+  return problems;
+}
+
+function lectureOf(doc: Read<Located>): Read<Lecture> {
+  if ('problems' in doc) return doc;
+  const read = validate(LECTURE, doc.value);
+  if ('problems' in read) return read;
+  const problems = referenceProblems(read.value, doc.value);
+  return problems.length > 0 ? { problems } : read;
+}
+
+/** Reads a lecture from YAML. */
+export function readLecture(source: string): Read<Lecture> {
+  const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  return withHints(text, lectureOf(readDocument(text)));
+}
