@@ -37,8 +37,8 @@ export interface MachineView {
   readonly running: readonly string[];
   /** The static Pods that kubeadm has written. */
   readonly controlPlane: readonly KubeObject[];
-  /** Files that were written, by path; null for a removed one. */
-  readonly files: readonly (readonly [string, MachineFile | null])[];
+  /** All files, links and directories by path, parents first. */
+  readonly files: readonly (readonly [string, MachineFile])[];
   readonly pods: readonly MachinePod[];
   readonly images: readonly {
     readonly name: string;

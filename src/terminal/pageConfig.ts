@@ -1,3 +1,4 @@
+import { CLUSTER_ENDPOINT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import type { KubeConfig } from '../kubectl/cli/Command.ts';
 
 /** Returns the kubeconfig of the page's user. */
@@ -6,7 +7,7 @@ export function pageConfig(namespace = 'default'): KubeConfig {
     context: 'kubarium',
     cluster: 'kubarium',
     user: 'kubernetes-admin',
-    server: 'https://10.0.0.10:6443',
+    server: CLUSTER_ENDPOINT,
     namespace,
   };
 }

@@ -1,4 +1,6 @@
 import type { ClusterConfig } from '../api/ClusterConfig.ts';
+import { CNI_CONFIG } from '../api/cniConfig.ts';
+import { CLUSTER_DNS } from '../api/kubeletDefaults.ts';
 import { SERVICE_CIDR } from '../api/core/service/serviceRange.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 
@@ -13,9 +15,6 @@ export interface Manifest {
 
 /** The release of all components. */
 export const VERSION = 'v1.36.3';
-
-/** Address of the DNS server that Pods use. */
-const DNS_IP = '10.96.0.10';
 
 /** Pods of all nodes get their addresses out of this range. */
 const POD_CIDR = '10.244.0.0/16';
@@ -133,16 +132,6 @@ kind: KubeProxyConfiguration
 mode: ""
 `;
 
-const CNI_CONFIG = `{
-  "cniVersion": "1.0.0",
-  "name": "overlay",
-  "plugins": [
-    {"type": "overlay", "ipam": {"type": "host-local"}},
-    {"type": "portmap", "capabilities": {"portMappings": true}}
-  ]
-}
-`;
-
 /** A DaemonSet whose Pods live in the node's own network, on every node whatever its taints. */
 function nodeAgent(name: string, image: string, pod: object, container: object): Manifest {
   const labels = { 'k8s-app': name };
@@ -233,7 +222,7 @@ const DNS_SERVICE: Manifest = {
       annotations: { 'prometheus.io/port': '9153', 'prometheus.io/scrape': 'true' },
     },
     spec: {
-      clusterIP: DNS_IP,
+      clusterIP: CLUSTER_DNS,
       ports: [
         { name: 'dns', port: 53, protocol: 'UDP', targetPort: 53 },
         { name: 'dns-tcp', port: 53, protocol: 'TCP', targetPort: 53 },

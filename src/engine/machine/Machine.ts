@@ -5,7 +5,9 @@ import type { PolicyModels } from '../addons/overlaycni/PolicyModels.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
 import { milliValue } from '../api/quantity.ts';
 import { controlPlanePods } from '../bootstrap/controlPlanePods.ts';
-import { systemImages } from '../bootstrap/manifests.ts';
+import type { Installation } from '../bootstrap/files/installedFiles.ts';
+import { installedFiles } from '../bootstrap/files/installedFiles.ts';
+import { systemImages, VERSION } from '../bootstrap/manifests.ts';
 import { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { ProxyModels } from '../kubeproxy/ProxyModel.ts';
@@ -16,6 +18,7 @@ import { componentLog } from '../operations/componentLog.ts';
 import { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import { EPOCH } from '../sim/time.ts';
 
 /** A machine with the processes that every node has. */
 export interface Machine {
@@ -53,11 +56,27 @@ function staticPodsOf(machine: MachineConfig, { sim, cluster }: MachineContext) 
   });
 }
 
+function installationOf(machine: MachineConfig, cluster: ClusterConfig): Installation {
+  const index = cluster.controlPlanes.indexOf(machine);
+  const other = cluster.prepared?.includes(machine) ? 'prepared' : 'worker';
+  return {
+    machine,
+    role: index < 0 ? other : index === 0 ? 'first' : 'control-plane',
+    version: cluster.version ?? VERSION,
+    at: cluster.epoch ?? EPOCH,
+    pods: index < 0 ? [] : controlPlanePods(machine, cluster.controlPlanes),
+  };
+}
+
 /** Constructs a machine's processes. Keyframes depend on their order. */
 export function createMachine(config: MachineConfig, context: MachineContext): Machine {
   const { sim, cluster, servers } = context;
   const { name } = config;
-  const runtime = new ContainerdActor(sim, name, !cluster.addons, config);
+  const runtime = new ContainerdActor(sim, name, {
+    cniTemplate: !cluster.addons,
+    size: config,
+    installed: () => installedFiles(installationOf(config, cluster)),
+  });
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);
   const taints = config.taints.length > 0 ? [...config.taints] : undefined;

@@ -1,12 +1,10 @@
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
-import { AREA } from '../runtime/files/Disk.ts';
 import type { Simulation } from '../sim/Simulation.ts';
-import { ETCD_DATABASE, ETCD_DIRECTORY, ETCD_MANIFEST } from '../api/etcdFiles.ts';
+import { ETCD_DATABASE, ETCD_MANIFEST } from '../api/etcdFiles.ts';
 import type { ReplaceData } from './restoreEtcd.ts';
 import { followDataDirectory } from './restoreEtcd.ts';
-import { isWithin } from '../shell/paths.ts';
 
 type FileCommand = Extract<ClusterCommand, { do: 'writeFile' }>;
 
@@ -20,7 +18,7 @@ export function fileError(
   return isValid && path.startsWith('/') ? undefined : 'invalid file';
 }
 
-/** Writes or removes a file of a machine. A null entry hides a file that kubeadm has installed. */
+/** Writes or removes a file of a machine. */
 export function writeFile(
   sim: Simulation,
   { machine, path, file }: FileCommand,
@@ -28,10 +26,8 @@ export function writeFile(
 ): void {
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
   const isManifest = path.startsWith(`${MANIFEST_FOLDER}/`);
-  containerd.files.write(
-    AREA.host + path,
-    isManifest || isWithin(path, ETCD_DIRECTORY) ? file : (file ?? undefined),
-  );
+  if (file) containerd.files.host.put(path, file);
+  else containerd.files.host.remove(path);
   const etcd = sim.find(`${machine}/etcd`);
   if (etcd && (path === ETCD_MANIFEST || path.endsWith(ETCD_DATABASE)))
     followDataDirectory(containerd.files, replace);

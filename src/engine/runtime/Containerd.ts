@@ -28,6 +28,7 @@ import { fullImageName } from './images/imageName.ts';
 import { imageOf } from './images/imageOf.ts';
 import type { Server, Written } from './programs/Program.ts';
 import { AREA } from './files/Disk.ts';
+import type { FileSources } from './files/MachineFiles.ts';
 import { MachineFiles } from './files/MachineFiles.ts';
 import { writtenLines } from './containerLog.ts';
 import type { PodRequest, Resolving } from './Programs.ts';
@@ -45,7 +46,7 @@ import type { BuiltImage } from '../api/DockerCall.ts';
 import type { DockerAsked } from './docker/dockerd.ts';
 import { finishPull, serveDocker } from './docker/dockerd.ts';
 import { DOCKER_UID, NO_DOCKER } from './docker/DockerState.ts';
-import { installedFiles } from './installedFiles.ts';
+import { systemFiles } from './systemFiles.ts';
 import { onHostAnswer } from './hostConnection.ts';
 import { createError } from './start/createError.ts';
 import { CREATE_FAILED } from './start/runcErrors.ts';
@@ -144,8 +145,7 @@ export class Containerd implements Part {
   readonly #size: MachineSize;
   #cgroups: Cgroups | undefined;
 
-  /** `machines` returns the files of all machines of the cluster. */
-  constructor(actor: Actor, cni: Cni, machines: () => readonly MachineFiles[], size: MachineSize) {
+  constructor(actor: Actor, cni: Cni, size: MachineSize, sources: FileSources) {
     this.#size = size;
     this.#actor = actor;
     this.#cni = cni;
@@ -155,8 +155,8 @@ export class Containerd implements Part {
     this.listeners = new Listeners(actor, this, this.programs);
     const { disk: entries, specs } = this.state;
     const onChange = (id: string): void => this.processes.filesChanged(id);
-    const installed = (path: string) => installedFiles(this, size, path);
-    this.files = new MachineFiles(actor, { entries, specs, machines, onChange, installed });
+    const system = (path: string) => systemFiles(this, size, path);
+    this.files = new MachineFiles(actor, { ...sources, entries, specs, onChange, system });
   }
 
   /** Is constructed at its first use, because a cluster boots without its code. */

@@ -5,8 +5,20 @@ import { Containerd } from './Containerd.ts';
 import type { ContainerKeeper, OwnContainer } from '../startup/OwnContainer.ts';
 import { DaemonContainer } from './DaemonContainer.ts';
 import type { Listeners } from './Listeners.ts';
-import { workerMachine } from '../api/machines.ts';
+import { CNI_CONFIG } from '../api/cniConfig.ts';
+import { CNI_FILE } from '../api/nodePaths.ts';
+import { fileNode } from '../shell/fileNodes.ts';
+import type { FileNode } from '../shell/FileSystem.ts';
+import { FileTree } from './files/FileTree.ts';
 import type { MachineSize } from './usage/Cgroups.ts';
+
+interface RuntimeOptions {
+  /** Its network needs no agent that configures it. */
+  readonly cniTemplate: boolean;
+  readonly size: MachineSize;
+  /** Returns the files that the machine has from the start. They are generated when they are first read. */
+  readonly installed: () => Readonly<Record<string, FileNode>>;
+}
 
 /** The process `<machine>/containerd`. */
 export class ContainerdActor extends Actor implements ContainerKeeper {
@@ -14,19 +26,16 @@ export class ContainerdActor extends Actor implements ContainerKeeper {
   readonly containerd: Containerd;
   /** Its listening containers, for the kernel. */
   readonly servers: Listeners;
+  /** Derived. */
+  #installation: { readonly hasNetwork: boolean; readonly tree: FileTree } | undefined;
 
-  /** `cniTemplate`: its network needs no agent that configures it. */
-  constructor(
-    sim: Simulation,
-    machine: string,
-    cniTemplate = true,
-    size: MachineSize = workerMachine(0),
-  ) {
+  constructor(sim: Simulation, machine: string, { cniTemplate, size, installed }: RuntimeOptions) {
     super(sim, machine, 'containerd');
     this.cni = new Cni(this, cniTemplate);
     const machines = () =>
       sim.actors.filter((a) => a instanceof ContainerdActor).map((a) => a.containerd.files);
-    this.containerd = this.addPart('containerd', new Containerd(this, this.cni, machines, size));
+    const sources = { machines, installation: () => this.#tree(installed) };
+    this.containerd = this.addPart('containerd', new Containerd(this, this.cni, size, sources));
     this.addPart('processes', this.containerd.processes);
     this.servers = this.containerd.listeners;
   }
@@ -41,5 +50,18 @@ export class ContainerdActor extends Actor implements ContainerKeeper {
   containerOf(program: string): OwnContainer | undefined {
     const container = this.daemonContainer(program);
     return container.image === '' ? undefined : container;
+  }
+
+  #tree(installed: RuntimeOptions['installed']): FileTree {
+    const hasNetwork = this.cni.state.podCIDR !== '';
+    if (this.#installation?.hasNetwork !== hasNetwork) {
+      const tree = new FileTree({
+        ...installed(),
+        '/etc/hostname': fileNode(`${this.machine}\n`),
+        ...(hasNetwork && { [CNI_FILE]: fileNode(CNI_CONFIG) }),
+      });
+      this.#installation = { hasNetwork, tree };
+    }
+    return this.#installation.tree;
   }
 }

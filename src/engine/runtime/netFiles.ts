@@ -1,9 +1,9 @@
+import { CLUSTER_DNS } from '../api/kubeletDefaults.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { NODE_DNS } from '../network/dns/nodeResolver.ts';
 import { memoize } from './images/memoize.ts';
 
 /** The kubelet's DNS configuration. Models: KubeletConfiguration clusterDNS, clusterDomain */
-const CLUSTER_DNS = '10.96.0.10';
 const CLUSTER_DOMAIN = 'cluster.local';
 
 /** The C library uses no more name servers. */

@@ -1,16 +1,17 @@
-import { MANIFEST_FOLDER } from '../../engine/api/ClusterCommand.ts';
 import type { FileNode, Mount } from '../../engine/shell/FileSystem.ts';
-import { dirName, isWithin } from '../../engine/shell/paths.ts';
+import { dirName } from '../../engine/shell/paths.ts';
 import { MemoryFiles } from '../../engine/shell/system/MemoryFiles.ts';
 import { FileError } from '../../engine/shell/ToolError.ts';
 import type { MachineView } from '../../protocol/machine.ts';
 import type { SendOrder } from '../Clusters.ts';
 import { HOME } from '../HomeFiles.ts';
 import type { TerminalFiles } from '../Workstation.ts';
-import { installedFiles } from './installedFiles.ts';
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { FileSet } from '../../engine/bootstrap/files/FileSet.ts';
+import { manifestFiles } from '../../engine/bootstrap/files/manifestFiles.ts';
+import { zoneFiles } from '../../engine/shell/timeZone.ts';
 import {
   ETCD_DATABASE,
-  ETCD_DIRECTORY,
   ETCD_MANIFEST,
   ETCD_PATHS,
   etcdDirectory,
@@ -18,27 +19,17 @@ import {
 import { Files } from '../../engine/shell/Files.ts';
 import type { NodeRun } from './NodeTool.ts';
 
-const DIRECTORIES = [
-  HOME,
-  MANIFEST_FOLDER,
-  '/home',
-  '/mnt',
-  '/opt',
-  '/srv',
-  '/usr/local/bin',
-  '/var/log',
-];
+const DIRECTORIES = [HOME, '/home', '/mnt', '/opt', '/srv', '/usr/local/bin', '/var/log'];
 
-/** Directories whose files would configure a real node. */
-const CONFIGURATION =
-  /^\/(?:etc|usr\/lib)\/(?:systemd|containerd|cni|default|sysctl\.d)\/|^\/var\/lib\/kubelet\/(?!seccomp(?:\/|$))/;
+/** Files that configure a real node and that no simulated program reads. */
+const UNREAD = /^\/(?:etc|usr\/lib)\/(?:containerd|sysctl\.d)\//;
 
 /** A copy of a machine's disk, which `sync` exchanges with the cluster. */
 export class NodeFiles implements TerminalFiles {
   readonly directory = HOME;
   readonly #order: SendOrder;
   readonly #node: string;
-  readonly #installed: ReadonlyMap<string, string>;
+  readonly #manifests: FileSet;
   readonly #provided = new Map<string, string>();
   readonly #changes = new Map<string, FileNode | null>();
   #memory = new MemoryFiles();
@@ -46,7 +37,7 @@ export class NodeFiles implements TerminalFiles {
   constructor(order: SendOrder, machine: MachineView) {
     this.#order = order;
     this.#node = machine.name;
-    this.#installed = installedFiles(machine);
+    this.#manifests = manifestFiles(machine.controlPlane as readonly Pod[], 0);
     this.#load(machine);
   }
 
@@ -81,24 +72,15 @@ export class NodeFiles implements TerminalFiles {
   }
 
   put(path: string, file: FileNode): void {
-    const installed = this.#installed.get(path);
+    const installed = this.#manifests[path]?.text;
     if (installed !== undefined && path === ETCD_MANIFEST) this.#checkEtcd(installed, file.text);
-    else if (
-      installed === undefined
-        ? CONFIGURATION.test(path)
-        : installed !== file.text && !isWithin(path, ETCD_DIRECTORY)
-    )
-      this.#refuse(path);
+    else if (installed !== undefined && installed !== file.text) this.#refuse(path);
+    if (UNREAD.test(path) && this.get(path)?.text !== file.text) this.#refuse(path);
     this.#change(path, file);
   }
 
   remove(path: string): void {
-    if (
-      this.#installed.has(path) &&
-      dirName(path) !== MANIFEST_FOLDER &&
-      !isWithin(path, ETCD_DIRECTORY)
-    )
-      this.#refuse(path);
+    if (UNREAD.test(path)) this.#refuse(path);
     this.#change(path, null);
   }
 
@@ -138,7 +120,7 @@ export class NodeFiles implements TerminalFiles {
   #load({ files, installedAt }: MachineView): void {
     this.#memory = new MemoryFiles([], installedAt);
     for (const path of DIRECTORIES) this.#set(path, this.get('/')!);
-    for (const [path, text] of [...this.#provided, ...this.#installed]) this.#setText(path, text);
+    for (const [path, text] of [...this.#provided, ...zoneFiles()]) this.#setText(path, text);
     for (const [path, file] of files) this.#set(path, file);
   }
 

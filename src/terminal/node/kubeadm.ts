@@ -4,12 +4,8 @@ import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { tabbed } from '../../go/tabWriter.ts';
 import { listAt, textAt } from '../../kubectl/print/read.ts';
-import {
-  AUTHORITIES,
-  certificateFiles,
-  CERTIFICATES,
-  readCertificate,
-} from './nodeCertificates.ts';
+import { AUTHORITIES, CERTIFICATES } from '../../engine/bootstrap/files/certificateFiles.ts';
+import { readCertificate } from './readCertificate.ts';
 import type { NodeRun, NodeTool } from './NodeTool.ts';
 import { NODE_VERSION } from './processTools.ts';
 
@@ -29,7 +25,7 @@ async function checkExpiration({ machine, transport, out, signal }: NodeRun): Pr
   const { code } = await transport.request({ method: 'GET', path: CONFIG_PATH }, signal);
   if (code !== 200)
     note('Error reading configuration from the Cluster. Falling back to default configuration');
-  const files = certificateFiles(machine);
+  const files = new Map(machine.files);
   const row = (name: string, ...authority: readonly string[]): readonly string[] => {
     const until = readCertificate(files, name)?.until;
     if (until === undefined) return [`!MISSING! ${name}`, '', '', '', ''];

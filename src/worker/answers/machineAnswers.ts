@@ -1,10 +1,8 @@
-import type { MachineFile } from '../../engine/api/ClusterCommand.ts';
 import { controlPlanePods } from '../../engine/bootstrap/controlPlanePods.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import { imageId } from '../../engine/runtime/images/imageName.ts';
 import { manifestErrors } from '../../engine/kubelet/manifestFolder.ts';
 import type { Containerd } from '../../engine/runtime/Containerd.ts';
-import { AREA } from '../../engine/runtime/files/Disk.ts';
 import type { StaticPods } from '../../engine/kubelet/StaticPods.ts';
 import { staticContainerId } from '../../engine/kubelet/StaticPods.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
@@ -68,18 +66,14 @@ export function machineView(
   const kernel = sim.find(`${name}/kernel`)!;
   const isControlPlane = config.controlPlanes.some((m) => m.name === name);
   const controlPlane = isControlPlane ? controlPlanePods(machine, config.controlPlanes) : [];
-  const files: [string, MachineFile | null][] = [];
-  const { disk, images } = runtime.state;
-  disk.range(`${AREA.host}/`, `${AREA.host}0`, (file, key) => {
-    files.push([key.slice(AREA.host.length), file]);
-  });
+  const { images } = runtime.state;
   return {
     name,
     installedAt: config.epoch ?? EPOCH,
     reachable: kernel.up && !sim.silent(cluster.kubectl, kernel),
     running: sim.actors.filter((a) => a.machine === name && a.up).map((a) => a.name.split('/')[1]!),
     controlPlane,
-    files,
+    files: runtime.files.host.entries(),
     pods: [...runtimePods(runtime), ...controlPlane.map((pod) => processPod(cluster, name, pod))],
     images: images.keys().map((image) => ({
       name: image,

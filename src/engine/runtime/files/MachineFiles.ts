@@ -10,23 +10,33 @@ import type { ContainerMount, ProjectedFiles } from './ContainerMount.ts';
 import { AREA, Disk } from './Disk.ts';
 import { directoryNode, fileNode } from '../../shell/fileNodes.ts';
 import type { FileTree } from './FileTree.ts';
+import { HostFiles } from './HostFiles.ts';
 import { mountsOf } from './mountsOf.ts';
 import { HOSTS, SHARED_FILES, sharedKey } from './sharedFiles.ts';
 import type { PathType } from './installedType.ts';
 import { installedType } from './installedType.ts';
 
-interface MachineFilesOptions {
-  readonly entries: PMap<string, FileNode | null>;
-  readonly specs: PMap<string, NewContainer>;
+/** Where the files of a machine come from, beside its disk. */
+export interface FileSources {
   /** Returns the files of all machines. The first one's disk also stores the remote volumes. */
   readonly machines: () => readonly MachineFiles[];
-  /** Returns the files around a path that the machine has without a write. */
-  readonly installed: (path: string) => FileTree;
+  /** Returns the files of the packages and of kubeadm. */
+  readonly installation: () => FileTree;
+}
+
+interface MachineFilesOptions extends FileSources {
+  readonly entries: PMap<string, FileNode | null>;
+  readonly specs: PMap<string, NewContainer>;
+  /** Returns the files of the operating system around a path. */
+  readonly system: (path: string) => FileTree;
   /** Is called for each container that can see a change. */
   readonly onChange: (container: string) => void;
 }
 
 const SET_GID_AND_GROUP_ACCESS = 0o2070;
+
+/** The directories that hold the installation. */
+const INSTALLED = /^\/(?:etc|usr|var|$)/;
 
 const hostPathOf = (key: string): string | undefined =>
   key.startsWith(AREA.host) ? key.slice(AREA.host.length) || '/' : undefined;
@@ -34,6 +44,7 @@ const hostPathOf = (key: string): string | undefined =>
 /** The files of a machine's containers and volumes. */
 export class MachineFiles {
   readonly disk: Disk;
+  readonly host: HostFiles;
   readonly #actor: Actor;
   readonly #options: MachineFilesOptions;
   /** Derived. */
@@ -44,6 +55,9 @@ export class MachineFiles {
     this.#actor = actor;
     this.#options = options;
     this.disk = new Disk(options.entries);
+    this.host = new HostFiles(this.disk, options.installation, (key, node) =>
+      this.write(key, node),
+    );
   }
 
   /** The keys for mounted tokens. */
@@ -119,19 +133,26 @@ export class MachineFiles {
   /** Returns the file behind a key that the machine has without a write. */
   installed(key: string): FileNode | undefined {
     const path = hostPathOf(key);
-    return path === undefined ? undefined : this.#options.installed(path).get(path);
+    if (path === undefined) return undefined;
+    const { system, installation } = this.#options;
+    const own = system(path).get(path);
+    if ((own && !own.unreadable) || !INSTALLED.test(path)) return own;
+    return installation().get(path) ?? own;
   }
 
   /** Returns the names of such files in a directory. */
   installedNames(key: string): readonly string[] {
     const path = hostPathOf(key);
-    return path === undefined ? [] : this.#options.installed(path).list(path);
+    const { system, installation } = this.#options;
+    return path === undefined ? [] : [...system(path).list(path), ...installation().list(path)];
   }
 
   /** Returns an entry, or else a file that the node has from its installation. */
   nodeAt(key: string): FileNode | undefined {
     const disk = this.diskOf(key);
-    return disk.get(key) ?? (disk.entries.get(key) === null ? undefined : this.installed(key));
+    if (disk.entries.get(key) !== null) return disk.get(key) ?? this.installed(key);
+    const path = hostPathOf(key);
+    return path === undefined ? disk.get(key) : this.host.get(path);
   }
 
   /** Returns what a mount of a key shows: a link of the node leads to its target. */

@@ -15,8 +15,8 @@ export type PathType =
 
 /** Directories whose content is not listed. */
 const TREES = `/bin /boot /dev /lib /lib64 /proc /sbin /sys /opt/cni /usr/bin /usr/include /usr/lib
-  /usr/libexec /usr/sbin /usr/share /usr/src /etc/ca-certificates /etc/cni /etc/containerd
-  /etc/kubernetes/manifests /etc/kubernetes/pki /etc/modprobe.d /etc/ssh /etc/ssl /etc/sysctl.d
+  /usr/libexec /usr/sbin /usr/share /usr/src /etc/ca-certificates /etc/containerd
+  /etc/modprobe.d /etc/ssh /etc/ssl /etc/sysctl.d
   /etc/systemd /etc/udev /run/containerd /run/dbus /run/log /run/netns /run/systemd /run/udev
   /var/lib/cni /var/lib/containerd /var/lib/etcd /var/lib/kubelet /var/log/containers
   /var/log/journal /var/log/pods`.split(/\s+/);
@@ -26,12 +26,8 @@ const DIRECTORIES = `/home /media /mnt /root /srv /tmp /usr/local/bin /usr/local
 
 const TYPES: readonly (readonly [RegExp, PathType])[] = [
   [/^\/etc\/(fstab|group|hostname|hosts|localtime|machine-id|os-release|passwd|shadow)$/, 'file'],
-  [
-    /^\/etc\/(resolv\.conf|timezone|ssl\/certs\/ca-certificates\.crt|containerd\/config\.toml)$/,
-    'file',
-  ],
-  [/^\/etc\/kubernetes\/([\w-]+\.conf|pki\/.*\.(crt|key|pub))$/, 'file'],
-  [/^\/(run\/xtables\.lock|var\/lib\/kubelet\/config\.yaml|var\/log\/(syslog|kern\.log))$/, 'file'],
+  [/^\/etc\/(resolv\.conf|timezone|ssl\/certs\/ca-certificates\.crt)$/, 'file'],
+  [/^\/(run\/xtables\.lock|var\/log\/(syslog|kern\.log))$/, 'file'],
   [/^\/run\/(containerd\/containerd\.sock|dbus\/system_bus_socket)$/, 'socket file'],
   [/^\/dev\/(null|zero|u?random|kmsg|fuse|tty\d*|net\/tun)$/, 'character device'],
   [/^\/dev\/(vda1?|loop\d)$/, 'block device'],

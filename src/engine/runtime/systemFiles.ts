@@ -1,3 +1,4 @@
+import { CNI_FOLDER } from '../api/nodePaths.ts';
 import { directoryNode, fileNode } from '../shell/fileNodes.ts';
 import { isWithin } from '../shell/paths.ts';
 import { FileTree } from './files/FileTree.ts';
@@ -19,8 +20,8 @@ function systemFile(path: string): Record<string, FileNode> {
   return { [path]: { ...fileNode(''), unreadable } };
 }
 
-/** Returns the files around a path that a machine has without a write, for `hostPath` volumes. */
-export function installedFiles(
+/** Returns the files of the operating system around a path, for `hostPath` volumes. */
+export function systemFiles(
   runtime: RuntimeView,
   { name, ip }: { readonly name: string; readonly ip: string },
   path: string,
@@ -31,7 +32,7 @@ export function installedFiles(
     [LOCAL_TIME]: fileNode(zoneFile('Etc/UTC')),
     '/etc/timezone': fileNode('Etc/UTC\n'),
     '/etc/machine-id': fileNode(`${name}\n`),
-    '/etc/hostname': fileNode(`${name}\n`),
+    [CNI_FOLDER]: directoryNode(),
     '/etc/hosts': fileNode(nodeHostsFile(name, ip)),
     '/sys': directoryNode(0o555),
   });

@@ -1,0 +1,20 @@
+/** The address of the load balancer in front of the API servers. */
+export const ENDPOINT_IP = '10.0.0.10';
+
+/** The port of that load balancer, and of kubeadm's API servers. */
+export const API_PORT = 6443;
+
+/** kubeadm's `controlPlaneEndpoint`, as a URL. */
+export const CLUSTER_ENDPOINT = `https://${ENDPOINT_IP}:${API_PORT}`;
+
+/** The address of the Service `kubernetes`. */
+export const API_SERVICE_IP = '10.96.0.1';
+
+/** Returns the names and addresses in the serving certificate of a machine's API server. */
+export function apiServerNames({ name, ip }: { readonly name: string; readonly ip: string }) {
+  const inside = ['', '.default', '.default.svc', '.default.svc.cluster.local'];
+  return {
+    names: [name, ...inside.map((suffix) => `kubernetes${suffix}`)],
+    addresses: [API_SERVICE_IP, ip, ENDPOINT_IP],
+  };
+}
