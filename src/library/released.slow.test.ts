@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
+import { TerminalLab } from '../testing/TerminalLab.ts';
+import { Run } from '../worker/Run.ts';
+import { decodeSnapshot } from '../worker/snapshot.ts';
 import { createCluster } from './library.ts';
 
 const SNAPSHOT = new URL('../../e2e/released/e13d8b0b.snapshot.gz', import.meta.url);
@@ -28,11 +31,17 @@ it('opens a released kubarium-2 snapshot with its volumes, schemas and controlle
   expect(await output('get pod counter --no-headers')).toMatch(/Running +0 /);
 });
 
-it.each(['14ba4a1', 'e13d8b0b'])('[BO4] gives the nodes of release %s their files', async (name) => {
-  const cluster = await createCluster({ controlPlanes: 1 });
-  const url = new URL(`${name}.snapshot.gz`, SNAPSHOT);
-  await cluster.restore(gunzipSync(readFileSync(url)));
-  const files = '/var/lib/kubelet/config.yaml /usr/lib/systemd/system/kubelet.service.d/*';
-  const { stdout } = await cluster.shell(`ssh worker-1 'cat ${files} /etc/kubernetes/kubelet.conf'`);
-  expect(stdout).toMatch(/healthzPort: 10248[^]*KUBELET_EXTRA_ARGS[^]*system:node:worker-1/);
-});
+it.each(['14ba4a1', 'e13d8b0b'])(
+  '[BO4] gives the nodes of release %s their files',
+  async (name) => {
+    const lab = new TerminalLab();
+    const stored = decodeSnapshot(
+      gunzipSync(readFileSync(new URL(`${name}.snapshot.gz`, SNAPSHOT))),
+    );
+    lab.driver.replace(new Run(stored.config, stored));
+    const files = '/var/lib/kubelet/config.yaml /usr/lib/systemd/system/kubelet.service.d/*';
+    expect(await lab.run(`ssh worker-1 'cat ${files} /etc/kubernetes/kubelet.conf'`)).toMatch(
+      /healthzPort: 10248[^]*KUBELET_EXTRA_ARGS[^]*system:node:worker-1/,
+    );
+  },
+);

@@ -135,7 +135,7 @@ export class StaticPods implements Part {
     for (const s of this.#static) this.#look(s);
     if (!this.#pods.synced) return;
     for (const s of present) this.#sync(s);
-    if (isUsed) this.#syncFiles();
+    if (isUsed || this.#pods.list().some(isFileMirror)) this.#syncFiles();
   }
 
   /** Stops a process while its manifest is missing. Returns whether the manifest is there. */

@@ -1,4 +1,4 @@
-import { binaryText } from '../../api/binaries.ts';
+import { binaryText } from '../../shell/binaries.ts';
 import { MANIFEST_FOLDER } from '../../api/ClusterCommand.ts';
 import {
   BOOTSTRAP_KUBECONFIG,

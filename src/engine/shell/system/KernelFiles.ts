@@ -1,3 +1,4 @@
+import { PROGRAM_MAGIC } from '../binaries.ts';
 import type { FileNode, FileSystem, Mount } from '../FileSystem.ts';
 import { baseName, dirName } from '../paths.ts';
 import type { ProcessTable } from './ProcessTable.ts';
@@ -5,9 +6,6 @@ import type { Process } from './SystemState.ts';
 import type { ForeignProcess } from '../SystemHost.ts';
 import { Files } from '../Files.ts';
 import { FileError } from '../ToolError.ts';
-
-/** The beginning of the file of a built-in program; its name follows. */
-export const PROGRAM_MAGIC = '\u007FELF ';
 
 /** The release that `uname -r` prints. */
 export const KERNEL_RELEASE = '6.12.0';

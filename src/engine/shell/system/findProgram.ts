@@ -2,7 +2,7 @@ import type { Files } from '../Files.ts';
 import { ACCESS } from '../Files.ts';
 import { absolutePath, baseName, childPath, dirName } from '../paths.ts';
 import type { SystemHost } from '../SystemHost.ts';
-import { PROGRAM_MAGIC } from './KernelFiles.ts';
+import { readBinary } from '../binaries.ts';
 
 /** The search path of a process without `PATH`. */
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -34,9 +34,10 @@ export interface ProgramSearch {
 function atPath(path: string, { host, files, cwd }: ProgramSearch): FoundProgram | NoProgram {
   const node = files.find(path);
   if (node && (node.kind !== 'file' || !files.allows(node, ACCESS.execute))) return 'denied';
-  if (!node || node.text.startsWith(PROGRAM_MAGIC)) {
+  const binary = node && readBinary(node.text);
+  if (!node || binary) {
     const name = USUAL_DIRECTORIES.has(dirName(absolutePath(cwd, path))) ? baseName(path) : path;
-    const program = node?.text.slice(PROGRAM_MAGIC.length) ?? name;
+    const program = binary?.name ?? name;
     return host.tool(program) ? { path, program, argv: [path] } : 'not found';
   }
   const [, interpreter, option] = /^#! *([^ \n]+) *([^\n]*)/.exec(node.text) ?? [];
