@@ -66,6 +66,6 @@ export function scenarioOf(id: string): Scenario {
 
 /** A scenario's cluster. */
 export function scenarioConfig(id: string, seed: number): ClusterConfig {
-  const { id: _, ...machines } = scenarioOf(id);
-  return { seed, ...machines, addons: true };
+  const { id: _, controlPlanes, workers, ...optional } = scenarioOf(id);
+  return { seed, controlPlanes, workers, addons: true, ...optional };
 }

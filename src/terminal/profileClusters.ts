@@ -21,7 +21,10 @@ export function profileClusters({ order, onOpen, onRemove }: ProfileHost): Clust
     /** Starts the largest scenario that fits and adds the remaining workers. */
     async start(name, { controlPlanes, workers }) {
       const from = ALL_SCENARIOS.findLast(
-        (s) => !s.preset && s.controlPlanes.length === controlPlanes && s.workers.length <= workers,
+        (s) =>
+          !(s.preset ?? s.prepared ?? s.version) &&
+          s.controlPlanes.length === controlPlanes &&
+          s.workers.length <= workers,
       )!;
       const { config } = await order({ ask: 'input' });
       await order({ ask: 'startProfile', name, config: scenarioConfig(from.id, config.seed + 1) });
