@@ -24,6 +24,22 @@ export const PROGRESS = v.object({
   exams: v.optional(v.array(examResult), []),
 });
 
+const title = v.union([v.string(), v.record(v.string(), v.string())]);
+
+const outline = v.object({
+  id: v.string(),
+  title,
+  /** `tasks` are keys as in `done`. */
+  lessons: v.array(v.object({ id: v.string(), title, tasks: v.array(v.string()) })),
+});
+
+/** A file also lists the teachers' courses that its tasks belong to. Earlier releases ignore them. */
+const PROGRESS_FILE = v.object({ ...PROGRESS.entries, courses: v.optional(v.array(outline), []) });
+
+/** The titles and tasks of a course. */
+export type Outline = v.InferOutput<typeof outline>;
+/** The content of a progress file. */
+export type ProgressFile = v.InferOutput<typeof PROGRESS_FILE>;
 /** What a learner has done. */
 export type Progress = v.InferOutput<typeof PROGRESS>;
 /** An exam, under way or over. */
@@ -44,17 +60,26 @@ export function mergeProgress(own: Progress, added: Partial<Progress>): Progress
 }
 
 /** Returns the text of a progress file. */
-export function writeProgress(progress: Progress): string {
-  return `${JSON.stringify({ format: FORMAT, ...progress }, undefined, 1)}\n`;
+export function writeProgress(progress: Progress, own: readonly Outline[] = []): string {
+  const courses = own.filter((c) =>
+    c.lessons.some((l) => l.tasks.some((key) => progress.done.includes(key))),
+  );
+  const content = { format: FORMAT, ...progress, ...(courses.length > 0 && { courses }) };
+  return `${JSON.stringify(content, undefined, 1)}\n`;
+}
+
+/** Returns whether a file is meant as a progress file, even if it is damaged. */
+export function isProgressFile(name: string, text: string): boolean {
+  return /\.json$/i.test(name) || /"format": *"kubarium-progress-/.test(text.slice(0, 200));
 }
 
 /** Reads a progress file. */
-export function readProgress(text: string): Read<Progress> {
+export function readProgress(text: string): Read<ProgressFile> {
   const doc = readDocument(text);
   if ('problems' in doc) return withHints<never>(text, doc);
   const isProgress = v.is(v.object({ format: v.literal(FORMAT) }), doc.value.data);
   return withHints(
     text,
-    isProgress ? validate(PROGRESS, doc.value) : refusal('progress', FORMAT, 0),
+    isProgress ? validate(PROGRESS_FILE, doc.value) : refusal('progress', FORMAT, 0),
   );
 }

@@ -88,7 +88,7 @@ describe('progress', () => {
   const own = { name: '학생', done: ['a', 'b', 'c'], helped: ['a', 'b'], exams: [exam] };
 
   it('is read as it was written, and other files are refused', () => {
-    expect(readProgress(writeProgress(own))).toEqual({ value: own });
+    expect(readProgress(writeProgress(own))).toEqual({ value: { ...own, courses: [] } });
     expect(problemsOf(readProgress('{"done": []}'))).toEqual([':0 progress']);
     expect(problemsOf(readProgress(writeProgress(own).replace('"c"', '3')))).toEqual([
       ':7 expected',

@@ -29,6 +29,8 @@ const PARAMETERS = [
 const LINE_NUMBER = '.ln, .lnt, [style*="user-select:none"]';
 
 const DEFAULT_HEIGHT = 600;
+/** Bounds the height that a block reports, px. */
+const HEIGHT_MAX = 5000;
 
 /** Returns the text of highlighted code: `<br>` ends a line, and line numbers are omitted. */
 function codeText(node: Node): string {
@@ -56,6 +58,8 @@ class ClusterElement extends HTMLElement {
   readonly #changes = new MutationObserver(() => this.#render());
   /** The frame's address without the theme, which changes without a reload. */
   #address = '';
+  /** The height of the block's content, if it has sent one. */
+  #content = 0;
 
   constructor() {
     super();
@@ -92,10 +96,20 @@ class ClusterElement extends HTMLElement {
     window.removeEventListener('message', this.#onMessage);
   }
 
-  /** The block sends one message, when it begins to listen. */
-  readonly #onMessage = (event: MessageEvent): void => {
-    if (event.source === this.#frame.contentWindow) this.#sendTheme();
+  /** The block sends a message when it begins to listen, and its height if that follows its content. */
+  readonly #onMessage = (event: MessageEvent<{ kubariumHeight?: unknown } | null>): void => {
+    if (event.source !== this.#frame.contentWindow) return;
+    const height = event.data?.kubariumHeight;
+    if (typeof height !== 'number') return this.#sendTheme();
+    if (height > 0) this.#content = Math.min(height, HEIGHT_MAX);
+    this.#setHeight();
   };
+
+  #setHeight(): void {
+    const fixed = parseInt(this.getAttribute('height') ?? '');
+    const withBorder = this.#content && this.#content + 2;
+    this.#frame.style.height = `${fixed || withBorder || DEFAULT_HEIGHT}px`;
+  }
 
   /** Light text means a dark page, however the page implements its themes. */
   #theme(): string {
@@ -111,13 +125,26 @@ class ClusterElement extends HTMLElement {
     this.#frame.contentWindow?.postMessage({ kubariumTheme: this.#theme() }, '*');
   }
 
+  #waitsForReader(): boolean {
+    return this.getAttribute('apply') === 'reader';
+  }
+
+  #panels(): string {
+    const usual = this.#waitsForReader() ? 'editor,map' : 'map';
+    return this.getAttribute('panels') ?? (this.hasAttribute('lesson') ? 'lesson' : usual);
+  }
+
   #query(): string {
-    const query = new URLSearchParams({
-      embed: this.getAttribute('panels') ?? (this.hasAttribute('lesson') ? 'lesson' : 'map'),
-    });
+    const query = new URLSearchParams({ embed: this.#panels() });
     for (const name of PARAMETERS)
       if (this.getAttribute(name)) query.set(name, this.getAttribute(name)!);
     if (this.hasAttribute('paused')) query.set('paused', '1');
+    if ((this.getAttribute('figure') ?? '0') !== '0') query.set('figure', '1');
+    if (this.getAttribute('height') === 'auto') query.set('height', 'auto');
+    if (this.#waitsForReader() && query.has('template')) {
+      query.set('open', query.get('template')!);
+      query.delete('template');
+    }
     const lang = this.closest('[lang]')?.getAttribute('lang');
     if (lang) query.set('lang', lang.startsWith('ko') ? 'ko' : 'en');
     return query.toString();
@@ -128,7 +155,7 @@ class ClusterElement extends HTMLElement {
     const blocks = [...this.querySelectorAll('pre, script')];
     for (const block of blocks.length > 0 ? blocks : [this]) {
       const yaml = dedent(codeText(block));
-      if (yaml !== '') steps.append('apply', `${yaml}\n`);
+      if (yaml !== '') steps.append(this.#waitsForReader() ? 'open' : 'apply', `${yaml}\n`);
     }
     for (const name of ['do', 'wait'])
       if (this.getAttribute(name)) steps.append(name, this.getAttribute(name)!);
@@ -137,10 +164,11 @@ class ClusterElement extends HTMLElement {
 
   #render(): void {
     const [query, fragment] = [this.#query(), this.#fragment()];
-    const showsCode = this.querySelector('pre') && !this.getAttribute('panels')?.includes('editor');
+    const showsCode = this.querySelector('pre') && !this.#panels().includes('editor');
     this.#slot.style.display = showsCode ? '' : 'none';
     this.#frame.title = this.getAttribute('label') ?? 'Kubarium';
-    this.#frame.style.height = `${parseInt(this.getAttribute('height') ?? '') || DEFAULT_HEIGHT}px`;
+    if (this.#address !== query + fragment) this.#content = 0;
+    this.#setHeight();
     if (this.#address === query + fragment) return this.#sendTheme();
     this.#address = query + fragment;
     // Inserting the frame again loads it without an entry in the host's history.

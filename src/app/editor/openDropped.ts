@@ -14,12 +14,14 @@ export interface Refused {
 /** Files and subfolders that a dropped folder may contain. */
 const ENTRIES_MAX = 100;
 
-/** Dropped lessons, course indexes and progress files, by name. The lessons' panel opens them. */
-type CourseFiles = Record<string, string>;
+/** Dropped lessons, course indexes and progress files. The lessons' panel opens them. */
+type CourseFiles = [name: string, text: string][];
+
+const PROGRESS_MARK = '"kubarium-progress-';
 
 function isCourseFile(text: string): boolean {
   const isLesson = /^(tasks|lessons):/m.test(text) && /^(id|title):/m.test(text);
-  return (isLesson || text.includes('"kubarium-progress-')) && !/^kind:/m.test(text);
+  return (isLesson || text.includes(PROGRESS_MARK)) && !/^kind:/m.test(text);
 }
 
 /** Opens a file under its own name, or under a free one when that has other content. The terminal gets its bytes in any case. */
@@ -28,7 +30,7 @@ async function openOne(file: File, name: string, course: CourseFiles): Promise<r
   const bytes = new Uint8Array(await file.arrayBuffer());
   const decoded = decodeBytes(bytes);
   if ('text' in decoded && isCourseFile(decoded.text)) {
-    course[file.name] = decoded.text;
+    course.push([decoded.text.includes(PROGRESS_MARK) ? name : file.name, decoded.text]);
     return [];
   }
   const content = fromBytes(bytes);
@@ -78,7 +80,7 @@ export async function openDropped(
   dropped: readonly (File | FileSystemEntry)[],
 ): Promise<readonly Refused[]> {
   const refused: Refused[] = [];
-  const course: CourseFiles = {};
+  const course: CourseFiles = [];
   for (const one of dropped) {
     try {
       refused.push(
@@ -88,9 +90,9 @@ export async function openDropped(
       refused.push({ code: 'unreadable', params: { name: one.name } });
     }
   }
-  if (Object.keys(course).length > 0) {
+  if (course.length > 0) {
     void fetchClicked(() => import('../lessons/openFiles.ts')).then((m) =>
-      m?.openFiles({ value: course }),
+      m?.openFiles(course),
     );
   }
   return refused;

@@ -70,7 +70,7 @@ const ShareNote = late(
 const KeepNote = late(
   withTexts(['keep'], async () => (await import('../keep/KeepNote.tsx')).KeepNote),
 );
-const Block = late(async () => (await import('./block/Block.tsx')).Block);
+const Block = late(async () => (await import('./block/BlockOrFigure.tsx')).BlockOrFigure);
 const LinkNote = late(
   withTexts(['link'], async () => (await import('../link/LinkNote.tsx')).LinkNote),
 );

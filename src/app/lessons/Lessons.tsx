@@ -1,11 +1,13 @@
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { withTexts } from '../i18n/withTexts.ts';
 import { late } from '../kit/late.tsx';
 import { MapSwitch } from '../kit/MapSwitch.tsx';
 import { useLessonOpen } from '../stores/lessonStore.ts';
 import { entriesOf, taskKeys, useCatalogue } from './catalogue.ts';
+import { useClass } from './class/classStore.ts';
 import { editLesson, useDraft } from './editor/draft.ts';
 import { CoursePage } from './index/CoursePage.tsx';
 import { DomainsPage } from './index/DomainsPage.tsx';
@@ -13,7 +15,7 @@ import { ExamPage } from './index/ExamPage.tsx';
 import { FileButton } from './index/FileButton.tsx';
 import { ProgressPage } from './index/ProgressPage.tsx';
 import { LessonText } from './LessonText.tsx';
-import { openFiles } from './openFiles.ts';
+import { openChosen } from './openFiles.ts';
 import { usePlayer } from './playerStore.ts';
 import { Problems } from './Problems.tsx';
 import { useProgress } from './progress.ts';
@@ -21,11 +23,15 @@ import '../kit/fields.css';
 import './lessons.css';
 
 const LessonEditor = late(async () => (await import('./editor/LessonEditor.tsx')).LessonEditor);
+const ClassPage = late(
+  withTexts(['class'], async () => (await import('./class/ClassPage.tsx')).ClassPage),
+);
 
 const PAGES = new Map([
   ['domains', <DomainsPage key="domains" />],
   ['exam', <ExamPage key="exam" />],
   ['progress', <ProgressPage key="progress" />],
+  ['class', <ClassPage key="class" />],
 ]);
 
 /** The index of all lessons, by course and by exam domain, with the exam and the progress. */
@@ -37,6 +43,8 @@ export function Lessons() {
   const inExam = usePlayer((p) => p.exam !== undefined);
   // Below the task strip the dock is too low for the index.
   const [whole, setWhole] = useState(useLessonOpen.getState);
+  const showsClass = useClass((students) => students.length > 0) && page === 'class';
+  useEffect(() => setWhole((was) => was || showsClass), [showsClass]);
   if (inExam) return <p className="lessons-closed dim">{t('exam.closed')}</p>;
   const course = courses.find((c) => c.id === page) ?? courses[0]!;
   const link = (id: string, label: ReactNode, count?: string) => (
@@ -75,7 +83,7 @@ export function Lessons() {
             <Pencil size={14} aria-hidden />
             {t('write')}
           </button>
-          <FileButton dataId="lessons/open" accept=".yaml,.yml,.md" multiple onFiles={openFiles}>
+          <FileButton dataId="lessons/open" accept=".yaml,.yml,.md" multiple onFiles={openChosen}>
             {t('open')}
           </FileButton>
           <MapSwitch whole={whole} onChange={setWhole} />

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import { BUILT_IN_COURSES } from '../../lessons/builtInCourses.ts';
 import type { Lesson } from '../../lessons/Lesson.ts';
+import type { Outline } from '../../lessons/Progress.ts';
 import type { Problem, Read } from '../../lessons/readDocument.ts';
 import type { Folder, SourcedCourse } from '../../lessons/readLesson.ts';
 import { readCourse } from '../../lessons/readLesson.ts';
@@ -32,7 +33,7 @@ export interface Entry {
 
 interface Catalogue {
   readonly courses: readonly ListedCourse[];
-  /** What the index shows: a course's id, `domains`, `exam` or `progress`. */
+  /** What the index shows: a course's id, `domains`, `exam`, `progress` or `class`. */
   readonly page: string;
   /** Why the last file or link could not be opened. */
   readonly problems: readonly Problem[];
@@ -122,6 +123,15 @@ export function lessonAfter({ course, lesson }: Entry): Entry | undefined {
 export function taskKeys({ course, lesson }: Entry): readonly string[] {
   const prefix = course.startsWith(OWN) ? `${course.slice(OWN.length)}/` : '';
   return lesson.tasks.map((task) => `${prefix}${lesson.id}.${task.id}`);
+}
+
+/** Returns the titles of a course and the keys of its tasks. */
+export function outlineOf(course: SourcedCourse): Outline {
+  const lessons = entriesOf(course).map((entry) => {
+    const { id, title } = entry.lesson;
+    return { id, title, tasks: [...taskKeys(entry)] };
+  });
+  return { id: course.id, title: course.title, lessons };
 }
 
 /** Returns the parameters of an address that opens a lesson; none for a lesson from a file. */

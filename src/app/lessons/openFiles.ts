@@ -1,25 +1,28 @@
-import { readProgress } from '../../lessons/Progress.ts';
-import type { Read } from '../../lessons/readDocument.ts';
-import type { Folder } from '../../lessons/readLesson.ts';
-import { addCourse, showIndex, showProblems } from './catalogue.ts';
-import { useImported } from './progress.ts';
+import type { RawFile } from '../../lessons/decodeFolder.ts';
+import { decodeFolder } from '../../lessons/decodeFolder.ts';
+import { isProgressFile } from '../../lessons/Progress.ts';
+import type { Problem } from '../../lessons/readDocument.ts';
+import { addCourse, showIndex, showProblems, useCatalogue } from './catalogue.ts';
+import { openProgress } from './class/openProgress.ts';
 
-/** Shows a progress file, or adds lesson files to the index as a course. */
-export function openFiles(files: Read<Folder>): void {
-  if ('problems' in files) return showProblems(files);
-  const folder = files.value;
-  const [file = '', ...others] = Object.keys(folder);
-  const isProgress =
-    /\.json$/i.test(file) || /^\s*"format": *"kubarium-progress-/m.test(folder[file]!);
-  if (others.length > 0 || !isProgress) {
-    if (addCourse(files)) showIndex();
-    return;
-  }
-  const read = readProgress(folder[file]!);
-  showProblems(
-    'problems' in read ? { problems: read.problems.map((p) => ({ ...p, file })) } : read,
+/** A file's name with its text. Progress files from different folders may have one name. */
+export type TextFile = readonly [name: string, text: string];
+
+/** Adds lesson files to the index as a course, and shows progress files. `unread`: files without a text. */
+export function openFiles(files: readonly TextFile[], unread: readonly Problem[] = []): void {
+  const progress = files.filter((file) => isProgressFile(...file));
+  const lessons = files.filter((file) => !progress.includes(file));
+  if (progress.length === 0 && unread.length > 0) return showProblems({ problems: unread });
+  const isRefused = lessons.length > 0 && !addCourse({ value: Object.fromEntries(lessons) });
+  if (progress.length === 0) return showIndex();
+  openProgress(progress, [...unread, ...(isRefused ? useCatalogue.getState().problems : [])]);
+}
+
+/** Opens the files of a file dialog. */
+export function openChosen(files: readonly RawFile[]): void {
+  const decoded = files.map((file) => decodeFolder([file]));
+  openFiles(
+    decoded.flatMap((read) => ('value' in read ? Object.entries(read.value) : [])),
+    decoded.flatMap((read) => ('problems' in read ? read.problems : [])),
   );
-  if ('problems' in read) return;
-  useImported.setState(read.value, true);
-  showIndex('progress');
 }

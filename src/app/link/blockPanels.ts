@@ -13,6 +13,11 @@ export const BLOCK_PANELS = [
   'lesson',
 ] as const;
 
+/** Small figures with one control. Each is a whole block, with a cluster and steps of its own. */
+export const FIGURES = ['probe', 'rollout', 'room', 'election'] as const;
+
+export type FigureName = (typeof FIGURES)[number];
+
 /** A panel of a block. A lesson is a strip above the panels. */
 export type BlockPanel = Exclude<(typeof BLOCK_PANELS)[number], 'lesson'>;
 
@@ -22,6 +27,11 @@ export function embedNames(embed: string): readonly string[] {
     .split(/[,\s]+/)
     .filter(Boolean)
     .map((name) => (name === 'canvas' ? 'map' : name));
+}
+
+/** Returns the figure that a value of `embed=` names, if any. */
+export function figureOf(embed: string): FigureName | undefined {
+  return FIGURES.find((name) => embedNames(embed).includes(name));
 }
 
 /** Returns the panels for a value of `embed=`, with those that they need. Unknown names are omitted. */

@@ -8,7 +8,7 @@ import { PROXY_MODES } from '../stores/proxyModes.ts';
 import { MATRIX, VIEWS } from '../stores/views.ts';
 import type { Address, LinkStep } from './address.ts';
 import { fragmentParameters, queryParameters, STEP_NAMES, stepsOf } from './address.ts';
-import { BLOCK_PANELS, embedNames } from './blockPanels.ts';
+import { BLOCK_PANELS, embedNames, FIGURES } from './blockPanels.ts';
 import type { LinkProblem } from './linkStore.ts';
 import { PACES } from './readSettings.ts';
 
@@ -27,7 +27,9 @@ export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, r
   ['paused', ['0', '1']],
   ['details', ['0', '1']],
   ['view', VIEWS],
-  ['embed', BLOCK_PANELS],
+  ['embed', [...BLOCK_PANELS, ...FIGURES]],
+  ['height', ['auto']],
+  ['figure', ['0', '1']],
   ['start', ['visible', 'click']],
 ]);
 

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { CopyButton } from '../kit/CopyButton.tsx';
 import { queryParameters, stepsOf } from '../link/address.ts';
-import { BLOCK_PANELS } from '../link/blockPanels.ts';
+import { BLOCK_PANELS, figureOf, FIGURES } from '../link/blockPanels.ts';
 import { lookParameters } from '../link/firstLook.ts';
 import { LinkProblems } from '../link/LinkProblems.tsx';
 import { CHOICES, parseLink } from '../link/parseLink.ts';
@@ -27,6 +27,7 @@ const SETTINGS = [
   'show',
   'details',
 ];
+const BLOCK_SETTINGS = ['height', 'figure'];
 const EXAMPLES: Readonly<Record<string, string>> = {
   seed: '1',
   select: 'Pod/default/web',
@@ -82,12 +83,15 @@ function Setting({ name, query }: { name: string; query: LinkDraft['query'] }) {
 
 function PanelChoice({ panels }: { panels: readonly string[] }) {
   const { t } = useTranslation('link');
-  const toggle = (name: string): void =>
-    useEdits.setState({ panels: BLOCK_PANELS.filter((p) => panels.includes(p) !== (p === name)) });
+  const toggle = (name: string): void => {
+    const isAlone = figureOf(name) && !panels.includes(name);
+    const others = BLOCK_PANELS.filter((p) => panels.includes(p) !== (p === name));
+    useEdits.setState({ panels: isAlone ? [name] : others });
+  };
   return (
     <fieldset className="link-choices">
       <legend>{t('panels')}</legend>
-      {BLOCK_PANELS.filter((name) => name !== 'lessons').map((name) => (
+      {[...BLOCK_PANELS.filter((name) => name !== 'lessons'), ...FIGURES].map((name) => (
         <label key={name}>
           <input type="checkbox" checked={panels.includes(name)} onChange={() => toggle(name)} />
           <code>{name}</code>
@@ -157,13 +161,16 @@ export function LinkForm({ isBlock, code }: { isBlock: boolean; code: string | u
   const look = useView(useShallow(lookParameters));
   const [recorded, setRecorded] = useState(false);
   const { panels = [first.query['lesson'] ? 'lesson' : 'map'], ...edits } = useEdits();
-  const draft = recorded ? { ...first, query: look, code } : { ...first, ...edits };
+  const isFigure = isBlock && figureOf(panels.join()) !== undefined;
+  const written = isFigure ? { ...first, query: {}, steps: [] } : { ...first, ...edits };
+  const draft = recorded && !isFigure ? { ...first, query: look, code } : written;
+  const hasFields = !recorded && !isFigure;
   return (
     <>
       <div className="link-form">
         <p>{t(isBlock ? 'intro.block' : 'intro.link')}</p>
         {isBlock && <PanelChoice panels={panels} />}
-        {isBlock && code !== undefined && (
+        {isBlock && !isFigure && code !== undefined && (
           <label className="link-choices">
             <input
               type="checkbox"
@@ -173,13 +180,13 @@ export function LinkForm({ isBlock, code }: { isBlock: boolean; code: string | u
             {t('recorded')}
           </label>
         )}
-        {!recorded && (
+        {hasFields && (
           <StepList steps={draft.steps} onChange={(steps) => useEdits.setState({ steps })} />
         )}
-        {!recorded && (
+        {hasFields && (
           <fieldset className="link-settings">
             <legend>{t('settings')}</legend>
-            {SETTINGS.map((name) => (
+            {[...SETTINGS, ...(isBlock ? BLOCK_SETTINGS : [])].map((name) => (
               <Setting key={name} name={name} query={draft.query} />
             ))}
           </fieldset>

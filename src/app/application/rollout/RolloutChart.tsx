@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { Rollout, RolloutColumn } from '../../../protocol/rollout.ts';
 import { COUNTS, countsText } from './counts.ts';
 
-/** The chart's width, and the size of a Pod with its gap, px. */
+/** The chart's usual width, and the size of a Pod with its gap, px. */
 const WIDTH = 174;
 const CELL = 24;
 /** Higher columns have one block for each count, and narrower ones scroll. */
@@ -36,13 +36,19 @@ function Limit({ r, of }: { r: Rollout; of: 'ceiling' | 'floor' }) {
   );
 }
 
+interface Props {
+  readonly rollout: Rollout;
+  readonly stuck: boolean;
+  readonly width?: number;
+}
+
 /** One column of Pods for each change, between the ceiling and the floor of the strategy. */
-export function RolloutChart({ rollout: r, stuck }: { rollout: Rollout; stuck: boolean }) {
+export function RolloutChart({ rollout: r, stuck, width = WIDTH }: Props) {
   const { t } = useTranslation('rollout');
   const { columns, wanted, surge, unavailable } = r;
   const totals = columns.map((c) => COUNTS.reduce((n, count) => n + c[count], 0));
   const rows = Math.max(1, wanted + surge, ...totals);
-  const pitch = Math.max(PITCH_MIN, Math.min(CELL, WIDTH / columns.length));
+  const pitch = Math.max(PITCH_MIN, Math.min(CELL, width / columns.length));
   const percent = (pods: number): string => `${(100 * pods) / rows}%`;
   const style = { '--rows': Math.min(rows, 5), '--pitch': `${pitch}px` } as React.CSSProperties;
   return (

@@ -21,36 +21,16 @@ import { panelName } from '../panels.ts';
 import { Transport } from '../Transport.tsx';
 import { useMedia } from '../useMedia.ts';
 import { BlockBody } from './BlockBody.tsx';
-import { LOADED_HASH } from './prepareBlock.tsx';
+import { FITS_CONTENT, IS_BARE } from './blockForm.ts';
+import { useApplied } from './useApplied.ts';
 import { useRequestedPanel } from './useRequestedPanel.ts';
+import { firstAddress, wholePage } from './wholePage.ts';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
-
-/** The address that loaded the block. The page's own address loses a share code when it opens it. */
-function firstAddress(): URL {
-  const url = new URL(window.location.href);
-  url.hash = LOADED_HASH || url.hash;
-  return url;
-}
 
 function restart(): void {
   window.history.replaceState(null, '', firstAddress());
   window.location.reload();
-}
-
-/** Returns the address of the whole page with the same cluster, steps and panel. */
-function wholePage(panels: readonly BlockPanel[], look: Record<string, string>): string {
-  const url = firstAddress();
-  const isTraffic = (p: BlockPanel): boolean => p === 'path' || p === 'race';
-  const always: readonly BlockPanel[] = ['map', 'application', 'editor', 'inspector'];
-  const panel = panels.find((p) => !always.includes(p) && !isTraffic(p));
-  for (const name of ['embed', 'start', 'theme']) url.searchParams.delete(name);
-  if (panel && !url.searchParams.has('panel')) url.searchParams.set('panel', panel);
-  // An address without a seed would continue the reader's last visit.
-  if (!url.searchParams.has('seed')) url.searchParams.set('seed', '1');
-  for (const [name, value] of Object.entries(look)) url.searchParams.set(name, value);
-  if (panels.some(isTraffic)) url.searchParams.set('view', 'traffic');
-  return url.href;
 }
 
 function PaceSelect() {
@@ -103,10 +83,12 @@ function useOwnAreas(panels: readonly BlockPanel[], isLesson: boolean): readonly
   const wide = useMedia('(min-width: 1000px)');
   const isShort = (p: BlockPanel): boolean =>
     ['map', 'application', 'editor', 'inspector', 'terminal', 'timeline'].includes(p);
+  // With a height of its own choice, a narrow block has its panels below each other.
+  const sideBySide = medium || FITS_CONTENT;
   const fits: Partial<Record<BlockPanel, boolean>> = {
-    map: medium && panels.every(isShort) && !panels.includes('application'),
-    application: medium && panels.every(isShort) && !panels.includes('map'),
-    editor: isLesson ? wide : medium,
+    map: sideBySide && panels.every(isShort) && !panels.includes('application'),
+    application: sideBySide && panels.every(isShort) && !panels.includes('map'),
+    editor: isLesson ? wide : sideBySide,
     inspector: wide,
   };
   return panels.filter((p) => fits[p]);
@@ -129,6 +111,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
     setExtra(added || panels.includes(panel) ? undefined : panel);
     if (added || tabs.includes(panel)) choose(panel);
   });
+  useApplied(() => choose((was) => tabs.find((p) => p === 'map' || p === 'application') ?? was));
   const hasSelection = useView((s) => s.selected !== '');
   const closeExtra = (): void => {
     setExtra(undefined);
@@ -143,7 +126,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
   const tab = tabs.find((p) => p === chosen) ?? tabs[0];
   return (
     <main className="block">
-      <Toolbar panels={panels} />
+      {!IS_BARE && <Toolbar panels={panels} />}
       <LessonSlot />
       <div className="block-panels">
         {own.includes('editor') && <div className="block-side">{body('editor')}</div>}
@@ -183,7 +166,7 @@ export function Block({ embed, machines }: { embed: string; machines: ExpectedMa
           </div>
         )}
       </div>
-      <Caption />
+      {!IS_BARE && <Caption />}
     </main>
   );
 }

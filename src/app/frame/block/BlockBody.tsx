@@ -100,7 +100,7 @@ function Content({ panel, machines }: Props) {
 /** One panel of a block. */
 export function BlockBody(props: Props) {
   return (
-    <div className="panel">
+    <div className="panel" data-shows={props.panel}>
       <Guard what="panel" about={props.panel}>
         <Content {...props} />
       </Guard>

@@ -1,19 +1,21 @@
 import i18next from 'i18next';
 import { Play } from 'lucide-react';
 import type { Root } from 'react-dom/client';
+import { SETUPS } from '../../figures/setups.ts';
 import { loadTexts } from '../../i18n/loadTexts.ts';
-import { queryParameters, stepsOf } from '../../link/address.ts';
-import type { BlockPanel } from '../../link/blockPanels.ts';
-import { blockPanels, embedNames } from '../../link/blockPanels.ts';
+import { encodeParameters, queryParameters, STEP_NAMES, stepsOf } from '../../link/address.ts';
+import type { BlockPanel, FigureName } from '../../link/blockPanels.ts';
+import { blockPanels, embedNames, figureOf } from '../../link/blockPanels.ts';
 import { linkOpened } from '../../link/linkStore.ts';
 import type { Settings } from '../../link/readSettings.ts';
+import { readSettings } from '../../link/readSettings.ts';
 import { director } from '../../stores/Director.ts';
 import { usePlayback } from '../../stores/playback.ts';
 import { Brand } from '../Brand.tsx';
+import { FITS_CONTENT, followHeight } from './blockForm.ts';
+import { rememberFragment } from './wholePage.ts';
 import './block.css';
-
-/** The fragment with which the block was loaded. */
-export const LOADED_HASH = window.location.hash;
+import './fitsContent.css';
 
 const WITH_CLIENT =
   'template=service&do=kubectl+run+client+--image=nicolaka/netshoot+--+sleep+infinity&wait=30s';
@@ -74,8 +76,26 @@ function pauseWhileHidden(): void {
   });
 }
 
-/** Shows a poster, and resolves when the block is scrolled into view or clicked. No worker runs before. */
-export async function prepareBlock(root: Root, { embed, lang }: Settings): Promise<void> {
+/** Replaces the address's cluster, pace and steps by those of a figure. */
+function setUpFigure(name: FigureName): void {
+  const url = new URL(window.location.href);
+  const { scenario, steps } = SETUPS[name];
+  for (const other of [...STEP_NAMES, 'paused', 'lesson', 'course', 'exam'])
+    url.searchParams.delete(other);
+  url.searchParams.set('scenario', scenario);
+  url.searchParams.set('pace', '1');
+  url.hash = encodeParameters(steps);
+  window.history.replaceState(null, '', url);
+}
+
+/**
+ * Shows a poster, and resolves to the block's settings when it is scrolled into view or clicked.
+ * No worker runs before.
+ */
+export async function prepareBlock(root: Root, { embed, lang }: Settings): Promise<Settings> {
+  const figure = figureOf(embed);
+  if (figure) setUpFigure(figure);
+  if (figure || FITS_CONTENT) followHeight();
   const { location } = window;
   const query = queryParameters(location.search);
   const panels = blockPanels(embed);
@@ -87,6 +107,7 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
     !['lesson', 'course', 'exam'].some((name) => query.has(name)) &&
     stepsOf(location).every((s) => s.name === 'mode');
   if (example && isEmpty) window.history.replaceState(null, '', `#${example}`);
+  rememberFragment();
   await new Promise<void>((start) => {
     if (query.get('start') !== 'click') observeVisibility((visible) => visible && start());
     root.render(
@@ -100,4 +121,5 @@ export async function prepareBlock(root: Root, { embed, lang }: Settings): Promi
     );
   });
   void linkOpened.then(pauseWhileHidden);
+  return readSettings(location.search);
 }

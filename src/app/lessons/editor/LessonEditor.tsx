@@ -2,9 +2,10 @@ import { Check, Download, Link } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Problem, Read } from '../../../lessons/readDocument.ts';
+import type { RawFile } from '../../../lessons/decodeFolder.ts';
+import { decodeFolder } from '../../../lessons/decodeFolder.ts';
+import type { Problem } from '../../../lessons/readDocument.ts';
 import { isMarkdown, readLesson } from '../../../lessons/readLesson.ts';
-import type { Folder } from '../../../lessons/readLesson.ts';
 import { CopyButton } from '../../kit/CopyButton.tsx';
 import { download } from '../../kit/download.ts';
 import { RichText } from '../../kit/RichText.tsx';
@@ -62,7 +63,8 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
     field.current?.setSelectionRange(end - (lines[line - 1]?.length ?? 0), end);
     field.current?.scrollTo(0, (line - 5) * LINE_PX);
   };
-  const open = (files: Read<Folder>): void => {
+  const open = (chosen: readonly RawFile[]): void => {
+    const files = decodeFolder(chosen);
     setRefused('problems' in files ? files.problems : []);
     if ('value' in files) editLesson(Object.values(files.value)[0]);
   };

@@ -1,9 +1,7 @@
 import { FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { RawFile } from '../../../lessons/decodeFolder.ts';
-import { BYTES_MAX, decodeFolder } from '../../../lessons/decodeFolder.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import type { Folder } from '../../../lessons/readLesson.ts';
+import { BYTES_MAX } from '../../../lessons/decodeFolder.ts';
 
 async function rawFile(file: File): Promise<RawFile> {
   const buffer = await file
@@ -17,16 +15,16 @@ interface Props {
   readonly dataId: string;
   readonly accept: string;
   readonly multiple?: boolean;
-  readonly onFiles: (folder: Read<Folder>) => void;
+  readonly onFiles: (files: readonly RawFile[]) => void;
   readonly children: ReactNode;
 }
 
-/** A button that reads text files of the visitor. */
+/** A button that reads files of the visitor. */
 export function FileButton({ dataId, accept, multiple, onFiles, children }: Props) {
   const read = async (input: HTMLInputElement): Promise<void> => {
     const files = await Promise.all([...(input.files ?? [])].map(rawFile));
     input.value = '';
-    if (files.length > 0) onFiles(decodeFolder(files));
+    if (files.length > 0) onFiles(files);
   };
   return (
     <label className="btn file-button">

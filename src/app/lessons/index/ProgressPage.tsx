@@ -1,11 +1,11 @@
 import { Download } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { Progress } from '../../../lessons/Progress.ts';
+import type { Outline, Progress } from '../../../lessons/Progress.ts';
 import { writeProgress } from '../../../lessons/Progress.ts';
 import { download } from '../../kit/download.ts';
-import { entriesOf, taskKeys, useCatalogue } from '../catalogue.ts';
+import { entriesOf, outlineOf, taskKeys, useCatalogue } from '../catalogue.ts';
 import { LessonText } from '../LessonText.tsx';
-import { openFiles } from '../openFiles.ts';
+import { openChosen } from '../openFiles.ts';
 import { addProgress, clearProgress, setProgress, useImported, useProgress } from '../progress.ts';
 import { ExamResults } from './ExamResults.tsx';
 import { FileButton } from './FileButton.tsx';
@@ -58,6 +58,10 @@ function CourseTable({ progress: { done, helped } }: { progress: Progress }) {
   );
 }
 
+function ownCourses(): readonly Outline[] {
+  return useCatalogue.getState().courses.flatMap((c) => (c.folder ? [outlineOf(c)] : []));
+}
+
 function closeImported(): void {
   useImported.setState(undefined, true);
 }
@@ -105,12 +109,12 @@ export function ProgressPage() {
             type="button"
             className="btn"
             data-id="progress/export"
-            onClick={() => download(fileName, writeProgress(own))}
+            onClick={() => download(fileName, writeProgress(own, ownCourses()))}
           >
             <Download size={14} aria-hidden />
             {t('progress.export')}
           </button>
-          <FileButton dataId="progress/import" accept=".json" onFiles={openFiles}>
+          <FileButton dataId="progress/import" accept=".json" multiple onFiles={openChosen}>
             {t('progress.import')}
           </FileButton>
           <button

@@ -1,0 +1,11 @@
+import type { ComponentProps } from 'react';
+import { LATE_FIGURES } from '../../figures/lateFigures.ts';
+import { figureOf } from '../../link/blockPanels.ts';
+import { Block } from './Block.tsx';
+
+/** What `embed=` names: a small figure, or panels. */
+export function BlockOrFigure(props: ComponentProps<typeof Block>) {
+  const name = figureOf(props.embed);
+  const Figure = name && LATE_FIGURES[name];
+  return Figure ? <Figure /> : <Block {...props} />;
+}
