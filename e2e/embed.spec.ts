@@ -144,3 +144,59 @@ foreign(
     ]);
   },
 );
+
+foreign(
+  'a narrow block takes its height and leaves Apply to the reader',
+  async ({ page, show }) => {
+    await page.setViewportSize({ width: 376, height: 1200 });
+    await show(`<script src="/kubarium/embed.js"></script>
+    <kubarium-cluster scenario="small" pace="10" height="auto" apply="reader" figure template="nginx"></kubarium-cluster>`);
+    const block = await scrollToBlock(page, 0);
+    await block.getByRole('button', { name: 'Apply' }).click();
+    await expect(block.getByRole('region', { name: 'Editor' })).toContainText('pod/nginx created');
+    await expect(pod(block, 'nginx')).toBeInViewport();
+    await expect(block.getByRole('button', { name: 'Pause' })).toHaveCount(0);
+    const spare = () => block.getByRole('main').evaluate((m) => innerHeight - m.clientHeight);
+    await expect.poll(async () => Math.abs(await spare())).toBeLessThanOrEqual(1);
+  },
+);
+
+foreign('each small figure answers its control', async ({ page, show }) => {
+  await page.setViewportSize({ width: 696, height: 300 });
+  const names = ['room', 'election', 'rollout', 'probe'];
+  await show(
+    `<script src="/kubarium/embed.js"></script>${names.map((n) => `<kubarium-cluster panels="${n}" start="click"></kubarium-cluster>`).join('')}`,
+  );
+  const start = async (name: string) => {
+    const block = await scrollToBlock(page, names.indexOf(name));
+    await block.getByRole('button', { name: 'Start the cluster' }).click();
+    const advance = (time: string) =>
+      block.getByRole('main').evaluate((_, t) => window.kubarium.advance(t), time);
+    return { block, advance, caption: block.locator('[data-id="caption"]') };
+  };
+
+  const room = await start('room');
+  await expect(room.caption).toContainText('The Pod fits on 3 nodes');
+  await room.block.getByRole('slider').fill('2000');
+  await expect(room.caption).toContainText('Only worker-2 has enough room');
+  await room.block.getByRole('slider').fill('2500');
+  await expect(room.caption).toContainText('stays Pending');
+
+  const election = await start('election');
+  await election.block.getByRole('button', { name: /Power off the leader/ }).click();
+  await expect(election.block.locator('[data-id="scene/facts"]')).toContainText('powered off');
+
+  const rollout = await start('rollout');
+  await rollout.block.getByRole('radio', { name: 'maxSurge 0, maxUnavailable 0' }).click();
+  await expect(rollout.block.getByRole('main')).toContainText('may not be 0 when `maxSurge` is 0');
+  await rollout.block.getByRole('radio', { name: 'maxSurge 2, maxUnavailable 1' }).click();
+  await expect(rollout.caption).toContainText('at most 6 Pods');
+  await rollout.advance('20s');
+  await expect(rollout.caption).toContainText(/Done in \d+ s/);
+
+  const probe = await start('probe');
+  await probe.block.getByRole('radio', { name: 'web-2 is broken' }).click();
+  await expect(probe.block.locator('[data-id="figure/failed"]')).toHaveText(/^[1-9]/);
+  await probe.advance('8s');
+  await expect(probe.caption).toContainText('the Service leaves it out');
+});

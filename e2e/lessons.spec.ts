@@ -178,3 +178,35 @@ test('hints come one by one, and the Access panel follows the fix', async ({ pag
   await expect(page.getByRole('row', { name: /operator/ })).toBeVisible();
   await expect(intern).toHaveCount(0);
 });
+
+test('thirty dropped progress files become a table and a CSV file', async ({ page }) => {
+  await page.goto('/?lang=en&scenario=small&paused=1');
+  await byId(page, 'button/apply').waitFor();
+  const names = Array.from({ length: 30 }, (_, i) => (i === 0 ? '=1+1' : `학생 ${i}`));
+  const texts = names.map((name, i) => {
+    const done = ['week/pods.run', ...(i < 10 ? ['week/pods.expose'] : [])];
+    return JSON.stringify({ format: 'kubarium-progress-1', name, done, helped: done.slice(1) });
+  });
+  const dataTransfer = await page.evaluateHandle((all) => {
+    const data = new DataTransfer();
+    for (const text of [...all, '{"format": "kubarium-progress-1", "done": 3}'])
+      data.items.add(new File([text], 'kubarium-progress.json'));
+    return data;
+  }, texts);
+  await page.locator('body').dispatchEvent('drop', { dataTransfer });
+  await expect(byId(page, 'class/table').locator('tbody tr')).toHaveCount(30);
+  await expect(page.getByRole('alert')).toContainText('kubarium-progress.json, line 1');
+  await expect(page.getByRole('region', { name: 'Where the class is stuck' })).toContainText(
+    /pods · task 2\s*20 stopped here\s*10 needed the solution/,
+  );
+  const audit = await new AxeBuilder({ page }).include('.class-page').analyze();
+  expect(audit.violations).toEqual([]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    byId(page, 'class/csv').click(),
+  ]);
+  expect(readFileSync(await download.path(), 'utf8').split('\r\n', 2)).toEqual([
+    '\uFEFFName,File,done,with help,open,week / pods / 1,week / pods / 2',
+    "'=1+1,kubarium-progress.json,1,1,0,done,with help",
+  ]);
+});

@@ -39,7 +39,8 @@ async function render(): Promise<void> {
   // A block starts its cluster when it is seen.
   await Promise.all([settings.embed === '' && headStart(), startI18n(settings.lang)]);
   const root = createRoot(document.getElementById('root')!);
-  const block = settings.embed === '' ? undefined : await import('./app/frame/block/prepareBlock.tsx');
+  const block =
+    settings.embed === '' ? undefined : await import('./app/frame/block/prepareBlock.tsx');
   const prepared = block ? await block.prepareBlock(root, settings) : settings;
   root.render(
     <Guard what="page">

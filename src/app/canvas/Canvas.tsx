@@ -33,6 +33,9 @@ const STRIP_PX = 32;
 /** In a larger panel the whole picture grows. */
 const PLENTY = { width: 1100, height: 720 };
 
+/** A phone's map that is this little smaller needs no zoom tools, which would cover its foot. */
+const NARROW_SHRINK = 1.12;
+
 /** Hundreds of tiles are laid out anew only in steps of this size while the panel is resized. */
 const TILE_STEP = 32;
 
@@ -69,7 +72,8 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   );
   useProbeTicks(section);
   const diagram = level !== 'dot' && width > 0;
-  const tools = camera.moved || l.width > width || l.height > height || (details && !l.narrow);
+  const isShrunk = Math.max(l.width / width, l.height / height) > (l.narrow ? NARROW_SHRINK : 1);
+  const tools = camera.moved || isShrunk || (details && !l.narrow);
   return (
     <section
       className={strip ? 'canvas with-strip' : 'canvas'}

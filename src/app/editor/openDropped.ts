@@ -91,9 +91,7 @@ export async function openDropped(
     }
   }
   if (course.length > 0) {
-    void fetchClicked(() => import('../lessons/openFiles.ts')).then((m) =>
-      m?.openFiles(course),
-    );
+    void fetchClicked(() => import('../lessons/openFiles.ts')).then((m) => m?.openFiles(course));
   }
   return refused;
 }

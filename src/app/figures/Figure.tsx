@@ -28,7 +28,9 @@ export function Figure({ name, view, caption, error, control, children }: Props)
         {control}
       </fieldset>
       <div className="figure-picture">{children}</div>
-      {error !== undefined && <Fault what="panel" error={error} onAgain={() => location.reload()} />}
+      {error !== undefined && (
+        <Fault what="panel" error={error} onAgain={() => location.reload()} />
+      )}
       <footer>
         <output aria-live="polite" data-id="caption">
           <RichText text={caption ?? t('preparing')} />

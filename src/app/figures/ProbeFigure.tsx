@@ -21,7 +21,10 @@ async function setBroken(isBroken: boolean): Promise<true> {
   const { load, nodes } = readCluster();
   const command = ['curl', `http://${nodes['worker-1']!.ip}:${NODE_PORT}/`];
   if (!load)
-    await session.order({ ask: 'command', command: { do: 'load', command, perSecond: PER_SECOND } });
+    await session.order({
+      ask: 'command',
+      command: { do: 'load', command, perSecond: PER_SECOND },
+    });
   const places = ['/usr/share/nginx/html/index.html', '/tmp/index.html'];
   const [from, to] = isBroken ? places : places.toReversed();
   if (load || isBroken) await automation.kubectl(`exec ${VICTIM} -- mv ${from} ${to}`);
@@ -110,7 +113,12 @@ export function ProbeFigure() {
     <span className="seg" role="radiogroup" aria-label={VICTIM}>
       {[false, true].map((value) => (
         <label key={String(value)} className={value === isBroken ? 'on' : ''}>
-          <input type="radio" name="pod" checked={value === isBroken} onChange={() => choose(value)} />
+          <input
+            type="radio"
+            name="pod"
+            checked={value === isBroken}
+            onChange={() => choose(value)}
+          />
           {t(value ? 'probe.break' : 'probe.mend', { pod: VICTIM })}
         </label>
       ))}

@@ -109,7 +109,8 @@ export function RolloutFigure() {
   const { width } = useSize(box);
   const { result: trial, error } = useTrials(chosen, roll);
   const newest = useReading(read, trial !== undefined);
-  const isOfTrial = newest && trial && `${newest.surge}/${newest.unavailable}` === idOf(trial.limits);
+  const isOfTrial =
+    newest && trial && `${newest.surge}/${newest.unavailable}` === idOf(trial.limits);
   const r = isOfTrial ? newest : undefined;
   const took = r && trial && r.endedAt > 0 ? Math.round((r.endedAt - trial.startedAt) / 1e6) : 0;
   useEffect(() => {

@@ -4,7 +4,10 @@ import { useCluster } from '../stores/clusterStore.ts';
 import { onSeconds } from '../stores/onSeconds.ts';
 
 /** Repeats a question every second of the cluster and when a Pod changes. `read` gets the last result. */
-export function useReading<T>(read: (last: T | undefined) => Promise<T>, on: boolean): T | undefined {
+export function useReading<T>(
+  read: (last: T | undefined) => Promise<T>,
+  on: boolean,
+): T | undefined {
   const [reading, setReading] = useState<{ value: T }>();
   useEffect(() => {
     if (!on) return undefined;

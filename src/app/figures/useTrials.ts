@@ -18,7 +18,7 @@ class Trials<Choice> {
     if (this.#running) return;
     this.#running = true;
     await linkOpened;
-    for (; this.#next; ) {
+    for (; this.#next;) {
       const [now] = this.#next;
       this.#next = undefined;
       await this.#run(now);
@@ -52,7 +52,8 @@ let preparedAt: number | undefined;
 /** Pauses the clock at the moment of the first call, so that every trial begins with the same cluster. */
 export async function rewind(): Promise<void> {
   director.pause();
-  if (preparedAt === undefined) preparedAt = Math.round((await session.order({ ask: 'now' })) * 1000);
+  if (preparedAt === undefined)
+    preparedAt = Math.round((await session.order({ ask: 'now' })) * 1000);
   else await session.order({ ask: 'seek', at: preparedAt, undo: true });
   // Commands at the very moment would not be undone.
   await session.order({ ask: 'advance', us: 1000 });

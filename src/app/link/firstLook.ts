@@ -33,10 +33,10 @@ function isScripted({ search, hash }: Address): boolean {
   return isSelectionOrRun || names.some((name) => SCRIPT_NAMES.has(name));
 }
 
-/** Reads `details`, `view` and `show`. Without `details`, any parameter of a script turns Details on. */
+/** Reads `details`, `view` and `show`. Without `details`, any parameter of a script turns Details on, except in a figure. */
 export function firstLook(address: Address): FirstLook {
   const query = queryParameters(address.search);
-  const asked = query.get('details');
+  const asked = query.get('details') ?? (query.get('figure') === '1' ? '0' : null);
   const scripted = asked !== '0' && isScripted(address);
   const show = query.get('show') ?? '';
   const panels = blockPanels(query.get('embed') ?? '');

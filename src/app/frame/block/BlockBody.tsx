@@ -8,6 +8,7 @@ import { Editor } from '../../editor/Editor.tsx';
 import { Inspector } from '../../inspector/Inspector.tsx';
 import { WhyOverlay } from '../../inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../kit/Guard.tsx';
+import { stepsOf } from '../../link/address.ts';
 import type { BlockPanel } from '../../link/blockPanels.ts';
 import { useLink } from '../../link/linkStore.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
@@ -31,6 +32,12 @@ function FittingMap({ machines }: { machines: ExpectedMachines }) {
       <MapView machines={machines} />
     </div>
   );
+}
+
+/** While the link's steps run, the editor still has the examples, which a quick reader would apply. */
+function LinkedEditor() {
+  const isEarly = useLink((s) => s.opening) && stepsOf(window.location).length > 0;
+  return !isEarly && <Editor />;
 }
 
 const explain = (key: string): void => openWhy({ key }, key);
@@ -90,7 +97,7 @@ interface Props {
 function Content({ panel, machines }: Props) {
   if (panel === 'map') return <FittingMap machines={machines} />;
   if (panel === 'application') return <LateApplicationView alone />;
-  if (panel === 'editor') return <Editor />;
+  if (panel === 'editor') return <LinkedEditor />;
   if (panel === 'inspector') return <Inspector />;
   if (panel === 'path' || panel === 'race') return <LateTrafficView only={panel} />;
   if (panel === 'traffic') return <LabRace />;

@@ -9,7 +9,8 @@ export function useApplied(onApplied: () => void): void {
     () =>
       useEditor.subscribe(({ verdicts, active }, was) => {
         const results = verdicts[active];
-        const isNew = results !== was.verdicts[active] && useApplying.getState().last?.id === active;
+        const isNew =
+          results !== was.verdicts[active] && useApplying.getState().last?.id === active;
         if (isNew && results?.length && results.every((r) => r.ok)) report();
       }),
     [],
