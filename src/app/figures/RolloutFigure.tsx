@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../protocol/rollout.ts';
 import { RolloutChart } from '../application/rollout/RolloutChart.tsx';
@@ -113,9 +113,8 @@ export function RolloutFigure() {
     newest && trial && `${newest.surge}/${newest.unavailable}` === idOf(trial.limits);
   const r = isOfTrial ? newest : undefined;
   const took = r && trial && r.endedAt > 0 ? Math.round((r.endedAt - trial.startedAt) / 1e6) : 0;
-  useEffect(() => {
-    if (trial && took > 0) setSeconds((all) => ({ ...all, [idOf(trial.limits)]: took }));
-  }, [trial, took]);
+  const id = idOf(trial?.limits ?? chosen);
+  if (took > 0 && seconds[id] === undefined) setSeconds({ ...seconds, [id]: took });
   const facts = r && { most: r.wanted + r.surge, least: r.wanted - r.unavailable, n: took };
   const sentence = facts ? t(took > 0 ? 'rollout.done' : 'rollout.runs', facts) : '';
   const caption = trial && (trial.refusal ? t('rollout.refused') : sentence);

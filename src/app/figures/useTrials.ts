@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { linkOpened } from '../link/linkStore.ts';
 import { session } from '../session/session.ts';
 import { director } from '../stores/Director.ts';
@@ -42,8 +42,7 @@ export function useTrials<Choice, Result>(
         ),
       ),
   );
-  const request = useEffectEvent(() => void trials.request(choice));
-  useEffect(() => request(), [choice]);
+  useEffect(() => void trials.request(choice), [trials, choice]);
   return state;
 }
 

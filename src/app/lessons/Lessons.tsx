@@ -1,6 +1,6 @@
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { withTexts } from '../i18n/withTexts.ts';
 import { late } from '../kit/late.tsx';
@@ -44,7 +44,11 @@ export function Lessons() {
   // Below the task strip the dock is too low for the index.
   const [whole, setWhole] = useState(useLessonOpen.getState);
   const showsClass = useClass((students) => students.length > 0) && page === 'class';
-  useEffect(() => setWhole((was) => was || showsClass), [showsClass]);
+  const [showedClass, setShowedClass] = useState(false);
+  if (showsClass !== showedClass) {
+    setShowedClass(showsClass);
+    setWhole(whole || showsClass);
+  }
   if (inExam) return <p className="lessons-closed dim">{t('exam.closed')}</p>;
   const course = courses.find((c) => c.id === page) ?? courses[0]!;
   const link = (id: string, label: ReactNode, count?: string) => (

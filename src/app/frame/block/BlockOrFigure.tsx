@@ -1,4 +1,5 @@
 import type { ComponentProps } from 'react';
+import { createElement } from 'react';
 import { LATE_FIGURES } from '../../figures/lateFigures.ts';
 import { figureOf } from '../../link/blockPanels.ts';
 import { Block } from './Block.tsx';
@@ -6,6 +7,5 @@ import { Block } from './Block.tsx';
 /** What `embed=` names: a small figure, or panels. */
 export function BlockOrFigure(props: ComponentProps<typeof Block>) {
   const name = figureOf(props.embed);
-  const Figure = name && LATE_FIGURES[name];
-  return Figure ? <Figure /> : <Block {...props} />;
+  return name ? createElement(LATE_FIGURES[name]) : <Block {...props} />;
 }

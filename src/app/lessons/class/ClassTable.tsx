@@ -93,9 +93,8 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
       </th>
       {columns.map((column, i) => (
         <td key={i} className={classOf(column, hardest)}>
-          <i className={`class-mark ${column.states[row]}`}>
-            <span className="sr">{t(column.states[row]!)}</span>
-          </i>
+          <i className={`class-mark ${column.states[row]}`} />
+          <span className="sr">{t(column.states[row]!)}</span>
         </td>
       ))}
     </tr>
