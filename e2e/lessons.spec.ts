@@ -97,7 +97,7 @@ test('a teacher writes a lesson, and it opens from a link, a folder and a droppe
   await expect(byId(page, 'editor/link')).toHaveText('Copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await byId(page, 'editor/try').click();
-  await expect(strip.region).toContainText('Check 1 does not pass');
+  await expect(strip.part('condition')).toContainText(/configmap\/a exists.*a does not exist/);
 
   await page.goto('about:blank');
   await page.goto(link);

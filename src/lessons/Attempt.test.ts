@@ -27,9 +27,9 @@ const CREATE = 'kubectl create configmap a';
 describe('an attempt', () => {
   it('solves the examples of the manual and of the editor', async () => {
     const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-    const examples = [...read('../docs/lessons.md').matchAll(/^```\w+\n(.*?)^```/gms)].map(
-      (m) => m[1]!,
-    );
+    const examples = [
+      ...read('../docs/lessons.md').matchAll(/^```(?:yaml|markdown)\n(.*?)^```/gms),
+    ].map((m) => m[1]!);
     expect(examples).toHaveLength(2);
     for (const text of [...examples, read('../app/lessons/editor/example.yaml')]) {
       const { attempt, phaseAfter } = await open(text);
@@ -89,15 +89,43 @@ describe('an attempt', () => {
     expect(named).toEqual([LOOP]);
     vi.advanceTimersByTime(55_000);
     vi.useRealTimers();
-    expect((await forwarded).failing?.error).toBe(`did not end within 60 s: ${LOOP}`);
+    expect((await forwarded).results?.[0]?.error).toBe(`did not end within 60 s: ${LOOP}`);
   });
 
   it('compares all output of a check, and shows the beginning of that of a step', async () => {
-    const { attempt, phaseAfter } = await open(
-      lesson('check: [{run: seq 9000, contains: 9000}], wrong: [run: seq 9000]'),
+    const { attempt, phaseAfter } = await open(lesson('check: [{run: seq 9000, contains: 9000}]'));
+    expect((await attempt.solve([{ run: 'seq 9000' }])).output).toMatch(
+      /^\$ seq 9000\n1\n.*\n499\n…$/s,
     );
-    expect((await attempt.solve('wrong')).output).toMatch(/^\$ seq 9000\n1\n.*\n499\n…$/s);
     expect(await phaseAfter(0)).toBe('done');
+  });
+
+  it('evaluates every check, also after one that does not pass', async () => {
+    const { attempt } = await open(
+      lesson('check: [run: kubectl get cm a, get: cm/a, get: nodes, run: echo]'),
+    );
+    const passed = async (depth: 'all' | 'verdict') =>
+      (await attempt.check(Infinity, depth)).results?.map((r) => r?.passed);
+    expect(await passed('all')).toEqual([false, false, true, true]);
+    expect(await passed('verdict')).toEqual([undefined, false, undefined, undefined]);
+  });
+
+  it('compares an object and a value with those at the beginning of the task', async () => {
+    const checks = '{get: cm/a, same: true}, {get: cm/a, jsonpath: "{.data.k}", same: true}';
+    const { world, attempt } = await open(
+      lesson(`check: [get: cm/b, ${checks}]`, `run: ${CREATE} --from-literal k=1`),
+    );
+    const findingsAfter = async (line: string) => {
+      await world.run(line);
+      const reloaded = new Attempt(attempt.lesson, world, structuredClone(attempt.records));
+      return (await reloaded.check()).results?.slice(1).map((r) => r?.finding?.code);
+    };
+    expect(await findingsAfter(`kubectl patch cm a -p '{"data":{"k":"2"}}'`)).toEqual([
+      undefined,
+      'value',
+    ]);
+    expect(await findingsAfter('kubectl delete cm a --wait=false')).toEqual(['missing', 'missing']);
+    expect(await findingsAfter(`${CREATE} --from-literal k=1`)).toEqual(['replaced', undefined]);
   });
 
   it('keeps Undo out of the steps of the start', async () => {
@@ -114,10 +142,11 @@ describe('an attempt', () => {
       lesson(`check: [run: ${CREATE}, {${request}}, {${request}, from: none}]`),
     );
     const hash = await world.order({ ask: 'hash' });
-    expect((await attempt.check()).failing).toMatchObject({
-      index: 2,
-      error: 'no running container in Pod default/none',
-    });
+    expect((await attempt.check()).results).toMatchObject([
+      { passed: true },
+      { passed: true },
+      { passed: false, finding: { code: 'noClient', values: { name: 'none' } } },
+    ]);
     expect(await world.order({ ask: 'hash' })).toBe(hash);
   });
 

@@ -2,6 +2,7 @@ import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { CheckContext, CheckResult, Scene } from './checks.ts';
 import { evaluate, kindsOf } from './checks.ts';
+import type { Results } from './conditions.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
 import type { Outcome } from './runCommand.ts';
 import { runSteps } from './steps.ts';
@@ -31,6 +32,8 @@ export interface TaskRecord {
   readonly index: number;
   readonly begun: Mark;
   vars: Variables;
+  /** The first values of the checks with `same`, by their index. */
+  before?: Readonly<Record<number, string>>;
   /** When the solution was run last, and whether a step of it failed. */
   solved?: Mark & { failed: boolean };
   done?: Mark;
@@ -50,14 +53,25 @@ export interface TaskStatus {
   readonly observed?: string | undefined;
   /** Index of the task's first warning that applies. */
   readonly warning?: number | undefined;
-  /** The first check that does not pass. */
-  readonly failing?: CheckResult & { readonly index: number };
+  readonly results?: Results;
+  /** For how many seconds all checks have passed. */
+  readonly held?: number;
 }
 
 const SECOND = 1e6;
 
 /** Real time after which a check that still runs is reported, ms. */
 const PATIENCE_MS = 5000;
+
+/** Real seconds for a check after one that does not pass: it may wait for that one's condition. */
+const LATER_S = 3;
+
+/** `verdict` ends at the first check that does not pass, and reads no warnings. */
+type Depth = 'all' | 'verdict';
+
+function endlessOf({ results }: TaskStatus): CheckResult | undefined {
+  return results?.find((r) => r?.endless);
+}
 
 function markOf({ now, commands }: Scene): Mark {
   return { at: now, commands: commands.length, last: commands.at(-1)?.at ?? 0 };
@@ -127,9 +141,10 @@ export class Attempt {
     await this.#begin(0, {});
     for (const task of this.lesson.tasks.slice(0, index)) {
       await run(task.solution);
-      const { phase, failing } = await this.fastForward();
-      if (failing?.endless) throw new Error(failing.error);
-      if (phase !== 'done')
+      const status = await this.fastForward();
+      const endless = endlessOf(status);
+      if (endless) throw new Error(endless.error);
+      if (status.phase !== 'done')
         throw new Error(`the solution of task ${task.id} does not pass its check`);
       await this.next();
     }
@@ -146,15 +161,16 @@ export class Attempt {
     await this.#begin(record.index + 1, record.vars);
   }
 
-  /** Runs the solution of the current task, or its typical wrong answer. */
-  async solve(steps: 'solution' | 'wrong' = 'solution'): Promise<Outcome> {
+  /** Runs the solution of the current task, or other steps in its place. */
+  async solve(steps?: readonly Step[]): Promise<Outcome> {
     const scene = await this.#scene();
     const record = this.#current(scene);
     if (!record) return { ok: false, output: '' };
     const solved = { ...markOf(scene), failed: false };
     record.solved = solved;
     this.#solving = true;
-    const outcome = await this.#run(this.#task(record)[steps], this.#port.transport, record.vars);
+    const { solution } = this.#task(record);
+    const outcome = await this.#run(steps ?? solution, this.#port.transport, record.vars);
     solved.failed = !outcome.ok;
     this.#solving = false;
     return outcome;
@@ -162,16 +178,16 @@ export class Attempt {
 
   /** Runs the clock as fast as possible until the current task is done, at most for its `within`. */
   async fastForward(): Promise<TaskStatus> {
-    let status = await this.check();
+    let status = await this.check(Infinity, 'verdict');
     const { index } = status;
     const { within } = this.#task(status);
     for (let passed = 0; status.index === index && status.phase !== 'done' && passed <= within;) {
-      if (status.failing?.endless) break;
+      if (endlessOf(status)) break;
       // The steps of a running solution must keep up with the clock.
       const seconds = this.#solving ? 0.25 : Math.min(1 + Math.floor(passed / 8), 5);
       await this.#order({ ask: 'advance', us: seconds * SECOND });
       passed += seconds;
-      status = await this.check();
+      status = await this.check(Infinity, 'verdict');
     }
     return status;
   }
@@ -180,8 +196,8 @@ export class Attempt {
    * Evaluates the current task. `shown` is the virtual time that the visitor sees: at Story pace the
    * worker is ahead of it, and a task is not done before its result is visible.
    */
-  check(shown = Infinity): Promise<TaskStatus> {
-    return this.#inTurn(() => this.#check(shown));
+  check(shown = Infinity, depth: Depth = 'all'): Promise<TaskStatus> {
+    return this.#inTurn(() => this.#check(shown, depth));
   }
 
   /** Returns the state of the current task without evaluating its checks, which can take long. */
@@ -215,7 +231,26 @@ export class Attempt {
     return result;
   }
 
-  async #check(shown: number): Promise<TaskStatus> {
+  async #results(record: TaskRecord, scene: Scene, depth: Depth): Promise<Results> {
+    const checks = [...this.#task(record).check.entries()];
+    const results: (CheckResult | undefined)[] = checks.map(() => undefined);
+    let hasFailed = false;
+    // Those that need a copy of the cluster come last.
+    for (const [index, check] of checks.sort(([, a], [, b]) => costOf(a) - costOf(b))) {
+      const context = { ...this.#context(record, scene), before: record.before?.[index] };
+      if (hasFailed) {
+        const result = await evaluate(check, { ...context, seconds: LATER_S });
+        if (!result.endless) results[index] = result;
+        continue;
+      }
+      results[index] = await this.#evaluate(check, context);
+      hasFailed = !results[index].passed;
+      if (hasFailed && depth === 'verdict') break;
+    }
+    return results;
+  }
+
+  async #check(shown: number, depth: Depth): Promise<TaskStatus> {
     const scene = await this.#scene();
     const record = this.#current(scene);
     if (!record) return this.unchecked();
@@ -224,23 +259,19 @@ export class Attempt {
     if (!hasPassed(record.done, scene)) {
       await this.#readVariables(record, scene);
       const read: Evaluate = (check) => this.#evaluate(check, this.#context(record, scene));
-      const failing = await firstFailing(task, read);
-      if (failing) {
+      const results = await this.#results(record, scene, depth);
+      const { vars } = record;
+      if (!results.every((r) => r?.passed)) {
         this.#passing = undefined;
-        const phase = openPhase(task, record, scene);
-        return {
-          index,
-          phase,
-          vars: record.vars,
-          failing,
-          warning: await firstWarning(task, read),
-        };
+        const warning = depth === 'all' ? await firstWarning(task, read) : undefined;
+        return { index, phase: openPhase(task, record, scene), vars, results, warning };
       }
       if (this.#passing?.record !== record || !hasPassed(this.#passing.since, scene)) {
         this.#passing = { record, since: markOf(scene) };
       }
-      const held = Math.min(shown, scene.now) - this.#passing.since.at;
-      if (held < task.for * SECOND) return { index, phase: 'holding', vars: record.vars };
+      const held = (Math.min(shown, scene.now) - this.#passing.since.at) / SECOND;
+      if (held < task.for)
+        return { index, phase: 'holding', vars, results, held: Math.max(0, held) };
       record.observed = task.question && (await read(task.question.observe)).value;
       record.done = markOf(scene);
     }
@@ -282,12 +313,17 @@ export class Attempt {
     this.records.push(record);
   }
 
-  /** Reads the task's variables that have no value yet. */
+  /** Reads the task's variables and the first values for `same`, where they have none yet. */
   async #readVariables(record: TaskRecord, scene: Scene): Promise<void> {
     for (const [name, check] of Object.entries(this.#task(record).let)) {
       if (Object.hasOwn(record.vars, name)) continue;
       const { value } = await this.#evaluate(check, this.#context(record, scene));
       if (value) record.vars = { ...record.vars, [name]: value };
+    }
+    for (const [index, check] of this.#task(record).check.entries()) {
+      if (check.same === undefined || record.before?.[index] !== undefined) continue;
+      const { value = '' } = await this.#evaluate(check, this.#context(record, scene));
+      record.before = { ...record.before, [index]: value };
     }
   }
 
@@ -316,12 +352,8 @@ export class Attempt {
 
 type Evaluate = (check: Check) => Promise<CheckResult>;
 
-async function firstFailing(task: Task, read: Evaluate): Promise<TaskStatus['failing']> {
-  for (const [index, check] of task.check.entries()) {
-    const result = await read(check);
-    if (!result.passed) return { ...result, index };
-  }
-  return undefined;
+function costOf({ run, request }: Check): number {
+  return (run ?? request) === undefined ? 0 : 1;
 }
 
 async function firstWarning(task: Task, read: Evaluate): Promise<number | undefined> {

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { canonicalQuantity } from '../engine/api/quantity.ts';
 import { JsonPath } from '../go/jsonpath/jsonPath.ts';
 import { goPattern } from '../go/regexp.ts';
 import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
@@ -43,6 +44,10 @@ const translations = v.pipe(v.record(language, words), v.minEntries(1, 'empty'))
 const text = v.lazy((input) => (typeof input === 'object' && input ? translations : words));
 const pattern = parsedBy(goPattern);
 const target = parsedBy((t) => kindNamed(t.split('/')[0]!));
+const quantity = v.pipe(
+  scalar,
+  v.check((t) => canonicalQuantity(t) !== undefined, 'expected 3, 500m, 512Mi …'),
+);
 const seconds = v.pipe(
   scalar,
   v.regex(/^\d+[sm]$/, 'duration'),
@@ -102,7 +107,14 @@ const check = v.pipe(
     equals: v.optional(scalar),
     contains: v.optional(scalar),
     matches: v.optional(pattern),
+    atLeast: v.optional(quantity),
+    atMost: v.optional(quantity),
+    percent: v.optional(v.strictObject({ of: v.number(), round: v.picklist(['down', 'up']) })),
+    same: v.optional(v.boolean()),
     fails: v.optional(v.boolean()),
+    label: v.optional(text),
+    found: v.optional(text),
+    spoiler: v.optional(v.boolean()),
   }),
   v.check(
     (c) => (countOf(c, SOURCES) || countOf(c, ['cel'])) === 1,
@@ -128,6 +140,7 @@ const task = v.strictObject({
   select: v.optional(words),
   view: v.optional(v.picklist(['cluster', 'application', 'traffic', 'race'])),
   inside: v.optional(words),
+  visit: v.optional(words),
   panel: v.optional(
     v.picklist(['timeline', 'terminal', 'controlplane', 'traffic', 'rules', 'sequence', 'access']),
   ),
@@ -138,7 +151,8 @@ const task = v.strictObject({
   for: v.optional(seconds, '0s'),
   within: v.optional(seconds, '60s'),
   solution: v.optional(list(step), []),
-  wrong: v.optional(list(step), []),
+  // Files that were copied from the built-in lessons of earlier releases have it. It is ignored.
+  wrong: v.optional(list(step)),
   after: v.optional(text),
 });
 

@@ -1,60 +1,35 @@
+import { appendFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../engine/sim/Prng.ts';
+import type { Answer } from '../testing/lessonAnswers.ts';
+import { lessonAnswers } from '../testing/lessonAnswers.ts';
 import { LessonWorld } from '../testing/LessonWorld.ts';
-import type { Attempt } from './Attempt.ts';
+import type { Attempt, TaskStatus } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
+import { listedConditions } from './conditions.ts';
 import { drawExam } from './drawExam.ts';
-import type { Lesson, Text } from './Lesson.ts';
+import { excerpt } from './findings.ts';
+import type { Lesson, Task, Text } from './Lesson.ts';
 import { runSteps } from './steps.ts';
 import { variablesIn } from './variables.ts';
 
 const LESSONS = BUILT_IN_COURSES.flatMap((c) => c.lessons);
 
-/** Random orders for each lesson. `LESSON_ORDERS=20` searches longer. */
-const ORDERS = Number(process.env['LESSON_ORDERS'] ?? 1);
+/** With `LESSON_ORDERS=20`, every lesson is played in 20 random orders; otherwise each course's first in one. */
+const ORDERS = process.env['LESSON_ORDERS'];
 
-/** The answer to each question, as the text after its task explains it. Absent: decided by chance. */
-const ANSWERS: Readonly<Record<string, string>> = {
-  'leaders.back': 'false',
-  'raft.lost': 'false',
-  'scheduler.pending': 'Pending',
-  'controllers.replace': '3',
-  'kubelet.restart': 'true',
-  'node.off': 'True',
-  'objects.daemonset': '4',
-  'pod-network.call': 'true',
-  'pod-network.replace': 'false',
-  'dns.across': 'false',
-  'node-port.node-port': 'true',
-  'ingress.path': 'front',
-  'policy-ingress.deny': '28',
-  'policy-egress.limit': 'false',
-  'source-address.keep': 'false',
-  'config-variables.change': 'blue',
-  'config-files.update': '0',
-  'secrets.file': 'example',
-  'claims.claim': 'Pending',
-  'what-survives.container': 'b, c',
-  'what-survives.pod': 'c',
-  'service-account.identity': 'false',
-  'security-context.refuse': 'CreateContainerConfigError',
-  'pod-security.enforce': 'true',
-  'limits.quota': 'false',
-  'limits.defaults': '4',
-  'rollout.strategy': 'false',
-  'rollback.break': '3',
-  'rollback.undo': '3',
-  'jobs.retries': '3',
-  'stateful-sets.identity': 'false',
-  'stateful-sets.shrink': '3',
-  'drain.uncordon': '0',
-};
+/** A file that gets the unmet conditions of each task, at its start and after each wrong answer. */
+const REPORT = process.env['LESSON_REPORT'];
+
+/** A wrong answer is watched for as long as the solution took, plus `more`, up to `most`, seconds. */
+const WATCH_S = { more: 6, most: 100 };
 
 function textsOf({ title, about, tasks }: Lesson): readonly (Text | undefined)[] {
-  const ofTasks = tasks.flatMap(({ text, after, hints, warnings, question }) => [
+  const ofTasks = tasks.flatMap(({ text, after, hints, warnings, question, check }) => [
     text,
     after,
     ...hints,
+    ...check.flatMap((c) => (c.found ? [c.label, c.found] : [c.label])),
     ...warnings.map((w) => w.text),
     ...(question
       ? [question.text, ...question.options.flatMap((o) => (o.text ? [o.text] : []))]
@@ -63,11 +38,86 @@ function textsOf({ title, about, tasks }: Lesson): readonly (Text | undefined)[]
   return [title, about, ...ofTasks];
 }
 
-async function expectOpen(world: LessonWorld, attempt: Attempt, seconds: number, why: string) {
-  for (let i = 0; i < 4; i++) {
-    await world.advance(seconds / 4);
-    expect((await attempt.check()).phase, why).not.toBe('done');
+/** Returns the conditions that the strip lists as unmet, each with what it has found. */
+function unmetIn(task: Task, { results = [] }: TaskStatus, hidesCauses = false) {
+  return listedConditions(task.check, results, hidesCauses).flatMap(({ index, check, result }) => {
+    if (!result?.finding) return [];
+    const { code, values = {} } = result.finding;
+    const isOwn = check.found && result.isOwn;
+    const found = isOwn ? ['own', excerpt(result.value ?? '')] : [code, ...Object.values(values)];
+    return `${index + 1}: ${found.join(' ')}`;
+  });
+}
+
+/** Expects a task to be open, and each unmet condition to have a reason that a learner can use. */
+async function expectRefusal(attempt: Attempt, task: Task, name: string): Promise<TaskStatus> {
+  const status = await attempt.check();
+  const unmet = unmetIn(task, status).join(' | ');
+  if (REPORT) appendFileSync(REPORT, `${name} → ${unmet}\n`);
+  expect.soft(unmet, `${name} is accepted`).not.toBe('');
+  expect.soft(unmet, `${name} needs a text in \`found\``).not.toMatch(/\d: (false|unread )/);
+  return status;
+}
+
+/** Runs steps as a learner would, and expects that they succeed. */
+async function act(attempt: Attempt, [name, steps]: Answer): Promise<void> {
+  const { ok, output } = await attempt.solve(steps);
+  expect.soft(ok, `${name}: ${output}`).toBe(true);
+}
+
+async function expectAccepted(attempt: Attempt, task: Task, answer: Answer): Promise<TaskStatus> {
+  await act(attempt, answer);
+  const status = await attempt.fastForward();
+  expect
+    .soft(status.phase, `${answer[0]} is refused: ${unmetIn(task, status).join()}`)
+    .toBe('done');
+  return status;
+}
+
+/** Lets time pass in growing steps, until a task is done or its checks have failed for long enough. */
+async function watch(world: LessonWorld, attempt: Attempt, seconds: number): Promise<void> {
+  for (let passed = 0; ;) {
+    const { phase } = await attempt.check(Infinity, 'verdict');
+    if (phase === 'done' || (phase !== 'holding' && passed >= seconds)) return;
+    const step = phase === 'holding' ? 1 : Math.min(Math.max(0.5, passed), seconds - passed);
+    await world.advance(step);
+    passed += step;
   }
+}
+
+/** Tries every answer to a task from one snapshot. Returns the attempt after the task's solution. */
+async function tryTask(world: LessonWorld, first: Attempt, task: Task): Promise<Attempt> {
+  const { lesson } = first;
+  const { observed, right = [], wrong = [] } = lessonAnswers(lesson)[task.id] ?? {};
+  const named = (name: string): string => `${lesson.id}.${task.id}, ${name}`;
+  await world.advance(0.001);
+  const start = await expectRefusal(first, task, named('the start'));
+  expect
+    .soft(unmetIn(task, start, true), named('a spoiler at the start'))
+    .toEqual(
+      unmetIn(task, start).filter((line) => !task.check[Number.parseInt(line, 10) - 1]!.spoiler),
+    );
+  const begun = world.now;
+  const atStart = world.snapshot(first);
+  const solved = await expectAccepted(first, task, [named('the solution'), task.solution]);
+  const options = task.question?.options.map((o) => o.value) ?? [undefined];
+  expect
+    .soft(
+      options.filter((o) => !observed || o === observed),
+      named('the question'),
+    )
+    .toContain(solved.observed);
+  const seconds = Math.min((world.now - begun) / 1e6 + WATCH_S.more, WATCH_S.most);
+  const atEnd = world.snapshot(first);
+  for (const [name, steps] of right) await expectAccepted(atStart(), task, [named(name), steps]);
+  const waiting: readonly Answer[] = task.solution.length > 0 ? [['waiting', []]] : [];
+  for (const [name, steps] of [...waiting, ...wrong]) {
+    const attempt = atStart();
+    await act(attempt, [named(name), steps]);
+    await watch(world, attempt, seconds);
+    await expectRefusal(attempt, task, named(name));
+  }
+  return atEnd();
 }
 
 /** Does random things, then presses the strip's main button until the lesson is over. */
@@ -85,18 +135,19 @@ async function playAtRandom(lesson: Lesson, random: Prng): Promise<void> {
     signal: new AbortController().signal,
   };
   const kinds = ['pods', 'deploy,sts,ds,job', 'services', 'cm,secret,pvc,quota,netpol,rolebinding'];
+  const wrong = Object.values(lessonAnswers(lesson)).flatMap((a) => a.wrong);
   const actions = {
     help: () => attempt.solve(),
-    wrong: () => attempt.solve('wrong'),
+    wrong: () => attempt.solve(pick(wrong)[1]),
     undo: () => world.undo(),
     delete: () => world.run(`kubectl delete ${pick(kinds)} --all --wait=false`),
     apply: () => runSteps([{ apply: pick(files) }], context),
   };
   const log: string[] = [];
   for (let i = 0; i < 6; i++) {
-    const [name, act] = pick(Object.entries(actions));
+    const [name, action] = pick(Object.entries(actions));
     log.push(name);
-    await act();
+    await action();
     await world.advance(random.int(4));
     if ((await attempt.check()).phase === 'done') await attempt.next();
   }
@@ -113,50 +164,35 @@ async function playAtRandom(lesson: Lesson, random: Prng): Promise<void> {
   throw new Error(`dead end: ${log.join(', ')}`);
 }
 
-describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (id, lesson, n) => {
-  it('is solved by its solution, and neither by waiting nor by the wrong answer', async () => {
+describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, lesson, n) => {
+  it('is solved by its solution and its other right answers, and by no wrong one', async () => {
     const world = new LessonWorld();
-    const attempt = await world.open(lesson);
+    let attempt = await world.open(lesson);
     for (const task of lesson.tasks) {
-      const begun = world.now;
-      await world.advance(0.001);
-      expect((await attempt.check()).phase, task.id).toBe(
-        task.solution.length > 0 ? 'open' : 'waiting',
-      );
-      const solved = await attempt.solve();
-      expect(solved.ok, solved.output).toBe(true);
-      const status = await attempt.fastForward();
-      expect(status.phase, JSON.stringify(status)).toBe('done');
-      const answer = ANSWERS[`${id}.${task.id}`];
-      const options = task.question?.options.map((o) => o.value) ?? [undefined];
-      expect(
-        options.filter((o) => !answer || o === answer),
-        task.id,
-      ).toContain(status.observed);
-      if (task.solution.length > 0) {
-        const done = world.now;
-        const seconds = (done - begun) / 1e6 + 4;
-        await world.order({ ask: 'seek', at: begun });
-        await world.transport.request({ method: 'GET', path: '/version' });
-        await expectOpen(world, attempt, seconds, `${task.id} without its solution`);
-        if (task.wrong.length > 0) {
-          const wrong = await attempt.solve('wrong');
-          expect(wrong.ok, wrong.output).toBe(true);
-          await expectOpen(world, attempt, seconds, `${task.id} with the wrong answer`);
-        }
-        await world.order({ ask: 'seek', at: done, branch: 0 });
-      }
+      attempt = await tryTask(world, attempt, task);
       await attempt.next();
     }
+    expect((await attempt.check()).phase).toBe('done');
   });
 
-  it('can be finished after help, wrong answers, undo, delete and apply in random order', async () => {
-    for (let i = 0; i < ORDERS; i++) {
-      await expect(playAtRandom(lesson, new Prng(1000 * i + n))).resolves.toBeUndefined();
+  if (ORDERS ?? BUILT_IN_COURSES.some((c) => c.lessons[0] === lesson)) {
+    it('can be finished after help, wrong answers, undo, delete and apply in random order', async () => {
+      for (let i = 0; i < Number(ORDERS ?? 1); i++) {
+        await expect(playAtRandom(lesson, new Prng(1000 * i + n))).resolves.toBeUndefined();
+      }
+    });
+  }
+
+  it('has another right answer and a wrong one for each task in which the learner acts', () => {
+    const answers = lessonAnswers(lesson);
+    expect(lesson.tasks.map((t) => t.id)).toEqual(expect.arrayContaining(Object.keys(answers)));
+    for (const { id } of lesson.tasks.filter((t) => t.solution.length > 0)) {
+      expect(answers[id]?.right ?? [], id).not.toEqual([]);
+      expect(answers[id]?.wrong ?? [], id).not.toEqual([]);
     }
   });
 
-  it('has both languages, exam domains, a duration and a wrong answer', () => {
+  it('has both languages, a label for each check, exam domains and a duration', () => {
     for (const text of textsOf(lesson)) {
       expect(Object.keys(text ?? {})).toEqual(['en', 'ko']);
       const { en = '', ko = '' } = text as Record<string, string>;
@@ -165,35 +201,10 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (id, le
     }
     expect(lesson.domains).not.toEqual([]);
     expect([2, 3, 4, 5, 6]).toContain(lesson.minutes);
-    expect(lesson.tasks.some((t) => t.wrong.length > 0)).toBe(true);
   });
 });
 
 describe('the built-in courses', () => {
-  it.each([
-    [
-      'proxy',
-      0,
-      'kubectl expose deploy web --port 80; sleep 2; echo "curl web" | kubectl exec -i client -- sh',
-    ],
-    ['wrong-selector', 0, 'kubectl label pods -l app=web app=website --overwrite'],
-    ['lost-node', 0, 'kubectl delete node worker-2 --wait=false'],
-    [
-      'service-account',
-      1,
-      'kubectl create rolebinding v --clusterrole view --serviceaccount default:monitor',
-    ],
-    ['drain', 0, 'kubectl create pdb web --selector app=web --max-unavailable 1'],
-  ])('accept another solution in %s', async (id, task, line) => {
-    const world = new LessonWorld();
-    const attempt = await world.open(
-      LESSONS.find((l) => l.id === id)!,
-      task,
-    );
-    expect(await world.run(line)).toMatchObject({ ok: true });
-    expect((await attempt.fastForward()).phase).toBe('done');
-  });
-
   it('have 50 lessons with distinct ids', () => {
     expect(BUILT_IN_COURSES.map((c) => c.lessons.length)).toEqual([10, 12, 10, 10, 8]);
     expect(new Set(LESSONS.map((l) => l.id)).size).toBe(LESSONS.length);

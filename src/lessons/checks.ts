@@ -1,4 +1,6 @@
 import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
+import { scaledValue } from '../engine/api/helpers/percent.ts';
+import { canonicalQuantity, compareQuantities } from '../engine/api/quantity.ts';
 import { goPattern } from '../go/regexp.ts';
 import type { ForkHandle } from '../kubectl/client/forkTransport.ts';
 import { forkTransport, runFork } from '../kubectl/client/forkTransport.ts';
@@ -7,12 +9,20 @@ import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { Answers } from '../protocol/questions.ts';
 import { evaluateExpression } from './expression.ts';
+import type { Finding } from './findings.ts';
+import {
+  commandFinding,
+  errorFinding,
+  excerpt,
+  requestFinding,
+  unreadyFinding,
+} from './findings.ts';
 import { isReady } from './isReady.ts';
 import type { Check, Lesson } from './Lesson.ts';
 import type { Outcome } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
 import type { Variables } from './variables.ts';
-import { fill } from './variables.ts';
+import { fill, variablesIn } from './variables.ts';
 import { TimeLimitError, withTimeLimit } from './withTimeLimit.ts';
 
 /** The state of the cluster at one moment. */
@@ -26,6 +36,10 @@ export interface CheckContext {
   /** How many of the scene's commands came before the task. */
   readonly commandsBefore: number;
   readonly signal: AbortSignal;
+  /** For `same`: the check's value when the task began. */
+  readonly before?: string | undefined;
+  /** Real seconds after which the check is ended, if not the usual limit. */
+  readonly seconds?: number | undefined;
 }
 
 /** The result of a check. `value` is undefined when it could not be read; `error` then has the reason. */
@@ -33,13 +47,17 @@ export interface CheckResult {
   readonly passed: boolean;
   readonly value?: string;
   readonly error?: string;
+  /** Why it does not pass. */
+  readonly finding?: Finding;
+  /** The check's own `found` text fits: the finding is about the value, not about a missing source. */
+  readonly isOwn?: true;
   /** It was ended at the time limit. */
   readonly endless?: true;
 }
 
 type Source = Outcome & {
   readonly object?: object | undefined;
-  readonly items?: readonly object[];
+  readonly items?: Scene['objects'];
 };
 
 /** Returns the kinds of all objects that the checks of a lesson read. */
@@ -76,12 +94,17 @@ function readObjects(target: string, check: Check, { scene, vars }: CheckContext
 /** Runs something on a copy of the cluster, so that a check leaves no trace in the cluster itself. */
 async function onFork(
   name: string,
-  { order, signal }: CheckContext,
+  { order, signal, seconds }: CheckContext,
   run: (fork: ForkHandle, signal: AbortSignal) => Promise<Outcome>,
 ): Promise<Outcome> {
   const fork = await order({ ask: 'fork', purpose: 'check' });
   try {
-    return await withTimeLimit(name, signal, (limited) => run({ ...fork, order }, limited));
+    return await withTimeLimit(
+      name,
+      signal,
+      (limited) => run({ ...fork, order }, limited),
+      seconds,
+    );
   } finally {
     await order({ ask: 'endFork', fork: fork.fork });
   }
@@ -130,9 +153,15 @@ async function readSource(check: Check, context: CheckContext): Promise<Source> 
   return { ok: found !== undefined, output: found?.text ?? '' };
 }
 
+function comparesIdentity({ same, get, ready, jsonpath, cel }: Check): boolean {
+  return same !== undefined && (get ?? ready) !== undefined && (jsonpath ?? cel) === undefined;
+}
+
 function valueOf(check: Check, source: Source, { scene, vars }: CheckContext): string {
   const { object, items, ok, output } = source;
   if (check.jsonpath) return new JsonPath(check.jsonpath).text(object ?? {});
+  if (comparesIdentity(check))
+    return items!.flatMap(({ metadata: m }) => (m?.deletionTimestamp ? [] : m?.uid)).join(' ');
   if (!check.cel) return output;
   const leading = scene.components.filter((c) => c.state === 'leader');
   const leaders = Object.fromEntries(leading.map((c) => [c.binary, c.machine]));
@@ -150,27 +179,91 @@ function valueOf(check: Check, source: Source, { scene, vars }: CheckContext): s
   });
 }
 
-function passes(check: Check, ok: boolean, value: string, vars: Variables): boolean {
-  const { equals, contains, matches, cel } = check;
-  // An expression decides by itself (it can read `ok`), but `ready` is always required.
-  if ((!cel || check.ready) && ok === (check.fails ?? false)) return false;
-  if ((equals ?? contains ?? matches) === undefined)
-    return cel ? value === 'true' : !check.jsonpath || value !== '';
+function hasComparison({ equals, contains, matches, atLeast, atMost, same }: Check): boolean {
+  return (equals ?? contains ?? matches ?? atLeast ?? atMost ?? same) !== undefined;
+}
+
+function isWithin(value: string, { atLeast, atMost }: Check): boolean {
+  if ((atLeast ?? atMost) === undefined) return true;
+  return (
+    canonicalQuantity(value) !== undefined &&
+    compareQuantities(value, atLeast ?? value) >= 0 &&
+    compareQuantities(value, atMost ?? value) <= 0
+  );
+}
+
+function fits(check: Check, value: string, { vars, before }: CheckContext): boolean {
+  const { equals, contains, matches, same, cel } = check;
+  if (!hasComparison(check)) return cel ? value === 'true' : !check.jsonpath || value !== '';
   return (
     (equals === undefined || value === fill(equals, vars)) &&
     (contains === undefined || value.includes(fill(contains, vars))) &&
-    (matches === undefined || goPattern(matches).test(value))
+    (matches === undefined || goPattern(matches).test(value)) &&
+    (same === undefined || same === (value === before)) &&
+    isWithin(value, check)
   );
+}
+
+/** Describes a source that has failed, or that has succeeded although it should fail. */
+function sourceFinding(check: Check, source: Source, { scene, vars }: CheckContext): Finding {
+  const { ok, items } = source;
+  const used = variablesIn(check.get ?? check.ready ?? check.run ?? check.request ?? '');
+  if (used.some((name) => !Object.hasOwn(vars, name))) return { code: 'later' };
+  if (items) {
+    const [, name] = fill(check.get ?? check.ready ?? '', vars).split('/');
+    if (items.length === 0) return name ? { code: 'missing', values: { name } } : { code: 'none' };
+    const isLeaving = items.every((o) => o.metadata?.deletionTimestamp);
+    if (ok)
+      return {
+        code: isLeaving ? 'terminating' : 'present',
+        values: { name: excerpt(source.output) },
+      };
+    return unreadyFinding(items, scene.now);
+  }
+  if (check.request) return ok ? { code: 'answers' } : requestFinding(source.output);
+  if (check.run) return ok ? { code: 'succeeded' } : commandFinding(source.output);
+  return { code: ok ? 'sent' : 'unsent' };
+}
+
+function valueFinding(check: Check, value: string, { output }: Source): Finding {
+  if (check.same === false) return { code: 'unchanged' };
+  if (comparesIdentity(check))
+    return { code: value === '' ? 'terminating' : 'replaced', values: { name: excerpt(output) } };
+  if (check.cel && value === 'false') return { code: 'false' };
+  return value === '' ? { code: 'unset' } : { code: 'value', values: { value: excerpt(value) } };
+}
+
+function judge(check: Check, source: Source, context: CheckContext): CheckResult {
+  const { percent, cel, ready, fails = false } = check;
+  const read = valueOf(check, source, context);
+  const isShare = percent && read.endsWith('%');
+  const value = isShare ? String(scaledValue(read, percent.of, percent.round === 'up')) : read;
+  const isSourceRight = source.ok !== fails;
+  // An expression decides by itself (it can read `ok`), but `ready` is always required.
+  const passed = (isSourceRight || (!!cel && !ready)) && fits(check, value, context);
+  if (passed) return { passed, value };
+  if (isSourceRight)
+    return { passed, value, finding: valueFinding(check, value, source), isOwn: true };
+  // Without a comparison, the outcome of the source is all that the check is about.
+  const isOwn = fails || !(source.items ?? hasComparison(check));
+  return { passed, value, finding: sourceFinding(check, source, context), ...(isOwn && { isOwn }) };
 }
 
 /** Evaluates a check. One that cannot be read does not pass, even with `fails`. Never rejects. */
 export async function evaluate(check: Check, context: CheckContext): Promise<CheckResult> {
+  let source: Source | undefined;
   try {
-    const source = await readSource(check, context);
-    const value = valueOf(check, source, context);
-    return { passed: passes(check, source.ok, value, context.vars), value };
-  } catch (error) {
-    const endless = error instanceof TimeLimitError;
-    return { passed: false, error: (error as Error).message, ...(endless && { endless }) };
+    source = await readSource(check, context);
+    return judge(check, source, context);
+  } catch (thrown) {
+    const error = (thrown as Error).message;
+    const finding =
+      source?.ok === false ? sourceFinding(check, source, context) : errorFinding(error);
+    return {
+      passed: false,
+      error,
+      finding,
+      ...(thrown instanceof TimeLimitError && { endless: true }),
+    };
   }
 }

@@ -8,7 +8,8 @@ interface Checked {
   };
 }
 
-const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'ReplicaSet', 'DaemonSet']);
+/** Kinds whose readiness is that of their Pods. */
+export const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'ReplicaSet', 'DaemonSet']);
 
 /**
  * Returns whether a workload has at least one Pod and all its Pods are current and ready, a Job is

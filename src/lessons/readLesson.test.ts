@@ -44,6 +44,8 @@ describe('a lesson file', () => {
     ["        jsonpath: '{.a'", ':8 invalid'],
     ["        matches: '('", ':8 invalid'],
     ['        run: ls', ':7 oneOf'],
+    ['        atMost: much', ':8 expected'],
+    ['        label: a ${{ value }}', ':8 variable'],
     ['      - get: pdo/web', ':8 invalid'],
     ['      - equals: 1', ':8 oneOf'],
     ['      - pod/web', ':8 map'],

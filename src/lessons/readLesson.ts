@@ -28,7 +28,9 @@ function referenceProblems(lesson: Lesson, { lineOf }: Located): readonly Proble
     for (const [text, path] of stringsIn(part, from)) {
       const isFile = ['apply', 'open'].includes(String(path.at(-1))) && path.at(-2) !== 'labels';
       if (isFile && !files.has(text)) add(path, 'file', text);
-      for (const name of variablesIn(text)) if (!defined.has(name)) add(path, 'variable', name);
+      const isKnown = (name: string): boolean =>
+        defined.has(name) || (name === 'value' && path.includes('found'));
+      for (const name of variablesIn(text)) if (!isKnown(name)) add(path, 'variable', name);
     }
   };
   visit(lesson.start, ['start']);

@@ -9,12 +9,13 @@ export async function withTimeLimit<T>(
   name: string,
   signal: AbortSignal,
   work: (signal: AbortSignal) => Promise<T>,
+  seconds = LIMIT_S,
 ): Promise<T> {
   signal.throwIfAborted();
   const limit = new AbortController();
   const abort = (): void =>
-    limit.abort(new TimeLimitError(`did not end within ${LIMIT_S} s: ${name}`));
-  const timer = setTimeout(abort, LIMIT_S * 1000);
+    limit.abort(new TimeLimitError(`did not end within ${seconds} s: ${name}`));
+  const timer = setTimeout(abort, seconds * 1000);
   signal.addEventListener('abort', abort);
   try {
     const result = await work(limit.signal);

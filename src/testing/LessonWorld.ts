@@ -10,11 +10,20 @@ import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { Host } from '../worker/Host.ts';
+import { Run } from '../worker/Run.ts';
 
 const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
 
 /** A command that waits for longer than this fails, µs. */
 const WAIT_MAX_US = 120e6;
+
+/** For each scenario and seed, returns a copy of its cluster just after the boot. */
+const BOOTED = new Map<string, () => Run>();
+
+function copier({ cluster, commands }: Run): () => Run {
+  const origin = { cluster: cluster.save(), commands };
+  return () => new Run(cluster.config, origin);
+}
 
 /** Runs lessons in Node, on the worker's host. The clock is paused and moves only on request. */
 export class LessonWorld implements LessonPort {
@@ -62,11 +71,34 @@ export class LessonWorld implements LessonPort {
 
   /** Starts a lesson's cluster and brings it to the beginning of a task. */
   async open(lesson: Lesson, task = 0): Promise<Attempt> {
-    const config = scenarioConfig(lesson.start.cluster, lesson.start.seed);
-    await this.order({ ask: 'start', config, paused: true });
+    const { cluster, seed } = lesson.start;
+    const key = `${cluster} ${seed}`;
+    if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(scenarioConfig(cluster, seed))));
+    this.#resume(BOOTED.get(key)!());
     const attempt = new Attempt(lesson, this);
     await attempt.prepare(task);
     return attempt;
+  }
+
+  /** Returns a function that replaces the cluster by the present one, and continues an attempt there. */
+  snapshot({ lesson, records }: Attempt): () => Attempt {
+    const copy = copier(this.#host.present!.run);
+    const kept = structuredClone(records);
+    return () => {
+      this.#resume(copy());
+      return new Attempt(lesson, this, structuredClone(kept));
+    };
+  }
+
+  #resume(run: Run): void {
+    run.cluster.sim.trace.level = 'all';
+    this.#host.resume({
+      run,
+      profiles: { open: 'lab', aside: new Map() },
+      running: false,
+      pace: 1,
+    });
+    this.#since = this.now;
   }
 
   async advance(seconds: number): Promise<void> {

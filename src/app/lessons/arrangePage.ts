@@ -36,6 +36,15 @@ function openView(attempt: Attempt, index: number): void {
   useView.setState({ view: named === 'race' ? 'traffic' : (named ?? 'cluster') });
 }
 
+/** Opens the address that a finished task names in the Browser of the Application view. */
+export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
+  const address = lesson.tasks[index]!.visit;
+  if (!address) return;
+  const { visit } = await import('../application/request/sending.ts');
+  useView.setState({ view: 'application' });
+  await visit(fill(address, vars));
+}
+
 /** Opens the view, the file and the panel of a task and selects its object. A narrow page keeps its tab. */
 export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { tasks } = attempt.lesson;

@@ -13,7 +13,7 @@ import { LESSON_PROFILE, useLessonOpen } from '../stores/lessonStore.ts';
 import { readTime } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { useTerminals } from '../terminal/pageShell.ts';
-import { arrangePage, closeLessonFiles } from './arrangePage.ts';
+import { arrangePage, closeLessonFiles, visitAfter } from './arrangePage.ts';
 import type { Entry } from './catalogue.ts';
 import { addressWith, DRAFT, parametersOf, taskKeys } from './catalogue.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
@@ -68,6 +68,7 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   if (status.phase === 'done') recordDone(entry, status.index);
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
+  if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
   if (moved || status.phase !== was.phase) save(attempt.records);
   return status;
 }

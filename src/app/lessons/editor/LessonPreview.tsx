@@ -1,8 +1,9 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Lesson, Text } from '../../../lessons/Lesson.ts';
+import { labelOf } from '../conditionTexts.ts';
 import { LessonText } from '../LessonText.tsx';
-import { solutionText } from '../solutionText.ts';
+import { solutionLines } from '../solutionLines.ts';
 
 /** All texts of a lesson in the order in which a learner gets them. Each task can be played. */
 export function LessonPreview({
@@ -40,12 +41,17 @@ export function LessonPreview({
                 ))}
               </p>
             )}
+            {task.check.map((check, n) => (
+              <p key={n}>
+                <b>{t('condition', { n: n + 1 })}</b> {say(labelOf(check, t))}
+              </p>
+            ))}
             {task.hints.map((hint, n) => (
               <p key={n}>
                 <b>{t('hint.label', { n: n + 1 })}</b> {say(hint)}
               </p>
             ))}
-            {task.solution.length > 0 && <pre>{solutionText(task, lesson, t)}</pre>}
+            {task.solution.length > 0 && <pre>{solutionLines(task, lesson, t).join('\n')}</pre>}
             <p>
               <b>{t('done')}</b> {say(task.after)}
             </p>

@@ -3,35 +3,31 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../lessons/Attempt.ts';
 import type { Text } from '../../../lessons/Lesson.ts';
-import { fill } from '../../../lessons/variables.ts';
 import { Verbatim } from '../../kit/Verbatim.tsx';
 import { useCausesHidden } from '../../stores/lessonStore.ts';
 import { usePlayback } from '../../stores/playback.ts';
 import type { Entry } from '../catalogue.ts';
-import { DRAFT } from '../catalogue.ts';
 import { LessonText } from '../LessonText.tsx';
 import { fastForward, markHelped, revealCauses } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
-import { solutionText } from '../solutionText.ts';
+import { Conditions } from './Conditions.tsx';
 import { MainButton } from './MainButton.tsx';
 import { Prediction } from './Prediction.tsx';
+import { Solution } from './Solution.tsx';
 import { TaskCode } from './TaskCode.tsx';
-
-/** Characters of a check's value that an author sees. */
-const VALUE_MAX = 1000;
 
 interface Props {
   readonly entry: Entry;
   readonly status: TaskStatus;
 }
 
-/** Why an open task does not count yet. An author also sees the check that fails. */
-function Note({ entry: { lesson, course }, status }: Props) {
+/** Why an open task does not count yet, beyond its conditions. */
+function Note({ entry: { lesson }, status }: Props) {
   const { t } = useTranslation('lessons');
   const playing = usePlayback((p) => p.playing);
   const inExam = usePlayer((p) => p.exam !== undefined);
   const endless = usePlayer((p) => p.endless);
-  const { phase, warning, failing, vars } = status;
+  const { phase, warning, vars } = status;
   const task = lesson.tasks[status.index]!;
   if (endless !== '') {
     return (
@@ -53,16 +49,6 @@ function Note({ entry: { lesson, course }, status }: Props) {
     );
   }
   if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
-  if (phase === 'holding' && task.for >= 5 && playing)
-    return <p className="dim">{t('holding', { seconds: task.for })}</p>;
-  if (course === DRAFT && failing) {
-    return (
-      <p className="dim cut">
-        {t('failing', { n: failing.index + 1 })}{' '}
-        <code>{failing.error ?? JSON.stringify(failing.value?.slice(0, VALUE_MAX))}</code>
-      </p>
-    );
-  }
   return !playing && <p className="task-paused dim">{t('paused')}</p>;
 }
 
@@ -93,8 +79,7 @@ export function TaskBody({ entry, status }: Props) {
   const done = status.phase === 'done';
   const hints = done ? 0 : (revealed[index] ?? 0);
   const hasSolution = task.solution.length > 0;
-  const solution = hints > task.hints.length ? fill(solutionText(task, lesson, t), vars) : '';
-  const printed = outcome?.output || solution;
+  const printed = outcome?.output;
   const say = (text: Text | undefined) => (
     <LessonText text={text} vars={vars} language={lesson.language} AsCode={TaskCode} />
   );
@@ -115,6 +100,7 @@ export function TaskBody({ entry, status }: Props) {
             {say(done && !exam ? task.after : task.text)}
           </p>
           {!exam && <Prediction lesson={lesson} status={status} />}
+          {!done && <Conditions lesson={lesson} status={status} />}
           {task.hints.slice(0, hints).map((hint, i) => (
             <p key={i} data-id="lesson/hint-text">
               <b>{t('hint.label', { n: i + 1 })}</b> {say(hint)}
@@ -123,6 +109,7 @@ export function TaskBody({ entry, status }: Props) {
           {!done && <Note entry={entry} status={status} />}
         </div>
         {printed && <Verbatim data-id="lesson/output">{printed}</Verbatim>}
+        {!printed && hints > task.hints.length && <Solution lesson={lesson} status={status} />}
       </div>
       <div className="task-actions">
         {!done && !exam && hints < task.hints.length + Number(hasSolution) && (

@@ -7,9 +7,13 @@ import { commandUse } from './commandUse.ts';
 
 /** Code in a task. A command can be copied, and a click runs a complete one in the terminal. */
 export function TaskCode({ text }: { text: string }) {
-  const { t } = useTranslation('lessons');
   const use = commandUse(text);
-  if (!use) return <Code text={text} />;
+  return use ? <TaskCommand text={text} use={use} /> : <Code text={text} />;
+}
+
+/** A command with its button to copy it, and with `run` also as a button that runs it. */
+export function TaskCommand({ text, use }: { text: string; use: 'run' | 'copy' }) {
+  const { t } = useTranslation('lessons');
   return (
     <span className="task-command">
       {use === 'run' ? (

@@ -8,6 +8,7 @@ it.each([
   ['kubectl exec client -- curl -sS NAME', 'copy'],
   ['kubectl create configmap --from-literal', 'copy'],
   ['kubectl create quota --hard', 'copy'],
+  ['ssh worker-1 systemctl status kubelet', 'run'],
   ['kubectl exec', undefined],
   ['kubectl set image', undefined],
   ['app=web', undefined],

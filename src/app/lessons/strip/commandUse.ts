@@ -1,4 +1,4 @@
-const COMMAND = /^(kubectl|minikube|helm) \S+ \S/;
+const COMMAND = /^(kubectl|minikube|helm|ssh|docker|openssl) \S+ \S/;
 
 /** A placeholder in capitals, an ellipsis, a missing name, or a last option without its value. */
 const INCOMPLETE = /[ =]'?[A-Z]{3,}(?![\w=])|…|^kubectl create \S+ --|--from[\w-]*$/;

@@ -2,7 +2,7 @@ import type { DaemonSet, DaemonSetStatus } from '../../api/apps/daemonset/fields
 import type { Node } from '../../api/core/node/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { SimTime } from '../../sim/time.ts';
-import { scaledValue } from '../common/percent.ts';
+import { scaledValue } from '../../api/helpers/percent.ts';
 import { isPodReady } from '../common/podCondition.ts';
 import { isPodAvailable, isPodTerminal } from '../common/pods.ts';
 import type { Fit } from './placement.ts';

@@ -2,7 +2,7 @@ import type { Deployment } from '../../api/apps/deployment/fields.ts';
 import type { ReplicaSet } from '../../api/apps/replicaset/fields.ts';
 import type { PodTemplateSpec } from '../../api/core/pod/fields.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
-import { scaledValue } from '../common/percent.ts';
+import { scaledValue } from '../../api/helpers/percent.ts';
 
 export const HASH_LABEL = 'pod-template-hash';
 

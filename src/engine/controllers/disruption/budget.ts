@@ -4,7 +4,7 @@ import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import { parseRfc3339, rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { MINUTE } from '../../sim/time.ts';
-import { scaledValue } from '../common/percent.ts';
+import { scaledValue } from '../../api/helpers/percent.ts';
 import { isPodReady } from '../common/podCondition.ts';
 
 /** An evicted Pod that is not deleted within this time counts again. */

@@ -19,6 +19,11 @@ tasks:
     select: Deployment/default/web
     check:
       - ready: deployment/web
+        jsonpath: '{.spec.replicas} × {.spec.template.spec.containers[0].image}'
+        equals: 3 × nginx:1.27
+        label:
+          en: The Deployment `web` has 3 ready Pods of `nginx:1.27`
+          ko: Deployment `web`의 `nginx:1.27` Pod 3개가 준비되었습니다
     solution:
       - apply: deployment
     after:
@@ -54,14 +59,25 @@ tasks:
         - value: '3'
         - value: '4'
     check:
-      - ready: pods
+      - get: pods
         labels:
           app: web
-        cel: output != vars.names && items.size() == vars.names.split(' ').size()
+        cel: vars.names.split(' ').exists(n, !(n in output.split(' ')))
+        label:
+          en: One of the Pods is gone
+          ko: Pod 하나가 사라졌습니다
+        found:
+          en: All are still there.
+          ko: 아직 모두 있습니다.
+      - ready: deployment/web
+        jsonpath: '{.spec.replicas}'
+        same: true
+        label:
+          en: The Deployment is ready, with `replicas` unchanged
+          ko: '`replicas`는 그대로이고 Deployment가 준비되었습니다'
+    for: 1s
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
-    wrong:
-      - run: kubectl scale deployment web --replicas=2
     after:
       en: One Pod was missing from the desired number, so the ReplicaSet controller created another, with a new name.
       ko: 원하는 개수보다 1개가 모자라자 ReplicaSet 컨트롤러가 새 이름의 Pod를 하나 만들었습니다.
@@ -74,6 +90,12 @@ tasks:
       - ready: deployment/web
         jsonpath: '{.spec.replicas}'
         equals: 5
+        label:
+          en: '`web` has 5 ready Pods'
+          ko: '`web`의 Pod 5개가 준비되었습니다'
+        found:
+          en: It wants ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - run: kubectl scale deployment web --replicas=5
     after:
@@ -85,11 +107,16 @@ tasks:
       en: 'Change the image: `kubectl set image deployment/web web=nginx:1.28`'
       ko: '이미지를 바꾸세요: `kubectl set image deployment/web web=nginx:1.28`'
     check:
+      - get: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        matches: (^|/)nginx:1\.28($|[.-])
+        label:
+          en: The template has the image `nginx:1.28`
+          ko: 템플릿의 이미지가 `nginx:1.28`입니다
       - ready: deployment/web
-      - ready: pods
-        labels:
-          app: web
-        cel: items.all(p, p.spec.containers[0].image == 'nginx:1.28')
+        label:
+          en: The rollout is complete
+          ko: 롤아웃이 끝났습니다
     solution:
       - run: kubectl set image deployment/web web=nginx:1.28
     after:

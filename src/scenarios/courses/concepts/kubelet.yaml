@@ -18,12 +18,18 @@ tasks:
     open: liveness
     select: Pod/default/liveness-exec
     check:
+      - get: pod/liveness-exec
+        jsonpath: '{.spec.containers[0].livenessProbe.exec.command[*]}'
+        contains: /tmp/healthy
+        label:
+          en: '`liveness-exec` has a liveness probe that reads `/tmp/healthy`'
+          ko: '`liveness-exec`에 `/tmp/healthy`를 읽는 liveness 프로브가 있습니다'
       - ready: pod/liveness-exec
-        jsonpath: '{.spec.containers[0].livenessProbe}'
+        label:
+          en: The Pod is ready
+          ko: Pod가 준비되었습니다
     solution:
       - apply: liveness
-    wrong:
-      - run: kubectl run liveness-exec --image=nginx:1.27
     after:
       en: The kubelet of its node runs `cat /tmp/healthy` in the container every 5 s.
       ko: 그 노드의 kubelet이 5초마다 컨테이너 안에서 `cat /tmp/healthy`를 실행합니다.
@@ -32,6 +38,8 @@ tasks:
     text:
       en: Wait until `/tmp/healthy` is gone, the probe fails and the kubelet reacts.
       ko: '`/tmp/healthy` 파일이 사라져 프로브가 실패하고 kubelet이 조치할 때까지 기다리세요.'
+    view: application
+    inside: Pod/default/liveness-exec
     let:
       uid:
         get: pod/liveness-exec
@@ -55,6 +63,12 @@ tasks:
     check:
       - get: pod/liveness-exec
         cel: object.status.containerStatuses[0].restartCount > 0
+        label:
+          en: The kubelet has reacted to the failed probes
+          ko: kubelet이 실패한 프로브에 조치했습니다
+        found:
+          en: Not yet.
+          ko: 아직 조치하지 않았습니다.
     within: 100s
     after:
       en: Three probes in a row failed. The kubelet stopped the container and started a new one, in the same Pod on the same node.

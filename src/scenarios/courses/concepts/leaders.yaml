@@ -20,16 +20,24 @@ tasks:
         cel: leaders['kube-scheduler']
     select: Node/${{ old }}
     check:
-      - cel: vars.old in off && leaders['kube-scheduler'] != vars.old
+      - cel: vars.old in off
+        label:
+          en: '`${{ old }}` is powered off'
+          ko: '`${{ old }}`의 전원이 꺼져 있습니다'
+        found:
+          en: It has power.
+          ko: 전원이 켜져 있습니다.
+      - cel: leaders[?'kube-scheduler'].orValue(vars.old) != vars.old
+        label:
+          en: Another scheduler leads
+          ko: 다른 스케줄러가 리더입니다
+        found:
+          en: No other one holds the Lease yet.
+          ko: 아직 Lease를 넘겨받은 스케줄러가 없습니다.
     solution:
       - fault:
           kind: stop
           target: ${{ old }}
-          how: power
-    wrong:
-      - fault:
-          kind: stop
-          target: worker-1
           how: power
     after:
       en: 'The leader renews a Lease every 2 s. After 15 s without a renewal, a standby took it. The other API servers stayed in service: they need no leader.'
@@ -56,7 +64,20 @@ tasks:
             en: It stands by
             ko: 대기합니다
     check:
-      - cel: "!(vars.old in off) && 'kube-scheduler' in leaders"
+      - cel: '!(vars.old in off)'
+        label:
+          en: '`${{ old }}` has power'
+          ko: '`${{ old }}`의 전원이 켜져 있습니다'
+        found:
+          en: It is powered off.
+          ko: 전원이 꺼져 있습니다.
+      - cel: "'kube-scheduler' in leaders"
+        label:
+          en: One of the schedulers leads
+          ko: 스케줄러 중 하나가 리더입니다
+        found:
+          en: None holds the Lease.
+          ko: Lease를 가진 스케줄러가 없습니다.
     for: 5s
     solution:
       - fault:

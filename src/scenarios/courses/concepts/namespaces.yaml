@@ -18,11 +18,19 @@ tasks:
     text:
       en: "`default` already has a Pod `web`. Apply the editor's file: the namespace `team-a` with another Pod `web`."
       ko: '`default`에는 이미 Pod `web`이 있습니다. 편집기의 파일을 적용해 네임스페이스 `team-a`와 그 안의 Pod `web`을 만드세요.'
+    view: application
     open: namespace
     select: Pod/team-a/web
     check:
       - ready: pod/web
         namespace: team-a
+        label:
+          en: The Pod `web` in `team-a` is ready
+          ko: '`team-a`의 Pod `web`이 준비되었습니다'
+      - get: pod/web
+        label:
+          en: The Pod `web` in `default` remains
+          ko: '`default`의 Pod `web`은 그대로 있습니다'
     solution:
       - apply: namespace
     after:
@@ -37,10 +45,11 @@ tasks:
     check:
       - get: namespace/team-a
         fails: true
+        label:
+          en: The namespace `team-a` is gone
+          ko: 네임스페이스 `team-a`가 사라졌습니다
     solution:
       - run: kubectl delete namespace team-a --wait=false
-    wrong:
-      - run: kubectl delete pod web -n team-a --wait=false
     after:
       en: Its contents were deleted first, then the namespace itself. Namespaces share the nodes; a separate cluster would be another minikube profile.
       ko: 안에 있던 오브젝트가 먼저 삭제되고 그다음 네임스페이스가 삭제되었습니다. 네임스페이스는 노드를 공유합니다. 완전히 분리된 클러스터가 필요하면 minikube 프로필을 따로 만듭니다.

@@ -37,14 +37,18 @@ tasks:
             ko: NotReady
     check:
       - cel: "'worker-1' in off"
+        label:
+          en: '`worker-1` is powered off'
+          ko: '`worker-1`의 전원이 꺼져 있습니다'
+        found:
+          en: It has power.
+          ko: 전원이 켜져 있습니다.
     for: 1s
     solution:
       - fault:
           kind: stop
           target: worker-1
           how: power
-    wrong:
-      - run: kubectl cordon worker-1
     after:
       en: "A machine without power cannot report it. At first the API keeps the kubelet's last report: node Ready, Pods Running."
       ko: 전원이 꺼진 머신은 그 사실을 알릴 수 없습니다. 한동안 API에는 kubelet의 마지막 보고(노드 Ready, Pod Running)가 그대로 남습니다.
@@ -57,6 +61,12 @@ tasks:
       - get: node/worker-1
         jsonpath: '{.status.conditions[?(@.type=="Ready")].status}'
         equals: Unknown
+        label:
+          en: The API lists `worker-1` as NotReady
+          ko: API에서 `worker-1`이 NotReady입니다
+        found:
+          en: Its condition Ready is still `${{ value }}`.
+          ko: Ready 컨디션이 아직 `${{ value }}`입니다.
     within: 70s
     after:
       en: The node's Lease was not renewed for 50 s, so the controller manager marked it. After 5 more minutes it evicts the Pods, and their ReplicaSet creates new ones elsewhere.
@@ -69,6 +79,9 @@ tasks:
     select: Node/worker-1
     check:
       - ready: node/worker-1
+        label:
+          en: '`worker-1` is Ready'
+          ko: '`worker-1`이 Ready입니다'
     solution:
       - fault:
           kind: start

@@ -30,10 +30,15 @@ tasks:
         - value: '4'
     check:
       - ready: daemonset/node-agent
+        jsonpath: '{.spec.template.spec.tolerations}'
+        label:
+          en: The DaemonSet `node-agent` is ready
+          ko: DaemonSet `node-agent`가 준비되었습니다
+        found:
+          en: Its template lacks the `tolerations` of the file.
+          ko: 템플릿에 파일의 `tolerations`가 없습니다.
     solution:
       - apply: daemonset
-    wrong:
-      - run: kubectl create deployment node-agent --image=nginx:1.27 --replicas=4
     after:
       en: Every node has one Pod. The template has a toleration, so the control-plane node has one too.
       ko: 모든 노드에 Pod가 하나씩 있습니다. toleration이 있으므로 컨트롤 플레인 노드에도 있습니다.
@@ -42,10 +47,19 @@ tasks:
     text:
       en: Apply the StatefulSet `db` in the editor.
       ko: 편집기의 StatefulSet `db`를 적용하세요.
+    view: application
     open: statefulset
     select: StatefulSet/default/db
     check:
       - ready: statefulset/db
+        jsonpath: '{.spec.replicas}'
+        equals: 3
+        label:
+          en: The StatefulSet `db` has 3 ready Pods
+          ko: StatefulSet `db`의 Pod 3개가 준비되었습니다
+        found:
+          en: It wants ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - apply: statefulset
     after:
@@ -60,6 +74,14 @@ tasks:
     select: Job/default/report
     check:
       - ready: job/report
+        jsonpath: '{.status.succeeded}'
+        equals: 5
+        label:
+          en: The Job `report` is complete after 5 Pods
+          ko: Job `report`가 Pod 5개를 실행하고 완료되었습니다
+        found:
+          en: 'Pods that have succeeded: ${{ value }}.'
+          ko: 성공한 Pod는 ${{ value }}개입니다.
     solution:
       - apply: job
     after:

@@ -23,13 +23,17 @@ tasks:
     view: traffic
     check:
       - sent: curl|wget
+        label:
+          en: You have sent a request
+          ko: 요청을 보냈습니다
       - request: http://web
         from: client
+        label:
+          en: The Service `web` answers `client`
+          ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
       - run: kubectl exec client -- curl -s web
-    wrong:
-      - run: kubectl get service web
     after:
       en: A Service is a virtual address on which no process listens. kube-proxy wrote iptables rules on every node, and the kernel sends each connection straight to a random Pod.
       ko: Service는 어떤 프로세스도 리슨하지 않는 가상 주소입니다. kube-proxy가 모든 노드에 iptables 규칙을 써 두었고, 커널이 연결마다 Pod를 무작위로 골라 바로 보냅니다.
@@ -39,19 +43,32 @@ tasks:
       en: Choose **ipvs** in **Traffic**. The same request is sent again.
       ko: '**트래픽**에서 **ipvs**를 고르세요. 같은 요청을 다시 보냅니다.'
     check:
-      - cel: proxyModes == ['ipvs']
+      - cel: proxyModes.join(', ')
+        equals: ipvs
+        label:
+          en: All kube-proxies use ipvs
+          ko: 모든 kube-proxy가 ipvs 모드입니다
+        found:
+          en: They use `${{ value }}`.
+          ko: 지금은 `${{ value }}` 모드입니다.
       - sent: proxyMode|curl|wget
         matches: curl|wget
+        label:
+          en: A request was sent in this mode
+          ko: 이 모드에서 요청을 보냈습니다
+        found:
+          en: None since the mode changed.
+          ko: 모드를 바꾼 뒤에는 보내지 않았습니다.
       - request: http://web
         from: client
+        label:
+          en: The Service `web` answers `client`
+          ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
       - mode: ipvs
       - wait: 2s
       - run: kubectl exec client -- curl -s web
-    wrong:
-      - run: kubectl exec client -- curl -s web
-      - mode: ipvs
     after:
       en: The address is now a virtual server in the kernel, found with one lookup however many Services exist. This mode is deprecated since 1.35.
       ko: 같은 주소가 이제 커널의 가상 서버입니다. Service가 아무리 많아도 한 번에 찾습니다. 이 모드는 1.35부터 사용 중단 예정입니다.
@@ -61,11 +78,27 @@ tasks:
       en: Choose **nftables**, the successor of both.
       ko: 두 모드의 후속인 **nftables**를 고르세요.
     check:
-      - cel: proxyModes == ['nftables']
+      - cel: proxyModes.join(', ')
+        equals: nftables
+        label:
+          en: All kube-proxies use nftables
+          ko: 모든 kube-proxy가 nftables 모드입니다
+        found:
+          en: They use `${{ value }}`.
+          ko: 지금은 `${{ value }}` 모드입니다.
       - sent: proxyMode|curl|wget
         matches: curl|wget
+        label:
+          en: A request was sent in this mode
+          ko: 이 모드에서 요청을 보냈습니다
+        found:
+          en: None since the mode changed.
+          ko: 모드를 바꾼 뒤에는 보내지 않았습니다.
       - request: http://web
         from: client
+        label:
+          en: The Service `web` answers `client`
+          ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
       - mode: nftables
@@ -80,11 +113,27 @@ tasks:
       en: Choose **userspace**, the mode that gave kube-proxy its name.
       ko: kube-proxy라는 이름의 유래인 **userspace**를 고르세요.
     check:
-      - cel: proxyModes == ['userspace']
+      - cel: proxyModes.join(', ')
+        equals: userspace
+        label:
+          en: All kube-proxies use userspace
+          ko: 모든 kube-proxy가 userspace 모드입니다
+        found:
+          en: They use `${{ value }}`.
+          ko: 지금은 `${{ value }}` 모드입니다.
       - sent: proxyMode|curl|wget
         matches: curl|wget
+        label:
+          en: A request was sent in this mode
+          ko: 이 모드에서 요청을 보냈습니다
+        found:
+          en: None since the mode changed.
+          ko: 모드를 바꾼 뒤에는 보내지 않았습니다.
       - request: http://web
         from: client
+        label:
+          en: The Service `web` answers `client`
+          ko: Service `web`이 `client`에 응답합니다
     for: 1s
     solution:
       - mode: userspace

@@ -21,28 +21,43 @@ tasks:
     select: Node/${{ first }}
     question:
       text:
-        en: Which member will lead next?
-        ko: 다음 리더는 어느 멤버일까요?
+        en: Two members are left. What happens to the next write?
+        ko: 멤버가 2개 남습니다. 다음 쓰기 요청은 어떻게 될까요?
       observe:
-        cel: leaders.etcd
+        run: kubectl create configmap write-test
+        cel: ok
       options:
-        - value: cp-1
-        - value: cp-2
-        - value: cp-3
+        - value: 'true'
+          text:
+            en: It is stored
+            ko: 저장됩니다
+        - value: 'false'
+          text:
+            en: It fails
+            ko: 실패합니다
     hints:
       - en: The panel **Control plane** shows each member's role and log. After an election, **Last election** replays its timers and votes.
         ko: '**컨트롤 플레인** 패널에서 멤버별 역할과 로그를 볼 수 있습니다. 선출이 끝난 뒤 **지난 선출 보기**를 누르면 타이머와 투표를 다시 보여 줍니다.'
     check:
-      - cel: vars.first in off && leaders.etcd != vars.first
+      - cel: vars.first in off
+        label:
+          en: '`${{ first }}` is powered off'
+          ko: '`${{ first }}`의 전원이 꺼져 있습니다'
+        found:
+          en: It has power.
+          ko: 전원이 켜져 있습니다.
+      - cel: leaders.?etcd.orValue(vars.first) != vars.first
+        label:
+          en: Another member leads etcd
+          ko: 다른 멤버가 etcd의 리더입니다
+        found:
+          en: No other one has been elected yet.
+          ko: 아직 새 리더가 선출되지 않았습니다.
     solution:
       - fault:
           kind: stop
           target: ${{ first }}
           how: power
-    wrong:
-      - fault:
-          kind: stop
-          target: ${{ first }}/kube-apiserver
     after:
       en: 'Each follower waits a random 1 to 2 s for a heartbeat. One timed out, requested votes and got a majority, 2 of 3: it leads the next term.'
       ko: 팔로워는 저마다 무작위로 정한 1~2초 동안 하트비트를 기다립니다. 시간이 다 된 멤버가 투표를 요청해 과반수(3표 중 2표)를 얻고 다음 term의 리더가 되었습니다.
@@ -72,17 +87,27 @@ tasks:
             en: It fails
             ko: 실패합니다
     check:
-      - cel: off.filter(m, m.startsWith('cp-')).size() >= 2 && !('etcd' in leaders)
+      - cel: off.filter(m, m.startsWith('cp-')).size()
+        atLeast: 2
+        label:
+          en: Two control-plane machines are powered off
+          ko: 컨트롤 플레인 머신 2대의 전원이 꺼져 있습니다
+        found:
+          en: 'Powered off: ${{ value }}.'
+          ko: 지금은 ${{ value }}대입니다.
+      - cel: leaders.?etcd.orValue('')
+        equals: ''
+        label:
+          en: etcd has no leader
+          ko: etcd에 리더가 없습니다
+        found:
+          en: '`${{ value }}` leads.'
+          ko: 리더는 `${{ value }}`입니다.
     for: 3s
     solution:
       - fault:
           kind: stop
           target: ${{ second }}
-          how: power
-    wrong:
-      - fault:
-          kind: stop
-          target: worker-1
           how: power
     after:
       en: '1 of 3 is no majority: nothing can be written, not even that these nodes are down. Pods keep running. Clusters have an odd number of members because 4, like 3, survive the loss of only 1: see **3 or 4 members?** in the panel **Control plane**.'
@@ -96,16 +121,26 @@ tasks:
       down:
         cel: off.join(' ')
     check:
-      - cel: off.size() == 0 && 'etcd' in leaders
+      - cel: off.join(', ')
+        equals: ''
+        label:
+          en: All machines have power
+          ko: 모든 머신의 전원이 켜져 있습니다
+        found:
+          en: 'Still powered off: `${{ value }}`.'
+          ko: '전원이 꺼진 머신: `${{ value }}`'
+      - cel: "'etcd' in leaders"
+        label:
+          en: etcd has a leader
+          ko: etcd에 리더가 있습니다
+        found:
+          en: None has been elected yet.
+          ko: 아직 선출되지 않았습니다.
     for: 2s
     solution:
       - fault:
           kind: start
           target: ${{ down }}
-    wrong:
-      - fault:
-          kind: start
-          target: ${{ first }}
     after:
       en: With a majority, etcd elected a leader again. The members that were down received the entries that they had missed.
       ko: 과반수가 돌아오자 etcd가 다시 리더를 선출했습니다. 꺼져 있던 멤버는 놓친 엔트리를 받았습니다.

@@ -30,8 +30,20 @@ tasks:
         - value: Failed
     check:
       - get: pod/picky
+        jsonpath: '{.spec.nodeSelector.disktype}'
+        equals: ssd
+        label:
+          en: The Pod `picky` requires `disktype=ssd`
+          ko: Pod `picky`가 `disktype=ssd`를 요구합니다
+      - get: pod/picky
         jsonpath: '{.status.conditions[*].reason}'
         contains: Unschedulable
+        label:
+          en: The scheduler has compared it with the nodes, as they are
+          ko: 스케줄러가 지금의 노드들과 Pod를 비교했습니다
+        found:
+          en: No report of the scheduler yet, or a node has the label already.
+          ko: 스케줄러의 보고가 아직 없거나, 이미 레이블이 있는 노드가 있습니다.
     solution:
       - apply: pending
     after:
@@ -53,12 +65,24 @@ tasks:
           en: 'The kubelet got the Pod before it saw the new label, and rejected it. A failed Pod is not scheduled again: run `kubectl delete pod picky` and apply it again.'
           ko: kubelet이 새 레이블을 보기 전에 Pod를 받아 거부했습니다. 실패한 Pod는 다시 스케줄링되지 않으니 `kubectl delete pod picky`를 실행하고 다시 적용하세요.
     check:
+      - get: nodes
+        labels:
+          disktype: ssd
+        label:
+          en: A node has the label `disktype=ssd`
+          ko: '`disktype=ssd` 레이블이 붙은 노드가 있습니다'
       - ready: pod/picky
+        jsonpath: '{.spec.nodeSelector.disktype}'
+        equals: ssd
+        label:
+          en: '`picky` is ready on such a node'
+          ko: '`picky`가 그 노드에서 준비되었습니다'
+        found:
+          en: This Pod no longer requires the label.
+          ko: 이 Pod는 더 이상 레이블을 요구하지 않습니다.
     within: 30s
     solution:
       - run: kubectl label node worker-2 disktype=ssd --overwrite
-    wrong:
-      - run: kubectl label pod picky disktype=ssd
     after:
       en: 'The scheduler saw the node change, tried the Pod again and bound it. It never contacts the node: it writes its decision to the API server.'
       ko: 스케줄러는 노드가 바뀐 것을 보고 Pod를 다시 검토해 배치했습니다. 노드와 직접 통신하지 않고 결정을 API 서버에 기록할 뿐입니다.

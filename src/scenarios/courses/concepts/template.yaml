@@ -19,26 +19,40 @@ tasks:
     select: Pod/default/ubuntu
     question:
       text:
-        en: Which node will it take?
-        ko: 어느 노드에 배치될까요?
+        en: Where will the Pod run?
+        ko: Pod는 어디에서 실행될까요?
       observe:
         get: pod/ubuntu
-        jsonpath: '{.spec.nodeName}'
+        cel: object.spec.nodeName.startsWith('worker')
       options:
-        - value: cp-1
-        - value: worker-1
-        - value: worker-2
-        - value: worker-3
+        - value: 'false'
+          text:
+            en: On the control plane, which received it
+            ko: 요청을 받은 컨트롤 플레인
+        - value: 'true'
+          text:
+            en: On a worker
+            ko: 워커
     check:
       - get: pod/ubuntu
+        jsonpath: '{.spec.containers[0].image}'
+        matches: (^|/)ubuntu(:|$)
+        label:
+          en: The Pod `ubuntu` has the image `ubuntu`
+          ko: Pod `ubuntu`의 이미지가 `ubuntu`입니다
+      - get: pod/ubuntu
         jsonpath: '{.status.containerStatuses[0].containerID}'
+        label:
+          en: Its container has been started
+          ko: 컨테이너가 시작되었습니다
+        found:
+          en: Not yet.
+          ko: 아직 시작되지 않았습니다.
     solution:
       - apply: ubuntu
-    wrong:
-      - run: kubectl run ubuntu --image=ubunut:20.04
     after:
-      en: The API server stored the Pod in etcd, the scheduler chose a node, and its kubelet started the container. A taint excludes the control plane; among workers with the best score the choice is random.
-      ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인은 taint 때문에 제외되며, 최고점인 워커가 여럿이면 무작위로 고릅니다.
+      en: The API server stored the Pod in etcd, the scheduler chose a node, and its kubelet started the container. The control plane is kept free of ordinary Pods; among workers with the best score the choice is random.
+      ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인에는 일반 Pod를 배치하지 않으며, 최고점인 워커가 여럿이면 무작위로 고릅니다.
 
   - id: ends
     text:
@@ -53,7 +67,14 @@ tasks:
           ko: 이 Pod에는 이미 `command`가 있습니다. 없을 때 어떻게 되는지 보려면 오른쪽 메뉴에서 **과제 초기화**를 고르세요.
     check:
       - get: pod/ubuntu
-        cel: object.status.containerStatuses[0].restartCount >= 2
+        jsonpath: '{.status.containerStatuses[0].restartCount}'
+        atLeast: 2
+        label:
+          en: The container has been restarted twice
+          ko: 컨테이너가 2번 재시작되었습니다
+        found:
+          en: 'Restarts so far: ${{ value }}.'
+          ko: 지금까지 ${{ value }}번입니다.
     after:
       en: 'The image has no long-running command, so its shell exits at once. The kubelet restarts it: first immediately, then after 10 s, 20 s and so on, up to 5 minutes.'
       ko: 이 이미지에는 계속 실행되는 명령이 없어서 셸이 바로 종료됩니다. kubelet은 처음에는 즉시, 그다음부터는 10초, 20초 … 최대 5분 간격으로 재시작합니다.
@@ -65,12 +86,22 @@ tasks:
     open: ubuntu-awake
     select: Pod/default/ubuntu-awake
     check:
+      - get: pod/ubuntu-awake
+        cel: object.spec.containers.map(c, ([c.image] + c.?command.orValue([]) + c.?args.orValue([])).join(' '))[0]
+        matches: (^|/)ubuntu\S* .*sleep infinity
+        label:
+          en: '`ubuntu-awake` runs `sleep infinity` in the image `ubuntu`'
+          ko: '`ubuntu-awake`가 `ubuntu` 이미지에서 `sleep infinity`를 실행합니다'
+        found:
+          en: It has `${{ value }}`.
+          ko: 지금은 `${{ value }}`입니다.
       - ready: pod/ubuntu-awake
+        label:
+          en: The Pod is ready
+          ko: Pod가 준비되었습니다
     for: 2s
     solution:
       - apply: ubuntu-awake
-    wrong:
-      - run: kubectl run ubuntu-awake --image=ubuntu:20.04
     after:
       en: '`sleep infinity` never exits, so the Pod stays Running. A container lives exactly as long as its main process.'
       ko: '`sleep infinity`는 종료되지 않으므로 Pod가 Running 상태를 유지합니다. 컨테이너는 메인 프로세스가 실행되는 동안에만 살아 있습니다.'

@@ -12,6 +12,7 @@ tasks:
     text:
       en: Apply the PersistentVolumeClaim `data` in the editor.
       ko: 편집기의 PersistentVolumeClaim `data`를 적용하세요.
+    view: application
     panel: terminal
     open: claim
     select: PersistentVolumeClaim/default/data
@@ -27,6 +28,9 @@ tasks:
         - value: Pending
     check:
       - get: pvc/data
+        label:
+          en: The claim `data` exists
+          ko: PVC `data`가 있습니다
     for: 3s
     solution:
       - apply: claim
@@ -43,7 +47,21 @@ tasks:
       - get: pvc/data
         jsonpath: '{.status.phase}'
         equals: Bound
+        label:
+          en: The claim is Bound
+          ko: PVC가 Bound 상태입니다
+        found:
+          en: It is ${{ value }}.
+          ko: 지금은 ${{ value }} 상태입니다.
       - ready: pod/app
+        jsonpath: '{.spec.volumes[*].persistentVolumeClaim.claimName}'
+        equals: data
+        label:
+          en: The Pod `app` is ready and uses it
+          ko: 이 PVC를 쓰는 Pod `app`이 준비되었습니다
+        found:
+          en: It has no volume of this claim.
+          ko: 이 PVC의 볼륨이 없습니다.
     solution:
       - apply: app
     after:
@@ -70,13 +88,27 @@ tasks:
           en: The volume was deleted with its claim. Use Undo, or reset the task in the menu.
           ko: 볼륨이 PVC와 함께 삭제되었습니다. 실행을 취소하거나 메뉴에서 과제를 초기화하세요.
     check:
+      - get: pvc/data
+        fails: true
+        label:
+          en: The claim `data` is gone, after its Pod
+          ko: Pod에 이어 PVC `data`가 사라졌습니다
       - get: pv/${{ volume }}
-        jsonpath: '{.status.phase} {.spec.persistentVolumeReclaimPolicy}'
-        equals: Released Retain
+        label:
+          en: The PersistentVolume remains
+          ko: PersistentVolume이 남아 있습니다
+      - get: pv/${{ volume }}
+        jsonpath: '{.spec.persistentVolumeReclaimPolicy}'
+        equals: Retain
+        spoiler: true
+        label:
+          en: It outlives its claim
+          ko: PVC가 없어져도 볼륨이 유지됩니다
+        found:
+          en: Its reclaim policy is `${{ value }}`.
+          ko: 반환 정책이 `${{ value }}`입니다.
     solution:
       - run: kubectl patch pv ${{ volume }} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
-      - run: kubectl delete pod/app pvc/data --wait=false
-    wrong:
       - run: kubectl delete pod/app pvc/data --wait=false
     after:
       en: 'With `Delete`, the default of provisioned volumes, the data goes with the claim. With `Retain` the volume is Released: no new claim gets it until an administrator clears its `claimRef`.'

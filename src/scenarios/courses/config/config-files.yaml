@@ -28,14 +28,24 @@ tasks:
         ko: 볼륨은 이미 선언되어 있습니다. 컨테이너에 `name`과 `mountPath`가 있는 `volumeMounts`를 추가하세요.
     check:
       - ready: deployment/web
-        jsonpath: '{.spec.template.spec.containers[0].volumeMounts}'
+        cel: object.spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m, m.mountPath.matches('^/usr/share/nginx/html/?$') && object.spec.template.spec.volumes.exists(v, v.name == m.name && v.?configMap.name.orValue('') == 'page'))
+        label:
+          en: '`web` is ready, with `page` mounted at that folder'
+          ko: '`page`가 그 폴더에 마운트되고 `web`이 준비되었습니다'
+        found:
+          en: The container has no such mount.
+          ko: 컨테이너에 그런 마운트가 없습니다.
       - request: http://web
         from: client
         equals: Open
+        label:
+          en: "`web` serves the ConfigMap's page, `Open`"
+          ko: '`web`이 ConfigMap의 페이지 `Open`을 응답합니다'
+        found:
+          en: It serves another page.
+          ko: 다른 페이지를 응답합니다.
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","volumeMounts":[{"name":"page","mountPath":"/usr/share/nginx/html"}]}]}}}}'
-    wrong:
-      - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","volumeMounts":[{"name":"page","mountPath":"/html"}]}]}}}}'
     after:
       en: Each key became a file. The mount hides everything that the image had in this folder.
       ko: 키마다 파일이 하나씩 생겼습니다. 이미지의 이 폴더에 있던 파일은 마운트에 모두 가려집니다.
@@ -61,11 +71,20 @@ tasks:
         ko: '`kubectl edit configmap page`를 쓰세요. **빨리 감기**로 기다리는 시간을 줄일 수 있습니다.'
     check:
       - get: configmap/page
-        jsonpath: '{.data}'
-        contains: Closed
+        cel: object.data['index.html'].trim()
+        equals: Closed
+        label:
+          en: '`index.html` in the ConfigMap is `Closed`'
+          ko: ConfigMap의 `index.html`이 `Closed`입니다
       - request: http://web
         from: client
         equals: Closed
+        label:
+          en: '`web` serves `Closed`'
+          ko: '`web`이 `Closed`를 응답합니다'
+        found:
+          en: It still serves `${{ value }}`.
+          ko: 아직 `${{ value }}`입니다.
     within: 2m
     solution:
       - run: kubectl patch configmap page -p '{"data":{"index.html":"Closed"}}'

@@ -23,16 +23,28 @@ tasks:
       - en: Use `kubectl create configmap --from-literal`, then `kubectl set env --from`.
         ko: '`kubectl create configmap --from-literal`과 `kubectl set env --from`을 차례로 쓰세요.'
     check:
-      - ready: deployment/web
-        jsonpath: '{.spec.template.spec.containers[0]}'
-        contains: '"name":"settings"'
-      - run: kubectl exec deploy/web -- printenv COLOR
+      - get: configmap/settings
+        jsonpath: '{.data.COLOR}'
         equals: blue
+        label:
+          en: The ConfigMap `settings` has `COLOR=blue`
+          ko: ConfigMap `settings`에 `COLOR=blue`가 있습니다
+      - ready: deployment/web
+        cel: "object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'COLOR') ? c.env.exists(e, e.name == 'COLOR' && e.?valueFrom.configMapKeyRef.name.orValue('') == 'settings') : c.?envFrom.orValue([]).exists(e, e.?configMapRef.name.orValue('') == 'settings'))"
+        label:
+          en: '`web` is ready and takes `COLOR` from it'
+          ko: '`web`이 여기에서 `COLOR`를 받고 준비되었습니다'
+        found:
+          en: The template has no such reference, or a plain value overrides it.
+          ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
+      - run: kubectl exec deploy/web -- sh -c 'echo $COLOR'
+        equals: blue
+        label:
+          en: In its Pods, `COLOR` is `blue`
+          ko: Pod 안의 `COLOR`가 `blue`입니다
     solution:
       - run: kubectl create configmap settings --from-literal=COLOR=blue
       - run: kubectl set env deployment/web --from=configmap/settings
-    wrong:
-      - run: kubectl set env deployment/web COLOR=blue
     after:
       en: The template holds only a reference. The kubelet read the value when it created each container.
       ko: 템플릿에는 참조만 들어 있습니다. 값은 kubelet이 컨테이너를 만들 때 읽어 넣었습니다.
@@ -54,6 +66,9 @@ tasks:
       - get: configmap/settings
         jsonpath: '{.data.COLOR}'
         equals: green
+        label:
+          en: '`COLOR` in the ConfigMap is `green`'
+          ko: ConfigMap의 `COLOR`가 `green`입니다
     for: 3s
     solution:
       - run: kubectl patch configmap settings -p '{"data":{"COLOR":"green"}}'
@@ -70,9 +85,20 @@ tasks:
       - en: '`kubectl rollout` has a command that replaces all Pods.'
         ko: '`kubectl rollout`에 모든 Pod를 교체하는 명령이 있습니다.'
     check:
-      - ready: deployment/web
-      - run: kubectl exec deploy/web -- printenv COLOR
+      - run: for p in $(kubectl get pods -l app=web -o name); do kubectl exec $p -- sh -c 'echo $COLOR'; done
+        cel: output.split('\n').distinct().sort().join(', ')
         equals: green
+        label:
+          en: In all Pods of `web`, `COLOR` is `green`
+          ko: '`web`의 모든 Pod에서 `COLOR`가 `green`입니다'
+      - ready: deployment/web
+        cel: "object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'COLOR') ? c.env.exists(e, e.name == 'COLOR' && e.?valueFrom.configMapKeyRef.name.orValue('') == 'settings') : c.?envFrom.orValue([]).exists(e, e.?configMapRef.name.orValue('') == 'settings'))"
+        label:
+          en: '`web` is ready and still takes it from the ConfigMap'
+          ko: '`web`이 계속 ConfigMap에서 값을 받고 준비되었습니다'
+        found:
+          en: The template has no such reference, or a plain value overrides it.
+          ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
     solution:
       - run: kubectl rollout restart deployment web
     after:

@@ -35,11 +35,16 @@ tasks:
         ko: '`kubectl create quota --hard`에 `requests.cpu` 리소스를 지정하세요.'
     check:
       - get: quota/budget
-        cel: "['cpu', 'requests.cpu'].exists(r, object.status.hard[r] == '2')"
+        cel: "['requests.cpu', 'cpu'].filter(r, r in object.status.hard).map(r, object.status.hard[r])[0]"
+        equals: 2
+        label:
+          en: The quota `budget` limits CPU requests to 2
+          ko: 쿼터 `budget`이 CPU request를 2개로 제한합니다
+        found:
+          en: Its limit for them is `${{ value }}`.
+          ko: 한도가 `${{ value }}`입니다.
     solution:
       - run: kubectl create quota budget --hard=requests.cpu=2
-    wrong:
-      - run: kubectl create quota budget --hard=limits.cpu=2
     after:
       en: Under a CPU quota, every container must state its request. A LimitRange can supply a default.
       ko: CPU 쿼터가 있으면 모든 컨테이너가 request를 명시해야 합니다. LimitRange로 기본값을 줄 수 있습니다.
@@ -48,6 +53,7 @@ tasks:
     text:
       en: Apply the LimitRange in the editor, then run `kubectl create deployment web --image=nginx:1.27 --replicas=6`.
       ko: 편집기의 LimitRange를 적용한 뒤 `kubectl create deployment web --image=nginx:1.27 --replicas=6`을 실행하세요.
+    view: application
     open: defaults
     select: Deployment/default/web
     question:
@@ -66,14 +72,33 @@ tasks:
         - value: '6'
     check:
       - get: limitranges
+        jsonpath: '{.items[*].spec.limits[*].defaultRequest.cpu}'
+        equals: 500m
+        label:
+          en: A LimitRange sets the default request `500m`
+          ko: LimitRange가 기본 request를 `500m`으로 정합니다
+      - get: deployment/web
+        jsonpath: '{.spec.replicas}'
+        equals: 6
+        label:
+          en: The Deployment `web` wants 6 Pods
+          ko: Deployment `web`이 Pod 6개를 원합니다
+        found:
+          en: It wants ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개입니다.
       - ready: pods
         labels:
           app: web
+        label:
+          en: The Pods that were created are ready
+          ko: 만들어진 Pod가 준비되었습니다
+      - get: quota/budget
+        label:
+          en: The quota `budget` remains
+          ko: 쿼터 `budget`이 그대로 있습니다
     for: 2s
     solution:
       - apply: defaults
-      - run: kubectl create deployment web --image=nginx:1.27 --replicas=6
-    wrong:
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=6
     after:
       en: Admission first gave each container the default request, `500m`, and then charged it to the quota. See `kubectl describe quota`.

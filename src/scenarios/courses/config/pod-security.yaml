@@ -17,6 +17,7 @@ tasks:
       en: Make the namespace `default` enforce the Pod Security level `baseline`, which forbids privileged containers.
       ko: 네임스페이스 `default`에 특권 컨테이너를 금지하는 Pod 보안 수준 `baseline`을 강제하세요.
     exam: true
+    view: application
     panel: terminal
     question:
       text:
@@ -41,13 +42,17 @@ tasks:
         ko: 네임스페이스에 `pod-security.kubernetes.io/enforce` 레이블을 붙이세요.
     check:
       - get: namespace/default
-        labels:
-          pod-security.kubernetes.io/enforce: baseline
+        cel: object.metadata.labels[?'pod-security.kubernetes.io/enforce'].orValue('privileged')
+        equals: baseline
+        label:
+          en: '`default` enforces the level `baseline`'
+          ko: '`default`에 `baseline` 수준이 강제됩니다'
+        found:
+          en: It enforces `${{ value }}`.
+          ko: 강제되는 수준은 `${{ value }}`입니다.
     for: 2s
     solution:
       - run: kubectl label namespace default pod-security.kubernetes.io/enforce=baseline --overwrite
-    wrong:
-      - run: kubectl label namespace default pod-security.kubernetes.io/warn=baseline
     after:
       en: Admission checks requests, not running Pods. Existing violations only cause a warning, until a Pod must be created again.
       ko: 어드미션은 실행 중인 Pod가 아니라 요청을 검사합니다. 기존 Pod의 위반은 경고에 그치고, Pod를 새로 만들 때 문제가 됩니다.
@@ -62,15 +67,35 @@ tasks:
       - en: After scaling, read `kubectl describe replicaset`. nginx needs no privileges.
         ko: 레플리카를 늘린 뒤 `kubectl describe replicaset`을 읽어 보세요. nginx에는 특권이 필요 없습니다.
     check:
-      - get: namespace/default
-        labels:
-          pod-security.kubernetes.io/enforce: baseline
       - ready: deployment/web
-        cel: object.spec.replicas >= 3
+        jsonpath: '{.spec.replicas}'
+        atLeast: 3
+        label:
+          en: '`web` has 3 ready Pods'
+          ko: '`web`의 Pod 3개가 준비되었습니다'
+        found:
+          en: It wants only ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개뿐입니다.
+      - get: namespace/default
+        cel: object.metadata.labels[?'pod-security.kubernetes.io/enforce'].orValue('privileged')
+        equals: baseline
+        label:
+          en: '`default` enforces the level `baseline`'
+          ko: '`default`에 `baseline` 수준이 강제됩니다'
+        found:
+          en: It enforces `${{ value }}`.
+          ko: 강제되는 수준은 `${{ value }}`입니다.
+      - get: deployment/web
+        cel: object.spec.template.spec.containers.all(c, !c.?securityContext.privileged.orValue(false))
+        spoiler: true
+        label:
+          en: The Pods meet this level
+          ko: Pod가 이 수준을 지킵니다
+        found:
+          en: The template has a privileged container.
+          ko: 템플릿에 특권 컨테이너가 있습니다.
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"replicas":3,"template":{"spec":{"containers":[{"name":"nginx","securityContext":{"privileged":false}}]}}}}'
-    wrong:
-      - run: kubectl scale deployment web --replicas=3
     after:
       en: '`enforce` applies to Pods only. A Deployment that violates the level is stored, and its ReplicaSet gets the refusals.'
       ko: '`enforce`는 Pod에만 적용됩니다. 수준을 위반한 Deployment도 저장은 되고, 그 ReplicaSet의 Pod 생성 요청이 거부됩니다.'

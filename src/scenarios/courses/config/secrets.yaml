@@ -26,15 +26,28 @@ tasks:
       - get: secret/db
         jsonpath: '{.data.POSTGRES_PASSWORD}'
         equals: ZXhhbXBsZQ==
+        label:
+          en: The Secret `db` has `POSTGRES_PASSWORD=example`
+          ko: Secret `db`에 `POSTGRES_PASSWORD=example`이 있습니다
+        found:
+          en: In base64 it is `${{ value }}`, and `example` is `ZXhhbXBsZQ==`.
+          ko: base64 값이 `${{ value }}`입니다. `example`은 `ZXhhbXBsZQ==`입니다.
+      - get: deployment/db
+        cel: "object.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'POSTGRES_PASSWORD') ? c.env.exists(e, e.name == 'POSTGRES_PASSWORD' && e.?valueFrom.secretKeyRef.name.orValue('') == 'db') : c.?envFrom.orValue([]).exists(e, e.?secretRef.name.orValue('') == 'db'))"
+        label:
+          en: The Deployment takes the variable from it
+          ko: Deployment가 이 Secret에서 변수를 받습니다
+        found:
+          en: The template has no such reference, or a plain value overrides it.
+          ko: 템플릿에 참조가 없거나, 직접 적은 값이 참조를 덮어씁니다.
       - ready: deployment/db
-        jsonpath: '{.spec.template.spec.containers[0]}'
-        matches: secret(Key)?Ref
+        label:
+          en: The database is ready
+          ko: 데이터베이스가 준비되었습니다
     for: 2s
     solution:
       - run: kubectl create secret generic db --from-literal=POSTGRES_PASSWORD=example
       - run: kubectl set env deployment/db --from=secret/db
-    wrong:
-      - run: kubectl set env deployment/db POSTGRES_PASSWORD=example
     after:
       en: 'The Deployment does not contain the password. `kubectl get secret db -o yaml` shows it in base64, which is no encryption: access rights are what protects a Secret.'
       ko: Deployment에는 비밀번호가 들어 있지 않습니다. `kubectl get secret db -o yaml`에 보이는 base64는 암호화가 아닙니다. Secret을 보호하는 것은 접근 권한입니다.
@@ -55,7 +68,18 @@ tasks:
         - value: example
     check:
       - ready: pod/backup
-      - sent: backup/exec.*cat
+        jsonpath: '{.spec.volumes[*].secret.secretName}'
+        equals: db
+        label:
+          en: The Pod `backup` is ready, with the Secret as a volume
+          ko: Secret을 볼륨으로 쓰는 Pod `backup`이 준비되었습니다
+        found:
+          en: It has no volume of the Secret `db`.
+          ko: Secret `db`의 볼륨이 없습니다.
+      - sent: backup/exec.*(cat|head|more|less).*(/etc/db|POSTGRES|\*)
+        label:
+          en: You have read the file in that Pod
+          ko: 그 Pod 안에서 파일을 읽었습니다
     for: 1s
     solution:
       - apply: backup

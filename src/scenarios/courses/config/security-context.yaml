@@ -12,6 +12,7 @@ tasks:
     text:
       en: 'The Deployment in the editor has `runAsNonRoot: true`, but its image runs as root. Apply it.'
       ko: '편집기의 Deployment에는 `runAsNonRoot: true`가 있지만 이미지는 root로 실행됩니다. 적용하세요.'
+    view: application
     panel: terminal
     open: worker
     question:
@@ -33,6 +34,12 @@ tasks:
           app: worker
         jsonpath: '{.items[*].status.containerStatuses[0].state.waiting.message}'
         contains: runAsNonRoot
+        label:
+          en: The kubelet has compared the image of `worker` with `runAsNonRoot`
+          ko: kubelet이 `worker`의 이미지를 `runAsNonRoot`와 비교했습니다
+        found:
+          en: No result yet, or the file was changed.
+          ko: 아직 결과가 없거나 파일이 바뀌었습니다.
     solution:
       - apply: worker
     after:
@@ -49,14 +56,24 @@ tasks:
       - en: Add `runAsUser` and `readOnlyRootFilesystem` to the container's `securityContext`.
         ko: 컨테이너의 `securityContext`에 `runAsUser`와 `readOnlyRootFilesystem`을 추가하세요.
     check:
+      - run: kubectl exec deploy/worker -- id -u
+        equals: 1000
+        label:
+          en: '`worker` runs as user 1000'
+          ko: '`worker`가 사용자 1000으로 실행됩니다'
+        found:
+          en: It runs as user ${{ value }}.
+          ko: 지금은 사용자 ${{ value }}입니다.
       - ready: deployment/worker
         cel: object.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
-      - run: kubectl exec deploy/worker -- id
-        contains: uid=1000
+        label:
+          en: It is ready, with a read-only root file system
+          ko: 읽기 전용 루트 파일 시스템으로 준비되었습니다
+        found:
+          en: The container can write to it.
+          ko: 컨테이너가 루트 파일 시스템에 쓸 수 있습니다.
     solution:
       - run: kubectl patch deployment worker -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","securityContext":{"runAsUser":1000,"readOnlyRootFilesystem":true}}]}}}}'
-    wrong:
-      - run: kubectl patch deployment worker -p '{"spec":{"template":{"spec":{"containers":[{"name":"worker","securityContext":{"runAsNonRoot":false,"readOnlyRootFilesystem":true}}]}}}}'
     after:
       en: "`runAsUser` overrides the image's user; see `kubectl exec deploy/worker -- id`. A program that must write files now needs a volume for them."
       ko: '`runAsUser`는 이미지의 사용자보다 우선합니다. `kubectl exec deploy/worker -- id`로 확인해 보세요. 파일을 써야 하는 프로그램에는 이제 볼륨이 필요합니다.'

@@ -38,13 +38,21 @@ tasks:
       - en: Use `kubectl create serviceaccount`, then `kubectl set serviceaccount`.
         ko: '`kubectl create serviceaccount`와 `kubectl set serviceaccount`를 차례로 쓰세요.'
     check:
+      - get: serviceaccount/monitor
+        label:
+          en: The ServiceAccount `monitor` exists
+          ko: ServiceAccount `monitor`가 있습니다
       - ready: deployment/monitor
         jsonpath: '{.spec.template.spec.serviceAccountName}'
         equals: monitor
+        label:
+          en: The Deployment is ready under it
+          ko: Deployment가 이 계정으로 실행되어 준비되었습니다
+        found:
+          en: It runs under another account.
+          ko: 다른 계정으로 실행됩니다.
     solution:
       - run: kubectl create serviceaccount monitor
-      - run: kubectl set serviceaccount deployment monitor monitor
-    wrong:
       - run: kubectl set serviceaccount deployment monitor monitor
     after:
       en: 'A ServiceAccount is only an identity: `system:serviceaccount:default:monitor`. Rights come from bindings.'
@@ -62,15 +70,31 @@ tasks:
         ko: 'RoleBinding으로 부여합니다: `kubectl create rolebinding --role --serviceaccount=NAMESPACE:NAME`'
     check:
       - run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
+        label:
+          en: '`monitor` may list Pods in `default`'
+          ko: '`monitor`가 `default`의 Pod 목록을 조회할 수 있습니다'
+        found:
+          en: The API server denies it.
+          ko: API 서버가 거부합니다.
       - run: kubectl auth can-i delete pods --as=system:serviceaccount:default:monitor
         fails: true
+        label:
+          en: It may not delete them
+          ko: Pod를 삭제할 수는 없습니다
+        found:
+          en: The API server allows it.
+          ko: API 서버가 허용합니다.
       - run: kubectl auth can-i list pods -n kube-system --as=system:serviceaccount:default:monitor
         fails: true
+        label:
+          en: It may not list those of other namespaces
+          ko: 다른 네임스페이스의 Pod는 조회할 수 없습니다
+        found:
+          en: It may list those of `kube-system`.
+          ko: '`kube-system`의 Pod를 조회할 수 있습니다.'
     solution:
       - run: kubectl create role pod-reader --verb=get,list --resource=pods
       - run: kubectl create rolebinding monitor --role=pod-reader --serviceaccount=default:monitor
-    wrong:
-      - run: kubectl create clusterrolebinding monitor --clusterrole=view --serviceaccount=default:monitor
     after:
       en: 'The right applies at once, without a restart. The panel **Access** shows the chain for `list pods`: subject, binding, role, rule.'
       ko: 권한은 재시작 없이 바로 적용됩니다. **권한** 패널에서 `list pods`를 허용하는 주체, 바인딩, 롤, 규칙을 볼 수 있습니다.

@@ -27,6 +27,12 @@ tasks:
     open: app
     check:
       - run: kubectl exec deploy/app -- cat /tmp/a /cache/b /data/c
+        label:
+          en: The Pod has the three files
+          ko: Pod에 파일 3개가 있습니다
+        found:
+          en: At least one is missing.
+          ko: 없는 파일이 있습니다.
     solution:
       - run: kubectl exec deploy/app -- touch /tmp/a /cache/b /data/c
     after:
@@ -57,12 +63,16 @@ tasks:
     check:
       - ready: pod/${{ pod }}
         cel: object.status.containerStatuses[0].restartCount > 0
+        label:
+          en: The container has been restarted in the same Pod
+          ko: 같은 Pod 안에서 컨테이너가 재시작되었습니다
+        found:
+          en: No restart so far.
+          ko: 아직 재시작되지 않았습니다.
     solution:
       - fault:
           kind: kill-container
           target: default/${{ pod }}
-    wrong:
-      - run: kubectl delete pod ${{ pod }} --wait=false
     after:
       en: A restarted container begins from its image again. An emptyDir belongs to the Pod and stays.
       ko: 재시작된 컨테이너는 이미지에서 새로 시작합니다. emptyDir는 Pod에 속하므로 남습니다.
@@ -87,7 +97,17 @@ tasks:
         labels:
           app: app
         cel: '!output.contains(vars.pod)'
-      - run: kubectl exec deploy/app -- cat /data/c
+        label:
+          en: A new Pod has replaced the old one
+          ko: 새 Pod가 이전 Pod를 대신합니다
+        found:
+          en: The old one is still there.
+          ko: 이전 Pod가 아직 있습니다.
+      - get: pvc/data
+        same: true
+        label:
+          en: The claim was left alone
+          ko: PVC는 건드리지 않았습니다
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
     after:

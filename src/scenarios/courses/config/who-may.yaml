@@ -29,12 +29,28 @@ tasks:
     check:
       - run: kubectl auth can-i delete pods --as=intern
         fails: true
+        label:
+          en: '`intern` may not delete Pods'
+          ko: '`intern`이 Pod를 삭제할 수 없습니다'
+        found:
+          en: The API server allows it.
+          ko: API 서버가 허용합니다.
       - run: kubectl auth can-i list pods --as=intern
+        label:
+          en: '`intern` may list them'
+          ko: '`intern`이 Pod 목록은 조회할 수 있습니다'
+        found:
+          en: The API server denies it.
+          ko: API 서버가 거부합니다.
       - run: kubectl auth can-i delete pods --as=operator
+        label:
+          en: '`operator` may still delete them'
+          ko: '`operator`는 계속 Pod를 삭제할 수 있습니다'
+        found:
+          en: The API server denies it.
+          ko: API 서버가 거부합니다.
     solution:
       - run: kubectl delete clusterrolebinding migration
-    wrong:
-      - run: kubectl delete rolebinding readers
     after:
       en: 'The forgotten ClusterRoleBinding `migration` granted `edit` everywhere. RBAC has no deny rules: to remove a right, remove every grant of it.'
       ko: 잊고 있던 ClusterRoleBinding `migration`이 모든 네임스페이스에서 `edit`을 부여하고 있었습니다. RBAC에는 거부 규칙이 없으므로 권한을 없애려면 허용하는 곳을 모두 없애야 합니다.
@@ -51,16 +67,23 @@ tasks:
           app: web
     check:
       - sent: DELETE .*/pods
+        label:
+          en: You have tried to delete Pods
+          ko: Pod 삭제를 시도했습니다
       - ready: pods
         labels:
           app: web
         equals: ${{ pods }}
+        label:
+          en: The same Pods still run
+          ko: 같은 Pod가 계속 실행됩니다
+        found:
+          en: 'They were deleted: the request was not sent as `intern`. Use Undo.'
+          ko: Pod가 삭제되었습니다. `intern`으로 보낸 요청이 아닙니다. 실행을 취소하세요.
     for: 1s
     solution:
       - run: kubectl delete pods -l app=web --as=intern
         mayFail: true
-    wrong:
-      - run: kubectl delete pods -l app=web --wait=false
     after:
       en: The API server answered 403 Forbidden. Authorization comes before admission and storage, so the deletion never reached etcd.
       ko: API 서버가 403 Forbidden으로 응답했습니다. 인가는 어드미션과 저장보다 먼저여서 삭제 요청은 etcd까지 가지 않았습니다.

@@ -27,11 +27,26 @@ tasks:
         ko: 태그를 확인하세요. `kubectl set image`로 Deployment에서 고칩니다.
     check:
       - ready: deployment/web
-        cel: object.spec.replicas >= 2 && object.spec.template.spec.containers[0].image.matches('nginx:1[.]27($|[.-])')
+        jsonpath: '{.spec.replicas}'
+        atLeast: 2
+        label:
+          en: '`web` has 2 ready Pods'
+          ko: '`web`의 Pod 2개가 준비되었습니다'
+        found:
+          en: It wants only ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개뿐입니다.
+      - get: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        matches: (^|/)nginx:1\.27($|[.-])
+        spoiler: true
+        label:
+          en: The Deployment names nginx 1.27
+          ko: Deployment에 nginx 1.27이 지정되어 있습니다
+        found:
+          en: The image is `${{ value }}`.
+          ko: 이미지가 `${{ value }}`입니다.
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.27
-    wrong:
-      - run: kubectl delete pods -l app=web --wait=false
     after:
       en: 'The tag `1.277` does not exist. The API server does not check images, so only the kubelet noticed: ErrImagePull, then ever longer pauses, ImagePullBackOff. Deleted Pods would return from the same template.'
       ko: '`1.277`이라는 태그는 없습니다. API 서버는 이미지를 검사하지 않으므로 kubelet에서야 ErrImagePull이 나고, 재시도를 기다리는 동안 ImagePullBackOff가 됩니다. Pod를 지워도 같은 템플릿으로 다시 만들어질 뿐입니다.'

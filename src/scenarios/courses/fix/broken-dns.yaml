@@ -33,12 +33,21 @@ tasks:
       - en: What is behind that address? `kubectl get services,deployments -n kube-system`
         ko: 그 주소 뒤에는 무엇이 있나요? `kubectl get services,deployments -n kube-system`
     check:
-      - request: http://web.default.svc.cluster.local
+      - request: http://web
         from: client
+        label:
+          en: '`curl web` works in `client`'
+          ko: '`client`에서 `curl web`이 성공합니다'
+      - run: kubectl exec client -- dig +time=1 +tries=1 web.default.svc.cluster.local
+        spoiler: true
+        label:
+          en: The cluster's DNS answers
+          ko: 클러스터 DNS가 응답합니다
+        found:
+          en: It does not. An entry in `/etc/hosts` helps only one Pod.
+          ko: 응답하지 않습니다. `/etc/hosts`에 적은 이름은 그 Pod에서만 통합니다.
     solution:
       - run: kubectl scale deployment coredns -n kube-system --replicas=2
-    wrong:
-      - run: kubectl rollout restart deployment coredns -n kube-system
     after:
       en: CoreDNS was scaled to 0, so the Service `kube-dns` had no endpoints. Cluster DNS is an ordinary Deployment behind an ordinary Service. Addresses still worked, because kube-proxy's rules need no names.
       ko: CoreDNS의 레플리카가 0개여서 Service `kube-dns`에 엔드포인트가 없었습니다. 클러스터 DNS도 평범한 Deployment와 Service입니다. kube-proxy의 규칙은 이름을 쓰지 않으므로 IP 접속은 계속 되었습니다.

@@ -28,22 +28,26 @@ tasks:
         ko: 프로브가 어떤 상태 코드를 받나요? `kubectl describe pods -l app=web`
       - en: This nginx serves `/`, but not the probe's path. Change it in the editor and apply.
         ko: 이 nginx에는 `/`만 있고 프로브의 경로는 없습니다. 편집기에서 고치고 적용하세요.
-    warnings:
-      - when:
-          get: deployment/web
-          cel: '!has(object.spec.template.spec.containers[0].readinessProbe)'
-        text:
-          en: Without a probe, a broken Pod would get traffic too. Put it back and correct it.
-          ko: 프로브가 없으면 고장 난 Pod에도 트래픽이 갑니다. 프로브를 되살려서 고치세요.
     check:
       - ready: deployment/web
-        jsonpath: '{.spec.template.spec.containers[0].readinessProbe}'
+        label:
+          en: The Pods of `web` are ready
+          ko: '`web`의 Pod가 준비되었습니다'
       - request: http://web
         from: client
+        label:
+          en: The Service answers `client`
+          ko: Service가 `client`에 응답합니다
+      - get: deployment/web
+        cel: object.spec.template.spec.containers.exists(c, has(c.readinessProbe) && (!has(c.readinessProbe.exec) || c.readinessProbe.exec.command.exists(w, w.matches('curl|wget'))))
+        label:
+          en: A readiness probe tests the web server
+          ko: readiness 프로브가 웹 서버를 검사합니다
+        found:
+          en: There is no probe that sends a request, so a broken Pod would get traffic too.
+          ko: 요청을 보내는 프로브가 없어서 고장 난 Pod에도 트래픽이 갑니다.
     solution:
       - run: kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/"}]'
-    wrong:
-      - run: kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
     after:
       en: 'The probe requested `/ready` and got 404. A failing readiness probe restarts nothing: it marks the endpoint as not ready, and kube-proxy sends it no traffic.'
       ko: 프로브가 `/ready`를 요청해 404를 받았습니다. readiness 프로브는 실패해도 컨테이너를 재시작하지 않습니다. 엔드포인트가 준비되지 않은 것으로 표시되어 트래픽에서 빠질 뿐입니다.

@@ -34,16 +34,25 @@ tasks:
       - en: Select etcd on the map and start it in its details.
         ko: 지도에서 etcd를 선택하고 상세 정보에서 시작하세요.
     check:
-      - cel: "'etcd' in leaders"
       - run: kubectl create configmap write-test
+        label:
+          en: The API server stores a new object
+          ko: API 서버가 새 오브젝트를 저장합니다
+        found:
+          en: A test write fails.
+          ko: 시험 삼아 보낸 쓰기 요청이 실패합니다.
+      - cel: "'etcd' in leaders"
+        spoiler: true
+        label:
+          en: etcd has a leader
+          ko: etcd에 리더가 있습니다
+        found:
+          en: No member leads.
+          ko: 리더인 멤버가 없습니다.
     solution:
       - fault:
           kind: start
           target: cp-1/etcd
-    wrong:
-      - fault:
-          kind: restart
-          target: cp-1/kube-apiserver
     after:
       en: The only member of etcd was stopped, so the API server had no storage. Containers do not depend on it. On a kubeadm cluster, check `crictl ps -a` and `/etc/kubernetes/manifests` on that node.
       ko: 하나뿐인 etcd 멤버가 중지되어 API 서버가 저장소를 쓸 수 없었습니다. 실행 중인 컨테이너는 영향을 받지 않습니다. kubeadm 클러스터라면 그 노드에서 `crictl ps -a`와 `/etc/kubernetes/manifests`를 확인합니다.
@@ -58,13 +67,26 @@ tasks:
         ko: Scheduled나 FailedScheduling 이벤트는 어느 컴포넌트가 남기나요? 지도에서 찾아보세요.
     check:
       - ready: deployment/web
-        cel: object.spec.replicas >= 4
+        jsonpath: '{.spec.replicas}'
+        atLeast: 4
+        label:
+          en: '`web` has 4 ready Pods'
+          ko: '`web`의 Pod 4개가 준비되었습니다'
+        found:
+          en: It wants only ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개뿐입니다.
+      - cel: "'kube-scheduler' in leaders"
+        spoiler: true
+        label:
+          en: The next Pod will get a node too
+          ko: 다음 Pod도 노드에 배치될 수 있습니다
+        found:
+          en: No scheduler is at work.
+          ko: 동작 중인 스케줄러가 없습니다.
     solution:
       - fault:
           kind: start
           target: cp-1/kube-scheduler
-    wrong:
-      - run: kubectl delete pods --field-selector=status.phase=Pending --wait=false
     after:
       en: 'Pending without an event means that no scheduler has seen the Pod. Nothing was lost: once it had the Lease, the scheduler found the waiting Pods in the API.'
       ko: 이벤트 없는 Pending은 스케줄러가 그 Pod를 본 적이 없다는 뜻입니다. 잃은 것은 없습니다. 스케줄러는 Lease를 얻은 뒤 기다리던 Pod를 API에서 찾아 배치했습니다.

@@ -42,11 +42,26 @@ tasks:
     check:
       - ready: pod/queue-0
         cel: object.spec.nodeName != 'worker-2'
+        label:
+          en: '`queue-0` is ready on another node'
+          ko: '`queue-0`이 다른 노드에서 준비되었습니다'
+        found:
+          en: It is on `worker-2`.
+          ko: '`worker-2`에 있습니다.'
+      - cel: "'worker-2' in off"
+        label:
+          en: '`worker-2` stays powered off'
+          ko: '`worker-2`의 전원이 계속 꺼져 있습니다'
+        found:
+          en: It has power.
+          ko: 전원이 켜져 있습니다.
+      - get: statefulset/queue
+        label:
+          en: The StatefulSet `queue` remains
+          ko: StatefulSet `queue`가 그대로 있습니다
     within: 90s
     solution:
       - run: kubectl delete pod queue-0 --force --grace-period=0
-    wrong:
-      - run: kubectl delete pod queue-0 --wait=false
     after:
       en: The cluster cannot distinguish a dead node from an unreachable one, and a StatefulSet never runs one name twice, so it would have waited forever. Remove such a Pod only when you are sure that the machine is off.
       ko: 클러스터는 꺼진 노드와 통신만 끊긴 노드를 구별하지 못하고, StatefulSet은 같은 이름의 Pod를 둘 실행하지 않으므로 끝없이 기다립니다. 이런 Pod는 머신이 꺼진 것이 확실할 때만 강제로 지우세요.

@@ -27,12 +27,16 @@ tasks:
         ko: Environment 항목에 ConfigMap과 키 이름이 있습니다. 키는 대소문자를 구분합니다.
     check:
       - ready: deployment/web
-      - run: kubectl exec deploy/web -- printenv MODE
+        label:
+          en: The Pods of `web` are ready
+          ko: '`web`의 Pod가 준비되었습니다'
+      - run: kubectl exec deploy/web -- sh -c 'echo $MODE'
         equals: production
+        label:
+          en: In them, `MODE` is `production`
+          ko: Pod 안의 `MODE`가 `production`입니다
     solution:
       - run: kubectl create configmap settings --from-literal=mode=production
-    wrong:
-      - run: kubectl create configmap settings --from-literal=MODE=production
     after:
       en: '`MODE` referred to the key `mode` of the ConfigMap `settings`, which did not exist: CreateContainerConfigError. The kubelet keeps retrying, so creating the ConfigMap is enough.'
       ko: '`MODE`가 존재하지 않는 ConfigMap `settings`의 `mode` 키를 참조해서 CreateContainerConfigError가 났습니다. kubelet이 계속 재시도하므로 ConfigMap만 만들면 됩니다.'

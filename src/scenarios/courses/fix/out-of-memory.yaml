@@ -28,12 +28,30 @@ tasks:
         ko: 명령이 할당하는 메모리와 `limits.memory`를 비교하세요.
     check:
       - ready: deployment/cache
-        cel: object.spec.template.spec.containers.all(c, '200M' in c.args && !quantity(c.resources.limits.memory).isGreaterThan(quantity('512Mi')))
+        label:
+          en: The Pod of `cache` is ready
+          ko: '`cache`의 Pod가 준비되었습니다'
+      - get: deployment/cache
+        jsonpath: '{.spec.template.spec.containers[*].command[*]} {.spec.template.spec.containers[*].args[*]}'
+        same: true
+        label:
+          en: Its command is unchanged
+          ko: 명령이 그대로입니다
+        found:
+          en: It is now `${{ value }}`.
+          ko: 지금은 `${{ value }}`입니다.
+      - get: deployment/cache
+        jsonpath: '{.spec.template.spec.containers[0].resources.limits.memory}'
+        atMost: 512Mi
+        label:
+          en: It has a memory limit of at most 512Mi
+          ko: 메모리 limit이 512Mi 이하입니다
+        found:
+          en: The limit is `${{ value }}`.
+          ko: limit이 `${{ value }}`입니다.
     for: 10s
     solution:
       - run: kubectl set resources deployment cache --limits=memory=256Mi
-    wrong:
-      - run: kubectl set resources deployment cache --requests=memory=100Mi
     after:
       en: 'The process needs 200 MB and its limit was 100Mi, so the kernel killed it: OOMKilled. A request reserves room for scheduling; the limit is enforced even when the node has memory to spare.'
       ko: 프로세스는 200MB가 필요한데 limit이 100Mi여서 커널이 강제 종료했습니다(OOMKilled). request는 스케줄링할 때 자리를 예약하는 값이고, limit은 노드에 메모리가 남아도 적용됩니다.

@@ -6,8 +6,8 @@ minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
 about:
-  en: The missing Pods are nowhere on the map, not even Pending.
-  ko: 모자란 Pod가 Pending으로도 지도에 나타나지 않습니다.
+  en: The missing Pods appear nowhere, not even as Pending.
+  ko: 모자란 Pod가 Pending으로도 나타나지 않습니다.
 start:
   steps:
     - run: kubectl create quota team --hard=pods=2
@@ -35,15 +35,27 @@ tasks:
           en: 'The quota has room now. The ReplicaSet retries with a growing delay: wait, or press **Fast-forward**.'
           ko: 이제 쿼터에 여유가 있습니다. ReplicaSet은 간격을 늘려 가며 재시도하니 기다리거나 **빨리 감기**를 누르세요.
     check:
-      - get: resourcequotas
-        cel: items.exists(q, int(q.spec.hard.pods) <= 6)
       - ready: deployment/web
-        cel: object.spec.replicas >= 4
+        jsonpath: '{.spec.replicas}'
+        atLeast: 4
+        label:
+          en: '`web` has 4 ready Pods'
+          ko: '`web`의 Pod 4개가 준비되었습니다'
+        found:
+          en: It wants only ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개뿐입니다.
+      - get: resourcequotas
+        cel: items.map(q, ['pods', 'count/pods'].filter(r, r in q.spec.hard).map(r, int(q.spec.hard[r]))).flatten().sort().map(n, string(n)).first().orValue('')
+        atMost: 6
+        label:
+          en: The namespace is limited to at most 6 Pods
+          ko: 네임스페이스의 Pod 수가 6개 이하로 제한됩니다
+        found:
+          en: The limit is ${{ value }}.
+          ko: 한도가 ${{ value }}개입니다.
     within: 6m
     solution:
       - run: kubectl patch quota team -p '{"spec":{"hard":{"pods":"6"}}}'
-    wrong:
-      - run: kubectl delete quota team
     after:
       en: 'A ResourceQuota allowed 2 Pods, so the API server refused the others at admission. The request came from the ReplicaSet controller: that is why the error was in its events and not in your terminal.'
       ko: ResourceQuota가 Pod를 2개까지만 허용해 API 서버가 어드미션에서 나머지를 거부했습니다. 요청한 쪽이 ReplicaSet 컨트롤러여서 오류도 터미널이 아닌 ReplicaSet의 이벤트에 남았습니다.

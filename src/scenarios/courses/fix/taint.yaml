@@ -35,19 +35,37 @@ tasks:
           en: 'Now any Pod can use the node. Restore the taint: `kubectl taint node worker-3 dedicated=batch:NoSchedule`'
           ko: '이제 아무 Pod나 이 노드를 쓸 수 있습니다. taint를 되돌리세요: `kubectl taint node worker-3 dedicated=batch:NoSchedule`'
     check:
-      - get: node/worker-3
-        jsonpath: '{.spec.taints[*].key}'
-        contains: dedicated
-      - ready: deployment/batch
-        jsonpath: '{.spec.template.spec.tolerations}'
       - ready: pods
         labels:
           app: batch
-        cel: items.all(p, p.spec.nodeName == 'worker-3')
+        cel: items.map(p, p.spec.nodeName).distinct().join(', ')
+        equals: worker-3
+        label:
+          en: The Pod of `batch` is ready on `worker-3`
+          ko: '`batch`의 Pod가 `worker-3`에서 준비되었습니다'
+        found:
+          en: It runs on `${{ value }}`.
+          ko: 실행 중인 노드는 `${{ value }}`입니다.
+      - get: node/worker-3
+        jsonpath: '{.spec.taints[?(@.key=="dedicated")].effect}'
+        matches: \bNo(Schedule|Execute)
+        label:
+          en: The node stays closed to other Pods
+          ko: 다른 Pod는 이 노드에 들어올 수 없습니다
+        found:
+          en: Its taint no longer refuses them.
+          ko: taint가 더는 다른 Pod를 막지 않습니다.
+      - ready: deployment/batch
+        jsonpath: '{.spec.template.spec.tolerations}'
+        spoiler: true
+        label:
+          en: The scheduler is allowed to place it there
+          ko: 스케줄러가 이 노드에 배치할 수 있습니다
+        found:
+          en: The template has no toleration; `nodeName` only bypasses the scheduler.
+          ko: 템플릿에 toleration이 없습니다. `nodeName`은 스케줄러를 건너뛸 뿐입니다.
     solution:
       - run: kubectl patch deployment batch -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"batch","effect":"NoSchedule"}]}}}}'
-    wrong:
-      - run: kubectl taint node worker-3 dedicated-
     after:
       en: 'The `nodeSelector` ruled out all other nodes, and the taint ruled out this one. A reserved node needs both: a toleration permits the node, a selector requires it.'
       ko: '`nodeSelector` 때문에 다른 노드가, taint 때문에 이 노드가 탈락했습니다. 전용 노드에는 둘 다 필요합니다. toleration은 그 노드를 허용할 뿐이고, 그 노드로 보내는 것은 셀렉터입니다.'

@@ -27,11 +27,28 @@ tasks:
         ko: '`cpu: 500`의 단위는 무엇일까요?'
     check:
       - ready: deployment/web
-        cel: object.spec.replicas >= 3 && object.spec.template.spec.containers[0].resources.requests.cpu == '500m'
+        jsonpath: '{.spec.replicas}'
+        atLeast: 3
+        label:
+          en: '`web` has 3 ready Pods'
+          ko: '`web`의 Pod 3개가 준비되었습니다'
+        found:
+          en: It wants only ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개뿐입니다.
+      - get: pods
+        labels:
+          app: web
+        cel: items.map(p, p.spec.containers[0].resources.requests.cpu).distinct().join(', ')
+        equals: 500m
+        spoiler: true
+        label:
+          en: Each reserves half a CPU
+          ko: Pod마다 CPU 0.5개를 예약합니다
+        found:
+          en: They request `${{ value }}`.
+          ko: request가 `${{ value }}`입니다.
     solution:
       - run: kubectl set resources deployment web --requests=cpu=500m
-    wrong:
-      - run: kubectl scale deployment web --replicas=1
     after:
       en: '`500` means 500 CPUs; half a CPU is `500m`. The scheduler compares requests with what each node can still allocate. Actual usage plays no part.'
       ko: '`500`은 CPU 500개이고, 0.5개는 `500m`입니다. 스케줄러는 request를 노드의 남은 할당 가능량과 비교할 뿐 실제 사용량은 보지 않습니다.'

@@ -34,13 +34,17 @@ tasks:
       - en: To which port does the Service forward? `kubectl describe service web`
         ko: Service는 어느 포트로 전달하나요? `kubectl describe service web`
     check:
-      - request: http://web
+      - request: http://web.default.svc.cluster.local
         from: client
         contains: 'Hostname: web-'
+        label:
+          en: Through the Service, `client` reaches a Pod of the Deployment `web`
+          ko: '`client`가 Service를 거쳐 Deployment `web`의 Pod에 접속됩니다'
+        found:
+          en: The answer comes from a Pod that is not one of them.
+          ko: Deployment에 속하지 않은 Pod가 응답합니다.
     solution:
       - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
-    wrong:
-      - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"whoami","ports":[{"containerPort":8080}]}]}}}}'
     after:
       en: 'The Service forwarded to `targetPort` 8080, but the process listened on 80, so the Pod answered with a reset. Declaring a `containerPort` would not help: it opens nothing.'
       ko: Service는 `targetPort` 8080으로 전달했지만 프로세스는 80에서 리슨하고 있어 Pod가 리셋으로 응답했습니다. `containerPort`를 선언해도 포트가 열리지는 않습니다.

@@ -28,13 +28,18 @@ tasks:
       - en: Compare its selector with `kubectl get pods --show-labels`.
         ko: 셀렉터를 `kubectl get pods --show-labels`의 결과와 비교하세요.
     check:
-      - request: http://web
+      - request: http://web.default.svc.cluster.local
         from: client
-        contains: 'Hostname: web-'
+        cel: "output.find('Hostname: \\\\S+').replace('Hostname: ', '')"
+        matches: ^web-
+        label:
+          en: Through the Service, `client` reaches a Pod of the Deployment `web`
+          ko: '`client`가 Service를 거쳐 Deployment `web`의 Pod에 접속됩니다'
+        found:
+          en: The answer comes from a Pod that is not one of them.
+          ko: Deployment에 속하지 않은 Pod가 응답합니다.
     solution:
       - run: kubectl patch service web -p '{"spec":{"selector":{"app":"web"}}}'
-    wrong:
-      - run: kubectl rollout restart deployment web
     after:
       en: 'The Service selected `app=website`, but the Pods had `app=web`. That is valid, so there was no error: only an empty EndpointSlice, for which kube-proxy rejects connections.'
       ko: Service의 셀렉터는 `app=website`, Pod의 레이블은 `app=web`이었습니다. 문법상 문제가 없어 오류는 나지 않고 EndpointSlice만 비어 있었으며, 이런 Service로 가는 연결은 kube-proxy의 규칙이 거부합니다.

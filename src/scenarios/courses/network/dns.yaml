@@ -20,6 +20,7 @@ tasks:
     text:
       en: 'The Service `cart` is in the namespace `shop`. Call it by name from `default`: `kubectl exec client -- curl -sS NAME`'
       ko: 'Service `cart`는 네임스페이스 `shop`에 있습니다. `default`에서 이름으로 호출하세요: `kubectl exec client -- curl -sS NAME`'
+    view: application
     panel: terminal
     question:
       text:
@@ -43,14 +44,17 @@ tasks:
         ko: 전체 이름은 `SERVICE.NAMESPACE.svc.cluster.local`입니다.
     check:
       - sent: (curl|wget).*cart\.shop(\.svc(\.cluster\.local\.?)?)?($|[\s/:])
+        label:
+          en: You have called it by a name that works in `default`
+          ko: '`default`에서 통하는 이름으로 호출했습니다'
       - request: http://cart.shop
         from: client
+        label:
+          en: The Service `cart` in `shop` answers
+          ko: '`shop`의 Service `cart`가 응답합니다'
     for: 1s
     solution:
       - run: kubectl exec client -- curl -sS cart.shop
-    wrong:
-      - run: kubectl exec client -- curl -sS cart
-        mayFail: true
     after:
       en: 'The resolver appends the search domains in `/etc/resolv.conf`: first `default.svc.cluster.local`, then `svc.cluster.local`. So a short name works only within its namespace.'
       ko: 리졸버는 `/etc/resolv.conf`의 검색 도메인을 `default.svc.cluster.local`, `svc.cluster.local` 순서로 붙여 봅니다. 그래서 짧은 이름은 같은 네임스페이스에서만 통합니다.
@@ -66,12 +70,20 @@ tasks:
         ko: '헤드리스 Service는 `clusterIP: None`입니다. `kubectl expose`의 `--cluster-ip`와 `--name`을 쓰세요.'
     check:
       - get: service/peers
+        label:
+          en: The Service `peers` exists
+          ko: Service `peers`가 있습니다
       - run: kubectl exec client -- dig +short peers.default.svc.cluster.local
-        matches: ^([\d.]+\n){2,}[\d.]+$
+        cel: output.findAll('[0-9.]{7,}').size()
+        atLeast: 3
+        label:
+          en: Its name resolves to the addresses of the 3 Pods
+          ko: 이름을 조회하면 Pod 3개의 IP가 나옵니다
+        found:
+          en: 'Addresses in the answer: ${{ value }}.'
+          ko: 응답에 든 주소는 ${{ value }}개입니다.
     solution:
       - run: kubectl expose deployment web --name=peers --port=80 --cluster-ip=None
-    wrong:
-      - run: kubectl expose deployment web --name=peers --port=80
     after:
       en: A headless Service has no virtual address and no rules. DNS returns the Pods, and the client chooses. Try `kubectl exec client -- nslookup peers`.
       ko: 헤드리스 Service에는 가상 주소도 규칙도 없습니다. DNS가 Pod의 IP를 돌려주고 클라이언트가 직접 고릅니다. `kubectl exec client -- nslookup peers`로 확인해 보세요.

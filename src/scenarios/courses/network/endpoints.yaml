@@ -25,12 +25,20 @@ tasks:
         ko: '`kubectl expose deployment`에서 `--port`는 Service의 포트, `--target-port`는 Pod의 포트입니다.'
     check:
       - get: service/web
+        label:
+          en: The Service `web` exists
+          ko: Service `web`이 있습니다
       - request: http://web:8080
         from: client
+        contains: 'Hostname: web-'
+        label:
+          en: '`curl web:8080` in `client` reaches a Pod of `web`'
+          ko: '`client`의 `curl web:8080`이 `web`의 Pod에 도착합니다'
+        found:
+          en: The answer comes from another Pod.
+          ko: 다른 Pod가 응답합니다.
     solution:
       - run: kubectl expose deployment web --port=8080 --target-port=80
-    wrong:
-      - run: kubectl expose deployment web --port=8080
     after:
       en: A controller listed the selected Pods in an EndpointSlice, and each kube-proxy turned it into rules. See `kubectl get endpointslices`.
       ko: 컨트롤러가 셀렉터에 맞는 Pod를 EndpointSlice에 기록하고, 각 노드의 kube-proxy가 이를 규칙으로 만들었습니다. `kubectl get endpointslices`로 확인해 보세요.
@@ -51,14 +59,32 @@ tasks:
         ko: Service는 `app` 레이블로 Pod를 고릅니다. 레이블은 `kubectl label pod NAME KEY-`로 지웁니다.
     check:
       - ready: pod/${{ pod }}
+        label:
+          en: '`${{ pod }}` keeps running'
+          ko: '`${{ pod }}` Pod가 계속 실행됩니다'
       - get: endpointslices
         labels:
           kubernetes.io/service-name: web
-        cel: items.exists(s, s.endpoints.size() >= 3 && s.endpoints.all(e, e.conditions.ready && e.targetRef.name != vars.pod))
+        cel: '!items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().exists(e, e.targetRef.name == vars.pod)'
+        label:
+          en: It is no endpoint of the Service
+          ko: 이 Pod는 Service의 엔드포인트가 아닙니다
+        found:
+          en: The Service still sends to it.
+          ko: Service가 아직 이 Pod로 보냅니다.
+      - get: endpointslices
+        labels:
+          kubernetes.io/service-name: web
+        cel: items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().size()
+        atLeast: 3
+        label:
+          en: The Service has 3 ready endpoints
+          ko: Service에 준비된 엔드포인트가 3개 있습니다
+        found:
+          en: It has ${{ value }}.
+          ko: 지금은 ${{ value }}개입니다.
     solution:
       - run: kubectl label pod ${{ pod }} app-
-    wrong:
-      - run: kubectl delete pod ${{ pod }} --wait=false
     after:
       en: Without the label, the Pod left the Service and also its ReplicaSet, which created a replacement. Both find their Pods only by labels.
       ko: 레이블이 없어진 Pod는 Service뿐 아니라 ReplicaSet에서도 빠졌고, ReplicaSet은 대신할 Pod를 만들었습니다. 둘 다 레이블로 Pod를 찾기 때문입니다.

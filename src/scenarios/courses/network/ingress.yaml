@@ -3,7 +3,7 @@ title:
   en: 'Ingress: hosts and paths'
   ko: 'Ingress: 호스트와 경로'
 minutes: 5
-domains: [cka/networking, ckad/networking, ckne/traffic]
+domains: [cka/networking, ckad/networking]
 about:
   en: A request from the browser passes the Ingress and reaches the Service for its path.
   ko: 브라우저의 요청이 Ingress를 지나 경로에 맞는 Service에 도착합니다.
@@ -30,16 +30,33 @@ tasks:
         ko: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`를 쓰세요. `*`를 붙이면 Prefix 경로가 됩니다."
     check:
       - get: ingress/shop
+        label:
+          en: The Ingress `shop` exists
+          ko: Ingress `shop`이 있습니다
+      - request: http://${{ ip }}/
+        host: shop.example.com
+        contains: 'Hostname: front-'
+        label:
+          en: '`shop.example.com/` reaches `front`'
+          ko: '`shop.example.com/`이 `front`에 도착합니다'
+        found:
+          en: Another Service answers.
+          ko: 다른 Service가 응답합니다.
       - request: http://${{ ip }}/about
         host: shop.example.com
         contains: 'Hostname: front-'
+        label:
+          en: So does a path below it, such as `/about`
+          ko: '`/about` 같은 하위 경로도 `front`에 도착합니다'
+        found:
+          en: Another Service answers.
+          ko: 다른 Service가 응답합니다.
     solution:
       - run: kubectl create ingress shop --class=nginx --rule='shop.example.com/*=front:80'
-    wrong:
-      - run: kubectl create ingress shop --rule='shop.example.com/*=front:80'
+    visit: shop.example.com
     after:
-      en: An Ingress is only a rule. The controller of its class accepts the connection, reads the Host header and opens a second connection to a Pod. Open `shop.example.com` in the **Browser** beside the diagram to follow a request.
-      ko: Ingress는 규칙일 뿐입니다. 해당 클래스의 컨트롤러가 연결을 받아 Host 헤더를 읽고 Pod로 두 번째 연결을 엽니다. 구성도 옆의 **브라우저**에서 `shop.example.com`을 열어 요청을 따라가 보세요.
+      en: An Ingress is only a rule. The controller of its class accepts the connection, reads the Host header and opens a second connection to a Pod. The **Browser** beside the diagram follows such a request.
+      ko: Ingress는 규칙일 뿐입니다. 해당 클래스의 컨트롤러가 연결을 받아 Host 헤더를 읽고 Pod로 두 번째 연결을 엽니다. 구성도 옆의 **브라우저**가 보낸 요청을 따라가 보세요.
 
   - id: path
     text:
@@ -61,16 +78,36 @@ tasks:
       - en: 'Add a path with `pathType: Prefix`, or a second Ingress for the same host.'
         ko: '`pathType: Prefix`인 경로를 추가하거나 같은 호스트의 Ingress를 하나 더 만드세요.'
     check:
+      - request: http://${{ ip }}/cart
+        host: shop.example.com
+        contains: 'Hostname: cart-'
+        label:
+          en: '`/cart` reaches `cart`'
+          ko: '`/cart`가 `cart`에 도착합니다'
+        found:
+          en: Another Service answers.
+          ko: 다른 Service가 응답합니다.
       - request: http://${{ ip }}/cart/items
         host: shop.example.com
         contains: 'Hostname: cart-'
+        label:
+          en: So does a path below it, such as `/cart/items`
+          ko: '`/cart/items` 같은 하위 경로도 `cart`에 도착합니다'
+        found:
+          en: Another Service answers.
+          ko: 다른 Service가 응답합니다.
       - request: http://${{ ip }}/
         host: shop.example.com
         contains: 'Hostname: front-'
+        label:
+          en: '`/` still reaches `front`'
+          ko: '`/`는 그대로 `front`에 도착합니다'
+        found:
+          en: Another Service answers.
+          ko: 다른 Service가 응답합니다.
     solution:
       - run: kubectl create ingress cart --class=nginx --rule='shop.example.com/cart*=cart:80'
-    wrong:
-      - run: kubectl create ingress cart --class=nginx --rule='shop.example.com/cart=cart:80'
+    visit: shop.example.com/cart
     after:
-      en: The longest matching path wins, and a prefix matches whole path elements only. Open `shop.example.com/cart` and `shop.example.com/cartoon` in the **Browser** to compare.
-      ko: 가장 길게 일치하는 경로가 우선하며, Prefix는 `/`로 나뉜 단위로만 비교합니다. **브라우저**에서 `shop.example.com/cart`와 `shop.example.com/cartoon`을 열어 비교해 보세요.
+      en: The longest matching path wins, and a prefix matches whole path elements only. The **Browser** has opened `/cart`; compare it with `shop.example.com/cartoon`.
+      ko: 가장 길게 일치하는 경로가 우선하며, Prefix는 `/`로 나뉜 단위로만 비교합니다. **브라우저**가 연 `/cart`를 `shop.example.com/cartoon`과 비교해 보세요.

@@ -18,6 +18,7 @@ tasks:
       en: Make the Service `web` reachable from outside the cluster on port 30080 of the nodes.
       ko: 클러스터 외부에서 노드의 30080번 포트로 Service `web`에 접속할 수 있게 하세요.
     exam: true
+    view: application
     panel: terminal
     open: web-service
     select: Service/default/web
@@ -41,12 +42,23 @@ tasks:
       - en: 'In the editor, set `type: NodePort` and add `nodePort: 30080` to the port.'
         ko: '편집기에서 `type: NodePort`로 바꾸고 포트에 `nodePort: 30080`을 추가하세요.'
     check:
+      - get: service/web
+        jsonpath: '{.spec.ports[*].nodePort}'
+        matches: \b30080\b
+        label:
+          en: The Service `web` has port 30080 on the nodes
+          ko: Service `web`이 노드의 30080번 포트를 씁니다
+        found:
+          en: It has port ${{ value }}.
+          ko: 지금은 ${{ value }}번입니다.
       - request: http://10.0.0.21:30080
+        label:
+          en: A request from outside to `10.0.0.21:30080` is answered
+          ko: 외부에서 `10.0.0.21:30080`에 보낸 요청이 응답을 받습니다
     for: 1s
     solution:
       - run: kubectl patch service web -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'
-    wrong:
-      - run: kubectl patch service web -p '{"spec":{"type":"NodePort"}}'
+    visit: 10.0.0.11:30080
     after:
       en: Every node has the rule and forwards to the Pod, wherever it runs. But clients still need the address of a node that is up.
       ko: 모든 노드에 규칙이 있어서 Pod가 어디에 있든 전달됩니다. 다만 클라이언트가 살아 있는 노드의 주소를 알아야 합니다.
@@ -66,12 +78,22 @@ tasks:
     check:
       - get: service/web
         jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+        label:
+          en: The Service has been given an external address
+          ko: Service에 외부 IP가 할당되었습니다
+        found:
+          en: It has none.
+          ko: 할당된 주소가 없습니다.
       - request: http://${{ ip }}
+        label:
+          en: A request from outside to that address is answered
+          ko: 외부에서 그 주소로 보낸 요청이 응답을 받습니다
     solution:
       - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
+    visit: ${{ ip }}
     after:
-      en: The cloud's controller created a balancer at `${{ ip }}`; without one, the address would stay `<pending>`. Press **browser** on the map to send a request through it.
-      ko: 클라우드의 컨트롤러가 `${{ ip }}`에 로드 밸런서를 만들었습니다. 이런 컨트롤러가 없으면 주소는 `<pending>`에 머뭅니다. 지도의 **브라우저**를 눌러 요청을 보내 보세요.
+      en: The cloud's controller created a balancer at `${{ ip }}`; without one, the address would stay `<pending>`. The **Browser** follows a request through it.
+      ko: 클라우드의 컨트롤러가 `${{ ip }}`에 로드 밸런서를 만들었습니다. 이런 컨트롤러가 없으면 주소는 `<pending>`에 머뭅니다. **브라우저**가 이 주소로 보낸 요청을 따라가 보세요.
 files:
   web-service: |
     apiVersion: v1

@@ -52,14 +52,20 @@ tasks:
     check:
       - sent: curl|wget
         contains: ${{ ip }}
+        label:
+          en: You have sent a request to `${{ ip }}`
+          ko: '`${{ ip }}`에 요청을 보냈습니다'
+        found:
+          en: Your last request went elsewhere.
+          ko: 마지막 요청은 다른 곳으로 보냈습니다.
       - request: http://${{ ip }}
         from: client
+        label:
+          en: The Pod answers `client`
+          ko: Pod가 `client`에 응답합니다
     for: 1s
     solution:
       - run: kubectl exec client -- curl -s ${{ ip }}
-    wrong:
-      - run: kubectl exec client -- curl -s web
-        mayFail: true
     after:
       en: "`RemoteAddr` is `${{ client }}`, the client's own address. Each node gives its Pods addresses from its own range, and Pods reach each other without NAT."
       ko: '`RemoteAddr`는 client 자신의 주소인 `${{ client }}`입니다. 노드는 저마다의 대역에서 Pod에 주소를 나눠 주고, Pod끼리는 NAT 없이 통신합니다.'
@@ -95,12 +101,14 @@ tasks:
         labels:
           app: web
         cel: '!output.contains(vars.old)'
+        label:
+          en: A new Pod has replaced the old one
+          ko: 새 Pod가 이전 Pod를 대신합니다
+        found:
+          en: The old one is still there.
+          ko: 이전 Pod가 아직 있습니다.
     solution:
       - run: kubectl delete pod -l app=web --wait=false
-    wrong:
-      - fault:
-          kind: kill-container
-          target: default/${{ old }}
     after:
       en: 'An address belongs to one Pod and goes with it. Clients need one that stays: a Service.'
       ko: IP는 Pod 하나에 속하고 Pod와 함께 사라집니다. 그래서 바뀌지 않는 주소인 Service가 필요합니다.

@@ -47,12 +47,22 @@ tasks:
             en: No
             ko: 아니요
     check:
-      - get: networkpolicies
       - request: http://${{ billing }}
         from: client
         fails: true
+        label:
+          en: '`client` does not reach `billing`'
+          ko: '`client`가 `billing`에 접속되지 않습니다'
       - request: http://${{ web }}
         from: client
+        label:
+          en: The Pods of `web` stay open to `client`
+          ko: '`web`의 Pod는 `client`에 계속 열려 있습니다'
+      - ready: pod/billing
+        same: true
+        label:
+          en: '`billing` keeps running'
+          ko: '`billing`은 계속 실행됩니다'
     solution:
       - apply: egress
     after:
@@ -71,13 +81,30 @@ tasks:
     check:
       - request: http://web
         from: client
+        label:
+          en: '`curl web` works in `client`'
+          ko: '`client`에서 `curl web`이 성공합니다'
       - request: http://${{ billing }}
         from: client
         fails: true
+        label:
+          en: '`client` does not reach `billing`'
+          ko: '`client`가 `billing`에 접속되지 않습니다'
+      - ready: pod/billing
+        same: true
+        label:
+          en: '`billing` keeps running'
+          ko: '`billing`은 계속 실행됩니다'
+      - run: kubectl exec client -- dig +time=1 +tries=1 web.default.svc.cluster.local
+        spoiler: true
+        label:
+          en: The cluster's DNS answers `client`
+          ko: 클러스터 DNS가 `client`에 응답합니다
+        found:
+          en: It does not. An entry in `/etc/hosts` helps with only one name.
+          ko: 응답하지 않습니다. `/etc/hosts`는 적어 둔 이름만 해결합니다.
     solution:
       - apply: allow-dns
-    wrong:
-      - run: kubectl patch networkpolicy egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":53}]}}]'
     after:
       en: Nearly every egress policy needs a rule for DNS. Policies apply after a Service's address was translated, so they name Pods, never Services.
       ko: egress 정책에는 거의 항상 DNS 규칙이 필요합니다. 정책은 Service 주소가 변환된 뒤에 적용되므로 Service가 아닌 Pod를 지정합니다.

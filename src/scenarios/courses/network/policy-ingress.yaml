@@ -44,12 +44,25 @@ tasks:
             en: HTTP 403
             ko: HTTP 403
     check:
-      - get: networkpolicies
-      - sent: POST .*/networkpolicies|curl|wget
-        matches: curl|wget
       - request: http://web
         from: client
         fails: true
+        contains: (28)
+        label:
+          en: A policy keeps `client` from `web`
+          ko: 정책이 `client`의 `web` 접속을 막습니다
+      - ready: deployment/web
+        label:
+          en: The Pods of `web` keep running
+          ko: '`web`의 Pod는 계속 실행됩니다'
+      - sent: POST .*/networkpolicies|curl|wget
+        matches: curl|wget
+        label:
+          en: You have tried a request since
+          ko: 그 뒤에 요청을 보내 보았습니다
+        found:
+          en: None since the policy was applied.
+          ko: 정책을 적용한 뒤에는 보내지 않았습니다.
     for: 2s
     solution:
       - apply: deny
@@ -69,24 +82,28 @@ tasks:
     hints:
       - en: '`podSelector: {}` selects every Pod. Find a label with `kubectl get pods --show-labels`.'
         ko: '`podSelector: {}`는 모든 Pod를 선택합니다. `kubectl get pods --show-labels`로 쓸 레이블을 찾으세요.'
-    warnings:
-      - when:
-          request: http://web
-          from: stranger
-        text:
-          en: '`stranger` reaches `web` too.'
-          ko: '`stranger`도 `web`에 접속됩니다.'
     check:
       - request: http://web
         from: client
+        label:
+          en: '`client` reaches `web`'
+          ko: '`client`가 `web`에 접속됩니다'
       - request: http://web
         from: stranger
         fails: true
+        label:
+          en: '`stranger` does not'
+          ko: '`stranger`는 접속되지 않습니다'
+        found:
+          en: '`stranger` reaches `web` too.'
+          ko: '`stranger`도 `web`에 접속됩니다.'
+      - ready: pod/stranger
+        label:
+          en: '`stranger` keeps running'
+          ko: '`stranger`는 계속 실행됩니다'
     for: 1s
     solution:
       - apply: allow
-    wrong:
-      - apply: allow-draft
     after:
       en: 'Policies add up: they have no order and no deny rules. Replies to an allowed connection pass without a rule.'
       ko: 정책은 합쳐서 적용되며 순서도 거부 규칙도 없습니다. 허용된 연결의 응답은 별도 규칙 없이 통과합니다.

@@ -21,10 +21,27 @@ tasks:
     view: traffic
     check:
       - ready: deployment/web
-        cel: object.spec.replicas == 5
+        jsonpath: '{.spec.replicas}'
+        equals: 5
+        label:
+          en: '`web` has 5 ready Pods'
+          ko: '`web`의 Pod 5개가 준비되었습니다'
+        found:
+          en: It wants ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개입니다.
+      - sent: (PATCH|PUT) .*/deployments/web|curl|wget
+        matches: curl|wget
+        label:
+          en: You have sent a request since
+          ko: 그 뒤에 요청을 보냈습니다
+        found:
+          en: None since you scaled.
+          ko: 개수를 바꾼 뒤에는 보내지 않았습니다.
     for: 2s
     solution:
       - run: kubectl scale deployment web --replicas=5
+      - wait: 6s
+      - run: kubectl exec client -- curl -s web
     after:
       en: iptables has one rule for each endpoint, tried in order with the probabilities 1/5, 1/4, 1/3, 1/2 and 1. Before that, a new connection walks a list with one rule for each Service port.
       ko: iptables에는 엔드포인트마다 규칙이 있고 1/5, 1/4, 1/3, 1/2, 1의 확률로 차례로 시도합니다. 그에 앞서 새 연결은 Service 포트마다 하나씩 있는 규칙 목록을 위에서부터 훑습니다.
@@ -41,14 +58,22 @@ tasks:
           en: ipvs stays fast, but it is deprecated since 1.35.
           ko: ipvs도 느려지지 않지만 1.35부터 사용 중단 예정입니다.
     check:
-      - cel: proxyModes == ['nftables']
+      - cel: proxyModes.join(', ')
+        equals: nftables
+        label:
+          en: The mode stays fast and is not deprecated
+          ko: 느려지지 않고 사용 중단 예정도 아닌 모드입니다
+        found:
+          en: The mode is `${{ value }}`.
+          ko: 지금은 `${{ value }}` 모드입니다.
       - request: http://web
         from: client
+        label:
+          en: The Service `web` answers `client`
+          ko: Service `web`이 `client`에 응답합니다
     for: 2s
     solution:
       - mode: nftables
-    wrong:
-      - mode: ipvs
     after:
       en: "nftables finds a Service with one map lookup. This matters only with thousands of Services, and only for a connection's first packet: conntrack handles the rest."
       ko: nftables는 맵 조회 한 번으로 Service를 찾습니다. 차이는 Service가 수천 개일 때, 그것도 연결의 첫 패킷에서만 납니다. 이후의 패킷은 conntrack이 처리합니다.

@@ -3,7 +3,7 @@ title:
   en: Session affinity
   ko: 세션 어피니티
 minutes: 3
-domains: [ckne/traffic, cka/networking]
+domains: [ckne/services, cka/networking]
 about:
   en: Requests spread over three Pods, then all go to one.
   ko: Pod 3개로 흩어지던 요청이 한 Pod로만 갑니다.
@@ -21,8 +21,14 @@ tasks:
     view: traffic
     check:
       - sent: curl|wget
+        label:
+          en: You have sent requests
+          ko: 요청을 보냈습니다
       - request: http://web
         from: client
+        label:
+          en: The Service `web` answers `client`
+          ko: Service `web`이 `client`에 응답합니다
     for: 2s
     solution:
       - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done' | grep Hostname
@@ -40,19 +46,40 @@ tasks:
       - en: See `kubectl explain service.spec.sessionAffinity`.
         ko: '`kubectl explain service.spec.sessionAffinity`를 참고하세요.'
     check:
-      - ready: deployment/web
-        cel: object.spec.replicas >= 3
+      - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done'
+        cel: "output.findAll('Hostname: .*').distinct().size()"
+        equals: 1
+        label:
+          en: Six connections of `client` reach one Pod
+          ko: '`client`의 연결 6개가 한 Pod로 갑니다'
+        found:
+          en: They reach ${{ value }}.
+          ko: 지금은 Pod ${{ value }}개로 갑니다.
+      - get: endpointslices
+        labels:
+          kubernetes.io/service-name: web
+        cel: items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().size()
+        atLeast: 3
+        label:
+          en: The Service keeps 3 ready Pods
+          ko: Service에 준비된 Pod가 3개 있습니다
+        found:
+          en: It has ${{ value }}.
+          ko: 지금은 ${{ value }}개입니다.
       - get: service/web
         jsonpath: '{.spec.sessionAffinity}'
         equals: ClientIP
-      - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done'
-        cel: "output.findAll('Hostname: .*').distinct().size() == 1"
+        spoiler: true
+        label:
+          en: The Service remembers each client
+          ko: Service가 클라이언트를 기억합니다
+        found:
+          en: '`sessionAffinity` is `${{ value }}`.'
+          ko: '`sessionAffinity`가 `${{ value }}`입니다.'
     solution:
       - run: kubectl patch service web -p '{"spec":{"sessionAffinity":"ClientIP"}}'
       - wait: 2s
       - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done' | grep Hostname
-    wrong:
-      - run: kubectl scale deployment web --replicas=1
     after:
       en: "The node's kernel now stores the endpoint for each source address, by default for 3 hours. It uses no cookies: clients behind one NAT all get the same Pod."
       ko: 이제 노드의 커널이 출발지 주소별로 엔드포인트를 기억합니다(기본 3시간). 쿠키를 쓰지 않으므로 같은 NAT 뒤의 클라이언트는 모두 같은 Pod로 갑니다.

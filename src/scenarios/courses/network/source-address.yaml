@@ -3,7 +3,7 @@ title:
   en: The client's address
   ko: 클라이언트의 출발지 주소
 minutes: 4
-domains: [ckne/traffic, ckne/services, cka/networking]
+domains: [ckne/services, cka/networking]
 about:
   en: Requests from outside stop crossing between nodes.
   ko: 외부 요청이 더는 다른 노드를 거치지 않습니다.
@@ -49,12 +49,17 @@ tasks:
         ko: '`kubectl explain service.spec.externalTrafficPolicy`를 참고하세요.'
     check:
       - request: http://${{ ip }}
-        contains: 'RemoteAddr: 198.51.100.10'
+        cel: "output.find('RemoteAddr: [0-9.]+').replace('RemoteAddr: ', '')"
+        equals: 198.51.100.10
+        label:
+          en: The Pod sees the address 198.51.100.10
+          ko: Pod에 주소 198.51.100.10이 보입니다
+        found:
+          en: It sees `${{ value }}`.
+          ko: 보이는 주소는 `${{ value }}`입니다.
     for: 1s
     solution:
       - run: kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Local"}}'
-    wrong:
-      - run: kubectl patch service web -p '{"spec":{"internalTrafficPolicy":"Local"}}'
     after:
       en: With `Local`, a node delivers only to its own Pods and needs no source NAT. Nodes without a Pod drop the traffic, so the load balancer leaves them out.
       ko: '`Local`이면 노드는 자기 Pod에만 전달하므로 SNAT가 필요 없습니다. Pod가 없는 노드는 트래픽을 버리기 때문에 로드 밸런서가 대상에서 뺍니다.'
@@ -68,15 +73,34 @@ tasks:
         ko: 워커마다 자기 Pod가 있어야 합니다.
     check:
       - request: http://10.0.0.21:${{ port }}
-        contains: 198.51.100.10
+        cel: "output.find('RemoteAddr: [0-9.]+').replace('RemoteAddr: ', '')"
+        equals: 198.51.100.10
+        label:
+          en: '`worker-1` answers, and the Pod sees the visitor'
+          ko: '`worker-1`이 응답하고 Pod에 방문자의 주소가 보입니다'
+        found:
+          en: It sees `${{ value }}`.
+          ko: 보이는 주소는 `${{ value }}`입니다.
       - request: http://10.0.0.22:${{ port }}
-        contains: 198.51.100.10
+        cel: "output.find('RemoteAddr: [0-9.]+').replace('RemoteAddr: ', '')"
+        equals: 198.51.100.10
+        label:
+          en: '`worker-2` answers, and the Pod sees the visitor'
+          ko: '`worker-2`가 응답하고 Pod에 방문자의 주소가 보입니다'
+        found:
+          en: It sees `${{ value }}`.
+          ko: 보이는 주소는 `${{ value }}`입니다.
       - request: http://10.0.0.23:${{ port }}
-        contains: 198.51.100.10
+        cel: "output.find('RemoteAddr: [0-9.]+').replace('RemoteAddr: ', '')"
+        equals: 198.51.100.10
+        label:
+          en: '`worker-3` answers, and the Pod sees the visitor'
+          ko: '`worker-3`이 응답하고 Pod에 방문자의 주소가 보입니다'
+        found:
+          en: It sees `${{ value }}`.
+          ko: 보이는 주소는 `${{ value }}`입니다.
     solution:
       - run: kubectl scale deployment web --replicas=3
-    wrong:
-      - run: kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Cluster"}}'
     after:
       en: The balancer spreads over nodes, not Pods. With `Local`, the load is even only if the Pods are spread evenly.
       ko: 로드 밸런서는 Pod가 아닌 노드 단위로 분산합니다. `Local`에서는 Pod가 노드에 고르게 퍼져 있어야 부하도 고르게 나뉩니다.

@@ -19,6 +19,7 @@ tasks:
       en: Create a HorizontalPodAutoscaler `web` that keeps the Deployment `web` at 50% CPU, with 1 to 4 Pods.
       ko: Deployment `web`의 CPU 사용률을 50%로 유지하도록 Pod를 1~4개로 조절하는 HorizontalPodAutoscaler `web`을 만드세요.
     exam: true
+    view: application
     panel: terminal
     open: web
     select: HorizontalPodAutoscaler/default/web
@@ -27,15 +28,31 @@ tasks:
         ko: '`kubectl autoscale deployment`에 `--cpu`, `--min`, `--max`를 지정하세요. 첫 측정까지 최대 15초가 걸립니다.'
     check:
       - get: hpa/web
-        jsonpath: '{.spec.minReplicas} {.spec.maxReplicas} {.spec.metrics[0].resource.target.averageUtilization}'
-        equals: 1 4 50
+        jsonpath: '{.spec.minReplicas}–{.spec.maxReplicas}'
+        equals: 1–4
+        label:
+          en: The autoscaler `web` allows 1 to 4 Pods
+          ko: 오토스케일러 `web`이 Pod 1~4개를 허용합니다
+      - get: hpa/web
+        jsonpath: '{.spec.metrics[?(@.resource.name=="cpu")].resource.target.averageUtilization}'
+        equals: 50
+        label:
+          en: Its target is 50% CPU
+          ko: 목표가 CPU 50%입니다
+        found:
+          en: Its target is ${{ value }}%.
+          ko: 목표가 ${{ value }}%입니다.
       - get: hpa/web
         jsonpath: '{.status.conditions[?(@.type=="ScalingActive")].status}'
         equals: 'True'
+        label:
+          en: It has measured the Pods
+          ko: Pod의 사용량을 측정했습니다
+        found:
+          en: Not yet.
+          ko: 아직 측정하지 못했습니다.
     solution:
       - run: kubectl autoscale deployment web --cpu=50% --min=1 --max=4
-    wrong:
-      - run: kubectl autoscale deployment web --min=1 --max=4
     after:
       en: The 50% refer to the Pod's request, `200m`, not to the node. The controller reads the usage from metrics-server every 15 s, as `kubectl top pods` does.
       ko: 50%의 기준은 노드가 아니라 Pod의 request인 `200m`입니다. 컨트롤러는 `kubectl top pods`처럼 metrics-server에서 15초마다 사용량을 읽습니다.
@@ -47,17 +64,38 @@ tasks:
     open: load
     check:
       - get: hpa/web
-        cel: object.status.desiredReplicas == 4 && object.status.currentMetrics[0].resource.current.averageUtilization > 50
+        jsonpath: '{.status.currentMetrics[0].resource.current.averageUtilization}'
+        atLeast: 51
+        label:
+          en: The CPU usage is above the target
+          ko: CPU 사용률이 목표를 넘습니다
+        found:
+          en: It is ${{ value }}%.
+          ko: 지금은 ${{ value }}%입니다.
+      - get: hpa/web
+        jsonpath: '{.status.desiredReplicas}'
+        equals: 4
+        label:
+          en: The autoscaler wants 4 Pods
+          ko: 오토스케일러가 Pod 4개를 원합니다
+        found:
+          en: It wants ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개입니다.
       - ready: deployment/web
-        cel: object.spec.replicas == 4
+        jsonpath: '{.spec.replicas}'
+        equals: 4
+        label:
+          en: '`web` has 4 ready Pods'
+          ko: '`web`의 Pod 4개가 준비되었습니다'
+        found:
+          en: It has ${{ value }}.
+          ko: 지금은 ${{ value }}개입니다.
     within: 2m
     solution:
       - apply: load
-    wrong:
-      - run: kubectl scale deployment web --replicas=4
     after:
-      en: The new number is the current one × usage ÷ target, rounded up and limited by `maxReplicas`. Select the autoscaler on the map to see its figures.
-      ko: 새 개수는 현재 개수 × 사용률 ÷ 목표를 올림한 값이며 `maxReplicas`를 넘지 않습니다. 지도에서 오토스케일러를 선택하면 수치를 볼 수 있습니다.
+      en: The new number is the current one × usage ÷ target, rounded up and limited by `maxReplicas`. Select the autoscaler in the diagram to see its figures.
+      ko: 새 개수는 현재 개수 × 사용률 ÷ 목표를 올림한 값이며 `maxReplicas`를 넘지 않습니다. 구성도에서 오토스케일러를 선택하면 수치를 볼 수 있습니다.
 
   - id: down
     text:
@@ -66,10 +104,27 @@ tasks:
     check:
       - get: pod/load
         fails: true
+        label:
+          en: The Pod `load` is gone
+          ko: Pod `load`가 사라졌습니다
       - get: hpa/web
-        cel: object.status.desiredReplicas == 1
+        jsonpath: '{.status.desiredReplicas} ({.spec.minReplicas}–{.spec.maxReplicas})'
+        equals: 1 (1–4)
+        label:
+          en: Of its 1 to 4 Pods, the autoscaler wants 1
+          ko: 오토스케일러가 1~4개 중 1개를 원합니다
+        found:
+          en: It wants ${{ value }}.
+          ko: 지금은 ${{ value }}입니다.
       - ready: deployment/web
-        cel: object.spec.replicas == 1
+        jsonpath: '{.spec.replicas}'
+        equals: 1
+        label:
+          en: '`web` has 1 Pod'
+          ko: '`web`의 Pod가 1개입니다'
+        found:
+          en: It has ${{ value }}.
+          ko: 지금은 ${{ value }}개입니다.
     within: 7m
     solution:
       - run: kubectl delete pod load --wait=false

@@ -3,7 +3,7 @@ title:
   en: A canary with two Deployments
   ko: Deployment 2개로 하는 카나리 배포
 minutes: 5
-domains: [ckad/deployment, ckne/traffic]
+domains: [ckad/deployment]
 about:
   en: The wire of one Service plugs into the Pods of two Deployments.
   ko: Service 하나가 두 Deployment의 Pod에 연결됩니다.
@@ -27,15 +27,41 @@ tasks:
       - en: Its selector must contain only the label that both Deployments share.
         ko: 셀렉터에는 두 Deployment에 공통인 레이블만 있어야 합니다.
     check:
+      - get: pods
+        labels:
+          app: shop
+        cel: items.size()
+        equals: 4
+        label:
+          en: There are 4 Pods in total
+          ko: Pod가 모두 4개입니다
+        found:
+          en: There are ${{ value }}.
+          ko: 지금은 ${{ value }}개입니다.
       - get: endpointslices
         labels:
           kubernetes.io/service-name: shop
-        cel: items.exists(s, s.endpoints.size() == 4 && s.endpoints.all(e, e.conditions.ready) && s.endpoints.exists_one(e, e.targetRef.name.startsWith('canary-')))
+        cel: items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().size()
+        equals: 4
+        label:
+          en: The Service sends to all 4
+          ko: Service가 4개 모두에 보냅니다
+        found:
+          en: It sends to ${{ value }}.
+          ko: 지금은 ${{ value }}개에 보냅니다.
+      - get: endpointslices
+        labels:
+          kubernetes.io/service-name: shop
+        cel: items.filter(s, has(s.endpoints) && s.endpoints != null).map(s, s.endpoints.filter(e, e.conditions.ready)).flatten().filter(e, e.targetRef.name.startsWith('canary-')).size()
+        equals: 1
+        label:
+          en: A quarter of its endpoints belongs to `canary`
+          ko: 엔드포인트의 4분의 1이 `canary`입니다
+        found:
+          en: 'Endpoints of `canary`: ${{ value }}.'
+          ko: '`canary`의 엔드포인트는 ${{ value }}개입니다.'
     solution:
       - run: kubectl patch service shop -p '{"spec":{"selector":{"track":null}}}'
-      - run: kubectl scale deployment canary --replicas=1
-      - run: kubectl scale deployment stable --replicas=3
-    wrong:
       - run: kubectl scale deployment canary --replicas=1
       - run: kubectl scale deployment stable --replicas=3
     after:
@@ -48,12 +74,23 @@ tasks:
       ko: 카나리가 정상입니다. `stable`을 같은 이미지 `traefik/whoami:v1.11`의 Pod 4개로 업데이트하고 카나리 Pod는 없애세요.
     check:
       - ready: deployment/stable
-        jsonpath: '{.spec.replicas} {.spec.template.spec.containers[0].image}'
-        equals: 4 traefik/whoami:v1.11
+        jsonpath: '{.spec.replicas} × {.spec.template.spec.containers[0].image}'
+        equals: 4 × traefik/whoami:v1.11
+        label:
+          en: '`stable` has 4 ready Pods of `traefik/whoami:v1.11`'
+          ko: '`stable`의 `traefik/whoami:v1.11` Pod 4개가 준비되었습니다'
       - get: pods
         labels:
           track: canary
         fails: true
+        label:
+          en: '`canary` has no Pod'
+          ko: '`canary`에 Pod가 없습니다'
+      - request: http://shop
+        from: client
+        label:
+          en: The Service `shop` answers
+          ko: Service `shop`이 응답합니다
     solution:
       - run: kubectl set image deployment/stable app=traefik/whoami:v1.11
       - run: kubectl scale deployment stable --replicas=4

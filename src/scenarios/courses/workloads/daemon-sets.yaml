@@ -25,12 +25,25 @@ tasks:
         ko: '`kubectl get daemonset logs`에서 NODE SELECTOR를 확인하세요.'
     check:
       - ready: daemonset/logs
-        cel: object.status.numberReady >= 3 && has(object.spec.template.spec.nodeSelector)
+        jsonpath: '{.status.numberReady}'
+        atLeast: 3
+        label:
+          en: '`logs` is ready on 3 workers'
+          ko: '`logs`가 워커 3개에서 준비되었습니다'
+        found:
+          en: 'Nodes with a ready Pod: ${{ value }}.'
+          ko: Pod가 준비된 노드는 ${{ value }}개입니다.
+      - get: daemonset/logs
+        jsonpath: '{.spec}'
+        same: true
+        label:
+          en: The DaemonSet is unchanged
+          ko: DaemonSet이 그대로입니다
+        found:
+          en: Its `spec` was changed. Use Undo, or reset the task.
+          ko: '`spec`이 바뀌었습니다. 실행을 취소하거나 과제를 초기화하세요.'
     solution:
       - run: kubectl label node worker-2 worker-3 logs=collect --overwrite
-    wrong:
-      - run: kubectl scale daemonset logs --replicas=3
-        mayFail: true
     after:
       en: A DaemonSet has no `replicas`. Its controller watches the nodes and creates one Pod for each that matches.
       ko: DaemonSet에는 `replicas`가 없습니다. 컨트롤러가 노드를 지켜보다가 조건에 맞는 노드마다 Pod를 하나씩 만듭니다.
@@ -45,15 +58,27 @@ tasks:
       - en: 'The node needs the label, and the template a toleration: `kubectl describe node cp-1`.'
         ko: '노드에는 레이블이, 템플릿에는 toleration이 필요합니다: `kubectl describe node cp-1`'
     check:
-      - get: node/cp-1
-        jsonpath: '{.spec.taints}'
       - ready: daemonset/logs
-        cel: object.status.numberReady >= 4
+        jsonpath: '{.status.numberReady}'
+        atLeast: 4
+        label:
+          en: '`logs` is ready on the workers and on `cp-1`'
+          ko: '`logs`가 워커와 `cp-1`에서 준비되었습니다'
+        found:
+          en: 'Nodes with a ready Pod: ${{ value }}.'
+          ko: Pod가 준비된 노드는 ${{ value }}개입니다.
+      - get: node/cp-1
+        jsonpath: '{.spec.taints[?(@.key=="node-role.kubernetes.io/control-plane")].effect}'
+        matches: \bNoSchedule
+        label:
+          en: '`cp-1` keeps its taint'
+          ko: '`cp-1`의 taint가 그대로입니다'
+        found:
+          en: It was removed or weakened.
+          ko: taint가 없어졌거나 약해졌습니다.
     solution:
       - run: kubectl label node cp-1 logs=collect --overwrite
       - run: kubectl patch daemonset logs -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"node-role.kubernetes.io/control-plane","effect":"NoSchedule"}]}}}}'
-    wrong:
-      - run: kubectl label node cp-1 logs=collect
     after:
       en: The template changed, so the other Pods were replaced too, one node at a time. kube-proxy gets onto every node with a toleration in the same way.
       ko: 템플릿이 바뀌었으므로 다른 Pod도 한 노드씩 교체되었습니다. kube-proxy도 같은 방식으로 toleration을 써서 모든 노드에서 실행됩니다.

@@ -25,11 +25,25 @@ tasks:
         ko: '`kubectl create pdb --selector --min-available`을 쓰세요. Pod의 레이블은 `app=web`입니다.'
     check:
       - get: pdb/web
-        cel: object.status.desiredHealthy == 2 && object.status.disruptionsAllowed == 1
+        jsonpath: '{.status.expectedPods}'
+        equals: 3
+        label:
+          en: The budget `web` covers the 3 Pods
+          ko: PDB `web`이 Pod 3개에 적용됩니다
+        found:
+          en: 'Pods that it covers: ${{ value }}.'
+          ko: 적용되는 Pod는 ${{ value }}개입니다.
+      - get: pdb/web
+        jsonpath: '{.status.desiredHealthy}'
+        equals: 2
+        label:
+          en: It keeps 2 of them available
+          ko: 그중 2개를 사용 가능하게 유지합니다
+        found:
+          en: It keeps ${{ value }}.
+          ko: 유지하는 Pod는 ${{ value }}개입니다.
     solution:
       - run: kubectl create pdb web --selector=app=web --min-available=2
-    wrong:
-      - run: kubectl create pdb web --selector=app=web --max-unavailable=2
     after:
       en: One disruption is allowed at a time. A budget limits evictions only; it does not stop `kubectl delete` or a power cut.
       ko: 한 번에 1개까지만 중단할 수 있습니다. PDB는 축출만 제한하며 `kubectl delete`나 정전은 막지 못합니다.
@@ -43,17 +57,43 @@ tasks:
       - en: Use `kubectl drain`. It needs a flag to leave the Pods of DaemonSets alone.
         ko: '`kubectl drain`을 쓰세요. DaemonSet의 Pod를 건너뛰는 플래그가 필요합니다.'
     check:
-      - get: pdb/web
-      - get: node/worker-1
-        cel: object.spec.unschedulable
       - ready: pods
         labels:
           app: web
-        cel: items.size() >= 3 && items.all(p, p.spec.nodeName != 'worker-1')
+        cel: items.filter(p, p.spec.nodeName != 'worker-1').size() >= 3 && items.all(p, p.spec.nodeName != 'worker-1')
+        label:
+          en: The 3 Pods of `web` are ready on other nodes
+          ko: '`web`의 Pod 3개가 다른 노드에서 준비되었습니다'
+        found:
+          en: Some are on `worker-1`, or missing.
+          ko: '`worker-1`에 남아 있거나 모자란 Pod가 있습니다.'
+      - get: node/worker-1
+        cel: object.spec.?unschedulable.orValue(false)
+        label:
+          en: '`worker-1` takes no new Pods'
+          ko: '`worker-1`에 새 Pod가 배치되지 않습니다'
+        found:
+          en: It is schedulable.
+          ko: 스케줄링이 가능한 상태입니다.
+      - get: pdb/web
+        jsonpath: '{.spec}'
+        same: true
+        label:
+          en: The budget is unchanged
+          ko: PDB가 그대로입니다
+        found:
+          en: Its `spec` was changed. Use Undo, or reset the task.
+          ko: '`spec`이 바뀌었습니다. 실행을 취소하거나 과제를 초기화하세요.'
+      - sent: DELETE .*/(pods/web-|poddisruptionbudgets/|replicasets/|deployments/)
+        fails: true
+        label:
+          en: Nothing has bypassed it
+          ko: PDB를 우회하지 않았습니다
+        found:
+          en: A deletion ignores the budget. Use Undo, or reset the task.
+          ko: 삭제는 PDB를 무시합니다. 실행을 취소하거나 과제를 초기화하세요.
     solution:
       - run: kubectl drain worker-1 --ignore-daemonsets
-    wrong:
-      - run: kubectl cordon worker-1
     after:
       en: A drain cordons the node and requests evictions. The API server refuses them with 429 while the budget is used up, and kubectl retries every 5 s.
       ko: 드레인은 노드를 cordon한 뒤 축출을 요청합니다. PDB에 여유가 없는 동안 API 서버는 429로 거부하고, kubectl은 5초마다 재시도합니다.
@@ -77,7 +117,13 @@ tasks:
         - value: '3'
     check:
       - get: node/worker-1
-        cel: '!has(object.spec.unschedulable)'
+        cel: '!object.spec.?unschedulable.orValue(false)'
+        label:
+          en: '`worker-1` takes new Pods again'
+          ko: '`worker-1`에 다시 새 Pod가 배치될 수 있습니다'
+        found:
+          en: It is still cordoned.
+          ko: 아직 cordon 상태입니다.
     for: 3s
     solution:
       - run: kubectl uncordon worker-1

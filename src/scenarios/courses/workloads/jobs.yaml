@@ -12,6 +12,7 @@ tasks:
     text:
       en: 'The Job in the editor always fails and has `backoffLimit: 2`. Apply it and wait until it gives up.'
       ko: '편집기의 Job은 항상 실패하며 `backoffLimit: 2`입니다. 적용하고 Job이 실패로 끝날 때까지 기다리세요.'
+    view: application
     panel: terminal
     open: import
     select: Job/default/import
@@ -28,7 +29,19 @@ tasks:
         - value: '3'
     check:
       - get: job/import
-        cel: object.status.conditions.exists(c, c.type == 'Failed')
+        jsonpath: '{.spec.backoffLimit}'
+        equals: 2
+        label:
+          en: 'The Job `import` has `backoffLimit: 2`'
+          ko: Job `import`의 `backoffLimit`이 2입니다
+      - get: job/import
+        jsonpath: '{.status.conditions[?(@.type=="Failed")].status}'
+        label:
+          en: It has given up
+          ko: Job이 실패로 끝났습니다
+        found:
+          en: Not so far.
+          ko: 아직 실패로 끝나지 않았습니다.
     within: 90s
     solution:
       - apply: import
@@ -48,14 +61,33 @@ tasks:
     check:
       - get: cronjob/tick
         jsonpath: '{.spec.schedule}'
-        matches: ^(\*|\*/1|0-59)( \*){4}$
+        matches: ^((\*|0-59|0/1)(/1)?(\s+\*(/1)?){4}|@every (1m|60s))$
+        label:
+          en: The CronJob `tick` runs every minute
+          ko: CronJob `tick`이 매분 실행됩니다
+        found:
+          en: Its schedule is `${{ value }}`.
+          ko: 일정이 `${{ value }}`입니다.
+      - get: cronjob/tick
+        cel: object.spec.jobTemplate.spec.template.spec.containers.map(c, ([c.image] + c.?command.orValue([]) + c.?args.orValue([])).join(' '))[0]
+        matches: (^|/)busybox:1\.36\S* .*\bdate\b
+        label:
+          en: It runs `date` in `busybox:1.36`
+          ko: '`busybox:1.36`에서 `date`를 실행합니다'
+        found:
+          en: It has `${{ value }}`.
+          ko: 지금은 `${{ value }}`입니다.
       - get: cronjob/tick
         jsonpath: '{.status.lastSuccessfulTime}'
+        label:
+          en: A run has succeeded
+          ko: 실행이 한 번 성공했습니다
+        found:
+          en: None so far.
+          ko: 아직 성공한 실행이 없습니다.
     within: 90s
     solution:
       - run: kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- date
-    wrong:
-      - run: kubectl create cronjob tick --image=busybox:1.36 --schedule='1 * * * *' -- date
     after:
       en: On the minute, the CronJob created a Job, and the Job a Pod. By default the last 3 successful Jobs are kept.
       ko: 매분 0초에 CronJob이 Job을 만들고 Job이 Pod를 만듭니다. 성공한 Job은 기본적으로 최근 3개까지 보관됩니다.

@@ -36,6 +36,12 @@ tasks:
           app: web
         jsonpath: '{.items[*].status.containerStatuses[*].state.waiting.reason}'
         contains: ImagePull
+        label:
+          en: A new Pod has failed to pull its image
+          ko: 새 Pod가 이미지를 받지 못했습니다
+        found:
+          en: No Pod reports that.
+          ko: 그런 Pod가 없습니다.
     for: 2s
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.99
@@ -64,12 +70,21 @@ tasks:
         ko: '`kubectl rollout history deployment web`과 `kubectl rollout undo`를 참고하세요.'
     check:
       - ready: deployment/web
+        same: true
+        label:
+          en: The same Deployment has completed a rollout
+          ko: 같은 Deployment가 롤아웃을 마쳤습니다
+      - get: deployment/web
         jsonpath: '{.spec.template.spec.containers[0].image}'
         equals: nginx:1.27
+        label:
+          en: It has the last image that worked
+          ko: 마지막으로 정상이던 이미지를 씁니다
+        found:
+          en: Its image is `${{ value }}`.
+          ko: 이미지가 `${{ value }}`입니다.
     solution:
       - run: kubectl rollout undo deployment web
-    wrong:
-      - run: kubectl rollout restart deployment web
     after:
       en: A rollback copies the old template into the Deployment. The old ReplicaSet is reused under a new revision number, so its Pods were not touched.
       ko: 롤백은 이전 템플릿을 Deployment에 다시 복사하는 것입니다. 이전 ReplicaSet이 새 리비전 번호로 재사용되므로 남아 있던 Pod는 그대로입니다.

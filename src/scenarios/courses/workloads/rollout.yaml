@@ -42,13 +42,41 @@ tasks:
       - en: '`maxUnavailable` is how many Pods may be missing, `maxSurge` how many may be extra.'
         ko: '`maxUnavailable`은 모자라도 되는 수, `maxSurge`는 더 있어도 되는 수입니다.'
     check:
+      - get: deployment/web
+        jsonpath: '{.spec.strategy.rollingUpdate.maxUnavailable}'
+        percent:
+          of: 4
+          round: down
+        equals: 0
+        label:
+          en: In a rollout, no Pod may be missing
+          ko: 롤아웃 중에 모자라는 Pod가 없습니다
+        found:
+          en: Up to ${{ value }} may be missing.
+          ko: ${{ value }}개까지 모자랄 수 있습니다.
+      - get: deployment/web
+        jsonpath: '{.spec.strategy.rollingUpdate.maxSurge}'
+        percent:
+          of: 4
+          round: up
+        equals: 1
+        label:
+          en: A rollout adds 1 extra Pod at a time
+          ko: 롤아웃은 Pod를 한 번에 1개만 추가합니다
+        found:
+          en: It may add ${{ value }}.
+          ko: 추가할 수 있는 Pod가 ${{ value }}개입니다.
       - ready: deployment/web
-        jsonpath: '{.spec.strategy.rollingUpdate.maxUnavailable} {.spec.strategy.rollingUpdate.maxSurge}'
-        matches: ^0%? (1|25%)$
+        jsonpath: '{.spec.replicas}'
+        equals: 4
+        label:
+          en: '`web` has 4 ready Pods'
+          ko: '`web`의 Pod 4개가 준비되었습니다'
+        found:
+          en: It wants ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":0,"maxSurge":1}}}}'
-    wrong:
-      - run: kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1,"maxSurge":0}}}}'
     after:
       en: Only a change below `spec.template` starts a rollout. The strategy applies to the next one.
       ko: 롤아웃은 `spec.template` 아래가 바뀔 때만 시작됩니다. 전략은 다음 롤아웃부터 적용됩니다.
@@ -62,9 +90,17 @@ tasks:
       - en: Use `kubectl set image`; the container is called `nginx`.
         ko: '`kubectl set image`를 쓰세요. 컨테이너 이름은 `nginx`입니다.'
     check:
-      - ready: deployment/web
+      - get: deployment/web
         jsonpath: '{.spec.template.spec.containers[0].image}'
-        equals: nginx:1.28
+        matches: (^|/)nginx:1\.28($|[.-])
+        label:
+          en: The template has the image `nginx:1.28`
+          ko: 템플릿의 이미지가 `nginx:1.28`입니다
+      - ready: deployment/web
+        same: true
+        label:
+          en: The same Deployment has completed its rollout
+          ko: 같은 Deployment가 롤아웃을 마쳤습니다
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.28
     after:

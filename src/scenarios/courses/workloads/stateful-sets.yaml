@@ -16,6 +16,7 @@ tasks:
     text:
       en: 'Delete the middle Pod of the StatefulSet: `kubectl delete pod db-1`'
       ko: 'StatefulSet의 가운데 Pod를 삭제하세요: `kubectl delete pod db-1`'
+    view: application
     panel: terminal
     let:
       uid:
@@ -43,7 +44,13 @@ tasks:
             ko: 아니요
     check:
       - ready: pod/db-1
-        cel: object.metadata.uid != vars.uid
+        same: false
+        label:
+          en: A new Pod has replaced `db-1`
+          ko: 새 Pod가 `db-1`을 대신합니다
+        found:
+          en: It is still the old one.
+          ko: 아직 이전 Pod입니다.
     solution:
       - run: kubectl delete pod db-1 --wait=false
     after:
@@ -70,11 +77,16 @@ tasks:
         ko: '`kubectl scale`은 StatefulSet에도 쓸 수 있습니다.'
     check:
       - ready: statefulset/db
-        cel: object.spec.replicas == 1
+        jsonpath: '{.spec.replicas}'
+        equals: 1
+        label:
+          en: '`db` has 1 Pod, which is ready'
+          ko: '`db`의 Pod가 1개이고 준비되었습니다'
+        found:
+          en: It wants ${{ value }}.
+          ko: 원하는 개수가 ${{ value }}개입니다.
     solution:
       - run: kubectl scale statefulset db --replicas=1
-    wrong:
-      - run: kubectl delete pod db-1 db-2 --wait=false
     after:
       en: '`db-2` went first, then `db-1`. By default their claims stay, and the Pods get their data back when you scale up.'
       ko: '`db-2`, `db-1` 순서로 종료되었습니다. PVC는 기본적으로 남아 있어서 다시 늘리면 각 Pod가 자기 데이터를 되찾습니다.'

@@ -1,8 +1,8 @@
 import type { TFunction } from 'i18next';
 import type { Lesson, Step, Task } from '../../lessons/Lesson.ts';
 
-/** Returns the solution of a task as lines for the terminal. Other steps become comments. */
-export function solutionText(task: Task, { files }: Lesson, t: TFunction): string {
+/** Returns each step of a task's solution as a command for the terminal, or else as a comment. */
+export function solutionLines(task: Task, { files }: Lesson, t: TFunction): readonly string[] {
   const lineOf = ({ run, apply, fault, mode, wait }: Step): string => {
     if (run) return run;
     if (apply && apply !== task.open && files[apply])
@@ -11,5 +11,5 @@ export function solutionText(task: Task, { files }: Lesson, t: TFunction): strin
     if (fault) return `# ${t(`step.${fault.kind}`)}: ${fault.target}`;
     return `# ${mode ? t('step.mode', { mode }) : t('step.wait', { seconds: wait })}`;
   };
-  return task.solution.map(lineOf).join('\n');
+  return task.solution.map(lineOf);
 }
