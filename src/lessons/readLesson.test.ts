@@ -33,7 +33,7 @@ describe('a lesson file', () => {
     ['    hint: x', ':8 unknown'],
     ['    hints: x', ':8 list'],
     ['    hints:\n      - Try this: x', ':9 language'],
-    ['    after: `x`', ':8 yaml'],
+    ['    after: `x`', ':8 markup'],
     ['    for: 10', ':8 duration'],
     ['    for: 99m', ':8 duration'],
     ['    panel: map', ':8 expected'],
