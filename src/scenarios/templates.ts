@@ -38,6 +38,9 @@ export const TEMPLATES: readonly Template[] = [
   { id: 'network-policy', group: 'network' },
   { id: 'load-balancer', group: 'network' },
   { id: 'ingress', group: 'network' },
+  { id: 'gateway', group: 'network' },
+  { id: 'gateway-canary', group: 'network' },
+  { id: 'gateway-https', group: 'network' },
   { id: 'configmap', group: 'configuration' },
   { id: 'volume', group: 'configuration' },
 ];

@@ -47,7 +47,7 @@ minikube profile list                          all profiles
 minikube delete [-p NAME]                      deletes a profile and its cluster
 minikube status, minikube ip [-n NODE]         the nodes, and the address of one
 minikube service NAME [--url], service list    the URLs of NodePorts
-minikube addons list|enable|disable [NAME]     ingress and metrics-server
+minikube addons list|enable|disable [NAME]     gateway, ingress and metrics-server
 minikube image load|build|ls, docker-env       images for the nodes
 minikube ssh [-n NODE] [COMMAND]               a shell on a node
 `;

@@ -28,5 +28,5 @@ it('installs the add-ons of --addons first', async () => {
 });
 
 it('refuses an unknown add-on', async () => {
-  await expect(runShop('--addons', 'istio')).rejects.toThrow('--addons takes ingress and');
+  await expect(runShop('--addons', 'istio')).rejects.toThrow('--addons takes gateway, ingress,');
 });

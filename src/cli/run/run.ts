@@ -1,12 +1,11 @@
 import { openCluster } from '../../library/openCluster.ts';
+import { addonsFlag } from '../addonsFlag.ts';
 import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterOptions, durationFlag } from '../clusterFlags.ts';
 import { printableJson } from '../printable.ts';
 import { parseFlags, UsageError } from '../Subcommand.ts';
 import { checkManifests } from './checkManifests.ts';
 import { readManifests } from './readManifests.ts';
 import { reportText } from './reportText.ts';
-
-const ADDONS = ['ingress', 'metrics-server'];
 
 /** The text of `--help`. */
 export const USAGE = `Usage: kubarium run FILE... [-R] [--for 2m] [--strict] [--seed N] [--nodes N] [-o json]
@@ -17,7 +16,7 @@ Problems, such as a Service that selects no Pod, are printed with file and line.
 
   -R, --recursive      Also read the subfolders of a folder
   --strict             Also exit with 1 if there is a problem
-  --addons NAMES       Install first, as minikube does: ingress,metrics-server
+  --addons NAMES       Install first, as minikube does: gateway,ingress,metrics-server
   --for DURATION       Cluster time to run, up to 24h (default: 2m)
   -n, --namespace NAME Namespace for objects without one; it is created (default: default)
   -o, --output FORMAT  text or json (default: text)
@@ -46,11 +45,8 @@ export async function main(args: readonly string[]): Promise<number> {
   const options = clusterOptions(values);
   const { files, skipped } = await readManifests(positionals, values.recursive);
   const opened = openCluster(options);
-  for (const name of values.addons.flatMap((names) => names.split(','))) {
-    if (!ADDONS.includes(name))
-      throw new UsageError(`--addons takes ${ADDONS.join(' and ')}, not "${name}"`);
+  for (const name of addonsFlag(values.addons))
     await opened.cluster.kubectl(`minikube addons enable ${name}`);
-  }
   const { namespace, strict } = values;
   const report = await checkManifests(opened, files, { ms, namespace, strict, skipped });
   process.stdout.write(`${output === 'json' ? printableJson(report) : reportText(report)}\n`);

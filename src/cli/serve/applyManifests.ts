@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Addons } from '../../kubectl/addons/addons.ts';
 import { applyText } from '../../kubectl/apply/applyText.ts';
 import type { Transport } from '../../kubectl/client/Transport.ts';
 import type { ManifestFile } from '../run/readManifests.ts';
@@ -7,10 +8,13 @@ import type { LiveCluster } from './cluster/LiveCluster.ts';
 /** The time that a new CustomResourceDefinition gets to be served, ms. */
 const ESTABLISH_MS = 200;
 
-/** Applies the files of `--manifests`. Throws with the file and line of each object that is refused. */
+/**
+ * Installs the add-ons of `--addons` and applies the files of `--manifests`. Throws with the file and
+ * line of each object that is refused.
+ */
 export async function applyManifests(
   live: LiveCluster,
-  files: readonly ManifestFile[],
+  { addons = [], manifests: files }: { readonly addons?: readonly string[]; readonly manifests: readonly ManifestFile[] },
   log: (line: string) => void,
 ): Promise<void> {
   const transport: Transport = {
@@ -19,6 +23,7 @@ export async function applyManifests(
     now: () => live.env.now,
     sleep: (us) => sleep(us / 1000),
   };
+  for (const name of addons) await new Addons(transport).enable(name);
   const applyAll = async (): Promise<readonly string[]> => {
     const errors: string[] = [];
     for (const { name, text } of files) {

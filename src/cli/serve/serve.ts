@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { clusterConfig } from '../../library/clusterConfig.ts';
+import { addonsFlag } from '../addonsFlag.ts';
 import { CLUSTER_FLAGS, clusterOptions } from '../clusterFlags.ts';
 import { printable } from '../printable.ts';
 import { readManifests, skippedLines } from '../run/readManifests.ts';
@@ -26,6 +27,7 @@ libraries, and a page that shows it live. Keys and kubeconfig go to $KUBARIUM_HO
   --port P                Port of the API; the page takes the next (default: ${USUAL_API_PORT}; 0: any)
   --outside-port P        Open an HTTP proxy into the cluster's network on this port (0: any)
   --data FILE             Keep the cluster in this file and continue from it
+  --addons NAMES          Install first, as minikube does: gateway,ingress,metrics-server
   --manifests DIR         Apply a folder or a file at the start
   -R, --recursive         Also apply the subfolders of that folder
   --without LIST          Leave out scheduler, controller-manager or both
@@ -44,6 +46,7 @@ async function parseOptions(args: readonly string[]): Promise<ServeOptions> {
       port: TEXT,
       'outside-port': TEXT,
       data: TEXT,
+      addons: { ...TEXT, multiple: true },
       manifests: { ...TEXT, multiple: true },
       recursive: { type: 'boolean', short: 'R' },
       without: { ...TEXT, multiple: true },
@@ -67,6 +70,7 @@ async function parseOptions(args: readonly string[]): Promise<ServeOptions> {
     outsidePort: integerFlag('--outside-port', values['outside-port'], 0, 65_535),
     data: values.data,
     without: without.map((name) => `kube-${name}`),
+    addons: addonsFlag(values.addons),
     manifests: files,
     tokens:
       tokenFile === undefined

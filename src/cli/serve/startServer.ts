@@ -35,6 +35,7 @@ export interface ServeOptions extends ClusterOptions, Omit<LiveOptions, 'file'> 
   /** The port of the proxy for real clients, which is off without one. */
   readonly outsidePort?: number | undefined;
   readonly data: string | undefined;
+  readonly addons?: readonly string[];
   readonly manifests: readonly ManifestFile[];
   readonly tokens: readonly StaticToken[];
 }
@@ -127,7 +128,7 @@ export async function startServer(options: ServeOptions): Promise<Served> {
     const pages = new LivePages(live, pageToken, options.speed);
     page.server.on('upgrade', (message, socket, head) => pages.accept({ message, socket, head }));
     if (!options.without.includes('kube-controller-manager')) startSigner(live, authority);
-    await applyManifests(live, options.manifests, options.log);
+    await applyManifests(live, options, options.log);
     const apiUrl = `https://127.0.0.1:${port}`;
     const kubeconfig = join(options.home, `kubeconfig-${port}`);
     writeKubeconfig(kubeconfig, apiUrl, credentials);

@@ -19,6 +19,7 @@ import { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { EPOCH } from '../sim/time.ts';
+import { constructOnDemand } from './onDemand.ts';
 
 /** A machine with the processes that every node has. */
 export interface Machine {
@@ -72,10 +73,11 @@ function installationOf(machine: MachineConfig, cluster: ClusterConfig): Install
 export function createMachine(config: MachineConfig, context: MachineContext): Machine {
   const { sim, cluster, servers } = context;
   const { name } = config;
-  const runtime = new ContainerdActor(sim, name, {
+  const runtime: ContainerdActor = new ContainerdActor(sim, name, {
     cniTemplate: !cluster.addons,
     size: config,
     installed: () => installedFiles(installationOf(config, cluster)),
+    construct: (program) => constructOnDemand(program, runtime, servers),
   });
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);

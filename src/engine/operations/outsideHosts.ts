@@ -4,6 +4,7 @@ import type { Ingress } from '../api/networking/ingress/fields.ts';
 import { prefixEnd, prefixOf } from '../apiserver/storage.ts';
 import type { Fabric } from '../network/path/Fabric.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import { gatewayFor } from './gatewayHosts.ts';
 
 /** The parts of a cluster that decide an address. */
 interface Site {
@@ -50,11 +51,11 @@ export function ingressIP(cluster: Site): string {
   return own?.spec?.externalIPs?.[0] ?? (own && balancerIP(own)) ?? entryIP(cluster);
 }
 
-/** Resolves a node's name or a host of an Ingress, as an entry in the hosts file would; else ''. */
+/** Resolves a node's name or a host of an Ingress or a Gateway, as an entry in the hosts file would; else ''. */
 export function outsideIP(cluster: Site, host: string): string {
   const node = cluster.present().find((m) => m.name === host);
   if (node) return node.ip;
   const all = cluster.stored(INGRESSES, prefixEnd(INGRESSES)) as readonly Ingress[];
   const ingress = ingressFor(all, host);
-  return ingress ? (balancerIP(ingress) ?? ingressIP(cluster)) : '';
+  return ingress ? (balancerIP(ingress) ?? ingressIP(cluster)) : (gatewayFor(cluster, host)?.status?.addresses?.[0]?.value ?? '');
 }

@@ -18,6 +18,8 @@ interface RuntimeOptions {
   readonly size: MachineSize;
   /** Returns the files that the machine has from the start. They are generated when they are first read. */
   readonly installed: () => Readonly<Record<string, FileNode>>;
+  /** Constructs the process of a program that the machine does not have from the start. */
+  readonly construct: (program: string) => Actor | undefined;
 }
 
 /** The process `<machine>/containerd`. */
@@ -26,11 +28,14 @@ export class ContainerdActor extends Actor implements ContainerKeeper {
   readonly containerd: Containerd;
   /** Its listening containers, for the kernel. */
   readonly servers: Listeners;
+  readonly #construct: RuntimeOptions['construct'];
   /** Derived. */
   #installation: { readonly hasNetwork: boolean; readonly tree: FileTree } | undefined;
 
-  constructor(sim: Simulation, machine: string, { cniTemplate, size, installed }: RuntimeOptions) {
+  constructor(sim: Simulation, machine: string, options: RuntimeOptions) {
     super(sim, machine, 'containerd');
+    const { cniTemplate, size, installed } = options;
+    this.#construct = options.construct;
     this.cni = new Cni(this, cniTemplate);
     const machines = () =>
       sim.actors.filter((a) => a instanceof ContainerdActor).map((a) => a.containerd.files);
@@ -42,9 +47,24 @@ export class ContainerdActor extends Actor implements ContainerKeeper {
 
   /** Returns the container that runs an add-on's process, whichever that is when it is used. */
   daemonContainer(program: string): DaemonContainer {
+    return new DaemonContainer(this, this.containerd, () => this.#containersOf(program)[0]);
+  }
+
+  /** Returns the containers of a program whose process works for each of them. */
+  daemonContainers(program: string) {
+    return {
+      ids: () => this.#containersOf(program),
+      get: (id: string) => new DaemonContainer(this, this.containerd, () => id),
+    };
+  }
+
+  processOf(program: string): Actor | undefined {
+    return this.sim.find(`${this.machine}/${program}`) ?? this.#construct(program);
+  }
+
+  #containersOf(program: string): readonly string[] {
     const { daemons } = this.containerd.processes.state;
-    const id = () => daemons.keys().find((c) => daemons.get(c) === `${this.machine}/${program}`);
-    return new DaemonContainer(this, this.containerd, id);
+    return daemons.keys().filter((c) => daemons.get(c) === `${this.machine}/${program}`);
   }
 
   containerOf(program: string): OwnContainer | undefined {

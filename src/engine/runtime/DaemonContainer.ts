@@ -1,3 +1,4 @@
+import { semanticEqual } from '../api/meta/semanticEqual.ts';
 import { Files } from '../shell/Files.ts';
 import { isWithin } from '../shell/paths.ts';
 import type { Actor } from '../sim/Actor.ts';
@@ -7,6 +8,7 @@ import type { FailureCause } from '../startup/ProgramFailure.ts';
 import { argvOf } from './argvOf.ts';
 import type { NewContainer } from './Cri.ts';
 import { AREA, keyOfRoot } from './files/Disk.ts';
+import type { Socket } from './images/Image.ts';
 import { imageOf } from './images/imageOf.ts';
 import type { RuntimeView } from './RuntimeView.ts';
 
@@ -65,6 +67,15 @@ export class DaemonContainer implements OwnContainer {
     if (!this.#spec) return;
     this.#actor.sim.changes(this.#actor);
     this.#runtime.write(this.#id()!, { stdout: `${line}\n` });
+  }
+
+  /** Replaces the ports on which its server listens. */
+  listen(sockets: readonly Socket[]): void {
+    const { programs } = this.#runtime;
+    const [server] = programs.serversOf(this.#id() ?? '');
+    if (!server || semanticEqual(server.sockets, sockets)) return;
+    this.#actor.sim.changes(this.#actor);
+    programs.replace(this.#id()!, server, { ...server, sockets });
   }
 
   notModelled(feature: string): void {

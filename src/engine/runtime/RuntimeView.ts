@@ -25,6 +25,10 @@ export interface RuntimeView {
   write(id: string, written: Written): void;
   /** Makes the kubelet check its eviction thresholds. */
   usageChanged(): void;
+  readonly programs: {
+    serversOf(container: string): readonly Server[];
+    replace(container: string, old: Server, next: Server): void;
+  };
   readonly cgroups: {
     serve(container: string): number;
     files(container: string): Readonly<Record<string, string>>;

@@ -3,13 +3,14 @@ import { imageOf } from './images/imageOf.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
+import type { ContainerKeeper } from '../startup/OwnContainer.ts';
 import { asContained } from '../startup/OwnContainer.ts';
 import { DaemonContainer } from './DaemonContainer.ts';
 import type { ServerRequest } from './programs/Program.ts';
 import type { RuntimeView } from './RuntimeView.ts';
 
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */
-const DAEMONS = new Set(['kube-proxy', 'coredns', 'overlay-cni', 'nginx-ingress-controller']);
+const DAEMONS = new Set(['kube-proxy', 'coredns', 'overlay-cni', 'nginx-ingress-controller', 'gateway-controller', 'gateway-proxy']);
 
 /** Returns whether an image's program is a process of the cluster. */
 export function isDaemon(image: string): boolean {
@@ -42,7 +43,7 @@ export function startDaemon(
   container: string,
   program: string,
 ): void {
-  const actor = DAEMONS.has(program) ? host.sim.find(`${host.machine}/${program}`) : undefined;
+  const actor = DAEMONS.has(program) ? (host as Actor & ContainerKeeper).processOf(program) : undefined;
   if (!actor) return;
   running.set(container, actor.name);
   host.sim.start(actor);

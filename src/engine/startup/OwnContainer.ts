@@ -46,6 +46,8 @@ export interface ContainedProgram {
 /** The process that keeps the containers of a machine. */
 export interface ContainerKeeper {
   containerOf(program: string): OwnContainer | undefined;
+  /** Returns the process of a program on its machine. Some are constructed at their first use. */
+  processOf(program: string): Actor | undefined;
 }
 
 /** Returns a process as a program that reads its container, if it is one. */

@@ -10,11 +10,15 @@ import type {
 } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 import type { ManifestDocument } from '../manifest/readManifest.ts';
+import { readManifest } from '../manifest/readManifest.ts';
 import type { Position } from '../manifest/positionOf.ts';
 import { positionOf } from '../manifest/positionOf.ts';
 import { learnKinds } from '../resources/customKinds.ts';
 import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from './applyObject.ts';
 import { fieldsOf } from './fieldsOf.ts';
+
+/** With this annotation a template names the add-on without which its kinds do not exist. */
+const ENABLE_ADDON = 'kubarium/enable-addon';
 
 /** An error and its position in the text. */
 export interface Problem extends Position {
@@ -61,6 +65,7 @@ export async function applyText(
   o: ApplyTextOptions,
 ): Promise<readonly AppliedObject[]> {
   const rule = { namespace: o.namespace, enforce: false };
+  if (!o.dryRun && text.includes(ENABLE_ADDON)) await enableAddons(text, transport, o.signal);
   const { infos, unusable } = await objectsOf(text, transport, rule, o.signal);
   const results: AppliedObject[] = [];
   const push = (r: AppliedObject): void => {
@@ -71,6 +76,21 @@ export async function applyText(
   const chosen = infos.filter((info) => o.only === undefined || infoKey(info) === o.only);
   for (const info of chosen) push(await applyInfo(info, transport, o));
   return results.sort((a, b) => a.line - b.line);
+}
+
+async function enableAddons(text: string, transport: Transport, signal?: AbortSignal) {
+  const { ADDON_NAMES, Addons } = await import('../addons/addons.ts');
+  const named = readManifest(text).map(
+    ({ value }) => (value as KubeObject | undefined)?.metadata?.annotations?.[ENABLE_ADDON],
+  );
+  const addons = new Addons(transport, signal);
+  try {
+    for (const name of ADDON_NAMES)
+      if (named.includes(name) && !(await addons.isEnabled(name))) await addons.enable(name);
+  } catch {
+    // The objects that need the add-on then fail at their own lines.
+    signal?.throwIfAborted();
+  }
 }
 
 /** Returns the text's objects. Refreshes discovery and retries once if a type is unknown. */

@@ -1,3 +1,4 @@
+import { missingKindHint } from '../../engine/api/gateway/unmodelled.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import { apiVersionOf } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
@@ -151,8 +152,9 @@ function infoOf(
   if (!kind) {
     const at = `name: ${quoted(name)} namespace: ${quoted(own)} from ${quoted(source)}`;
     const no = `no matches for kind ${quoted(kindName)} in version ${quoted(apiVersion)}`;
+    const hint = missingKindHint(apiVersion, kindName);
     const error = new UnknownTypeError(
-      `resource mapping not found for ${at}: ${no}\nensure CRDs are installed first`,
+      `resource mapping not found for ${at}: ${no}\nensure CRDs are installed first${hint ? `\n${hint}` : ''}`,
     );
     return { doc, error, field: `${prefix}kind`, fatal: false };
   }

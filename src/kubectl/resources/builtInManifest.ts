@@ -1,3 +1,4 @@
+import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';
 import AUTOSCALING from '../../scenarios/templates/autoscaling.yaml?raw';
 import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
 import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
@@ -16,8 +17,12 @@ const MANIFESTS = new Map([
 const INGRESS_NGINX =
   /^https:\/\/raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/.*\/provider\/(cloud|baremetal)\/deploy\.yaml$/;
 
+const GATEWAY_API =
+  /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/(?:download\/v1\.[\d.]+|latest\/download)\/standard-install\.yaml$/;
+
 /** Returns the gallery's equivalent of a manifest that courses download. */
 export function builtInManifest(url: string): string | undefined {
+  if (GATEWAY_API.test(url)) return gatewayDefinitions();
   const provider = INGRESS_NGINX.exec(url)?.[1];
   if (!provider) return MANIFESTS.get(url);
   const controller = INGRESS.slice(INGRESS.indexOf('apiVersion: v1\nkind: Namespace')).replace(

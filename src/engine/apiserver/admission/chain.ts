@@ -27,6 +27,7 @@ import { certificates } from './certificates.ts';
 import { mutatingAdmissionPolicy } from './mutatingAdmissionPolicy.ts';
 import { webhooks } from './webhooks.ts';
 import { unmodelledAddons } from './unmodelledAddons.ts';
+import { unservedGateways } from './unservedGateways.ts';
 
 /** The admission chain, in upstream's order. Models: pkg/kubeapiserver/options/plugins.go */
 const CHAIN: readonly AdmissionPlugin[] = [
@@ -49,6 +50,7 @@ const CHAIN: readonly AdmissionPlugin[] = [
   rbacEscalation,
   certificates,
   unmodelledAddons,
+  unservedGateways,
   mutatingAdmissionPolicy,
   validatingAdmissionPolicy,
   webhooks,

@@ -20,12 +20,12 @@ function corefileWarnings({ metadata, data }: ConfigMap): readonly string[] {
 /** Warns of objects that a real add-on would act on and its model does not. Has no upstream counterpart. */
 export const unmodelledAddons: AdmissionPlugin = {
   name: 'UnmodelledAddons',
-  kinds: ['ConfigMap', 'Certificate', 'Issuer', 'ClusterIssuer', 'Gateway'],
+  kinds: ['ConfigMap', 'Certificate', 'Issuer', 'ClusterIssuer'],
   warnings({ kind, object, subresource }, env) {
     if (!object || subresource) return [];
     if (kind.group === '') return corefileWarnings(object as ConfigMap);
     // A real controller can connect to `kubarium serve`.
-    if (env.host || !/^(?:cert-manager|gateway\.networking\.k8s)\.io$/.test(kind.group)) return [];
+    if (env.host || kind.group !== 'cert-manager.io') return [];
     return [
       `not modelled: a controller for ${kind.group}; this ${kind.kind} is stored and does not become ready`,
     ];

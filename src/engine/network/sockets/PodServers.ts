@@ -13,6 +13,20 @@ export interface HttpRequestLine {
   readonly headers: Readonly<Record<string, string>>;
 }
 
+/** The choices of a Gateway for a request, as far as it got. Objects are named `namespace/name`. */
+export interface GatewayChoice {
+  readonly gateway: string;
+  readonly listener?: string;
+  readonly route?: string;
+  /** Indexes in the route's `rules`, and in that rule's `matches` and `backendRefs`. */
+  readonly rule?: number;
+  readonly match?: number;
+  readonly backend?: number;
+  readonly service?: string;
+  /** `address:port`. */
+  readonly endpoint?: string;
+}
+
 /** An HTTP response. */
 export interface HttpResponse {
   /** 0: it is not HTTP; without a body the server just closed the connection. */
@@ -27,6 +41,8 @@ export interface HttpResponse {
   readonly certificate?: ServedCertificate;
   /** IP of the responding Pod. Not part of the message; used for counting responses. */
   readonly by?: string;
+  /** What the Gateway that sends it chose for the request. Not part of the message either. */
+  readonly choice?: GatewayChoice;
 }
 
 /** Returns whether a request is text that is no HTTP. Without a body it only completes the handshake. */

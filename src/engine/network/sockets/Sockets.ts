@@ -24,6 +24,7 @@ import { hasArrived, resendUs } from './resend.ts';
 import type { Sender } from './Sender.ts';
 
 const INGRESS_CONTROLLER = 'nginx-ingress-controller';
+const GATEWAY_PROXY = 'gateway-proxy';
 
 /** Ports of a machine's own programs, by program. All of them speak TLS. */
 const HOST_PORTS: Readonly<Record<number, string>> = {
@@ -142,7 +143,11 @@ export class Sockets implements Part {
     const isWeb = (a.packet.dport === 80 || a.packet.dport === 443) && !(isRaw(a) && !a.body);
     const proxy = container !== undefined && isWeb ? this.#proxyOf(container) : undefined;
     const names = a.packet.dport === DNS_PORT ? this.#nameServer(a) : undefined;
-    if (names) this.#actor.sim.schedule(names, this.#actor.now + SERVE_US, 'dns.read', a);
+    if (container !== undefined && servers?.programOf(container) === GATEWAY_PROXY) {
+      const { sim, machine, now } = this.#actor;
+      const process = sim.find(`${machine}/${GATEWAY_PROXY}`)!;
+      sim.schedule(process, now + SERVE_US, 'gatewayProxy.request', { arrived: a, container });
+    } else if (names) this.#actor.sim.schedule(names, this.#actor.now + SERVE_US, 'dns.read', a);
     else if (proxy) {
       this.#actor.sim.schedule(proxy, this.#actor.now + SERVE_US, 'ingress.request', a);
     } else if (container !== undefined && servers) {

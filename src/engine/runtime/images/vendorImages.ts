@@ -5,6 +5,9 @@
 export const VENDOR_IMAGES = `
 registry.k8s.io/ingress-nginx/controller|118|alpine bash curl wait-shutdown|/usr/bin/dumb-init --|/nginx-ingress-controller|80 443 8443s 10254|v0..1 -latest|pull=1400 user=www-data:101
 registry.k8s.io/ingress-nginx/kube-webhook-certgen|26|scratch|/kube-webhook-certgen|||any|user=65532
+kubarium/gateway-controller|14|scratch|/gateway-controller||-|v1..1 -latest|user=65532
+kubarium/gateway-proxy|9|scratch|/gateway-proxy||-|v1..1 -latest|user=65532
+registry.k8s.io/gateway-api/echo-basic,gcr.io/k8s-staging-gateway-api/echo-basic|7|scratch|/echo-basic||3000 3001|any|user=nonroot:65532
 registry.k8s.io/metrics-server/metrics-server|22|scratch|/metrics-server||443s|v0..0 -latest|user=65534
 quay.io/jetstack/cert-manager-controller|22|scratch|/app/cmd/controller/controller||9402 9403|v0..1 -latest|user=1000 as=cert-manager
 quay.io/jetstack/cert-manager-cainjector|16|scratch|/app/cmd/cainjector/cainjector||9402|v0..1 -latest|user=1000 as=cainjector

@@ -86,6 +86,14 @@ const metricsServer: Model = {
   },
 };
 
+/** Returns a container of the add-on gateway. `addons/gateway` does its work and opens its ports. */
+function gatewayProgram(model: string): Model {
+  return {
+    start: () => ({ stdout: `starting ${model}\n`, onTerm: GRACEFUL, server: { model, sockets: [] } }),
+    respond: () => ({ ...text('ready\n'), cacheable: true }),
+  };
+}
+
 /** Returns a server that passes its probes and reports which work it does not do. */
 function idle(notModelled: string): Model {
   return {
@@ -102,6 +110,8 @@ export const ADDON_MODELS: Readonly<Record<string, Model>> = {
   'wait-shutdown': { start: () => ({ exit: 0 }) },
   'kube-webhook-certgen': certgen,
   'metrics-server': metricsServer,
+  'gateway-controller': gatewayProgram('gateway-controller'),
+  'gateway-proxy': gatewayProgram('gateway-proxy'),
   'cert-manager': idle(
     "cert-manager's controller: Issuers and Certificates are stored, and no certificate is issued",
   ),

@@ -1,14 +1,6 @@
 import { SECOND } from '../../sim/time.ts';
-import {
-  bind,
-  failure,
-  flagOf,
-  GO_DEFAULT,
-  klogLine,
-  socketOf,
-  splitTarget,
-  text,
-} from './common.ts';
+import { splitTarget } from '../../network/sockets/requestTarget.ts';
+import { bind, failure, flagOf, GO_DEFAULT, klogLine, socketOf, text } from './common.ts';
 import type { Model } from './Program.ts';
 
 interface HealthConfig {

@@ -4,7 +4,8 @@ import type { Finding } from '../../network/client/NetTask.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
 import { isUnresolved } from '../../network/client/tools/NetAccess.ts';
 import { SECOND } from '../../sim/time.ts';
-import { parameterOf, splitTarget } from './common.ts';
+import { splitTarget } from '../../network/sockets/requestTarget.ts';
+import { parameterOf } from './common.ts';
 import { agnhostLog, goBadRequest, goJsonText, goText } from './goServer.ts';
 import type { Model, Reply, ServerRequest } from './Program.ts';
 

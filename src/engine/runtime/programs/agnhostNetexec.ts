@@ -2,7 +2,8 @@ import { goDuration } from '../../../go/duration.ts';
 import { reasonPhrase } from '../../network/sockets/reasonPhrase.ts';
 import { rfc3339Micro } from '../../sim/rfc3339.ts';
 import { SECOND } from '../../sim/time.ts';
-import { bind, headerOf, parameterOf, splitTarget, text } from './common.ts';
+import { splitTarget } from '../../network/sockets/requestTarget.ts';
+import { bind, headerOf, parameterOf, text } from './common.ts';
 import {
   agnhostLog,
   badPort,

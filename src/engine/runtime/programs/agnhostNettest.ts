@@ -1,5 +1,6 @@
 import { SECOND } from '../../sim/time.ts';
-import { bind, failure, GO_DEFAULT, socketOf, splitTarget, text } from './common.ts';
+import { splitTarget } from '../../network/sockets/requestTarget.ts';
+import { bind, failure, GO_DEFAULT, socketOf, text } from './common.ts';
 import { parseGoFlags } from './goFlags.ts';
 import { parseJson } from './parseJson.ts';
 import type { Model, Reply } from './Program.ts';

@@ -1,7 +1,8 @@
 import type { Files } from '../../shell/Files.ts';
 import { baseName } from '../../shell/paths.ts';
 import { FileError } from '../../shell/ToolError.ts';
-import { bind, decodePercent, failure, filesOf, GO_DEFAULT, splitTarget } from './common.ts';
+import { decodePercent, splitTarget } from '../../network/sockets/requestTarget.ts';
+import { bind, failure, filesOf, GO_DEFAULT } from './common.ts';
 import { parseGoFlags } from './goFlags.ts';
 import { badPort, goBadRequest, goText } from './goServer.ts';
 import type { Model, Reply } from './Program.ts';

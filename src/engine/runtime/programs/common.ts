@@ -1,3 +1,4 @@
+import { decodePercent, splitTarget } from '../../network/sockets/requestTarget.ts';
 import { Files } from '../../shell/Files.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import { MS } from '../../sim/time.ts';
@@ -101,21 +102,6 @@ export function badRequest({ body = '' }: ServerRequest, refusal: string): Reply
 /** Returns a reply with a body. */
 export function text(body: string, status = 200): Reply {
   return { response: { status, server: '', body } };
-}
-
-/** Decodes `%20`; invalid escapes stay as they are. */
-export function decodePercent(encoded: string): string {
-  try {
-    return decodeURIComponent(encoded);
-  } catch {
-    return encoded;
-  }
-}
-
-/** Splits a request's target into its path and the text after `?`. */
-export function splitTarget(target: string): readonly [path: string, query: string] {
-  const at = target.indexOf('?');
-  return at < 0 ? [target, ''] : [target.slice(0, at), target.slice(at + 1)];
 }
 
 /** Returns a parameter of a request's query. */

@@ -1,4 +1,5 @@
-import { bind, GRACEFUL, parameterOf, splitTarget, text } from './common.ts';
+import { splitTarget } from '../../network/sockets/requestTarget.ts';
+import { bind, GRACEFUL, parameterOf, text } from './common.ts';
 import { parseJson } from './parseJson.ts';
 import type { Model, ProgramHost } from './Program.ts';
 import { redisRequest } from './redis/redis.ts';

@@ -8,6 +8,7 @@ import { agnhostNetexec } from './agnhostNetexec.ts';
 import { agnhostPorter } from './agnhostPorter.ts';
 import { agnhostWebserver } from './agnhostWebserver.ts';
 import { memcached, mysqld, postgres } from './databases.ts';
+import { echoBasic } from './echoBasic.ts';
 import { fortioServer } from './fortioServer.ts';
 import { guestbook } from './guestbook.ts';
 import { helloWorld, interpreter, perl, python } from './interpreters.ts';
@@ -41,6 +42,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   'agnhost-guestbook': agnhostGuestbook,
   'agnhost-porter': agnhostPorter,
   'agnhost-webserver': agnhostWebserver,
+  'echo-basic': echoBasic,
   fortio: fortioServer,
   'gb-frontend': guestbook,
   nc: netcat,

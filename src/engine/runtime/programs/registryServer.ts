@@ -1,4 +1,5 @@
-import { bind, GRACEFUL, requestLine, socketOf, splitTarget, text } from './common.ts';
+import { splitTarget } from '../../network/sockets/requestTarget.ts';
+import { bind, GRACEFUL, requestLine, socketOf, text } from './common.ts';
 import { settingsOf } from './plainServer.ts';
 import type { Model, Reply } from './Program.ts';
 import { unreadBinding } from './unreadBinding.ts';

@@ -1,0 +1,140 @@
+import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
+import { MS, SECOND } from '../../engine/sim/time.ts';
+import GATEWAY from '../../scenarios/gateway/controller.yaml?raw';
+import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';
+import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
+import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
+import { APPLY_DEFAULTS, applyObject } from '../apply/applyObject.ts';
+import { Client } from '../client/Client.ts';
+import { hasReason, KubectlError } from '../client/errors.ts';
+import type { Transport } from '../client/Transport.ts';
+import { manifestObjects } from '../manifest/manifestObjects.ts';
+import { readManifest } from '../manifest/readManifest.ts';
+import { listAt, textAt } from '../print/read.ts';
+import { learnKinds } from '../resources/customKinds.ts';
+
+interface Addon {
+  /** Its Deployment, below `namespaces/`. */
+  readonly deployment: string;
+  readonly manifest: (client: Client) => string | Promise<string>;
+  /** Its CustomResourceDefinitions. Those that the cluster has from elsewhere stay as they are. */
+  readonly definitions?: () => string;
+}
+
+const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+
+/** Time for a definition to be served, and the interval at which that is checked. */
+const ESTABLISH_US = 30 * SECOND;
+const CHECK_US = 100 * MS;
+
+/** Returns the address of a node; by default of the first. */
+export async function nodeAddress(client: Client, name = ''): Promise<string> {
+  const path = `/api/v1/nodes${name && `/${name}`}`;
+  const answer = await client.ask({ method: 'GET', path });
+  const addresses = listAt(listAt(answer, 'items')[0] ?? answer, 'status.addresses');
+  return textAt(
+    addresses.find((a) => a['type'] === 'InternalIP'),
+    'address',
+  );
+}
+
+/** Returns the controller of the Ingress template as minikube has it: the default class, at `minikube ip`. */
+async function ingressManifest(client: Client): Promise<string> {
+  const patches: Readonly<Record<string, object>> = {
+    IngressClass: {
+      metadata: { annotations: { 'ingressclass.kubernetes.io/is-default-class': 'true' } },
+    },
+    Service: { spec: { type: 'NodePort', externalIPs: [await nodeAddress(client)] } },
+  };
+  const all = readManifest(INGRESS).map((d) => d.value as KubeObject);
+  const controller = all.slice(all.findIndex((o) => o.kind === 'Namespace'));
+  return controller.map((o) => JSON.stringify(mergePatch(o, patches[o.kind!] ?? {}))).join('\n');
+}
+
+const ADDONS = new Map<string, Addon>([
+  [
+    'gateway',
+    {
+      deployment: 'gateway-system/deployments/gateway-controller',
+      manifest: () => GATEWAY,
+      definitions: gatewayDefinitions,
+    },
+  ],
+  [
+    'ingress',
+    { deployment: 'ingress-nginx/deployments/ingress-nginx-controller', manifest: ingressManifest },
+  ],
+  [
+    'metrics-server',
+    { deployment: 'kube-system/deployments/metrics-server', manifest: () => METRICS_SERVER },
+  ],
+]);
+
+export const ADDON_NAMES: readonly string[] = [...ADDONS.keys()];
+
+function objectsIn(text: string) {
+  return manifestObjects(text, 'STDIN', { namespace: 'default', enforce: false }).infos;
+}
+
+/** Installs and removes the add-ons of `ADDON_NAMES`, as an ordinary client. */
+export class Addons {
+  readonly #client: Client;
+  readonly #sleep: (us: number) => Promise<void>;
+
+  constructor(transport: Transport, signal = new AbortController().signal) {
+    this.#client = new Client(transport, () => undefined, signal);
+    this.#sleep = (us) => transport.sleep(us, signal);
+  }
+
+  async isEnabled(name: string): Promise<boolean> {
+    const path = `/apis/apps/v1/namespaces/${ADDONS.get(name)!.deployment}`;
+    return (await this.#client.send({ method: 'GET', path })).code === 200;
+  }
+
+  async enable(name: string): Promise<void> {
+    const { definitions, manifest } = ADDONS.get(name)!;
+    if (definitions) await this.#define(definitions());
+    for (const info of objectsIn(await manifest(this.#client))) await this.#apply(info);
+  }
+
+  /** Deleting a definition deletes its objects. */
+  async disable(name: string): Promise<void> {
+    const { definitions, manifest } = ADDONS.get(name)!;
+    if (definitions) await learnKinds(this.#client);
+    for (const info of objectsIn(await manifest(this.#client))) {
+      const body = { propagationPolicy: 'Background' };
+      await this.#client.delete(info.kind, info, body, {}).catch((error: unknown) => {
+        if (!hasReason(error, 'NotFound')) throw error;
+      });
+    }
+    const query = { labelSelector: `kubarium/addon=${name}` };
+    if (definitions) await this.#client.ask({ method: 'DELETE', path: DEFINITIONS, query });
+  }
+
+  #apply(info: Parameters<typeof applyObject>[1]): Promise<unknown> {
+    const hooks = { warn: () => undefined, sleep: this.#sleep };
+    return applyObject(this.#client, info, APPLY_DEFAULTS, hooks);
+  }
+
+  async #define(text: string): Promise<void> {
+    const all = objectsIn(text);
+    for (let waited = 0; ; waited += CHECK_US) {
+      let pending: string | undefined;
+      for (const info of all) {
+        const path = `${DEFINITIONS}/${info.name}`;
+        const { code, body } = await this.#client.send({ method: 'GET', path });
+        if (code !== 200) await this.#apply(info);
+        const isServed =
+          textAt(body, 'metadata.deletionTimestamp') === '' &&
+          listAt(body, 'status.conditions').some(
+            (c) => c['type'] === 'Established' && c['status'] === 'True',
+          );
+        if (!isServed) pending = info.name;
+      }
+      if (pending === undefined) return learnKinds(this.#client);
+      if (waited >= ESTABLISH_US) throw new KubectlError(`${pending} is not established`);
+      await this.#sleep(CHECK_US);
+    }
+  }
+}
