@@ -7,6 +7,7 @@ import { copyHints } from '../kubectl/manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
 import { eitherSignal } from './eitherSignal.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
+import { ENABLE_GATEWAY } from '../engine/api/gateway/unmodelled.ts';
 import { ToolError } from '../engine/shell/ToolError.ts';
 import { execInControlPlane } from './node/controlPlaneExec.ts';
 
@@ -18,8 +19,12 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     '"kubectl config get-contexts" lists the names used here',
   ],
   [
-    /version "gateway\.networking|type "(?:gateway|httproute)/,
-    'not modelled: a Gateway controller. The file with the CRDs of the Gateway API can be dropped on the page',
+    /type "(?:gateway(?:class)?|httproute|referencegrant|gtw|gc|refgrant)(?:e?s)?"/,
+    `Gateway API is an add-on. Run: ${ENABLE_GATEWAY}`,
+  ],
+  [
+    /type "(?:(?:grpc|tls|tcp|udp)route|listenerset|backendtlspolic)/,
+    'not modelled: this kind of Gateway API; the add-on gateway has HTTPRoute',
   ],
 ];
 

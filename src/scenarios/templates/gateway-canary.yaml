@@ -1,4 +1,5 @@
-# Try: for i in $(seq 20); do curl -s news.example.com | grep Hostname; done
+# Its address: ip=$(kubectl get gateway news -o jsonpath='{.status.addresses[0].value}')
+# Then try: for i in $(seq 20); do curl -s -H 'Host: news.example.com' $ip | grep Hostname; done
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:

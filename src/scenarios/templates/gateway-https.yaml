@@ -1,4 +1,5 @@
-# Try in the terminal: curl -kL bank.example.com
+# Its address: ip=$(kubectl get gateway bank -o jsonpath='{.status.addresses[0].value}')
+# Then try: curl -kv --resolve bank.example.com:443:$ip https://bank.example.com
 apiVersion: v1
 kind: Secret
 metadata:

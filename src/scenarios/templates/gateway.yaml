@@ -1,4 +1,5 @@
-# Try in the terminal: curl store.example.com/basket
+# Its address: ip=$(kubectl get gateway store -o jsonpath='{.status.addresses[0].value}')
+# Then try: curl -H 'Host: store.example.com' $ip/basket
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:
