@@ -400,7 +400,8 @@ export class Cluster {
     const [machine = '', program] = name.split('/');
     if (name === LOCAL_PATH_PROCESS) this.#constructProvisioner();
     else if (program === 'kubeadm') this.kubeadm.add(machine);
-    else if (ON_DEMAND.includes(program!)) this.#machines.named(machine)!.runtime.processOf(program!);
+    else if (ON_DEMAND.includes(program!))
+      this.#machines.named(machine)!.runtime.processOf(program!);
     else if (program === 'etcd') this.#planes.add(this.#machines.named(machine)!.config);
     else for (const m of added) if (m.name === machine) this.#construct(m);
   }
@@ -455,7 +456,10 @@ export class Cluster {
   /** Returns the processes of one of `machines`; none when it was removed. */
   actorsOn(machine: string): readonly Actor[] {
     if (this.#removed.includes(machine)) return [];
-    const own = [...(this.#machines.named(machine)?.actors ?? []), ...onDemandOn(this.sim, machine)];
+    const own = [
+      ...(this.#machines.named(machine)?.actors ?? []),
+      ...onDemandOn(this.sim, machine),
+    ];
     return this.isControlPlane(machine) ? [...this.#planes.on(machine), ...own] : own;
   }
 

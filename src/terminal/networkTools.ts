@@ -137,6 +137,10 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
     c.err(
       `hint: this terminal is outside of the cluster and has no internet. Services and Pods answer a Pod:\n  ${FROM_A_POD} wget -qO- ${request.host}:${request.port || 80}\n`,
     );
+    if (/\.(?:com|org|net|io|test|example|info)$/.test(address))
+      c.err(
+        `A host of an Ingress or a Gateway needs its address: curl --resolve ${address}:${request.port || 80}:ADDRESS, or a line in /etc/hosts\n`,
+      );
   }
   return isName
     ? Promise.resolve({ ...NO_TIMES, ip: '', outcome: 'not found' })

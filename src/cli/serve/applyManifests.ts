@@ -14,7 +14,10 @@ const ESTABLISH_MS = 200;
  */
 export async function applyManifests(
   live: LiveCluster,
-  { addons = [], manifests: files }: { readonly addons?: readonly string[]; readonly manifests: readonly ManifestFile[] },
+  {
+    addons = [],
+    manifests: files,
+  }: { readonly addons?: readonly string[]; readonly manifests: readonly ManifestFile[] },
   log: (line: string) => void,
 ): Promise<void> {
   const transport: Transport = {

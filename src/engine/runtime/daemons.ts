@@ -10,7 +10,14 @@ import type { ServerRequest } from './programs/Program.ts';
 import type { RuntimeView } from './RuntimeView.ts';
 
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */
-const DAEMONS = new Set(['kube-proxy', 'coredns', 'overlay-cni', 'nginx-ingress-controller', 'gateway-controller', 'gateway-proxy']);
+const DAEMONS = new Set([
+  'kube-proxy',
+  'coredns',
+  'overlay-cni',
+  'nginx-ingress-controller',
+  'gateway-controller',
+  'gateway-proxy',
+]);
 
 /** Returns whether an image's program is a process of the cluster. */
 export function isDaemon(image: string): boolean {
@@ -43,7 +50,9 @@ export function startDaemon(
   container: string,
   program: string,
 ): void {
-  const actor = DAEMONS.has(program) ? (host as Actor & ContainerKeeper).processOf(program) : undefined;
+  const actor = DAEMONS.has(program)
+    ? (host as Actor & ContainerKeeper).processOf(program)
+    : undefined;
   if (!actor) return;
   running.set(container, actor.name);
   host.sim.start(actor);

@@ -2,7 +2,22 @@ import { GATEWAY_GROUP } from '../../engine/api/gateway/fields.ts';
 import { GATEWAY_SPEC, GATEWAY_STATUS } from './gatewaySchema.ts';
 import { ROUTE_SPEC, ROUTE_STATUS } from './routeSchema.ts';
 import type { Schema } from './schemaParts.ts';
-import { about, checked, CONTROLLER_NAME, GROUP, keyedList, KIND, list, NAME, NAMESPACE, object, pendingStatus, REFERENCE, STRING, text } from './schemaParts.ts';
+import {
+  about,
+  checked,
+  CONTROLLER_NAME,
+  GROUP,
+  keyedList,
+  KIND,
+  list,
+  NAME,
+  NAMESPACE,
+  object,
+  pendingStatus,
+  REFERENCE,
+  STRING,
+  text,
+} from './schemaParts.ts';
 
 interface Definition {
   readonly kind: string;
@@ -91,7 +106,15 @@ const REFERENCE_GRANT: Definition = {
   columns: { Age: AGE },
 };
 
-function definitionOf({ kind, plural, shortNames, description, spec, status, columns }: Definition) {
+function definitionOf({
+  kind,
+  plural,
+  shortNames,
+  description,
+  spec,
+  status,
+  columns,
+}: Definition) {
   const fields = {
     apiVersion: STRING,
     kind: STRING,

@@ -1,6 +1,30 @@
 import { GATEWAY_GROUP } from '../../engine/api/gateway/fields.ts';
 import type { Schema } from './schemaParts.ts';
-import { about, checked, choice, conditions, DOMAIN, DOMAIN_NAME, DOMAIN_PATH, GROUP, HOSTNAME, integer, keyedList, KIND, list, mapOf, NAMESPACE, object, pendingStatus, PORT, REFERENCE, referenceTo, SELECTOR, text, WILDCARD_DOMAIN } from './schemaParts.ts';
+import {
+  about,
+  checked,
+  choice,
+  conditions,
+  DOMAIN,
+  DOMAIN_NAME,
+  DOMAIN_PATH,
+  GROUP,
+  HOSTNAME,
+  integer,
+  keyedList,
+  KIND,
+  list,
+  mapOf,
+  NAMESPACE,
+  object,
+  pendingStatus,
+  PORT,
+  REFERENCE,
+  referenceTo,
+  SELECTOR,
+  text,
+  WILDCARD_DOMAIN,
+} from './schemaParts.ts';
 
 const ADDRESS_TYPE = about(
   'IPAddress, Hostname, or a type that the controller defines.',
@@ -120,7 +144,10 @@ const GATEWAY_TLS = object({
   backend: about(
     'TLS towards the backends.',
     object({
-      clientCertificateRef: about('The certificate that the Gateway presents.', object(referenceTo('Secret'))),
+      clientCertificateRef: about(
+        'The certificate that the Gateway presents.',
+        object(referenceTo('Secret')),
+      ),
     }),
   ),
   frontend: about(
@@ -130,7 +157,14 @@ const GATEWAY_TLS = object({
       perPort: checked(
         about(
           'Replaces the default for single ports.',
-          keyedList('port', object({ 'port!': about('The port.', PORT), 'tls!': about('Its settings.', CLIENT_CHECK) }), 64),
+          keyedList(
+            'port',
+            object({
+              'port!': about('The port.', PORT),
+              'tls!': about('Its settings.', CLIENT_CHECK),
+            }),
+            64,
+          ),
         ),
         {
           'Port for TLS configuration must be unique within the Gateway':
@@ -171,7 +205,10 @@ export const GATEWAY_SPEC = object({
     object({
       annotations: metadataMap('Annotation', text(0, 4096), 16),
       labels: metadataMap('Label', text(0, 63, '^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$'), 8),
-      parametersRef: about('An object with settings that the controller defines.', object(REFERENCE)),
+      parametersRef: about(
+        'An object with settings that the controller defines.',
+        object(REFERENCE),
+      ),
     }),
   ),
   'listeners!': about('The ports, protocols and host names that it accepts.', LISTENERS),

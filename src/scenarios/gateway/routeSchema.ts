@@ -1,6 +1,22 @@
 import { backend, FILTER_LIST, HEADER_NAME, METHODS } from './filterSchema.ts';
 import type { Schema } from './schemaParts.ts';
-import { about, checked, choice, conditions, CONTROLLER_NAME, DOMAIN_NAME, HOSTNAME, integer, keyedList, list, object, PORT, referenceTo, STRING, text } from './schemaParts.ts';
+import {
+  about,
+  checked,
+  choice,
+  conditions,
+  CONTROLLER_NAME,
+  DOMAIN_NAME,
+  HOSTNAME,
+  integer,
+  keyedList,
+  list,
+  object,
+  PORT,
+  referenceTo,
+  STRING,
+  text,
+} from './schemaParts.ts';
 
 const RULES_MAX = 16;
 const ROOT = { type: 'PathPrefix', value: '/' };
@@ -36,7 +52,10 @@ const PATH = checked(
     value: about('The path.', text(0, 1024), { default: '/' }),
   }),
   Object.fromEntries([
-    ofPlainPath("value must be an absolute path and start with '/' when type one of", "self.value.startsWith('/')"),
+    ofPlainPath(
+      "value must be an absolute path and start with '/' when type one of",
+      "self.value.startsWith('/')",
+    ),
     ...['//', '/./', '/../', '%2f', '%2F', '#'].map((part) =>
       ofPlainPath(`must not contain '${part}' when type one of`, `!self.value.contains('${part}')`),
     ),
@@ -60,10 +79,18 @@ function valueTests(description: string, name: string, maxLength: number): Schem
 }
 
 const MATCH = object({
-  headers: valueTests('Headers that must all match.', 'The name of the header; case is ignored.', 4096),
+  headers: valueTests(
+    'Headers that must all match.',
+    'The name of the header; case is ignored.',
+    4096,
+  ),
   method: about('The method that the request must have.', choice(METHODS)),
   path: about('The path that the request must have.', PATH, { default: ROOT }),
-  queryParams: valueTests('Query parameters that must all match.', 'The name of the parameter.', 1024),
+  queryParams: valueTests(
+    'Query parameters that must all match.',
+    'The name of the parameter.',
+    1024,
+  ),
 });
 
 const DURATION = { ...STRING, pattern: '^([0-9]{1,5}(h|m|s|ms)){1,4}$' };
@@ -86,7 +113,9 @@ function onePrefix(type: string, field: string, inBackends: boolean): readonly [
   const applies = inBackends
     ? `has(self.backendRefs) && self.backendRefs.exists_one(b, ${replaces('b')})`
     : replaces('self');
-  const when = inBackends ? `Within backendRefs, ${type === 'URLRewrite' ? 'When' : 'when'}` : 'When';
+  const when = inBackends
+    ? `Within backendRefs, ${type === 'URLRewrite' ? 'When' : 'when'}`
+    : 'When';
   return [
     `${when} using ${type} filter with path.replacePrefixMatch, exactly one PathPrefix match must be specified`,
     `!(${applies}) || (size(self.matches) == 1 && self.matches[0].path.type == 'PathPrefix')`,
@@ -95,12 +124,19 @@ function onePrefix(type: string, field: string, inBackends: boolean): readonly [
 
 const BACKEND = backend({
   filters: about('Filters for the requests that go to this backend.', FILTER_LIST),
-  weight: about("Its share of the rule's requests is its weight divided by the sum of all.", integer(0, 1_000_000), { default: 1 }),
+  weight: about(
+    "Its share of the rule's requests is its weight divided by the sum of all.",
+    integer(0, 1_000_000),
+    { default: 1 },
+  ),
 });
 
 const RULE = checked(
   object({
-    backendRefs: about('The Services that get the requests. The share of an invalid one gets the status 500.', list(BACKEND, 16)),
+    backendRefs: about(
+      'The Services that get the requests. The share of an invalid one gets the status 500.',
+      list(BACKEND, 16),
+    ),
     filters: about('Changes to requests and responses, in their order.', FILTER_LIST),
     matches: about(
       'Alternatives: one must match, with all its fields. Among all rules the exact path wins, then the longest prefix, a method, the most headers, the most query parameters, the oldest route and the first rule.',
@@ -108,7 +144,10 @@ const RULE = checked(
       { default: [{ path: ROOT }] },
     ),
     name: about('A name for the rule.', DOMAIN_NAME),
-    timeouts: about('Time limits such as 500ms or 10s, after which the status is 504. 0s is no limit.', TIMEOUTS),
+    timeouts: about(
+      'Time limits such as 500ms or 10s, after which the status is 504. 0s is no limit.',
+      TIMEOUTS,
+    ),
   }),
   {
     'RequestRedirect filter must not be used together with backendRefs':
@@ -134,7 +173,9 @@ export const ROUTE_SPEC = object({
   ),
   parentRefs: about('The Gateways to which the route attaches.', PARENTS),
   rules: checked(
-    about('Which requests go where.', list(RULE, RULES_MAX, 1), { default: [{ matches: [{ path: ROOT }] }] }),
+    about('Which requests go where.', list(RULE, RULES_MAX, 1), {
+      default: [{ matches: [{ path: ROOT }] }],
+    }),
     {
       'While 16 rules and 64 matches per rule are allowed, the total number of matches across all rules in a route must be less than 128': `${MATCH_COUNT} <= 128`,
     },

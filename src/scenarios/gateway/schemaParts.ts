@@ -11,7 +11,12 @@ export const WILDCARD_DOMAIN = `^(\\*\\.)?${DOMAIN}$`;
 export const DOMAIN_PATH = `${DOMAIN}\\/[A-Za-z0-9\\/\\-._~%!$&'()*+,;=:]+$`;
 
 export function text(minLength: number, maxLength: number, pattern?: string): Schema {
-  return { type: 'string', ...(minLength > 0 && { minLength }), maxLength, ...(pattern && { pattern }) };
+  return {
+    type: 'string',
+    ...(minLength > 0 && { minLength }),
+    maxLength,
+    ...(pattern && { pattern }),
+  };
 }
 
 export function integer(minimum?: number, maximum?: number): Schema {
@@ -76,7 +81,8 @@ export const REFERENCE: Fields = { 'group!': GROUP, 'kind!': KIND, 'name!': NAME
 
 /** Returns the fields of a reference with a default kind. */
 export function referenceTo(kind: 'Gateway' | 'Service' | 'Secret'): Fields {
-  const grant = kind === 'Gateway' ? 'The Gateway must allow it.' : 'That needs a ReferenceGrant there.';
+  const grant =
+    kind === 'Gateway' ? 'The Gateway must allow it.' : 'That needs a ReferenceGrant there.';
   return {
     group: { ...GROUP, default: kind === 'Gateway' ? GATEWAY_GROUP : '' },
     kind: { ...KIND, default: kind },

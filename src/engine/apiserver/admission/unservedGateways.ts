@@ -1,6 +1,12 @@
 import type { Gateway, GatewayClass, HTTPRoute } from '../../api/gateway/fields.ts';
 import { GATEWAY_CLASS, GATEWAY_CONTROLLER, GATEWAY_GROUP } from '../../api/gateway/fields.ts';
-import { ENABLE_GATEWAY, UNMODELLED_KINDS, unmodelledInGateway, unmodelledInListener, unmodelledInRoute } from '../../api/gateway/unmodelled.ts';
+import {
+  ENABLE_GATEWAY,
+  UNMODELLED_KINDS,
+  unmodelledInGateway,
+  unmodelledInListener,
+  unmodelledInRoute,
+} from '../../api/gateway/unmodelled.ts';
 import type { Environment } from '../Task.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 
@@ -10,7 +16,8 @@ function classNamed(env: Environment, name: string): GatewayClass | undefined {
   return env.get(`${GATEWAY_GROUP}/gatewayclasses`, '', name) as GatewayClass | undefined;
 }
 
-const isOwn = (c: GatewayClass | undefined): boolean => c?.spec?.controllerName === GATEWAY_CONTROLLER;
+const isOwn = (c: GatewayClass | undefined): boolean =>
+  c?.spec?.controllerName === GATEWAY_CONTROLLER;
 
 function isEnabled(env: Environment): boolean {
   return env.get('deployments', 'gateway-system', 'gateway-controller') !== undefined;
@@ -31,7 +38,9 @@ function gatewayWarnings(gateway: Gateway, env: Environment): readonly string[] 
     // A real controller can connect to `kubarium serve`.
     if (env.host && own && !isOwn(own)) return [];
     const shown = name.replace(/[^ -~]/g, '?');
-    return [`no controller serves the GatewayClass "${shown}"; ${offer(env, isOwn(own) ? GATEWAY_CLASS : name)}`];
+    return [
+      `no controller serves the GatewayClass "${shown}"; ${offer(env, isOwn(own) ? GATEWAY_CLASS : name)}`,
+    ];
   }
   const allowsSets = (allowedListeners?.namespaces?.from ?? 'None') !== 'None';
   const features = new Set([
@@ -44,11 +53,15 @@ function gatewayWarnings(gateway: Gateway, env: Environment): readonly string[] 
 
 function routeWarnings(route: HTTPRoute): readonly string[] {
   const { parentRefs = [], rules = [] } = route.spec;
-  const filters = rules.flatMap((r) => [r, ...(r.backendRefs ?? [])]).flatMap((x) => x.filters ?? []);
+  const filters = rules
+    .flatMap((r) => [r, ...(r.backendRefs ?? [])])
+    .flatMap((x) => x.filters ?? []);
   const features = new Set([
     ...unmodelledInRoute(route).map((feature) => `${feature}; this route is not accepted`),
     ...parentRefs.flatMap(({ kind }) => (kind === 'Gateway' ? [] : `parents of the kind ${kind}`)),
-    ...filters.flatMap((f) => (f.extensionRef ? 'the filter ExtensionRef; its requests get 500' : [])),
+    ...filters.flatMap((f) =>
+      f.extensionRef ? 'the filter ExtensionRef; its requests get 500' : [],
+    ),
   ]);
   return [...features].map(notModelled);
 }

@@ -89,7 +89,11 @@ const metricsServer: Model = {
 /** Returns a container of the add-on gateway. `addons/gateway` does its work and opens its ports. */
 function gatewayProgram(model: string): Model {
   return {
-    start: () => ({ stdout: `starting ${model}\n`, onTerm: GRACEFUL, server: { model, sockets: [] } }),
+    start: () => ({
+      stdout: `starting ${model}\n`,
+      onTerm: GRACEFUL,
+      server: { model, sockets: [] },
+    }),
     respond: () => ({ ...text('ready\n'), cacheable: true }),
   };
 }

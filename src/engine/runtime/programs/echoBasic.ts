@@ -41,7 +41,10 @@ function echo(request: ServerRequest, settings: Settings): Reply {
   const delayUs = goDuration(delay);
   if (delayUs === undefined) {
     const fault = /^[\d.]+$/.test(delay) ? 'missing unit in' : 'invalid';
-    return { ...json(500, goJson({ message: `time: ${fault} duration ${goQuote(delay)}` })), stdout };
+    return {
+      ...json(500, goJson({ message: `time: ${fault} duration ${goQuote(delay)}` })),
+      stdout,
+    };
   }
   const sent = Object.entries(request.headers)
     .map(([name, value]) => [canonicalHeader(name), [value]] as const)

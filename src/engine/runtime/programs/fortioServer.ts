@@ -3,7 +3,16 @@ import { hash32 } from '../../network/netfilter/ipvsHash.ts';
 import { isRaw } from '../../network/sockets/PodServers.ts';
 import { SECOND } from '../../sim/time.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
-import { bind, flagOf, GRACEFUL, headerOf, parameterOf, socketOf, text, unmodelled } from './common.ts';
+import {
+  bind,
+  flagOf,
+  GRACEFUL,
+  headerOf,
+  parameterOf,
+  socketOf,
+  text,
+  unmodelled,
+} from './common.ts';
 import { goBadRequest, goText } from './goServer.ts';
 import type { Model, Reply, ServerRequest } from './Program.ts';
 

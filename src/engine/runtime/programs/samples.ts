@@ -2,7 +2,21 @@ import { rfc3339Micro } from '../../sim/rfc3339.ts';
 import { SECOND } from '../../sim/time.ts';
 import { parseImageName } from '../images/imageName.ts';
 import { decodePercent, splitTarget } from '../../network/sockets/requestTarget.ts';
-import { bind, failure, flagOf, GO_DEFAULT, GRACEFUL, headerOf, logTime, parameterOf, rawRequest, requestLine, socketOf, text, versionOf } from './common.ts';
+import {
+  bind,
+  failure,
+  flagOf,
+  GO_DEFAULT,
+  GRACEFUL,
+  headerOf,
+  logTime,
+  parameterOf,
+  rawRequest,
+  requestLine,
+  socketOf,
+  text,
+  versionOf,
+} from './common.ts';
 import type { Command, Launch, Model, ProgramHost, Reply, ServerRequest } from './Program.ts';
 import { atListenAddresses } from './listenAddresses.ts';
 

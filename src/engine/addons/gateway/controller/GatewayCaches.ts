@@ -31,7 +31,9 @@ type Enqueue = (kind: Reconciled, key: string) => void;
 const namespaceOf = (key: string): string => key.slice(0, key.indexOf('/'));
 
 function backendKeys(route: HTTPRoute): readonly string[] {
-  return (route.spec.rules ?? []).flatMap((r) => r.backendRefs ?? []).map((b) => targetKey(route, b));
+  return (route.spec.rules ?? [])
+    .flatMap((r) => r.backendRefs ?? [])
+    .map((b) => targetKey(route, b));
 }
 
 function secretKeys(gateway: Gateway): readonly string[] {
@@ -157,7 +159,8 @@ export class GatewayCaches implements GatewayObjects {
   /** Registers a callback that gets each object whose state a change can affect. */
   onChange(enqueue: Enqueue): void {
     const route = (r: HTTPRoute): void => enqueue('HTTPRoute', keyOfObject(r));
-    const routes = (index: string, value: string) => this.routes.byIndex(index, value).forEach(route);
+    const routes = (index: string, value: string) =>
+      this.routes.byIndex(index, value).forEach(route);
     const gateway = (g: Gateway, withRoutes: boolean): void => {
       enqueue('Gateway', keyOfObject(g));
       if (withRoutes) routes('gateway', keyOfObject(g));

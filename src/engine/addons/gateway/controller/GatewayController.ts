@@ -157,7 +157,8 @@ export class GatewayController implements Part {
   #syncGateway(key: string): Write | undefined {
     const checked = this.#configureGateway(key);
     const gateway = this.#caches.gateway(key);
-    const write = gateway && nextWrite(gateway, checked?.accepted ? undefined : checked, this.#caches);
+    const write =
+      gateway && nextWrite(gateway, checked?.accepted ? undefined : checked, this.#caches);
     if (!write) this.state.refusals.delete(`Gateway ${key}`);
     return (gateway && checked && this.#gatewayStatus(gateway, checked)) ?? write;
   }

@@ -51,7 +51,9 @@ export function nextWrite(
   const { service, deployment } = presentObjects(gateway, caches);
   const obsolete = caches
     .createdFor(gateway)
-    .find((o) => !o.metadata?.deletionTimestamp && (!checked || (o !== service && o !== deployment)));
+    .find(
+      (o) => !o.metadata?.deletionTimestamp && (!checked || (o !== service && o !== deployment)),
+    );
   if (obsolete) return { method: 'DELETE', path: pathOf(obsolete) };
   if (!checked || gateway.metadata?.deletionTimestamp) return undefined;
   return (

@@ -58,7 +58,11 @@ export function proxyDeployment(gateway: Gateway): ProxyObject {
     name: 'proxy',
     image: 'kubarium/gateway-proxy:v1.6.0',
     args: [`--gateway=${keyOfObject(gateway)}`],
-    readinessProbe: { httpGet: { path: '/ready', port: READINESS_PORT }, initialDelaySeconds: 1, periodSeconds: 2 },
+    readinessProbe: {
+      httpGet: { path: '/ready', port: READINESS_PORT },
+      initialDelaySeconds: 1,
+      periodSeconds: 2,
+    },
     resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },
     securityContext: {
       runAsNonRoot: true,

@@ -100,7 +100,11 @@ function acceptedVerdict({ accepted, listeners }: CheckedGateway): Verdict {
   const all = verdict('Accepted', accepted, 'The Gateway is accepted');
   const invalid = listeners.filter((l) => !l.serves).map((l) => l.listener.name);
   if (accepted || invalid.length === 0) return all;
-  return { ...all, reason: 'ListenersNotValid', message: `Invalid listeners: ${invalid.join(', ')}` };
+  return {
+    ...all,
+    reason: 'ListenersNotValid',
+    message: `Invalid listeners: ${invalid.join(', ')}`,
+  };
 }
 
 export function gatewayStatus(

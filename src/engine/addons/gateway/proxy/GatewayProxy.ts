@@ -112,7 +112,8 @@ export class GatewayProxy implements Part {
     const { turns } = this.state;
     if (from === undefined) turns.clear();
     const outdated: string[] = [];
-    for (const { key } of changes) turns.range(`${key} `, `${key}!`, (_, k) => void outdated.push(k));
+    for (const { key } of changes)
+      turns.range(`${key} `, `${key}!`, (_, k) => void outdated.push(k));
     for (const key of outdated) turns.delete(key);
     for (const id of this.#containers.ids()) {
       const listeners = this.config.listeners(this.#gatewayOf(id));
@@ -135,7 +136,10 @@ export class GatewayProxy implements Part {
     const x: Exchange = { arrived, container, choice, filters: [] };
     if (/\s/.test(request.host)) return this.#refuse(x, 400, 'The header Host is invalid');
     if (!listener) return this.#refuse(x, 404, 'No listener of the Gateway has this host name');
-    if (arrived.tls && listener !== this.config.listenerFor(gateway, port, arrived.serverName ?? ''))
+    if (
+      arrived.tls &&
+      listener !== this.config.listenerFor(gateway, port, arrived.serverName ?? '')
+    )
       return this.#refuse(x, 421, 'The header Host names another listener than the TLS handshake');
     const candidate = this.config.winner(gateway, listener.name, request);
     if (!candidate) return this.#refuse(x, 404, 'No route matches this request');
@@ -159,7 +163,8 @@ export class GatewayProxy implements Part {
     const name = a.serverName ?? '';
     const { certificates = [] } = this.config.listenerFor(gateway, dport, name) ?? {};
     const served =
-      certificates.find(({ pem }) => coversName(readCertificates(pem)[0]!, name)) ?? certificates[0];
+      certificates.find(({ pem }) => coversName(readCertificates(pem)[0]!, name)) ??
+      certificates[0];
     return served ? serverHello(served) : NO_CERTIFICATE;
   }
 

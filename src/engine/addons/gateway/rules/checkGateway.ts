@@ -62,7 +62,10 @@ export function takesHttpRoutes(listener: Listener): boolean {
 function kindsFailure({ allowedRoutes }: Listener): Failure | undefined {
   const other = allowedRoutes?.kinds?.find((k) => !isHttpRoute(k));
   return (
-    other && { reason: 'InvalidRouteKinds', message: `not modelled: routes of the kind ${other.kind}` }
+    other && {
+      reason: 'InvalidRouteKinds',
+      message: `not modelled: routes of the kind ${other.kind}`,
+    }
   );
 }
 

@@ -44,7 +44,10 @@ function backendFailure(
   objects: GatewayObjects,
 ): Failure | undefined {
   if (kindText(ref) !== 'Service')
-    return { reason: 'InvalidKind', message: `A backend must be a Service, not a ${kindText(ref)}` };
+    return {
+      reason: 'InvalidKind',
+      message: `A backend must be a Service, not a ${kindText(ref)}`,
+    };
   const denied = missingGrant(route, ref, objects);
   if (denied) return denied;
   const key = targetKey(route, ref);
@@ -65,7 +68,9 @@ function backendFailure(
 
 /** Without retries a request has one call of a backend, so the shorter limit applies. */
 function timeoutOf({ timeouts = {} }: RouteRule): number {
-  const given = [timeouts.request, timeouts.backendRequest].flatMap((t) => goDuration(t ?? '') ?? []);
+  const given = [timeouts.request, timeouts.backendRequest].flatMap(
+    (t) => goDuration(t ?? '') ?? [],
+  );
   if (given.length === 0) return USUAL_TIMEOUT_US;
   const limits = given.filter((us) => us > 0);
   return limits.length === 0 ? 0 : Math.min(...limits);
