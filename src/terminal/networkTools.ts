@@ -1,11 +1,15 @@
 import type { HttpRequest, TaskRequest } from '../engine/network/client/NetRequest.ts';
 import type { Finding } from '../engine/network/client/NetTask.ts';
+import { authority } from '../engine/network/client/requestLine.ts';
+import type { HttpRequestLine } from '../engine/network/sockets/PodServers.ts';
+import { clientHello, judgeHandshake, serverNameOf } from '../engine/network/tls/handshake.ts';
 import type { TerminalTask } from '../engine/network/client/TerminalTask.ts';
 import { NETWORK_PATH } from '../engine/network/client/TerminalTask.ts';
 import { NET_TOOLS } from '../engine/network/client/tools/netTools.ts';
 import type { Tool, ToolContext } from '../engine/shell/Tool.ts';
 import { ToolError } from '../engine/shell/ToolError.ts';
 import type { AsyncPrograms } from './AsyncPrograms.ts';
+import { openssl } from './openssl/openssl.ts';
 import type { Workstation } from './Workstation.ts';
 import type { LocalServer } from '../kubectl/client/LocalPorts.ts';
 import { apiServerAt } from '../kubectl/verbs/portForward.ts';
@@ -48,19 +52,34 @@ async function fetchLocal(
   const base = { ...NO_TIMES, ip: '127.0.0.1' };
   if (!server && request.kind !== 'echo') return fetchPublished(w, request);
   if (!server || request.kind !== 'http') return { ...base, outcome: 'ok' };
-  const { method, path, body, host, port }: HttpRequest = request;
   const startedAt = w.transport.now();
-  const headers = { Host: `${host}:${port}`, ...request.headers };
-  const response = await server({ method, path, headers, body }).catch(() => undefined);
-  return {
-    ...base,
-    response,
-    outcome: response ? 'ok' : 'closed',
-    totalUs: w.transport.now() - startedAt,
-  };
+  const result = await exchange(w, server, request);
+  return { ...base, ...result, totalUs: w.transport.now() - startedAt };
 }
 
-/** Forwards a request for localhost to a container of `docker run -p`, to a NodePort as Docker Desktop does, or to the host port 80 as kind does. */
+/** Sends a request to a server of the terminal, after the handshake if it has one. */
+async function exchange(
+  w: Workstation,
+  server: LocalServer,
+  request: HttpRequest,
+): Promise<Pick<Finding, 'outcome' | 'response' | 'handshake'> & Partial<Finding>> {
+  const { method, path, body } = request;
+  const headers = { Host: authority(request), ...request.headers };
+  const ask = (line: HttpRequestLine) => server({ method, ...line }).catch(() => undefined);
+  if (!request.handshake) {
+    const response = await ask({ path, headers, body });
+    return { response, outcome: response ? 'ok' : 'closed' };
+  }
+  const hello = await ask(clientHello(request));
+  if (!hello) return { outcome: 'closed', connectedUs: 1 };
+  const greeted = { handshake: judgeHandshake(request, hello, w.transport.now()), connectedUs: 1 };
+  if (greeted.handshake.failure) return { ...greeted, outcome: 'tls failed' };
+  if (request.handshake === 'only') return { ...greeted, outcome: 'ok' };
+  const response = await ask({ path, headers, body, tls: true, ...serverNameOf(request) });
+  return { ...greeted, response, outcome: response ? 'ok' : 'closed' };
+}
+
+/** Forwards a request for localhost to a container of `docker run -p`, to a NodePort as Docker Desktop does, or to the host ports 80 and 443 as kind does. */
 async function fetchPublished(w: Workstation, request: Addressed): Promise<Finding> {
   const local = { ip: '127.0.0.1', localIP: '127.0.0.1' };
   for (const { ip, ports } of (await call(w, 'containers', {}).catch(ignoreRefusal)) ?? []) {
@@ -68,7 +87,7 @@ async function fetchPublished(w: Workstation, request: Addressed): Promise<Findi
     if (ip === '' || port === undefined) continue;
     const http = request.kind === 'http' && {
       address: '',
-      headers: { Host: `${request.host}:${request.port}`, ...request.headers },
+      origin: request.origin ?? { host: request.host, port: request.port },
     };
     const finding = await fetchRemote(w, {
       request: { ...request, ...http, host: ip, port },
@@ -81,7 +100,10 @@ async function fetchPublished(w: Workstation, request: Addressed): Promise<Findi
       outcome: finding.outcome === 'refused' ? 'reset' : finding.outcome,
     };
   }
-  if (request.port !== 80 && (request.port < NODE_PORTS.first || request.port > NODE_PORTS.last))
+  if (
+    ![80, 443].includes(request.port) &&
+    (request.port < NODE_PORTS.first || request.port > NODE_PORTS.last)
+  )
     return { ...NO_TIMES, ...local, outcome: 'refused' };
   const own = request.kind === 'http' ? { address: local.ip } : { host: local.ip };
   return fetchRemote(w, { request: { ...request, ...own }, node: DOCKER_NODE, hosts: '' });
@@ -129,7 +151,7 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
   const isApi = LOOPBACK.test(address)
     ? /^(?:cp-|$)/.test(node)
     : `https://${address}:6443` === w.config.server;
-  if (isApi && 'tls' in request) return fetchLocal(w, request, apiServer(w));
+  if (isApi && 'tls' in request && !request.handshake) return fetchLocal(w, request, apiServer(w));
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
   if (NODE_NAME.test(address)) return fetchFromNode(w, { request, node, hosts }, address);
   const isName = !/^[\d.]+$/.test(address);
@@ -151,9 +173,9 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
 export function networkTools(w: Workstation, programs: AsyncPrograms): Record<string, Tool> {
   const tool: Tool = (c) => {
     if (c.result instanceof Error) throw c.result;
-    return NET_TOOLS.get(c.name)!({
+    return (NET_TOOLS.get(c.name) ?? openssl)({
       send: (pid, request) => programs.resumeWith(pid, send(c, w, request as Addressed)),
     })(c);
   };
-  return Object.fromEntries(NAMES.map((name) => [name, tool]));
+  return Object.fromEntries([...NAMES, 'openssl'].map((name) => [name, tool]));
 }

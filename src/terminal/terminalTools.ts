@@ -10,7 +10,7 @@ import { FIRST_NODE } from './node/firstNode.ts';
 import { NODE_TOOLS, nodeProgram } from './node/nodeTools.ts';
 import type { Keyboard, TerminalFiles, Workstation } from './Workstation.ts';
 import { FROM_A_POD, networkTools } from './networkTools.ts';
-import { openssl, sshKeygen } from './keyTools.ts';
+import { sshKeygen } from './sshKeygen.ts';
 import { yq } from './yq.ts';
 import { Files } from '../engine/shell/Files.ts';
 import { parseOptions } from '../engine/shell/tools/options.ts';
@@ -161,7 +161,6 @@ export function terminalTools(
     },
     wait,
     yq,
-    openssl,
     'ssh-keygen': sshKeygen,
     // Completion of kubectl and its aliases is built in.
     complete: printing(() => ''),

@@ -1,3 +1,4 @@
+import type { Trust } from './certificates/verify.ts';
 import type { MachineConfig } from './ClusterConfig.ts';
 import type { KubeadmStep } from './KubeadmCall.ts';
 
@@ -102,7 +103,13 @@ export type ClusterCommand =
   /** Sets the KubeSchedulerConfiguration of every kube-scheduler, in the form of its file. */
   | { readonly do: 'configureScheduler'; readonly configuration: unknown }
   /** Sends traffic by a client program: `curl http://web.default.svc`, `nslookup web`. */
-  | { readonly do: 'traffic'; readonly from: TrafficFrom; readonly command: readonly string[] }
+  | {
+      readonly do: 'traffic';
+      readonly from: TrafficFrom;
+      readonly command: readonly string[];
+      /** Replaces the options of an HTTP client about certificates. */
+      readonly trust?: Trust;
+    }
   /** Repeats the request of a `curl` command line from outside, until `stopLoad`. It begins no chain. */
   | { readonly do: 'load'; readonly command: readonly string[]; readonly perSecond: number }
   | { readonly do: 'stopLoad' }

@@ -115,6 +115,8 @@ export interface PodRequest {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
+  readonly tls?: boolean;
+  readonly serverName?: string;
 }
 
 /** The answer to an `ApiCall`. */

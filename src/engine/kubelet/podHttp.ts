@@ -29,10 +29,11 @@ export function fetchFromPod(
   const data = body ? ['--data-raw', body] : [];
   const parsed = parseCommand(['curl', '-m', '30', ...verb, ...data, `http://127.0.0.1:${port}/`]);
   if (parsed.kind !== 'http') return failure(`not modelled: ${method} to port ${port}`);
+  const { tls, serverName } = call.http!;
   const { machine } = kubelet;
   const kernel = kubelet.sim.find(`${machine}/kernel`) as KernelActor;
   kernel.clients.begin({
-    request: { ...parsed, path, headers },
+    request: { ...parsed, path, headers, ...(tls && { tls, serverName }) },
     source: hostNetwork ? { from: 'host', machine, ip: '' } : { from: 'pod', machine, ip },
     resolver: resolverConfig('', ''),
     then: { actor: kubelet.id, what: 'server.fetched', data: { call } },
@@ -48,7 +49,9 @@ export function fetchResult({
   const { call } = data;
   const { response, outcome } = finding;
   if (response) return [call, { code: 101, body: response }];
-  const { port } = call.http!;
+  const { port, tls } = call.http!;
+  if (tls && finding.rawReply !== undefined)
+    return [call, { code: 101, body: { status: 0, server: '', body: finding.rawReply } }];
   if (outcome === 'not http') return [call, failure('not modelled: protocols other than HTTP')];
   const why = outcome === 'refused' ? 'connect: connection refused' : outcome;
   const text = `failed to connect to localhost:${port} inside namespace: dial tcp4 127.0.0.1:${port}: ${why}`;

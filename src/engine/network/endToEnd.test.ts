@@ -306,7 +306,7 @@ describe('traffic that a command begins', () => {
       c.refusal({ do: 'traffic', from: at(name), command });
     expect(refused('default/none', 'curl', 'web')).toBe('no running container in Pod default/none');
     expect(refused('default/shell', 'ftp', 'web')).toBe('not modelled: ftp as a client');
-    expect(refused('default/shell', 'curl', 'https://web')).toBe('not modelled: curl https://');
+    expect(refused('default/shell', 'curl', 'ftp://web')).toBe('not modelled: curl ftp://');
   });
 
   it('[KU41] nginx answers what is there: its own pages, mounted files, what was written', () => {

@@ -4,6 +4,7 @@ import { authority, requestLine } from '../network/client/requestLine.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
 import { PATIENCE_US } from '../network/load/LoadRuns.ts';
 import type { LoadRequest } from '../network/load/parseFortio.ts';
+import { serverNameOf } from '../network/tls/handshake.ts';
 import { SECOND } from '../sim/time.ts';
 import { OUTSIDE_PLACE } from './traffic.ts';
 
@@ -23,7 +24,7 @@ function requestOf({ command, perSecond }: LoadCommand): LoadRequest | string {
     host: r.address || r.host,
     port: r.port,
     path: r.path,
-    line: { headers: requestLine(r).headers, ...(r.tls && { tls: true }) },
+    line: { headers: requestLine(r).headers, ...(r.tls && { tls: true, ...serverNameOf(r) }) },
     qps: perSecond,
     // With this many, the rate stays the same even if every request times out.
     connections: (perSecond * PATIENCE_US) / SECOND,

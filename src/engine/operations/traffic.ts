@@ -82,7 +82,13 @@ export function beginTraffic(c: Networked, t: TrafficCommand, root: number): voi
   const asked: TrafficAsked = { root, from: t.from, command: t.command };
   const then = { actor: c.outside.id, what: 'traffic.done', data: asked } as const;
   const { source, resolver, kernel } = place;
-  kernel.clients.begin({ request, source, resolver, then });
+  const { trust } = t;
+  kernel.clients.begin({
+    request: { ...request, ...(trust && { trust }) },
+    source,
+    resolver,
+    then,
+  });
 }
 
 /** Starts the request of a client program in the terminal; `cluster.kubectl` gets the result. */

@@ -7,7 +7,7 @@ import type {
   HttpArrived,
   PodServers,
 } from '../network/sockets/messages.ts';
-import { nginxPage } from '../network/sockets/nginxPage.ts';
+import { NGINX_PLAIN_HTTP, nginxPage } from '../network/sockets/nginxPage.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 import { isRaw, PLAIN_HTTP } from '../network/sockets/PodServers.ts';
 import {
@@ -156,14 +156,20 @@ export class Listeners implements PodServers {
     const { server } = bound;
     if (isRaw(arrived) && !body && !modelNamed(server.model)?.speaksFirst?.(server))
       return { delayUs: 0, response: { ...CLOSED, staysOpen: true } };
+    const refusal = server.model === 'nginx' ? NGINX_PLAIN_HTTP : PLAIN_HTTP;
     if ((bound.socket.protocol === 'tls') !== (arrived.tls === true))
-      return { delayUs: 0, response: arrived.tls ? NO_HANDSHAKE : PLAIN_HTTP };
+      return { delayUs: 0, response: arrived.tls ? NO_HANDSHAKE : refusal };
     if (isClientHello(arrived)) {
       const pem = modelNamed(server.model)?.certificate?.(server, packet.dport, arrived.serverName);
       return { delayUs: 0, response: serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE) };
     }
     const line = { path, headers, ...(method && { method }), ...(body && { body }) };
-    const request = { ...line, ...endsOf(packet), ...(keep && { keep }) };
+    const request = {
+      ...line,
+      ...endsOf(packet),
+      ...(keep && { keep }),
+      ...(arrived.tls && { tls: true }),
+    };
     const reply = this.#serve(bound, { container, request, client: arrived });
     const cpuUs = this.#runtime.cgroups.serve(container);
     if (!reply) return undefined;

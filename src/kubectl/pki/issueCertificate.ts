@@ -22,7 +22,7 @@ export async function issueCertificate(env: Env, csr: CertificateSigningRequest)
   const message = invalid && `invalid usage for client certificate: ${invalid}`;
   const failed = { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message };
   const certificate = base64Encode(
-    toPem('CERTIFICATE', { ...request, issuer: CLUSTER_CA, from, until }),
+    toPem('CERTIFICATE', { ...request, isCA: false, issuer: CLUSTER_CA, from, until }),
   );
   const status = message
     ? { conditions: [...(csr.status?.conditions ?? []), failed] }

@@ -107,7 +107,7 @@ metadata:
   name: ingress-nginx
 rules:
   - apiGroups: ['']
-    resources: [services]
+    resources: [services, secrets]
     verbs: [get, list, watch]
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
@@ -148,6 +148,9 @@ spec:
     - name: http
       port: 80
       targetPort: http
+    - name: https
+      port: 443
+      targetPort: https
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -178,6 +181,8 @@ spec:
           ports:
             - name: http
               containerPort: 80
+            - name: https
+              containerPort: 443
           readinessProbe:
             httpGet:
               path: /healthz

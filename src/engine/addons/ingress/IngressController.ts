@@ -1,18 +1,22 @@
+import type { Secret } from '../../api/core/secret/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { Ingress } from '../../api/networking/ingress/fields.ts';
 import type { IngressClass } from '../../api/networking/ingressclass/fields.ts';
 import type { EventRecorder } from '../../client/EventRecorder.ts';
 import type { Informer } from '../../client/Informer.ts';
-import { nginxPage } from '../../network/sockets/nginxPage.ts';
+import { NGINX_PLAIN_HTTP, nginxPage } from '../../network/sockets/nginxPage.ts';
 import type { Finished } from '../../network/client/NetClients.ts';
 import { KernelActor } from '../../network/kernel/KernelActor.ts';
 import type { HttpArrived } from '../../network/sockets/messages.ts';
 import type { HttpResponse } from '../../network/sockets/PodServers.ts';
+import { isClientHello, NO_HANDSHAKE, serverHello } from '../../network/tls/handshake.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { MS, SECOND } from '../../sim/time.ts';
+import { httpsRedirect } from './httpsRedirect.ts';
+import type { IngressCertificates } from './IngressCertificates.ts';
 import type { Route } from './routeOf.ts';
 import { routeOf } from './routeOf.ts';
 import type { Upstream } from './upstreams.ts';
@@ -34,6 +38,8 @@ const CONNECT_US = 5 * SECOND;
 const READ_US = 60 * SECOND;
 const TRIES = 3;
 
+const HSTS = { 'Strict-Transport-Security': 'max-age=31536000; includeSubDomains' };
+
 /** Index of slices by their Service. */
 export const OF_SERVICE = 'service';
 
@@ -44,6 +50,8 @@ export interface IngressOptions {
   readonly classes: Informer<IngressClass>;
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
+  readonly secrets: Informer<Secret>;
+  readonly certificates: IngressCertificates;
   readonly events: EventRecorder;
   readonly container: OwnContainer;
 }
@@ -85,7 +93,7 @@ export class IngressController implements Part {
     this.#actor = actor;
     this.#o = options;
     actor.addPart('ingress', this);
-    const { ingresses, classes } = options;
+    const { ingresses, classes, secrets, certificates } = options;
     const ask = (): void => this.#ask();
     ingresses.onEvent({
       add: (i) => this.#seen(i),
@@ -95,6 +103,10 @@ export class IngressController implements Part {
       delete: ask,
     });
     classes.onEvent({ add: ask, update: ask, delete: ask });
+    const changed = ({ metadata }: Secret): void => {
+      if (certificates.used(this.own()).has(`${metadata?.namespace}/${metadata?.name}`)) ask();
+    };
+    secrets.onEvent({ add: changed, update: changed, delete: changed });
     classes.onSynced(() => ingresses.start());
   }
 
@@ -130,6 +142,7 @@ export class IngressController implements Part {
       const about = { ...type, namespace, name, uid, resourceVersion };
       const message = 'Scheduled for sync';
       this.#o.events.record({ about, type: 'Normal', reason: 'Sync', message });
+      this.#o.certificates.prepare([i]);
       const ignored = ignoredSettings(i).join(', ');
       const warning = { reason: 'NotModelled', message: `not modelled: ${ignored}` };
       if (ignored !== '') this.#o.events.record({ about, type: 'Warning', ...warning });
@@ -149,12 +162,19 @@ export class IngressController implements Part {
     this.state.syncDue = false;
     this.state.syncedAt = this.#actor.now;
     this.state.configured = this.own();
+    this.#o.certificates.sync(this.state.configured);
   }
 
   #request(a: HttpArrived): void {
-    if (a.packet.dport === 443) return this.#respond(a, nginxPage(400));
+    const { certificates } = this.#o;
+    if ((a.packet.dport === 443) !== (a.tls === true))
+      return this.#respond(a, a.tls ? NO_HANDSHAKE : NGINX_PLAIN_HTTP);
+    if (isClientHello(a)) return this.#respond(a, serverHello(certificates.served(a.serverName)));
     const host = a.headers['Host'] ?? '';
     const route = routeOf(this.state.configured, host, a.path);
+    const hasTls = certificates.hostOf(host.toLowerCase().replace(/:\d+$/, '')) !== undefined;
+    const redirect = httpsRedirect(a, route && this.#configured(route.ingress), hasTls);
+    if (redirect) return this.#respond(a, redirect);
     const { fabric } = this.#actor.sim.actor(a.client.kernel) as KernelActor;
     if (!route) {
       for (const l of fabric.listeners) l.unrouted?.(a.client, host, a.path);
@@ -173,6 +193,10 @@ export class IngressController implements Part {
     return this.#forward({ arrived, rest: upstreams.slice(0, TRIES) });
   }
 
+  #configured(key: string): Ingress | undefined {
+    return this.state.configured.find(({ metadata: m }) => `${m?.namespace}/${m?.name}` === key);
+  }
+
   /** Endpoints of a backend, beginning with the one whose turn it is: round robin. */
   #inTurn({ namespace, backend }: Route): readonly Upstream[] {
     const key = `${namespace}/${backend.service?.name ?? ''}`;
@@ -188,15 +212,25 @@ export class IngressController implements Part {
   #forward(p: Proxied): void {
     const { machine, sim, id } = this.#actor;
     const kernel = sim.find(`${machine}/kernel`);
-    const { packet, to, headers } = p.arrived;
+    const { packet, to, headers, tls } = p.arrived;
     const { ip, port } = p.rest[0]!;
     if (!(kernel instanceof KernelActor)) return;
     const own = packet.dst.startsWith('127.') ? this.#o.container.ip : packet.dst;
     const source = { from: to === 'host' ? 'host' : 'pod', machine, ip: own } as const;
-    const forwarded = { 'X-Forwarded-For': packet.src, 'X-Forwarded-Host': headers['Host'] ?? '' };
-    const target = { ...p.arrived, host: ip, port, headers: { ...headers, ...forwarded } };
+    const forwarded = {
+      'X-Forwarded-For': packet.src,
+      'X-Forwarded-Host': headers['Host'] ?? '',
+      'X-Forwarded-Proto': tls ? 'https' : 'http',
+    };
+    const target = {
+      ...p.arrived,
+      host: ip,
+      port,
+      tls: false,
+      headers: { ...headers, ...forwarded },
+    };
     kernel.clients.begin({
-      request: proxyRequest(target, CONNECT_US, READ_US),
+      request: { ...proxyRequest(target, CONNECT_US, READ_US), relays: true },
       source,
       resolver: { nameservers: [], search: [], ndots: 1, hosts: {} },
       then: { actor: id, what: 'ingress.upstream', data: p },
@@ -212,7 +246,9 @@ export class IngressController implements Part {
     else this.#respond(arrived, nginxPage(outcome === 'timeout' ? 504 : 502));
   }
 
-  #respond(a: HttpArrived, response: HttpResponse): void {
+  #respond(a: HttpArrived, given: HttpResponse): void {
+    const isSecure = a.tls && !isClientHello(a);
+    const response = isSecure ? { ...given, headers: { ...given.headers, ...HSTS } } : given;
     const { sim, machine } = this.#actor;
     const kernel = sim.find(`${machine}/kernel`);
     if (kernel) sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response });

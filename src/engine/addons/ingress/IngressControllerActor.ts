@@ -1,3 +1,4 @@
+import type { Secret } from '../../api/core/secret/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { Ingress } from '../../api/networking/ingress/fields.ts';
@@ -7,6 +8,7 @@ import { EventRecorder } from '../../client/EventRecorder.ts';
 import { Informer } from '../../client/Informer.ts';
 import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
+import { IngressCertificates } from './IngressCertificates.ts';
 import { IngressController, OF_SERVICE } from './IngressController.ts';
 import { IngressStatus } from './IngressStatus.ts';
 import type { OwnContainer } from '../../startup/OwnContainer.ts';
@@ -19,6 +21,7 @@ const NETWORKING = '/apis/networking.k8s.io/v1';
  */
 export class IngressControllerActor extends Actor {
   readonly ingress: IngressController;
+  readonly certificates: IngressCertificates;
   readonly status: IngressStatus;
 
   /** `servers` returns the API servers behind the cluster's address. */
@@ -50,7 +53,14 @@ export class IngressControllerActor extends Actor {
       },
     });
     const events = new EventRecorder(this, 'events', api, 'nginx-ingress-controller');
+    const secrets = new Informer<Secret>(this, 'secrets', api, {
+      path: '/api/v1/secrets',
+      manual: true,
+    });
+    this.certificates = new IngressCertificates(this, secrets, container);
     this.ingress = new IngressController(this, {
+      secrets,
+      certificates: this.certificates,
       ingresses,
       classes,
       services,

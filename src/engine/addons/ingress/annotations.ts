@@ -4,7 +4,7 @@ const PREFIX = 'nginx.ingress.kubernetes.io/';
 
 /** Annotations that are obeyed, or that request what happens anyway. */
 const MODELLED =
-  /^(rewrite-target=|use-regex=|(force-)?ssl-redirect=false$|backend-protocol=HTTP$)/;
+  /^(rewrite-target=|use-regex=|(force-)?ssl-redirect=|preserve-trailing-slash=|backend-protocol=HTTP$)/;
 
 /** Returns an annotation of ingress-nginx by its short name. */
 export function annotationOf({ metadata }: Ingress, name: string): string | undefined {
@@ -12,9 +12,8 @@ export function annotationOf({ metadata }: Ingress, name: string): string | unde
 }
 
 /** Returns the settings of an Ingress that have no effect here. */
-export function ignoredSettings({ metadata, spec }: Ingress): readonly string[] {
-  const keys = Object.entries(metadata?.annotations ?? {})
+export function ignoredSettings({ metadata }: Ingress): readonly string[] {
+  return Object.entries(metadata?.annotations ?? {})
     .filter(([k, v]) => k.startsWith(PREFIX) && !MODELLED.test(`${k.slice(PREFIX.length)}=${v}`))
     .map(([key]) => key);
-  return spec?.tls?.length ? ['spec.tls', ...keys] : keys;
 }

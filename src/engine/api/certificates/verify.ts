@@ -50,6 +50,16 @@ export function coversByCommonName(certificate: Certificate, host: string): bool
   return matches(subjectValues(certificate, 'CN').at(-1) ?? '', host);
 }
 
+/** Returns Go's error for a host name that `coversName` does not find. Models: x509.HostnameError */
+export function goNameError(certificate: Certificate, host: string): string {
+  if (certificate.names.length === 0 && coversByCommonName(certificate, host))
+    return 'x509: certificate relies on legacy Common Name field, use SANs instead';
+  const valid = namesOfType(certificate, 'DNS').join(', ');
+  return valid === ''
+    ? `x509: certificate is not valid for any names, but wanted to match ${host}`
+    : `x509: certificate is valid for ${valid}, not ${host}`;
+}
+
 /** Names and key identifiers stand in for the signature. */
 function isIssuer(issuer: Certificate, { issuerKeyId, ...child }: Certificate): boolean {
   const isOtherKey = issuerKeyId && issuer.keyId && issuerKeyId !== issuer.keyId;

@@ -16,6 +16,8 @@ export interface HttpRequest {
   /** The host's address from `--resolve`; '' to look it up. */
   readonly address: string;
   readonly port: number;
+  /** The host and port of the URL, where `--connect-to` has replaced them. */
+  readonly origin?: { readonly host: string; readonly port: number };
   readonly local?: LocalEnd;
   /** The URL names the port 80, which wget then repeats. */
   readonly namesPort?: boolean;
@@ -26,6 +28,8 @@ export interface HttpRequest {
   /** The client asks for the certificate `first`, or does `only` that. Without it TLS is implied. */
   readonly handshake?: 'first' | 'only';
   readonly trust?: Trust;
+  /** The name of another client's handshake, whose bytes this one copies. */
+  readonly serverName?: string;
   readonly method: string;
   readonly body?: string;
   /** Headers beside those that the program sends by itself; `Host` may be among them. */

@@ -1,6 +1,7 @@
 import type { HttpRequest } from './NetRequest.ts';
 import type { Finding, Outcome } from './NetTask.ts';
 import { requestLine } from './requestLine.ts';
+import { curlTlsTalk, endsInHandshake } from './tlsOutput.ts';
 
 const IPV4 = /^\d+\.\d+\.\d+\.\d+$/;
 
@@ -24,13 +25,21 @@ function sent(r: HttpRequest): readonly string[] {
 export function curlTalk(r: HttpRequest, f: Finding, headers: string, error: string): string {
   const asked = !IPV4.test(r.host) && r.address === '';
   const found = [`* Host ${r.host}:${r.port} was resolved.`, '* IPv6: (none)', `* IPv4: ${f.ip}`];
-  const connected = f.connectedUs > 0;
-  const why = connected || r.maxTimeUs > 0 ? undefined : FAILED[f.outcome];
+  const greeted = r.handshake && f.connectedUs > 0 ? curlTlsTalk(r, f) : [];
+  const connected = f.connectedUs > 0 && !endsInHandshake(r, f);
+  const why = f.connectedUs > 0 || r.maxTimeUs > 0 ? undefined : FAILED[f.outcome];
   const own = `from ${f.localIP} port ${f.localPort}`;
+  const given = [
+    `* Added ${r.host}:${r.port}:${r.address} to DNS cache`,
+    `* Hostname ${r.host} was found in DNS cache`,
+  ];
   const lines = [
+    ...(r.origin ? [`* Connecting to hostname: ${r.host}`, `* Connecting to port: ${r.port}`] : []),
+    ...(r.address === '' ? [] : given),
     ...(asked && f.ip !== '' ? found : []),
     ...(f.ip === '' ? [] : [`*   Trying ${f.ip}:${r.port}...`]),
     ...(why ? [`* connect to ${f.ip} port ${r.port} ${own} failed: ${why}`] : []),
+    ...greeted.map((line) => `* ${line}`),
     ...(connected ? [`* Connected to ${r.host} (${f.ip}) port ${r.port}`, '* using HTTP/1.x'] : []),
     ...(connected ? sent(r).map((l) => `> ${l}`) : []),
     ...(connected ? ['* Request completely sent off'] : []),

@@ -3,7 +3,14 @@ import type { HttpResponse } from '../sockets/PodServers.ts';
 import type { ClientOutput } from './clientProgram.ts';
 import { curlTalk } from './curlTalk.ts';
 import type { HttpRequest } from './NetRequest.ts';
-import { authority } from './requestLine.ts';
+import { authority, urlOf } from './requestLine.ts';
+import {
+  CURL_ADVICE,
+  curlTlsError,
+  endsInHandshake,
+  opensslError,
+  verifyErrors,
+} from './tlsOutput.ts';
 import type { Finding } from './NetTask.ts';
 import { reasonPhrase } from '../sockets/reasonPhrase.ts';
 
@@ -17,7 +24,9 @@ export function responseHead(r: HttpResponse): string {
   const lines = [
     `HTTP/1.1 ${statusText(r)}`,
     ...(r.server === '' ? [] : [`Server: ${r.server}`]),
-    ...Object.entries(r.headers ?? {}).map(([k, v]) => `${k}: ${v}`),
+    ...Object.entries(r.headers ?? {}).flatMap(([k, all]) =>
+      all.split('\n').map((v) => `${k}: ${v}`),
+    ),
     `Content-Length: ${byteLength(r.body)}`,
     ...(r.server === '' ? [] : ['Connection: keep-alive']),
   ];
@@ -36,7 +45,8 @@ function writtenOut(r: HttpRequest, f: Finding): string {
     time_connect: seconds(f.connectedUs),
     time_total: seconds(f.totalUs),
     time_starttransfer: seconds(f.response ? f.totalUs : 0),
-    url_effective: `http://${authority(r)}${r.path}`,
+    url_effective: urlOf(r),
+    ssl_verify_result: String(verifyErrors(f.handshake?.problems ?? [])[0]?.[0] ?? 0),
     content_type: f.response?.headers?.['Content-Type'] ?? '',
     redirect_url: f.response?.headers?.['Location'] ?? '',
     remote_port: String(r.port),
@@ -57,6 +67,7 @@ function writtenOut(r: HttpRequest, f: Finding): string {
  * Models: curl(1) EXIT CODES, curl 8.14 lib/connect.c
  */
 function curlError(r: HttpRequest, f: Finding): readonly [number, string] {
+  if (endsInHandshake(r, f)) return curlTlsError(r, f);
   const ms = Math.round(f.totalUs / 1000);
   switch (f.outcome) {
     case 'not found':
@@ -103,7 +114,8 @@ export function curlOutput(r: HttpRequest, f: Finding): ClientOutput {
     const [exit, text] = curlError(r, f);
     return {
       stdout: after,
-      stderr: talk(text) + (r.quiet ? '' : `curl: (${exit}) ${text}\n`),
+      stderr:
+        talk(text) + (r.quiet ? '' : `curl: (${exit}) ${text}\n${exit === 60 ? CURL_ADVICE : ''}`),
       exit,
     };
   }
@@ -166,6 +178,11 @@ function wgetError(r: HttpRequest, f: Finding): string {
 export function wgetOutput(r: HttpRequest, f: Finding): ClientOutput {
   const { response } = f;
   const connecting = wgetProgress(r, f);
+  if (endsInHandshake(r, f)) {
+    const refused = 'error:0A000086:SSL routines::certificate verify failed';
+    const stderr = `${connecting}${f.handshake?.served ? refused : opensslError(f)}\nssl_client: SSL_connect\nwget: error getting response: Connection reset by peer\n`;
+    return { stdout: '', stderr, exit: 1 };
+  }
   if (!response) return { stdout: '', stderr: `${connecting}wget: ${wgetError(r, f)}\n`, exit: 1 };
   if (response.status >= 400) {
     const status = `HTTP/1.1 ${statusText(response)}`;

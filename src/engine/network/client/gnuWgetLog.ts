@@ -5,7 +5,7 @@ import type { HttpResponse } from '../sockets/PodServers.ts';
 import { responseHead, statusText } from './fetchOutput.ts';
 import type { HttpRequest } from './NetRequest.ts';
 import type { Finding } from './NetTask.ts';
-import { authority } from './requestLine.ts';
+import { endsInHandshake, wgetTlsLog } from './tlsOutput.ts';
 import { failureReason, isUnresolved } from './tools/NetAccess.ts';
 
 // The messages of GNU Wget 1.21 in the C locale.
@@ -16,10 +16,6 @@ const DOT_LINE = 50 * DOT;
 
 /** Formats a time in µs since 1970 as wget does. */
 export const logTime = (us: number): string => formatTime('%Y-%m-%d %H:%M:%S', us);
-
-/** Returns a request's URL. */
-export const urlOf = (r: HttpRequest): string =>
-  `http${r.tls ? 's' : ''}://${authority(r)}${r.path}`;
 
 /** Returns whether an attempt ended before it had a connection. */
 export function isUnconnected({ outcome, connectedUs }: Finding): boolean {
@@ -35,7 +31,9 @@ export function attemptLog(r: HttpRequest, f: Finding): string {
     ? `Resolving ${name}... ${f.ip}\nConnecting to ${name}|${f.ip}|:${r.port}... `
     : `Connecting to ${f.ip}:${r.port}... `;
   if (isUnconnected(f)) return `${connecting}failed: ${failureReason(f)}.\n`;
-  const sent = `${connecting}connected.\nHTTP request sent, awaiting response... `;
+  const connected = `${connecting}connected.\n${wgetTlsLog(r, f)}`;
+  if (endsInHandshake(r, f)) return connected;
+  const sent = `${connected}HTTP request sent, awaiting response... `;
   if (f.response) return `${sent}${r.include ? '' : statusText(f.response)}\n`;
   const error =
     f.outcome === 'closed' ? 'No data received' : `Read error (${failureReason(f)}) in headers`;

@@ -1,15 +1,19 @@
 import { base64Encode } from '../../../go/base64.ts';
+import { certificatesIn } from '../../api/certificates/keyPair.ts';
 import { toBytes } from '../../shell/text/bytes.ts';
-import { NotModelled, ToolError } from '../../shell/ToolError.ts';
+import { FileError, NotModelled, ToolError } from '../../shell/ToolError.ts';
 import type { Options } from '../../shell/tools/options.ts';
 import { parseOptions } from '../../shell/tools/options.ts';
 import { SECOND } from '../../sim/time.ts';
+import type { Detours } from './detours.ts';
+import { detour } from './detours.ts';
 import type { HttpRequest } from './NetRequest.ts';
 
 /** A command line of `curl` or `wget`. */
 export interface FetchCommand {
   readonly requests: readonly HttpRequest[];
   readonly followsRedirects: boolean;
+  readonly detours?: Detours;
   readonly retry?: {
     readonly times: number;
     readonly delayUs: number;
@@ -17,13 +21,13 @@ export interface FetchCommand {
   };
 }
 
-type Url = Pick<HttpRequest, 'host' | 'port' | 'path' | 'tls' | 'namesPort'>;
+type Url = Pick<HttpRequest, 'host' | 'port' | 'path' | 'tls' | 'handshake' | 'namesPort'>;
 
 /** Returns the content of a file that an option names. */
 type ReadFile = (name: string) => string;
 
 const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|location 4|ipv4 o|output=
-  O|remote-name m|max-time= w|write-out= H|header= connect-timeout= resolve= X|request= url= G|get
+  O|remote-name m|max-time= w|write-out= H|header= connect-timeout= resolve= connect-to= X|request= url= G|get
   d|data|data-ascii= data-binary= data-raw= data-urlencode= json= u|user= A|user-agent= b|cookie=
   e|referer= retry= retry-delay= retry-connrefused retry-all-errors k|insecure cacert= N|no-buffer
   no-progress-meter no-keepalive http1.1 g|globoff q|disable interface= local-port=`;
@@ -32,7 +36,7 @@ const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|
 export const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
   header= U|user-agent= post-data= post-file= t|tries= no-check-certificate no-verbose no-cache o=`;
 
-/** The Service `kubernetes`. Only the API server has HTTPS. */
+/** The Service `kubernetes`. For the API server the handshake is implied. */
 const API_SERVICE = /^(kubernetes(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.96\.0\.1)$/;
 
 const FORM = 'Content-Type: application/x-www-form-urlencoded';
@@ -54,15 +58,15 @@ export function parseUrl(tool: string, text: string): Url {
     throw new ToolError('(3) URL rejected: Malformed input to a URL function', 3);
   }
   const [, scheme = 'http', host = '', port, path = '/'] = m;
-  const tls = scheme === 'https' && (API_SERVICE.test(host) || port === '6443');
-  if (scheme === 'https' && !tls && /\.(?:com|io|org|net|sh|dev)$/.test(host))
-    throw new NotModelled(`https:// and the internet (${host})`);
+  const tls = scheme.toLowerCase() === 'https';
+  const isApi = API_SERVICE.test(host) || port === '6443';
   if (!tls && scheme.toLowerCase() !== 'http') throw new NotModelled(`${scheme}://`);
   return {
     host,
     port: Number(port ?? (tls ? 443 : 80)),
     path: path.replace(/^\?/, '/?'),
     ...(tls && { tls }),
+    ...(tls && !isApi && { handshake: 'first' }),
     ...(tool === 'wget' && { namesPort: port === '80' }),
   };
 }
@@ -108,6 +112,21 @@ function curlLocalEnd(o: Options): Pick<HttpRequest, 'local'> {
   return ip || port ? { local: { ...(ip && { ip }), ...(port && { port }) } } : {};
 }
 
+/** Reads the option that turns verification off, and the one that names trusted certificates. */
+function trustOf(
+  insecure: boolean,
+  file: string | undefined,
+  read: ReadFile,
+): Pick<HttpRequest, 'trust'> {
+  if (insecure) return { trust: { insecure } };
+  try {
+    return file === undefined ? {} : { trust: { authorities: certificatesIn(read(file)) } };
+  } catch (error) {
+    if (error instanceof FileError) return { trust: { authorities: '' } };
+    throw error;
+  }
+}
+
 const fileNameOf = ({ path }: Url): string => path.split('/').at(-1) || 'index.html';
 
 function curl(args: readonly string[], read: ReadFile): FetchCommand {
@@ -122,26 +141,28 @@ function curl(args: readonly string[], read: ReadFile): FetchCommand {
     ...o.values('e').map((value) => `Referer: ${value}`),
     ...o.values('H'),
   ]);
+  const secure = trustOf(o.has('k'), o.value('cacert'), read);
+  const detours = { resolve: o.values('resolve'), connectTo: o.values('connect-to') };
   const requests = [...o.values('url'), ...o.operands].map((text, i): HttpRequest => {
     if (!o.has('g') && /\[\w+-\w+\]|\{\w*,/.test(text)) throw new NotModelled('ranges in a URL');
     const url = parseUrl(
       'curl',
       data === body ? text : `${text}${text.includes('?') ? '&' : '?'}${data}`,
     );
-    if (url.tls && !o.has('k') && !o.values('cacert').map(read).join().includes('CERTIFICATE')) {
+    if (url.tls && secure.trust?.authorities === '')
+      throw new ToolError(`(77) error setting certificate file: ${o.value('cacert')}`, 77);
+    if (url.tls && !url.handshake && !secure.trust) {
       throw new ToolError(
         '(60) SSL certificate problem: unable to get local issuer certificate',
         60,
       );
     }
-    const resolved = o
-      .values('resolve')
-      .find((entry) => entry.startsWith(`${url.host}:${url.port}:`));
     return {
       kind: 'http',
       tool: 'curl',
       ...url,
-      address: resolved?.split(':')[2] ?? '',
+      ...detour(url, detours),
+      ...secure,
       ...curlLocalEnd(o),
       ipv4Only: o.has('4'),
       method: o.value('X') ?? (o.has('I') ? 'HEAD' : body === undefined ? 'GET' : 'POST'),
@@ -164,7 +185,7 @@ function curl(args: readonly string[], read: ReadFile): FetchCommand {
     delayUs: secondsOption(o, 'retry-delay'),
     exits: [6, 28, ...more],
   };
-  return { requests, followsRedirects: o.has('L'), retry };
+  return { requests, followsRedirects: o.has('L'), detours, retry };
 }
 
 /** Returns the requests of a command line of BusyBox's or GNU's wget. */
@@ -179,6 +200,7 @@ export function wgetRequests(o: Options, read: ReadFile): readonly HttpRequest[]
       kind: 'http',
       tool: 'wget',
       ...url,
+      ...trustOf(o.has('no-check-certificate'), o.value('ca-certificate'), read),
       address: '',
       ipv4Only: false,
       method: o.has('spider') ? 'HEAD' : body === undefined ? 'GET' : 'POST',

@@ -8,8 +8,14 @@ const OWN_HEADERS = {
 };
 
 /** Returns `host:port`, without the scheme's own port unless wget was given it. */
-export function authority({ host, port, namesPort, tls }: HttpRequest): string {
-  return port === (tls ? 443 : 80) && !namesPort ? host : `${host}:${port}`;
+export function authority(r: HttpRequest): string {
+  const { host, port } = r.origin ?? r;
+  return port === (r.tls ? 443 : 80) && !r.namesPort ? host : `${host}:${port}`;
+}
+
+/** Returns a request's URL. */
+export function urlOf(r: HttpRequest): string {
+  return `http${r.tls ? 's' : ''}://${authority(r)}${r.path}`;
 }
 
 /** Returns what a client sends. */
@@ -20,7 +26,7 @@ export function requestLine(r: HttpRequest): HttpRequestLine {
     path,
     headers,
     ...(r.tls && { tls: true }),
-    ...(r.handshake && serverNameOf(r)),
+    ...(r.handshake ? serverNameOf(r) : r.serverName && { serverName: r.serverName }),
     ...(method !== 'GET' && { method }),
     ...(body !== undefined && { body }),
   };

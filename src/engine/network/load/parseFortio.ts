@@ -1,5 +1,6 @@
 import { goDuration } from '../../../go/duration.ts';
-import type { BadCommand, HttpRequest } from '../client/NetRequest.ts';
+import type { BadCommand } from '../client/NetRequest.ts';
+import type { HttpRequestLine } from '../sockets/PodServers.ts';
 
 /** The parsed command line of `fortio load`. */
 export interface LoadRequest {
@@ -8,7 +9,7 @@ export interface LoadRequest {
   readonly port: number;
   readonly path: string;
   /** Replaces the headers that fortio sends. */
-  readonly line?: Pick<HttpRequest, 'headers' | 'tls'>;
+  readonly line?: Pick<HttpRequestLine, 'headers' | 'tls' | 'serverName'>;
   /** Requests per second over all connections; 0 for no limit. */
   readonly qps: number;
   readonly connections: number;

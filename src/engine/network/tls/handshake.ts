@@ -4,6 +4,7 @@ import { readCertificates } from '../../api/certificates/readPem.ts';
 import type { CertificateProblem } from '../../api/certificates/verify.ts';
 import { certificateProblems, isAddress } from '../../api/certificates/verify.ts';
 import type { HttpRequest } from '../client/NetRequest.ts';
+import { urlHost } from '../client/urlHost.ts';
 import type { HttpRequestLine, HttpResponse } from '../sockets/PodServers.ts';
 
 const CLIENT_HELLO = 'ClientHello';
@@ -37,7 +38,8 @@ export const UNKNOWN_CERTIFICATE: ServedCertificate = {
 };
 
 /** Returns what a client asks for by SNI, which takes no address. */
-export function serverNameOf({ host }: HttpRequest): Pick<HttpRequestLine, 'serverName'> {
+export function serverNameOf(request: HttpRequest): Pick<HttpRequestLine, 'serverName'> {
+  const host = urlHost(request);
   return isAddress(host) ? {} : { serverName: host.toLowerCase().replace(/\.$/, '') };
 }
 
@@ -58,7 +60,7 @@ export function serverHello(certificate: ServedCertificate): HttpResponse {
 
 /** Judges a server's answer to `clientHello`. */
 export function judgeHandshake(
-  { host, trust }: HttpRequest,
+  request: HttpRequest,
   { certificate: served, body }: HttpResponse,
   now: number,
 ): Handshake {
@@ -67,7 +69,7 @@ export function judgeHandshake(
     const failure = served || body === NO_CERTIFICATE.body ? 'alert' : 'plain';
     return { failure, chain, problems: [] };
   }
-  const problems = certificateProblems(chain, host, now, trust);
-  const isRefused = problems.length > 0 && !trust?.insecure;
+  const problems = certificateProblems(chain, urlHost(request), now, request.trust);
+  const isRefused = problems.length > 0 && !request.trust?.insecure;
   return { ...(isRefused && { failure: 'certificate' }), served, chain, problems };
 }

@@ -25,7 +25,7 @@ const ingressController: Model = {
       onTerm: GRACEFUL,
       server: { model: 'nginx-ingress-controller', sockets: socketsOf(command, host) },
       ...(flagOf(command.argv, 'validating-webhook') !== undefined && {
-        notModelled: 'the admission webhook, TLS and the ConfigMap of ingress-nginx',
+        notModelled: 'the admission webhook and the ConfigMap of ingress-nginx',
       }),
     });
   },

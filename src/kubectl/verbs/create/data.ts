@@ -1,3 +1,4 @@
+import { keyPairError } from '../../../engine/api/certificates/keyPair.ts';
 import { configMapKey, envVarName } from '../../../engine/api/meta/names.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { KubectlError, quoted } from '../../client/errors.ts';
@@ -157,7 +158,7 @@ export const CREATE_SECRET_DOCKER: Command = generator({
   },
 });
 
-/** Models: kubectl pkg/cmd/create/create_secret_tls.go; the pair is not validated. */
+/** Models: kubectl pkg/cmd/create/create_secret_tls.go */
 export const CREATE_SECRET_TLS: Command = generator({
   flags: {
     cert: { type: 'string' },
@@ -169,10 +170,15 @@ export const CREATE_SECRET_TLS: Command = generator({
     if (c.flags.text('cert') === '' || c.flags.text('key') === '') {
       throw new KubectlError('key and cert must be specified');
     }
-    const data = encoded({
-      'tls.crt': fileText(c, c.flags.text('cert')),
-      'tls.key': fileText(c, c.flags.text('key')),
+    const [certificate = '', key = ''] = ['cert', 'key'].map((flag) => {
+      const path = c.flags.text(flag);
+      const text = path === '/dev/stdin' ? c.env.stdin : c.env.readFile?.(path);
+      if (text !== undefined) return text;
+      throw new KubectlError(`Cannot read file ${path}, open ${path}: no such file or directory`);
     });
+    const error = keyPairError(certificate, key);
+    if (error) throw new KubectlError(error);
+    const data = encoded({ 'tls.crt': certificate, 'tls.key': key });
     return named(c, 'Secret', name, { ...data, type: 'kubernetes.io/tls' });
   },
 });

@@ -27,6 +27,10 @@ const KEY_LABELS = new Map(
   Object.entries({ '': 'RSA ', rsa: 'RSA ', dsa: 'DSA ', ecdsa: 'EC ', ed25519: '' }),
 );
 
+function prefixed(type: string, list: unknown): readonly string[] {
+  return Array.isArray(list) ? list.map((name) => `${type}:${name}`) : [];
+}
+
 /** Keys and certificates are placeholders, as those of the terminal's `openssl`. */
 function certificateFunctions(s: Surroundings): Functions {
   const newKey = (): string => {
@@ -35,17 +39,24 @@ function certificateFunctions(s: Surroundings): Functions {
     );
     return randomUuid(s);
   };
-  const issue = (name: string, days: number, authority?: Certificate): Certificate => {
+  const issue = (
+    name: string,
+    days: number,
+    authority?: Certificate,
+    names?: readonly string[],
+  ): Certificate => {
     const [key, subject] = [newKey(), `/CN=${name}`];
-    const issuer = fromPem('CERTIFICATE', authority?.Cert ?? '')?.subject ?? subject;
-    const content = { key, subject, issuer, from: s.now, until: s.now + days * DAY_US };
+    const signer = fromPem('CERTIFICATE', authority?.Cert ?? '') ?? { key, subject };
+    const signature = { issuer: signer.subject, issuerKey: signer.key };
+    const dates = { from: s.now, until: s.now + days * DAY_US };
+    const content = { key, subject, ...signature, ...dates, names, isCA: !names };
     const pair = { Cert: toPem('CERTIFICATE', content), Key: toPem('RSA PRIVATE KEY', { key }) };
     return typed(pair, { name: 'sprig.certificate', kind: 'struct' });
   };
   const forNames = (
     name: string,
-    ...[, , days, authority]: [unknown, unknown, number, Certificate?]
-  ) => issue(name, days, authority);
+    ...[ips, hosts, days, authority]: [unknown, unknown, number, Certificate?]
+  ) => issue(name, days, authority, [...prefixed('DNS', hosts), ...prefixed('IP', ips)]);
   return {
     genPrivateKey: takes('string', (type: string) =>
       KEY_LABELS.has(type)

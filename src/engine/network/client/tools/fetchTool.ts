@@ -4,11 +4,14 @@ import { attempt, readOperand } from '../../../shell/tools/input.ts';
 import { SECOND } from '../../../sim/time.ts';
 import { clientOutput } from '../clientOutput.ts';
 import type { ClientOutput } from '../clientProgram.ts';
+import type { Detours } from '../detours.ts';
+import { detour } from '../detours.ts';
 import { redirectOutput } from '../fetchOutput.ts';
 import type { HttpRequest } from '../NetRequest.ts';
 import type { Finding } from '../NetTask.ts';
 import type { FetchCommand } from '../parseFetch.ts';
 import { parseFetch, parseUrl } from '../parseFetch.ts';
+import { urlHost } from '../urlHost.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { canBind } from './NetAccess.ts';
 
@@ -37,7 +40,11 @@ export function printOutput(c: ToolContext, output: ClientOutput): number {
 }
 
 /** Returns the request that follows a redirect; undefined for other responses. */
-export function redirected(request: HttpRequest, { response }: Finding): HttpRequest | undefined {
+export function redirected(
+  request: HttpRequest,
+  { response }: Finding,
+  detours?: Detours,
+): HttpRequest | undefined {
   const location = response?.headers?.['Location'];
   if (!response || !location || Math.floor(response.status / 100) !== 3) return undefined;
   const { body: _body, ...withoutBody } = request;
@@ -47,9 +54,9 @@ export function redirected(request: HttpRequest, { response }: Finding): HttpReq
       : request;
   if (/^\w+:\/\//.test(location)) {
     const url = parseUrl(request.tool, location);
-    return url.host === request.host
-      ? { ...next, ...url }
-      : { ...next, ...url, address: '', headers: {} };
+    const { tls: _tls, handshake: _handshake, origin: _origin, ...plain } = next;
+    const headers = url.host === urlHost(request) ? next.headers : {};
+    return { ...plain, ...url, ...detour(url, detours), headers };
   }
   const directory = location.startsWith('/')
     ? ''
@@ -57,11 +64,25 @@ export function redirected(request: HttpRequest, { response }: Finding): HttpReq
   return { ...next, path: directory + location };
 }
 
+/** Returns the arguments, with the trusted certificates that curl's environment names. */
+function argumentsOf({ name, args, env, files }: ToolContext): readonly string[] {
+  const bundle = name === 'curl' && (env['CURL_CA_BUNDLE'] || env['SSL_CERT_FILE']);
+  return bundle && files.find(bundle) ? ['--cacert', bundle, ...args] : args;
+}
+
+/** BusyBox checks no certificate, except through the helper that Alpine adds. */
+function withoutChecks(c: ToolContext, request: HttpRequest): HttpRequest {
+  const isBlind = c.name === 'wget' && !c.files.find('/etc/alpine-release');
+  if (!isBlind || !request.handshake || request.trust) return request;
+  c.err('wget: note: TLS certificate validation not implemented\n');
+  return { ...request, trust: { insecure: true } };
+}
+
 /** Returns `curl` and BusyBox's `wget`. */
 export function fetchTool(net: NetAccess): Tool<Fetching> {
   return (c) => {
     c.state ??= {
-      ...parseFetch(c.name, c.args, (name) => readOperand(c, name)),
+      ...parseFetch(c.name, argumentsOf(c), (name) => readOperand(c, name)),
       redirects: 0,
       retries: 0,
     };
@@ -73,10 +94,10 @@ export function fetchTool(net: NetAccess): Tool<Fetching> {
         if (request.quiet) return 45;
         throw new ToolError('(45) bind failed with errno 99: Address not available', 45);
       }
-      net.send(c.pid, request);
+      net.send(c.pid, withoutChecks(c, request));
       return {};
     }
-    const next = followsRedirects && redirected(request, finding);
+    const next = followsRedirects && redirected(request, finding, c.state.detours);
     if (next) {
       if (redirects >= REDIRECTS_MAX) {
         if (c.name === 'wget') throw new ToolError('too many redirections');

@@ -7,23 +7,17 @@ import type { Options } from '../../../shell/tools/options.ts';
 import { parseOptions } from '../../../shell/tools/options.ts';
 import { SECOND } from '../../../sim/time.ts';
 import { statusText } from '../fetchOutput.ts';
-import {
-  attemptLog,
-  headLog,
-  isUnconnected,
-  lengthLog,
-  logTime,
-  savedLog,
-  urlOf,
-} from '../gnuWgetLog.ts';
+import { attemptLog, headLog, isUnconnected, lengthLog, logTime, savedLog } from '../gnuWgetLog.ts';
 import type { HttpRequest } from '../NetRequest.ts';
 import type { Finding } from '../NetTask.ts';
 import { secondsOption, WGET_OPTIONS, wgetRequests } from '../parseFetch.ts';
+import { urlOf } from '../requestLine.ts';
+import { endsInHandshake, wgetTlsLog } from '../tlsOutput.ts';
 import { redirected } from './fetchTool.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { failureReason, isUnresolved } from './NetAccess.ts';
 
-const OPTIONS = `${WGET_OPTIONS} retry-connrefused waitretry= connect-timeout= 4|inet4-only no-proxy`;
+const OPTIONS = `${WGET_OPTIONS} retry-connrefused waitretry= connect-timeout= 4|inet4-only no-proxy ca-certificate=`;
 const HEADERS = { 'User-Agent': 'Wget/1.21.3', Accept: '*/*' };
 
 const TRIES = 20;
@@ -32,7 +26,7 @@ const REDIRECTS_MAX = 20;
 const WAIT_MAX_SECONDS = 10;
 
 /** Exit codes. Of several failures the lowest code counts. */
-const EXIT = { file: 3, network: 4, login: 6, server: 8 };
+const EXIT = { file: 3, network: 4, certificate: 5, login: 6, server: 8 };
 
 interface Downloads {
   /** Those that remain, the current one first. */
@@ -154,7 +148,8 @@ function retry({ c, o, log }: Step, r: HttpRequest, f: Finding): number | Wait {
 function conclude(step: Step, r: HttpRequest, f: Finding): number | Wait {
   const { c, log } = step;
   if (f.outcome === 'not http') throw new NotModelled('a response that is not HTTP');
-  log(attemptLog(r, f));
+  log(attemptLog(r, f), wgetTlsLog(r, f));
+  if (endsInHandshake(r, f)) return f.handshake?.served ? EXIT.certificate : EXIT.network;
   if (!f.response) return retry(step, r, f);
   if (r.include) c.err(headLog(f.response));
   const next = redirected(r, f);

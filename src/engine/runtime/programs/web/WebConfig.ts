@@ -18,6 +18,8 @@ export interface WebConfig {
   readonly http: readonly Directive[];
   /** The configuration file, for a reload. */
   readonly file?: string;
+  /** The certificates as they were read, by the place of their directive. */
+  readonly certificates?: Readonly<Record<string, string>>;
   /** Counts proxied requests, for round robin. */
   readonly proxied?: number;
 }

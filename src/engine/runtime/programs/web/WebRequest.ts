@@ -126,7 +126,7 @@ export class WebRequest {
       args: this.#query,
       query_string: this.#query,
       is_args: this.#query && '?',
-      scheme: 'http',
+      scheme: request.tls ? 'https' : 'http',
       host: this.#hostName,
       hostname,
       remote_addr: request.from,
@@ -142,8 +142,8 @@ export class WebRequest {
   }
 
   #redirect(status: number, target: string): Outcome {
-    const { port } = this.#request;
-    const origin = `http://${this.#hostName}${port === 80 ? '' : `:${port}`}`;
+    const { port, tls } = this.#request;
+    const origin = `http${tls ? 's' : ''}://${this.#hostName}${port === (tls ? 443 : 80) ? '' : `:${port}`}`;
     return { status, headers: { Location: target.startsWith('/') ? origin + target : target } };
   }
 

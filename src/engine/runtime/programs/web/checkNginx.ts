@@ -37,6 +37,8 @@ const RULES = new Map(
     add_header: [HTTP, 2, 3],
     default_type: [HTTP, 1, 1],
     access_log: [HTTP, 1, MANY],
+    ssl_certificate: ['http server', 1, 1],
+    ssl_certificate_key: ['http server', 1, 1],
     proxy_pass: ['location if', 1, 1],
     proxy_set_header: [HTTP, 2, 2],
   }),

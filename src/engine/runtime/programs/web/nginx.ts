@@ -8,6 +8,7 @@ import { bind, failure, filesOf, flagOf, GRACEFUL, joinSockets } from '../common
 import type { Command, Model, ProgramHost, Server, Start } from '../Program.ts';
 import { checkNginx } from './checkNginx.ts';
 import { includedFiles } from './includedFiles.ts';
+import { certificateOf, loadCertificates } from './nginxCertificates.ts';
 import { parseNginx, systemCall } from './parseNginx.ts';
 import { socketsOfSite } from './routing.ts';
 import { ACCESS_LOG, serverName, nginxBadRequest, serveWeb, welcomeReply } from './serveWeb.ts';
@@ -77,7 +78,12 @@ function configure(file: string, globals: string, host: ProgramHost): Start {
   for (const socket of named(http, 'server').flatMap(socketsOfSite)) {
     sockets.set(socket.port, joinSockets(sockets.get(socket.port) ?? socket, socket));
   }
-  const config: WebConfig = { flavor: 'nginx', http, file };
+  const config: WebConfig = {
+    flavor: 'nginx',
+    http,
+    file,
+    ...loadCertificates(http, filesOf(host)),
+  };
   return {
     server: { model: 'nginx', sockets: [...sockets.values()], config },
     resolves: upstreamNames(http),
@@ -110,6 +116,7 @@ function test(file: string, dumps: boolean, host: ProgramHost): Start {
   const files = filesOf(host);
   const main = parseNginx(files, file, '');
   checkNginx(main);
+  loadCertificates(named(main, 'http')[0]?.block ?? [], files);
   const paths = new Set(dumps ? descendants(main).map((d) => d.at!.replace(/:\d+$/, '')) : []);
   return {
     stdout: [...paths].map((p) => `# configuration file ${p}:\n${files.read(p)}\n`).join(''),
@@ -167,6 +174,7 @@ export const nginx: Model<WebConfig> = {
       return failure(`nginx: [emerg] ${error.message}`);
     }
   },
+  certificate: ({ config }, port, name = '') => config && certificateOf(config, port, name),
   respond(request, { config }, host) {
     if (isRaw(request)) return nginxBadRequest(request, host);
     const isHome = !config && request.path === '/' && !request.method;
