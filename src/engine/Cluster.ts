@@ -1,7 +1,8 @@
 import type { ClusterCommand } from './api/ClusterCommand.ts';
 import { CloudActor } from './addons/cloud/CloudActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
-import { replaceData } from './etcd/replaceData.ts';
+import { newestProcess } from './etcd/members/newestProcess.ts';
+import { replacerOf } from './operations/restoreEtcd.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { addonsReady } from './bootstrap/addonsReady.ts';
@@ -135,7 +136,7 @@ export class Cluster {
     const podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
     this.sim = new Simulation(seed, epoch);
     const flags = { clusterCIDR: podCIDR, endpointBatchUs: preset ? SECOND : 0 };
-    const planes = (this.#planes = new ControlPlanes(this.sim, controlPlanes.length, flags));
+    const planes = (this.#planes = new ControlPlanes(this.sim, controlPlanes, flags));
     // Without a control plane the first machine has a stopped one, so that the lists are not empty.
     for (const m of machines.slice(0, controlPlanes.length || 1)) planes.add(m);
     this.etcds = planes.etcds;
@@ -220,10 +221,10 @@ export class Cluster {
     return current.map((e) => this.#machines.named(e.machine)!.config);
   }
 
-  /** Returns the objects in a range of keys, as the first running member of etcd has them. */
+  /** Returns the objects in a range of keys, as the newest member of etcd has them. */
   stored(from: string, to: string): readonly unknown[] {
     const found: unknown[] = [];
-    const { etcd } = this.etcds.find((e) => e.up) ?? this.etcds[0]!;
+    const { etcd } = newestProcess(this.etcds);
     etcd.state.kvs.range(from, to, (kv) => void found.push(kv.value));
     return found;
   }
@@ -328,7 +329,7 @@ export class Cluster {
         break;
       }
       case 'writeFile':
-        writeFile(this.sim, c, (entries) => replaceData(this.etcds, entries));
+        writeFile(this.sim, c, replacerOf(this.etcds));
         break;
       case 'traffic':
         beginTraffic(this, c, root);

@@ -1,5 +1,5 @@
-/** The role of an etcd member; `stopped` when it is not running. */
-export type MemberRole = 'leader' | 'follower' | 'candidate' | 'stopped';
+/** The role of an etcd member; `stopped` when it is not running, `unstarted` while no machine has its data. */
+export type MemberRole = 'leader' | 'follower' | 'candidate' | 'stopped' | 'unstarted';
 
 /** A member's role from a virtual time (µs) until the next entry. */
 export interface RoleView {
@@ -23,8 +23,13 @@ export interface EntryView {
 
 /** A member of etcd with the end of its log. */
 export interface MemberView {
+  /** Its ID, and the address at which the others expect it. */
+  readonly key: string;
+  readonly peerUrl: string;
+  /** For an unstarted member, the machine or the host of that address. */
   readonly machine: string;
   readonly role: MemberRole;
+  readonly isLearner: boolean;
   readonly term: number;
   readonly commit: number;
   /** The machine it considers the leader, and the one it voted for in this term; or ''. */
@@ -56,8 +61,12 @@ export interface LeaseView {
 /** The control plane's internal state: etcd's members and the holders of Leases. */
 export interface ControlPlaneView {
   readonly now: number;
-  /** Members that make a majority. */
+  /** The members that have a vote, and how many of them make a majority. */
+  readonly voters: number;
   readonly quorum: number;
+  /** The same before the number of voters last changed. */
+  readonly before: { readonly voters: number; readonly quorum: number } | undefined;
+  /** Is empty before `kubeadm init`. */
   readonly members: readonly MemberView[];
   /** The cluster is small enough to replay an election or a takeover on a copy. */
   readonly replayable: boolean;

@@ -4,7 +4,8 @@ export type Condition = 'up' | 'off' | 'stopped' | 'cut';
 /** A member of etcd at one moment. Members refer to each other by index. */
 export interface MemberState {
   readonly machine: string;
-  readonly condition: Condition;
+  readonly isLearner: boolean;
+  readonly condition: Condition | 'unstarted' | 'removed';
   readonly role: 'follower' | 'preCandidate' | 'candidate' | 'leader';
   readonly term: number;
   /** The member that it considers the leader, or -1. */
@@ -12,15 +13,15 @@ export interface MemberState {
   /** The random length of its election timer and the rest of it, in ticks. */
   readonly timeout: number;
   readonly left: number;
-  /** The running members that it can exchange messages with, itself included. */
+  /** The running voters that it can exchange messages with, itself included. */
   readonly reaches: readonly number[];
 }
 
 /**
  * The result of a request for a vote. `lost`: the request did not arrive. `ignored`: the member sent
- * no response. `dropped`: its response did not arrive.
+ * no response. `dropped`: its response did not arrive. `none`: the member has no vote, and was not asked.
  */
-export type Reply = 'own' | 'yes' | 'no' | 'lost' | 'ignored' | 'dropped';
+export type Reply = 'own' | 'yes' | 'no' | 'lost' | 'ignored' | 'dropped' | 'none';
 
 /** One candidate's requests for pre-votes or for votes. */
 export interface Ballot {

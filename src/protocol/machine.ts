@@ -66,17 +66,25 @@ export interface EtcdRange {
   readonly keysOnly: boolean;
 }
 
-/** The members of etcd, and the result of a range. */
+/** An etcd process as its clients see it. */
+export interface EtcdProcessView {
+  readonly machine: string;
+  /** It runs, and accepts kubeadm's client certificates. */
+  readonly serves: boolean;
+  readonly clientUrls: readonly string[];
+  /** Its member's ID, and the number of members of its cluster. */
+  readonly key: string;
+  readonly members: number;
+  readonly hasLeader: boolean;
+  readonly isLeader: boolean;
+  readonly isLearner: boolean;
+  readonly term: number;
+  readonly commit: number;
+}
+
+/** The processes of etcd, and the result of a range. */
 export interface EtcdView {
-  readonly members: readonly {
-    readonly name: string;
-    readonly ip: string;
-    readonly up: boolean;
-    readonly hasLeader: boolean;
-    readonly isLeader: boolean;
-    readonly term: number;
-    readonly commit: number;
-  }[];
+  readonly processes: readonly EtcdProcessView[];
   readonly revision: number;
   readonly count: number;
   readonly entries: readonly (readonly [key: string, json: string])[];

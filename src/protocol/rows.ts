@@ -21,7 +21,9 @@ export interface RaftRow {
   readonly commit: number;
   readonly applied: number;
   readonly revision: number;
-  /** Members, and how many make a majority. */
+  /** `outside`: the process is no member of the cluster, or no longer one. */
+  readonly standing: 'voter' | 'learner' | 'outside';
+  /** The cluster's voters, started or not, and how many make a majority. */
   readonly members: number;
   readonly quorum: number;
 }

@@ -11,7 +11,7 @@ printf 'FROM busybox\\nRUN echo a > /a\\nCMD while sleep 1; do cat /a; done' | m
 docker run -d loop:1
 kubectl run loop --image=loop:1
 sleep 5
-etcdctl --cacert a --cert b --key c snapshot save /tmp/b.db
+p=/etc/kubernetes/pki/etcd; etcdctl --{cacert=$p/ca.crt,cert=$p/peer.crt,key=$p/peer.key} snapshot save /tmp/b.db
 ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /tmp
 sleep 10
 kubectl delete pod loop --now
@@ -20,7 +20,7 @@ etcdutl snapshot restore /tmp/b.db --data-dir /var/lib/etcd
 ssh cp-3 mv /tmp/etcd.yaml /etc/kubernetes/manifests
 sleep 30
 for n in 1 2 3; do
-  ssh cp-$n etcdctl --cacert a --cert b --key c get /registry/pods/default/loop --keys-only | grep loop
+  ssh cp-$n etcdctl --{cacert=$p/ca.crt,cert=$p/peer.crt,key=$p/peer.key} get /registry/pods/default/loop --keys-only | grep loop
 done
 kubectl exec loop -- cat /a
 kubectl run client --image=bitnami/kubectl --command -- \\

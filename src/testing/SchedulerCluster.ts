@@ -25,7 +25,10 @@ export class SchedulerCluster {
   constructor() {
     const sim = this.#sim;
     const members: EtcdActor[] = [];
-    members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
+    const host = { name: 'cp-1', ip: '10.0.0.11' };
+    members.push(
+      new EtcdActor(sim, host.name, { ip: host.ip, founders: [host], peers: () => members }),
+    );
     const server = new ApiServerActor(sim, 'cp-1', { member: () => members[0]! });
     this.#actor = new SchedulerActor(sim, 'cp-1', () => [server]);
     this.#kubectl = new KubectlActor(sim, () => [server], []);

@@ -105,6 +105,7 @@ export class Observer {
   readonly #cluster: Cluster;
   readonly #large: boolean;
   #revision = 0;
+  #etcdId: string | undefined;
   /** Modes of the kube-proxies, in order, and the progress of kubeadm. */
   #settings = '';
   #lifecycle = -1;
@@ -147,7 +148,11 @@ export class Observer {
     if (this.#large) return this.#controlPlane();
     const out = none();
     const { state, store } = newestMember(this.#cluster);
-    if (state.compacted > this.#revision) this.#compare(state, out);
+    const isOther = state.cluster.id !== (this.#etcdId ?? state.cluster.id);
+    this.#etcdId = state.cluster.id;
+    // The revisions of another etcd cluster cannot be compared with those that were read.
+    if (isOther) this.#revision = 0;
+    if (isOther || state.compacted > this.#revision) this.#compare(state, out);
     else if (state.revision > this.#revision) this.#follow(state, store, out);
     this.#machines(out);
     this.#trace(out);

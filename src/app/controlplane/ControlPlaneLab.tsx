@@ -39,18 +39,19 @@ export function ControlPlaneLab() {
   const view = useControlPlane();
   if (!view) return null;
   const { members } = view;
+  if (members.length === 0) return <p className="cplane dim">{t('none')}</p>;
   return (
     <div className="cplane-frame">
       <div className={`cplane ${whole ? 'whole' : ''}`}>
         <div className="head">
-          <MemberChoice count={members.length} quorum={view.quorum} />
+          <MemberChoice count={view.voters} quorum={view.quorum} />
           <SceneButtons view={view} />
           <MapSwitch whole={whole} onChange={setWhole} />
         </div>
         <Leases view={view} />
         <ul className="members" aria-label={t('members')}>
           {members.map((m) => (
-            <MemberCard key={m.machine} member={m} view={view} />
+            <MemberCard key={m.key} member={m} view={view} />
           ))}
         </ul>
         <div className="under">

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView, MemberView } from '../../protocol/controlPlane.ts';
 import { cutOff, heal, slow, start, stop } from '../session/actions.ts';
-import { componentMark } from '../graph/componentMark.ts';
 import { formatNumber } from '../kit/formatNumber.ts';
 import { Mark } from '../kit/Mark.tsx';
 import { LogEnd } from './LogEnd.tsx';
+import { memberMark, roleName } from './memberMark.ts';
 import { Neighbours } from './Neighbours.tsx';
 import { useMemberWords } from './useMemberWords.ts';
 
@@ -53,15 +53,17 @@ export function MemberCard({ member, view }: Props) {
   const { t } = useTranslation('controlplane');
   const { machine, role, term, commit, cutOff: cut, latencyMs } = member;
   const words = useMemberWords(member, view);
-  const mark = componentMark('etcd', role === 'stopped' ? 'down' : role);
+  const name = roleName(member, role);
+  const isStarted = role !== 'unstarted';
   const bad = role === 'stopped' || cut;
   return (
-    <li className={`member ${role} ${bad ? 'bad' : ''}`} data-id={`member/${machine}`}>
+    <li className={`member ${name} ${bad ? 'bad' : ''}`} data-id={`member/${machine}`}>
       <header>
-        <Mark name={mark} size={18} />
-        <b>etcd · {machine}</b>
-        <span className="role">{t(role)}</span>
+        <Mark name={memberMark(member)} size={18} />
+        <b className="cut">etcd · {machine}</b>
+        <span className="role">{t(name)}</span>
       </header>
+      {!isStarted && <code className="cut">{member.peerUrl}</code>}
       <dl>
         <dt>{t('term')}</dt>
         <dd>{term}</dd>
@@ -71,8 +73,8 @@ export function MemberCard({ member, view }: Props) {
       </dl>
       <LogEnd member={member} />
       <p>{words}</p>
-      <Neighbours member={member} view={view} />
-      <Doings member={member} alone={view.members.length === 1} />
+      {isStarted && <Neighbours member={member} view={view} />}
+      {isStarted && <Doings member={member} alone={view.members.length === 1} />}
     </li>
   );
 }

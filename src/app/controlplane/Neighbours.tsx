@@ -24,7 +24,7 @@ export function Neighbours({ member, view }: Props) {
       {BINARIES.map((binary) => {
         const row = components[`${member.machine}/${binary}`];
         if (!row) return null;
-        const serves = isReached(member) && hasMajority(view);
+        const serves = isReached(member) && !member.isLearner && hasMajority(view);
         const unready = binary === 'kube-apiserver' && row.state !== 'down' && !serves;
         return (
           <li key={binary} className={unready ? 'unready' : row.state}>

@@ -14,7 +14,7 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
   const since = useCluster((s) => (view.replayable && s.past ? s.past.from : Infinity));
   const elected = lastElection(view, since);
   const taken = lastTakeover(view, since);
-  const even = evenFor(view.members.length);
+  const even = evenFor(view.voters);
   const scenes = [
     ...(elected === undefined ? [] : [{ id: 'election', load: () => loadElection(elected) }]),
     ...(taken === undefined ? [] : [{ id: 'lease', load: () => loadLease(taken) }]),

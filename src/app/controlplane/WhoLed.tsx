@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ControlPlaneView, MemberView } from '../../protocol/controlPlane.ts';
 import { clockParts, duration } from '../kit/clock.ts';
+import { roleName } from './memberMark.ts';
 import { changeOf, chartStart } from './reigns.ts';
 
 interface Props {
@@ -20,13 +21,14 @@ function Track({ member, start, now }: TrackProps) {
   const at = (us: number): number => (100 * Math.max(0, us - start)) / (now - start);
   return (
     <li>
-      <b>{machine}</b>
+      <b className="cut">{machine}</b>
       <div className="track">
         {roles.map((r, i) => {
           const left = at(r.from);
           const width = at(roles[i + 1]?.from ?? now) - left;
           if (width <= 0) return null;
-          const name = r.role === 'leader' ? t('led.term', { term: r.term }) : t(r.role);
+          const name =
+            r.role === 'leader' ? t('led.term', { term: r.term }) : t(roleName(member, r.role));
           return (
             <span
               key={r.from}
@@ -62,7 +64,7 @@ export function WhoLed({ view }: Props) {
       </header>
       <ul>
         {members.map((m) => (
-          <Track key={m.machine} member={m} start={start} now={now} />
+          <Track key={m.key} member={m} start={start} now={now} />
         ))}
       </ul>
       <footer>

@@ -10,10 +10,12 @@ function isWhat(m: MemberView, view: ControlPlaneView, t: TFunction<'controlplan
     const lonely = m.cutOff && view.quorum > 1;
     return t(lonely ? 'is.lonely' : 'is.leader');
   }
+  if (m.role === 'unstarted') return t(m.isLearner ? 'is.unstarted.learner' : 'is.unstarted');
   if (m.role !== 'follower') return t(`is.${m.role}`);
   if (m.silentTicks >= SILENT_TICKS) return t('is.silent');
   if (m.leader === '') return '';
   const { leader, vote } = m;
+  if (m.isLearner) return t('is.learner', { leader });
   return vote === '' ? t('is.follower.new', { leader }) : t('is.follower', { leader, vote });
 }
 
@@ -26,7 +28,7 @@ export function useMemberWords(m: MemberView, view: ControlPlaneView): string {
   const more = [
     doomed > 0 ? t('is.doomed', { count: doomed }) : '',
     // One heartbeat carries the commit index, so a few entries do not count as lag.
-    behind > m.log.length ? t('is.behind', { count: behind }) : '',
+    behind > m.log.length && m.role !== 'unstarted' ? t('is.behind', { count: behind }) : '',
   ];
   return [isWhat(m, view, t), ...more].filter((s) => s !== '').join(' ');
 }

@@ -19,7 +19,7 @@ type Quorum = Readonly<Record<'up' | 'members' | 'quorum', number>>;
 
 const known = new WeakMap<Components, Quorum>();
 
-/** Members of etcd that run, how many there are, and how many make a majority. */
+/** Voters of etcd that run, how many there are, and how many make a majority. */
 export function quorumOf(components: Components): Quorum {
   let found = known.get(components);
   if (!found) known.set(components, (found = countMembers(components)));
@@ -33,9 +33,8 @@ function countMembers(components: Components): Quorum {
   for (const id in components) {
     const { raft, state } = components[id]!;
     if (!raft) continue;
-    members++;
-    quorum = Math.max(quorum, raft.quorum);
-    if (state !== 'down') up++;
+    ({ members, quorum } = raft);
+    if (state !== 'down' && raft.standing === 'voter') up++;
   }
   return { up, members, quorum };
 }

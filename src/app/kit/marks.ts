@@ -107,6 +107,11 @@ const COMPONENT = {
     { d: 'M8 4.6L11.4 8 8 11.4 4.6 8z', fill: 'on-fill' },
   ],
   'e-follow': [{ d: 'M8 1.6L14.4 8 8 14.4 1.6 8z', stroke: 'raft', width: 2 }],
+  'e-learn': [
+    { d: 'M8 1.6L14.4 8 8 14.4 1.6 8z', stroke: 'raft', width: 1.2 },
+    { d: 'M8 14.4L3.2 9.6h9.6z', fill: 'raft' },
+  ],
+  'e-new': [{ d: 'M8 1.6L14.4 8 8 14.4 1.6 8z', stroke: 'wait', width: 1.8, dash: '.1 2.9' }],
   'e-cand': [
     { d: 'M8 1.6L14.4 8 8 14.4 1.6 8z', stroke: 'raft', width: 2, dash: '3 2', flat: true },
     { d: 'M8 5v4M8 11h.01', stroke: 'raft', width: 1.8 },

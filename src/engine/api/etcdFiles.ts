@@ -14,10 +14,20 @@ export const ETCD_DATABASE = '/member/snap/db';
 export const DATABASE_IN_USE =
   'not modelled: the file of a running etcd; use "etcdctl snapshot save"\n';
 
+/** Returns the database file of a running etcd. The token names its data; that of the boot is ''. */
+export const databaseText = (token: string): string => DATABASE_IN_USE + token;
+
+/** Returns the token of such a file; undefined for any other text. */
+export function databaseToken(text: string): string | undefined {
+  return text.startsWith(DATABASE_IN_USE) ? text.slice(DATABASE_IN_USE.length) : undefined;
+}
+
 /** The content of a snapshot: keys with their values as JSON. */
 export interface EtcdSnapshot {
   readonly revision: number;
   readonly entries: readonly (readonly [key: string, json: string])[];
+  /** In a restored one: the peer URLs of `--initial-cluster`, if it was given. */
+  readonly peerUrls?: readonly string[];
 }
 
 /** The zero byte marks the file as binary. */

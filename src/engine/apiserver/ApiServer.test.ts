@@ -48,8 +48,11 @@ function scene(seed: number): Scene {
   const sim = new Simulation(seed);
   const members: EtcdActor[] = [];
   const servers: ApiServerActor[] = [];
+  const founders = [1, 2, 3].map((i) => ({ name: `cp-${i}`, ip: `10.0.0.1${i}` }));
   for (let i = 1; i <= 3; i++) {
-    members.push(new EtcdActor(sim, `cp-${i}`, { id: i, members: 3, peers: () => members }));
+    members.push(
+      new EtcdActor(sim, `cp-${i}`, { ip: `10.0.0.1${i}`, founders, peers: () => members }),
+    );
     servers.push(new ApiServerActor(sim, `cp-${i}`, { member: () => members[i - 1]! }));
   }
   const client = new TestClient(sim);

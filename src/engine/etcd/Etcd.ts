@@ -2,16 +2,24 @@ import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { Prng } from '../sim/Prng.ts';
 import type { StepsOf } from '../sim/Steps.ts';
-import { MS, SECOND } from '../sim/time.ts';
+import { MS } from '../sim/time.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
-import type { EtcdErrorReason, EtcdRequest, EtcdResponse } from './EtcdApi.ts';
+import type { EtcdCall, EtcdErrorReason, EtcdResponse, MemberChange, Proposal } from './EtcdApi.ts';
 import type { WatchRecord } from './EtcdWatches.ts';
 import { EtcdWatches } from './EtcdWatches.ts';
 import type { StoreRoots, StoreState } from './mvcc/Store.ts';
 import { newStoreState, Store } from './mvcc/Store.ts';
 import { firstKept } from './firstKept.ts';
 import type { MemberStatus } from './MemberStatus.ts';
-import { missingLease } from './missingLease.ts';
+import { isMemberChange } from './members/changeMembers.ts';
+import type { EtcdCluster, Host } from './members/EtcdCluster.ts';
+import type { MembersState, Peer } from './members/Members.ts';
+import { Members, newMembersState } from './members/Members.ts';
+import { StoreRequests } from './StoreRequests.ts';
+import type { DataState } from './startup/DataState.ts';
+import { newDataState } from './startup/DataState.ts';
+import type { EtcdExit } from './startup/etcdLog.ts';
+import { lostLogExit, removedExit } from './startup/etcdLog.ts';
 import { excessiveSize } from './requestSize.ts';
 import { streamOf } from './raft/streamOf.ts';
 import type { Message, RaftSnapshot } from './raft/Message.ts';
@@ -34,29 +42,19 @@ export const REQUEST_TIMEOUT_US = 7_000 * MS;
 
 const NO_MESSAGES: readonly Message[] = [];
 
-/** A member's place in its cluster. */
-export interface Membership {
-  /** Counts from 1. */
-  readonly id: number;
-  readonly members: number;
-  /** Returns all members in the order of their ids. */
-  readonly peers: () => readonly (Actor & { readonly etcd: Etcd })[];
+/** The place of an etcd process among the others. */
+export interface EtcdPlace {
+  /** The address of its machine. */
+  readonly ip: string;
+  /** The members that exist at the boot. Any other process has no data before its first start. */
+  readonly founders: readonly Host[];
+  /** Returns all etcd processes, members or not. */
+  readonly peers: () => readonly Peer[];
 }
 
-/** A call of a client: `etcd.request`. */
-export interface EtcdCall {
-  readonly id: number;
-  readonly client: number;
-  readonly request: EtcdRequest;
-}
-
-/** The replicated data: a request with its origin. */
-export interface Proposal {
-  readonly member: number;
-  readonly serial: number;
-  readonly request: EtcdRequest;
-  readonly cause: number;
-  readonly root: number;
+/** The data of a Raft snapshot. One of an earlier release has no cluster. */
+interface SnapshotData extends StoreRoots {
+  readonly cluster?: EtcdCluster;
 }
 
 interface Waiting {
@@ -106,7 +104,7 @@ declare module '../sim/Steps.ts' {
  * Models: etcd server/etcdserver (raft.go, server.go, v3_server.go)
  */
 export class Etcd implements Part, RaftHost {
-  readonly state: RaftState & StoreState & ServerState;
+  readonly state: RaftState & StoreState & ServerState & MembersState & DataState;
   readonly handlers = {
     tick: () => this.#onTick(),
     raft: (m: Message) => this.#onRaft(m),
@@ -117,17 +115,24 @@ export class Etcd implements Part, RaftHost {
   fsyncUs = 1 * MS;
   readonly raft: Raft;
   readonly store: Store;
+  readonly members: Members;
   readonly #actor: Actor;
-  readonly #peers: Membership['peers'];
+  readonly #end: (exit: EtcdExit) => void;
+  readonly #requests: StoreRequests;
   readonly #watches: EtcdWatches;
 
-  constructor(actor: Actor, { id, members, peers }: Membership) {
+  /** `end` ends the process. */
+  constructor(actor: Actor, { ip, founders, peers }: EtcdPlace, end: (exit: EtcdExit) => void) {
     this.#actor = actor;
-    this.#peers = peers;
-    const ids = Array.from({ length: members }, (_, i) => i + 1);
+    this.#end = end;
+    const id = founders.findIndex(({ name }) => name === actor.machine) + 1;
+    const initial = newMembersState({ name: actor.machine, ip }, id === 0 ? [] : founders);
+    const ids = initial.cluster.members.map((m) => m.id);
     this.state = {
       ...newRaftState(id, ids),
       ...newStoreState(),
+      ...initial,
+      ...newDataState(),
       saving: false,
       held: [],
       proposals: new PMap<number, Waiting>(),
@@ -140,6 +145,8 @@ export class Etcd implements Part, RaftHost {
     };
     this.store = new Store(this.state, peers);
     this.raft = new Raft(this.state, this);
+    this.members = new Members(actor, this.state, peers);
+    this.#requests = new StoreRequests(actor, this.state, this.store);
     this.#watches = new EtcdWatches(actor, this.state, this.store);
   }
 
@@ -170,6 +177,7 @@ export class Etcd implements Part, RaftHost {
     s.waitingReads.clear();
     s.watches.clear();
     s.readRound = 0;
+    s.startedAt = this.#actor.now;
     this.raft.restart();
     this.#actor.after(1 + this.prng.int(TICK_US), 'etcd.tick', undefined);
   }
@@ -184,13 +192,32 @@ export class Etcd implements Part, RaftHost {
 
   snapshot(): RaftSnapshot {
     const { applied } = this.state;
-    return { index: applied, term: this.raft.termAt(applied) ?? 0, data: this.store.roots() };
+    const data: SnapshotData = { ...this.store.roots(), cluster: this.state.cluster };
+    return { index: applied, term: this.raft.termAt(applied) ?? 0, data };
   }
 
   restore(snapshot: RaftSnapshot): void {
     const { revision } = this.state;
-    this.store.load(snapshot.data as StoreRoots);
+    const data = snapshot.data as SnapshotData;
+    this.store.load(data);
+    if (data.cluster) this.configure(data.cluster);
     this.#watches.resume(revision);
+  }
+
+  isConfChange(data: unknown): boolean {
+    return data !== null && isMemberChange((data as Proposal).request);
+  }
+
+  lostLog(commit: number): void {
+    this.#end(lostLogExit(commit, this.raft.lastIndex));
+  }
+
+  /** Takes a new list of members. */
+  configure(cluster: EtcdCluster): void {
+    this.state.cluster = cluster;
+    const ids = (isLearner: boolean): number[] =>
+      cluster.members.filter((m) => m.isLearner === isLearner).map((m) => m.id);
+    this.raft.configure(ids(false), ids(true));
   }
 
   readReady(context: number, index: number): void {
@@ -205,28 +232,32 @@ export class Etcd implements Part, RaftHost {
   leaderChanged(): void {
     this.state.readRound = 0;
     for (const w of this.#reads()) if (w.index < 0) w.round = 0;
-    if (this.state.lead === this.state.id) this.#extendLeases();
+    if (this.state.lead === this.state.id) this.#requests.extendLeases();
   }
 
   #onTick(): void {
+    if (this.members.isRemoved()) return this.#end(removedExit(this.#actor.now));
     this.#actor.after(TICK_US, 'etcd.tick', undefined);
     this.raft.tick();
     this.#giveUp();
     if (this.state.role === 'leader' && this.state.electionElapsed % LEASE_CHECK_TICKS === 0)
-      this.#expireLeases();
+      for (const proposal of this.#requests.expireLeases()) this.raft.propose([proposal]);
+    const publication = this.members.duePublication();
+    if (publication) this.raft.propose([publication]);
     this.#startReads();
     this.#ready();
   }
 
   #onRaft(m: Message): void {
+    if (this.state.cluster.removed.includes(m.from)) return;
     this.raft.step(m);
-    this.#ready();
+    if (this.#actor.up) this.#ready();
   }
 
   #turn(role: RoleSpan['role']): void {
     const s = this.state;
     s.roles = withSpan(s.roles, { at: this.#actor.now, role, term: s.term });
-    traceRole(this.#actor, this.#peers(), s.roles);
+    traceRole(this.#actor, this.members.voters(), s.roles);
   }
 
   /** Sends ready messages, starts to save new entries, and applies committed, saved ones. */
@@ -263,10 +294,9 @@ export class Etcd implements Part, RaftHost {
 
   #deliver(messages: readonly Message[]): void {
     if (messages.length === 0) return;
-    const peers = this.#peers();
     for (const m of messages) {
-      const options = { trace: traceOf(m), stream: streamOf(m) };
-      this.#actor.send(peers[m.to - 1]!, 'etcd.raft', m, options);
+      const to = this.members.receiver(m);
+      if (to) this.#actor.send(to, 'etcd.raft', m, { trace: traceOf(m), stream: streamOf(m) });
     }
   }
 
@@ -280,7 +310,7 @@ export class Etcd implements Part, RaftHost {
     }
     this.#watches.notify();
     this.#answerReads();
-    this.#cutLog();
+    this.#cutLog(firstKept(s, this.members));
   }
 
   #applyProposal(p: Proposal): void {
@@ -293,47 +323,24 @@ export class Etcd implements Part, RaftHost {
   }
 
   #applyRequest(p: Proposal): EtcdResponse {
-    const r = p.request;
-    const s = this.state;
-    switch (r.type) {
-      case 'txn': {
-        const lost = missingLease(r, s.leases);
-        if (lost) return { type: 'error', reason: 'leaseNotFound', revision: s.revision };
-        const { succeeded, results } = this.store.txn(r, p.cause, p.root);
-        return { type: 'txn', revision: s.revision, succeeded, results };
-      }
-      case 'leaseGrant': {
-        const id = r.lease ?? s.applied;
-        if (s.leases.has(id)) return { type: 'error', reason: 'leaseExists', revision: s.revision };
-        return this.#setLease(id, r.ttlSeconds);
-      }
-      case 'leaseKeepAlive': {
-        const old = s.leases.get(r.lease);
-        if (!old) return { type: 'error', reason: 'leaseNotFound', revision: s.revision };
-        return this.#setLease(old.id, old.ttlSeconds);
-      }
-      case 'leaseRevoke':
-        this.store.revokeLease(r.lease, p.cause, p.root);
-        return { type: 'done', revision: s.revision };
-      case 'compact':
-        if (r.revision <= s.compacted) {
-          return { type: 'error', reason: 'compacted', revision: s.revision };
-        }
-        this.store.compact(r.revision);
-        return { type: 'done', revision: s.revision };
-      default:
-        return { type: 'done', revision: s.revision };
-    }
+    const { request } = p;
+    if (isMemberChange(request)) return this.#applyChange(request);
+    if (request.type === 'memberPublish') this.members.publish(p.member, request);
+    return this.#requests.apply(p, this.state.applied);
   }
 
-  #setLease(id: number, ttlSeconds: number): EtcdResponse {
-    this.store.setLease({ id, ttlSeconds, ends: this.#actor.now + ttlSeconds * SECOND });
-    return { type: 'lease', revision: this.state.revision, lease: id, ttlSeconds };
+  #applyChange(change: MemberChange): EtcdResponse {
+    const { revision } = this.state;
+    const result = this.members.changed(change);
+    if (typeof result === 'string') return { type: 'error', reason: result, revision };
+    this.configure(result.cluster);
+    // The log does not hold the first members, so a new one must begin with a snapshot.
+    if (change.type === 'memberAdd') this.#cutLog(2);
+    return { type: 'members', revision, ...result };
   }
 
-  #cutLog(): void {
+  #cutLog(first: number): void {
     const s = this.state;
-    const first = firstKept(s, this.#peers());
     if (first <= s.log.first) return;
     s.snapTerm = this.raft.termAt(first - 1) ?? 0;
     s.log.dropBefore(first);
@@ -341,9 +348,20 @@ export class Etcd implements Part, RaftHost {
 
   #onRequest(call: EtcdCall): void {
     const r = call.request;
+    const refusal = this.members.refusal(r);
+    if (refusal)
+      return this.#respondTo(call, {
+        type: 'error',
+        reason: refusal,
+        revision: this.state.revision,
+      });
     switch (r.type) {
+      case 'memberList':
+        return this.#queueRead(call);
+      case 'memberPromote':
+        return this.#promote(call);
       case 'range':
-        if (r.serializable === true) this.#respondTo(call, this.#rangeNow(r));
+        if (r.serializable === true) this.#respondTo(call, this.#requests.range(r));
         else this.#queueRead(call);
         return;
       case 'watch':
@@ -357,6 +375,14 @@ export class Etcd implements Part, RaftHost {
       default:
         return this.#propose(call);
     }
+  }
+
+  /** Only the leader has the learner's progress, so a follower passes the call on. */
+  #promote(call: EtcdCall): void {
+    const { lead, id } = this.state;
+    const leader = lead === id ? undefined : this.members.process(lead);
+    if (leader) this.#actor.send(leader, 'etcd.request', call);
+    else this.#propose(call);
   }
 
   #propose(call: EtcdCall): void {
@@ -416,18 +442,9 @@ export class Etcd implements Part, RaftHost {
       if (w.index < 0 || w.index > s.applied) continue;
       s.waitingReads.delete(id);
       const request = w.call.request;
-      if (request.type === 'range') this.#respond(w, this.#rangeNow(request));
+      if (request.type === 'range') this.#respond(w, this.#requests.range(request));
+      else this.#respond(w, { type: 'members', revision: s.revision, cluster: s.cluster, key: '' });
     }
-  }
-
-  #rangeNow(r: Extract<EtcdRequest, { type: 'range' }>): EtcdResponse {
-    const { revision, compacted } = this.state;
-    const at = r.revision ?? 0;
-    if (at > revision) return { type: 'error', reason: 'futureRevision', revision };
-    if (at > 0 && at < compacted) return { type: 'error', reason: 'compacted', revision };
-    const found = this.store.range(r.key, r.end, r.limit, at);
-    const kvs = r.countOnly === true ? [] : found.kvs;
-    return { type: 'range', revision, kvs, count: found.count, more: found.more };
   }
 
   #giveUp(): void {
@@ -443,23 +460,6 @@ export class Etcd implements Part, RaftHost {
       if (w.deadline > this.#actor.now) return;
       waiting.delete(first);
       this.#fail(w, this.state.lead === 0 ? 'noLeader' : 'timeout');
-    }
-  }
-
-  /** Resets every lease to its full TTL, as a new leader does. */
-  #extendLeases(): void {
-    for (const l of this.state.leases.values()) {
-      this.store.setLease({ ...l, ends: this.#actor.now + l.ttlSeconds * SECOND });
-    }
-  }
-
-  #expireLeases(): void {
-    const { now } = this.#actor;
-    for (const { id, ttlSeconds, ends } of this.state.leases.values()) {
-      if (ends > now) continue;
-      this.store.setLease({ id, ttlSeconds, ends: now + 10 * SECOND });
-      const request: EtcdRequest = { type: 'leaseRevoke', lease: id };
-      this.raft.propose([{ member: 0, serial: 0, request, cause: 0, root: 0 }]);
     }
   }
 

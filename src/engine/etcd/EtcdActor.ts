@@ -1,30 +1,82 @@
 import { Actor } from '../sim/Actor.ts';
-import type { Simulation } from '../sim/Simulation.ts';
-import type { Membership } from './Etcd.ts';
-import { Etcd } from './Etcd.ts';
-import { hashHex, hashString } from '../sim/hash.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
+import type { Simulation } from '../sim/Simulation.ts';
+import type { ContainedProgram, OwnContainer, ProbeTarget } from '../startup/OwnContainer.ts';
+import { ownContainer } from '../startup/OwnContainer.ts';
+import type { EtcdPlace } from './Etcd.ts';
+import { Etcd } from './Etcd.ts';
+import type { EtcdCluster } from './members/EtcdCluster.ts';
+import type { HostDisk } from './startup/DataDirectory.ts';
+import { DataDirectory } from './startup/DataDirectory.ts';
+import type { EtcdExit } from './startup/etcdLog.ts';
+import { Launch } from './startup/Launch.ts';
+import { readSettings } from './startup/readSettings.ts';
+
+interface Place extends EtcdPlace {
+  readonly peers: () => readonly EtcdActor[];
+  readonly disk?: HostDisk;
+}
 
 /** The process `<machine>/etcd`. */
-export class EtcdActor extends Actor {
+export class EtcdActor extends Actor implements ContainedProgram {
   readonly etcd: Etcd;
+  readonly #place: Place;
+  readonly #data: DataDirectory;
 
-  constructor(sim: Simulation, machine: string, membership: Membership) {
+  constructor(sim: Simulation, machine: string, place: Place) {
     super(sim, machine, 'etcd');
-    this.etcd = this.addPart('etcd', new Etcd(this, membership));
+    this.#place = place;
+    this.#data = new DataDirectory(this, place.peers, place.disk);
+    this.etcd = this.addPart('etcd', new Etcd(this, place, (exit) => this.#end(exit)));
+  }
+
+  configure(container: OwnContainer): void {
+    this.sim.changes(this);
+    const launch = new Launch(container, { name: this.machine, ip: this.#place.ip }, this.now);
+    const settings = readSettings(launch);
+    // A stopped member has no role; a leader's would make it send its log while it is reconfigured.
+    this.etcd.state.role = 'follower';
+    this.#data.open(launch, (url) =>
+      settings.peerError === '' ? this.#clusterAt(url) : undefined,
+    );
+    this.etcd.state.settings = settings;
+  }
+
+  /** Models: etcdserver/api/etcdhttp/health.go */
+  probe({ host, port, path }: ProbeTarget): number | undefined {
+    const { settings, lead } = this.etcd.state;
+    if (!settings.metricsUrls.includes(`http://${host}:${port}`)) return undefined;
+    const name = path.split('?')[0];
+    if (name === '/livez' || name === '/metrics' || /^\/health\?.*serializable=true/.test(path))
+      return 200;
+    if (name !== '/readyz' && name !== '/health') return 404;
+    return lead === 0 || (name === '/readyz' && this.etcd.members.own()?.isLearner) ? 503 : 200;
   }
 
   /** Returns Raft's log lines about the member's roles since its last start. */
   log(): readonly { readonly at: number; readonly text: string }[] {
-    const id = hashHex(hashString(this.machine));
+    const id = this.etcd.members.own()?.key;
     const roles = this.etcd.state.roles.slice(0, this.up ? undefined : -1);
     const first = roles.findLastIndex(({ role }) => role === 'stopped') + 1;
-    return roles.slice(first).map(({ at, role, term }) => {
+    return roles.slice(id === undefined ? roles.length : first).map(({ at, role, term }) => {
       const msg = `${id} became ${role.replace('preC', 'pre-c')} at term ${term}`;
       return {
         at,
         text: JSON.stringify({ level: 'info', ts: rfc3339Micro(at), logger: 'raft', msg }),
       };
     });
+  }
+
+  /** Reduced: the answer takes no time. */
+  #clusterAt(url: string): EtcdCluster | undefined {
+    const answers = ({ up, etcd: { state } }: EtcdActor): boolean =>
+      up && state.settings.peerUrls.includes(url) && state.settings.peerError === '';
+    const peer = this.#place.peers().find((p) => answers(p) && !this.sim.silent(this, p));
+    return peer?.etcd.state.cluster;
+  }
+
+  #end({ cause, code }: EtcdExit): void {
+    ownContainer(this)?.exit(cause, code);
+    this.sim.stop(this, 'term');
   }
 }

@@ -1,3 +1,5 @@
+import type { EtcdCluster } from './members/EtcdCluster.ts';
+
 /** A key-value record. Values are opaque immutable data shared by reference. */
 export interface KeyValue {
   readonly key: string;
@@ -25,6 +27,16 @@ export type EtcdOp =
   | { readonly op: 'put'; readonly key: string; readonly value: unknown; readonly lease?: number }
   | { readonly op: 'delete'; readonly key: string; readonly end?: string }
   | { readonly op: 'range'; readonly key: string; readonly end?: string; readonly limit?: number };
+
+/** A change of the members. `key` is a member's ID as etcdctl prints it. */
+export type MemberChange =
+  | {
+      readonly type: 'memberAdd';
+      readonly peerUrls: readonly string[];
+      readonly isLearner: boolean;
+    }
+  | { readonly type: 'memberUpdate'; readonly key: string; readonly peerUrls: readonly string[] }
+  | { readonly type: 'memberPromote' | 'memberRemove'; readonly key: string };
 
 /**
  * A request to an etcd member, sent as `etcd.request` {id, client, request}; the response is sent
@@ -57,6 +69,14 @@ export type EtcdRequest =
   | { readonly type: 'compact'; readonly revision: number }
   | { readonly type: 'watch'; readonly key: string; readonly end: string; readonly from: number }
   | { readonly type: 'watchCancel'; readonly watch: number }
+  | MemberChange
+  | { readonly type: 'memberList' }
+  /** A member's own request after its start, when the others have another name or address of it. */
+  | {
+      readonly type: 'memberPublish';
+      readonly name: string;
+      readonly clientUrls: readonly string[];
+    }
   /** Returns the member's progress: all events up to the returned revision were already sent. */
   | { readonly type: 'progress' };
 
@@ -87,6 +107,13 @@ export type EtcdResponse =
       readonly lease: number;
       readonly ttlSeconds: number;
     }
+  /** `key` is the member that was changed. */
+  | {
+      readonly type: 'members';
+      readonly revision: number;
+      readonly cluster: EtcdCluster;
+      readonly key: string;
+    }
   | { readonly type: 'done'; readonly revision: number }
   | { readonly type: 'watch'; readonly revision: number; readonly watch: number }
   | {
@@ -106,7 +133,19 @@ export type EtcdErrorReason =
   | 'leaseNotFound'
   | 'leaseExists'
   | 'tooLarge'
-  | 'stopped';
+  | 'stopped'
+  | 'learner'
+  | MemberError;
+
+/** Why a change of the members is refused. */
+export type MemberError =
+  | 'peerUrlExists'
+  | 'notEnoughStarted'
+  | 'unhealthy'
+  | 'memberNotFound'
+  | 'notLearner'
+  | 'learnerNotReady'
+  | 'tooManyLearners';
 
 /** A change in a watch stream, sent as `etcdClient.event`. */
 export interface EtcdWatchReply {
@@ -118,4 +157,20 @@ export interface EtcdWatchReply {
     readonly kv: KeyValue;
     readonly prev: KeyValue | undefined;
   }[];
+}
+
+/** A call of a client: `etcd.request`. */
+export interface EtcdCall {
+  readonly id: number;
+  readonly client: number;
+  readonly request: EtcdRequest;
+}
+
+/** The replicated data: a request with its origin. */
+export interface Proposal {
+  readonly member: number;
+  readonly serial: number;
+  readonly request: EtcdRequest;
+  readonly cause: number;
+  readonly root: number;
 }

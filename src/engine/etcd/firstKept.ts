@@ -13,10 +13,10 @@ const APPLIED_ENTRIES = 64;
  */
 export function firstKept(
   { applied, log }: RaftState,
-  members: readonly { readonly etcd: { readonly state: RaftState } }[],
+  members: { leastApplied(): number },
 ): number {
   const kept = applied - log.first;
   if (kept < 2 * APPLIED_ENTRIES) return log.first;
   if (kept >= SNAPSHOT_COUNT + CATCH_UP_ENTRIES) return applied - CATCH_UP_ENTRIES;
-  return Math.min(...members.map((m) => m.etcd.state.applied)) - APPLIED_ENTRIES;
+  return members.leastApplied() - APPLIED_ENTRIES;
 }

@@ -2,6 +2,10 @@ import type { MachineConfig } from '../api/ClusterConfig.ts';
 import { ApiServerActor } from '../apiserver/ApiServerActor.ts';
 import { ControllerManager } from '../controllers/ControllerManager.ts';
 import { EtcdActor } from '../etcd/EtcdActor.ts';
+import type { HostDisk } from '../etcd/startup/DataDirectory.ts';
+import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
+import { AREA } from '../runtime/files/Disk.ts';
+import { fileNode } from '../shell/fileNodes.ts';
 import { SchedulerActor } from '../scheduler/SchedulerActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
@@ -18,13 +22,13 @@ export class ControlPlanes {
   readonly managers: ControllerManager[] = [];
   readonly schedulers: SchedulerActor[] = [];
   readonly #sim: Simulation;
-  readonly #members: number;
+  readonly #founders: readonly MachineConfig[];
   readonly #flags: ManagerFlags;
 
-  /** `members` is the number of etcd's members at the boot. */
-  constructor(sim: Simulation, members: number, flags: ManagerFlags) {
+  /** `founders` are etcd's members at the boot. */
+  constructor(sim: Simulation, founders: readonly MachineConfig[], flags: ManagerFlags) {
     this.#sim = sim;
-    this.#members = members;
+    this.#founders = founders;
     this.#flags = flags;
   }
 
@@ -32,8 +36,14 @@ export class ControlPlanes {
   add({ name, ip }: MachineConfig): void {
     const sim = this.#sim;
     const { etcds } = this;
-    const membership = { id: etcds.length + 1, members: this.#members, peers: () => etcds };
-    const etcd = new EtcdActor(sim, name, membership);
+    const files = () => (sim.find(`${name}/containerd`) as ContainerdActor).containerd.files;
+    const disk: HostDisk = {
+      text: (path) => files().nodeAt(AREA.host + path)?.text,
+      write: (path, text) =>
+        files().write(AREA.host + path, { ...fileNode(text), modifiedAt: sim.now }),
+    };
+    const place = { ip, founders: this.#founders, peers: () => etcds, disk };
+    const etcd = new EtcdActor(sim, name, place);
     const server = new ApiServerActor(sim, name, { member: () => etcd, tokens: undefined, ip });
     etcds.push(etcd);
     this.apiServers.push(server);

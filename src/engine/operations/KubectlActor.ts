@@ -13,6 +13,8 @@ import type { Finished } from '../network/client/NetClients.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
 import type { DockerCall } from '../api/DockerCall.ts';
 import { DOCKER_PATH } from '../api/DockerCall.ts';
+import { ETCD_PATH } from '../api/EtcdCall.ts';
+import { EtcdCalls } from './EtcdCalls.ts';
 import { sendDockerCall } from '../runtime/docker/dockerd.ts';
 
 /** Steps that a request may take at most when it is waited for. */
@@ -57,18 +59,21 @@ export class KubectlActor extends Actor implements Part {
   /** Creates the cluster's initial objects; undefined when there are none. */
   readonly kubeadm: Kubeadm | undefined;
   readonly #api: ApiClient;
+  readonly #etcd: EtcdCalls;
 
   constructor(sim: Simulation, servers: () => readonly Actor[], manifests: readonly Manifest[]) {
     super(sim, 'client', 'kubectl');
     const user = { username: 'admin', groups: ['system:masters', 'system:authenticated'] };
     this.#api = new ApiClient(this, { user, userAgent: 'kubectl', servers });
     this.addPart('kubectl', this);
+    this.#etcd = new EtcdCalls(this, (ticket, answer) => this.listener?.answered(ticket, answer));
     this.kubeadm = manifests.length > 0 ? new Kubeadm(this, this.#api, manifests) : undefined;
   }
 
   /** Sends a request, within a command; the listener gets its answer under the ticket. */
   submit(request: ClientRequest, ticket: number): void {
     if (request.path === DOCKER_PATH) sendDockerCall(this, request.body as DockerCall, ticket);
+    else if (request.path === ETCD_PATH) this.#etcd.send(request.body, ticket);
     else this.#api.request(request, 'kubectl.answered', ticket);
   }
 

@@ -8,6 +8,9 @@ import {
   parseSnapshot,
   snapshotText,
 } from '../api/etcdFiles.ts';
+import type { EtcdActor } from '../etcd/EtcdActor.ts';
+import { newestProcess } from '../etcd/members/newestProcess.ts';
+import { replaceData } from '../etcd/replaceData.ts';
 import { AREA } from '../runtime/files/Disk.ts';
 import { fileNode } from '../shell/fileNodes.ts';
 import type { MachineFiles } from '../runtime/files/MachineFiles.ts';
@@ -33,4 +36,14 @@ export function followDataDirectory(files: MachineFiles, replace: ReplaceData): 
   );
   files.write(database(directory), fileNode(DATABASE_IN_USE));
   files.write(ACTIVE, fileNode(directory));
+}
+
+/** Returns the function that replaces the data of all members. */
+export function replacerOf(members: readonly EtcdActor[]): ReplaceData {
+  return (entries) => {
+    const { revision, kvs } = newestProcess(members).etcd.state;
+    const before = kvs.values().map(({ key, value }) => [key, JSON.stringify(value)] as const);
+    replaceData(members, new Map(entries.map(([key, json]) => [key, JSON.parse(json) as unknown])));
+    return { revision, entries: before };
+  };
 }

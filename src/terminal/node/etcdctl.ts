@@ -1,20 +1,13 @@
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
-import type { Options } from '../../engine/shell/tools/options.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
-import { hashHex, hashString } from '../../engine/sim/hash.ts';
 import type { EtcdView } from '../../protocol/machine.ts';
 import type { NodeRun, NodeTool } from './NodeTool.ts';
 import { snapshotText } from '../../engine/api/etcdFiles.ts';
+import { DEADLINE } from './etcdCall.ts';
+import type { Call } from './etcdEndpoints.ts';
+import { endpointAt, givenEndpoints, print, readError, serving } from './etcdEndpoints.ts';
+import { listMembers, MEMBER_OPTIONS, MEMBER_VERBS } from './etcdMembers.ts';
 import { readSnapshot, RESTORE_OPTIONS, restoreSnapshot } from './etcdRestore.ts';
-
-type Member = EtcdView['members'][number];
-
-/** A command with the members that its endpoints name. */
-interface Call extends NodeRun {
-  readonly o: Options;
-  readonly view: EtcdView;
-  readonly endpoints: readonly { readonly url: string; readonly member: Member | undefined }[];
-}
 
 /** The version in etcd's manifest. */
 export const ETCD_VERSION = '3.6.8';
@@ -25,31 +18,6 @@ const END_OF_KEYS = '\uffff';
 const VALUES_MAX = 1000;
 const KEYS_MAX = 50_000;
 const SNAPSHOT_KEYS_MAX = 5000;
-const DEADLINE = 'context deadline exceeded';
-
-const idOf = (m: Member): string => hashHex(hashString(m.name));
-const urlOf = (m: Member): string => `https://${m.ip}:2379`;
-
-function print({ o, out }: Call, head: string, values: readonly (readonly unknown[])[]): void {
-  const rows = values.map((row) => row.map(String));
-  if (o.value('w') !== 'table') return out(rows.map((row) => `${row.join(', ')}\n`).join(''));
-  const all = [head.split(','), ...rows];
-  const widths = all[0]!.map((_, i) => Math.max(...all.map((row) => row[i]!.length)));
-  const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`;
-  const [first, ...rest] = all.map(
-    (row) => `| ${row.map((cell, i) => cell.padStart(widths[i]!)).join(' | ')} |\n`,
-  );
-  out(rule + first + rule + rest.join('') + rule);
-}
-
-/** Returns the first member that can serve a request. */
-function serving({ endpoints, view, err }: Call, needs: 'up' | 'hasLeader'): Member {
-  const member = endpoints.find((e) => e.member?.[needs])?.member;
-  if (member) return member;
-  if (endpoints.every((e) => !e.member))
-    err(`hint: etcd listens at ${view.members.map(urlOf).join(',')}\n`);
-  throw new ToolError(DEADLINE);
-}
 
 async function get(call: Call): Promise<void> {
   const { o } = call;
@@ -68,7 +36,7 @@ async function get(call: Call): Promise<void> {
   };
   const { entries, count } = await call.order({
     ask: 'etcd',
-    node: serving(call, 'hasLeader').name,
+    node: serving(call, true),
     ...range,
   });
   if (Math.min(count, wanted) > most)
@@ -85,33 +53,21 @@ async function get(call: Call): Promise<void> {
 const VERBS: Readonly<Record<string, (call: Call) => void | Promise<void>>> = {
   get,
   version: ({ out }) => out(`etcdctl version: ${ETCD_VERSION}\nAPI version: 3.6\n`),
-  'member list'(call) {
-    serving(call, 'hasLeader');
-    const rows = call.view.members.map((m) => [
-      idOf(m),
-      'started',
-      m.name,
-      `https://${m.ip}:2380`,
-      urlOf(m),
-      false,
-    ]);
-    print(call, 'ID,STATUS,NAME,PEER ADDRS,CLIENT ADDRS,IS LEARNER', rows);
-  },
+  ...MEMBER_VERBS,
   'endpoint status'(call) {
-    const rows = call.endpoints.flatMap(({ url, member: m }) =>
-      m?.up ? [[url, idOf(m), m.isLeader, m.term, m.commit]] : [],
+    const rows = call.endpoints.flatMap(({ url, process: p }) =>
+      p ? [[url, p.key, p.isLeader, p.isLearner, p.term, p.commit]] : [],
     );
-    print(call, 'ENDPOINT,ID,IS LEADER,RAFT TERM,RAFT INDEX', rows);
-    const lost = call.endpoints.filter((e) => !e.member?.up).map((e) => e.url);
+    print(call, 'ENDPOINT,ID,IS LEADER,IS LEARNER,RAFT TERM,RAFT INDEX', rows);
+    const lost = call.endpoints.filter((e) => !e.process).map((e) => e.url);
     if (lost.length > 0)
       throw new ToolError(`Failed to get the status of endpoint ${lost.join(', ')} (${DEADLINE})`);
   },
   'endpoint health'(call) {
-    const rows = call.endpoints.map(
-      ({ url, member }) => [url, member?.hasLeader === true] as const,
-    );
+    const errors = call.endpoints.map(({ process }) => readError(process));
+    const rows = call.endpoints.map(({ url }, i) => [url, errors[i] === undefined] as const);
     const lines = rows.map(
-      ([url, isHealthy]) => `${url} is ${isHealthy ? 'healthy' : `unhealthy: ${DEADLINE}`}\n`,
+      ([url, isHealthy], i) => `${url} is ${isHealthy ? 'healthy' : `unhealthy: ${errors[i]}`}\n`,
     );
     if (call.o.value('w') === 'table') print(call, 'ENDPOINT,HEALTH', rows);
     else call.out(lines.join(''));
@@ -123,7 +79,7 @@ const VERBS: Readonly<Record<string, (call: Call) => void | Promise<void>>> = {
     const range = { key: '', end: END_OF_KEYS, limit: SNAPSHOT_KEYS_MAX, keysOnly: false };
     const { revision, count, entries } = await call.order({
       ask: 'etcd',
-      node: serving(call, 'up').name,
+      node: serving(call, false),
       ...range,
     });
     if (count > SNAPSHOT_KEYS_MAX)
@@ -137,42 +93,41 @@ const VERBS: Readonly<Record<string, (call: Call) => void | Promise<void>>> = {
       [hash, revision, entries.length, `${Math.round(bytes / 1000)} kB`],
     ]);
   },
-  'snapshot restore': (call) => restoreSnapshot(call, call.o, call.view.members.length),
+  'snapshot restore': (call) =>
+    restoreSnapshot(
+      call,
+      call.o,
+      call.view.processes.find((p) => p.machine === call.machine.name)?.members ?? 0,
+    ),
 };
 
 function summary({ order }: NodeRun, node: string): Promise<EtcdView> {
   return order({ ask: 'etcd', node, key: '', end: END_OF_KEYS, limit: 1, keysOnly: true });
 }
 
-/** `etcdctl` and `etcdutl`, for reading and snapshots. Certificates are required, and their files are not read. */
-export const etcdctl: NodeTool = async (run) => {
-  const { args, env, machine } = run;
-  const o = parseOptions(args, `${OPTIONS} ${RESTORE_OPTIONS}`);
-  const setting = (name: string): string | undefined =>
-    o.value(name) ?? env[`ETCDCTL_${name.toUpperCase()}`];
+async function runVerb(run: NodeRun): Promise<void> {
+  const o = parseOptions(run.args, `${OPTIONS} ${MEMBER_OPTIONS} ${RESTORE_OPTIONS}`);
   const name = o.operands[0] === 'get' ? 'get' : o.operands.slice(0, 2).join(' ');
   if (!Object.hasOwn(VERBS, name))
     throw new NotModelled(`etcdctl ${name} (there are ${Object.keys(VERBS).join(', ')})`);
   if (!/^(?:simple|table)$/.test(o.value('w') ?? 'simple'))
     throw new NotModelled(`-w ${o.value('w')}`);
-  if (
-    !/^(?:snapshot (?:status|restore)|version)$/.test(name) &&
-    !['cacert', 'cert', 'key'].every(setting)
-  ) {
-    run.err(
-      'hint: etcd requires --cacert, --cert and --key; the files are in /etc/kubernetes/pki/etcd\n',
-    );
-    throw new ToolError(DEADLINE);
+  const view = await summary(run, run.machine.name);
+  const isLocal = /^(?:snapshot (?:status|restore)|version)$/.test(name);
+  const call = { ...run, o, view, endpoints: isLocal ? [] : await givenEndpoints(run, o, view) };
+  if (!o.has('cluster')) return VERBS[name]!(call);
+  const urls = (await listMembers(call)).flatMap((m) => m.clientUrls);
+  return VERBS[name]!({ ...call, endpoints: urls.map((url) => endpointAt(run, view, url)) });
+}
+
+/** `etcdctl` and `etcdutl`, for reading, members and snapshots. */
+export const etcdctl: NodeTool = async (run) => {
+  try {
+    await runVerb(run);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof ToolError) || error instanceof NotModelled) throw error;
+    run.err(`Error: ${error.message}\n`);
+    return error.code;
   }
-  const view = await summary(run, machine.name);
-  const urls = o.has('cluster')
-    ? view.members.map(urlOf)
-    : (setting('endpoints') ?? '127.0.0.1:2379').split(',');
-  const endpoints = urls.map((url) => {
-    const host = url
-      .replace(/^https:\/\/|:2379$|[[\]]/g, '')
-      .replace(/^(?:127\.0\.0\.1|localhost)$/, machine.name);
-    return { url, member: view.members.find((m) => m.name === host || m.ip === host) };
-  });
-  return VERBS[name]!({ ...run, o, view, endpoints });
 };

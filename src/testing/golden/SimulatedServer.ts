@@ -88,7 +88,10 @@ export class SimulatedServer implements Transport {
     const begins = Math.min(bornAt(objects) ?? Infinity, at - BOOT_US / 2);
     const sim = new Simulation(1, begins - BOOT_US / 2);
     const members: EtcdActor[] = [];
-    members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
+    const host = { name: 'cp-1', ip: '10.0.0.11' };
+    members.push(
+      new EtcdActor(sim, host.name, { ip: host.ip, founders: [host], peers: () => members }),
+    );
     const etcd = members[0]!;
     this.sim = sim;
     this.#server = new ApiServerActor(sim, 'cp-1', { member: () => etcd });

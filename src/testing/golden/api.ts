@@ -116,7 +116,10 @@ class ReplayCluster {
   constructor() {
     const sim = this.#sim;
     const members: EtcdActor[] = [];
-    members.push(new EtcdActor(sim, 'cp-1', { id: 1, members: 1, peers: () => members }));
+    const host = { name: 'cp-1', ip: '10.0.0.11' };
+    members.push(
+      new EtcdActor(sim, host.name, { ip: host.ip, founders: [host], peers: () => members }),
+    );
     this.#server = new ApiServerActor(sim, 'cp-1', {
       member: () => members[0]!,
       tokens: USERS,

@@ -1,8 +1,10 @@
 import type { Lease } from '../../engine/api/coordination/lease/fields.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
-import type { Proposal } from '../../engine/etcd/Etcd.ts';
+import type { Proposal } from '../../engine/etcd/EtcdApi.ts';
 import { REQUEST_TIMEOUT_US } from '../../engine/etcd/Etcd.ts';
 import type { EtcdActor } from '../../engine/etcd/EtcdActor.ts';
+import { majorityOf } from '../../engine/etcd/members/EtcdCluster.ts';
+import { appliedCluster } from '../../engine/etcd/members/newestProcess.ts';
 import type { Entry } from '../../engine/etcd/raft/Message.ts';
 import type { RoleSpan } from '../../engine/etcd/RoleSpan.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
@@ -13,6 +15,8 @@ import type {
   MemberRole,
   MemberView,
 } from '../../protocol/controlPlane.ts';
+import type { PlacedMember } from '../etcdMembers.ts';
+import { etcdMajority, etcdMembers } from '../etcdMembers.ts';
 import { newestMember } from '../newestMember.ts';
 import { exceeds } from '../presetLimits.ts';
 
@@ -20,6 +24,18 @@ import { exceeds } from '../presetLimits.ts';
 const ENTRIES = 8;
 
 const LEADERS = ['kube-scheduler', 'kube-controller-manager'];
+
+const UNSTARTED = {
+  role: 'unstarted',
+  term: 0,
+  commit: 0,
+  leader: '',
+  vote: '',
+  silentTicks: 0,
+  cutOff: false,
+  latencyMs: 0,
+  roles: [],
+} as const;
 
 function roleOf(role: RoleSpan['role']): MemberRole {
   return role === 'preCandidate' ? 'candidate' : role;
@@ -47,42 +63,52 @@ function leaderOf(members: readonly EtcdActor[]): EtcdActor | undefined {
     .sort((a, b) => b.etcd.state.term - a.etcd.state.term)[0];
 }
 
-function entryView(m: EtcdActor, leader: EtcdActor | undefined, index: number): EntryView {
-  const { log, commit } = m.etcd.state;
-  const e = log.at(index);
+function entryView(
+  m: EtcdActor | undefined,
+  leader: EtcdActor | undefined,
+  index: number,
+): EntryView {
+  const e = m?.etcd.state.log.at(index);
   const right = leader?.etcd.state.log.at(index);
-  const committed = e !== undefined && index <= commit;
+  const committed = e !== undefined && index <= m!.etcd.state.commit;
   const doomed = e !== undefined && !committed && leader !== undefined && right?.term !== e.term;
   return { index, term: e?.term ?? 0, committed, doomed, what: whatOf(e) };
 }
 
-function latencyMs(c: Cluster, m: EtcdActor): number {
-  const { network } = c.sim;
-  const others = c.etcds.filter((o) => o !== m);
-  const all = others.map((o) => network.link(m.machine, o.machine).latencyUs);
-  return Math.max(0, ...all) / 1000;
-}
-
-function memberView(c: Cluster, m: EtcdActor, last: number): MemberView {
-  const { etcds, sim } = c;
+function processView(c: Cluster, m: EtcdActor, members: readonly PlacedMember[]) {
+  const { sim } = c;
   const s = m.etcd.state;
-  const machineOf = (id: number): string => etcds[id - 1]?.machine ?? '';
-  const first = Math.max(1, last - ENTRIES + 1);
-  const leader = leaderOf(etcds);
-  const others = etcds.filter((o) => o !== m);
+  const machineOf = (id: number): string => members.find((x) => x.id === id)?.machine ?? '';
+  const others = members.flatMap(({ process }) => (process && process !== m ? process : []));
+  const latencies = others.map((o) => sim.network.link(m.machine, o.machine).latencyUs);
+  const isCut = s.settings.peerError !== '' || others.every((o) => sim.silent(m, o));
   return {
-    machine: m.machine,
     role: m.up ? roleOf(s.role) : 'stopped',
     term: s.term,
     commit: s.commit,
     leader: machineOf(s.lead),
     vote: machineOf(s.vote),
     silentTicks: s.role === 'leader' ? 0 : s.electionElapsed,
-    cutOff: others.length > 0 && others.every((o) => sim.silent(m, o)),
-    latencyMs: latencyMs(c, m),
-    log: Array.from({ length: last - first + 1 }, (_, i) => entryView(m, leader, first + i)),
+    cutOff: others.length > 0 && isCut,
+    latencyMs: Math.max(0, ...latencies) / 1000,
     roles: rolesOf(s.roles),
-  };
+  } as const;
+}
+
+function memberViews(c: Cluster): readonly MemberView[] {
+  const members = etcdMembers(c);
+  const processes = members.flatMap((m) => m.process ?? []);
+  const leader = leaderOf(processes);
+  const last = Math.max(0, ...processes.map((m) => m.etcd.state.log.end - 1));
+  const first = Math.max(1, last - ENTRIES + 1);
+  return members.map(({ key, peerUrls, machine, isLearner, process }) => ({
+    key,
+    peerUrl: peerUrls.join(),
+    machine,
+    isLearner,
+    ...(process ? processView(c, process, members) : UNSTARTED),
+    log: Array.from({ length: last - first + 1 }, (_, i) => entryView(process, leader, first + i)),
+  }));
 }
 
 /** Returns a Lease's view, without the random part of the holder's identity. */
@@ -116,12 +142,13 @@ function waitingWrites(c: Cluster): ControlPlaneView['waiting'] {
 
 /** Returns the current internal state of the control plane. */
 export function controlPlaneView(c: Cluster): ControlPlaneView {
-  const last = Math.max(...c.etcds.map((m) => m.etcd.state.log.end - 1));
+  const { formerVoters: voters } = appliedCluster(c.etcds);
   const ends = (l: LeaseView): number => l.renewedAt + l.seconds * 1e6;
   return {
     now: c.sim.now,
-    quorum: c.etcds[0]!.etcd.raft.quorum,
-    members: c.etcds.map((m) => memberView(c, m, last)),
+    ...etcdMajority(c),
+    before: voters === undefined ? undefined : { voters, quorum: majorityOf(voters) },
+    members: memberViews(c),
     replayable: !exceeds(c, 'preview'),
     waiting: waitingWrites(c),
     leaders: leasesIn(c, 'kube-system').filter((l) => LEADERS.includes(l.name)),

@@ -136,16 +136,19 @@ export function journal(run: Run, { node }: { readonly node: string }): readonly
 
 /** Reads a range from the store of one member. */
 export function etcdView({ cluster }: Run, q: EtcdRange): EtcdView {
-  const { etcds, config } = cluster;
+  const { etcds } = cluster;
   const own = etcds.find((m) => m.machine === q.node)?.etcd;
   const { kvs = [], count = 0 } = own?.store.range(q.key, q.end, q.limit) ?? {};
   return {
-    members: etcds.map(({ machine: name, up, etcd: { state } }, i) => ({
-      name,
-      ip: config.controlPlanes[i]!.ip,
-      up,
-      hasLeader: up && state.lead > 0,
+    processes: etcds.map(({ machine, up, etcd: { state, members } }) => ({
+      machine,
+      serves: up && state.settings.clientError === '',
+      clientUrls: state.settings.clientUrls,
+      key: members.own()?.key ?? '',
+      members: state.cluster.members.length,
+      hasLeader: state.lead > 0,
       isLeader: state.role === 'leader',
+      isLearner: members.own()?.isLearner ?? false,
       term: state.term,
       commit: state.commit,
     })),

@@ -1,7 +1,11 @@
 import type { Cluster } from '../../engine/Cluster.ts';
+import type { EtcdCluster } from '../../engine/etcd/members/EtcdCluster.ts';
+import { appliedCluster } from '../../engine/etcd/members/newestProcess.ts';
 import type { Message } from '../../engine/etcd/raft/Message.ts';
 import type { TraceMarks, TraceRow } from '../../engine/sim/Trace.ts';
 import type { Ballot, MemberState, Reply } from '../../protocol/failover.ts';
+import type { PlacedMember } from '../etcdMembers.ts';
+import { etcdMembers } from '../etcdMembers.ts';
 import { memberStates } from './memberStates.ts';
 
 interface OpenBallot extends Ballot {
@@ -24,6 +28,9 @@ export class BallotRecorder {
   /** While false, timers that end begin no further ballots. */
   accepts = true;
   readonly #cluster: Cluster;
+  /** The members at the beginning; they keep their places. */
+  readonly #configuration: EtcdCluster;
+  #placed: readonly PlacedMember[];
   readonly #ballots: OpenBallot[] = [];
   /** By the sequence of the message's queue entry. */
   readonly #sent = new Map<number, Sent>();
@@ -33,7 +40,9 @@ export class BallotRecorder {
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
     cluster.sim.trace.level = 'all';
-    this.#members = memberStates(cluster);
+    this.#configuration = appliedCluster(cluster.etcds);
+    this.#placed = etcdMembers(cluster);
+    this.#members = this.states();
     this.#marks = cluster.sim.trace.marks();
   }
 
@@ -41,16 +50,23 @@ export class BallotRecorder {
     return this.#ballots;
   }
 
+  /** Returns the present state of the members. */
+  states(): readonly MemberState[] {
+    return memberStates(this.#cluster, this.#placed);
+  }
+
   /** Reads the effects of the last step. Returns the ballot that it began, if any. */
   read(): Ballot | undefined {
-    const { sim, etcds } = this.#cluster;
+    const { sim } = this.#cluster;
+    if (this.#placed.some((m) => !m.process))
+      this.#placed = etcdMembers(this.#cluster, this.#configuration);
     const since = this.#marks;
     this.#marks = sim.trace.marks();
     const member = this.#indexOf(sim.current.to);
-    const process = etcds[member];
+    const process = this.#placed[member]?.process;
     if (!process?.up || process.incarnation !== sim.current.inc) return undefined;
     const before = this.#members;
-    this.#members = memberStates(this.#cluster);
+    this.#members = this.states();
     const known = this.#ballots.length;
     this.#arrive();
     this.#turn(member, before);
@@ -60,7 +76,7 @@ export class BallotRecorder {
   }
 
   #indexOf(actor: number): number {
-    return this.#cluster.etcds.findIndex((m) => m.id === actor);
+    return this.#placed.findIndex((m) => m.process?.id === actor);
   }
 
   #latest(candidate: number, kind: Ballot['kind']): OpenBallot | undefined {
@@ -69,8 +85,8 @@ export class BallotRecorder {
 
   /** Begins and decides ballots according to the change of a member's state. */
   #turn(member: number, before: readonly MemberState[]): void {
-    const { sim, etcds } = this.#cluster;
-    const { role, term, vote, id, electionElapsed } = etcds[member]!.etcd.state;
+    const { sim } = this.#cluster;
+    const { role, term, vote, id, electionElapsed } = this.#placed[member]!.process!.etcd.state;
     const was = before[member]!;
     const timedOut = sim.current.what === 'etcd.tick' && electionElapsed === 0;
     if (timedOut && role === 'preCandidate') this.#begin('pre', member, before);
@@ -86,7 +102,10 @@ export class BallotRecorder {
     const at = this.#cluster.sim.now;
     const after = this.#members;
     const { term } = after[candidate]!;
-    const replies = after.map((_, i): Reply => (i === candidate ? 'own' : 'lost'));
+    const replies = after.map((m, i): Reply => {
+      if (i === candidate) return 'own';
+      return m.isLearner || m.condition === 'removed' ? 'none' : 'lost';
+    });
     const ballot = { kind, candidate, term, at, until: at, before, after, replies };
     this.#ballots.push({ ...ballot, wonAt: undefined });
   }
@@ -107,7 +126,7 @@ export class BallotRecorder {
           (b) => b.candidate === candidate && b.kind === kind && b.replies[voter] === 'ignored',
         )
       : this.#latest(candidate, kind);
-    if (!ballot) return;
+    if (!ballot || voter < 0) return;
     if (response) ballot.replies[voter] = 'dropped';
     // A further request to the same member belongs to a ballot that was not accepted.
     else if (this.#wasAsked(ballot, voter)) return;

@@ -1,6 +1,18 @@
 import type { Cluster } from '../../engine/Cluster.ts';
+import { appliedCluster } from '../../engine/etcd/members/newestProcess.ts';
 import type { Actor } from '../../engine/sim/Actor.ts';
 import type { Condition, MemberState } from '../../protocol/failover.ts';
+import type { PlacedMember } from '../etcdMembers.ts';
+import { etcdMembers } from '../etcdMembers.ts';
+
+const UNSTARTED = {
+  role: 'follower',
+  term: 0,
+  lead: -1,
+  timeout: 0,
+  left: 0,
+  reaches: [],
+} as const;
 
 /** Returns the condition of a process among its peers on the other control-plane machines. */
 export function conditionOf(c: Cluster, process: Actor, peers: readonly Actor[]): Condition {
@@ -9,20 +21,33 @@ export function conditionOf(c: Cluster, process: Actor, peers: readonly Actor[])
   return isCut ? 'cut' : 'up';
 }
 
-/** Returns the present state of all members of etcd. */
-export function memberStates(c: Cluster): readonly MemberState[] {
-  return c.etcds.map((m) => {
+/** Returns the present state of these members of etcd, which may have been removed or promoted since. */
+export function memberStates(
+  c: Cluster,
+  members: readonly PlacedMember[] = etcdMembers(c),
+): readonly MemberState[] {
+  const present = appliedCluster(c.etcds).members;
+  const records = members.map(({ id }) => present.find((m) => m.id === id));
+  const processes = members.flatMap((m) => m.process ?? []);
+  return members.map(({ machine, process: m }, i): MemberState => {
+    const isLearner = records[i]?.isLearner ?? false;
+    if (!m) return { machine, isLearner, condition: 'unstarted', ...UNSTARTED };
+    if (!records[i]) return { machine, isLearner, condition: 'removed', ...UNSTARTED };
     const { role, term, lead, randomizedTimeout, electionElapsed } = m.etcd.state;
-    const isReached = (p: Actor): boolean => m.up && p.up && (p === m || !c.sim.silent(m, p));
+    const isReached = ({ process: p }: PlacedMember): boolean =>
+      m.up && p?.up === true && (p === m || (!c.sim.silent(m, p) && m.etcd.members.connects(p)));
     return {
-      machine: m.machine,
-      condition: conditionOf(c, m, c.etcds),
+      machine,
+      isLearner,
+      condition: conditionOf(c, m, processes),
       role: m.up ? role : 'follower',
       term,
-      lead: m.up ? lead - 1 : -1,
+      lead: m.up ? members.findIndex(({ id }) => id === lead) : -1,
       timeout: randomizedTimeout,
       left: randomizedTimeout - electionElapsed,
-      reaches: c.etcds.flatMap((p, i) => (isReached(p) ? [i] : [])),
+      reaches: members.flatMap((p, j) =>
+        isReached(p) && records[j]?.isLearner === false ? [j] : [],
+      ),
     };
   });
 }

@@ -1,20 +1,26 @@
 import type { Cluster } from '../../engine/Cluster.ts';
-import type { Etcd } from '../../engine/etcd/Etcd.ts';
 import { runsInContainer } from '../../engine/runtime/daemons.ts';
 import { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
 import { KubeProxyActor } from '../../engine/kubeproxy/KubeProxyActor.ts';
 import type { Actor } from '../../engine/sim/Actor.ts';
 import type { ComponentRow } from '../../protocol/rows.ts';
+import { etcdMajority, etcdMembers } from '../etcdMembers.ts';
 
 function row(a: Actor, state: ComponentRow['state'], detail: string): ComponentRow {
   const binary = a.name.slice(a.machine.length + 1);
   return { id: a.name, machine: a.machine, binary, state: a.up ? state : 'down', detail };
 }
 
-function memberRow(a: Actor, etcd: Etcd): ComponentRow {
-  const { role, term, commit, applied, revision, members, quorum } = etcd.status();
-  const raft = { term, commit, applied, revision, members, quorum };
-  return { ...row(a, role, `term ${term} · ${commit}`), raft };
+function memberRows(c: Cluster): ComponentRow[] {
+  const all = etcdMembers(c);
+  const { voters: members, quorum } = etcdMajority(c);
+  return c.etcds.map((a) => {
+    const { role, term, commit, applied, revision } = a.etcd.status();
+    const member = all.find((m) => m.process === a);
+    const standing = member ? (member.isLearner ? 'learner' : 'voter') : 'outside';
+    const raft = { term, commit, applied, revision, standing, members, quorum } as const;
+    return { ...row(a, role, `term ${term} · ${commit}`), raft };
+  });
 }
 
 function proxyRow(a: KubeProxyActor): ComponentRow {
@@ -24,7 +30,7 @@ function proxyRow(a: KubeProxyActor): ComponentRow {
 
 /** Returns rows for the control plane components, whose state changes while they run. */
 export function controlPlaneRows(c: Cluster): readonly ComponentRow[] {
-  const rows = c.etcds.map((e) => memberRow(e, e.etcd));
+  const rows = memberRows(c);
   for (const a of c.apiServers) {
     const { revision, watchers } = a.apiServer.state;
     rows.push(row(a, 'running', `rv ${revision} · ${watchers.size} watch`));

@@ -26,7 +26,7 @@ export function MemberRingLinks({
   const pairs = places.flatMap((a, i) =>
     places.slice(0, i).map((b, j) => ({
       d: `M${a.x} ${a.y}L${b.x} ${b.y}`,
-      works: members[i]!.reaches.includes(j),
+      works: members[i]!.reaches.includes(j) || members[j]!.reaches.includes(i),
     })),
   );
   const path = (works: boolean): string =>
@@ -44,7 +44,8 @@ export function MemberRingLinks({
 export function MemberRing({ members, layout, quorum = 0 }: Props & { readonly quorum?: number }) {
   const { places, radius } = layout;
   const markOf = (m: MemberState): MarkName => {
-    if (!isRunning(m)) return 'c-down';
+    if (!isRunning(m)) return m.condition === 'unstarted' ? 'e-new' : 'c-down';
+    if (m.isLearner) return 'e-learn';
     return m.role !== 'leader' && m.reaches.length < quorum ? 'e-noq' : ROLE_MARKS[m.role];
   };
   return members.map((m, i) => {
@@ -54,7 +55,11 @@ export function MemberRing({ members, layout, quorum = 0 }: Props & { readonly q
       <g key={m.machine} className={`ring-member ${mark}`} data-id={`scene-member/${m.machine}`}>
         <circle cx={x} cy={y} r={radius} />
         <MarkAt name={mark} at={{ x, y: y - radius * 0.36 }} size={radius * 0.62} />
-        <text x={x} y={y + radius * 0.32} fontSize={Math.max(21, radius * 0.44)}>
+        <text
+          x={x}
+          y={y + radius * 0.32}
+          fontSize={Math.max(21, radius * 0.44) * Math.min(1, 6 / m.machine.length)}
+        >
           {m.machine}
         </text>
       </g>

@@ -107,7 +107,8 @@ function Exchange({ ballot, voter, layout }: ExchangeProps) {
 export function MessagesOfBallot({ ballot, layout }: Omit<ExchangeProps, 'voter'>) {
   return ballot.after.map(
     ({ machine }, i) =>
-      i !== ballot.candidate && (
+      i !== ballot.candidate &&
+      ballot.replies[i] !== 'none' && (
         <Exchange key={machine} ballot={ballot} voter={i} layout={layout} />
       ),
   );

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Ballot, Reply } from '../../../protocol/failover.ts';
 import { Mark } from '../../kit/Mark.tsx';
-import { votesOf } from './electionBeats.ts';
+import { votersOf, votesOf } from './electionBeats.ts';
 
 interface Props {
   readonly ballots: readonly Ballot[];
@@ -19,6 +19,7 @@ function Votes({ ballot, quorum, answered, compact }: Omit<Props, 'ballots'> & {
   const { t } = useTranslation('election');
   const boxes = ballot.replies
     .map((reply, i) => ({ reply, machine: ballot.after[i]!.machine }))
+    .filter(({ reply }) => reply !== 'none')
     .toSorted((a, b) => ORDER.indexOf(a.reply) - ORDER.indexOf(b.reply))
     .map(({ reply, machine }) => {
       const isYes = reply === 'own' || (answered && reply === 'yes');
@@ -63,7 +64,7 @@ export function Tally({ ballots, ...props }: Props) {
           <strong data-id="scene/tally">
             {t(ballots.length > 1 ? 'tally.short' : 'tally', {
               votes: answered ? votesOf(b) : 1,
-              all: after.length,
+              all: votersOf(after),
             })}
           </strong>
           <Votes ballot={b} {...props} />

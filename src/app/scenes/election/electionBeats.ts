@@ -35,7 +35,15 @@ export function isRunning(m: MemberState): boolean {
 
 /** Returns a member's role if it runs, and its condition if that is not normal. */
 export function statesOf(m: MemberState): readonly string[] {
-  return [...(isRunning(m) ? [m.role] : []), ...(m.condition === 'up' ? [] : [m.condition])];
+  return [
+    ...(isRunning(m) ? [m.isLearner ? 'learner' : m.role] : []),
+    ...(m.condition === 'up' ? [] : [m.condition]),
+  ];
+}
+
+/** Returns the number of members that have a vote. */
+export function votersOf(members: readonly MemberState[]): number {
+  return members.filter((m) => !m.isLearner && m.condition !== 'removed').length;
 }
 
 /** Returns the number of votes that a ballot got, with the candidate's own. */
@@ -68,7 +76,7 @@ function roundsOf(ballots: readonly Ballot[]): readonly Round[] {
 function timersOf(members: readonly MemberState[], ticks = 0): readonly Timer[] {
   return members.flatMap((m, member) => {
     const from = Math.min(m.timeout, m.left + ticks);
-    const hasTimer = isRunning(m) && m.role !== 'leader';
+    const hasTimer = isRunning(m) && m.role !== 'leader' && !m.isLearner;
     return hasTimer ? [{ member, length: m.timeout, from, to: m.left }] : [];
   });
 }

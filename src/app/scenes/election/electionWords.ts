@@ -1,8 +1,8 @@
-import type { Ballot, Election } from '../../../protocol/failover.ts';
+import type { Ballot, Election, MemberState } from '../../../protocol/failover.ts';
 import type { Beat } from '../../stores/Scene.ts';
 import type { HopParams } from '../../story/Hop.ts';
 import type { ElectionBeat } from './electionBeats.ts';
-import { isRunning, leaderOf, votesOf } from './electionBeats.ts';
+import { isRunning, leaderOf, votersOf, votesOf } from './electionBeats.ts';
 
 type Words = readonly [key: string, params?: HopParams];
 
@@ -14,6 +14,10 @@ export function tenths(us: number): string {
   return (us / 1e6).toFixed(1);
 }
 
+function unstartedVoter(members: readonly MemberState[]): string | undefined {
+  return members.find((m) => m.condition === 'unstarted' && !m.isLearner)?.machine;
+}
+
 function silence({ before }: Election, { members, failed }: ElectionBeat): Words {
   if (failed > 0) return [failed > 1 ? 'again.many' : 'again', { failed }];
   const old = members[leaderOf(before)];
@@ -21,7 +25,9 @@ function silence({ before }: Election, { members, failed }: ElectionBeat): Words
   const leader = { leader: old.machine };
   if (old.condition !== 'up') return [old.condition, leader];
   if (old.role !== 'leader') return ['down', leader];
-  const first = members.find((m) => isRunning(m) && m.role !== 'leader' && m.left === 0);
+  const first = members.find(
+    (m) => isRunning(m) && !m.isLearner && m.role !== 'leader' && m.left === 0,
+  );
   return ['unheard', { ...leader, member: first?.machine ?? '' }];
 }
 
@@ -61,8 +67,11 @@ function elected({ before, from }: Election, { members, ballots }: ElectionBeat)
 function wordsOf(election: Election, beat: ElectionBeat): Words {
   const { step, members, ballots } = beat;
   switch (step) {
-    case 'heartbeats':
+    case 'heartbeats': {
+      const member = unstartedVoter(members);
+      if (member) return ['unstarted', { member }];
       return [members.length > 1 ? 'sent' : 'alone', { seconds: tenths(election.tickUs) }];
+    }
     case 'silence':
       return silence(election, beat);
     case 'pre':
@@ -74,8 +83,11 @@ function wordsOf(election: Election, beat: ElectionBeat): Words {
       const member = members[ballots[0]!.candidate]!.machine;
       return ['end', { leader: members[leaderOf(members)]!.machine, member }];
     }
-    default:
-      return ['end', { reached: Math.max(...members.map((m) => m.reaches.length)) }];
+    default: {
+      const reached = Math.max(...members.map((m) => m.reaches.length));
+      const member = step === 'stuck' ? unstartedVoter(members) : undefined;
+      return member ? ['unstarted', { reached, member }] : ['end', { reached }];
+    }
   }
 }
 
@@ -91,7 +103,7 @@ export function electionWords(election: Election, beat: ElectionBeat): Beat {
   return {
     name: `election:${step}`,
     caption: `election:${step}.${key}`,
-    params: { quorum: election.quorum, all: members.length, ...params },
+    params: { quorum: election.quorum, all: votersOf(members), ...params },
     ms: step in BEAT_MS ? BEAT_MS[step as keyof typeof BEAT_MS] : END_MS,
     ...(result && { result }),
   };

@@ -47,10 +47,15 @@ export function pairPath(name: string): string {
 }
 
 /** Returns a pair that is valid for a year from a time; an authority for ten. */
-export function keyPair(from: number, subject: string, issuer: string = CLUSTER_CA): KeyPair {
+export function keyPair(
+  from: number,
+  subject: string,
+  issuer: string = CLUSTER_CA,
+  key = subject,
+): KeyPair {
   const until = from + (subject === issuer ? 3650 : 365) * DAY_US;
-  const crt = toPem('CERTIFICATE', { key: subject, subject, issuer, from, until });
-  return { crt, key: toPem('PRIVATE KEY', { key: subject }) };
+  const crt = toPem('CERTIFICATE', { key, subject, issuer, from, until });
+  return { crt, key: toPem('PRIVATE KEY', { key }) };
 }
 
 /** Returns the two files of a pair. */
@@ -73,7 +78,12 @@ export function authorityFiles(at: number): FileSet {
 export function certificateFiles({ name: node, at }: NodeSetup): FileSet {
   const files = {};
   for (const [name, authority, subject = `/CN=${node}`] of CERTIFICATES) {
-    const pair = keyPair(at, subject, AUTHORITIES[authority]);
+    const pair = keyPair(
+      at,
+      subject,
+      AUTHORITIES[authority],
+      name === 'etcd-peer' ? `${subject} peer` : subject,
+    );
     if (!isKubeconfig(name)) Object.assign(files, pairFiles(pairPath(name), pair, at));
   }
   return files;

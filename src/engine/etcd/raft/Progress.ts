@@ -36,14 +36,19 @@ export function answered(s: { progress: ProgressList }, id: number): Draft<Progr
   return own;
 }
 
-/** Returns the index that a majority has. */
-export function majorityIndex(list: ProgressList, quorum: number): number {
+/** Returns the index that a majority of the voters has. */
+export function majorityIndex(
+  list: ProgressList,
+  voters: readonly number[],
+  quorum: number,
+): number {
   let best = 0;
-  for (const candidate of list) {
-    if (candidate.match <= best) continue;
+  for (const candidate of voters) {
+    const { match } = list[candidate - 1]!;
+    if (match <= best) continue;
     let n = 0;
-    for (const p of list) if (p.match >= candidate.match) n++;
-    if (n >= quorum) best = candidate.match;
+    for (const id of voters) if (list[id - 1]!.match >= match) n++;
+    if (n >= quorum) best = match;
   }
   return best;
 }

@@ -11,7 +11,12 @@ function member(): Raft {
     throw new Error('an election needs no store');
   };
   const host = { snapshot: unused, restore: unused, readReady: unused, leaderChanged: () => {} };
-  return new Raft(newRaftState(1, PEERS), { ...host, prng: new Prng(1) });
+  return new Raft(newRaftState(1, PEERS), {
+    ...host,
+    isConfChange: unused,
+    lostLog: unused,
+    prng: new Prng(1),
+  });
 }
 
 /** Asks for the vote in the name of a candidate with an empty log. */

@@ -1,26 +1,24 @@
 import type { Prng } from '../../sim/Prng.ts';
 import type { Message, RaftSnapshot } from './Message.ts';
 import type { Progress } from './Progress.ts';
-import { answered, editProgress, majorityIndex } from './Progress.ts';
+import { editProgress } from './Progress.ts';
 import { forward, post } from './post.ts';
-import type { PendingRead, RaftState } from './RaftState.ts';
-import { ReadIndex } from './ReadIndex.ts';
+import type { RaftState } from './RaftState.ts';
+import type { ReplicationHost } from './Replication.ts';
+import { Replication } from './Replication.ts';
 
 /** Ticks (of 100 ms) without a leader before a member campaigns, at least. */
 export const ELECTION_TICKS = 10;
 
-/** Entries in one MsgApp, at most. */
-const ENTRIES_MAX = 256;
-
 /** Callbacks of the driver, which owns the disk and the store. */
-export interface RaftHost {
+export interface RaftHost extends ReplicationHost {
   readonly prng: Prng;
-  /** A whole state at the applied index, for a follower that is too far behind. */
-  snapshot(): RaftSnapshot;
   /** Replaces the store by a leader's. */
   restore(snapshot: RaftSnapshot): void;
-  /** Called when a read of this member may be served once `index` is applied. */
-  readReady(context: number, index: number): void;
+  /** Returns whether an entry's data changes the configuration. */
+  isConfChange(data: unknown): boolean;
+  /** Called when a leader reports entries as committed that this member has acknowledged and lost. */
+  lostLog(commit: number): void;
   /** Called when the leader changes or is lost. */
   leaderChanged(): void;
 }
@@ -28,18 +26,18 @@ export interface RaftHost {
 /**
  * One member's Raft as a step function: `step` takes a message, `tick` a tick of the clock; both
  * only change `state`, whose `outbox` the driver sends. Elections with pre-vote and check-quorum,
- * replication, commit by majority, ReadIndex.
- * Models: go.etcd.io/raft/v3 raft.go. Membership is fixed; no leadership transfer, no learners.
+ * replication, commit by majority, ReadIndex, learners, and changes of one member at a time.
+ * Models: go.etcd.io/raft/v3 raft.go. No leadership transfer, no joint consensus.
  */
 export class Raft {
   readonly state: RaftState;
   readonly #host: RaftHost;
-  readonly #reads: ReadIndex;
+  readonly #replication: Replication;
 
   constructor(state: RaftState, host: RaftHost) {
     this.state = state;
     this.#host = host;
-    this.#reads = new ReadIndex(state, this);
+    this.#replication = new Replication(state, this, host);
   }
 
   /** Index of the last entry, stable or not. */
@@ -77,7 +75,44 @@ export class Raft {
     const s = this.state;
     s.electionElapsed++;
     if (s.role === 'leader') this.#tickLeader();
-    else if (s.electionElapsed >= s.randomizedTimeout) this.campaign();
+    else if (s.electionElapsed >= s.randomizedTimeout && this.#mayCampaign()) this.campaign();
+  }
+
+  /** Only a voter campaigns, and not while a committed entry may still change its configuration. */
+  #mayCampaign(): boolean {
+    const s = this.state;
+    return s.applied >= s.commit && s.peers.includes(s.id);
+  }
+
+  /**
+   * Changes the configuration; the driver calls it when it applies the entry. A leader first sends
+   * its commit index to the members before the change, and steps down if it is no longer a voter.
+   */
+  configure(voters: readonly number[], learners: readonly number[]): void {
+    const s = this.state;
+    s.appendDue = s.role === 'leader';
+    this.flush();
+    s.peers = voters;
+    s.learners = learners;
+    if (s.role !== 'leader') return;
+    if (!voters.includes(s.id)) return this.#becomeFollower(s.term, 0);
+    this.#track(s.progress, true);
+    this.#replication.maybeCommit();
+    s.appendDue = true;
+  }
+
+  /** Extends a list of progress to all members. */
+  #track(known: readonly Progress[], recentActive: boolean): void {
+    const s = this.state;
+    const next = this.lastIndex + 1;
+    const fresh: Progress = { match: 0, next, state: 'probe', recentActive, paused: false };
+    const length = Math.max(...s.peers, ...s.learners);
+    s.progress = Array.from({ length }, (_, i) => known[i] ?? fresh);
+  }
+
+  /** Sends what followers lack; see `Replication`. */
+  flush(): void {
+    this.#replication.flush();
   }
 
   /** Begins an election with a pre-vote. */
@@ -112,7 +147,7 @@ export class Raft {
   readIndex(context: number): boolean {
     const s = this.state;
     if (s.role === 'leader') {
-      this.#reads.ask(s.id, context);
+      this.#replication.reads.ask(s.id, context);
       return true;
     }
     if (s.lead === 0) return false;
@@ -133,7 +168,7 @@ export class Raft {
     const own = editProgress(s, s.id);
     own.match = s.stable;
     own.next = s.stable + 1;
-    if (this.#maybeCommit()) s.appendDue = true;
+    if (this.#replication.maybeCommit()) s.appendDue = true;
   }
 
   /** Takes a message from another member. */
@@ -147,7 +182,7 @@ export class Raft {
     }
     switch (m.type) {
       case 'MsgAppResp':
-        if (s.role === 'leader') this.#handleAppendResp(m);
+        if (this.#leads(m.from)) this.#replication.handleAppendResp(m);
         return;
       case 'MsgApp':
         this.#followLeader(m);
@@ -168,13 +203,18 @@ export class Raft {
         if (s.role === 'leader') this.propose(m.entries.map((e) => e.data));
         return;
       case 'MsgReadIndex':
-        if (s.role === 'leader') this.#reads.ask(m.from, m.context);
+        if (s.role === 'leader') this.#replication.reads.ask(m.from, m.context);
         return;
       case 'MsgReadIndexResp':
         return this.#host.readReady(m.context, m.index);
       case 'MsgHeartbeatResp':
-        if (s.role === 'leader') this.#handleHeartbeatResp(m);
+        if (this.#leads(m.from)) this.#replication.handleHeartbeatResp(m);
     }
+  }
+
+  #leads(member: number): boolean {
+    const s = this.state;
+    return s.role === 'leader' && (s.peers.includes(member) || s.learners.includes(member));
   }
 
   /** Handles a message of a later term; returns false to ignore it. */
@@ -218,7 +258,7 @@ export class Raft {
     const wanted = m.type === 'MsgPreVoteResp' ? 'preCandidate' : 'candidate';
     if (s.role !== wanted) return;
     if (!(m.from in s.votes)) s.votes = { ...s.votes, [m.from]: !m.reject };
-    const answers = Object.values(s.votes);
+    const answers = s.peers.flatMap((id) => s.votes[id] ?? []);
     const granted = answers.filter(Boolean).length;
     if (granted >= this.quorum) {
       if (s.role === 'preCandidate') this.#becomeCandidate();
@@ -255,17 +295,12 @@ export class Raft {
     s.role = 'leader';
     this.#resetElection();
     s.heartbeatElapsed = 0;
-    const progress = s.peers.map((id): Progress => {
-      const own = id === s.id;
-      return {
-        match: own ? s.stable : 0,
-        next: this.lastIndex + 1,
-        state: own ? 'replicate' : 'probe',
-        recentActive: own,
-        paused: false,
-      };
-    });
-    s.progress = progress;
+    this.#track([], false);
+    const own = editProgress(s, s.id);
+    own.match = s.stable;
+    own.state = 'replicate';
+    own.recentActive = true;
+    s.pendingConf = this.lastIndex;
     this.#setLead(s.id);
     this.#append([null]);
     this.state.appendDue = true;
@@ -307,7 +342,7 @@ export class Raft {
     }
     if (s.heartbeatElapsed >= 1) {
       s.heartbeatElapsed = 0;
-      this.broadcastHeartbeat(s.reads.at(-1)?.context ?? 0);
+      this.#replication.broadcastHeartbeat(s.reads.at(-1)?.context ?? 0);
     }
   }
 
@@ -319,59 +354,18 @@ export class Raft {
     return active >= this.quorum;
   }
 
-  /** Sends heartbeats to all followers; `context` is the read that they confirm, or 0. */
-  broadcastHeartbeat(context: number): void {
-    const s = this.state;
-    for (const id of s.peers) {
-      if (id === s.id) continue;
-      const m = post(s, id, 'MsgHeartbeat');
-      m.commit = Math.min(s.progress[id - 1]!.match, s.commit);
-      m.context = context;
-    }
-  }
-
   #append(data: readonly unknown[]): void {
     const s = this.state;
-    for (const d of data) s.log.push({ term: s.term, index: s.log.end, data: d });
+    for (const d of data) s.log.push({ term: s.term, index: s.log.end, data: this.#admitted(d) });
   }
 
-  /**
-   * Sends what followers lack. The driver calls it when it is ready to send, so that proposals
-   * that came while the disk was busy leave in one message.
-   */
-  flush(): void {
+  /** A configuration change becomes an empty entry while the one before is not applied. */
+  #admitted(data: unknown): unknown {
     const s = this.state;
-    if (!s.appendDue) return;
-    s.appendDue = false;
-    if (s.role !== 'leader') return;
-    for (const id of s.peers) if (id !== s.id) this.#sendAppend(id);
-  }
-
-  #sendAppend(to: number): void {
-    const s = this.state;
-    const p = s.progress[to - 1]!;
-    if (p.paused || p.state === 'snapshot') return;
-    const index = p.next - 1;
-    const logTerm = this.termAt(index);
-    if (logTerm === undefined || p.next < s.log.first) {
-      const follower = editProgress(s, to);
-      follower.state = 'snapshot';
-      follower.paused = true;
-      const snapshot = this.#host.snapshot();
-      const m = post(s, to, 'MsgSnap');
-      m.index = snapshot.index;
-      m.logTerm = snapshot.term;
-      m.snapshot = snapshot;
-      return;
-    }
-    const m = post(s, to, 'MsgApp');
-    m.index = index;
-    m.logTerm = logTerm;
-    m.commit = s.commit;
-    const end = Math.min(s.log.end, p.next + ENTRIES_MAX);
-    if (end > p.next) m.entries = s.log.slice(p.next, end);
-    if (p.state === 'probe') editProgress(s, to).paused = true;
-    else if (end > p.next) editProgress(s, to).next = end;
+    if (!this.#host.isConfChange(data)) return data;
+    if (s.pendingConf > s.applied) return null;
+    s.pendingConf = s.log.end;
+    return data;
   }
 
   #followLeader(m: Message): void {
@@ -411,7 +405,8 @@ export class Raft {
 
   #handleHeartbeat(m: Message): void {
     const s = this.state;
-    s.commit = Math.max(s.commit, Math.min(m.commit, this.lastIndex));
+    if (m.commit > this.lastIndex) return this.#host.lostLog(m.commit);
+    s.commit = Math.max(s.commit, m.commit);
     post(s, m.from, 'MsgHeartbeatResp').context = m.context;
   }
 
@@ -422,6 +417,12 @@ export class Raft {
       post(s, m.from, 'MsgAppResp').index = s.commit;
       return;
     }
+    if (this.termAt(snap.index) === snap.term) {
+      // The entries after the snapshot may have been acknowledged, and must stay.
+      s.commit = snap.index;
+      post(s, m.from, 'MsgAppResp').index = s.commit;
+      return;
+    }
     s.log.reset(snap.index + 1);
     s.snapTerm = snap.term;
     s.commit = snap.index;
@@ -429,69 +430,5 @@ export class Raft {
     s.stable = snap.index;
     this.#host.restore(snap);
     post(s, m.from, 'MsgAppResp').index = snap.index;
-  }
-
-  #handleAppendResp(m: Message): void {
-    const s = this.state;
-    const p = s.progress[m.from - 1]!;
-    if (m.reject) {
-      if (p.state === 'replicate' && m.index <= p.match) return;
-      const next = Math.max(p.match + 1, Math.min(m.index, m.hint + 1));
-      const follower = answered(s, m.from);
-      follower.state = 'probe';
-      follower.next = next;
-      this.#sendAppend(m.from);
-      return;
-    }
-    const next = Math.max(p.next, m.index + 1);
-    // Most responses to a new commit index change nothing.
-    if (m.index > p.match || p.state !== 'replicate' || p.paused || !p.recentActive) {
-      const follower = answered(s, m.from);
-      follower.match = Math.max(p.match, m.index);
-      follower.next = next;
-      follower.state = 'replicate';
-    }
-    if (this.#maybeCommit()) s.appendDue = true;
-    else if (next <= this.lastIndex) this.#sendAppend(m.from);
-  }
-
-  #handleHeartbeatResp(m: Message): void {
-    const p = this.state.progress[m.from - 1]!;
-    if (!p.recentActive || p.paused) {
-      const follower = answered(this.state, m.from);
-      if (p.state === 'snapshot') follower.state = 'probe';
-    }
-    if (p.match < this.lastIndex) this.#resendAppend(m.from);
-    if (m.context !== 0) this.#reads.confirm(m.from, m.context);
-  }
-
-  /** Resends entries to a lagging follower that responds to heartbeats; they may have been lost. */
-  #resendAppend(to: number): void {
-    const p = this.state.progress[to - 1]!;
-    if (p.state !== 'replicate') this.#sendAppend(to);
-    else if (p.next > p.match + 1) {
-      editProgress(this.state, to).next = p.match + 1;
-      this.#sendAppend(to);
-    }
-  }
-
-  /** Commits what a majority has, if it is of this term. */
-  #maybeCommit(): boolean {
-    const s = this.state;
-    const index = majorityIndex(s.progress, this.quorum);
-    if (index <= s.commit || this.termAt(index) !== s.term) return false;
-    s.commit = index;
-    this.#reads.committed();
-    return true;
-  }
-
-  /** Sends a confirmed read's index to the requesting member. */
-  answerRead(r: PendingRead): void {
-    if (r.from === this.state.id) this.#host.readReady(r.requestContext, r.index);
-    else {
-      const m = post(this.state, r.from, 'MsgReadIndexResp');
-      m.context = r.requestContext;
-      m.index = r.index;
-    }
   }
 }

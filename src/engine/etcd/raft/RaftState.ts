@@ -17,8 +17,13 @@ export interface PendingRead {
 
 /** The state of a member's Raft; small fields are replaced, never changed in place. */
 export interface RaftState extends Record<string, unknown> {
-  readonly id: number;
-  readonly peers: readonly number[];
+  /** Counts from 1 and is never used again in its cluster; 0 for a process that has no data yet. */
+  id: number;
+  /** The voters and the learners of the configuration that was applied last. */
+  peers: readonly number[];
+  learners: readonly number[];
+  /** A leader appends no configuration change before it has applied this index. */
+  pendingConf: number;
   role: Role;
   term: number;
   /** Candidate voted for in this term; 0 for none. */
@@ -54,6 +59,8 @@ export function newRaftState(id: number, peers: readonly number[]): RaftState {
   return {
     id,
     peers,
+    learners: [],
+    pendingConf: 0,
     role: 'follower',
     term: 0,
     vote: 0,
