@@ -312,9 +312,9 @@ describe('the house', () => {
     expect(rules.flatMap((r) => r.recordings).filter((n) => !isRecorded(n))).toEqual([]);
   });
 
-  it('lets the API server alone talk to etcd', () => {
+  it('lets only the API server and etcdctl talk to etcd', () => {
     const allowed =
-      /^engine\/(etcd|apiserver|checkers|preset)\/|^engine\/Cluster|^(worker|testing|bench)\//;
+      /^engine\/(etcd|apiserver|checkers|preset)\/|^engine\/(Cluster|machine\/ControlPlanes|operations\/(EtcdCalls|restoreEtcd))|^terminal\/node\/etcd|^(worker|testing|bench)\//;
     const others = sources.filter((s) => !allowed.test(s.path));
     const bad = others.filter((s) =>
       s.imports.some((i) => i.startsWith('.') && within(targetOf(s, i), 'engine/etcd')),
