@@ -13,7 +13,7 @@ import type { ControllerManager } from './controllers/ControllerManager.ts';
 import type { EtcdActor } from './etcd/EtcdActor.ts';
 import { KubectlActor, requestOf } from './operations/KubectlActor.ts';
 import { applyFault, faultError } from './operations/faults.ts';
-import { runsInContainer } from './runtime/daemons.ts';
+import { startProcesses, systemdOf } from './machine/systemd/startProcesses.ts';
 import { Traffic } from './network/client/Traffic.ts';
 import { KernelActor } from './network/kernel/KernelActor.ts';
 import { ProxyModels } from './kubeproxy/ProxyModel.ts';
@@ -240,9 +240,7 @@ export class Cluster {
    */
   boot(later: readonly string[] = []): void {
     const skipped = new Set(later);
-    for (const a of this.sim.actors) {
-      if (!skipped.has(a.machine) && !runsInContainer(a) && !this.isDormant(a)) this.sim.start(a);
-    }
+    startProcesses(this.sim.actors.filter((a) => !skipped.has(a.machine) && !this.isDormant(a)));
     if (this.config.controlPlanes.length === 0) return this.sim.runUntil(this.sim.now + SECOND);
     const until = this.sim.now + BOOT_US;
     while (!this.#booted()) {
@@ -266,6 +264,8 @@ export class Cluster {
         return readConfiguration(c.configuration).mistakes.join('\n') || undefined;
       case 'writeFile':
         return fileError(this.sim, c);
+      case 'reloadUnits':
+        return systemdOf(this.sim, c.machine) ? undefined : `no machine ${c.machine}`;
       case 'traffic':
         return trafficError(this, c);
       case 'load':
@@ -330,6 +330,9 @@ export class Cluster {
       }
       case 'writeFile':
         writeFile(this.sim, c, replacerOf(this.etcds));
+        break;
+      case 'reloadUnits':
+        systemdOf(this.sim, c.machine)!.reload();
         break;
       case 'traffic':
         beginTraffic(this, c, root);
@@ -422,7 +425,7 @@ export class Cluster {
   }
 
   startMachine(machine: string): void {
-    for (const a of this.actorsOn(machine)) if (!runsInContainer(a)) this.sim.start(a);
+    startProcesses(this.actorsOn(machine));
   }
 
   #construct(machine: MachineConfig): void {

@@ -1,5 +1,6 @@
 import type { MachineFile } from '../engine/api/ClusterCommand.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
+import type { UnitStatus } from '../engine/startup/Unit.ts';
 
 /** A container as the runtime lists it. Times are in µs. */
 export interface MachineContainer {
@@ -35,6 +36,7 @@ export interface MachineView {
   readonly reachable: boolean;
   /** Names of the running processes: `kubelet`. */
   readonly running: readonly string[];
+  readonly units: readonly UnitStatus[];
   /** The static Pods that kubeadm has written. */
   readonly controlPlane: readonly KubeObject[];
   /** All files, links and directories by path, parents first. */
@@ -45,16 +47,6 @@ export interface MachineView {
     readonly id: string;
     readonly bytes: number;
   }[];
-}
-
-/** A line of a machine's journal. */
-export interface JournalLine {
-  /** µs. */
-  readonly at: number;
-  readonly unit: string;
-  /** The process that wrote it: `systemd` or the unit's. */
-  readonly by: string;
-  readonly text: string;
 }
 
 /** A range of etcd's keys, [key, end) or one key, at the member on a machine. */

@@ -50,6 +50,7 @@ const DOES = new Set([
   'load',
   'stopLoad',
   'writeFile',
+  'reloadUnits',
   'kubeadm',
 ]);
 

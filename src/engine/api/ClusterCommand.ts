@@ -120,6 +120,8 @@ export type ClusterCommand =
       readonly path: string;
       readonly file: MachineFile | null;
     }
+  /** `systemctl daemon-reload`. */
+  | { readonly do: 'reloadUnits'; readonly machine: string }
   /** Marks a step of a run of kubeadm. Its writes and requests are commands of their own. */
   | ({ readonly do: 'kubeadm'; readonly machine: string } & KubeadmStep)
   /** Adds a worker. Without a config it gets the next free name and the last worker's settings. */

@@ -8,3 +8,6 @@ export const CNI_CONFIG = `{
   ]
 }
 `;
+
+/** The names of the files that the runtime reads in its CNI folder. */
+export const CNI_CONFIG_NAME = /\.(?:conf|conflist|json)$/;

@@ -8,6 +8,7 @@ import { param } from './query.ts';
 import type { ApiCall, ApiResponse, KubeletCall, KubeletReply } from './Request.ts';
 import { plainError } from './status.ts';
 import { containerOf } from './subresources/podConnect.ts';
+import { uidOnNode } from '../api/core/pod/mirror.ts';
 
 /** Timeout of Go's dialer. Models: client-go transport cache, net.Dialer Timeout */
 const TIMEOUT_US = 30 * SECOND;
@@ -78,7 +79,7 @@ export class KubeletClient implements Part {
   ): undefined {
     const { container } = given;
     const node = pod.spec?.nodeName ?? '';
-    const { name, namespace, uid = '' } = pod.metadata ?? {};
+    const { name, namespace } = pod.metadata ?? {};
     const host = `${pod.status?.hostIP ?? node}:10250`;
     const path = given.path ?? `${PATHS[handler]}/${namespace}/${name}/${container}`;
     const url = `Get "https://${host}/${path}": dial tcp ${host}`;
@@ -94,7 +95,7 @@ export class KubeletClient implements Part {
     const asked: KubeletCall = {
       id,
       client: this.#actor.id,
-      uid,
+      uid: uidOnNode(pod),
       query: call.request.query ?? {},
       ...(known ? { status: known } : {}),
       ...given,

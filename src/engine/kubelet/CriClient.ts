@@ -2,12 +2,16 @@ import type { Actor, SendOptions } from '../sim/Actor.ts';
 import type { DataOf, StepName, Steps } from '../sim/Steps.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
 import type { CriAsked, CriCall, CriStep } from '../runtime/Cri.ts';
+import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
+import type { CriSocket } from '../runtime/CriSocket.ts';
+import { dialError } from '../runtime/CriSocket.ts';
+import { MS } from '../sim/time.ts';
 
 /** Client of the container runtime on the same machine. */
 export class CriClient {
   readonly #actor: Actor;
   /** Derived: the runtime's process. */
-  #runtime: Actor | undefined;
+  #runtime: ContainerdActor | undefined;
 
   constructor(actor: Actor) {
     this.#actor = actor;
@@ -16,14 +20,32 @@ export class CriClient {
   /** Sends a CRI call. The handler `then` receives a `CriAnswer` with `data`. */
   ask<K extends CriStep>(request: CriCall, then: K, data: DataOf<K>): void {
     const asked: CriAsked = { request, client: this.#actor.id, then, data };
+    const socket = this.#runtimeActor()?.containerd.socket;
+    if (socket?.isOpen === false) return this.#whileDown(asked, socket);
     const options = TOLD[request.call] ? { trace: traceOf(request) } : undefined;
     this.send('containerd.cri', asked, options);
   }
 
   /** Sends a message to a handler of the runtime. */
   send<K extends StepName>(what: K, data: Steps[K], options?: Pick<SendOptions, 'trace'>): void {
-    this.#runtime ??= this.#actor.sim.find(`${this.#actor.machine}/containerd`);
-    if (this.#runtime) this.#actor.send(this.#runtime, what, data, options);
+    const runtime = this.#runtimeActor();
+    if (runtime) this.#actor.send(runtime, what, data, options);
+  }
+
+  #runtimeActor(): ContainerdActor | undefined {
+    const { sim, machine } = this.#actor;
+    return (this.#runtime ??= sim.find(`${machine}/containerd`) as ContainerdActor | undefined);
+  }
+
+  /** A new sandbox and a user's command fail at once. Other calls wait for the runtime. */
+  #whileDown(asked: CriAsked, socket: CriSocket): void {
+    const { request: r, then, data } = asked;
+    if (r.call !== 'runPodSandbox' && !(r.call === 'exec' && r.client)) return socket.hold(asked);
+    this.#actor.after(MS, then, {
+      error: dialError(),
+      errorCode: 'Unavailable',
+      data: data as never,
+    });
   }
 }
 

@@ -16,6 +16,9 @@ import {
 import type { PodWorkers } from './PodWorkers.ts';
 import type { Reporter } from './Reporter.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
+import { isStaticPod } from '../api/core/pod/mirror.ts';
+import type { MachineFacts } from './MachineFacts.ts';
+import { DEFAULT_EVICTION } from './start/KubeletSettings.ts';
 
 /** Interval between checks. Models: pkg/kubelet evictionMonitoringPeriod */
 const LOOK_US = 10 * SECOND;
@@ -37,6 +40,7 @@ const TAINT = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' 
 /** Dependencies of the eviction manager. */
 interface Surroundings {
   readonly runtime: () => Containerd;
+  readonly facts: MachineFacts;
   readonly workers: PodWorkers;
   readonly reporter: Reporter;
   /** Sets the node's memory and disk pressure conditions. */
@@ -86,7 +90,13 @@ export class EvictionManager implements Part {
     s.evicted = '';
     s.phase = this.#actor.prng.int(LOOK_US);
     const { available, cgroups } = this.#in.runtime().state;
-    if (available.size + cgroups.size > 0) this.#arm();
+    if (available.size + cgroups.size > 0 || this.#hasOwnThresholds()) this.#arm();
+  }
+
+  /** The runtime reports usage only near the default thresholds. */
+  #hasOwnThresholds(): boolean {
+    const signals = Object.entries(this.#in.facts.settings.evictionHard);
+    return signals.some(([signal, value]) => value !== DEFAULT_EVICTION[signal]);
   }
 
   /** Schedules the next periodic check. */
@@ -104,12 +114,12 @@ export class EvictionManager implements Part {
     s.armed = false;
     // The period restarts at this check.
     s.phase = this.#actor.now % LOOK_US;
-    const starved = shortagesOf(this.#in.runtime());
+    const starved = shortagesOf(this.#in.runtime(), this.#in.facts);
     this.#observe(starved.map((shortage) => shortage.resource));
     if (this.#evictOverLimits()) return;
     const [first] = starved;
     if (!first) {
-      if (s.memoryAt > 0 || s.diskAt > 0) this.#arm();
+      if (s.memoryAt > 0 || s.diskAt > 0 || this.#hasOwnThresholds()) this.#arm();
       return;
     }
     const node = this.#actor.machine;
@@ -185,7 +195,7 @@ export class EvictionManager implements Part {
 
 /** Models: kubelet/types IsCriticalPod */
 function isCritical(pod: Pod): boolean {
-  return (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL;
+  return isStaticPod(pod) || (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL;
 }
 
 function tolerates(pod: Pod): boolean {

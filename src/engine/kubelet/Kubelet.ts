@@ -1,4 +1,3 @@
-import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Node } from '../api/core/node/fields.ts';
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
@@ -6,7 +5,6 @@ import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { allocatableOf } from './allocatable.ts';
 import { keyOfObject } from '../client/Informer.ts';
-import { nameserverWarning } from '../runtime/netFiles.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { parseRfc3339 } from '../sim/rfc3339.ts';
@@ -23,7 +21,7 @@ import { HookRunner } from './HookRunner.ts';
 import { ImageManager } from './ImageManager.ts';
 import type { MachineFacts } from './MachineFacts.ts';
 import { initialLabels } from './MachineFacts.ts';
-import { notModelled } from './notModelled.ts';
+import { podWarnings } from './podWarnings.ts';
 import { Pleg } from './Pleg.ts';
 import { isTerminalPhase } from './podSpec.ts';
 import { PodWorkers, rejectedStatus } from './PodWorkers.ts';
@@ -33,7 +31,7 @@ import type { Reporter } from './Reporter.ts';
 import { Resizer } from './Resizer.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import { ServiceVariables } from './ServiceVariables.ts';
-import { isInertMirror } from '../api/core/pod/mirror.ts';
+import { isFileMirror, isInertMirror, isStaticPod, uidOnNode } from '../api/core/pod/mirror.ts';
 import { StatusManager } from './status/StatusManager.ts';
 import { statusNamed } from './status/statusNamed.ts';
 import { SyncPod } from './SyncPod.ts';
@@ -42,6 +40,7 @@ import type { CriAnswer, MissingFeature } from '../runtime/Cri.ts';
 import type { PodRequest } from '../runtime/Programs.ts';
 import { DOCKER_UID } from '../runtime/docker/DockerState.ts';
 import { SandboxCreator } from './SandboxCreator.ts';
+import { differs, gatesChanged } from './podChanges.ts';
 
 /** Interval of the housekeeping, which removes the remains of Pods. */
 const HOUSEKEEPING_US = 2 * SECOND;
@@ -54,6 +53,8 @@ interface KubeletParts {
   readonly reporter: Reporter;
   readonly runtime: () => Containerd;
   readonly facts: MachineFacts;
+  /** Returns the static Pods of users. */
+  readonly filePods: () => readonly Pod[];
   readonly setPressure: (memory: boolean, disk: boolean) => void;
 }
 
@@ -88,6 +89,7 @@ export class Kubelet implements Part {
   readonly #pods: Informer<Pod>;
   readonly #node: Informer<Node>;
   readonly #facts: MachineFacts;
+  readonly #filePods: () => readonly Pod[];
   readonly #runtime: () => Containerd;
   readonly #api: ApiClient;
   readonly #cri: CriClient;
@@ -101,20 +103,21 @@ export class Kubelet implements Part {
 
   constructor(
     actor: Actor,
-    { api, pods, node, reporter, runtime, facts, setPressure }: KubeletParts,
+    { api, pods, node, reporter, runtime, facts, filePods, setPressure }: KubeletParts,
   ) {
     this.#actor = actor;
     this.#api = api;
     this.#pods = pods;
     this.#node = node;
     this.#facts = facts;
+    this.#filePods = filePods;
     this.#runtime = runtime;
     this.#reporter = reporter;
     const cri = (this.#cri = new CriClient(actor));
     const pleg = new Pleg(actor, runtime);
     this.workers = new PodWorkers(actor, pleg);
     this.status = new StatusManager(actor, api, {
-      podOf: (uid) => this.podOf(uid),
+      podOf: (uid) => this.#objectOf(uid),
       mayRun: (uid) => this.workers.mayRun(uid),
     });
     this.prober = new Prober(actor, cri, reporter, {
@@ -144,7 +147,7 @@ export class Kubelet implements Part {
     const sandboxes = new SandboxCreator({ api, cri, reporter });
     this.#sync = new SyncPod(actor, { ...all, sandboxes, runtime, facts, onFinished });
     workers.use(this.#sync);
-    this.#eviction = new EvictionManager(actor, { runtime, workers, reporter, setPressure });
+    this.#eviction = new EvictionManager(actor, { runtime, facts, workers, reporter, setPressure });
     pleg.listen({
       changed: (uid) => this.workers.syncAgain(uid),
       cacheReady: (uid) => this.workers.run(uid),
@@ -175,17 +178,34 @@ export class Kubelet implements Part {
     return { restart, pull: this.#images.heldBack(uid) };
   }
 
-  /** Returns the newest object of a Pod, or undefined when it was deleted. */
+  /** Returns the newest version of a Pod, or undefined when it was deleted. */
   podOf(uid: string): Pod | undefined {
+    const pod = this.#objectOf(uid);
+    if (pod?.metadata?.uid === uid) return pod;
+    return this.workers.get(uid) && this.#filePods().find((p) => p.metadata!.uid === uid);
+  }
+
+  /** Returns a Pod's API object: for a static Pod its mirror. */
+  #objectOf(uid: string): Pod | undefined {
     const w = this.workers.get(uid);
-    if (!w) return undefined;
-    const pod = this.#pods.get(keyOfObject(w.pod));
-    return pod?.metadata?.uid === uid ? pod : undefined;
+    const pod = w && this.#pods.get(keyOfObject(w.pod));
+    return pod && uidOnNode(pod) === uid ? pod : undefined;
+  }
+
+  /** Ends the static Pods whose manifest is gone. A new one starts after the cleanup of its predecessor. */
+  syncFilePods(): void {
+    const wanted = this.#filePods();
+    const running = this.workers.state.workers.values().filter(({ pod }) => isStaticPod(pod));
+    for (const { uid, pod } of running)
+      if (!this.state.gone.has(uid) && !this.podOf(uid)) this.#onDelete(pod);
+    for (const pod of wanted)
+      if (!running.some((w) => keyOfObject(w.pod) === keyOfObject(pod))) this.#onAdd(pod);
   }
 
   /** Models: HandlePodAdditions */
   #onAdd(pod: Pod): void {
     if (isInertMirror(pod)) return;
+    if (isFileMirror(pod)) return this.status.rewrite(uidOnNode(pod));
     const uid = pod.metadata!.uid!;
     const ends =
       pod.metadata?.deletionTimestamp !== undefined || isTerminalPhase(pod.status?.phase);
@@ -197,7 +217,8 @@ export class Kubelet implements Part {
         return;
       }
     }
-    if (!ends) this.#warn(pod);
+    for (const event of ends ? [] : podWarnings(pod, this.#facts.settings))
+      this.#reporter.record(pod, event);
     this.workers.update(known ? this.#allocated(pod) : pod);
     this.#armDeadline(pod);
   }
@@ -205,7 +226,8 @@ export class Kubelet implements Part {
   /** Checks a Pod against what is allocated to the active Pods. Models: canAdmitPod */
   #rejectionOf(pod: Pod): Rejection | undefined {
     const active: Pod[] = [];
-    for (const other of this.#pods.list()) {
+    const started = this.#filePods().filter((p) => this.workers.get(p.metadata!.uid!));
+    for (const other of [...this.#pods.list().filter((p) => !isFileMirror(p)), ...started]) {
       const worker = this.workers.get(other.metadata!.uid!);
       if (!worker?.terminated) active.push(worker?.pod ?? other);
     }
@@ -235,8 +257,8 @@ export class Kubelet implements Part {
   #ownNode(): OwnNode {
     const name = this.#actor.machine;
     const node = this.#node.get(name);
-    const { labels } = this.#facts;
-    const own = node?.status?.allocatable ?? allocatableOf(this.#facts);
+    const { labels } = this.#facts.settings;
+    const own = { ...node?.status?.allocatable, ...allocatableOf(this.#facts) };
     const allocatable = own as OwnNode['allocatable'];
     return {
       name,
@@ -278,16 +300,6 @@ export class Kubelet implements Part {
     this.#api.request({ ...call.request, headers, user }, 'kubelet.podResponse', call);
   }
 
-  #warn(pod: Pod): void {
-    const message = nameserverWarning(pod);
-    if (message)
-      this.#reporter.record(pod, { type: 'Warning', reason: 'DNSConfigForming', message });
-    const names = notModelled(pod);
-    if (names.length === 0) return;
-    const text = `not modelled: ${names.join(', ')}`;
-    this.#reporter.record(pod, { type: 'Warning', reason: 'NotModelled', message: text });
-  }
-
   /** Models: HandlePodUpdates, HandlePodReconcile; pkg/kubelet/config podsDifferSemantically */
   #onUpdate(old: Pod, pod: Pod): void {
     if (isInertMirror(pod)) return;
@@ -297,6 +309,7 @@ export class Kubelet implements Part {
       this.#onAdd(pod);
       return;
     }
+    if (isFileMirror(pod)) return this.status.observe(pod);
     if (differs(old, pod)) {
       this.workers.update(this.#allocated(pod));
       this.#retryResizes();
@@ -386,6 +399,7 @@ export class Kubelet implements Part {
   #restartReturned(uid: string): void {
     const pod = this.#pods.list().find((p) => p.metadata!.uid === uid);
     if (pod && !this.workers.get(uid)) this.#onAdd(pod);
+    this.syncFilePods();
   }
 
   /** Models: the probe cases of syncLoopIteration */
@@ -420,24 +434,4 @@ export class Kubelet implements Part {
     this.#reporter.record(pod, { type: 'Normal', reason: 'DeadlineExceeded', message });
     this.workers.update(w.pod, { verdict: { reason: 'DeadlineExceeded', message } });
   }
-}
-
-/** Whether a Pod changed in more than its status. */
-function differs(old: Pod, now: Pod): boolean {
-  const [a, b] = [old.metadata ?? {}, now.metadata ?? {}];
-  return (
-    a.deletionTimestamp !== b.deletionTimestamp ||
-    a.deletionGracePeriodSeconds !== b.deletionGracePeriodSeconds ||
-    !equalJson(old.spec, now.spec) ||
-    !equalJson(a.labels, b.labels) ||
-    !equalJson(a.annotations, b.annotations)
-  );
-}
-
-/** Whether a condition that a readiness gate waits for has changed. */
-function gatesChanged(old: Pod, now: Pod): boolean {
-  return (now.spec?.readinessGates ?? []).some(({ conditionType: type }) => {
-    const of = (p: Pod): unknown => p.status?.conditions?.find((c) => c.type === type)?.status;
-    return of(old) !== of(now);
-  });
 }

@@ -13,35 +13,78 @@ import { NodeLease } from './NodeLease.ts';
 import { NodeStatus } from './NodeStatus.ts';
 import { Reporter } from './Reporter.ts';
 import { RuntimeConfig } from './RuntimeConfig.ts';
-import type { Containerd } from '../runtime/Containerd.ts';
 import { StaticPods } from './StaticPods.ts';
 import type { StatsSources } from '../runtime/usage/nodeStats.ts';
 import { statsSources } from '../runtime/usage/nodeStats.ts';
+import type { ApiClientOptions } from '../client/ApiClient.ts';
+import type { HttpResponse } from '../network/sockets/PodServers.ts';
+import type { Launch, UnitProgram } from '../startup/Unit.ts';
+import { FilePods } from './FilePods.ts';
+import type { KubeletLog, KubeletMessage } from './kubeletLine.ts';
+import { kubeletLine } from './kubeletLine.ts';
+import type { KubeletSite } from './start/Configuration.ts';
+import { Configuration } from './start/Configuration.ts';
 
-interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'> {
+interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'>, KubeletSite {
   readonly servers: () => readonly Actor[];
-  readonly runtime: () => Containerd;
-  readonly facts: MachineFacts;
+  readonly staticPods: MachineFacts['staticPods'];
+  /** Writes a line to the machine's journal. */
+  readonly journal: (line: string) => void;
+}
+
+function factsOf(
+  { machine, staticPods }: KubeletOptions,
+  configuration: Configuration,
+): MachineFacts {
+  const { ip, cpu, memory } = machine;
+  return {
+    ip,
+    cpu,
+    memory,
+    staticPods,
+    get settings() {
+      return configuration.settings;
+    },
+  };
+}
+
+/** The client uses the server and the identity of the kubeconfig. */
+function clientOptions(facts: MachineFacts, all: KubeletOptions['servers']): ApiClientOptions {
+  return {
+    userAgent: 'kubelet',
+    get user() {
+      const { reach } = facts.settings;
+      return ('user' in reach && reach.user) || { username: 'system:anonymous', groups: [] };
+    },
+    servers() {
+      const { reach } = facts.settings;
+      if ('error' in reach) return [];
+      return reach.machine ? all().filter((s) => s.machine === reach.machine) : all();
+    },
+  };
 }
 
 /** The process `<machine>/kubelet`. */
-export class KubeletActor extends Actor {
+export class KubeletActor extends Actor implements UnitProgram {
+  readonly facts: MachineFacts;
   readonly kubelet: Kubelet;
   readonly nodeStatus: NodeStatus;
   readonly server: KubeletServer;
   readonly lease: NodeLease;
   readonly runtimeConfig: RuntimeConfig;
   readonly statsSources: () => StatsSources;
+  readonly #configuration: Configuration;
+  readonly #journal: KubeletOptions['journal'];
 
   /** `servers` returns the API servers behind the cluster's address. */
-  constructor(
-    sim: Simulation,
-    machine: string,
-    { servers, runtime, facts, componentLog }: KubeletOptions,
-  ) {
+  constructor(sim: Simulation, machine: string, options: KubeletOptions) {
     super(sim, machine, 'kubelet');
-    const user = { username: `system:node:${machine}`, groups: ['system:nodes'] };
-    const api = new ApiClient(this, { user, userAgent: 'kubelet', servers });
+    const { runtime, componentLog } = options;
+    const configuration = (this.#configuration = new Configuration(this, options));
+    const facts = (this.facts = factsOf(options, configuration));
+    const api = new ApiClient(this, clientOptions(facts, options.servers));
+    const log: KubeletLog = (message) => this.#log(message);
+    this.#journal = options.journal;
     const pods = new Informer<Pod>(this, 'pods', api, {
       path: '/api/v1/pods',
       query: { fieldSelector: `spec.nodeName=${machine}` },
@@ -53,12 +96,22 @@ export class KubeletActor extends Actor {
     const events = new EventRecorder(this, 'events', api, 'kubelet');
     const reporter = new Reporter(events);
     this.runtimeConfig = new RuntimeConfig(this, node);
-    this.lease = new NodeLease(this, api, node);
-    this.nodeStatus = new NodeStatus(this, api, { node, reporter, runtime, facts });
+    this.lease = new NodeLease(this, api, node, (path, response) => {
+      const err = configuration.requestError('Put', `${path}?timeout=10s`, response);
+      log({ at: 'controller.go:251', text: 'Failed to update lease', fields: { err } });
+    });
+    this.nodeStatus = new NodeStatus(this, api, {
+      node,
+      reporter,
+      runtime,
+      facts,
+      configuration,
+      log,
+    });
     const setPressure = (memory: boolean, disk: boolean): void =>
       this.nodeStatus.setPressure(memory, disk);
     const parts = { api, pods, node, reporter, runtime, facts, setPressure };
-    this.kubelet = new Kubelet(this, parts);
+    this.kubelet = new Kubelet(this, { ...parts, filePods: () => files.state.pods });
     const own = { ip: facts.ip, uid: () => node.get(machine)?.metadata?.uid };
     const statics = this.addPart(
       'static',
@@ -77,5 +130,32 @@ export class KubeletActor extends Actor {
       podOf: (uid) => kubelet.podOf(uid),
       statusOf: (uid, name) => kubelet.statusOf(uid, name),
     });
+    const files: FilePods = new FilePods(this, {
+      ...parts,
+      log,
+      onChange: () => kubelet.syncFilePods(),
+    });
+    this.addPart('configuration', configuration);
+  }
+
+  launch(launch: Launch | undefined): void {
+    this.#configuration.read(launch);
+  }
+
+  /** Returns the page of its health server at a port of the loopback address; undefined for another port. */
+  healthPage(port: number, path: string): HttpResponse | undefined {
+    if (!this.up || port !== this.facts.settings.healthzPort) return undefined;
+    const isHealth = /^\/healthz(?:\/ping)?(?:\?|$)/.test(path);
+    return {
+      server: '',
+      status: isHealth ? 200 : 404,
+      body: isHealth ? 'ok' : '404 page not found\n',
+    };
+  }
+
+  #log(message: KubeletMessage): string {
+    const line = kubeletLine(this.now, message);
+    this.#journal(line);
+    return line;
   }
 }

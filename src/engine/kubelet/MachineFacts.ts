@@ -1,6 +1,6 @@
-import type { Taint } from '../api/core/node/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Actor } from '../sim/Actor.ts';
+import type { KubeletSettings, Texts } from './start/KubeletSettings.ts';
 
 /** A Pod of the kubelet's manifest folder, and the process of the machine that it represents. */
 export interface StaticPod {
@@ -13,19 +13,14 @@ export interface MachineFacts {
   readonly ip: string;
   readonly cpu: string;
   readonly memory: string;
-  /** When `false`, nothing is reserved for eviction thresholds: all capacity is allocatable. */
-  readonly evictionHard?: false;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly taints: readonly Taint[] | undefined;
+  /** What the running kubelet has read at its start. */
+  readonly settings: KubeletSettings;
   /** The Pods in the kubelet's manifest folder. */
   readonly staticPods: readonly StaticPod[];
 }
 
 /** Returns the labels with which a kubelet registers its node. */
-export function initialLabels(
-  name: string,
-  labels: MachineFacts['labels'],
-): MachineFacts['labels'] {
+export function initialLabels(name: string, labels: Texts): Texts {
   return {
     'kubernetes.io/hostname': name,
     'kubernetes.io/os': 'linux',

@@ -36,8 +36,16 @@ export class NodeLease implements Part {
   readonly #api: ApiClient;
   readonly #node: Informer<Node>;
   readonly #path: string;
+  readonly #onError: (path: string, response: Answer['response']) => void;
 
-  constructor(actor: Actor, api: ApiClient, node: Informer<Node>) {
+  /** `onError` is called for the first of a series of failed renewals. */
+  constructor(
+    actor: Actor,
+    api: ApiClient,
+    node: Informer<Node>,
+    onError: (path: string, response: Answer['response']) => void,
+  ) {
+    this.#onError = onError;
     this.#actor = actor;
     this.#api = api;
     this.#node = node;
@@ -115,6 +123,7 @@ export class NodeLease implements Part {
         return;
       }
     }
+    if (s.lease && s.retryUs === RETRY_US) this.#onError(this.#path, response);
     this.#actor.after(s.retryUs, 'nodeLease.renew', undefined);
     s.retryUs = Math.min(s.retryUs * 2, RETRY_US_MAX);
   }

@@ -14,9 +14,10 @@ import type { Reporter } from './Reporter.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import { initialLabels } from './MachineFacts.ts';
 import { isExtendedResource } from '../api/core/resourceNames.ts';
-
-const LOOK_US = 10 * SECOND;
-const REPORT_US = 5 * MINUTE;
+import type { KubeletLog } from './kubeletLine.ts';
+import { aggregated, reportRuntime, runtimeErrors } from './runtimeHealth.ts';
+import type { Configuration } from './start/Configuration.ts';
+import { UNREGISTERED } from './start/Configuration.ts';
 
 /** Back-off after a failed registration: doubles from 100 ms to 7 s. */
 const REGISTER_US = 100 * MS;
@@ -24,9 +25,13 @@ const REGISTER_US_MAX = 7 * SECOND;
 
 /** Interval of the fast status checks right after the kubelet starts. */
 const FAST_US = 100 * MS;
+const FAST_US_MAX = 2 * MINUTE;
 
 /** Message of a node that is not ready because its CSINode does not exist yet. */
 const STARTING = 'CSINode is not yet initialized';
+
+/** The labels that a kubelet rewrites in a Node that exists. Models: updateDefaultLabels */
+const REWRITTEN = /kubernetes\.io\/(?:zone|region|instance-type)$/;
 
 /** Maximum number of images in a node's status. */
 const IMAGES_MAX = 50;
@@ -40,7 +45,7 @@ interface Looked {
   readonly images: number;
   readonly memoryPressure: boolean;
   readonly diskPressure: boolean;
-  readonly networkReady: boolean;
+  readonly notReady: string | undefined;
 }
 
 interface NodeStatusParts {
@@ -48,6 +53,8 @@ interface NodeStatusParts {
   readonly reporter: Reporter;
   readonly runtime: () => Containerd;
   readonly facts: MachineFacts;
+  readonly configuration: Configuration;
+  readonly log: KubeletLog;
 }
 
 declare module '../sim/Steps.ts' {
@@ -61,6 +68,7 @@ declare module '../sim/Steps.ts' {
 export class NodeStatus implements Part {
   readonly state = {
     registered: false,
+    startedAt: 0,
     retryUs: REGISTER_US,
     /** When the status was last written, and by how much the next report is shifted. */
     reportedAt: 0,
@@ -76,6 +84,7 @@ export class NodeStatus implements Part {
     registered: (a: Answer) => this.#registered(a),
     look: () => this.#look(),
     fast: () => this.#fast(),
+    relabelled: (_: Answer) => undefined,
     reported: (a: Answer) => this.#reported(a),
   };
   readonly #actor: Actor;
@@ -84,10 +93,15 @@ export class NodeStatus implements Part {
   readonly #reporter: Reporter;
   readonly #runtime: () => Containerd;
   readonly #facts: MachineFacts;
+  readonly #configuration: Configuration;
+  readonly #log: KubeletLog;
   /** Derived: the status is unchanged while these inputs are. */
   #looked: Looked | undefined;
 
-  constructor(actor: Actor, api: ApiClient, { node, reporter, runtime, facts }: NodeStatusParts) {
+  constructor(actor: Actor, api: ApiClient, parts: NodeStatusParts) {
+    const { node, reporter, runtime, facts } = parts;
+    this.#configuration = parts.configuration;
+    this.#log = parts.log;
     this.#actor = actor;
     this.#api = api;
     this.#node = node;
@@ -105,6 +119,7 @@ export class NodeStatus implements Part {
     const s = this.state;
     this.#looked = undefined;
     s.registered = false;
+    s.startedAt = this.#actor.now;
     s.retryUs = REGISTER_US;
     s.reportedAt = 0;
     s.shiftUs = 0;
@@ -112,6 +127,11 @@ export class NodeStatus implements Part {
     s.memoryPressure = false;
     s.diskPressure = false;
     this.#reporter.recordOnNode(this.#name, 'Normal', 'Starting', 'Starting kubelet.');
+    const { unmodelled, server } = this.#facts.settings;
+    const message = `not modelled: ${unmodelled.join(', ')}`;
+    if (unmodelled.length > 0)
+      this.#reporter.recordOnNode(this.#name, 'Warning', 'NotModelled', message);
+    if (server === '') return;
     const wait = REGISTER_US + this.#actor.prng.int(REGISTER_US);
     this.#actor.after(wait, 'nodeStatus.register', undefined);
   }
@@ -140,22 +160,43 @@ export class NodeStatus implements Part {
   #registered({ response }: Answer): void {
     const s = this.state;
     if (response.code !== 201 && response.code !== 409) {
+      const err = this.#configuration.requestError('Post', '/api/v1/nodes', response);
+      if (!this.#isFirstBoot) this.#log({ ...UNREGISTERED, fields: { err, node: this.#name } });
       s.retryUs = Math.min(s.retryUs * 2, REGISTER_US_MAX);
       this.#actor.after(s.retryUs, 'nodeStatus.register', undefined);
       return;
     }
     s.registered = true;
+    if (!this.#isFirstBoot) this.#afterRestart(response.code === 409);
     const { prng, sim } = this.#actor;
     // Upstream builds the Node and records its Events again while the cache lacks it. Nodes that
     // boot with the cluster omit these writes.
     if (response.code === 201 && sim.root !== 0) this.#initialNode();
     this.#actor.after(FAST_US, 'nodeStatus.fast', undefined);
-    this.#actor.after(prng.jitter(LOOK_US, 4), 'nodeStatus.look', undefined);
+    this.#actor.after(prng.jitter(this.#facts.settings.updateUs, 4), 'nodeStatus.look', undefined);
+  }
+
+  /** The journal keeps no lines of the first start, which 5,000 nodes would have in common. */
+  get #isFirstBoot(): boolean {
+    return this.#actor.incarnation === 1 && this.#configuration.state.read === null;
+  }
+
+  #afterRestart(exists: boolean): void {
+    const [at, fields] = ['kubelet_node_status.go', { node: this.#name }];
+    if (exists) this.#log({ at: `${at}:125`, text: 'Node was previously registered', fields });
+    this.#log({ at: `${at}:78`, text: 'Successfully registered node', fields });
+    const has = this.#node.get(this.#name)?.metadata?.labels;
+    const changed = Object.entries(this.#facts.settings.labels).filter(
+      ([key, value]) => has && REWRITTEN.test(key) && has[key] !== value,
+    );
+    if (changed.length === 0) return;
+    const patch = { metadata: { labels: Object.fromEntries(changed) } };
+    this.#api.patch(`/api/v1/nodes/${this.#name}`, patch, 'nodeStatus.relabelled', undefined);
   }
 
   #initialNode(): Node {
     const name = this.#name;
-    const { labels, taints } = this.#facts;
+    const { labels, taints } = this.#facts.settings;
     const now = rfc3339(this.#actor.now);
     const notReady = this.#runtime().networkReady ? STARTING : `[${NO_NETWORK}, ${STARTING}]`;
     const health = { memoryPressure: false, diskPressure: false, notReady };
@@ -167,7 +208,7 @@ export class NodeStatus implements Part {
         labels: initialLabels(name, labels),
         annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
       },
-      ...(taints ? { spec: { taints } } : {}),
+      ...(taints.length > 0 ? { spec: { taints } } : {}),
       status: this.#status(conditions, {}),
     };
   }
@@ -190,7 +231,7 @@ export class NodeStatus implements Part {
         kernelVersion: '6.12.0',
         osImage: 'Kubarium',
         containerRuntimeVersion: 'containerd://2.1.4',
-        kubeletVersion: 'v1.36.3',
+        kubeletVersion: this.#facts.settings.version,
         kubeProxyVersion: '',
         operatingSystem: 'linux',
         architecture: 'amd64',
@@ -226,8 +267,9 @@ export class NodeStatus implements Part {
     }
     this.state.unschedulable = node.spec?.unschedulable ?? false;
     const waits = this.#isStarting(node) || !this.#runtime().networkReady;
-    if (waits) this.#actor.after(FAST_US, 'nodeStatus.fast', undefined);
-    else this.#update(node, true);
+    if (!waits) this.#update(node, true);
+    else if (this.#actor.now - this.state.startedAt < FAST_US_MAX)
+      this.#actor.after(FAST_US, 'nodeStatus.fast', undefined);
   }
 
   /**
@@ -249,9 +291,11 @@ export class NodeStatus implements Part {
   }
 
   #look(): void {
-    this.#actor.after(this.#actor.prng.jitter(LOOK_US, 4), 'nodeStatus.look', undefined);
+    const { updateUs, reportUs } = this.#facts.settings;
+    this.#actor.after(this.#actor.prng.jitter(updateUs, 4), 'nodeStatus.look', undefined);
     const s = this.state;
-    if (this.#actor.now - s.reportedAt < REPORT_US + s.shiftUs && this.#isAsLooked()) return;
+    reportRuntime(this.#runtime(), this.#actor.now, this.#log);
+    if (this.#actor.now - s.reportedAt < reportUs + s.shiftUs && this.#isAsLooked()) return;
     const node = this.#node.get(this.#name);
     if (!node) return;
     this.#recordSchedulable(node);
@@ -269,12 +313,12 @@ export class NodeStatus implements Part {
   #update(node: Node, first: boolean): void {
     const s = this.state;
     const since = this.#actor.now - s.reportedAt;
-    const due = first || since >= REPORT_US + s.shiftUs;
+    const { reportUs } = this.#facts.settings;
+    const due = first || since >= reportUs + s.shiftUs;
     const old = node.status?.conditions ?? [];
     const now = rfc3339(this.#actor.now);
     const { memoryPressure, diskPressure } = s;
-    const { networkReady } = this.#runtime();
-    const notReady = networkReady ? undefined : NO_NETWORK;
+    const notReady = this.#notReady();
     const health = { memoryPressure, diskPressure, notReady };
     const { conditions, events } = nodeConditions(health, old, now);
     const status = this.#status(conditions, node.status ?? {});
@@ -282,11 +326,11 @@ export class NodeStatus implements Part {
     if (!changed && !due) {
       const { images } = this.#runtime().state;
       const versions = { node: this.#node.version, images: images.version };
-      this.#looked = { ...versions, memoryPressure, diskPressure, networkReady };
+      this.#looked = { ...versions, memoryPressure, diskPressure, notReady };
       return;
     }
     const shifts = changed || s.reportedAt === 0;
-    s.shiftUs = shifts ? this.#actor.prng.int(REPORT_US) - Math.floor(REPORT_US / 2) : 0;
+    s.shiftUs = shifts ? this.#actor.prng.int(reportUs) - Math.floor(reportUs / 2) : 0;
     this.#recordEvents(events);
     s.reportedAt = this.#actor.now;
     const path = `/api/v1/nodes/${this.#name}/status`;
@@ -305,8 +349,12 @@ export class NodeStatus implements Part {
       l.images === this.#runtime().state.images.version &&
       l.memoryPressure === this.state.memoryPressure &&
       l.diskPressure === this.state.diskPressure &&
-      l.networkReady === this.#runtime().networkReady
+      l.notReady === this.#notReady()
     );
+  }
+
+  #notReady(): string | undefined {
+    return aggregated(runtimeErrors(this.#runtime(), this.#actor.now));
   }
 
   #reported({ response }: Answer): void {

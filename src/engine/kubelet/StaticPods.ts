@@ -11,11 +11,9 @@ import { SECOND } from '../sim/time.ts';
 import type { StaticPod } from './MachineFacts.ts';
 import { imageId } from '../runtime/images/imageName.ts';
 import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
-import { keyOfObject } from '../client/Informer.ts';
-import { filePods } from './manifestFolder.ts';
 import type { Disk } from '../runtime/files/Disk.ts';
 import { AREA } from '../runtime/files/Disk.ts';
-import { isFileMirror, MIRROR, SOURCE } from '../api/core/pod/mirror.ts';
+import { MIRROR, SOURCE } from '../api/core/pod/mirror.ts';
 
 const RELIST_US = SECOND;
 const FOLDER = AREA.host + MANIFEST_FOLDER;
@@ -58,7 +56,6 @@ declare module '../sim/Steps.ts' {
  * Static Pods from the kubelet's manifest folder: the machine's control plane. Each gets a
  * read-only mirror Pod in the API, which is recreated when deleted. The containers are the
  * machine's own processes; they are polled every second, as by the PLEG, and not restarted.
- * Reduced: a manifest of a user runs as its mirror Pod, so it needs the API server to start.
  * Models: pkg/kubelet/config/file.go, pkg/kubelet/pod/mirror_client.go
  */
 export class StaticPods implements Part {
@@ -135,7 +132,6 @@ export class StaticPods implements Part {
     for (const s of this.#static) this.#look(s);
     if (!this.#pods.synced) return;
     for (const s of present) this.#sync(s);
-    if (isUsed || this.#pods.list().some(isFileMirror)) this.#syncFiles();
   }
 
   /** Stops a process while its manifest is missing. Returns whether the manifest is there. */
@@ -154,24 +150,6 @@ export class StaticPods implements Part {
     const mirror = this.#pods.get(`kube-system/${name}`);
     if (mirror && !this.state.asked.has(name)) this.#delete(mirror, name);
     return false;
-  }
-
-  /** Creates the mirrors of the users' manifests, and deletes those of changed or removed ones. */
-  #syncFiles(): void {
-    const wanted = filePods(this.#disk(), this.#actor.machine);
-    const isIdle = (p: Pod): boolean => !this.state.asked.has(p.metadata!.name!);
-    for (const { pod, hash } of wanted) {
-      if (isIdle(pod) && !this.#pods.get(keyOfObject(pod)) && !this.#isOwn(pod))
-        this.#create(pod, hash);
-    }
-    for (const mirror of this.#pods.list().filter((p) => isFileMirror(p) && isIdle(p))) {
-      const { name, annotations } = mirror.metadata!;
-      if (!wanted.some(({ hash }) => hash === annotations![MIRROR])) this.#delete(mirror, name!);
-    }
-  }
-
-  #isOwn(pod: Pod): boolean {
-    return this.#static.some((s) => s.pod.metadata!.name === pod.metadata!.name);
   }
 
   /** Records the current state of the process. */

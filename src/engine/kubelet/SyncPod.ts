@@ -387,11 +387,11 @@ export class SyncPod implements Part, PodSyncer {
     if (this.state.syncs.has(uid) && !this.#p.sandboxes.onRuntimeClass(a)) this.#noSandbox(uid);
   }
 
-  #sandbox({ data: { uid }, error }: CriAnswer<{ uid: string }>): void {
+  #sandbox({ data: { uid }, error, errorCode }: CriAnswer<{ uid: string }>): void {
     const s = this.state.syncs.get(uid);
     if (!s) return;
     if (error !== undefined) {
-      this.#p.sandboxes.fail(s.pod, `rpc error: code = Unknown desc = ${error}`);
+      this.#p.sandboxes.fail(s.pod, `rpc error: code = ${errorCode} desc = ${error}`);
       this.#noSandbox(uid);
       return;
     }

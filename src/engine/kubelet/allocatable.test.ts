@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { allocatableOf } from './allocatable.ts';
-import type { MachineFacts } from './MachineFacts.ts';
+import type { MachineConfig } from '../api/ClusterConfig.ts';
+import { workerMachine } from '../api/machines.ts';
+import { installedSettings } from './start/KubeletSettings.ts';
 
-const machine = (memory: string, more: Partial<MachineFacts> = {}): MachineFacts => {
-  const rest = { ip: '10.0.0.21', cpu: '4', labels: {}, taints: undefined, staticPods: [] };
-  return { ...rest, memory, ...more };
+const machine = (memory: string, more: Partial<MachineConfig> = {}) => {
+  const settings = installedSettings({ ...workerMachine(0), ...more }, '');
+  return { cpu: '4', memory, settings };
 };
 
 test('[KU46] Pods get what is above the eviction thresholds', () => {

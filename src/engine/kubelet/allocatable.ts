@@ -1,37 +1,53 @@
 import { addQuantities, canonicalQuantity, quantityValue } from '../api/quantity.ts';
-import type { MachineFacts } from './MachineFacts.ts';
-import { MEMORY_THRESHOLD } from '../runtime/usage/Cgroups.ts';
 import { isExtendedResource, isHugePages } from '../api/core/resourceNames.ts';
+import type { KubeletSettings } from './start/KubeletSettings.ts';
 
-type Size = Pick<MachineFacts, 'cpu' | 'memory' | 'evictionHard'>;
+interface Size {
+  readonly cpu: string;
+  readonly memory: string;
+  readonly settings: Pick<KubeletSettings, 'maxPods' | 'evictionHard' | 'reserved'>;
+}
+
 type Resources = Readonly<Record<string, string>>;
 
 /** Disk size of every machine. */
 export const DISK = '100Gi';
 
-/** Part of the disk below which Pods are evicted: `nodefs.available<10%`, a float32 upstream. */
-const DISK_PART = Math.fround(0.1);
-
 /** Returns a machine's capacity. */
-function capacityOf({ cpu, memory }: Size): Resources {
-  return { cpu, 'ephemeral-storage': DISK, memory, pods: '110' };
+export function capacityOf({ cpu, memory, settings }: Size): Resources {
+  return { cpu, 'ephemeral-storage': DISK, memory, pods: String(settings.maxPods) };
 }
 
-/**
- * Returns the allocatable resources: capacity minus the eviction thresholds.
- * Models: pkg/kubelet/cm GetNodeAllocatableReservation, eviction/api GetThresholdQuantity
- */
-export function allocatableOf(m: Size): Resources {
-  const capacity = capacityOf(m);
-  if (m.evictionHard === false) return capacity;
-  const memory = addQuantities(m.memory, `-${MEMORY_THRESHOLD}`);
-  const disk = Math.trunc(quantityValue(DISK) * DISK_PART);
+/** Returns an eviction threshold as a quantity. A percentage is a float32 upstream. Models: GetThresholdQuantity */
+export function thresholdOf(value: string | undefined, capacity: string): string {
+  if (!value?.endsWith('%')) return value ?? '0';
+  return String(Math.trunc(quantityValue(capacity) * Math.fround(parseFloat(value) / 100)));
+}
+
+/** Returns what Pods cannot have: the eviction thresholds and the reserved resources. Models: GetNodeAllocatableReservation */
+export function reservationOf({ memory, settings: { evictionHard, reserved } }: Size): Resources {
+  const sum = (name: string, threshold: string): string =>
+    name in reserved ? addQuantities(reserved[name]!, threshold) : threshold;
   return {
-    ...capacity,
-    // Canonical as in the API server; otherwise every check would find a difference.
-    'ephemeral-storage': canonicalQuantity(addQuantities(DISK, `-${disk}`))!,
-    memory: memory.startsWith('-') ? '0' : memory,
+    cpu: sum('cpu', '0'),
+    'ephemeral-storage': sum(
+      'ephemeral-storage',
+      thresholdOf(evictionHard['nodefs.available'], DISK),
+    ),
+    memory: sum('memory', thresholdOf(evictionHard['memory.available'], memory)),
   };
+}
+
+/** Returns the allocatable resources: the capacity minus the reservation. */
+export function allocatableOf(m: Size): Resources {
+  const allocatable = { ...capacityOf(m) };
+  for (const [name, amount] of Object.entries(reservationOf(m))) {
+    if (amount === '0') continue;
+    const rest = addQuantities(allocatable[name]!, `-${amount}`);
+    // Canonical as in the API server; otherwise every check would find a difference.
+    allocatable[name] = rest.startsWith('-') ? '0' : canonicalQuantity(rest)!;
+  }
+  return allocatable;
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { Pod } from '../api/core/pod/fields.ts';
 import { podTotals } from '../api/helpers/podTotals.ts';
 import { canonicalQuantity, compareQuantities, quantityValue } from '../api/quantity.ts';
-import { MEMORY_THRESHOLD } from '../runtime/usage/Cgroups.ts';
-import { DISK } from './allocatable.ts';
+import { DISK, thresholdOf } from './allocatable.ts';
+import type { MachineFacts } from './MachineFacts.ts';
 import { containersOf, initContainersOf } from './podSpec.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import { AREA } from '../runtime/files/Disk.ts';
@@ -23,12 +23,6 @@ export interface Shortage {
 const DIRECTORY_BYTES = 4096;
 const SYSTEM_DISK = '10Gi';
 
-/**
- * `imagefs.available<15%`, a float32 upstream. Images are on the node's one disk, so this threshold
- * is met before the 10 % of nodefs. Models: pkg/kubelet/eviction/defaults_linux.go
- */
-const IMAGEFS_PART = Math.fround(0.15);
-
 function printed(bytes: number): string {
   return canonicalQuantity(`${Math.ceil(Math.max(0, bytes) / 1024)}Ki`)!;
 }
@@ -42,15 +36,22 @@ function freeDiskBytes({ state }: Containerd): number {
 }
 
 /** Returns the resources below their hard thresholds. A fault overrides the measured amount. */
-export function shortagesOf(runtime: Containerd): readonly Shortage[] {
+export function shortagesOf(runtime: Containerd, facts: MachineFacts): readonly Shortage[] {
+  const hard = facts.settings.evictionHard;
+  // Images are on the node's one disk.
+  const disks = ['nodefs', 'imagefs'].map((fs) => thresholdOf(hard[`${fs}.available`], DISK));
   const signal = (resource: Starved, threshold: string, bytes: number): Shortage => ({
     resource,
     threshold,
     available: runtime.state.available.get(resource) ?? printed(bytes),
   });
   return [
-    signal('memory', MEMORY_THRESHOLD, runtime.cgroups.availableBytes()),
-    signal(STORAGE, String(Math.trunc(quantityValue(DISK) * IMAGEFS_PART)), freeDiskBytes(runtime)),
+    signal(
+      'memory',
+      thresholdOf(hard['memory.available'], facts.memory),
+      runtime.cgroups.availableBytes(),
+    ),
+    signal(STORAGE, disks.sort(compareQuantities)[1]!, freeDiskBytes(runtime)),
   ].filter((s) => compareQuantities(s.available, s.threshold) < 0);
 }
 

@@ -20,6 +20,9 @@ import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { EPOCH } from '../sim/time.ts';
 import { constructOnDemand } from './onDemand.ts';
+import { API_PORT } from '../api/kubeconfig/clusterEndpoint.ts';
+import type { ServerMachine } from '../api/kubeconfig/reachServer.ts';
+import { Systemd } from './systemd/Systemd.ts';
 
 /** A machine with the processes that every node has. */
 export interface Machine {
@@ -69,6 +72,12 @@ function installationOf(machine: MachineConfig, cluster: ClusterConfig): Install
   };
 }
 
+function serverMachine({ sim, fabric }: MachineContext, host: string): ServerMachine | undefined {
+  const { name, ip = '' } = fabric.byName(host) ?? fabric.byIP(host) ?? {};
+  if (name === undefined) return undefined;
+  return { name, ip, apiPort: sim.find(`${name}/kube-apiserver`) && API_PORT };
+}
+
 /** Constructs a machine's processes. Keyframes depend on their order. */
 export function createMachine(config: MachineConfig, context: MachineContext): Machine {
   const { sim, cluster, servers } = context;
@@ -81,14 +90,18 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   });
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);
-  const taints = config.taints.length > 0 ? [...config.taints] : undefined;
   const kubelet = new KubeletActor(sim, name, {
     servers,
     runtime: () => runtime.containerd,
-    facts: { ...config, taints, staticPods: staticPodsOf(config, context) },
+    machine: config,
+    version: cluster.version ?? VERSION,
+    find: (host) => serverMachine(context, host),
+    journal: (line) => systemd.log('kubelet', line),
+    staticPods: staticPodsOf(config, context),
     componentLog,
   });
   const kernel = new KernelActor(sim, name, context.fabric, () => runtime.servers);
+  const systemd = new Systemd(kernel, runtime.containerd, cluster.prepared?.includes(config) ?? false);
   const inside = (program: string) => runtime.daemonContainer(program);
   const proxy = new KubeProxyActor(sim, name, servers, {
     ip: config.ip,

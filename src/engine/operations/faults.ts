@@ -1,7 +1,6 @@
 import type { Fault } from '../api/ClusterCommand.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
-import type { Pod } from '../api/core/pod/fields.ts';
-import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
+import { startProcesses, systemdOf, unitOf } from '../machine/systemd/startProcesses.ts';
 import { runsInContainer } from '../runtime/daemons.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Actor } from '../sim/Actor.ts';
@@ -17,7 +16,6 @@ const KILLED = 137;
 interface Faulty {
   readonly config: Pick<ClusterConfig, 'preset'>;
   readonly sim: Simulation;
-  readonly apiServers: readonly ApiServerActor[];
   readonly runtimes: readonly ContainerdActor[];
   present(): readonly MachineConfig[];
   actorsOn(machine: string): readonly Actor[];
@@ -39,14 +37,13 @@ function targets(c: Faulty, target: string): readonly Actor[] {
 
 /** A container that runs in a Pod, found by the Pod's `namespace/name`. */
 function runningContainer(c: Faulty, pod: string, name: string | undefined) {
-  const server = c.apiServers.find((a) => a.apiServer.ready);
-  const kv = server?.apiServer.state.cache.get(`/registry/pods/${pod}`);
-  const { metadata, spec } = (kv?.value ?? {}) as Pod;
-  const runtime = c.runtimes.find((r) => r.machine === spec?.nodeName);
-  if (!runtime?.up) return undefined;
-  const all = runtime.containerd.containersOf(metadata?.uid ?? '');
-  const found = all.find((x) => x.state === 'running' && (name ?? x.name) === x.name);
-  return found && { runtime, id: found.id };
+  for (const runtime of c.runtimes.filter((r) => r.up)) {
+    const own = runtime.containerd.state.pods.values().filter(({ key }) => key === pod);
+    const all = own.flatMap(({ containers }) => containers);
+    const found = all.find((x) => x.state === 'running' && (name ?? x.name) === x.name);
+    if (found) return { runtime, id: found.id };
+  }
+  return undefined;
 }
 
 /** Returns why a fault is invalid, or undefined. */
@@ -105,11 +102,13 @@ function power(c: Faulty, f: Extract<Fault, { kind: 'stop' | 'start' | 'restart'
   sim.note(actors[0]!, { kind: 'work', verb, object: f.target });
   if (f.kind !== 'start') {
     for (const a of actors) {
-      if (a.name === f.target && runsInContainer(a)) endContainers(c, a);
+      const unit = a.name === f.target && unitOf(a);
+      if (unit) systemdOf(sim, a.machine)!.stop(unit, f.how ?? 'kill');
+      else if (a.name === f.target && runsInContainer(a)) endContainers(c, a);
       else sim.stop(a, f.how ?? 'kill');
     }
   }
-  if (f.kind !== 'stop') for (const a of actors) if (!runsInContainer(a)) sim.start(a);
+  if (f.kind !== 'stop') startProcesses(actors);
 }
 
 /** A process that runs in a container ends with it; the kubelet starts both again. */

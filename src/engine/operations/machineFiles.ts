@@ -1,5 +1,6 @@
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
-import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
+import type { KubeletActor } from '../kubelet/KubeletActor.ts';
+import { isWithin } from '../shell/paths.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { ETCD_DATABASE, ETCD_MANIFEST } from '../api/etcdFiles.ts';
@@ -25,12 +26,14 @@ export function writeFile(
   replace: ReplaceData,
 ): void {
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
-  const isManifest = path.startsWith(`${MANIFEST_FOLDER}/`);
   if (file) containerd.files.host.put(path, file);
   else containerd.files.host.remove(path);
   const etcd = sim.find(`${machine}/etcd`);
   if (etcd && (path === ETCD_MANIFEST || path.endsWith(ETCD_DATABASE)))
     followDataDirectory(containerd.files, replace);
-  const kubelet = sim.find(`${machine}/kubelet`);
-  if (isManifest && kubelet?.up) sim.schedule(kubelet, sim.now, 'static.folderChanged', undefined);
+  const kubelet = sim.find(`${machine}/kubelet`) as KubeletActor;
+  const folder = kubelet.facts.settings.staticPodPath;
+  if (!kubelet.up || folder === '' || !isWithin(path, folder)) return;
+  sim.schedule(kubelet, sim.now, 'static.folderChanged', undefined);
+  sim.schedule(kubelet, sim.now, 'filePods.changed', undefined);
 }

@@ -19,7 +19,8 @@ import type { FailuresState } from './ProgramFailures.ts';
 import { ProgramFailures } from './ProgramFailures.ts';
 import { Processes } from './Processes.ts';
 import type { RuntimeContainer, RuntimePod, Sandbox } from './RuntimePod.ts';
-import { NO_POD } from './RuntimePod.ts';
+import { CriSocket } from './CriSocket.ts';
+import { afterPowerLoss, NO_POD } from './RuntimePod.ts';
 import { standInText } from '../api/core/pod/standIn.ts';
 import type { Answer as ApiAnswer } from '../client/ApiClient.ts';
 import type { Finished } from '../network/client/NetClients.ts';
@@ -51,6 +52,7 @@ import { onHostAnswer } from './hostConnection.ts';
 import { createError } from './start/createError.ts';
 import { CREATE_FAILED } from './start/runcErrors.ts';
 import { sandboxError } from './start/sandboxError.ts';
+import { hasCniConfig } from './hasCniConfig.ts';
 
 type Answer = Omit<CriAnswer, 'data'>;
 
@@ -136,6 +138,7 @@ export class Containerd implements Part {
   readonly listeners: Listeners;
   readonly programs: Programs;
   readonly files: MachineFiles;
+  readonly socket: CriSocket;
   readonly failures: ProgramFailures;
   readonly #actor: Actor;
   /** Derived: containers by id. */
@@ -149,6 +152,7 @@ export class Containerd implements Part {
     this.#size = size;
     this.#actor = actor;
     this.#cni = cni;
+    this.socket = new CriSocket(actor);
     this.failures = new ProgramFailures(actor, this.state);
     this.processes = new Processes(actor, this);
     this.programs = new Programs(actor, this);
@@ -179,7 +183,7 @@ export class Containerd implements Part {
 
   /** CRI Status, NetworkReady. */
   get networkReady(): boolean {
-    return this.#cni.ready;
+    return this.#cni.ready && hasCniConfig(this.files.host);
   }
 
   /** Puts images on the disk before the machine starts. */
@@ -207,19 +211,7 @@ export class Containerd implements Part {
     if (how !== 'power') return;
     this.state.servers.clear();
     for (const p of this.state.pods.values()) {
-      const containers = p.containers.map((c) =>
-        c.state === 'running'
-          ? {
-              ...c,
-              state: 'exited' as const,
-              exitCode: 255,
-              reason: 'Unknown',
-              finishedAt: this.#actor.now,
-            }
-          : c,
-      );
-      const sandboxes = p.sandboxes.map((s) => ({ ...s, ready: false }));
-      const pod = { ...p, containers, sandboxes };
+      const pod = afterPowerLoss(p, this.#actor.now);
       this.state.pods.set(p.uid, pod);
       this.#index(pod);
     }

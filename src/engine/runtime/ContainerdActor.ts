@@ -11,6 +11,7 @@ import { fileNode } from '../shell/fileNodes.ts';
 import type { FileNode } from '../shell/FileSystem.ts';
 import { FileTree } from './files/FileTree.ts';
 import type { MachineSize } from './usage/Cgroups.ts';
+import type { Launch, UnitProgram } from '../startup/Unit.ts';
 
 interface RuntimeOptions {
   /** Its network needs no agent that configures it. */
@@ -23,7 +24,7 @@ interface RuntimeOptions {
 }
 
 /** The process `<machine>/containerd`. */
-export class ContainerdActor extends Actor implements ContainerKeeper {
+export class ContainerdActor extends Actor implements ContainerKeeper, UnitProgram {
   readonly cni: Cni;
   readonly containerd: Containerd;
   /** Its listening containers, for the kernel. */
@@ -36,13 +37,29 @@ export class ContainerdActor extends Actor implements ContainerKeeper {
     super(sim, machine, 'containerd');
     const { cniTemplate, size, installed } = options;
     this.#construct = options.construct;
-    this.cni = new Cni(this, cniTemplate);
+    this.cni = new Cni(this, cniTemplate, () => this.#rewriteCniFile());
     const machines = () =>
       sim.actors.filter((a) => a instanceof ContainerdActor).map((a) => a.containerd.files);
     const sources = { machines, installation: () => this.#tree(installed) };
     this.containerd = this.addPart('containerd', new Containerd(this, this.cni, size, sources));
     this.addPart('processes', this.containerd.processes);
+    this.addPart('socket', this.containerd.socket);
     this.servers = this.containerd.listeners;
+  }
+
+  launch(launch: Launch | undefined): void {
+    const args = launch?.argv.slice(1).join(' ');
+    if (args) launch!.notModelled(`containerd ${args}`);
+  }
+
+  beforeStop(): void {
+    this.containerd.socket.close();
+  }
+
+  #rewriteCniFile(): void {
+    const { host } = this.containerd.files;
+    if (!host.isAsInstalled(CNI_FILE))
+      host.put(CNI_FILE, { ...fileNode(CNI_CONFIG), modifiedAt: this.now });
   }
 
   /** Returns the container that runs an add-on's process, whichever that is when it is used. */

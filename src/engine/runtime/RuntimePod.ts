@@ -71,3 +71,13 @@ export function readySandbox(pod: RuntimePod): Sandbox | undefined {
   const s = pod.sandboxes[0];
   return s?.ready ? s : undefined;
 }
+
+/** Returns a Pod as the runtime finds it after its machine has lost power. */
+export function afterPowerLoss(pod: RuntimePod, finishedAt: number): RuntimePod {
+  const end = { state: 'exited', exitCode: 255, reason: 'Unknown', finishedAt } as const;
+  return {
+    ...pod,
+    containers: pod.containers.map((c) => (c.state === 'running' ? { ...c, ...end } : c)),
+    sandboxes: pod.sandboxes.map((s) => ({ ...s, ready: false })),
+  };
+}

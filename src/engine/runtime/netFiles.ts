@@ -1,10 +1,15 @@
-import { CLUSTER_DNS } from '../api/kubeletDefaults.ts';
+import { CLUSTER_DNS, CLUSTER_DOMAIN } from '../api/kubeletDefaults.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { NODE_DNS } from '../network/dns/nodeResolver.ts';
 import { memoize } from './images/memoize.ts';
 
-/** The kubelet's DNS configuration. Models: KubeletConfiguration clusterDNS, clusterDomain */
-const CLUSTER_DOMAIN = 'cluster.local';
+/** The kubelet's DNS configuration. */
+export interface ClusterDns {
+  readonly clusterDNS: readonly string[];
+  readonly clusterDomain: string;
+}
+
+const USUAL: ClusterDns = { clusterDNS: [CLUSTER_DNS], clusterDomain: CLUSTER_DOMAIN };
 
 /** The C library uses no more name servers. */
 const NAMESERVERS_MAX = 3;
@@ -15,15 +20,18 @@ interface Resolver {
   readonly options: readonly string[];
 }
 
-function byPolicy(pod: Pod): Resolver {
-  const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec ?? {};
-  const namespace = pod.metadata?.namespace ?? '';
-  const cluster =
-    dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
-  if (dnsPolicy === 'None') return { search: [], nameservers: [], options: [] };
-  if (!cluster) return { search: [], nameservers: [NODE_DNS], options: [] };
-  const search = [`${namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN];
-  return { search, nameservers: [CLUSTER_DNS], options: ['ndots:5'] };
+/** Returns whether a Pod asks for the cluster's name servers. */
+export function usesClusterDns({ spec }: Pod): boolean {
+  const { dnsPolicy = 'ClusterFirst', hostNetwork } = spec ?? {};
+  return dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
+}
+
+function byPolicy(pod: Pod, { clusterDNS, clusterDomain: domain }: ClusterDns): Resolver {
+  if (pod.spec?.dnsPolicy === 'None') return { search: [], nameservers: [], options: [] };
+  if (!usesClusterDns(pod) || clusterDNS.length === 0)
+    return { search: [], nameservers: [NODE_DNS], options: [] };
+  const search = [`${pod.metadata?.namespace ?? ''}.svc.${domain}`, `svc.${domain}`, domain];
+  return { search: domain ? search : [], nameservers: clusterDNS, options: ['ndots:5'] };
 }
 
 /** Merges resolver options; an option in `more` replaces one with the same name. */
@@ -32,23 +40,25 @@ function merged(own: readonly string[], more: readonly string[]): readonly strin
   return [...all.values()];
 }
 
-function nameserversOf(pod: Pod): readonly string[] {
-  return [...new Set([...byPolicy(pod).nameservers, ...(pod.spec?.dnsConfig?.nameservers ?? [])])];
+function nameserversOf(pod: Pod, dns: ClusterDns): readonly string[] {
+  return [
+    ...new Set([...byPolicy(pod, dns).nameservers, ...(pod.spec?.dnsConfig?.nameservers ?? [])]),
+  ];
 }
 
 /** Returns the kubelet's warning for a Pod with more name servers than are used. */
-export function nameserverWarning(pod: Pod): string | undefined {
-  const all = pod.spec?.dnsConfig ? nameserversOf(pod) : [];
+export function nameserverWarning(pod: Pod, dns: ClusterDns): string | undefined {
+  const all = nameserversOf(pod, dns);
   if (all.length <= NAMESERVERS_MAX) return undefined;
   return `Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: ${all.slice(0, NAMESERVERS_MAX).join(' ')}`;
 }
 
 /** Returns `/etc/resolv.conf` of a Pod. Models: pkg/kubelet/network/dns/dns.go GetPodDNS */
-function resolvConf(pod: Pod): string {
-  const r = byPolicy(pod);
+function resolvConf(pod: Pod, dns: ClusterDns): string {
+  const r = byPolicy(pod, dns);
   const { searches = [], options = [] } = pod.spec?.dnsConfig ?? {};
   const search = [...new Set([...r.search, ...searches])];
-  const servers = nameserversOf(pod).slice(0, NAMESERVERS_MAX);
+  const servers = nameserversOf(pod, dns).slice(0, NAMESERVERS_MAX);
   const given = options.map((o) => (o.value ? `${o.name}:${o.value}` : (o.name ?? '')));
   const all = merged(r.options, given);
   const lines = [
@@ -59,20 +69,20 @@ function resolvConf(pod: Pod): string {
   return lines.map((l) => `${l}\n`).join('');
 }
 
-const usualResolvConf = memoize((namespace) => resolvConf({ metadata: { namespace } }));
+const usualResolvConf = memoize((namespace) => resolvConf({ metadata: { namespace } }, USUAL));
 
 /** Returns a Pod's qualified name, if it has one, and its short name. Models: GeneratePodHostNameAndDomain */
-function namesOf({ spec = {}, metadata }: Pod): readonly string[] {
+function namesOf({ spec = {}, metadata }: Pod, domain: string): readonly string[] {
   const fixed = spec.hostNetwork ? spec.nodeName : spec.hostnameOverride;
   if (fixed) return [fixed];
   const name = (spec.hostname || (metadata?.name ?? '')).slice(0, 63).replace(/[-.]+$/, '');
   if (!spec.subdomain) return [name];
-  return [`${name}.${spec.subdomain}.${metadata?.namespace}.svc.${CLUSTER_DOMAIN}`, name];
+  return [`${name}.${spec.subdomain}.${metadata?.namespace}.svc.${domain}`, name];
 }
 
 /** Returns the host name that a Pod's processes see. */
-export function hostnameOf(pod: Pod): string {
-  return namesOf(pod).at(pod.spec?.setHostnameAsFQDN ? 0 : -1)!;
+export function hostnameOf(pod: Pod, dns = USUAL): string {
+  return namesOf(pod, dns.clusterDomain).at(pod.spec?.setHostnameAsFQDN ? 0 : -1)!;
 }
 
 const HOSTS = [
@@ -91,11 +101,11 @@ export function nodeHostsFile(name: string, ip: string): string {
 }
 
 /** Returns `/etc/hosts` of a Pod. Models: pkg/kubelet/kubelet_pods.go ensureHostsFile */
-function hostsFile(pod: Pod, ip: string): string {
+function hostsFile(pod: Pod, ip: string, domain: string): string {
   const { hostAliases = [], hostNetwork, nodeName = '' } = pod.spec ?? {};
   const lines = hostNetwork
     ? ['# Kubernetes-managed hosts file (host network).', nodeHostsFile(nodeName, ip).trimEnd()]
-    : [HOSTS, [ip, ...namesOf(pod)].join('\t')];
+    : [HOSTS, [ip, ...namesOf(pod, domain)].join('\t')];
   if (hostAliases.length > 0) {
     lines.push('', '# Entries added by HostAliases.');
     for (const a of hostAliases) lines.push(`${a.ip}\t${(a.hostnames ?? []).join('\t')}`);
@@ -104,9 +114,10 @@ function hostsFile(pod: Pod, ip: string): string {
 }
 
 /** Returns a Pod's files for name resolution. */
-export function netFiles(pod: Pod, ip: string): Readonly<Record<string, string>> {
+export function netFiles(pod: Pod, ip: string, dns = USUAL): Readonly<Record<string, string>> {
   const { dnsPolicy, dnsConfig, hostNetwork } = pod.spec ?? {};
-  const isUsual = dnsPolicy === 'ClusterFirst' && !dnsConfig && !hostNetwork;
-  const resolver = isUsual ? usualResolvConf(pod.metadata?.namespace ?? '') : resolvConf(pod);
-  return { '/etc/resolv.conf': resolver, '/etc/hosts': hostsFile(pod, ip) };
+  const isUsualDns = dns.clusterDNS.join() === CLUSTER_DNS && dns.clusterDomain === CLUSTER_DOMAIN;
+  const isUsual = dnsPolicy === 'ClusterFirst' && !dnsConfig && !hostNetwork && isUsualDns;
+  const resolver = isUsual ? usualResolvConf(pod.metadata?.namespace ?? '') : resolvConf(pod, dns);
+  return { '/etc/resolv.conf': resolver, '/etc/hosts': hostsFile(pod, ip, dns.clusterDomain) };
 }

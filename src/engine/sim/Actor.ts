@@ -21,6 +21,8 @@ export interface Part {
   /** The part's whole state. See `StateRecord` for the allowed values. */
   readonly state: StateRecord;
   readonly handlers: Handlers;
+  /** Its initial state is valid in a running process, so a snapshot of an earlier version may lack it. */
+  readonly mayBeAbsent?: boolean;
   /** Rebuilds derived indexes after the state was loaded. */
   rebuild?(): void;
   /** Called when the process starts or restarts, with fresh state. Arm timers here. */

@@ -105,7 +105,8 @@ export function loadActor(a: Actor, saved: SavedActor): boolean {
     const state = parts[names[i] === name ? i : names.indexOf(name)];
     const part = a.parts.get(name)!;
     if (state) loadState(part.state, state);
-    else if (part.onStart || Object.keys(part.state).length > 0) whole = false;
+    else if (!part.mayBeAbsent && (part.onStart || Object.keys(part.state).length > 0))
+      whole = false;
   });
   for (const p of a.parts.values()) p.rebuild?.();
   return whole;

@@ -6,15 +6,16 @@ import type { NodeTool } from './NodeTool.ts';
 export const NODE_VERSION = 'v1.36.3';
 
 const DAEMONS = new Map([
-  ['containerd', '/usr/bin/containerd'],
-  ['kubelet', '/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml'],
   ['kube-proxy', '/usr/local/bin/kube-proxy'],
   ['coredns', '/coredns'],
 ]);
 
 /** `ps` on a node: the command lines of the cluster's own processes, whatever the options. */
 export const nodePs: NodeTool = async ({ machine, out, err }) => {
-  const commands = new Map(DAEMONS);
+  const commands = new Map([
+    ...machine.units.map((u) => [u.name, u.argv.join(' ')] as const),
+    ...DAEMONS,
+  ]);
   for (const container of machine.controlPlane.flatMap((pod) => listAt(pod, 'spec.containers')))
     commands.set(textAt(container, 'name'), textsAt(container, 'command').join(' '));
   err('ps: not modelled: other columns, and processes other than those of Kubernetes\n');

@@ -1,18 +1,14 @@
 import { controlPlanePods } from '../../engine/bootstrap/controlPlanePods.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import { imageId } from '../../engine/runtime/images/imageName.ts';
-import { manifestErrors } from '../../engine/kubelet/manifestFolder.ts';
+import { systemdOf } from '../../engine/machine/systemd/startProcesses.ts';
+import type { JournalLine } from '../../engine/startup/Unit.ts';
+import { UNIT_NAMES } from '../../engine/startup/Unit.ts';
 import type { Containerd } from '../../engine/runtime/Containerd.ts';
 import type { StaticPods } from '../../engine/kubelet/StaticPods.ts';
 import { staticContainerId } from '../../engine/kubelet/StaticPods.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
-import type {
-  EtcdRange,
-  EtcdView,
-  JournalLine,
-  MachinePod,
-  MachineView,
-} from '../../protocol/machine.ts';
+import type { EtcdRange, EtcdView, MachinePod, MachineView } from '../../protocol/machine.ts';
 import { newestMember } from '../newestMember.ts';
 import type { Run } from '../Run.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
@@ -73,6 +69,7 @@ export function machineView(
     reachable: kernel.up && !sim.silent(cluster.kubectl, kernel),
     running: sim.actors.filter((a) => a.machine === name && a.up).map((a) => a.name.split('/')[1]!),
     controlPlane,
+    units: UNIT_NAMES.map((unit) => systemdOf(sim, name)!.status(unit, config.epoch ?? EPOCH)),
     files: runtime.files.host.entries(),
     pods: [...runtimePods(runtime), ...controlPlane.map((pod) => processPod(cluster, name, pod))],
     images: images.keys().map((image) => ({
@@ -88,29 +85,24 @@ export function containerLog({ cluster }: Run, q: { readonly node: string; reado
   return runtimeOf(cluster, q.node)?.processes.logOf(q.id) ?? [];
 }
 
-function unitChanges({ commands }: Run, node: string, unit: string): readonly JournalLine[] {
-  const verbs: Readonly<Record<string, readonly string[]>> = {
-    stop: ['Stopped'],
-    start: ['Started'],
-    restart: ['Stopped', 'Started'],
-  };
-  return commands.flatMap(({ at, command: c }) =>
-    c.do === 'fault' && [node, `${node}/${unit}`].includes(c.fault.target)
-      ? (verbs[c.fault.kind] ?? []).map((verb) => ({
-          at,
-          unit,
-          by: 'systemd',
-          text: `${verb} ${unit}.service.`,
-        }))
-      : [],
-  );
-}
-
-/** Returns the stops and starts of a machine's units, its kubelet's Events and unreadable manifests. */
+/** Returns a machine's journal, with the Events of its kubelet. */
 export function journal(run: Run, { node }: { readonly node: string }): readonly JournalLine[] {
-  const lines = ['containerd', 'kubelet'].flatMap((unit) => unitChanges(run, node, unit));
-  const add = (at: number, text: string): void =>
-    void lines.push({ at, unit: 'kubelet', by: 'kubelet', text });
+  const { sim, config } = run.cluster;
+  const systemd = systemdOf(sim, node);
+  const lines = [...(systemd?.state.journal ?? [])];
+  const pid = systemd?.status('kubelet', 0).pid;
+  const at = config.epoch ?? EPOCH;
+  if (lines[0]?.at !== at)
+    lines.unshift(
+      ...UNIT_NAMES.map((unit) => ({
+        at,
+        unit,
+        by: 'systemd[1]',
+        text: `Started ${unit}.service.`,
+      })),
+    );
+  const add = (time: number, text: string): void =>
+    void lines.push({ at: time, unit: 'kubelet', by: `kubelet[${pid}]`, text });
   newestMember(run.cluster).state.kvs.range('/registry/events/', '/registry/events0', (kv) => {
     const {
       source,
@@ -126,9 +118,6 @@ export function journal(run: Run, { node }: { readonly node: string }): readonly
     const pairs = fields.map(([key, value]) => `${key}=${JSON.stringify(value)}`);
     add(parseRfc3339(lastTimestamp ?? '') ?? 0, `"Event occurred" ${pairs.join(' ')}`);
   });
-  const disk = runtimeOf(run.cluster, node)?.files.disk;
-  for (const { at, path, error } of disk ? manifestErrors(disk) : [])
-    add(at, `"Could not process manifest file" err=${JSON.stringify(error)} path="${path}"`);
   const refusal = staticState(run.cluster, node)?.refusal;
   if (refusal) add(refusal.at, `"Failed syncing a mirror pod" err=${JSON.stringify(refusal.text)}`);
   return lines.sort((a, b) => a.at - b.at);

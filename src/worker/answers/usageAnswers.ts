@@ -65,7 +65,7 @@ function sourcesOf(cluster: Cluster, node: string | undefined) {
   if (!cluster.kernels[i]?.up) return undefined;
   return {
     ...cluster.kubelets[i]!.statsSources(),
-    allocatable: allocatableOf(cluster.machines[i]!),
+    allocatable: allocatableOf(cluster.kubelets[i]!.facts),
   };
 }
 

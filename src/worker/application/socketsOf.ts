@@ -1,6 +1,7 @@
 import type { AppSocket } from '../../protocol/application.ts';
 import type { ClusterIndex } from '../overview/ClusterIndex.ts';
 import type { Stored } from '../overview/StoredObjects.ts';
+import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
 
 /** A port on which a process of a Pod listens. */
 export interface PodSocket extends AppSocket {
@@ -15,7 +16,7 @@ export function socketsOf(index: ClusterIndex, pod: Stored): readonly PodSocket[
   if (!runtime?.up) return [];
   const { programs, state } = runtime.containerd;
   const found = new Map<number, PodSocket>();
-  for (const { id, name } of state.pods.get(pod.metadata?.uid ?? '')?.containers ?? []) {
+  for (const { id, name } of state.pods.get(uidOnNode(pod))?.containers ?? []) {
     for (const { model, sockets } of programs.serversOf(id)) {
       for (const { port, loopback = false } of sockets) {
         if (found.get(port)?.loopback ?? true)
@@ -29,7 +30,7 @@ export function socketsOf(index: ClusterIndex, pod: Stored): readonly PodSocket[
 /** Returns the UDP ports of a Pod's processes. */
 export function udpPortsOf(index: ClusterIndex, pod: Stored): readonly number[] {
   const runtime = index.cluster.runtimes[index.node(pod.spec?.nodeName).machine]?.containerd;
-  const containers = runtime?.state.pods.get(pod.metadata?.uid ?? '')?.containers ?? [];
+  const containers = runtime?.state.pods.get(uidOnNode(pod))?.containers ?? [];
   return containers.flatMap(({ id }) =>
     runtime!.programs.serversOf(id).flatMap((s) => s.udpPorts ?? []),
   );

@@ -20,6 +20,7 @@ import type { InsideContainer } from '../../protocol/podInside.ts';
 import type { Files } from './fileList.ts';
 import { fileList, filesBelow } from './fileList.ts';
 import type { ProbeHistory } from './ProbeHistory.ts';
+import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
 
 /** What a Pod's containers are read from. `runtime` is undefined while it has no node. */
 interface Sources {
@@ -91,7 +92,7 @@ function insideContainer(spec: Container, role: Role, from: Sources): InsideCont
   const { pod, runtime, history, now } = from;
   const { name = '', image = '' } = spec;
   const status = statusNamed(pod.status, name) ?? {};
-  const runs = runtime?.containersOf(pod.metadata!.uid!).filter((c) => c.name === name) ?? [];
+  const runs = runtime?.containersOf(uidOnNode(pod)).filter((c) => c.name === name) ?? [];
   const live = runs.find((c) => c.state === 'running');
   const dead = runs.find((c) => c.state === 'exited');
   const files = ownFiles(runtime, live);

@@ -9,6 +9,7 @@ import type { InsideVolume } from '../../protocol/podInside.ts';
 import type { StoredObjects } from '../overview/StoredObjects.ts';
 import type { Files } from './fileList.ts';
 import { fileList, filesBelow } from './fileList.ts';
+import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
 
 /** Sources whose data is deleted with the Pod. */
 const POD_BOUND = new Set(['emptyDir', 'downwardAPI', 'ephemeral']);
@@ -52,7 +53,7 @@ function originOf(v: Volume, pod: Pod, objects: StoredObjects): Origin {
 /** Returns the files of a volume as a container has mounted it; undefined before the first one is created. */
 function mountedFiles(v: Volume, pod: Pod, runtime: Containerd | undefined): Files | undefined {
   const mount = runtime
-    ?.containersOf(pod.metadata!.uid!)
+    ?.containersOf(uidOnNode(pod))
     .flatMap((c) => runtime.state.specs.get(c.id)?.mounts ?? [])
     .find((m) => m.volume === v.name);
   if (!mount) return undefined;

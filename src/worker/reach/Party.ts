@@ -7,6 +7,7 @@ import { socketsOf, udpPortsOf } from '../application/socketsOf.ts';
 import type { ClusterIndex } from '../overview/ClusterIndex.ts';
 import type { Stored } from '../overview/StoredObjects.ts';
 import { objectKey } from '../overview/StoredObjects.ts';
+import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
 
 /** One end of a connection: a running Pod, or an address outside of the cluster. */
 export interface End extends Readonly<Record<Direction, readonly PolicyRules[]>> {
@@ -37,7 +38,7 @@ export function endOf(index: ClusterIndex, stored: Stored): End | undefined {
   if (!index.isPowered(index.node(spec?.nodeName))) return undefined;
   const machine = index.cluster.fabric.byName(spec!.nodeName!)!;
   const ip = spec?.hostNetwork ? machine.ip : (status.podIP ?? '');
-  if (!spec?.hostNetwork && machine.cni.ownerOf(ip) !== metadata?.uid) return undefined;
+  if (!spec?.hostNetwork && machine.cni.ownerOf(ip) !== uidOnNode(pod)) return undefined;
   const { ingress = [], egress = [] } = machine.firewall.state.table?.[ip] ?? {};
   const ports: ReachPort[] = [
     ...socketsOf(index, stored)

@@ -5,6 +5,7 @@ import type { Containerd } from '../../engine/runtime/Containerd.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { PodWait } from '../../protocol/rows.ts';
+import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
 
 /** The kubelet and runtime of a Pod's node. */
 export interface Worksite {
@@ -39,7 +40,7 @@ function ended(pod: Pod): boolean {
 export function podWait(pod: Pod, site: Worksite | undefined): PodWait | null {
   if (pod.metadata?.deletionTimestamp !== undefined) return grace(pod);
   if (!site?.kubelet.up || ended(pod)) return null;
-  const uid = pod.metadata?.uid ?? '';
+  const uid = uidOnNode(pod);
   const pull = site.runtime.state.pulls.get(uid);
   if (pull) {
     return { what: 'pull', ...pull };

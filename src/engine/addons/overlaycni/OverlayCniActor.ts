@@ -10,6 +10,7 @@ import type { Simulation } from '../../sim/Simulation.ts';
 import { CniInstaller } from './CniInstaller.ts';
 import { BY_UID, PolicyAgent } from './PolicyAgent.ts';
 import type { PolicyModels } from './PolicyModels.ts';
+import { uidOnNode } from '../../api/core/pod/mirror.ts';
 
 /** Dependencies of a machine's agent. */
 export interface OverlayCniFacts {
@@ -41,7 +42,7 @@ export class OverlayCniActor extends Actor {
     const pods = new Informer<Pod>(this, 'pods', api, {
       path: '/api/v1/pods',
       shared: 'overlay-cni/pods',
-      indexers: { [BY_UID]: (p) => [p.metadata?.uid ?? ''] },
+      indexers: { [BY_UID]: (p) => [uidOnNode(p)] },
       manual: true,
     });
     const namespaces = new Informer<Namespace>(this, 'namespaces', api, {

@@ -10,6 +10,7 @@ import { MS, SECOND } from '../../sim/time.ts';
 import { initContainersOf, containersOf, isSidecar, isTerminalPhase } from '../podSpec.ts';
 import { isOwnCondition, readyConditions } from './conditionsOf.ts';
 import { statusPatch } from './statusPatch.ts';
+import { uidOnNode } from '../../api/core/pod/mirror.ts';
 
 /** The last status that the kubelet reported for a Pod. */
 interface Said {
@@ -42,7 +43,7 @@ const RECONCILE_US = 10 * SECOND;
 
 /** The status manager's dependencies in the kubelet. */
 export interface StatusManagerOptions {
-  /** Returns the newest object of a Pod, or undefined when it was deleted. */
+  /** Returns the newest API object of a Pod, which for a static Pod is its mirror; undefined when there is none. */
   readonly podOf: (uid: string) => Pod | undefined;
   /** Whether containers of the Pod may still run. */
   readonly mayRun: (uid: string) => boolean;
@@ -200,12 +201,17 @@ export class StatusManager implements Part {
     if (said?.finished) this.#enqueue(uid);
   }
 
+  /** Writes the status of a static Pod to its new mirror. */
+  rewrite(uid: string): void {
+    if (this.state.said.change(uid, (said) => ({ ...said, stored: undefined }))) this.#enqueue(uid);
+  }
+
   /** Schedules a rewrite when another client changed status that the kubelet owns. */
   observe(pod: Pod): void {
-    const said = this.state.said.get(pod.metadata!.uid!);
+    const said = this.state.said.get(uidOnNode(pod));
     if (!said || said.written !== said.version || sameOwn(said.status, pod.status ?? {})) return;
     const wait = RECONCILE_US - (this.#actor.now % RECONCILE_US);
-    this.#actor.after(wait, 'status.reconcile', pod.metadata!.uid!);
+    this.#actor.after(wait, 'status.reconcile', uidOnNode(pod));
   }
 
   /** Models: needsReconcile */
@@ -257,7 +263,12 @@ export class StatusManager implements Part {
     const { namespace, name } = pod.metadata!;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}/status`;
     const data: Writing = { uid, version: said.version };
-    this.#api.strategicPatch(path, { metadata: { uid }, status: patch }, 'status.patched', data);
+    this.#api.strategicPatch(
+      path,
+      { metadata: { uid: pod.metadata!.uid }, status: patch },
+      'status.patched',
+      data,
+    );
   }
 
   /** Keeps other writers' conditions, and delays a terminal phase until all containers stop. */
@@ -308,7 +319,7 @@ export class StatusManager implements Part {
     if (pod.metadata?.deletionTimestamp === undefined) return;
     if (!isTerminalPhase((said.stored ?? pod.status)?.phase)) return;
     const { namespace, name } = pod.metadata;
-    const options = { gracePeriodSeconds: 0, preconditions: { uid } };
+    const options = { gracePeriodSeconds: 0, preconditions: { uid: pod.metadata.uid } };
     const data: Writing = { uid, version: said.version };
     this.state.busy = true;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;

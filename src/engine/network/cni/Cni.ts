@@ -28,8 +28,11 @@ export class Cni implements Part {
 
   /** containerd writes the configuration itself, from its template; else an agent has to do it. */
   readonly #hasTemplate: boolean;
+  readonly #writeFile: () => void;
 
-  constructor(actor: Actor, hasTemplate: boolean) {
+  /** `writeFile` restores the configuration on the machine's disk. */
+  constructor(actor: Actor, hasTemplate: boolean, writeFile: () => void) {
+    this.#writeFile = writeFile;
     this.#actor = actor;
     this.#hasTemplate = hasTemplate;
     actor.addPart('cni', this);
@@ -50,6 +53,7 @@ export class Cni implements Part {
 
   /** Rewrites the configuration in `/etc/cni/net.d`. */
   configure(podCIDR: string): void {
+    this.#writeFile();
     if (this.state.podCIDR === podCIDR) return;
     this.#actor.sim.changes(this.#actor);
     this.state.podCIDR = podCIDR;

@@ -35,6 +35,10 @@ const HOST_PORTS: Readonly<Record<number, string>> = {
 
 const NO_HTTPS = { status: 501, server: '', body: 'not modelled: HTTPS to this port\n' };
 
+interface HealthServer {
+  healthPage?(port: number, path: string): Answering['response'];
+}
+
 /** An answer on its way back, and how often it was sent before. */
 interface Back {
   readonly a: Arrived;
@@ -109,9 +113,19 @@ export class Sockets implements Part {
 
   #listens(to: SocketOf, packet: Arrived['packet']): boolean {
     if (this.#servers()?.listener(to, packet) !== undefined) return true;
+    if (this.#healthPage(to, packet, '')) return true;
     const program = to === 'host' ? HOST_PORTS[packet.dport] : undefined;
     if (program === undefined) return false;
     return this.#actor.sim.find(`${this.#actor.machine}/${program}`)?.up ?? false;
+  }
+
+  /** Returns the answer of the kubelet's health server, which listens on the loopback address. */
+  #healthPage(to: SocketOf, { dst, dport }: Arrived['packet'], path: string) {
+    if (to !== 'host' || !dst.startsWith('127.')) return undefined;
+    const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`) as
+      | HealthServer
+      | undefined;
+    return kubelet?.healthPage?.(dport, path);
   }
 
   /** Passes a packet to the node process that listens on its port; returns false without one. */

@@ -26,6 +26,11 @@ export class HostFiles {
     this.#write = write;
   }
 
+  /** The files before any change. */
+  get installation(): FileTree {
+    return this.#installed();
+  }
+
   /** Returns whether nothing at or below a path was written or removed. It generates no file. */
   isAsInstalled(path: string): boolean {
     const key = AREA.host + path;

@@ -1,3 +1,4 @@
+import type { Node } from '../node/fields.ts';
 import type { Pod } from './fields.ts';
 
 /** The annotation with the origin of a static Pod. */
@@ -6,14 +7,40 @@ export const SOURCE = 'kubernetes.io/config.source';
 /** The annotation that marks a mirror Pod. */
 export const MIRROR = 'kubernetes.io/config.mirror';
 
+/** The annotation with the uid that a static Pod has on its node. */
+export const HASH = 'kubernetes.io/config.hash';
+
+/** Whether a static Pod, or its mirror, is one of kubeadm's four. */
+export function isControlPlanePod({ metadata }: Pod): boolean {
+  return metadata?.labels?.['tier'] === 'control-plane';
+}
+
 /** Whether a Pod is the mirror of a manifest that a user has written. */
-export function isFileMirror({ metadata }: Pod): boolean {
-  const isMirror = metadata?.annotations?.[MIRROR] !== undefined;
-  return (
-    isMirror &&
-    metadata.annotations?.[SOURCE] === 'file' &&
-    metadata.labels?.['tier'] !== 'control-plane'
-  );
+export function isFileMirror(pod: Pod): boolean {
+  const annotations = pod.metadata?.annotations;
+  const isMirror = annotations?.[MIRROR] !== undefined && annotations[SOURCE] === 'file';
+  return isMirror && !isControlPlanePod(pod);
+}
+
+/** Whether a kubelet has read a Pod from a file. */
+export function isStaticPod({ metadata }: Pod): boolean {
+  return metadata?.uid !== undefined && metadata.annotations?.[HASH] === metadata.uid;
+}
+
+/** Returns the uid under which a Pod's node runs it. That of a mirror is its static Pod's. */
+export function uidOnNode({ metadata }: Pod): string {
+  return metadata?.annotations?.[MIRROR] ?? metadata?.uid ?? '';
+}
+
+/** Returns the mirror of a static Pod, which belongs to its Node. */
+export function mirrorOf({ metadata, spec }: Pod, node: Node): Pod {
+  const { uid, annotations, ...own } = metadata!;
+  const { name, uid: ownerUid } = node.metadata!;
+  const owner = { apiVersion: 'v1', kind: 'Node', name, uid: ownerUid, controller: true };
+  return {
+    metadata: { ...own, annotations: { ...annotations, [MIRROR]: uid! }, ownerReferences: [owner] },
+    spec,
+  } as Pod;
 }
 
 /** Whether a Pod is a mirror for which the runtime has no containers. */

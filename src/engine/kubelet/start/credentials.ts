@@ -1,0 +1,70 @@
+import type { Kubeconfig, KubeconfigError } from '../../api/kubeconfig/loadKubeconfig.ts';
+import { loadKubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';
+import type { FindMachine } from '../../api/kubeconfig/reachServer.ts';
+import { reachServer } from '../../api/kubeconfig/reachServer.ts';
+import { formatTime } from '../../shell/text/formatTime.ts';
+import type { CauseKind } from '../../startup/ProgramFailure.ts';
+import type { ApiAccess } from './KubeletSettings.ts';
+import type { Place, Startup } from './Startup.ts';
+import { sourceAt } from './Startup.ts';
+
+/** Why the kubelet's kubeconfig needs a TLS bootstrap. A missing file is not logged. */
+interface Invalid {
+  readonly kind: CauseKind;
+  readonly place: Place;
+  readonly err?: string;
+}
+
+const STANDALONE: ApiAccess = {
+  server: '',
+  reach: { stage: 'dial', error: 'Standalone mode, no API client', path: '' },
+};
+
+/** Models: pkg/kubelet/certificate/bootstrap isClientConfigStillValid */
+function invalidity(start: Startup, config: Kubeconfig | KubeconfigError): Invalid | undefined {
+  const { path } = config;
+  if (start.host.text(path) === undefined)
+    return { kind: 'file', place: start.place('kubeconfig') };
+  if ('error' in config) {
+    const err = `unable to read existing bootstrap client config from ${path}: ${config.error}`;
+    return { kind: 'file', place: sourceAt(path, config.line), err };
+  }
+  const { certificate, certificateLine } = config;
+  const invalid = { kind: 'certificate', place: sourceAt(path, certificateLine) } as const;
+  if (!certificate) {
+    const cause = 'data does not contain any valid RSA or ECDSA certificates';
+    const source = `existing bootstrap client config read from ${path}`;
+    return { ...invalid, err: `unable to load TLS certificates from ${source}: ${cause}` };
+  }
+  const { until = Infinity } = certificate;
+  if (start.now <= until) return undefined;
+  const end = formatTime('%F %T +0000 UTC', until);
+  const err = `part of the existing bootstrap client certificate in ${path} is expired: ${end}`;
+  return { ...invalid, err };
+}
+
+/** Reads the bootstrap kubeconfig in place of an invalid kubeconfig. */
+function bootstrap(start: Startup, { kind, place, err }: Invalid): never {
+  if (err) start.log({ at: 'bootstrap.go:242', text: 'Unhandled Error', fields: { err } });
+  const config = loadKubeconfig(start.text('bootstrap-kubeconfig'), (p) => start.host.text(p));
+  const error = 'error' in config ? config.error : 'not modelled: the TLS bootstrap';
+  return start.fail(
+    kind,
+    `failed to run Kubelet: unable to load bootstrap kubeconfig: ${error}`,
+    place,
+  );
+}
+
+/** Reads the kubeconfig. Throws `ProgramExit`. Models: pkg/kubelet/certificate/bootstrap LoadClientConfig */
+export function readCredentials(start: Startup, node: string, find: FindMachine): ApiAccess {
+  const path = start.text('kubeconfig');
+  if (path === '') return STANDALONE;
+  const config = loadKubeconfig(path, (file) => start.host.text(file));
+  const invalid = invalidity(start, config);
+  if (invalid && start.text('bootstrap-kubeconfig') !== '') return bootstrap(start, invalid);
+  if ('error' in config) {
+    const err = `failed to run Kubelet: unable to load kubeconfig: ${config.error}`;
+    return start.fail('file', err, invalid!.place);
+  }
+  return { server: config.server, reach: reachServer(config, node, find, start.now) };
+}
