@@ -73,7 +73,7 @@ function installationOf(machine: MachineConfig, cluster: ClusterConfig): Install
 }
 
 function serverMachine({ sim, fabric }: MachineContext, host: string): ServerMachine | undefined {
-  const { name, ip = '' } = fabric.byName(host) ?? fabric.byIP(host) ?? {};
+  const { name, ip = '' } = fabric.byName(host) ?? fabric.byNodeIP(host) ?? {};
   if (name === undefined) return undefined;
   return { name, ip, apiPort: sim.find(`${name}/kube-apiserver`) && API_PORT };
 }
@@ -101,7 +101,11 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     componentLog,
   });
   const kernel = new KernelActor(sim, name, context.fabric, () => runtime.servers);
-  const systemd = new Systemd(kernel, runtime.containerd, cluster.prepared?.includes(config) ?? false);
+  const systemd = new Systemd(
+    kernel,
+    runtime.containerd,
+    cluster.prepared?.includes(config) ?? false,
+  );
   const inside = (program: string) => runtime.daemonContainer(program);
   const proxy = new KubeProxyActor(sim, name, servers, {
     ip: config.ip,

@@ -1,8 +1,10 @@
+import { KUBELET_FAULTS } from './kubelet.ts';
 import { SCHEDULER_FAULTS } from './scheduler.ts';
 import type { UsualFault } from './UsualFault.ts';
 
 /** The usual faults of all components. */
 export const USUAL_FAULTS: readonly UsualFault[] = [
   // One line for each component's file.
+  KUBELET_FAULTS,
   SCHEDULER_FAULTS,
 ].flat();

@@ -170,7 +170,9 @@ export class Sockets implements Part {
     } else if (this.#listens(a.to, a.packet)) {
       const { sim, machine, now } = this.#actor;
       const api = a.tls && a.packet.dport === 6443 && sim.find(`${machine}/kube-apiserver`);
-      if (isClientHello(a))
+      const health = this.#healthPage(a.to, a.packet, a.path);
+      if (health) this.#after(SERVE_US, { ...a, response: health });
+      else if (isClientHello(a))
         this.#after(SERVE_US, { ...a, response: serverHello(UNKNOWN_CERTIFICATE) });
       else if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
       else this.#after(SERVE_US, { ...a, response: a.tls ? NO_HTTPS : PLAIN_HTTP });

@@ -1,0 +1,88 @@
+import type { UsualFault } from './UsualFault.ts';
+
+const DROP_IN = '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf';
+const CONFIG = '/var/lib/kubelet/config.yaml';
+const KUBECONFIG = '/etc/kubernetes/kubelet.conf';
+const CNI_FILE = '10-overlay.conflist';
+
+const NOT_READY = { command: 'kubectl get node {node}', shows: 'NotReady', seconds: 90 };
+
+const KUBELET = { component: 'kubelet', on: 'worker', symptom: NOT_READY } as const;
+
+/** Returns the commands that replace a text in a file of the kubelet, and those that undo it. */
+function edit(file: string, right: string, wrong: string): Pick<UsualFault, 'breaks' | 'mends'> {
+  const replace = (from: string, to: string): readonly string[] => [
+    `ssh {node} "sed -i 's#${from}#${to}#' ${file}"`,
+    ...(file === DROP_IN ? ['ssh {node} systemctl daemon-reload'] : []),
+    'ssh {node} systemctl restart kubelet',
+  ];
+  return { breaks: replace(right, wrong), mends: replace(wrong, right) };
+}
+
+export const KUBELET_FAULTS: readonly UsualFault[] = [
+  {
+    ...KUBELET,
+    id: 'kubelet-disabled',
+    title: { en: 'The service is stopped and disabled', ko: '서비스가 중지되고 비활성화됨' },
+    breaks: ['ssh {node} systemctl disable --now kubelet'],
+    mends: ['ssh {node} systemctl enable --now kubelet'],
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-binary',
+    title: { en: 'The unit names a wrong binary', ko: '유닛의 실행 파일 경로가 틀림' },
+    ...edit(DROP_IN, '=/usr/bin/kubelet', '=/usr/local/bin/kubelet'),
+    cause: 'binary',
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-config-path',
+    title: { en: 'A wrong path of the configuration file', ko: '설정 파일 경로가 틀림' },
+    ...edit(DROP_IN, 'config.yaml', 'config.yml'),
+    cause: 'file',
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-flag',
+    title: { en: 'A flag that no longer exists', ko: '이제는 없는 플래그를 사용함' },
+    ...edit('/etc/default/kubelet', 'ARGS=', 'ARGS=--container-runtime=remote'),
+    cause: 'flag',
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-client-ca',
+    title: { en: 'A wrong path of the CA file', ko: 'CA 파일 경로가 틀림' },
+    ...edit(CONFIG, 'pki/ca.crt', 'pki/wrong-ca.crt'),
+    cause: 'file',
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-server-port',
+    title: { en: 'A wrong port of the API server', ko: 'API 서버 포트가 틀림' },
+    ...edit(KUBECONFIG, ':6443', ':6553'),
+    cause: 'address',
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-runtime-endpoint',
+    title: { en: 'A wrong socket of the runtime', ko: '런타임 소켓 경로가 틀림' },
+    ...edit(CONFIG, 'containerd/containerd.sock', 'cri-dockerd.sock'),
+    cause: 'address',
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-runtime-stopped',
+    title: { en: 'containerd is stopped', ko: 'containerd가 중지됨' },
+    breaks: ['ssh {node} systemctl stop containerd'],
+    mends: ['ssh {node} systemctl start containerd'],
+    cause: 'dependency',
+  },
+  {
+    ...KUBELET,
+    id: 'kubelet-cni-missing',
+    title: { en: 'The CNI configuration is missing', ko: 'CNI 설정 파일이 없음' },
+    breaks: [`ssh {node} mv /etc/cni/net.d/${CNI_FILE} /root/`],
+    mends: [`ssh {node} mv /root/${CNI_FILE} /etc/cni/net.d/`],
+    cause: 'file',
+  },
+];
