@@ -164,6 +164,22 @@ test('an exam ends with its time, and is exported with the progress of the first
   await expect(result).toContainText('1 of 10 solved');
 });
 
+test('an unmet condition names what it found, and a command of the solution runs by keyboard', async ({
+  page,
+}) => {
+  const strip = new TaskStrip(page);
+  await page.goto('/?lang=en&lesson=bad-image&pace=10');
+  await expect(strip.part('condition')).toHaveText([/2 ready Pods.*Ready Pods: 0 of 2/]);
+  await kubectl(page, 'set image deployment/web nginx=nginx:1.28');
+  await expect(strip.part('condition').last()).toContainText('The image is nginx:1.28');
+  await expect(strip.part('condition').first()).toHaveAttribute('data-state', 'met');
+  for (let i = 0; i < 3; i++) await strip.press('hint');
+  expect((await new AxeBuilder({ page }).include('.task-strip').analyze()).violations).toEqual([]);
+  await strip.part('solution').locator(strip.part('run')).press('Enter');
+  await expect(byId(page, 'region/terminal')).toContainText('image updated');
+  await strip.expectPhase('done');
+});
+
 test('hints come one by one, and the Access panel follows the fix', async ({ page }) => {
   const strip = new TaskStrip(page);
   await page.goto('/?lang=en&lesson=who-may');

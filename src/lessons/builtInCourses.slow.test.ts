@@ -39,8 +39,8 @@ function textsOf({ title, about, tasks }: Lesson): readonly (Text | undefined)[]
 }
 
 /** Returns the conditions that the strip lists as unmet, each with what it has found. */
-function unmetIn(task: Task, { results = [] }: TaskStatus, hidesCauses = false) {
-  return listedConditions(task.check, results, hidesCauses).flatMap(({ index, check, result }) => {
+function unmetIn(task: Task, { results = [] }: TaskStatus) {
+  return listedConditions(task.check, results, false).flatMap(({ index, check, result }) => {
     if (!result?.finding) return [];
     const { code, values = {} } = result.finding;
     const isOwn = check.found && result.isOwn;
@@ -92,11 +92,13 @@ async function tryTask(world: LessonWorld, first: Attempt, task: Task): Promise<
   const named = (name: string): string => `${lesson.id}.${task.id}, ${name}`;
   await world.advance(0.001);
   const start = await expectRefusal(first, task, named('the start'));
+  const listed = listedConditions(task.check, start.results ?? [], false);
   expect
-    .soft(unmetIn(task, start, true), named('a spoiler at the start'))
-    .toEqual(
-      unmetIn(task, start).filter((line) => !task.check[Number.parseInt(line, 10) - 1]!.spoiler),
-    );
+    .soft(
+      listed.filter((c) => c.check.spoiler),
+      named('a spoiler at the start'),
+    )
+    .toEqual([]);
   const begun = world.now;
   const atStart = world.snapshot(first);
   const solved = await expectAccepted(first, task, [named('the solution'), task.solution]);

@@ -16,8 +16,8 @@ function listed(passed: readonly boolean[], hidesCauses: boolean): readonly stri
 }
 
 describe('the listed conditions', () => {
-  it('are all shown while causes are', () => {
-    expect(listed([false, false, false], false)).toEqual(['shown', 'shown', 'shown']);
+  it('have their texts while causes are shown', () => {
+    expect(listed([false, false, false], false)).toEqual(['shown', 'shown']);
   });
 
   it('name no cause while causes are hidden', () => {

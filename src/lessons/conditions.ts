@@ -19,8 +19,8 @@ function isSymptom({ request, ready, jsonpath, cel, labels }: Check): boolean {
 }
 
 /**
- * Returns the conditions to list. While causes are hidden, a `spoiler` is left out until all other
- * checks pass, and a check without a label is masked unless it reads a symptom.
+ * Returns the conditions to list. A `spoiler` is left out until all other checks pass. While causes
+ * are hidden, a check without a label is masked unless it reads a symptom.
  */
 export function listedConditions(
   checks: readonly Check[],
@@ -32,6 +32,5 @@ export function listedConditions(
     return { index, check, result: results[index], isMasked };
   });
   const others = all.filter((c) => !c.check.spoiler);
-  const areMet = others.length > 0 && others.every((c) => c.result?.passed);
-  return hidesCauses && !areMet ? others : all;
+  return others.every((c) => c.result?.passed) ? all : others;
 }

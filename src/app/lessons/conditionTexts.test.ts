@@ -19,14 +19,14 @@ const CASES = [
   [
     'get: deploy/web, jsonpath: "{.spec.replicas}", equals: 2',
     'deploy/web exists · spec.replicas is 2',
-    'Found 1.',
+    'It is 1.',
   ],
   [
     'get: svc/web, cel: object.spec.x',
     'svc/web exists · object.spec.x is true',
     'No value is set.',
   ],
-  ['cel: off.size() > 0', 'off.size() > 0 is true', 'Not so at present.'],
+  ['cel: off.size() > 0', 'off.size() > 0 is true', 'It is not so.'],
   [
     'request: "http://web", from: client',
     'A request to http://web from client succeeds',
@@ -41,7 +41,7 @@ const CASES = [
   [
     'run: echo "**a**", contains: b',
     'echo "**a**" succeeds · the result contains b',
-    'Found **a**.',
+    'It is **a**.',
   ],
   ['sent: curl', 'You have sent a request like curl', 'Not yet in this task.'],
   ['run: echo a, equals: b, label: L, found: F', 'L', 'F'],
@@ -96,7 +96,7 @@ describe('the texts of a check', () => {
     ]);
     expect(textsOf(5, 'ko')).toEqual([
       'deploy/web이 있습니다 · spec.replicas 값이 2입니다',
-      '현재 값은 1입니다.',
+      '값이 1입니다.',
     ]);
   });
 });

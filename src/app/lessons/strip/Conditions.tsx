@@ -31,6 +31,7 @@ function Tick({ lesson, status: { vars }, condition }: Props & { condition: Cond
         <LessonText text={label} vars={vars} language={languageOf(label === check.label)} />{' '}
         {found && (
           <span className="task-found">
+            <b>{t('condition.now')}</b>{' '}
             <LessonText
               text={found}
               vars={{ ...vars, value: excerpt(result.value ?? '') }}

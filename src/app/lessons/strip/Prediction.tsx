@@ -40,17 +40,19 @@ export function Prediction({ lesson, status }: { lesson: Lesson; status: TaskSta
     <fieldset className="prediction" aria-label={t('predict')}>
       <b className="first">{t('predict')}</b>
       {asked}
-      {question.options.map(({ value }) => (
-        <button
-          key={value}
-          type="button"
-          data-id="lesson/option"
-          aria-pressed={value === chosen}
-          onClick={() => guess(index, value)}
-        >
-          {label(value)}
-        </button>
-      ))}
+      <span className="options">
+        {question.options.map(({ value }) => (
+          <button
+            key={value}
+            type="button"
+            data-id="lesson/option"
+            aria-pressed={value === chosen}
+            onClick={() => guess(index, value)}
+          >
+            {label(value)}
+          </button>
+        ))}
+      </span>
     </fieldset>
   );
 }

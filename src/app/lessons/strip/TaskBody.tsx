@@ -91,16 +91,20 @@ export function TaskBody({ entry, status }: Props) {
     <>
       <div className="task-text">
         <div aria-live="polite">
-          <p className="task-goal">
-            {done && (
-              <b className="task-done">
-                {t(exam || lesson.tasks[index + 1] ? 'done' : 'finished')}{' '}
-              </b>
-            )}
-            {say(done && !exam ? task.after : task.text)}
-          </p>
-          {!exam && <Prediction lesson={lesson} status={status} />}
-          {!done && <Conditions lesson={lesson} status={status} />}
+          <div className="task-main">
+            <div>
+              <p className="task-goal">
+                {done && (
+                  <b className="task-done">
+                    {t(exam || lesson.tasks[index + 1] ? 'done' : 'finished')}{' '}
+                  </b>
+                )}
+                {say(done && !exam ? task.after : task.text)}
+              </p>
+              {!exam && <Prediction lesson={lesson} status={status} />}
+            </div>
+            {!done && <Conditions lesson={lesson} status={status} />}
+          </div>
           {task.hints.slice(0, hints).map((hint, i) => (
             <p key={i} data-id="lesson/hint-text">
               <b>{t('hint.label', { n: i + 1 })}</b> {say(hint)}

@@ -20,7 +20,6 @@ tasks:
       ko: '`default`에는 이미 Pod `web`이 있습니다. 편집기의 파일을 적용해 네임스페이스 `team-a`와 그 안의 Pod `web`을 만드세요.'
     view: application
     open: namespace
-    select: Pod/team-a/web
     check:
       - ready: pod/web
         namespace: team-a

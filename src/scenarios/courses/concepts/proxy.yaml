@@ -50,7 +50,7 @@ tasks:
           ko: 모든 kube-proxy가 ipvs 모드입니다
         found:
           en: They use `${{ value }}`.
-          ko: 지금은 `${{ value }}` 모드입니다.
+          ko: '`${{ value }}` 모드입니다.'
       - sent: proxyMode|curl|wget
         matches: curl|wget
         label:
@@ -85,7 +85,7 @@ tasks:
           ko: 모든 kube-proxy가 nftables 모드입니다
         found:
           en: They use `${{ value }}`.
-          ko: 지금은 `${{ value }}` 모드입니다.
+          ko: '`${{ value }}` 모드입니다.'
       - sent: proxyMode|curl|wget
         matches: curl|wget
         label:
@@ -120,7 +120,7 @@ tasks:
           ko: 모든 kube-proxy가 userspace 모드입니다
         found:
           en: They use `${{ value }}`.
-          ko: 지금은 `${{ value }}` 모드입니다.
+          ko: '`${{ value }}` 모드입니다.'
       - sent: proxyMode|curl|wget
         matches: curl|wget
         label:

@@ -94,7 +94,7 @@ tasks:
           ko: 컨트롤 플레인 머신 2대의 전원이 꺼져 있습니다
         found:
           en: 'Powered off: ${{ value }}.'
-          ko: 지금은 ${{ value }}대입니다.
+          ko: ${{ value }}대입니다.
       - cel: leaders.?etcd.orValue('')
         equals: ''
         label:

@@ -94,7 +94,7 @@ tasks:
           ko: '`ubuntu-awake`가 `ubuntu` 이미지에서 `sleep infinity`를 실행합니다'
         found:
           en: It has `${{ value }}`.
-          ko: 지금은 `${{ value }}`입니다.
+          ko: '`${{ value }}`입니다.'
       - ready: pod/ubuntu-awake
         label:
           en: The Pod is ready

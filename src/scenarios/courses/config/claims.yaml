@@ -15,7 +15,6 @@ tasks:
     view: application
     panel: terminal
     open: claim
-    select: PersistentVolumeClaim/default/data
     question:
       text:
         en: What will its status be?
@@ -52,7 +51,7 @@ tasks:
           ko: PVC가 Bound 상태입니다
         found:
           en: It is ${{ value }}.
-          ko: 지금은 ${{ value }} 상태입니다.
+          ko: ${{ value }} 상태입니다.
       - ready: pod/app
         jsonpath: '{.spec.volumes[*].persistentVolumeClaim.claimName}'
         equals: data

@@ -54,8 +54,8 @@ tasks:
       en: Apply the LimitRange in the editor, then run `kubectl create deployment web --image=nginx:1.27 --replicas=6`.
       ko: 편집기의 LimitRange를 적용한 뒤 `kubectl create deployment web --image=nginx:1.27 --replicas=6`을 실행하세요.
     view: application
+    panel: terminal
     open: defaults
-    select: Deployment/default/web
     question:
       text:
         en: How many Pods will run?

@@ -63,7 +63,7 @@ tasks:
           ko: '`worker`가 사용자 1000으로 실행됩니다'
         found:
           en: It runs as user ${{ value }}.
-          ko: 지금은 사용자 ${{ value }}입니다.
+          ko: 사용자 ${{ value }}입니다.
       - ready: deployment/worker
         cel: object.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
         label:

@@ -38,8 +38,8 @@ tasks:
           en: Its command is unchanged
           ko: 명령이 그대로입니다
         found:
-          en: It is now `${{ value }}`.
-          ko: 지금은 `${{ value }}`입니다.
+          en: It is `${{ value }}`.
+          ko: '`${{ value }}`입니다.'
       - get: deployment/cache
         jsonpath: '{.spec.template.spec.containers[0].resources.limits.memory}'
         atMost: 512Mi

@@ -5,8 +5,8 @@ title:
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
-  en: Queries travel to CoreDNS before the request leaves.
-  ko: 요청을 보내기 전에 질의가 CoreDNS를 다녀옵니다.
+  en: A request finds a Service in another namespace, and a name leads straight to Pods.
+  ko: 요청이 다른 네임스페이스의 Service를 찾아가고, 이름이 Pod를 직접 가리킵니다.
 start:
   steps:
     - run: kubectl create namespace shop
@@ -64,7 +64,6 @@ tasks:
       en: Create a Service `peers` whose name resolves to the addresses of all 3 Pods of `web`.
       ko: 이름을 조회하면 `web`의 Pod 3개의 IP가 모두 나오는 Service `peers`를 만드세요.
     exam: true
-    select: Service/default/peers
     hints:
       - en: 'A headless Service has `clusterIP: None`. `kubectl expose` has `--cluster-ip` and `--name`.'
         ko: '헤드리스 Service는 `clusterIP: None`입니다. `kubectl expose`의 `--cluster-ip`와 `--name`을 쓰세요.'

@@ -82,7 +82,7 @@ tasks:
           ko: Service에 준비된 엔드포인트가 3개 있습니다
         found:
           en: It has ${{ value }}.
-          ko: 지금은 ${{ value }}개입니다.
+          ko: ${{ value }}개입니다.
     solution:
       - run: kubectl label pod ${{ pod }} app-
     after:

@@ -5,8 +5,8 @@ title:
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
 about:
-  en: A request from outside enters at one node and ends on another.
-  ko: 외부 요청이 한 노드로 들어와 다른 노드의 Pod에 도착합니다.
+  en: A request from outside reaches the Pod by a node's port, then by a load balancer.
+  ko: 외부 요청이 노드 포트로, 그다음에는 로드 밸런서로 Pod에 도착합니다.
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1
@@ -21,7 +21,6 @@ tasks:
     view: application
     panel: terminal
     open: web-service
-    select: Service/default/web
     question:
       text:
         en: Will `cp-1`, which has no Pod of `web`, answer too?
@@ -50,7 +49,7 @@ tasks:
           ko: Service `web`이 노드의 30080번 포트를 씁니다
         found:
           en: It has port ${{ value }}.
-          ko: 지금은 ${{ value }}번입니다.
+          ko: ${{ value }}번입니다.
       - request: http://10.0.0.21:30080
         label:
           en: A request from outside to `10.0.0.21:30080` is answered

@@ -65,7 +65,7 @@ tasks:
           ko: 느려지지 않고 사용 중단 예정도 아닌 모드입니다
         found:
           en: The mode is `${{ value }}`.
-          ko: 지금은 `${{ value }}` 모드입니다.
+          ko: '`${{ value }}` 모드입니다.'
       - request: http://web
         from: client
         label:

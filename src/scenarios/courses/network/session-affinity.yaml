@@ -54,7 +54,7 @@ tasks:
           ko: '`client`의 연결 6개가 한 Pod로 갑니다'
         found:
           en: They reach ${{ value }}.
-          ko: 지금은 Pod ${{ value }}개로 갑니다.
+          ko: Pod ${{ value }}개로 갑니다.
       - get: endpointslices
         labels:
           kubernetes.io/service-name: web
@@ -65,7 +65,7 @@ tasks:
           ko: Service에 준비된 Pod가 3개 있습니다
         found:
           en: It has ${{ value }}.
-          ko: 지금은 ${{ value }}개입니다.
+          ko: ${{ value }}개입니다.
       - get: service/web
         jsonpath: '{.spec.sessionAffinity}'
         equals: ClientIP

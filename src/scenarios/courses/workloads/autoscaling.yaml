@@ -22,7 +22,6 @@ tasks:
     view: application
     panel: terminal
     open: web
-    select: HorizontalPodAutoscaler/default/web
     hints:
       - en: Use `kubectl autoscale deployment` with `--cpu`, `--min` and `--max`. The first measurement takes up to 15 s.
         ko: '`kubectl autoscale deployment`에 `--cpu`, `--min`, `--max`를 지정하세요. 첫 측정까지 최대 15초가 걸립니다.'
@@ -71,7 +70,7 @@ tasks:
           ko: CPU 사용률이 목표를 넘습니다
         found:
           en: It is ${{ value }}%.
-          ko: 지금은 ${{ value }}%입니다.
+          ko: ${{ value }}%입니다.
       - get: hpa/web
         jsonpath: '{.status.desiredReplicas}'
         equals: 4
@@ -89,7 +88,7 @@ tasks:
           ko: '`web`의 Pod 4개가 준비되었습니다'
         found:
           en: It has ${{ value }}.
-          ko: 지금은 ${{ value }}개입니다.
+          ko: ${{ value }}개입니다.
     within: 2m
     solution:
       - apply: load
@@ -115,7 +114,7 @@ tasks:
           ko: 오토스케일러가 1~4개 중 1개를 원합니다
         found:
           en: It wants ${{ value }}.
-          ko: 지금은 ${{ value }}입니다.
+          ko: ${{ value }}입니다.
       - ready: deployment/web
         jsonpath: '{.spec.replicas}'
         equals: 1
@@ -124,7 +123,7 @@ tasks:
           ko: '`web`의 Pod가 1개입니다'
         found:
           en: It has ${{ value }}.
-          ko: 지금은 ${{ value }}개입니다.
+          ko: ${{ value }}개입니다.
     within: 7m
     solution:
       - run: kubectl delete pod load --wait=false

@@ -37,7 +37,7 @@ tasks:
           ko: Pod가 모두 4개입니다
         found:
           en: There are ${{ value }}.
-          ko: 지금은 ${{ value }}개입니다.
+          ko: ${{ value }}개입니다.
       - get: endpointslices
         labels:
           kubernetes.io/service-name: shop
@@ -48,7 +48,7 @@ tasks:
           ko: Service가 4개 모두에 보냅니다
         found:
           en: It sends to ${{ value }}.
-          ko: 지금은 ${{ value }}개에 보냅니다.
+          ko: ${{ value }}개에 보냅니다.
       - get: endpointslices
         labels:
           kubernetes.io/service-name: shop

@@ -15,7 +15,6 @@ tasks:
     view: application
     panel: terminal
     open: import
-    select: Job/default/import
     question:
       text:
         en: How many Pods will it create?
@@ -54,7 +53,6 @@ tasks:
       en: Create a CronJob `tick` that runs `date` in `busybox:1.36` every minute, and wait for its first successful run.
       ko: 매분 `busybox:1.36`에서 `date`를 실행하는 CronJob `tick`을 만들고 첫 실행이 성공할 때까지 기다리세요.
     exam: true
-    select: CronJob/default/tick
     hints:
       - en: Use `kubectl create cronjob --image --schedule`. The five fields are minute, hour, day, month and weekday.
         ko: '`kubectl create cronjob --image --schedule`을 쓰세요. 다섯 필드는 분, 시, 일, 월, 요일입니다.'
@@ -76,7 +74,7 @@ tasks:
           ko: '`busybox:1.36`에서 `date`를 실행합니다'
         found:
           en: It has `${{ value }}`.
-          ko: 지금은 `${{ value }}`입니다.
+          ko: '`${{ value }}`입니다.'
       - get: cronjob/tick
         jsonpath: '{.status.lastSuccessfulTime}'
         label:

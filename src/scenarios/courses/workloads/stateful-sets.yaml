@@ -16,7 +16,6 @@ tasks:
     text:
       en: 'Delete the middle Pod of the StatefulSet: `kubectl delete pod db-1`'
       ko: 'StatefulSet의 가운데 Pod를 삭제하세요: `kubectl delete pod db-1`'
-    view: application
     panel: terminal
     let:
       uid:
@@ -25,7 +24,6 @@ tasks:
       ip:
         get: pod/db-1
         jsonpath: '{.status.podIP}'
-    select: StatefulSet/default/db
     question:
       text:
         en: Will its replacement have the same IP address?
@@ -62,6 +60,8 @@ tasks:
       en: Reduce the StatefulSet `db` to 1 Pod.
       ko: StatefulSet `db`의 Pod를 1개로 줄이세요.
     exam: true
+    view: application
+    panel: terminal
     question:
       text:
         en: How many claims will be left?
