@@ -22,6 +22,9 @@ import { scale, SCALES } from './scale.ts';
 
 type Bench = (id: string) => void | Promise<void>;
 
+/** Loads late, so that the terminal is not on the heap of the other measurements. */
+const gatewayRoutes: Bench = async (id) => (await import('./gatewayRoutes.ts')).gatewayRoutes(id);
+
 const BENCHES: readonly (readonly [string, Bench])[] = [
   ...BRING_UPS.map((id) => [id, bringUp] as const),
   ['proxy-sync', proxySync],
@@ -37,6 +40,7 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
   ...WHY_TABLES.map((id) => [id, whyTable] as const),
   ['diagnosis', diagnosisVisits],
   ...STEADY.slice(3).map((id) => [id, steady] as const),
+  ['gateway-routes', gatewayRoutes],
 ];
 
 /** Loads late, so that its libraries are not on the heap of the other measurements. */

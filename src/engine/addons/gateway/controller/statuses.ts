@@ -17,7 +17,8 @@ import type { Failure } from '../rules/GatewayObjects.ts';
 
 /** In alphabetical order, as the API demands. */
 const FEATURES = `Gateway GatewayAddressEmpty GatewayHTTPListenerIsolation
-GatewayInfrastructurePropagation GatewayPort8080 HTTPRoute HTTPRoute303RedirectStatusCode
+GatewayHTTPSListenerDetectMisdirectedRequests GatewayInfrastructure GatewayPort8080
+HTTPRoute HTTPRoute303RedirectStatusCode
 HTTPRoute307RedirectStatusCode HTTPRoute308RedirectStatusCode
 HTTPRouteBackendRequestHeaderModification HTTPRouteBackendTimeout HTTPRouteDestinationPortMatching
 HTTPRouteHostRewrite HTTPRouteMethodMatching HTTPRouteNamedRouteRule HTTPRouteParentRefPort
