@@ -19,7 +19,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
     '"kubectl config get-contexts" lists the names used here',
   ],
   [
-    /type "(?:gateway(?:class)?|httproute|referencegrant|gtw|gc|refgrant)(?:e?s)?"/,
+    /type "(?:gateway(?:class)?|httproute|referencegrant|gtw|gc|refgrant)(?:e?s)?"|"gateway\.networking\S+ Resource=.*could not find/,
     `Gateway API is an add-on. Run: ${ENABLE_GATEWAY}`,
   ],
   [

@@ -6,6 +6,7 @@ import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { PLog } from '../engine/sim/PLog.ts';
 import { PMap } from '../engine/sim/PMap.ts';
 import { Cluster } from '../engine/Cluster.ts';
+import { ON_DEMAND } from '../engine/machine/onDemand.ts';
 import { presentState } from './keep/stateChanges.ts';
 import { Run } from './Run.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
@@ -40,7 +41,9 @@ function typeOf(v: unknown): string {
 /** Describes the saved state of a fresh cluster's programs, one line per part. */
 function shape(): string {
   const lines = new Set<string>();
-  for (const a of new Cluster(scenarioConfig('default', 1)).sim.actors) {
+  const { sim, runtimes } = new Cluster(scenarioConfig('default', 1));
+  for (const program of ON_DEMAND) runtimes[0]!.processOf(program);
+  for (const a of sim.actors) {
     const program = a.name.slice(a.name.indexOf('/') + 1);
     for (const [part, { state }] of a.parts) {
       const fields = Object.keys(state)

@@ -57,7 +57,7 @@ export function outsideIP(cluster: Site, host: string): string {
   if (node) return node.ip;
   const all = cluster.stored(INGRESSES, prefixEnd(INGRESSES)) as readonly Ingress[];
   const ingress = ingressFor(all, host);
-  return ingress
-    ? (balancerIP(ingress) ?? ingressIP(cluster))
-    : (gatewayFor(cluster, host)?.status?.addresses?.[0]?.value ?? '');
+  const ofIngress = ingress && (balancerIP(ingress) ?? ingressIP(cluster));
+  if (ofIngress && controllerIP(cluster)) return ofIngress;
+  return gatewayFor(cluster, host)?.status?.addresses?.[0]?.value ?? ofIngress ?? '';
 }

@@ -1,3 +1,5 @@
+import { missingKindHint } from '../../engine/api/gateway/unmodelled.ts';
+import { apiVersionOf } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Client } from '../client/Client.ts';
 import { hasReason, KubectlError, StatusError, withSource } from '../client/errors.ts';
@@ -100,6 +102,14 @@ async function current(client: Client, info: Info): Promise<KubeObject | undefin
   }
 }
 
+/** Discovery may be that of another cluster, or of a time at which the add-on was enabled. */
+function withKindHint(e: unknown, { kind }: Info): unknown {
+  const hint = missingKindHint(apiVersionOf(kind), kind.kind);
+  if (!hint || !(e instanceof StatusError) || !e.message.includes('could not find the requested'))
+    return e;
+  return new StatusError({ ...e.status, message: `${e.message}\n${hint}` });
+}
+
 async function create(
   client: Client,
   info: Info,
@@ -112,7 +122,7 @@ async function create(
     const object = await client.create(info.kind, info.namespace, body, writeQuery(o));
     return { verb: 'created', object, before: undefined };
   } catch (e) {
-    throw withSource('creating', info.source, e);
+    throw withSource('creating', info.source, withKindHint(e, info));
   }
 }
 

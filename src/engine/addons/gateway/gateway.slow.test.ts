@@ -18,7 +18,7 @@ describe('the template of a Gateway on a new cluster', () => {
   beforeAll(async () => {
     lab = new TerminalLab();
     await applyText(readFileSync(TEMPLATE, 'utf8'), lab.driver, { namespace: 'default' });
-    await lab.run('k wait --for=condition=Programmed gtw/store; sleep 2');
+    await lab.run('k wait --for=condition=Programmed gtw/store');
   });
 
   it('[AD40] answers at the address of its host name', async () => {
@@ -48,9 +48,10 @@ describe('the template of a Gateway on a new cluster', () => {
   it('[AD47] is down with the node of its Pod, and returns with it', async () => {
     const ask = ASK.replace('store', 'moved');
     const node = await lab.run(`k get pod ${PROXY} -o jsonpath='{.items[0].spec.nodeName}'`);
-    await lab.run(`minikube node stop ${node}`);
+    lab.driver.command({ do: 'fault', fault: { kind: 'stop', target: node, how: 'power' } });
     expect(await lab.run(ask)).toMatch(/^000\[exit/);
-    await lab.run(`minikube node start ${node}; sleep 40`);
+    lab.driver.command({ do: 'fault', fault: { kind: 'start', target: node } });
+    await lab.run('sleep 40');
     expect(await lab.run(`${ask}; ${PROGRAMMED}`)).toBe('200Programmed');
   });
 

@@ -1,5 +1,6 @@
 import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
 import { base64Encode } from '../../../go/base64.ts';
+import { SECOND } from '../../sim/time.ts';
 import {
   bind,
   failure,
@@ -87,11 +88,11 @@ const metricsServer: Model = {
 };
 
 /** Returns a container of the add-on gateway. `addons/gateway` does its work and opens its ports. */
-function gatewayProgram(model: string): Model {
+function gatewayProgram(model: string, onTerm = GRACEFUL): Model {
   return {
     start: () => ({
       stdout: `starting ${model}\n`,
-      onTerm: GRACEFUL,
+      onTerm,
       server: { model, sockets: [] },
     }),
     respond: () => ({ ...text('ready\n'), cacheable: true }),
@@ -115,7 +116,8 @@ export const ADDON_MODELS: Readonly<Record<string, Model>> = {
   'kube-webhook-certgen': certgen,
   'metrics-server': metricsServer,
   'gateway-controller': gatewayProgram('gateway-controller'),
-  'gateway-proxy': gatewayProgram('gateway-proxy'),
+  // It serves until the nodes have removed its endpoint.
+  'gateway-proxy': gatewayProgram('gateway-proxy', { us: 2 * SECOND, code: 0 }),
   'cert-manager': idle(
     "cert-manager's controller: Issuers and Certificates are stored, and no certificate is issued",
   ),

@@ -36,6 +36,10 @@ const PLURALS: Readonly<Record<string, string>> = {
   HTTPRoute: 'httproutes',
 };
 
+/** Time for kube-proxy, which syncs at most once a second, to learn of an address and a Pod. */
+const SETTLE_US = 1200 * MS;
+const SETTLING = { reason: 'Pending', message: 'The nodes are learning of its address and Pod' };
+
 const JSON_TYPE = { 'content-type': 'application/json' };
 
 function statusWrite(o: KubeObject & { status?: object }, status?: object): Write | undefined {
@@ -61,6 +65,8 @@ export class GatewayController implements Part {
     attached: new PMap<string, number>(),
     /** Why the Deployment or Service of a Gateway could not be written, by the key of the queue. */
     refusals: new PMap<string, string>(),
+    /** When each Gateway that has an address and a Pod counts as programmed. */
+    settledAt: new PMap<string, number>(),
   };
   readonly handlers = {
     sync: ({ key }: { key: string }) => this.#sync(key),
@@ -131,9 +137,11 @@ export class GatewayController implements Part {
   #written({ response: { code, body }, data: { key, provisions } }: Answer<Writing>): void {
     const { refusals } = this.state;
     if (code >= 200 && code < 300) {
-      if (provisions) refusals.delete(key);
-      // No event names the Gateway when an object of its former class is deleted.
-      if (provisions) this.#queue.addRateLimited(key);
+      if (provisions) {
+        refusals.delete(key);
+        // No event names the Gateway when an object of its former class is deleted.
+        this.#queue.addRateLimited(key);
+      }
     } else {
       const message = (body as { readonly message?: string } | undefined)?.message ?? String(body);
       // The first conflicts come from a cache that is behind.
@@ -159,6 +167,7 @@ export class GatewayController implements Part {
     const gateway = this.#caches.gateway(key);
     const write =
       gateway && nextWrite(gateway, checked?.accepted ? undefined : checked, this.#caches);
+    if (!checked) this.state.settledAt.delete(key);
     if (!write) this.state.refusals.delete(`Gateway ${key}`);
     return (gateway && checked && this.#gatewayStatus(gateway, checked)) ?? write;
   }
@@ -166,11 +175,28 @@ export class GatewayController implements Part {
   #gatewayStatus(gateway: Gateway, checked: CheckedGateway): Write | undefined {
     const { attached, refusals } = this.state;
     const key = keyOfObject(gateway);
+    const { address, unready } = provisioned(gateway, this.#caches, refusals.get(`Gateway ${key}`));
     const facts = {
-      ...provisioned(gateway, this.#caches, refusals.get(`Gateway ${key}`)),
+      address,
+      unready: this.#isSettling(gateway, unready === undefined) ? SETTLING : unready,
       attachedRoutes: (listener: string) => attached.get(`${key} ${listener}`) ?? 0,
     };
     return statusWrite(gateway, gatewayStatus(gateway, checked, facts, this.#actor.now));
+  }
+
+  /** Returns whether a Gateway has just become ready, and queues it for the end of that time. */
+  #isSettling(gateway: Gateway, isReady: boolean): boolean {
+    const { settledAt } = this.state;
+    const key = keyOfObject(gateway);
+    const programmed = gateway.status?.conditions?.find((c) => c.type === 'Programmed');
+    if (!isReady || programmed?.status === 'True') {
+      settledAt.delete(key);
+      return false;
+    }
+    if (!settledAt.has(key)) settledAt.set(key, this.#actor.now + SETTLE_US);
+    const rest = settledAt.get(key)! - this.#actor.now;
+    if (rest > 0) this.#queue.addAfter(`Gateway ${key}`, rest);
+    return rest > 0;
   }
 
   #syncRoute(key: string): Write | undefined {
