@@ -52,7 +52,14 @@ async function open(routes: number) {
   };
   const request = (n: number): void => {
     const { host, path, tenant } = requestFor((n * 7) % routes);
-    const command = ['curl', '-H', `Host: ${host}`, '-H', `Tenant: ${tenant}`, `203.0.113.10${path}`];
+    const command = [
+      'curl',
+      '-H',
+      `Host: ${host}`,
+      '-H',
+      `Tenant: ${tenant}`,
+      `203.0.113.10${path}`,
+    ];
     cluster.command({ do: 'traffic', from: { at: 'outside' }, command });
     settle();
   };
@@ -71,11 +78,16 @@ export async function gatewayRoutes(id: string): Promise<void> {
         }),
       ),
     );
-    const [few, many] = clusters.map((_, i) => (1000 * median(rounds.map((r) => r[i]!))) / PER_ROUND);
+    const [few, many] = clusters.map(
+      (_, i) => (1000 * median(rounds.map((r) => r[i]!))) / PER_ROUND,
+    );
     const what = operation === 'request' ? 'a request' : 'a changed route';
     print(figure(id, `${what} among 10 routes`, few!, { unit: 'ms' }));
-    print(figure(id, `${what} among 1,000 against 10`, many! / few!, { unit: 'x', target: '<= 3' }));
+    print(
+      figure(id, `${what} among 1,000 against 10`, many! / few!, { unit: 'x', target: '<= 3' }),
+    );
   }
   for (const c of clusters)
-    if (!(await c.taken()).includes('route=default/r')) throw new Error('no route took the requests');
+    if (!(await c.taken()).includes('route=default/r'))
+      throw new Error('no route took the requests');
 }

@@ -1,11 +1,19 @@
 import type { GatewayObjects } from '../engine/addons/gateway/rules/GatewayObjects.ts';
-import type { Gateway, HTTPRoute, Listener, ParentReference } from '../engine/api/gateway/fields.ts';
+import type {
+  Gateway,
+  HTTPRoute,
+  Listener,
+  ParentReference,
+} from '../engine/api/gateway/fields.ts';
 import { GATEWAY_CONTROLLER, GATEWAY_GROUP } from '../engine/api/gateway/fields.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { keyOfObject } from '../engine/client/Informer.ts';
 
 /** Returns the Gateway `default/web`. A listener is HTTP on port 80 unless it has other settings. */
-export function gatewayWith(listeners: readonly Partial<Listener>[], more: Partial<Gateway['spec']> = {}): Gateway {
+export function gatewayWith(
+  listeners: readonly Partial<Listener>[],
+  more: Partial<Gateway['spec']> = {},
+): Gateway {
   const all = listeners.map((l, i) => ({ name: `l${i}`, port: 80, protocol: 'HTTP', ...l }));
   return {
     kind: 'Gateway',
@@ -20,10 +28,21 @@ export function routeWith(
   metadata: KubeObject['metadata'] = {},
   parent: Partial<ParentReference> = {},
 ): HTTPRoute {
-  const ref = { group: GATEWAY_GROUP, kind: 'Gateway', namespace: 'default', name: 'web', ...parent };
+  const ref = {
+    group: GATEWAY_GROUP,
+    kind: 'Gateway',
+    namespace: 'default',
+    name: 'web',
+    ...parent,
+  };
   return {
     kind: 'HTTPRoute',
-    metadata: { namespace: 'default', name: 'r', creationTimestamp: '2026-01-02T00:00:00Z', ...metadata },
+    metadata: {
+      namespace: 'default',
+      name: 'r',
+      creationTimestamp: '2026-01-02T00:00:00Z',
+      ...metadata,
+    },
     spec: { parentRefs: [ref], rules: [{}], ...spec },
   };
 }

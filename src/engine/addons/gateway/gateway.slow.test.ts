@@ -56,7 +56,9 @@ describe('the template of a Gateway on a new cluster', () => {
   });
 
   it('[AD40] restores its Service, and reports a Deployment without Pods', async () => {
-    await lab.run(`k patch svc store-kubarium -p '{"spec":{"selector":{"app.kubernetes.io/name":"x"}}}'`);
+    await lab.run(
+      `k patch svc store-kubarium -p '{"spec":{"selector":{"app.kubernetes.io/name":"x"}}}'`,
+    );
     await lab.run('k scale deploy store-kubarium --replicas=0; sleep 3');
     expect(await lab.run('k get svc store-kubarium -o wide')).toContain('name=gateway-proxy');
     expect(await lab.run(PROGRAMMED)).toBe('NoResources');

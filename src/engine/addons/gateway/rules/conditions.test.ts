@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { base64Encode } from '../../../../go/base64.ts';
 import { gatewayWith, objectsOf, routeWith } from '../../../../testing/gatewayObjects.ts';
 import { toPem } from '../../../api/certificates/placeholders.ts';
-import type { BackendReference, Gateway, Listener, Reference } from '../../../api/gateway/fields.ts';
+import type {
+  BackendReference,
+  Gateway,
+  Listener,
+  Reference,
+} from '../../../api/gateway/fields.ts';
 import { GATEWAY_GROUP } from '../../../api/gateway/fields.ts';
 import type { Condition } from '../../../api/meta/condition.ts';
 import { gatewayStatus, routeParents } from '../controller/statuses.ts';
@@ -12,7 +17,9 @@ import { compileRules, unresolvedIn } from './compileRules.ts';
 
 const subject = '/CN=a.test';
 const data = {
-  'tls.crt': base64Encode(toPem('CERTIFICATE', { key: 'k', subject, issuer: subject, until: 4e15 })),
+  'tls.crt': base64Encode(
+    toPem('CERTIFICATE', { key: 'k', subject, issuer: subject, until: 4e15 }),
+  ),
   'tls.key': base64Encode(toPem('PRIVATE KEY', { key: 'k' })),
 };
 const at = (kind: string, key: string, more: object) => {
@@ -22,7 +29,10 @@ const at = (kind: string, key: string, more: object) => {
 const ports = [{ port: 80, protocol: 'TCP' }];
 const grant = (namespace: string, from: string, to: object) =>
   at('ReferenceGrant', `${namespace}/grant`, {
-    spec: { from: [{ group: GATEWAY_GROUP, kind: from, namespace: 'default' }], to: [{ group: '', ...to }] },
+    spec: {
+      from: [{ group: GATEWAY_GROUP, kind: from, namespace: 'default' }],
+      to: [{ group: '', ...to }],
+    },
   });
 
 const OBJECTS = [
@@ -72,11 +82,20 @@ describe('[AD41] the conditions', () => {
     [[https({ kind: 'ConfigMap' })], NO_CERTIFICATE],
     [[https({ group: 'example.com' })], NO_CERTIFICATE],
     [[{ protocol: 'HTTPS' }], NO_CERTIFICATE],
-    [[https({}), { ...https({}), hostname: 'a.test' }], 'OverlappingTLSConfig=True:OverlappingHostnames'],
+    [
+      [https({}), { ...https({}), hostname: 'a.test' }],
+      'OverlappingTLSConfig=True:OverlappingHostnames',
+    ],
     [[{ protocol: 'UDP' }], 'Accepted=False:UnsupportedProtocol Programmed=False:Invalid'],
     [[{ port: 19_003 }], 'Accepted=False:PortUnavailable Programmed=False:Invalid'],
-    [[{ port: 443 }, https({})], 'Accepted=False:ProtocolConflict Programmed=False:Invalid Conflicted=True:ProtocolConflict'],
-    [[{ allowedRoutes: { kinds: [{ group: GATEWAY_GROUP, kind: 'TCPRoute' }] } }], 'ResolvedRefs=False:InvalidRouteKinds'],
+    [
+      [{ port: 443 }, https({})],
+      'Accepted=False:ProtocolConflict Programmed=False:Invalid Conflicted=True:ProtocolConflict',
+    ],
+    [
+      [{ allowedRoutes: { kinds: [{ group: GATEWAY_GROUP, kind: 'TCPRoute' }] } }],
+      'ResolvedRefs=False:InvalidRouteKinds',
+    ],
   ])('of the first listener of %j', (listeners, expected) => {
     expect(unusual(statusOf(gatewayWith(listeners)).listeners![0]!.conditions)).toBe(expected);
   });
@@ -84,27 +103,51 @@ describe('[AD41] the conditions', () => {
   const parametersRef = { group: 'a.test', kind: 'Settings', name: 'a' };
   it.each<[Gateway, string]>([
     [gatewayWith([{}, { protocol: 'TCP' }]), 'Accepted=True:ListenersNotValid'],
-    [gatewayWith([{ protocol: 'TCP' }]), 'Accepted=False:ListenersNotValid Programmed=False:Invalid'],
-    [gatewayWith([{}], { infrastructure: { parametersRef } }), 'Accepted=False:InvalidParameters Programmed=False:Invalid'],
-    [gatewayWith([{}], { addresses: [{ type: 'Hostname' }] }), 'Accepted=False:UnsupportedAddress Programmed=False:Invalid'],
-    [gatewayWith([{}], { tls: { frontend: {} } }), 'Accepted=False:Invalid Programmed=False:Invalid'],
+    [
+      gatewayWith([{ protocol: 'TCP' }]),
+      'Accepted=False:ListenersNotValid Programmed=False:Invalid',
+    ],
+    [
+      gatewayWith([{}], { infrastructure: { parametersRef } }),
+      'Accepted=False:InvalidParameters Programmed=False:Invalid',
+    ],
+    [
+      gatewayWith([{}], { addresses: [{ type: 'Hostname' }] }),
+      'Accepted=False:UnsupportedAddress Programmed=False:Invalid',
+    ],
+    [
+      gatewayWith([{}], { tls: { frontend: {} } }),
+      'Accepted=False:Invalid Programmed=False:Invalid',
+    ],
   ])('of Gateway %#', (gateway, expected) => {
     expect(unusual(statusOf(gateway).conditions)).toBe(expected);
   });
 
   it('carry the generation, and keep their time while their status stays', () => {
     const first = gatewayWith([{}]);
-    const next = { ...first, metadata: { ...first.metadata, generation: 4 }, status: statusOf(first) };
+    const next = {
+      ...first,
+      metadata: { ...first.metadata, generation: 4 },
+      status: statusOf(first),
+    };
     const { conditions, listeners } = statusOf(next, 9e6);
     for (const c of [...conditions!, ...listeners![0]!.conditions])
-      expect(c).toMatchObject({ observedGeneration: 4, lastTransitionTime: '1970-01-01T00:00:00Z' });
+      expect(c).toMatchObject({
+        observedGeneration: 4,
+        lastTransitionTime: '1970-01-01T00:00:00Z',
+      });
   });
 
   it("of a route leave another controller's entry, and lose that of a former parent", () => {
     const { parentRefs: [parentRef] = [] } = routeWith({}).spec;
     const other = { parentRef: parentRef!, controllerName: 'a.test/other', conditions: [] };
     const route = { ...routeWith({}), status: { parents: [other] } };
-    const parents = routeParents(route, attachmentsOf(route, objectsOf(gatewayWith([{}]))), undefined, 0);
+    const parents = routeParents(
+      route,
+      attachmentsOf(route, objectsOf(gatewayWith([{}]))),
+      undefined,
+      0,
+    );
     expect(parents).toHaveLength(2);
     expect(routeParents({ ...route, status: { parents } }, [], undefined, 0)).toEqual([other]);
   });
@@ -114,7 +157,11 @@ describe('[AD42] a route attaches', () => {
   const selector = { matchLabels: { guest: 'yes' } };
   const gateway = gatewayWith([
     { name: 'own', hostname: 'a.test' },
-    { name: 'guests', hostname: '*.b.test', allowedRoutes: { namespaces: { from: 'Selector', selector } } },
+    {
+      name: 'guests',
+      hostname: '*.b.test',
+      allowedRoutes: { namespaces: { from: 'Selector', selector } },
+    },
     { name: 'all', port: 81, allowedRoutes: { namespaces: { from: 'All' } } },
   ]);
   it.each([
@@ -127,7 +174,10 @@ describe('[AD42] a route attaches', () => {
     [[], 'default', { sectionName: 'own', port: 81 }, 'NoMatchingParent'],
     [[], 'default', { name: 'missing' }, undefined],
   ])('with the names %j from %s to %j', (hostnames, namespace, parent, expected) => {
-    const [a] = attachmentsOf(routeWith({ hostnames }, { namespace }, parent), objectsOf(gateway, ...OBJECTS));
+    const [a] = attachmentsOf(
+      routeWith({ hostnames }, { namespace }, parent),
+      objectsOf(gateway, ...OBJECTS),
+    );
     const taken = a?.listeners.map((l) => `${l.name}:${l.hostnames.join()}`).join(' ');
     expect(a?.failure?.reason ?? taken).toBe(expected);
   });

@@ -56,7 +56,12 @@ describe('[AD44] a request', () => {
     ranked.forEach(([criterion, winner], i) => {
       const config = configOf(ranked.slice(i).map(([, r]) => r));
       const [first, second] = explainRouting(config, GATEWAY, 80, line).candidates;
-      expect(first).toEqual({ candidate: expect.objectContaining({ route: `default/${winner.metadata!.name}`, rule: 0 }) as unknown });
+      expect(first).toEqual({
+        candidate: expect.objectContaining({
+          route: `default/${winner.metadata!.name}`,
+          rule: 0,
+        }) as unknown,
+      });
       expect(second!.lostBy).toBe(criterion);
     });
   });
@@ -78,10 +83,22 @@ describe('[AD44] a request', () => {
   });
 
   it('goes to the most specific listener, and sees only its routes', () => {
-    const listeners = [{}, { hostname: '*.test' }, { hostname: '*.a.test' }, { hostname: 'b.test' }, { port: 81 }];
+    const listeners = [
+      {},
+      { hostname: '*.test' },
+      { hostname: '*.a.test' },
+      { hostname: 'b.test' },
+      { port: 81 },
+    ];
     const config = configOf([routeWith({}, {}, { sectionName: 'l0' })], listeners);
     const { listeners: all, candidates } = explainRouting(config, GATEWAY, 80, line);
-    expect(all.map((l) => l.lost)).toEqual(['lessSpecific', 'lessSpecific', undefined, 'host', 'port']);
+    expect(all.map((l) => l.lost)).toEqual([
+      'lessSpecific',
+      'lessSpecific',
+      undefined,
+      'host',
+      'port',
+    ]);
     expect(candidates).toEqual([]);
   });
 
@@ -91,13 +108,31 @@ describe('[AD44] a request', () => {
     const path = () => pick('/', '/a', '/a/', '/ab', '/a/b', '/a/b/c');
     const routes = Array.from({ length: 40 }, (_, i) => {
       const tests = () => pairs(...pick([], ['h'], ['i'], ['i', 'h']));
-      const match = { ...pick(exact, prefix)(path()), method: pick('GET', 'PUT', undefined), headers: tests(), queryParams: tests() };
-      return route(`r${i}`, match, pick([], ['a.test'], ['*.test'], ['*.a.test', 'b.test']), pick(1, 2));
+      const match = {
+        ...pick(exact, prefix)(path()),
+        method: pick('GET', 'PUT', undefined),
+        headers: tests(),
+        queryParams: tests(),
+      };
+      return route(
+        `r${i}`,
+        match,
+        pick([], ['a.test'], ['*.test'], ['*.a.test', 'b.test']),
+        pick(1, 2),
+      );
     });
     const config = configOf(routes);
     for (let i = 0; i < 200; i++) {
-      const headers = { Host: pick('a.test', 'b.test', 'x.a.test', 'other'), H: pick('1', '2'), I: pick('1', '2') };
-      const asked = { path: path() + pick('', '?h=1', '?i=1&h=1'), method: pick('GET', 'PUT'), headers };
+      const headers = {
+        Host: pick('a.test', 'b.test', 'x.a.test', 'other'),
+        H: pick('1', '2'),
+        I: pick('1', '2'),
+      };
+      const asked = {
+        path: path() + pick('', '?h=1', '?i=1&h=1'),
+        method: pick('GET', 'PUT'),
+        headers,
+      };
       const { candidates } = explainRouting(config, GATEWAY, 80, asked);
       const first = candidates.find((c) => !c.mismatch)?.candidate;
       expect(config.winner(GATEWAY, 'l0', routedRequest(asked))).toBe(first);
