@@ -9,9 +9,10 @@ import { APPLY_DEFAULTS, applyObject } from '../apply/applyObject.ts';
 import { Client } from '../client/Client.ts';
 import { hasReason, KubectlError } from '../client/errors.ts';
 import type { Transport } from '../client/Transport.ts';
+import type { Info } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 import { readManifest } from '../manifest/readManifest.ts';
-import { listAt, textAt } from '../print/read.ts';
+import { listAt, mapAt, textAt } from '../print/read.ts';
 import { learnKinds } from '../resources/customKinds.ts';
 
 interface Addon {
@@ -24,9 +25,12 @@ interface Addon {
 
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
-/** Time for a definition to be served, and the interval at which that is checked. */
-const ESTABLISH_US = 30 * SECOND;
-const CHECK_US = 100 * MS;
+/** The label of the definitions that an add-on has installed. */
+const INSTALLED = 'kubarium/addon';
+
+/** Time for a definition to be served or an object to be deleted, and the interval of the checks. */
+const WAIT_US = 60 * SECOND;
+const CHECK_US = 200 * MS;
 
 /** Returns the address of a node; by default of the first. */
 export async function nodeAddress(client: Client, name = ''): Promise<string> {
@@ -77,6 +81,15 @@ function objectsIn(text: string) {
   return manifestObjects(text, 'STDIN', { namespace: 'default', enforce: false }).infos;
 }
 
+function isEstablished(definition: unknown): boolean {
+  const all = listAt(definition, 'status.conditions');
+  return all.some((c) => c['type'] === 'Established' && c['status'] === 'True');
+}
+
+function descriptionOf(definition: unknown): string {
+  return textAt(listAt(definition, 'spec.versions')[0], 'schema.openAPIV3Schema.description');
+}
+
 /** Installs and removes the add-ons of `ADDON_NAMES`, as an ordinary client. */
 export class Addons {
   readonly #client: Client;
@@ -94,8 +107,12 @@ export class Addons {
 
   async enable(name: string): Promise<void> {
     const { definitions, manifest } = ADDONS.get(name)!;
-    if (definitions) await this.#define(definitions());
-    for (const info of objectsIn(await manifest(this.#client))) await this.#apply(info);
+    if (definitions) await this.#define(name, definitions());
+    for (const info of objectsIn(await manifest(this.#client))) {
+      if (info.kind.kind === 'Namespace')
+        await this.#awaitRemoval(`/api/v1/namespaces/${info.name}`);
+      await this.#apply(info);
+    }
   }
 
   /** Deleting a definition deletes its objects. */
@@ -108,33 +125,48 @@ export class Addons {
         if (!hasReason(error, 'NotFound')) throw error;
       });
     }
-    const query = { labelSelector: `kubarium/addon=${name}` };
-    if (definitions) await this.#client.ask({ method: 'DELETE', path: DEFINITIONS, query });
+    for (const info of objectsIn(definitions?.() ?? '')) {
+      const path = `${DEFINITIONS}/${info.name}`;
+      const { body } = await this.#client.send({ method: 'GET', path });
+      // A server-side apply of other definitions leaves the label.
+      const isOwn =
+        mapAt(body, 'metadata.labels')[INSTALLED] === name &&
+        descriptionOf(body) === descriptionOf(info.object);
+      if (isOwn) await this.#client.ask({ method: 'DELETE', path });
+    }
   }
 
-  #apply(info: Parameters<typeof applyObject>[1]): Promise<unknown> {
+  #apply(info: Info): Promise<unknown> {
     const hooks = { warn: () => undefined, sleep: this.#sleep };
     return applyObject(this.#client, info, APPLY_DEFAULTS, hooks);
   }
 
-  async #define(text: string): Promise<void> {
-    const all = objectsIn(text);
-    for (let waited = 0; ; waited += CHECK_US) {
-      let pending: string | undefined;
-      for (const info of all) {
-        const path = `${DEFINITIONS}/${info.name}`;
-        const { code, body } = await this.#client.send({ method: 'GET', path });
-        if (code !== 200) await this.#apply(info);
-        const isServed =
-          textAt(body, 'metadata.deletionTimestamp') === '' &&
-          listAt(body, 'status.conditions').some(
-            (c) => c['type'] === 'Established' && c['status'] === 'True',
-          );
-        if (!isServed) pending = info.name;
-      }
-      if (pending === undefined) return learnKinds(this.#client);
-      if (waited >= ESTABLISH_US) throw new KubectlError(`${pending} is not established`);
+  /** Reads an object until `isDone` accepts the response. */
+  async #await(path: string, failure: string, isDone: (body: unknown) => boolean): Promise<void> {
+    for (let waited = 0; waited < WAIT_US; waited += CHECK_US) {
+      if (isDone((await this.#client.send({ method: 'GET', path })).body)) return;
       await this.#sleep(CHECK_US);
     }
+    throw new KubectlError(failure);
+  }
+
+  /** Waits until an object that an earlier `disable` has deleted is gone. */
+  #awaitRemoval(path: string): Promise<void> {
+    const failure = `${path} is still being deleted`;
+    return this.#await(path, failure, (o) => textAt(o, 'metadata.deletionTimestamp') === '');
+  }
+
+  async #define(addon: string, text: string): Promise<void> {
+    const all = objectsIn(text);
+    for (const info of all) {
+      const path = `${DEFINITIONS}/${info.name}`;
+      await this.#awaitRemoval(path);
+      if ((await this.#client.send({ method: 'GET', path })).code === 200) continue;
+      const metadata = { ...info.object.metadata, labels: { [INSTALLED]: addon } };
+      await this.#apply({ ...info, object: { ...info.object, metadata } });
+    }
+    for (const { name } of all)
+      await this.#await(`${DEFINITIONS}/${name}`, `${name} is not established`, isEstablished);
+    await learnKinds(this.#client);
   }
 }

@@ -132,7 +132,6 @@ function definitionOf({
     kind: 'CustomResourceDefinition',
     metadata: {
       name: `${plural}.${GATEWAY_GROUP}`,
-      labels: { 'kubarium/addon': 'gateway' },
       annotations: {
         'api-approved.kubernetes.io': 'https://github.com/kubernetes-sigs/gateway-api/pull/4530',
         [`${GATEWAY_GROUP}/bundle-version`]: 'v1.6.3',

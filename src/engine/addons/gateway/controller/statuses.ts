@@ -17,7 +17,7 @@ import type { Failure } from '../rules/GatewayObjects.ts';
 
 /** In alphabetical order, as the API demands. */
 const FEATURES = `Gateway GatewayAddressEmpty GatewayHTTPListenerIsolation
-GatewayHTTPSListenerDetectMisdirectedRequests GatewayInfrastructure GatewayPort8080
+GatewayInfrastructure GatewayPort8080
 HTTPRoute HTTPRoute303RedirectStatusCode
 HTTPRoute307RedirectStatusCode HTTPRoute308RedirectStatusCode
 HTTPRouteBackendRequestHeaderModification HTTPRouteBackendTimeout HTTPRouteDestinationPortMatching
