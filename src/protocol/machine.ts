@@ -19,6 +19,7 @@ export interface MachineContainer {
 /** A Pod's newest sandbox, with the Pod's containers. */
 export interface MachinePod {
   readonly id: string;
+  readonly podUid?: string;
   /** `namespace/name`. */
   readonly key: string;
   readonly ready: boolean;

@@ -15,7 +15,6 @@ import type { LocalServer } from '../kubectl/client/LocalPorts.ts';
 import { apiServerAt } from '../kubectl/verbs/portForward.ts';
 import { DOCKER_NODE } from '../engine/api/DockerCall.ts';
 import { call, ignoreRefusal } from './docker/DockerRun.ts';
-import { listAt, textAt } from '../kubectl/print/read.ts';
 
 /** Where Pod and Service addresses and names can be used. */
 export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
@@ -26,7 +25,8 @@ const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1\]?)$/;
 /** The ranges of Services and Pods. */
 const INTERNAL = /^10\.(?:9[6-9]|10\d|11[01]|244)\./;
 
-const NODE_NAME = /^(?:cp|worker)-\d+$/;
+/** The cluster resolves these, with or without its API. */
+const NODE_NAME = /^(?:(?:cp|worker)-\d+|node-[a-z])$/;
 
 const NODE_PORTS = { first: 30_000, last: 32_767 };
 
@@ -115,15 +115,6 @@ async function fetchRemote(w: Workstation, body: TerminalTask): Promise<Finding>
   throw new ToolError(String(answer.body));
 }
 
-/** Sends a request to a node by its name, which `ssh` resolves too. */
-async function fetchFromNode(w: Workstation, task: TerminalTask, name: string): Promise<Finding> {
-  const { body } = await w.transport.request({ method: 'GET', path: `/api/v1/nodes/${name}` });
-  const ip = textAt(listAt(body, 'status.addresses')[0], 'address');
-  return ip
-    ? fetchRemote(w, { ...task, hosts: `${ip} ${name}\n` })
-    : { ...NO_TIMES, ip, outcome: 'not found' };
-}
-
 /** Sends an HTTPS request to the API server; without a token it is anonymous. */
 function apiServer({ transport }: Workstation): LocalServer {
   return apiServerAt((request) => {
@@ -153,7 +144,7 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
     : `https://${address}:6443` === w.config.server;
   if (isApi && 'tls' in request && !request.handshake) return fetchLocal(w, request, apiServer(w));
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
-  if (NODE_NAME.test(address)) return fetchFromNode(w, { request, node, hosts }, address);
+  if (NODE_NAME.test(address)) return fetchRemote(w, { request, node, hosts });
   const isName = !/^[\d.]+$/.test(address);
   if (node === '' && c.isTerminal(2) && (isName || INTERNAL.test(address))) {
     c.err(

@@ -22,7 +22,8 @@ import { journeyOf } from './journey/journeyOf.ts';
 import { outsideAddresses } from './journey/outside.ts';
 import { typedRequest } from './journey/typedRequest.ts';
 import { lastChange } from './lastChange.ts';
-import { containerLog, etcdView, journal, machineView } from './answers/machineAnswers.ts';
+import { containerLog, etcdView, journal } from './answers/machineAnswers.ts';
+import { machineWithLogs } from './answers/machineWithLogs.ts';
 import { loadAnswer } from './stream/loadAnswer.ts';
 import { rollouts } from './rollout/rollouts.ts';
 import { kindSummary } from './answers/kindSummary.ts';
@@ -139,7 +140,7 @@ export const QUESTIONS = {
   /** The same rules line by line, each with its explanation. */
   rulesExplained: ({ cluster }: Run, q: OfNode) => explainedRules(cluster, q.node),
   /** The processes, files and containers of a node. */
-  machine: machineView,
+  machine: machineWithLogs,
   journal,
   containerLog,
   /** Members and keys of etcd. */

@@ -4,7 +4,7 @@ import type { TraceInfo } from '../sim/Trace.ts';
 import type { CriAsked, CriCall, CriStep } from '../runtime/Cri.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { CriSocket } from '../runtime/CriSocket.ts';
-import { dialError } from '../runtime/CriSocket.ts';
+import { dialError } from '../api/runtimeEndpoint.ts';
 import { MS } from '../sim/time.ts';
 
 /** Client of the container runtime on the same machine. */

@@ -17,11 +17,13 @@ import type { StatsSources } from '../runtime/usage/nodeStats.ts';
 import { nodeStats } from '../runtime/usage/nodeStats.ts';
 import { statsResponse } from './statsEndpoints.ts';
 import { isDaemon } from '../runtime/daemons.ts';
+import { dialError } from '../api/runtimeEndpoint.ts';
 
 /** The part of the container runtime that the server reads. */
 interface ContainerLogs {
   /** Returns undefined when the container does not exist. */
   container(id: string): unknown;
+  readonly socket?: { readonly isOpen: boolean };
   readonly processes: { logOf(id: string): readonly LogLine[]; isLogCut(id: string): boolean };
 }
 
@@ -183,6 +185,8 @@ export class KubeletServer implements Part {
     const id = containerId(pod, c.container, status, of('previous') === 'true');
     if (typeof id !== 'string') return id;
     const runtime = this.#options.runtime();
+    if (runtime.socket?.isOpen === false)
+      return { code: 200, body: `rpc error: code = Unavailable desc = ${dialError()}` };
     const written = runtime.container(id) ? runtime.processes.logOf(id) : undefined;
     const isComponent = written
       ? written.length === 0 && isDaemon(status?.image ?? '')

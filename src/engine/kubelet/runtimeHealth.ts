@@ -1,7 +1,7 @@
 import { durationText } from '../../go/duration.ts';
 import { CNI_FILE } from '../api/nodePaths.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
-import { dialError } from '../runtime/CriSocket.ts';
+import { dialError } from '../api/runtimeEndpoint.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
 import type { KubeletLog } from './kubeletLine.ts';
 import { NO_NETWORK } from './networkNotReady.ts';

@@ -113,5 +113,7 @@ export function beginTerminalTask(
     what: 'kubectl.fetched',
     data: { ticket, kernel: kernel.id },
   } as const;
-  kernel.clients.begin({ request: request!, source, resolver: resolverConfig('', hosts!), then });
+  const machine = c.present().find(({ name }) => name === (request as HttpRequest).host);
+  const resolver = resolverConfig('', machine ? `${hosts}\n${machine.ip} ${machine.name}` : hosts!);
+  kernel.clients.begin({ request: request!, source, resolver, then });
 }

@@ -6,11 +6,6 @@ import type { CriAsked } from './Cri.ts';
 /** The steps of the runtime that a caller waits for. */
 const AWAITED = new Set(['containerd.cri', 'containerd.finish', 'processes.killed']);
 
-/** Returns gRPC's description of a call to a socket that does not exist. */
-export function dialError(path = '/var/run/containerd/containerd.sock'): string {
-  return `connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: no such file or directory"`;
-}
-
 /**
  * The runtime's socket while its unit is stopped. The kubelet would repeat a call until the runtime is
  * back; here the call waits for it.

@@ -6,6 +6,8 @@ import type { HostFiles } from './files/HostFiles.ts';
 export function hasCniConfig(host: HostFiles): boolean {
   return (
     host.isAsInstalled(CNI_FOLDER) ||
-    host.list(CNI_FOLDER).some((name) => CNI_CONFIG_NAME.test(name))
+    host
+      .list(CNI_FOLDER)
+      .some((name) => CNI_CONFIG_NAME.test(name) && host.text(`${CNI_FOLDER}/${name}`))
   );
 }

@@ -1,5 +1,6 @@
 import { KubectlError, quoted } from '../client/errors.ts';
 import { textAt } from '../print/read.ts';
+import { checkServer } from './checkServer.ts';
 import type { Invocation } from './Command.ts';
 import type { FlagTable } from './flags.ts';
 import { configPath, loadConfig } from './kubeconfig.ts';
@@ -58,6 +59,8 @@ export async function checkConfig(
       `not modelled: a command for a paused profile; first "kubectl config use-context ${cluster}"`,
     );
   }
+  const isCurrent = !['context', 'cluster', 'server'].some(given);
+  if (isCurrent && env.readFile) checkServer(path, env.readFile);
   if ((given('server') || textAt(file.cluster.get(cluster), 'server')) !== config.server) {
     throw new KubectlError(`not modelled: another server than ${config.server}`);
   }

@@ -18,11 +18,18 @@ import {
 } from '../../engine/api/etcdFiles.ts';
 import { Files } from '../../engine/shell/Files.ts';
 import type { NodeRun } from './NodeTool.ts';
+import { CNI_CONFIG, CNI_CONFIG_NAME } from '../../engine/api/cniConfig.ts';
+import { CNI_FOLDER } from '../../engine/api/nodePaths.ts';
 
 const DIRECTORIES = [HOME, '/home', '/mnt', '/opt', '/srv', '/usr/local/bin', '/var/log'];
 
 /** Files that configure a real node and that no simulated program reads. */
 const UNREAD = /^\/(?:etc|usr\/lib)\/(?:containerd|sysctl\.d)\//;
+
+function isOtherNetwork(path: string, { text }: FileNode): boolean {
+  const isRead = dirName(path) === CNI_FOLDER && CNI_CONFIG_NAME.test(path);
+  return isRead && text !== '' && text.trim() !== CNI_CONFIG.trim();
+}
 
 /** A copy of a machine's disk, which `sync` exchanges with the cluster. */
 export class NodeFiles implements TerminalFiles {
@@ -44,7 +51,7 @@ export class NodeFiles implements TerminalFiles {
   /** Sends the changes and reads the disk again. Returns whether the machine is reachable. */
   async sync(): Promise<boolean> {
     await this.flush();
-    const machine = await this.#order({ ask: 'machine', node: this.#node });
+    const machine = await this.#order({ ask: 'machine', node: this.#node, withLogs: true });
     if (machine) this.#load(machine);
     return machine?.reachable === true;
   }
@@ -76,6 +83,8 @@ export class NodeFiles implements TerminalFiles {
     if (installed !== undefined && path === ETCD_MANIFEST) this.#checkEtcd(installed, file.text);
     else if (installed !== undefined && installed !== file.text) this.#refuse(path);
     if (UNREAD.test(path) && this.get(path)?.text !== file.text) this.#refuse(path);
+    if (isOtherNetwork(path, file))
+      throw new FileError(path, 'not modelled: another CNI configuration');
     this.#change(path, file);
   }
 

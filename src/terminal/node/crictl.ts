@@ -6,6 +6,7 @@ import { rfc3339 } from '../../engine/sim/rfc3339.ts';
 import { tabbed } from '../../go/tabWriter.ts';
 import type { NodeRun, NodeTool } from './NodeTool.ts';
 import { sendFault } from './NodeTool.ts';
+import { isRuntimeEndpoint, runtimeError } from '../../engine/api/runtimeEndpoint.ts';
 
 type Row = readonly (string | number)[];
 
@@ -155,13 +156,17 @@ const VERBS = new Map(
 );
 
 /** `crictl`: the containers, sandboxes and images of a node. */
-export const crictl: NodeTool = (run) => {
-  const [name = '', ...args] = parseOptions(run.args, '+r|runtime-endpoint=').operands;
+export const crictl: NodeTool = async (run) => {
+  const o = parseOptions(run.args, '+r|runtime-endpoint=');
+  const [name = '', ...args] = o.operands;
   const verb = VERBS.get(name);
   if (!verb)
     throw new NotModelled(`crictl ${name} (there are ps, pods, images, logs, inspect and stop)`);
-  if (run.machine.running.includes('containerd')) return verb({ ...run, args });
-  throw new ToolError(
-    'dial unix /run/containerd/containerd.sock: connect: no such file or directory',
-  );
+  const file = new Map(run.machine.files).get('/etc/crictl.yaml')?.text ?? '';
+  const configured = /^runtime-endpoint: *["']?([^\s"']+)/m.exec(file)?.[1];
+  const endpoint = o.value('r') ?? run.env['CONTAINER_RUNTIME_ENDPOINT'] ?? configured;
+  const isUp = run.machine.running.includes('containerd');
+  if (isUp && (!endpoint || isRuntimeEndpoint(endpoint))) return verb({ ...run, args });
+  run.err(`FATA[0000] ${runtimeError(endpoint)}\n`);
+  return 1;
 };

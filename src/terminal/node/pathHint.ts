@@ -5,11 +5,11 @@ import { absolutePath, dirName, isWithin } from '../../engine/shell/paths.ts';
 const FILE_TOOLS = /^(?:cat|ls|less|head|tail|find|e?grep|cp|mv|mkdir|tee|openssl)$/;
 
 /** Paths that courses use on a node. */
-const OF_NODES = /^\/(?:etc\/(?:kubernetes|cni)|(?:etc|usr\/lib)\/systemd|var\/lib\/kubelet|mnt)\b/;
+const OF_NODES =
+  /^\/(?:etc\/(?:kubernetes|cni)|(?:etc|usr\/lib)\/systemd|var\/lib\/kubelet|var\/log\/(?:pods|containers)|mnt)\b/;
 
 /** Files that a real node has and a simulated one lacks. */
-const UNMODELLED =
-  /^\/(?:opt\/cni|(?:etc|usr\/lib)\/os-release|var\/log\/(?:pods|containers|syslog))\b/;
+const UNMODELLED = /^\/(?:opt\/cni|(?:etc|usr\/lib)\/os-release|var\/log\/syslog)\b/;
 
 /** Returns a line for standard error when a program's arguments name such a path; otherwise ''. */
 export function pathHint({ name, args, files }: ToolContext, isNode: boolean): string {

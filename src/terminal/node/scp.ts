@@ -17,7 +17,7 @@ export function scp(w: Workstation): AsyncProgram {
       const [, node, path] = /^(?:\w+@)?([\w.-]+):(?:~\/?)?(.*)/.exec(word) ?? [];
       if (node === undefined)
         return action(new Files(w.files, { cwd, user, umask: 0o022 }, now), word);
-      return onNodeDisk({ ...(await connect(w, node)), transport: w.transport }, (files) =>
+      return onNodeDisk({ ...(await connect(w, node, true)), transport: w.transport }, (files) =>
         action(files, path || '.'),
       );
     };

@@ -74,7 +74,7 @@ export function ssh(w: Workstation, keyboard: Keyboard): AsyncProgram {
     const pause: ShellIo['pause'] = (always) =>
       streams.drained().then(() => keyboard.pause(always));
     const io = { ...streams, ask, pause, clear: () => streams.out(CLEAR) };
-    return connect(w, target.replace(/.*@/, '')).then(async ({ order, machine }) => {
+    return connect(w, target.replace(/.*@/, ''), true).then(async ({ order, machine }) => {
       const files = new NodeFiles(order, machine);
       const node = { name: machine.name, home: w.node?.home ?? w.files, depth };
       const shell = keyboard.login({ ...w, files, node, history: [] });

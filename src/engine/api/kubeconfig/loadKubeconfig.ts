@@ -4,6 +4,7 @@ import type { YamlFile } from '../../../go/yaml/parseGoYaml.ts';
 import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
 import type { Placeholder } from '../certificates/placeholders.ts';
 import { fromPem } from '../certificates/placeholders.ts';
+import { keyPairError } from '../certificates/keyPair.ts';
 
 /** The current context of a kubeconfig. Plain data. */
 export interface Kubeconfig {
@@ -86,13 +87,8 @@ function tlsError(ca: Pem, crt: Pem, key: Pem): Omit<KubeconfigError, 'path'> | 
     return { error, line: ca.line };
   }
   if (crt.text === undefined) return undefined;
-  const certificate = fromPem('CERTIFICATE', crt.text);
-  const secret = fromPem('PRIVATE KEY', key.text ?? '');
-  const noPem = (input: string): string => `tls: failed to find any PEM data in ${input} input`;
-  if (!certificate) return { error: noPem('certificate'), line: crt.line };
-  if (!secret) return { error: noPem('key'), line: key.line };
-  if (secret.key === certificate.key) return undefined;
-  return { error: 'tls: private key does not match public key', line: key.line };
+  const error = keyPairError(crt.text, key.text ?? '');
+  return error === undefined ? undefined : { error, line: (/key/.test(error) ? key : crt).line };
 }
 
 function connectionOf(

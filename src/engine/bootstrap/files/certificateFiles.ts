@@ -1,4 +1,6 @@
+import type { Placeholder } from '../../api/certificates/placeholders.ts';
 import { CLUSTER_CA, DAY_US, toPem } from '../../api/certificates/placeholders.ts';
+import { apiServerNames } from '../../api/kubeconfig/clusterEndpoint.ts';
 import { PKI_FOLDER } from '../../api/nodePaths.ts';
 import type { FileSet, NodeSetup } from './FileSet.ts';
 import { fileOf, PRIVATE } from './FileSet.ts';
@@ -51,10 +53,10 @@ export function keyPair(
   from: number,
   subject: string,
   issuer: string = CLUSTER_CA,
-  key = subject,
+  { key = subject, names }: Partial<Placeholder> = {},
 ): KeyPair {
   const until = from + (subject === issuer ? 3650 : 365) * DAY_US;
-  const crt = toPem('CERTIFICATE', { key, subject, issuer, from, until });
+  const crt = toPem('CERTIFICATE', { key, subject, issuer, from, until, ...(names && { names }) });
   return { crt, key: toPem('PRIVATE KEY', { key }) };
 }
 
@@ -75,15 +77,22 @@ export function authorityFiles(at: number): FileSet {
 }
 
 /** Returns a control-plane node's own certificates of kubeadm's phase `certs`. */
-export function certificateFiles({ name: node, at }: NodeSetup): FileSet {
+export function certificateFiles({ name: node, ip, at }: NodeSetup): FileSet {
   const files = {};
+  const etcd = { names: [node, 'localhost'], addresses: [ip, '127.0.0.1'] };
+  const served = new Map([
+    ['apiserver', apiServerNames({ name: node, ip })],
+    ['etcd-peer', etcd],
+    ['etcd-server', etcd],
+  ]);
   for (const [name, authority, subject = `/CN=${node}`] of CERTIFICATES) {
-    const pair = keyPair(
-      at,
-      subject,
-      AUTHORITIES[authority],
-      name === 'etcd-peer' ? `${subject} peer` : subject,
-    );
+    const own = served.get(name);
+    const pair = keyPair(at, subject, AUTHORITIES[authority], {
+      key: name === 'etcd-peer' ? `${subject} peer` : subject,
+      ...(own && {
+        names: [...own.names.map((n) => `DNS:${n}`), ...own.addresses.map((a) => `IP:${a}`)],
+      }),
+    });
     if (!isKubeconfig(name)) Object.assign(files, pairFiles(pairPath(name), pair, at));
   }
   return files;

@@ -7,7 +7,8 @@ import type { Launch } from '../../startup/Unit.ts';
 import { kubeletLine } from '../kubeletLine.ts';
 import type { KubeletSettings } from './KubeletSettings.ts';
 import { installedSettings } from './KubeletSettings.ts';
-import { readSettings, runtimeError } from './readSettings.ts';
+import { runtimeError } from '../../api/runtimeEndpoint.ts';
+import { readSettings } from './readSettings.ts';
 import { kubeletExit, sourceAt, Startup } from './Startup.ts';
 
 /** The machine of a kubelet. */

@@ -5,9 +5,8 @@ import type { MachineConfig } from '../../api/ClusterConfig.ts';
 import type { FindMachine } from '../../api/kubeconfig/reachServer.ts';
 import { isKubeletLabel } from '../../api/kubeletDefaults.ts';
 import { sloppyIP } from '../../api/meta/ip.ts';
-import { RUNTIME_ENDPOINT } from '../../api/nodePaths.ts';
 import { compareQuantities, milliValue } from '../../api/quantity.ts';
-import { dialError } from '../../runtime/CriSocket.ts';
+import { isRuntimeEndpoint, runtimeError } from '../../api/runtimeEndpoint.ts';
 import { MINUTE, MS } from '../../sim/time.ts';
 import type { CauseKind } from '../../startup/ProgramFailure.ts';
 import { capacityOf, reservationOf } from '../allocatable.ts';
@@ -55,19 +54,9 @@ function checkAuthentication(start: Startup, isStandalone: boolean): void {
     failRun(start, 'value', 'authorization.mode', `unknown authorization mode ${mode}`);
 }
 
-/** Returns why the kubelet cannot use the runtime at an endpoint. Models: k8s.io/cri-client */
-export function runtimeError(endpoint = RUNTIME_ENDPOINT): string {
-  const [, scheme = 'unix', path] = /^(?:(\w+):\/\/)?(.*)$/s.exec(endpoint)!;
-  if (scheme === 'tcp') return 'only support unix socket endpoint';
-  if (scheme !== 'unix') return `protocol "${scheme}" not supported`;
-  const call = `validate CRI v1 runtime API for endpoint "${endpoint}"`;
-  return `validate service connection: ${call}: rpc error: code = Unavailable desc = ${dialError(path)}`;
-}
-
 function checkRuntime(start: Startup, isUp: boolean): void {
   const endpoint = start.text(ENDPOINT);
-  if (!/^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/.test(endpoint))
-    failRun(start, 'address', ENDPOINT, runtimeError(endpoint));
+  if (!isRuntimeEndpoint(endpoint)) failRun(start, 'address', ENDPOINT, runtimeError(endpoint));
   if (!isUp) start.fail('dependency', `failed to run Kubelet: ${runtimeError(endpoint)}`, {});
 }
 
