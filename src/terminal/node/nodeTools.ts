@@ -5,6 +5,7 @@ import type { Workstation } from '../Workstation.ts';
 import { crictl } from './crictl.ts';
 import { etcdctl } from './etcdctl.ts';
 import { KERNEL_TOOLS } from './kernelTools.ts';
+import { NodeFiles } from './NodeFiles.ts';
 import type { NodeTool } from './NodeTool.ts';
 import { SYSTEMD_TOOLS } from './systemd.ts';
 import { kubelet } from './processTools.ts';
@@ -43,6 +44,7 @@ export async function connect({ clusters }: Workstation, node: string, withLogs 
 export function nodeProgram(w: Workstation, tool: NodeTool): AsyncProgram {
   return async ({ name, args, env, cwd, user, now }, io) => {
     const files = new Files(w.files, { cwd, user, umask: 0o022 }, now);
+    if (w.files instanceof NodeFiles) await w.files.flush();
     const connection = await connect(w, w.node?.name ?? FIRST_NODE);
     if (!w.node) io.err(firstNodeHint(name));
     return (
