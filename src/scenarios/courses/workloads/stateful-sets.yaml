@@ -88,5 +88,5 @@ tasks:
     solution:
       - run: kubectl scale statefulset db --replicas=1
     after:
-      en: '`db-2` went first, then `db-1`. By default their claims stay, and the Pods get their data back when you scale up.'
-      ko: '`db-2`, `db-1` 순서로 종료되었습니다. PVC는 기본적으로 남아 있어서 다시 늘리면 각 Pod가 자기 데이터를 되찾습니다.'
+      en: '`db-2` went first, then `db-1`. By default their claims stay, and the Pods get their data back when you scale up. See `kubectl get pvc`.'
+      ko: '`db-2`, `db-1` 순서로 종료되었습니다. PVC는 기본적으로 남아 있어서 다시 늘리면 각 Pod가 자기 데이터를 되찾습니다. `kubectl get pvc`로 확인해 보세요.'
