@@ -2,7 +2,6 @@ import type { ClusterCommand } from './api/ClusterCommand.ts';
 import { CloudActor } from './addons/cloud/CloudActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { newestProcess } from './etcd/members/newestProcess.ts';
-import { replacerOf } from './operations/restoreEtcd.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { addonsReady } from './bootstrap/addonsReady.ts';
@@ -13,7 +12,7 @@ import type { ControllerManager } from './controllers/ControllerManager.ts';
 import type { EtcdActor } from './etcd/EtcdActor.ts';
 import { KubectlActor, requestOf } from './operations/KubectlActor.ts';
 import { applyFault, faultError } from './operations/faults.ts';
-import { startProcesses, systemdOf } from './machine/systemd/startProcesses.ts';
+import { startProcesses, stopProcess, systemdOf } from './machine/systemd/startProcesses.ts';
 import { Traffic } from './network/client/Traffic.ts';
 import { KernelActor } from './network/kernel/KernelActor.ts';
 import { ProxyModels } from './kubeproxy/ProxyModel.ts';
@@ -231,7 +230,7 @@ export class Cluster {
 
   /** Returns the API servers with a filled watch cache: the backends of the cluster's address. */
   readyServers(): readonly Actor[] {
-    return this.apiServers.filter((s) => s.apiServer.ready);
+    return this.apiServers.filter((s) => s.isBackend);
   }
 
   /**
@@ -329,7 +328,7 @@ export class Cluster {
         break;
       }
       case 'writeFile':
-        writeFile(this.sim, c, replacerOf(this.etcds));
+        writeFile(this.sim, c);
         break;
       case 'reloadUnits':
         systemdOf(this.sim, c.machine)!.reload();
@@ -421,7 +420,7 @@ export class Cluster {
 
   /** Stops everything on a machine, or starts it again. */
   stopMachine(machine: string, how: StopKind): void {
-    for (const a of this.actorsOn(machine)) this.sim.stop(a, how);
+    for (const a of this.actorsOn(machine)) stopProcess(a, how);
   }
 
   startMachine(machine: string): void {

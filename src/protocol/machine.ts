@@ -14,6 +14,8 @@ export interface MachineContainer {
   readonly reason: string;
   /** The process of the control plane that it runs: `cp-1/etcd`. */
   readonly process?: string;
+  /** The command line of that process. */
+  readonly argv?: readonly string[];
 }
 
 /** A Pod's newest sandbox, with the Pod's containers. */

@@ -50,17 +50,3 @@ export function parseSnapshot(
     ? { ...(JSON.parse(body) as EtcdSnapshot), hash }
     : undefined;
 }
-
-/** The three places of etcd's manifest that name its data: the flag, the mount and the volume. */
-export const ETCD_PATHS =
-  /(--data-dir=)(\/\S+)|(mountPath: |path: )(\/\S+)(?=\n(?: +type: \w+\n)? +name: etcd-data\n)/g;
-
-/** Returns the node's directory that holds etcd's data by a manifest; undefined when it is outside of the volume. */
-export function etcdDirectory(manifest: string): string | undefined {
-  const [flag = '', mount = '', host] = [...manifest.matchAll(ETCD_PATHS)].map((m) =>
-    (m[2] ?? m[4]!).replace(/\/$/, ''),
-  );
-  return host !== undefined && `${flag}/`.startsWith(`${mount}/`)
-    ? host + flag.slice(mount.length)
-    : undefined;
-}

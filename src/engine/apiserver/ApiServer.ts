@@ -7,7 +7,7 @@ import { SECOND } from '../sim/time.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
 import type { TokenFile } from './authenticate.ts';
 import { authenticate } from './authenticate.ts';
-import { authorize } from './authorize.ts';
+import { Authorizer } from './Authorizer.ts';
 import { askedDefinition, DEFINITIONS } from './custom/definitions.ts';
 import type { Postponed } from './Dispatcher.ts';
 import { Dispatcher } from './Dispatcher.ts';
@@ -47,6 +47,10 @@ import { SUSPENDED } from './HostServices.ts';
 import { compactByCount, compactTo } from './Compactor.ts';
 import { systemObjectWrites } from './systemObjects.ts';
 import { forwardMetrics, metricsResponse } from './metrics/metricsApi.ts';
+import type { ServerSettings } from './start/ServerSettings.ts';
+import { KUBEADM_SETTINGS } from './start/ServerSettings.ts';
+import type { Members, StoreState } from './StoreConnection.ts';
+import { StoreConnection } from './StoreConnection.ts';
 
 /** Processing time of a request before the call to etcd. */
 const HANDLING_US = 300;
@@ -54,10 +58,16 @@ const HANDLING_US = 300;
 /** Time that a request waits for the writes of `systemObjects.ts`. */
 const SYSTEM_OBJECTS_US = 50_000;
 
+/** Models: storagebackend/factory keepaliveTimeout */
+const KEEP_ALIVE_US = 10 * SECOND;
+
+const POLICY = new Set(['roles', 'rolebindings', 'clusterroles', 'clusterrolebindings']);
+
 const DEFINED = prefixOf(DEFINITIONS, '');
 
 /** The state of one API server; all of it is lost at a restart. */
-interface ApiServerState extends Record<string, unknown>, HealthState {
+interface ApiServerState extends Record<string, unknown>, HealthState, StoreState {
+  settings: ServerSettings;
   ready: boolean;
   revision: number;
   oldest: number;
@@ -82,6 +92,10 @@ declare module '../sim/Steps.ts' {
  */
 export class ApiServer implements Part {
   readonly state: ApiServerState = {
+    settings: KUBEADM_SETTINGS,
+    storeAt: '',
+    dialUntil: 0,
+    reportedAt: 0,
     ready: false,
     revision: 0,
     oldest: 0,
@@ -102,6 +116,7 @@ export class ApiServer implements Part {
     afterSync: (a: EtcdAnswer<undefined>) => this.#afterSync(a),
     afterWatch: (_: EtcdAnswer<undefined>) => undefined,
     sync: () => this.#sync(),
+    checkStore: () => this.#checkStore(),
     expire: (id: number) => this.#hub.expire(id),
     bookmark: () => this.#hub.bookmark(),
     afterGet: this.#stored<Reading>((a) => this.#reader.afterGet(a)),
@@ -125,10 +140,14 @@ export class ApiServer implements Part {
   serviceCIDR: string | undefined;
   /** Sends a request of the server to itself. */
   loopback: ((request: ApiRequest) => void) | undefined;
+  /** Whether the roles of a new cluster were written. */
+  hasPolicy = (): boolean => false;
   /** Is set by `kubarium serve`. */
   host: HostServices | undefined;
   /** Users by bearer token. */
   readonly tokens: TokenFile;
+  readonly store: StoreConnection;
+  readonly authorizer: Authorizer;
   readonly #actor: Actor;
   readonly #etcd: EtcdClient;
   readonly #env: Environment;
@@ -140,15 +159,16 @@ export class ApiServer implements Part {
   readonly #dispatcher: Dispatcher;
   readonly #health: HealthChecks;
 
-  /** `member` returns the etcd member on the same machine. */
-  constructor(actor: Actor, member: () => Actor, tokens: TokenFile = {}) {
+  constructor(actor: Actor, members: Members, tokens: TokenFile = {}) {
     this.#actor = actor;
     this.tokens = tokens;
+    this.state.storeAt = actor.machine;
+    this.store = new StoreConnection(actor, this.state, members);
     this.#cache = new WatchCache(this.state);
     const cache = this.#cache;
     const etcd = new EtcdClient(
       actor,
-      member,
+      () => this.store.member,
       (d) => this.#onEvents(d),
       () => this.#onStoreLost(),
     );
@@ -157,6 +177,10 @@ export class ApiServer implements Part {
     this.#hub = new WatchHub({ actor, cache, state: this.state, reply });
     const env = environment(actor, cache, this);
     this.#env = env;
+    this.authorizer = new Authorizer(env, {
+      isReady: () => this.state.ready,
+      hasPolicy: () => this.hasPolicy(),
+    });
     const cached = (key: string): KeyValue | undefined => cache.record(key);
     const transactor = new Transactor({ etcd, env, cached, reply, state: this.state });
     this.#transactor = transactor;
@@ -209,9 +233,12 @@ export class ApiServer implements Part {
 
   onStart(): void {
     this.#health.begun();
+    this.store.onStart();
     this.#forget();
     this.#sync();
     this.#hub.start();
+    if (this.state.settings.etcdServers.join() !== KUBEADM_SETTINGS.etcdServers.join())
+      this.#checkStore();
   }
 
   onStop(how: StopKind): void {
@@ -220,6 +247,7 @@ export class ApiServer implements Part {
 
   rebuild(): void {
     this.#hub.rebuild();
+    this.authorizer.forget();
   }
 
   #forget(): void {
@@ -227,9 +255,18 @@ export class ApiServer implements Part {
     this.state.eventLease = NO_LEASE;
     this.#cache.clear();
     this.#hub.clear();
+    this.authorizer.forget();
+  }
+
+  /** A member on another machine can go silent without closing the connection. */
+  #checkStore(): void {
+    this.#actor.after(KEEP_ALIVE_US, 'apiserver.checkStore', undefined);
+    if (this.store.isLost) this.#onStoreLost();
   }
 
   #sync(): void {
+    if (this.state.ready) return;
+    this.store.dial();
     this.#etcd.call({ type: 'range', ...EVERYTHING }, 'apiserver.afterSync', undefined);
   }
 
@@ -255,11 +292,14 @@ export class ApiServer implements Part {
   }
 
   #onEvents(d: EtcdWatchReply): void {
+    // A member on another machine may still serve the watch of a connection that was given up.
+    if (this.state.storeAt !== this.#actor.machine && d.revision <= this.state.revision) return;
     for (const change of d.events) {
       const parsed = parseChange(change);
       this.#cache.apply(parsed);
       this.#deliver(parsed);
       if (this.host) compactByCount(this.#etcd, change.kv.modRevision);
+      if (POLICY.has(parsed.resource)) this.authorizer.forget();
       if (parsed.resource === DEFINITIONS) this.#definitionChanged(change.kv.key);
     }
     this.#cache.advance(d.revision);
@@ -303,7 +343,9 @@ export class ApiServer implements Part {
 
   #onRequest(given: ApiCall): void {
     const info = requestInfo(given.request.path);
-    const known = authenticate(given.request, this.tokens, this.#env);
+    const known =
+      this.authorizer.admitClient(given.request) ??
+      authenticate(given.request, this.tokens, this.#env);
     const request = 'code' in known ? known : impersonate(known, info, this.#env);
     if ('code' in request) {
       this.#reply(given, request);
@@ -312,7 +354,7 @@ export class ApiServer implements Part {
     const definition = askedDefinition(info, this.#env);
     const asked = request === given.request ? given : { ...given, request };
     const call = definition ? { ...asked, definition } : asked;
-    const refusal = authorize(request, info, this.#env);
+    const refusal = this.authorizer.check(request, info);
     if (refusal) this.#reply(call, refusal);
     else if (info.kind?.noInformer && this.#writesSystemObjects(call)) {
       this.#actor.after(SYSTEM_OBJECTS_US, 'apiserver.resume', call);
@@ -381,7 +423,7 @@ export class ApiServer implements Part {
 function environment(
   actor: Actor,
   cache: WatchCache,
-  flags: Pick<ApiServer, 'serviceCIDR' | 'host'>,
+  flags: Pick<ApiServer, 'serviceCIDR' | 'host' | 'state'>,
 ): Environment {
   return {
     get now() {
@@ -392,6 +434,9 @@ function environment(
     list: (resource, namespace) => cache.list(resource, namespace),
     get serviceCIDR() {
       return flags.serviceCIDR;
+    },
+    get settings() {
+      return flags.state.settings;
     },
     get host() {
       return flags.host;

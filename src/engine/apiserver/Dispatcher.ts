@@ -279,6 +279,7 @@ function withNamespace(env: Environment, ns: KubeObject): Environment {
     },
     prng: env.prng,
     host: env.host,
+    settings: env.settings,
     get: (resource, namespace, name) =>
       resource === 'namespaces' && name === ns.metadata?.name
         ? ns

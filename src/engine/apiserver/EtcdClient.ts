@@ -21,7 +21,7 @@ declare module '../sim/Steps.ts' {
   interface Steps extends StepsOf<'etcdClient', EtcdClient> {}
 }
 
-/** The API server's connection to the etcd member on its own machine. */
+/** The API server's connection to a member of etcd. */
 export class EtcdClient implements Part {
   readonly state = { next: 1, waiting: new PMap<number, Waiting>() };
   readonly handlers = {
@@ -29,17 +29,19 @@ export class EtcdClient implements Part {
       this.#answer(d.id, d.response, e),
     refused: (d: { id: number }, e: SimEvent) =>
       this.#answer(d.id, { type: 'error', reason: 'stopped', revision: 0 }, e),
-    event: (d: EtcdWatchReply) => this.#onEvent(d),
+    event: (d: EtcdWatchReply, e: SimEvent) => {
+      if (e.from === this.#member()?.id) this.#onEvent(d);
+    },
     closed: (_: { reason: string }) => this.#onClosed(),
   };
   readonly #actor: Actor;
-  readonly #member: () => Actor;
+  readonly #member: () => Actor | undefined;
   readonly #onEvent: (d: EtcdWatchReply) => void;
   readonly #onClosed: () => void;
 
   constructor(
     actor: Actor,
-    member: () => Actor,
+    member: () => Actor | undefined,
     onEvent: (d: EtcdWatchReply) => void,
     onClosed: () => void,
   ) {
@@ -61,6 +63,8 @@ export class EtcdClient implements Part {
   call<K extends EtcdStep>(request: EtcdRequest, then: K, data: DataOf<K>): void {
     const id = this.state.next++;
     this.state.waiting.set(id, { then, data });
+    const member = this.#member();
+    if (!member) return this.#actor.after(0, 'etcdClient.refused', { id });
     const verb = request.type === 'txn' ? (request.success[0]?.op ?? 'txn') : request.type;
     const object =
       request.type === 'txn'
@@ -69,7 +73,7 @@ export class EtcdClient implements Part {
           ? request.key
           : '';
     this.#actor.send(
-      this.#member(),
+      member,
       'etcd.request',
       { id, client: this.#actor.id, request },
       { bounce: 'etcdClient.refused', trace: { kind: 'request', verb, object } },

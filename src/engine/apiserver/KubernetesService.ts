@@ -45,7 +45,7 @@ const SERVICE: Service = {
   },
 };
 
-function endpointsOf(addresses: readonly string[]): Endpoints {
+function endpointsOf(addresses: readonly string[], port: number): Endpoints {
   return {
     metadata: {
       name: NAME,
@@ -55,13 +55,13 @@ function endpointsOf(addresses: readonly string[]): Endpoints {
     subsets: [
       {
         addresses: addresses.map((ip) => ({ ip })),
-        ports: [{ name: 'https', port: SECURE_PORT, protocol: 'TCP' }],
+        ports: [{ name: 'https', port, protocol: 'TCP' }],
       },
     ],
   };
 }
 
-function sliceOf(addresses: readonly string[]): EndpointSlice {
+function sliceOf(addresses: readonly string[], port: number): EndpointSlice {
   return {
     metadata: {
       name: NAME,
@@ -70,7 +70,7 @@ function sliceOf(addresses: readonly string[]): EndpointSlice {
     },
     addressType: 'IPv4',
     endpoints: addresses.map((ip) => ({ addresses: [ip], conditions: { ready: true } })),
-    ports: [{ name: 'https', port: SECURE_PORT, protocol: 'TCP' }],
+    ports: [{ name: 'https', port, protocol: 'TCP' }],
   };
 }
 
@@ -97,18 +97,18 @@ export class KubernetesService implements Part {
     written: (_: { response: ApiResponse }) => undefined,
   };
   readonly #actor: Actor;
-  readonly #ip: string;
+  readonly #endpoint: () => { readonly ip: string; readonly port: number };
   readonly #etcd: EtcdClient;
   readonly #cache: WatchCache;
   readonly #loopback: Loopback;
 
   constructor(
     actor: Actor,
-    ip: string,
+    endpoint: () => { readonly ip: string; readonly port: number },
     parts: { etcd: EtcdClient; cache: WatchCache; loopback: Loopback },
   ) {
     this.#actor = actor;
-    this.#ip = ip;
+    this.#endpoint = endpoint;
     this.#etcd = parts.etcd;
     this.#cache = parts.cache;
     this.#loopback = parts.loopback;
@@ -126,7 +126,7 @@ export class KubernetesService implements Part {
   }
 
   get #key(): string {
-    return LEASES + this.#ip;
+    return LEASES + this.#endpoint().ip;
   }
 
   #wait(): void {
@@ -148,7 +148,10 @@ export class KubernetesService implements Part {
     if (response.type !== 'lease') return;
     const old = this.#cache.record(this.#key)?.value as Endpoints | undefined;
     const generation = (old?.metadata?.generation ?? 0) + 1;
-    const value = { metadata: { generation }, subsets: [{ addresses: [{ ip: this.#ip }] }] };
+    const value = {
+      metadata: { generation },
+      subsets: [{ addresses: [{ ip: this.#endpoint().ip }] }],
+    };
     const put = { op: 'put', key: this.#key, value, lease: response.lease } as const;
     this.#etcd.call(transaction(put), 'kubernetes.renewed', undefined);
   }
@@ -167,12 +170,14 @@ export class KubernetesService implements Part {
   #listed({ response }: EtcdAnswer<undefined>): void {
     if (response.type !== 'range' || response.kvs.length === 0) return;
     const addresses = response.kvs.map((kv) => kv.key.slice(LEASES.length));
-    const endpoints = this.#cache.get('endpoints', NAMESPACE, NAME);
+    const endpoints: Endpoints | undefined = this.#cache.get('endpoints', NAMESPACE, NAME);
     const slice = this.#cache.get('endpointslices', NAMESPACE, NAME);
-    if (addressesOfEndpoints(endpoints) !== addresses.join())
-      this.#write(ENDPOINTS, endpoints, endpointsOf(addresses));
-    if (addressesOfSlice(slice) !== addresses.join())
-      this.#write(SLICES, slice, sliceOf(addresses));
+    const { port } = this.#endpoint();
+    const hasMoved = endpoints?.subsets?.[0]?.ports?.[0]?.port !== port;
+    if (hasMoved || addressesOfEndpoints(endpoints) !== addresses.join())
+      this.#write(ENDPOINTS, endpoints, endpointsOf(addresses, port));
+    if (hasMoved || addressesOfSlice(slice) !== addresses.join())
+      this.#write(SLICES, slice, sliceOf(addresses, port));
   }
 
   /** Creates or replaces an object. */

@@ -4,7 +4,7 @@ import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
 import { MINUTE, MS, SECOND } from '../sim/time.ts';
-import { bootstrapObjects } from './rbac/bootstrapObjects.ts';
+import { bootstrapObjects, reconciled } from './rbac/bootstrapObjects.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import type { Steps, StepsOf, StepTaking } from '../sim/Steps.ts';
 import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from './Request.ts';
@@ -71,6 +71,7 @@ export class Loopback implements Part {
     fromNetwork: new PMap<number, HttpCall>(),
     /** True once the bootstrap policy was requested since the start. */
     policy: false,
+    policyAt: 0,
   };
   readonly handlers = {
     response: (d: ApiReply, e: SimEvent) => this.#onResponse(d, e),
@@ -109,6 +110,12 @@ export class Loopback implements Part {
     return this.#server.ready;
   }
 
+  /** Is false while the first process of a machine has not yet written the roles of a new cluster. */
+  get hasPolicy(): boolean {
+    const { incarnation, now } = this.#actor;
+    return incarnation > 1 || (this.state.policy && now > this.state.policyAt + SECOND);
+  }
+
   /** Sends a loopback request. The optional handler `then` receives the response. */
   ask(request: ApiRequest, then?: ResponseStep): void {
     const id = this.state.next++;
@@ -141,17 +148,21 @@ export class Loopback implements Part {
     for (const name of NAMESPACES) this.#ensure('/api/v1/namespaces', { metadata: { name } });
     if (!this.state.policy) {
       this.state.policy = true;
+      this.state.policyAt = this.#actor.now;
       for (const c of PRIORITY_CLASSES) this.#ensure(PRIORITIES, c);
       for (const { path, body } of bootstrapObjects()) this.#ensure(path, body);
     }
     this.#actor.after(MINUTE, 'api.namespaces', undefined);
   }
 
-  /** Creates an object that the watch cache lacks. */
+  /** Creates an object that the watch cache lacks, and completes a role or binding. */
   #ensure(path: string, body: KubeObject): void {
     const { resource, namespace } = requestInfo(path);
-    if (this.#server.cache.get(resource, namespace, body.metadata!.name!)) return;
-    this.ask({ method: 'POST', path, body });
+    const name = body.metadata!.name!;
+    const stored = this.#server.cache.get(resource, namespace, name);
+    const whole = stored && reconciled(stored, body);
+    if (!stored) this.ask({ method: 'POST', path, body });
+    else if (whole) this.ask({ method: 'PUT', path: `${path}/${name}`, body: whole });
   }
 
   #renew(): void {

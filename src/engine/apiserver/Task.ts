@@ -4,6 +4,7 @@ import type { Prng } from '../sim/Prng.ts';
 import type { SimTime } from '../sim/time.ts';
 import type { HostServices } from './HostServices.ts';
 import type { ApiCall, ApiResponse } from './Request.ts';
+import type { ServerSettings } from './start/ServerSettings.ts';
 
 /**
  * A read-modify-write of one key for a request. It is plain data, because it is stored in the queue
@@ -52,6 +53,8 @@ export interface Environment {
   list(resource: string, namespace: string): readonly KubeObject[];
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
+  /** kubeadm's when undefined. */
+  readonly settings?: ServerSettings | undefined;
   /** Is undefined in the browser. */
   readonly host?: HostServices | undefined;
 }

@@ -61,6 +61,8 @@ export interface ApiClientOptions {
   readonly userAgent: string;
   /** The API servers it may dial, ready ones only. The first dial draws one by seed. */
   readonly servers: () => readonly Actor[];
+  /** Sees each response, or its absence, before the step that handles it. */
+  readonly onAnswer?: (step: string, response: ApiResponse) => void;
 }
 
 /** The argument of `request`; `user` is set only to override the process's identity. */
@@ -221,6 +223,7 @@ export class ApiClient implements Part {
       this.state.waiting.set(d.id, { ...w, deadline: 0 });
       this.#armKeepAlive();
     } else this.state.waiting.delete(d.id);
+    this.#options.onAnswer?.(w.then, d.response);
     this.#actor.call(w.then, { response: d.response, data: w.data }, e);
   }
 
@@ -243,8 +246,10 @@ export class ApiClient implements Part {
     if (!w) return;
     if (this.state.server === w.server) this.state.server = -1;
     this.state.waiting.delete(id);
+    const response = { code: 0, body: reason };
+    this.#options.onAnswer?.(w.then, response);
     if (w.deadline === 0) this.#actor.call(w.then, { step: 'closed', reason, data: w.data }, e);
-    else this.#actor.call(w.then, { response: { code: 0, body: reason }, data: w.data }, e);
+    else this.#actor.call(w.then, { response, data: w.data }, e);
   }
 
   #armSweep(): void {

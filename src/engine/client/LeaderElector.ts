@@ -8,22 +8,21 @@ import { MS, SECOND } from '../sim/time.ts';
 import type { Answer, ApiClient } from './ApiClient.ts';
 import type { EventRecorder } from './EventRecorder.ts';
 import { renewedLease } from '../api/coordination/lease/renewedLease.ts';
-
-const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases';
-const LEASE_SECONDS = 15;
-const RENEW_DEADLINE_US = 10 * SECOND;
-
-/** Interval of the holder's renewals, and the shortest one of the others' attempts. */
-export const RETRY_US = 2 * SECOND;
+import { klog } from '../startup/klog.ts';
+import { ownContainer } from '../startup/OwnContainer.ts';
+import type { ConnectionState } from './ComponentConnection.ts';
+import { usualElection } from './start/Election.ts';
 
 /** Options of an election. */
 export interface LeaderElectorOptions {
-  /** Name of the Lease in kube-system. */
+  /** Default name of the Lease. */
   readonly lease: string;
   /** Records leader changes. */
   readonly events: EventRecorder;
   /** `ReleaseOnCancel`: gives the lease back at SIGTERM. */
   readonly release: boolean;
+  /** The place and text of the line with which a container ends that has lost the Lease. */
+  readonly lastLine: readonly [source: string, text: string];
   readonly onStartedLeading: () => void;
   readonly onStoppedLeading: () => void;
 }
@@ -34,10 +33,15 @@ declare module '../sim/Steps.ts' {
 
 /**
  * Elects one of several processes by a Lease: the holder renews every 2 s, another takes over when
- * it has seen no renewal for 15 s. Models: client-go tools/leaderelection
+ * it has seen no renewal for 15 s. A holder that could not renew for 10 s ends; without a container it goes to standby.
+ * Models: client-go tools/leaderelection
  */
 export class LeaderElector implements Part {
   readonly state = {
+    election: usualElection(''),
+    /** These two belong to the process's `ComponentConnection`. */
+    kubeconfig: null as ConnectionState['kubeconfig'],
+    trouble: null as ConnectionState['trouble'],
     leading: false,
     /** Lease as last seen, and when it was seen to change. */
     observed: undefined as Lease | undefined,
@@ -54,14 +58,13 @@ export class LeaderElector implements Part {
   readonly #actor: Actor;
   readonly #api: ApiClient;
   readonly #options: LeaderElectorOptions;
-  readonly #path: string;
   #identity = { incarnation: -1, text: '' };
 
   constructor(actor: Actor, api: ApiClient, options: LeaderElectorOptions) {
     this.#actor = actor;
     this.#api = api;
     this.#options = options;
-    this.#path = `${LEASES}/${options.lease}`;
+    this.state.election = usualElection(options.lease);
     actor.addPart('elector', this);
   }
 
@@ -75,11 +78,18 @@ export class LeaderElector implements Part {
     s.leading = false;
     s.observed = undefined;
     s.observedAt = 0;
-    this.#arm(this.#actor.prng.int(RETRY_US));
+    s.trouble = null;
+    this.#arm(s.election.isOn ? this.#actor.prng.int(s.election.retryUs) : 0);
   }
 
   onStop(how: StopKind): void {
-    if (how !== 'term' || !this.state.leading || !this.#options.release) return;
+    if (
+      how !== 'term' ||
+      !this.state.leading ||
+      !this.#options.release ||
+      !this.state.election.isOn
+    )
+      return;
     const now = rfc3339Micro(this.#actor.now);
     const spec = {
       ...this.state.observed?.spec,
@@ -103,6 +113,18 @@ export class LeaderElector implements Part {
     return this.#identity.text;
   }
 
+  get #leases(): string {
+    return `/apis/coordination.k8s.io/v1/namespaces/${this.state.election.namespace}/leases`;
+  }
+
+  get #path(): string {
+    return `${this.#leases}/${this.state.election.lease}`;
+  }
+
+  get #seconds(): number {
+    return Math.floor(this.state.election.leaseUs / SECOND);
+  }
+
   #arm(delayUs: number): void {
     this.state.nextAt = this.#actor.now + delayUs;
     this.#actor.after(delayUs, 'elector.tick', undefined);
@@ -111,13 +133,19 @@ export class LeaderElector implements Part {
   #tick(): void {
     const s = this.state;
     if (this.#actor.now !== s.nextAt) return;
+    const { isOn, retryUs, renewUs } = s.election;
+    if (!isOn) {
+      s.leading = true;
+      this.#options.onStartedLeading();
+      return;
+    }
     if (s.leading) {
-      this.#arm(RETRY_US);
-      if (this.#actor.now - s.renewedAt > RENEW_DEADLINE_US) this.#lose();
+      this.#arm(retryUs);
+      if (this.#actor.now - s.renewedAt > renewUs) this.#lose();
       else if (s.observed) this.#write(s.observed);
       return;
     }
-    const wait = RETRY_US + this.#actor.prng.int(Math.floor(RETRY_US * 1.2));
+    const wait = retryUs + this.#actor.prng.int(Math.floor(retryUs * 1.2));
     this.#arm(wait);
     this.#api.get(this.#path, 'elector.got', undefined);
   }
@@ -130,7 +158,7 @@ export class LeaderElector implements Part {
     if (response.code !== 200) return;
     const lease = response.body as Lease;
     this.#observe(lease);
-    const { holderIdentity = '', leaseDurationSeconds = LEASE_SECONDS } = lease.spec ?? {};
+    const { holderIdentity = '', leaseDurationSeconds = this.#seconds } = lease.spec ?? {};
     const held = this.#actor.now < this.state.observedAt + leaseDurationSeconds * SECOND;
     if (holderIdentity !== '' && holderIdentity !== this.identity && held) return;
     this.#write(lease);
@@ -149,21 +177,21 @@ export class LeaderElector implements Part {
   #create(): void {
     const now = rfc3339Micro(this.#actor.now);
     const body: Lease = {
-      metadata: { name: this.#options.lease, namespace: 'kube-system' },
+      metadata: { name: this.state.election.lease, namespace: this.state.election.namespace },
       spec: {
         holderIdentity: this.identity,
-        leaseDurationSeconds: LEASE_SECONDS,
+        leaseDurationSeconds: this.#seconds,
         acquireTime: now,
         renewTime: now,
         leaseTransitions: 0,
       },
     };
-    this.#api.create(LEASES, body, 'elector.written', undefined);
+    this.#api.create(this.#leases, body, 'elector.written', undefined);
   }
 
   #write(lease: Lease): void {
     const now = rfc3339Micro(this.#actor.now);
-    const body = renewedLease(lease, this.identity, LEASE_SECONDS, now) ?? this.#taken(lease, now);
+    const body = renewedLease(lease, this.identity, this.#seconds, now) ?? this.#taken(lease, now);
     this.#api.update(this.#path, body, 'elector.written', undefined);
   }
 
@@ -172,7 +200,7 @@ export class LeaderElector implements Part {
     const spec = {
       ...lease.spec,
       holderIdentity: this.identity,
-      leaseDurationSeconds: LEASE_SECONDS,
+      leaseDurationSeconds: this.#seconds,
       renewTime: now,
       ...(own
         ? {}
@@ -192,33 +220,40 @@ export class LeaderElector implements Part {
     const lease = response.body as Lease;
     this.#observe(lease);
     const renew = parseRfc3339(lease.spec?.renewTime ?? '') ?? 0;
-    if (this.#actor.now - renew > RENEW_DEADLINE_US) return;
+    if (this.#actor.now - renew > this.state.election.renewUs) return;
     this.state.renewedAt = this.#actor.now;
     if (this.state.leading) return;
     this.state.leading = true;
     this.#trace('BecameLeader');
     this.#report('became leader');
-    this.#arm(RETRY_US);
+    this.#arm(this.state.election.retryUs);
     this.#write(lease);
     this.#options.onStartedLeading();
   }
 
   #trace(verb: string): void {
-    noteAfterFault(this.#actor, { verb, object: `leases/kube-system/${this.#options.lease}` });
+    const { namespace, lease } = this.state.election;
+    noteAfterFault(this.#actor, { verb, object: `leases/${namespace}/${lease}` });
   }
 
   #report(what: string): void {
     const about = {
       kind: 'Lease',
       apiVersion: 'coordination.k8s.io/v1',
-      namespace: 'kube-system',
-      name: this.#options.lease,
+      namespace: this.state.election.namespace,
+      name: this.state.election.lease,
     };
     const message = `${this.identity} ${what}`;
     this.#options.events.record({ about, type: 'Normal', reason: 'LeaderElection', message });
   }
 
   #lose(): void {
+    const { now } = this.#actor;
+    const { namespace, lease } = this.state.election;
+    const container = ownContainer(this.#actor);
+    const failed = `"Failed to renew lease" lock="${namespace}/${lease}" err="context deadline exceeded"`;
+    container?.log(klog('I', now, 'leaderelection.go:304', failed));
+    container?.exit({ kind: 'lease', log: klog('E', now, ...this.#options.lastLine) }, 1);
     this.state.leading = false;
     this.state.observed = undefined;
     this.#trace('LostLease');

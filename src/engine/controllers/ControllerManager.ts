@@ -35,6 +35,29 @@ import { TTLController } from './ttl/TTLController.ts';
 import { TTLAfterFinishedController } from './ttlafterfinished/TTLAfterFinishedController.ts';
 import { TaintEvictionController } from './tainteviction/TaintEvictionController.ts';
 import { TokensController } from './serviceaccount/TokensController.ts';
+import { goQuote } from '../../go/goQuote.ts';
+import { ComponentConnection } from '../client/ComponentConnection.ts';
+import { usualElection } from '../client/start/Election.ts';
+import {
+  electionMistake,
+  readDelegation,
+  readElection,
+  readKubeconfig,
+} from '../client/start/readElected.ts';
+import { klog } from '../startup/klog.ts';
+import type {
+  ContainedProgram,
+  OwnContainer,
+  ProbeTarget,
+  ServingSocket,
+} from '../startup/OwnContainer.ts';
+import { ownContainer } from '../startup/OwnContainer.ts';
+import { ProgramExit } from '../startup/ProgramExit.ts';
+import { listensAt, ServerStart } from '../startup/ServerStart.ts';
+import { isSelected } from './start/controllerNames.ts';
+import { MANAGER_FLAGS } from './start/flagTable.ts';
+import type { BuildError, ManagerSettings } from './start/readSettings.ts';
+import { kubeadmSettings, readControllers, readSettings } from './start/readSettings.ts';
 
 /** Delay from synced informers to running controllers, which poll their caches every 100 ms. */
 const START_US = 100 * MS;
@@ -53,13 +76,13 @@ declare module '../sim/Steps.ts' {
 /**
  * The process `<machine>/kube-controller-manager`: an election, and for the leader one set of
  * shared informers and the controllers, each with a client of its own.
- * Models: cmd/kube-controller-manager/app/controllermanager.go; a process that loses its lease ends
- * in Kubernetes and restarts; ours goes to standby at once.
+ * Models: cmd/kube-controller-manager/app/controllermanager.go
  */
-export class ControllerManager extends Actor implements Part {
-  readonly state = { working: false };
+export class ControllerManager extends Actor implements Part, ContainedProgram {
+  readonly state: { working: boolean; settings: ManagerSettings };
   readonly handlers = { begin: () => this.#begin() };
   readonly elector: LeaderElector;
+  readonly #connection: ComponentConnection;
   readonly #informers: Informers;
   readonly #controllers: readonly Controller[];
 
@@ -71,23 +94,47 @@ export class ControllerManager extends Actor implements Part {
     flags: ManagerFlags,
   ) {
     super(sim, machine, 'kube-controller-manager');
+    this.state = { working: false, settings: kubeadmSettings(flags.clusterCIDR) };
     this.addPart('manager', this);
-    const user = {
-      username: 'system:kube-controller-manager',
-      groups: ['system:authenticated'],
-    };
-    const userAgent = 'kube-controller-manager';
-    const api = new ApiClient(this, { user, userAgent, servers: server });
+    this.#connection = new ComponentConnection(this, server, () => this.elector.state);
+    const api = new ApiClient(this, this.#connection);
     this.#informers = new Informers(this, api);
     this.#controllers = controllersOf(this, api, this.#informers, flags);
     this.#informers.onSynced(() => this.#informersFilled());
     this.elector = new LeaderElector(this, api, {
       lease: 'kube-controller-manager',
-      events: new EventRecorder(this, 'leaderEvents', api, userAgent),
+      events: new EventRecorder(this, 'leaderEvents', api, api.userAgent),
       release: false,
+      lastLine: ['controllermanager.go:413', '"leaderelection lost/stopped"'],
       onStartedLeading: () => this.#informers.start(),
       onStoppedLeading: () => this.#stand(),
     });
+  }
+
+  get socket(): ServingSocket {
+    return this.state.settings.socket;
+  }
+
+  configure(container: OwnContainer): void {
+    const start = new ServerStart(this, container, MANAGER_FLAGS);
+    const controllers = readControllers(start);
+    const kubeconfig = readKubeconfig(start, 'kubeconfig', start.flags.text('kubeconfig'));
+    const socket = start.listen(this.#connection.ip);
+    readDelegation(start);
+    const election = readElection(start, usualElection('kube-controller-manager'));
+    const mistake = electionMistake(election);
+    if (mistake) {
+      const log = `panic: ${mistake.error} [recovered, repanicked]`;
+      throw new ProgramExit(start.flags.cause(mistake.flag, 'value', log), 2);
+    }
+    this.state.settings = readSettings(start, controllers, socket);
+    Object.assign(this.elector.state, { kubeconfig, election });
+  }
+
+  probe(target: ProbeTarget): number | undefined {
+    if (!listensAt(this.socket, target, this.#connection.ip)) return undefined;
+    if (target.path === '/healthz') return 200;
+    return target.path === '/livez' || target.path === '/readyz' ? 404 : 403;
   }
 
   onStart(): void {
@@ -100,8 +147,27 @@ export class ControllerManager extends Actor implements Part {
 
   #begin(): void {
     if (this.state.working || !this.elector.leading || !this.#informers.synced) return;
+    const { controllers } = this.state.settings;
+    const selected = this.#controllers.filter(({ name }) =>
+      isSelected(name.replace(/^replication-/, 'replicationcontroller-'), controllers),
+    );
+    const container = ownContainer(this);
+    const { error, ...cause } = (container && this.#buildError(selected)) ?? {};
+    if (error !== undefined) {
+      const text = `"Error building controllers" err=${goQuote(error)}`;
+      const log = klog('E', this.now, 'controllermanager.go:278', text);
+      container!.exit({ ...(cause as Omit<BuildError, 'error'>), log }, 1);
+      return;
+    }
     this.state.working = true;
-    for (const c of this.#controllers) c.activate();
+    for (const c of selected) c.activate();
+  }
+
+  #buildError(selected: readonly Controller[]): BuildError | undefined {
+    const { buildError, clusterCIDR: value } = this.state.settings;
+    if (buildError) return buildError;
+    const error = selected.find((c) => c instanceof NodeIpamController)?.outsider();
+    return error ? { kind: 'value', setting: '--cluster-cidr', value, error } : undefined;
   }
 
   #stand(): void {
@@ -113,10 +179,10 @@ export class ControllerManager extends Actor implements Part {
 
 /** Returns the controllers, in the order of their names upstream. */
 function controllersOf(
-  actor: Actor,
+  actor: ControllerManager,
   api: ApiClient,
   informers: Informers,
-  { clusterCIDR, endpointBatchUs }: ManagerFlags,
+  { endpointBatchUs }: ManagerFlags,
 ): readonly Controller[] {
   const collector = new GarbageCollector(actor, api, informers);
   return [
@@ -134,8 +200,8 @@ function controllersOf(
     new DeploymentController(actor, api, informers),
     new ReplicaSetController(actor, api, informers),
     new StatefulSetController(actor, api, informers),
-    new NodeIpamController(actor, api, informers, clusterCIDR),
-    new NodeLifecycleController(actor, api, informers),
+    new NodeIpamController(actor, api, informers, () => actor.state.settings.clusterCIDR),
+    new NodeLifecycleController(actor, api, informers, () => actor.state.settings),
     new TaintEvictionController(actor, api, informers),
     new HorizontalController(actor, api, informers),
     new DisruptionController(actor, api, informers),

@@ -1,7 +1,7 @@
 import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
 import type { Node } from '../api/core/node/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import { isControlPlanePod, isFileMirror, MIRROR, mirrorOf } from '../api/core/pod/mirror.ts';
+import { controlPlaneProgram, isFileMirror, MIRROR, mirrorOf } from '../api/core/pod/mirror.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
 import { keyOfObject } from '../client/Informer.ts';
@@ -95,10 +95,10 @@ export class FilePods implements Part {
     if (isMissing) log({ at: 'file.go:103', text: 'Unable to read config path', fields });
     if ((isMissing || errors.length > 0) && !this.state.isChecking) this.#checkLater();
     const seen = new Map(this.state.pods.map((pod) => [pod.metadata!.uid, pod]));
-    // Of two files with the same Pod the first one counts.
+    // Of two files with the same Pod the later one counts.
     const named = new Map<string, Pod>();
     for (const pod of manifests.flatMap((m) => ('pod' in m ? m.pod : []))) {
-      if (isControlPlanePod(pod) || named.has(keyOfObject(pod))) continue;
+      if (controlPlaneProgram(pod)) continue;
       named.set(keyOfObject(pod), seen.get(pod.metadata!.uid) ?? this.#seenNow(pod));
     }
     this.state.pods = [...named.values()];

@@ -116,9 +116,11 @@ export class KubeletActor extends Actor implements UnitProgram {
     const statics = this.addPart(
       'static',
       new StaticPods(this, api, pods, {
-        list: facts.staticPods,
+        installed: facts.staticPods,
+        folder: () => facts.settings.staticPodPath,
         node: own,
-        disk: () => runtime().files.disk,
+        runtime,
+        reporter,
       }),
     );
     this.statsSources = () => statsSources(machine, runtime(), statics.state);

@@ -25,6 +25,8 @@ interface ContainerLogs {
   container(id: string): unknown;
   readonly socket?: { readonly isOpen: boolean };
   readonly processes: { logOf(id: string): readonly LogLine[]; isLogCut(id: string): boolean };
+  /** Is absent in the replay of recorded logs. */
+  readonly statics?: { logOf(id: string): readonly LogLine[] | undefined };
 }
 
 /** The server's dependencies in the kubelet. */
@@ -180,17 +182,18 @@ export class KubeletServer implements Part {
       const v = c.query[name];
       return typeof v === 'string' ? v : (v?.[0] ?? '');
     };
-    const pod = this.#options.podOf(c.uid)?.metadata?.name ?? '';
+    const pod =
+      this.#options.podOf(c.uid)?.metadata?.name ?? `${c.container}-${this.#actor.machine}`;
     const status = this.#options.statusOf(c.uid, c.container) ?? c.status;
     const id = containerId(pod, c.container, status, of('previous') === 'true');
     if (typeof id !== 'string') return id;
     const runtime = this.#options.runtime();
     if (runtime.socket?.isOpen === false)
       return { code: 200, body: `rpc error: code = Unavailable desc = ${dialError()}` };
-    const written = runtime.container(id) ? runtime.processes.logOf(id) : undefined;
-    const isComponent = written
-      ? written.length === 0 && isDaemon(status?.image ?? '')
-      : pod === '';
+    const written = runtime.container(id)
+      ? runtime.processes.logOf(id)
+      : runtime.statics?.logOf(id);
+    const isComponent = written?.length === 0 && isDaemon(status?.image ?? '');
     if (isComponent && of('previous') === 'true')
       return { code: 200, body: `not modelled: the previous log of ${c.container}\n` };
     const lines = (isComponent && this.#componentLog(status!)) || written;

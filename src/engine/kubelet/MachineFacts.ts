@@ -1,12 +1,5 @@
 import type { Pod } from '../api/core/pod/fields.ts';
-import type { Actor } from '../sim/Actor.ts';
 import type { KubeletSettings, Texts } from './start/KubeletSettings.ts';
-
-/** A Pod of the kubelet's manifest folder, and the process of the machine that it represents. */
-export interface StaticPod {
-  readonly pod: Pod;
-  readonly process: () => Actor;
-}
 
 /** The properties of a machine that its kubelet reports. */
 export interface MachineFacts {
@@ -15,8 +8,8 @@ export interface MachineFacts {
   readonly memory: string;
   /** What the running kubelet has read at its start. */
   readonly settings: KubeletSettings;
-  /** The Pods in the kubelet's manifest folder. */
-  readonly staticPods: readonly StaticPod[];
+  /** The Pods that kubeadm has put into the kubelet's manifest folder. */
+  readonly staticPods: readonly Pod[];
 }
 
 /** Returns the labels with which a kubelet registers its node. */

@@ -80,7 +80,7 @@ describe('StaticPods', () => {
     expect(ended.status!.containerStatuses![0]!.state!.terminated!.exitCode).toBe(137);
     run(c, 60);
     c.command({ do: 'fault', fault: { kind: 'start', target } });
-    run(c, 3);
+    run(c, 12);
     const again = pod(c, 'kube-controller-manager-cp-2')!.status!.containerStatuses![0]!;
     expect(again).toMatchObject({ ready: true, restartCount: 1 });
     expect(again.lastState!.terminated!.reason).toBe('Error');

@@ -1,50 +1,37 @@
-import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
-import type { Pod, PodStatus } from '../api/core/pod/fields.ts';
+import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
+import type { Pod } from '../api/core/pod/fields.ts';
+import { isInertMirror, MIRROR, mirrorOf, HASH, SOURCE } from '../api/core/pod/mirror.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
+import { keyOfObject } from '../client/Informer.ts';
+import type { Containerd } from '../runtime/Containerd.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
-import { hashHex, hashString } from '../sim/hash.ts';
 import { PMap } from '../sim/PMap.ts';
-import { rfc3339 } from '../sim/rfc3339.ts';
+import { parseRfc3339, rfc3339 } from '../sim/rfc3339.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
-import type { StaticPod } from './MachineFacts.ts';
-import { imageId } from '../runtime/images/imageName.ts';
-import { MANIFEST_FOLDER } from '../api/ClusterCommand.ts';
-import type { Disk } from '../runtime/files/Disk.ts';
-import { AREA } from '../runtime/files/Disk.ts';
-import { MIRROR, SOURCE } from '../api/core/pod/mirror.ts';
+import type { ControlPlaneManifests } from './controlPlane/manifests.ts';
+import { controlPlaneManifests } from './controlPlane/manifests.ts';
+import { mirrorStatus, reflects } from './controlPlane/mirrorStatus.ts';
+import { renewManifests } from './controlPlane/renewManifests.ts';
+import type { ControlPlaneManifest } from './controlPlane/staticSpec.ts';
+import type { SupervisorState } from './controlPlane/Supervisor.ts';
+import { Supervisor } from './controlPlane/Supervisor.ts';
+import type { Manifest } from './manifestFolder.ts';
+import { readManifests } from './manifestFolder.ts';
+import type { Reporter } from './Reporter.ts';
 
 const RELIST_US = SECOND;
-const FOLDER = AREA.host + MANIFEST_FOLDER;
-const NONE: readonly string[] = [];
-
-/** The last observed state of a process. */
-interface Seen {
-  readonly up: boolean;
-  readonly incarnation: number;
-  /** Time at which this state was first observed. */
-  readonly since: number;
-}
-
-/** Returns the ID of the container of a control-plane process. */
-export function staticContainerId(name: string, machine: string, incarnation: number): string {
-  return hashHex(hashString(`${name}/${machine}/${incarnation}`)).repeat(4);
-}
 
 const podsPath = (p: Pod): string => `/api/v1/namespaces/${p.metadata?.namespace}/pods`;
 
-/** Whether a mirror's status shows the state of its process. The node controller also writes Ready. */
-function reflects(status: PodStatus | undefined, { up, incarnation }: Seen): boolean {
-  const container = status?.containerStatuses?.[0];
-  if (status?.phase !== 'Running' || container?.restartCount !== incarnation - 1) return false;
-  const ready = status.conditions?.find((c) => c.type === 'Ready')?.status === 'True';
-  return container.ready === up && ready === up;
-}
-
 interface StaticPodsParts {
-  readonly disk: () => Disk;
-  readonly list: readonly StaticPod[];
+  readonly runtime: () => Containerd;
+  readonly reporter: Reporter;
+  /** The Pods that kubeadm has put into the folder. */
+  readonly installed: readonly Pod[];
+  /** Returns the kubelet's `staticPodPath`. */
+  readonly folder: () => string;
   readonly node: { readonly ip: string; uid(): string | undefined };
 }
 
@@ -53,60 +40,57 @@ declare module '../sim/Steps.ts' {
 }
 
 /**
- * Static Pods from the kubelet's manifest folder: the machine's control plane. Each gets a
- * read-only mirror Pod in the API, which is recreated when deleted. The containers are the
- * machine's own processes; they are polled every second, as by the PLEG, and not restarted.
+ * The static Pods of the control plane. Their manifests are polled every second, a `Supervisor`
+ * runs their containers, and each gets a read-only mirror Pod in the API, which is recreated when deleted.
  * Models: pkg/kubelet/config/file.go, pkg/kubelet/pod/mirror_client.go
  */
 export class StaticPods implements Part {
   readonly state = {
-    seen: new PMap<string, Seen>(),
+    ...({ supervised: new PMap(), backOffs: new PMap() } as SupervisorState),
     /** Names of mirror Pods that are being created or deleted. */
     asked: new PMap<string, true>(),
     /** When the folder was read. */
     readAt: 0,
     polling: false,
-    /** Pods of the control plane whose manifests were removed. */
-    missing: NONE,
     /** The API server's last refusal of a mirror Pod. */
     refusal: null as { readonly at: number; readonly text: string } | null,
   };
   readonly handlers = {
     relist: () => this.#relist(),
     folderChanged: () => this.#folderChanged(),
+    notModelled: (d: { program: string; feature: string }) => {
+      const manifest = this.#manifests().get(d.program);
+      if (manifest) this.#supervisor.event(manifest, 'NotModelled', `not modelled: ${d.feature}`);
+    },
     asked: (a: Answer<string>) => this.#answered(a),
     told: (_: Answer<unknown>) => undefined,
   };
   readonly #actor: Actor;
-  readonly #disk: () => Disk;
   readonly #api: ApiClient;
   readonly #pods: Informer<Pod>;
-  readonly #static: readonly StaticPod[];
-  readonly #node: { readonly ip: string; uid(): string | undefined };
+  readonly #parts: StaticPodsParts;
+  readonly #supervisor: Supervisor;
+  #installed: ControlPlaneManifests | undefined;
 
-  constructor(
-    actor: Actor,
-    api: ApiClient,
-    pods: Informer<Pod>,
-    { list, node, disk }: StaticPodsParts,
-  ) {
-    this.#disk = disk;
+  constructor(actor: Actor, api: ApiClient, pods: Informer<Pod>, parts: StaticPodsParts) {
     this.#actor = actor;
     this.#api = api;
     this.#pods = pods;
-    this.#static = list;
-    this.#node = node;
+    this.#parts = parts;
+    this.#supervisor = new Supervisor(actor, this.state, { ...parts, ip: parts.node.ip });
   }
 
   onStart(): void {
     this.state.asked.clear();
+    this.state.backOffs.clear();
     this.state.readAt = this.#actor.now;
     this.state.polling = false;
-    if (this.#static.length > 0 || this.#isFolderUsed()) this.#poll();
+    if (this.#parts.installed.length > 0 || this.#isFolderUsed()) this.#poll();
   }
 
   #isFolderUsed(): boolean {
-    return this.#disk().hasBelow(FOLDER);
+    const folder = this.#parts.folder();
+    return folder !== MANIFEST_FOLDER || !this.#parts.runtime().files.host.isAsInstalled(folder);
   }
 
   #poll(): void {
@@ -116,58 +100,76 @@ export class StaticPods implements Part {
 
   /** The effects of a change belong to its command; later polls are background activity. */
   #folderChanged(): void {
-    this.#syncAll();
+    this.#syncAll(false);
     this.#actor.sim.because(0, 0);
     if (!this.state.polling) this.#poll();
   }
 
   #relist(): void {
     this.#poll();
-    this.#syncAll();
+    this.#syncAll(true);
   }
 
-  #syncAll(): void {
-    const isUsed = this.#isFolderUsed();
-    const present = isUsed ? this.#static.filter((s) => this.#followManifest(s)) : this.#static;
-    for (const s of this.#static) this.#look(s);
+  #installedManifests(): ControlPlaneManifests {
+    return (this.#installed ??= controlPlaneManifests(
+      this.#parts.installed.map((pod) => ({ pod })),
+    ));
+  }
+
+  #manifests(): ControlPlaneManifests {
+    if (!this.#isFolderUsed()) return this.#installedManifests();
+    return controlPlaneManifests(this.#files().flatMap((file) => ('pod' in file ? file : [])));
+  }
+
+  #files(): readonly Manifest[] {
+    const { runtime, folder } = this.#parts;
+    return readManifests(runtime().files.host, folder(), this.#actor.machine);
+  }
+
+  #syncAll(isPoll: boolean): void {
+    const { sim, machine } = this.#actor;
+    if (!sim.find(`${machine}/containerd`)!.up) return;
+    const { statics, files } = this.#parts.runtime();
+    if (!statics.isManaged)
+      this.#supervisor.adopt(this.#installedManifests(), (m) => this.#startOf(m));
+    let manifests = this.#manifests();
+    if (manifests !== this.#installed && renewManifests(manifests, files.host))
+      manifests = this.#manifests();
+    this.#supervisor.sync(manifests, isPoll);
+    if (manifests !== this.#installed) this.#supervisor.noteUnreadable(manifests, this.#files());
     if (!this.#pods.synced) return;
-    for (const s of present) this.#sync(s);
-  }
-
-  /** Stops a process while its manifest is missing. Returns whether the manifest is there. */
-  #followManifest({ pod, process }: StaticPod): boolean {
-    const name = pod.metadata!.name!;
-    const { sim } = this.#actor;
-    const path = `${FOLDER}/${pod.spec!.containers![0]!.name}.yaml`;
-    const isPresent = this.#disk().entries.get(path) !== null;
-    const { missing } = this.state;
-    if (isPresent === missing.includes(name)) {
-      this.state.missing = isPresent ? missing.filter((n) => n !== name) : [...missing, name];
-      if (isPresent) sim.start(process());
+    for (const [program, manifest] of manifests) this.#syncMirror(program, manifest);
+    if (manifests === this.#installed) return;
+    const names = [...manifests.values()].map(({ pod }) => pod.metadata!.name);
+    for (const mirror of this.#pods.list().filter(isInertMirror)) {
+      if (!names.includes(mirror.metadata!.name)) this.#delete(mirror);
     }
-    if (isPresent) return true;
-    if (process().up) sim.stop(process(), 'term');
-    const mirror = this.#pods.get(`kube-system/${name}`);
-    if (mirror && !this.state.asked.has(name)) this.#delete(mirror, name);
-    return false;
   }
 
-  /** Records the current state of the process. */
-  #look({ pod, process }: StaticPod): void {
-    const name = pod.metadata!.name!;
-    const { up, incarnation } = process();
-    const old = this.state.seen.get(name);
-    if (old?.up === up && old.incarnation === incarnation) return;
-    this.state.seen.set(name, { up, incarnation, since: this.#actor.now });
+  /** Returns when a process has started that ran before its container was recorded. */
+  #startOf({ pod }: ControlPlaneManifest): number {
+    const status = this.#pods.get(keyOfObject(pod))?.status?.containerStatuses?.[0];
+    return parseRfc3339(status?.state?.running?.startedAt ?? '') ?? this.#actor.now;
   }
 
-  #sync(s: StaticPod): void {
-    const name = s.pod.metadata!.name!;
-    if (this.state.asked.has(name)) return;
-    const mirror = this.#pods.get(`kube-system/${name}`);
-    if (!mirror) this.#create(s.pod, hashHex(hashString(name)).repeat(2));
-    else if (mirror.metadata?.deletionTimestamp !== undefined) this.#delete(mirror, name);
-    else this.#writeStatus(s, mirror, name);
+  #syncMirror(program: string, { pod, hash }: ControlPlaneManifest): void {
+    const mirror = this.#pods.get(keyOfObject(pod));
+    if (!mirror) return this.#create(pod, hash);
+    const { name = '', deletionTimestamp, annotations } = mirror.metadata!;
+    if (deletionTimestamp !== undefined || annotations?.[MIRROR] !== hash)
+      return this.#delete(mirror);
+    const run = this.#parts.runtime().statics.runOf(program)!;
+    const supervision = this.#supervisor.of(program);
+    if (this.state.asked.has(name) || reflects(mirror.status, run, supervision)) return undefined;
+    const place = { ip: this.#parts.node.ip, now: this.#actor.now };
+    const status = mirrorStatus(mirror, run, supervision, place);
+    this.state.asked.set(name, true);
+    return void this.#api.patch(
+      `${podsPath(pod)}/${name}/status`,
+      { status },
+      'static.asked',
+      name,
+    );
   }
 
   #answered({ data: name, response: { code, body } }: Answer<string>): void {
@@ -179,104 +181,25 @@ export class StaticPods implements Part {
 
   #create(pod: Pod, hash: string): void {
     const name = pod.metadata!.name!;
-    const uid = this.#node.uid();
-    if (uid === undefined) return;
+    const uid = this.#parts.node.uid();
+    if (uid === undefined || this.state.asked.has(name)) return;
     this.state.asked.set(name, true);
-    const node = this.#actor.machine;
-    const owner = { apiVersion: 'v1', kind: 'Node', name: node, uid, controller: true };
     const annotations = {
       ...pod.metadata?.annotations,
-      'kubernetes.io/config.hash': hash,
-      [MIRROR]: hash,
+      [HASH]: hash,
       'kubernetes.io/config.seen': rfc3339(this.state.readAt),
       [SOURCE]: 'file',
     };
-    const metadata = { ...pod.metadata, annotations, ownerReferences: [owner] };
-    this.#api.create(podsPath(pod), { ...pod, metadata }, 'static.asked', name);
+    const own = { ...pod, metadata: { ...pod.metadata, uid: hash, annotations } };
+    const mirror = mirrorOf(own, { metadata: { name: this.#actor.machine, uid } });
+    this.#api.create(podsPath(pod), mirror, 'static.asked', name);
   }
 
-  #delete(mirror: Pod, name: string): void {
+  #delete(mirror: Pod): void {
+    const { uid, name = '' } = mirror.metadata!;
+    if (this.state.asked.has(name)) return;
     this.state.asked.set(name, true);
-    const { uid } = mirror.metadata!;
     const options = { gracePeriodSeconds: 0, preconditions: { uid } };
     this.#api.delete(`${podsPath(mirror)}/${name}`, options, 'static.asked', name);
   }
-
-  #writeStatus({ pod }: StaticPod, mirror: Pod, name: string): void {
-    const seen = this.state.seen.get(name)!;
-    if (reflects(mirror.status, seen)) return;
-    const status = this.#statusOf(pod, seen, mirror.status);
-    this.state.asked.set(name, true);
-    this.#api.patch(`${podsPath(mirror)}/${name}/status`, { status }, 'static.asked', name);
-  }
-
-  #statusOf(pod: Pod, seen: Seen, old: PodStatus | undefined): PodStatus {
-    const { ip } = this.#node;
-    const [container] = pod.spec!.containers!;
-    const isReady = seen.up ? 'True' : 'False';
-    const since = rfc3339(seen.since);
-    const unready = {
-      reason: 'ContainersNotReady',
-      message: `containers with unready status: [${container!.name}]`,
-    };
-    const conditions = CONDITIONS.map((type) => {
-      const own = type === 'Ready' || type === 'ContainersReady';
-      const was = old?.conditions?.find((c) => c.type === type);
-      const status = own ? isReady : 'True';
-      const lastTransitionTime = was?.status === status ? was.lastTransitionTime : since;
-      const why = own && !seen.up ? unready : {};
-      return { type, status, lastTransitionTime, observedGeneration: 1, ...why };
-    });
-    return {
-      ...old,
-      phase: 'Running',
-      observedGeneration: 1,
-      conditions,
-      hostIP: ip,
-      hostIPs: [{ ip }],
-      podIP: ip,
-      podIPs: [{ ip }],
-      startTime: old?.startTime ?? since,
-      containerStatuses: [this.#containerStatus(container!, seen, old?.containerStatuses?.[0])],
-    } as PodStatus;
-  }
-
-  #containerStatus(
-    c: { readonly name?: string; readonly image?: string },
-    seen: Seen,
-    old: ContainerStatus | undefined,
-  ): ContainerStatus {
-    const at = rfc3339(seen.since);
-    const running = old?.state?.running;
-    const terminated = {
-      exitCode: 137,
-      reason: 'Error',
-      startedAt: running?.startedAt ?? at,
-      finishedAt: at,
-    };
-    const ended = old?.state?.terminated ?? (seen.incarnation > 1 ? terminated : undefined);
-    const restarted = seen.incarnation - 1 !== old?.restartCount;
-    const last = seen.up && ended && restarted ? { terminated: ended } : (old?.lastState ?? {});
-    const id = staticContainerId(c.name ?? '', this.#actor.machine, seen.incarnation);
-    const state = seen.up ? { running: { startedAt: at } } : { terminated };
-    return {
-      name: c.name,
-      image: c.image,
-      imageID: imageId(c.image ?? ''),
-      containerID: `containerd://${id}`,
-      ready: seen.up,
-      started: seen.up,
-      restartCount: seen.incarnation - 1,
-      state: !seen.up && old?.state?.terminated ? old.state : state,
-      lastState: last,
-    } as ContainerStatus;
-  }
 }
-
-const CONDITIONS = [
-  'PodReadyToStartContainers',
-  'Initialized',
-  'Ready',
-  'ContainersReady',
-  'PodScheduled',
-] as const;

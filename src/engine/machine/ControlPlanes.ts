@@ -9,6 +9,7 @@ import { fileNode } from '../shell/fileNodes.ts';
 import { SchedulerActor } from '../scheduler/SchedulerActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import { listenerAt } from '../etcd/addresses.ts';
 
 type ManagerFlags = ConstructorParameters<typeof ControllerManager>[3];
 
@@ -44,7 +45,8 @@ export class ControlPlanes {
     };
     const place = { ip, founders: this.#founders, peers: () => etcds, disk };
     const etcd = new EtcdActor(sim, name, place);
-    const server = new ApiServerActor(sim, name, { member: () => etcd, tokens: undefined, ip });
+    const memberAt = (url: string) => listenerAt(etcds, name, url);
+    const server = new ApiServerActor(sim, name, { member: () => etcd, memberAt, ip });
     etcds.push(etcd);
     this.apiServers.push(server);
     this.managers.push(new ControllerManager(sim, name, () => [server], this.#flags));

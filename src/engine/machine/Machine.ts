@@ -52,15 +52,10 @@ export interface MachineContext {
   readonly policyModels: PolicyModels;
 }
 
-function staticPodsOf(machine: MachineConfig, { sim, cluster }: MachineContext) {
-  if (!cluster.addons || !cluster.controlPlanes.includes(machine)) return [];
-  return controlPlanePods(machine, cluster.controlPlanes).map((pod) => {
-    const name = `${machine.name}/${pod.spec!.containers![0]!.name}`;
-    return { pod, process: () => sim.find(name)! };
-  });
-}
-
-function installationOf(machine: MachineConfig, cluster: ClusterConfig): Installation {
+function installationOf(
+  machine: MachineConfig,
+  { cluster, podCIDR: podSubnet }: MachineContext,
+): Installation {
   const index = cluster.controlPlanes.indexOf(machine);
   const other = cluster.prepared?.includes(machine) ? 'prepared' : 'worker';
   return {
@@ -68,7 +63,10 @@ function installationOf(machine: MachineConfig, cluster: ClusterConfig): Install
     role: index < 0 ? other : index === 0 ? 'first' : 'control-plane',
     version: cluster.version ?? VERSION,
     at: cluster.epoch ?? EPOCH,
-    pods: index < 0 ? [] : controlPlanePods(machine, cluster.controlPlanes),
+    pods:
+      index < 0
+        ? []
+        : controlPlanePods(machine, cluster.controlPlanes, { version: cluster.version, podSubnet }),
   };
 }
 
@@ -82,12 +80,14 @@ function serverMachine({ sim, fabric }: MachineContext, host: string): ServerMac
 export function createMachine(config: MachineConfig, context: MachineContext): Machine {
   const { sim, cluster, servers } = context;
   const { name } = config;
+  const installation = installationOf(config, context);
   const runtime: ContainerdActor = new ContainerdActor(sim, name, {
     cniTemplate: !cluster.addons,
     size: config,
-    installed: () => installedFiles(installationOf(config, cluster)),
+    installed: () => installedFiles(installation),
     construct: (program) => constructOnDemand(program, runtime, servers),
   });
+  runtime.containerd.statics.derivedLog = componentLog;
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);
   const kubelet = new KubeletActor(sim, name, {
@@ -97,7 +97,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     version: cluster.version ?? VERSION,
     find: (host) => serverMachine(context, host),
     journal: (line) => systemd.log('kubelet', line),
-    staticPods: staticPodsOf(config, context),
+    staticPods: cluster.addons ? installation.pods : [],
     componentLog,
   });
   const kernel = new KernelActor(sim, name, context.fabric, () => runtime.servers);

@@ -4,29 +4,22 @@ import type { LogLine } from '../runtime/containerLog.ts';
 import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { parseRfc3339 } from '../sim/rfc3339.ts';
+import { asContained } from '../startup/OwnContainer.ts';
 
 // The wording of these lines and their places in the source are model-written.
 
 /** etcd formats its own lines. */
 type Process = Actor & { log?(): readonly Pick<LogLine, 'at' | 'text'>[] };
 
-const ADDRESSES: Readonly<Record<string, string>> = {
-  'kube-apiserver': '[::]:6443',
-  'kube-controller-manager': '127.0.0.1:10257',
-  'kube-scheduler': '127.0.0.1:10259',
-};
-
 const line = (at: number, text: string): LogLine => ({ at, stream: 'stderr', text });
 
 const klog = (at: number, source: string, message: string): LogLine =>
   line(at, klogLine(at, source, message).trimEnd());
 
-function electionLines(
-  { state }: LeaderElector,
-  program: string,
-  startedAt: number,
-): readonly LogLine[] {
-  const lock = `lock="kube-system/${program}"`;
+function electionLines({ state }: LeaderElector, startedAt: number): readonly LogLine[] {
+  const { isOn, namespace, lease } = state.election;
+  if (!isOn) return [];
+  const lock = `lock="${namespace}/${lease}"`;
   const attempt = klog(
     startedAt,
     'leaderelection.go:258',
@@ -45,26 +38,27 @@ function electionLines(
     : [attempt];
 }
 
-function ownLines(process: Process, program: string, startedAt: number): readonly LogLine[] {
+function ownLines(process: Process, startedAt: number): readonly LogLine[] {
   if (process.log) return process.log().map(({ at, text }) => line(at, text));
   if (process instanceof KubeProxyActor)
     return [
       klog(startedAt, 'server_linux.go:136', `"Using ${process.proxier.state.mode} Proxier"`),
     ];
-  const address = ADDRESSES[program];
+  const { host, port } = asContained(process)?.socket ?? {};
+  const address = port && `${host === '0.0.0.0' ? '[::]' : host}:${port}`;
   const elector = process.parts.get('elector');
   return [
     ...(address
-      ? [klog(startedAt, 'secure_serving.go:211', `Serving securely on ${address}`)]
+      ? [klog(startedAt, 'secure_serving.go:214', `Serving securely on ${address}`)]
       : []),
-    ...(elector instanceof LeaderElector ? electionLines(elector, program, startedAt) : []),
+    ...(elector instanceof LeaderElector ? electionLines(elector, startedAt) : []),
   ];
 }
 
 /** Returns the log of a process of Kubernetes. It is derived from the state and not stored. */
 export function componentLog(process: Actor, startedAt: number): readonly LogLine[] {
   const program = process.name.slice(process.machine.length + 1);
-  const lines = ownLines(process, program, startedAt);
+  const lines = ownLines(process, startedAt);
   const note = `not modelled: the log of ${program}${lines.length > 0 ? ', except for these lines' : ''}`;
-  return [line(lines[0]?.at ?? startedAt, note), ...lines];
+  return [line(Math.min(lines[0]?.at ?? startedAt, startedAt), note), ...lines];
 }

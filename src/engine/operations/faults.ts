@@ -1,6 +1,11 @@
 import type { Fault } from '../api/ClusterCommand.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
-import { startProcesses, systemdOf, unitOf } from '../machine/systemd/startProcesses.ts';
+import {
+  startProcesses,
+  stopProcess,
+  systemdOf,
+  unitOf,
+} from '../machine/systemd/startProcesses.ts';
 import { runsInContainer } from '../runtime/daemons.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Actor } from '../sim/Actor.ts';
@@ -105,7 +110,7 @@ function power(c: Faulty, f: Extract<Fault, { kind: 'stop' | 'start' | 'restart'
       const unit = a.name === f.target && unitOf(a);
       if (unit) systemdOf(sim, a.machine)!.stop(unit, f.how ?? 'kill');
       else if (a.name === f.target && runsInContainer(a)) endContainers(c, a);
-      else sim.stop(a, f.how ?? 'kill');
+      else stopProcess(a, f.how ?? 'kill');
     }
   }
   if (f.kind !== 'stop') startProcesses(actors);

@@ -3,9 +3,6 @@ import type { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { isWithin } from '../shell/paths.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
-import { ETCD_DATABASE, ETCD_MANIFEST } from '../api/etcdFiles.ts';
-import type { ReplaceData } from './restoreEtcd.ts';
-import { followDataDirectory } from './restoreEtcd.ts';
 
 type FileCommand = Extract<ClusterCommand, { do: 'writeFile' }>;
 
@@ -20,17 +17,10 @@ export function fileError(
 }
 
 /** Writes or removes a file of a machine. */
-export function writeFile(
-  sim: Simulation,
-  { machine, path, file }: FileCommand,
-  replace: ReplaceData,
-): void {
+export function writeFile(sim: Simulation, { machine, path, file }: FileCommand): void {
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
   if (file) containerd.files.host.put(path, file);
   else containerd.files.host.remove(path);
-  const etcd = sim.find(`${machine}/etcd`);
-  if (etcd && (path === ETCD_MANIFEST || path.endsWith(ETCD_DATABASE)))
-    followDataDirectory(containerd.files, replace);
   const kubelet = sim.find(`${machine}/kubelet`) as KubeletActor;
   const folder = kubelet.facts.settings.staticPodPath;
   if (!kubelet.up || folder === '' || !isWithin(path, folder)) return;

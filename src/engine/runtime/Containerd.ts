@@ -53,6 +53,8 @@ import { createError } from './start/createError.ts';
 import { CREATE_FAILED } from './start/runcErrors.ts';
 import { sandboxError } from './start/sandboxError.ts';
 import { hasCniConfig } from './hasCniConfig.ts';
+import { StaticContainers } from './static/StaticContainers.ts';
+import type { StaticPodRuns } from './static/StaticPodRun.ts';
 
 type Answer = Omit<CriAnswer, 'data'>;
 
@@ -109,6 +111,7 @@ export class Containerd implements Part {
     /** Samples of metrics-server, by container and node. */
     scrapes: new PMap<string, Scrapes>(),
     failures: {} as FailuresState,
+    staticPods: null as StaticPodRuns,
   };
   readonly handlers = {
     cri: (a: CriAsked) => this.begin(a),
@@ -129,6 +132,7 @@ export class Containerd implements Part {
     finish: (a: CriAsked) => this.answer(a, this.execute(a.request)),
     /** Makes a resource scarce; an empty `available` ends the shortage. */
     starve: (d: { resource: string; available: string }) => this.#starve(d.resource, d.available),
+    reap: (program: string) => this.statics.reap(program),
     /** Terminates a container from outside. */
     exit: (d: { id: string; code: number }) => this.processes.end(d.id, d.code, '', ''),
   };
@@ -140,6 +144,7 @@ export class Containerd implements Part {
   readonly files: MachineFiles;
   readonly socket: CriSocket;
   readonly failures: ProgramFailures;
+  readonly statics: StaticContainers;
   readonly #actor: Actor;
   /** Derived: containers by id. */
   readonly #byId = new Map<string, RuntimeContainer>();
@@ -154,6 +159,7 @@ export class Containerd implements Part {
     this.#cni = cni;
     this.socket = new CriSocket(actor);
     this.failures = new ProgramFailures(actor, this.state);
+    this.statics = new StaticContainers(actor, this);
     this.processes = new Processes(actor, this);
     this.programs = new Programs(actor, this);
     this.listeners = new Listeners(actor, this, this.programs);

@@ -86,7 +86,7 @@ export class ContainerdActor extends Actor implements ContainerKeeper, UnitProgr
 
   containerOf(program: string): OwnContainer | undefined {
     const container = this.daemonContainer(program);
-    return container.image === '' ? undefined : container;
+    return container.image === '' ? this.containerd.statics.containerOf(program) : container;
   }
 
   #tree(installed: RuntimeOptions['installed']): FileTree {

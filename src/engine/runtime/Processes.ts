@@ -123,6 +123,14 @@ export class Processes implements Part {
     return linesOf(this.probeLogs.runsOf(id));
   }
 
+  /** Replaces the log of a container. */
+  setLog(id: string, lines: readonly LogLine[]): void {
+    this.state.logs.set(
+      id,
+      lines.map((line) => ({ ...line, times: 1, everyUs: 0 })),
+    );
+  }
+
   /** Returns whether a container has written more than is kept. */
   isLogCut(id: string): boolean {
     return isCut(this.probeLogs.runsOf(id));

@@ -74,6 +74,9 @@ export class Scheduler implements Part {
     /** Index of the node at which the next cycle begins. */
     nextStart: 0,
     configuration: DEFAULT_CONFIGURATION,
+    /** The configuration is from `--config`. */
+    hasFile: false,
+    socket: { host: '127.0.0.1', port: 10_259 },
   };
   readonly handlers = { cycle: () => this.#cycle() };
   readonly queue: SchedulingQueue;

@@ -32,6 +32,12 @@ export interface ProbeTarget {
   readonly path: string;
 }
 
+/** An address and port of a machine; the address 0.0.0.0 stands for all. */
+export interface ServingSocket {
+  readonly host: string;
+  readonly port: number;
+}
+
 /** A process of the cluster that takes its configuration from its container. */
 export interface ContainedProgram {
   /**
@@ -39,6 +45,8 @@ export interface ContainedProgram {
    * control plane boots without this call, so the initial state holds kubeadm's settings.
    */
   configure(container: OwnContainer): void;
+  /** Where it serves HTTPS. */
+  readonly socket?: ServingSocket;
   /** Returns the HTTP status for a probe, or undefined when nothing listens there. Without it probes pass. */
   probe?(target: ProbeTarget): number | undefined;
 }

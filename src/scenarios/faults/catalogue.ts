@@ -1,3 +1,5 @@
+import { API_SERVER_FAULTS } from './apiServer.ts';
+import { CONTROLLER_MANAGER_FAULTS } from './controllerManager.ts';
 import { KUBELET_FAULTS } from './kubelet.ts';
 import { SCHEDULER_FAULTS } from './scheduler.ts';
 import type { UsualFault } from './UsualFault.ts';
@@ -5,6 +7,8 @@ import type { UsualFault } from './UsualFault.ts';
 /** The usual faults of all components. */
 export const USUAL_FAULTS: readonly UsualFault[] = [
   // One line for each component's file.
+  API_SERVER_FAULTS,
+  CONTROLLER_MANAGER_FAULTS,
   KUBELET_FAULTS,
   SCHEDULER_FAULTS,
 ].flat();

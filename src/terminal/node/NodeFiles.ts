@@ -6,16 +6,7 @@ import type { MachineView } from '../../protocol/machine.ts';
 import type { SendOrder } from '../Clusters.ts';
 import { HOME } from '../HomeFiles.ts';
 import type { TerminalFiles } from '../Workstation.ts';
-import type { Pod } from '../../engine/api/core/pod/fields.ts';
-import type { FileSet } from '../../engine/bootstrap/files/FileSet.ts';
-import { manifestFiles } from '../../engine/bootstrap/files/manifestFiles.ts';
 import { zoneFiles } from '../../engine/shell/timeZone.ts';
-import {
-  ETCD_DATABASE,
-  ETCD_MANIFEST,
-  ETCD_PATHS,
-  etcdDirectory,
-} from '../../engine/api/etcdFiles.ts';
 import { Files } from '../../engine/shell/Files.ts';
 import type { NodeRun } from './NodeTool.ts';
 import { CNI_CONFIG, CNI_CONFIG_NAME } from '../../engine/api/cniConfig.ts';
@@ -26,6 +17,8 @@ const DIRECTORIES = [HOME, '/home', '/mnt', '/opt', '/srv', '/usr/local/bin', '/
 /** Files that configure a real node and that no simulated program reads. */
 const UNREAD = /^\/(?:etc|usr\/lib)\/(?:containerd|sysctl\.d)\//;
 
+const MANIFEST = /\/manifests\/(?:etcd|kube-[a-z-]+)\.yaml$/;
+
 function isOtherNetwork(path: string, { text }: FileNode): boolean {
   const isRead = dirName(path) === CNI_FOLDER && CNI_CONFIG_NAME.test(path);
   return isRead && text !== '' && text.trim() !== CNI_CONFIG.trim();
@@ -34,9 +27,10 @@ function isOtherNetwork(path: string, { text }: FileNode): boolean {
 /** A copy of a machine's disk, which `sync` exchanges with the cluster. */
 export class NodeFiles implements TerminalFiles {
   readonly directory = HOME;
+  /** A manifest of the control plane was edited since this was last reset. */
+  hasEditedManifest = false;
   readonly #order: SendOrder;
   readonly #node: string;
-  readonly #manifests: FileSet;
   readonly #provided = new Map<string, string>();
   readonly #changes = new Map<string, FileNode | null>();
   #memory = new MemoryFiles();
@@ -44,7 +38,6 @@ export class NodeFiles implements TerminalFiles {
   constructor(order: SendOrder, machine: MachineView) {
     this.#order = order;
     this.#node = machine.name;
-    this.#manifests = manifestFiles(machine.controlPlane as readonly Pod[], 0);
     this.#load(machine);
   }
 
@@ -79,12 +72,10 @@ export class NodeFiles implements TerminalFiles {
   }
 
   put(path: string, file: FileNode): void {
-    const installed = this.#manifests[path]?.text;
-    if (installed !== undefined && path === ETCD_MANIFEST) this.#checkEtcd(installed, file.text);
-    else if (installed !== undefined && installed !== file.text) this.#refuse(path);
     if (UNREAD.test(path) && this.get(path)?.text !== file.text) this.#refuse(path);
     if (isOtherNetwork(path, file))
       throw new FileError(path, 'not modelled: another CNI configuration');
+    this.hasEditedManifest ||= MANIFEST.test(path) && this.get(path) !== undefined;
     this.#change(path, file);
   }
 
@@ -100,19 +91,6 @@ export class NodeFiles implements TerminalFiles {
   provide(path: string, text: string): void {
     this.#provided.set(path, text);
     if (!this.get(path)) this.#setText(path, text);
-  }
-
-  /** Of etcd's manifest only the data directory can change. */
-  #checkEtcd(installed: string, text: string): void {
-    if (text.replace(ETCD_PATHS, '').trim() !== installed.replace(ETCD_PATHS, '').trim())
-      this.#refuse(ETCD_MANIFEST);
-    const directory = etcdDirectory(text);
-    if (directory !== undefined && this.get(directory + ETCD_DATABASE)) return;
-    const reason =
-      directory === undefined
-        ? '--data-dir is outside of the volume etcd-data'
-        : `${directory} holds no restored snapshot`;
-    throw new FileError(ETCD_MANIFEST, `not modelled: an etcd without data; ${reason}`);
   }
 
   #refuse(path: string): never {

@@ -109,8 +109,7 @@ const images: NodeTool = async (run) => {
 
 const logs: NodeTool = async (run) => {
   const o = parseOptions(run.args, 'tail=');
-  const { id, process } = containerOf(run, o.operands[0]);
-  if (process) throw new NotModelled('the log files of the control plane; use kubectl logs');
+  const { id } = containerOf(run, o.operands[0]);
   const lines = await run.order({ ask: 'containerLog', node: run.machine.name, id });
   for (const { stream, text } of lines.slice(
     Math.max(0, lines.length - o.number('tail', Infinity)),

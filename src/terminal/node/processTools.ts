@@ -1,5 +1,4 @@
 import { NotModelled } from '../../engine/shell/ToolError.ts';
-import { listAt, textAt, textsAt } from '../../kubectl/print/read.ts';
 import type { NodeTool } from './NodeTool.ts';
 
 /** The version of the programs of Kubernetes on a node. */
@@ -16,8 +15,8 @@ export const nodePs: NodeTool = async ({ machine, out, err }) => {
     ...machine.units.map((u) => [u.name, u.argv.join(' ')] as const),
     ...DAEMONS,
   ]);
-  for (const container of machine.controlPlane.flatMap((pod) => listAt(pod, 'spec.containers')))
-    commands.set(textAt(container, 'name'), textsAt(container, 'command').join(' '));
+  for (const { name, argv } of machine.pods.flatMap((pod) => pod.containers))
+    if (argv) commands.set(name, argv.join(' '));
   err('ps: not modelled: other columns, and processes other than those of Kubernetes\n');
   out('COMMAND\n');
   for (const [name, command] of commands) if (machine.running.includes(name)) out(`${command}\n`);

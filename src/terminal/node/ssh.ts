@@ -7,6 +7,7 @@ import type { Keyboard, LoginShell, ShellIo, Workstation } from '../Workstation.
 import { CLEAR } from '../Workstation.ts';
 import { NodeFiles } from './NodeFiles.ts';
 import { connect } from './nodeTools.ts';
+import { printStartNotes } from './startNotes.ts';
 
 const FAILED = 255;
 
@@ -18,6 +19,8 @@ interface Session {
   readonly files: NodeFiles;
   readonly io: ProgramIo & ShellIo;
   readonly keyboard: Keyboard;
+  /** Sends the changed files, and reports what has no effect. */
+  readonly finish: () => Promise<void>;
 }
 
 /** Reads a whole command. Returns '' after Ctrl-C and undefined at the end of the input. */
@@ -47,6 +50,7 @@ async function interact(session: Session): Promise<number> {
       if (!(await files.sync())) throw new ToolError('send disconnect: Broken pipe', FAILED);
       keyboard.onInterrupt(interrupt);
       code = await shell.run(command, io, io.signal);
+      await session.finish();
     }
   } finally {
     keyboard.onInterrupt(undefined);
@@ -78,14 +82,21 @@ export function ssh(w: Workstation, keyboard: Keyboard): AsyncProgram {
       const files = new NodeFiles(order, machine);
       const node = { name: machine.name, home: w.node?.home ?? w.files, depth };
       const shell = keyboard.login({ ...w, files, node, history: [] });
+      const finish = async (): Promise<void> => {
+        await files.flush();
+        if (!files.hasEditedManifest || io.signal.aborted) return;
+        files.hasEditedManifest = false;
+        await printStartNotes(w, order, machine.name, io);
+      };
       try {
-        if (command === '' && isTyped) return await interact({ shell, files, io, keyboard });
+        if (command === '' && isTyped)
+          return await interact({ shell, files, io, keyboard, finish });
         // Without a terminal, programs print as they do into a pipe.
         const script = `{ ${command || stdin || ':'}\n} | cat; exit \${PIPESTATUS[0]}`;
         return await shell.run(script, io, io.signal);
       } finally {
         shell.close();
-        await files.flush();
+        await finish();
       }
     });
   };

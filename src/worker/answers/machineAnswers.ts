@@ -6,12 +6,11 @@ import type { JournalLine } from '../../engine/startup/Unit.ts';
 import { UNIT_NAMES } from '../../engine/startup/Unit.ts';
 import type { Containerd } from '../../engine/runtime/Containerd.ts';
 import type { StaticPods } from '../../engine/kubelet/StaticPods.ts';
-import { staticContainerId } from '../../engine/kubelet/StaticPods.ts';
+import { staticContainerId } from '../../engine/runtime/static/StaticContainers.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import type { EtcdRange, EtcdView, MachinePod, MachineView } from '../../protocol/machine.ts';
 import { newestMember } from '../newestMember.ts';
 import type { Run } from '../Run.ts';
-import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { KubeEvent } from '../../engine/api/core/event/fields.ts';
 import { EPOCH } from '../../engine/sim/time.ts';
 import { DOCKER_UID } from '../../engine/runtime/docker/DockerState.ts';
@@ -31,22 +30,26 @@ function runtimePods({ state }: Containerd): readonly MachinePod[] {
   });
 }
 
-function processPod(cluster: Cluster, node: string, { spec }: Pod): MachinePod {
-  const { name = '', image = '' } = spec!.containers![0]!;
-  const { up, incarnation, name: process } = cluster.sim.find(`${node}/${name}`)!;
-  const { seen, readAt } = staticState(cluster, node)!;
-  const createdAt = seen.get(`${name}-${node}`)?.since ?? readAt;
-  const end = up ? { exitCode: 0, reason: '' } : { exitCode: 137, reason: 'Error' };
-  const id = staticContainerId(name, node, incarnation);
-  const state = up ? 'running' : 'exited';
-  return {
-    id: staticContainerId(name, node, 0),
-    key: `kube-system/${name}-${node}`,
+function processPods({ statics }: Containerd, node: string): readonly MachinePod[] {
+  return Object.entries(statics.runs ?? {}).map(([name, { spec, createdAt, containers }]) => ({
+    id: staticContainerId(name, node, `${spec.hash}/${createdAt}`),
+    key: spec.key,
     ready: true,
     attempt: 0,
     createdAt,
-    containers: [{ id, name, image, state, attempt: incarnation - 1, createdAt, process, ...end }],
-  };
+    containers: containers.map(({ id, attempt, startedAt, end }) => ({
+      id,
+      name,
+      image: spec.image,
+      state: end ? 'exited' : 'running',
+      attempt,
+      createdAt: startedAt,
+      exitCode: end?.exitCode ?? 0,
+      reason: end?.reason ?? '',
+      process: `${node}/${name}`,
+      argv: spec.argv,
+    })),
+  }));
 }
 
 /** Returns the machine with a name or address, if there is one. */
@@ -71,7 +74,7 @@ export function machineView(
     controlPlane,
     units: UNIT_NAMES.map((unit) => systemdOf(sim, name)!.status(unit, config.epoch ?? EPOCH)),
     files: runtime.files.host.entries(),
-    pods: [...runtimePods(runtime), ...controlPlane.map((pod) => processPod(cluster, name, pod))],
+    pods: [...runtimePods(runtime), ...processPods(runtime, name)],
     images: images.keys().map((image) => ({
       name: image,
       id: imageId(image).replace(/.*:/, ''),
@@ -82,7 +85,8 @@ export function machineView(
 
 /** Returns a container's log as the runtime has it. */
 export function containerLog({ cluster }: Run, q: { readonly node: string; readonly id: string }) {
-  return runtimeOf(cluster, q.node)?.processes.logOf(q.id) ?? [];
+  const runtime = runtimeOf(cluster, q.node);
+  return runtime?.statics.logOf(q.id) ?? runtime?.processes.logOf(q.id) ?? [];
 }
 
 /** Returns a machine's journal, with the Events of its kubelet. */

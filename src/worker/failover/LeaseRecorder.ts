@@ -2,7 +2,6 @@ import type { Lease } from '../../engine/api/coordination/lease/fields.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Answer } from '../../engine/client/ApiClient.ts';
 import type { LeaderElector } from '../../engine/client/LeaderElector.ts';
-import { RETRY_US } from '../../engine/client/LeaderElector.ts';
 import type { Actor } from '../../engine/sim/Actor.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../engine/sim/time.ts';
@@ -64,6 +63,10 @@ export class LeaseRecorder {
     return response?.code === 200 && response.body === process.elector.state.observed;
   }
 
+  get #retryUs(): number {
+    return Math.max(...this.#processes.map((p) => p.elector.state.election.retryUs));
+  }
+
   #conditions(): readonly Condition[] {
     return this.#processes.map((p) => conditionOf(this.#cluster, p, this.#processes));
   }
@@ -72,7 +75,8 @@ export class LeaseRecorder {
     const key = `/registry/leases/kube-system/${this.#lease}`;
     const kv = newestMember(this.#cluster).state.kvs.get(key);
     const last = this.#writes.at(-1);
-    if (last && this.#cluster.sim.now > last.at + RETRY_US) last.overdue ??= this.#conditions();
+    if (last && this.#cluster.sim.now > last.at + this.#retryUs)
+      last.overdue ??= this.#conditions();
     if (!kv || kv.modRevision <= (last?.revision ?? 0)) return;
     const { spec } = kv.value as Lease;
     this.#writes.push({
@@ -103,7 +107,7 @@ export class LeaseRecorder {
       from,
       to,
       durationUs: held.durationUs,
-      renewUs: RETRY_US,
+      renewUs: this.#processes[from]!.elector.state.election.retryUs,
       renewals: renewals.map((w) => w.at),
       releasedAt: released?.at,
       looks: this.#looks.filter((l) => l.at >= renewals[0]!.at && l.at <= taken.at),

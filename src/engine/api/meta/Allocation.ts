@@ -11,6 +11,8 @@ export interface AllocationPool {
   readonly dryRun: boolean;
   /** Range of the Services' addresses; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
+  /** The first and the last node port; 30000 and 32767 when undefined. */
+  readonly nodePorts?: readonly [number, number] | undefined;
 }
 
 /** The object with its allocated values, validation errors, or an internal error. */

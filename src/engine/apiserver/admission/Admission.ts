@@ -18,6 +18,11 @@ export interface AdmissionPlugin {
   warnings?(a: Attributes, env: Environment): readonly string[];
 }
 
+/** Returns whether `--disable-admission-plugins` names a plugin. */
+export function isDisabled(name: string, env: Environment): boolean {
+  return env.settings?.disabledPlugins.includes(name) === true;
+}
+
 /** A request that a plugin refused. */
 export class Refusal {
   readonly response: ApiResponse;

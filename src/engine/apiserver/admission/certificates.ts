@@ -6,7 +6,7 @@ import { decide } from '../rbac/RbacAuthorizer.ts';
 import { forbiddenBy } from '../status.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import type { Attributes } from './Attributes.ts';
-import { Refusal } from './Admission.ts';
+import { isDisabled, Refusal } from './Admission.ts';
 
 const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client';
 
@@ -25,7 +25,7 @@ function restrictSubject(a: Attributes): Refusal | undefined {
  * checks the right to approve or sign for its signer. Models: plugin/pkg/admission/certificates
  */
 export const certificates: AdmissionPlugin = {
-  name: 'CertificateApproval',
+  name: 'Certificates',
   kinds: ['CertificateSigningRequest'],
   admit(a) {
     if (a.operation !== 'CREATE' || a.kind.custom) return a.object;
@@ -33,9 +33,12 @@ export const certificates: AdmissionPlugin = {
     return { ...a.object, spec: { ...spec, ...a.user } };
   },
   validate(a, env) {
-    if (a.operation === 'CREATE' && !a.kind.custom) return restrictSubject(a);
+    if (a.operation === 'CREATE' && !a.kind.custom)
+      return isDisabled('CertificateSubjectRestriction', env) ? undefined : restrictSubject(a);
     if (a.subresource === '' || a.kind.custom || isTrusted(a.user)) return undefined;
     const verb = a.subresource === 'approval' ? 'approve' : 'sign';
+    if (isDisabled(verb === 'sign' ? 'CertificateSigning' : 'CertificateApproval', env))
+      return undefined;
     const signer = (a.old as CertificateSigningRequest).spec?.signerName ?? '';
     const access = {
       verb,

@@ -4,7 +4,7 @@ import type { ApiResponse } from '../Request.ts';
 import type { Environment } from '../Task.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import type { Attributes } from './Attributes.ts';
-import { Refusal } from './Admission.ts';
+import { isDisabled, Refusal } from './Admission.ts';
 import { claimResize } from './claimResize.ts';
 import { defaultIngressClass } from './defaultIngressClass.ts';
 import { defaultStorageClass } from './defaultStorageClass.ts';
@@ -86,6 +86,7 @@ export function admit(
 ): { readonly object: KubeObject | undefined } | ApiResponse {
   let at = a;
   for (const plugin of chainOf(a.kind).admitting) {
+    if (isDisabled(plugin.name, env)) continue;
     const result = plugin.admit!(at, env);
     if (result instanceof Refusal) return result.response;
     if (result !== at.object) at = { ...at, object: result };
@@ -96,6 +97,7 @@ export function admit(
 /** Runs the validating plugins; returns the first rejection. */
 export function validateAdmission(a: Attributes, env: Environment): ApiResponse | undefined {
   for (const plugin of chainOf(a.kind).validating) {
+    if (isDisabled(plugin.name, env)) continue;
     const refusal = plugin.validate!(a, env);
     if (refusal) return refusal.response;
   }
@@ -108,6 +110,7 @@ const NONE: readonly string[] = [];
 export function admissionWarnings(a: Attributes, env: Environment): readonly string[] {
   let all = NONE;
   for (const plugin of chainOf(a.kind).warning) {
+    if (isDisabled(plugin.name, env)) continue;
     const warnings = plugin.warnings!(a, env);
     if (warnings.length > 0) all = all.concat(warnings);
   }

@@ -27,11 +27,15 @@ function covers(t: Toleration, key: string): boolean {
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   kinds: ['Pod'],
-  admit(a) {
+  admit(a, env) {
     const pod = podOf(a);
     if (!pod) return a.object;
     const tolerations: readonly Toleration[] = pod.spec?.tolerations ?? [];
-    const added = ADDED.filter((t) => !tolerations.some((x) => covers(x, t.key!)));
+    const added = ADDED.flatMap((t, i) => {
+      const tolerationSeconds = env.settings?.tolerationSeconds[i] ?? SECONDS;
+      if (tolerations.some((x) => covers(x, t.key!))) return [];
+      return tolerationSeconds === SECONDS ? t : { ...t, tolerationSeconds };
+    });
     if (added.length === 0) return pod;
     return { ...pod, spec: { ...pod.spec, tolerations: [...tolerations, ...added] } };
   },

@@ -3,7 +3,7 @@ import type {
   MutatingWebhookConfiguration,
 } from '../../api/admissionregistration/webhookFields.ts';
 import type { AdmissionPlugin } from './Admission.ts';
-import { Refusal } from './Admission.ts';
+import { isDisabled, Refusal } from './Admission.ts';
 
 /** Whether `kubarium serve` calls a webhook: only those with a URL on loopback. */
 export function isOnLoopback(hook: MutatingWebhook): boolean {
@@ -16,10 +16,12 @@ export function isOnLoopback(hook: MutatingWebhook): boolean {
 export const webhooks: AdmissionPlugin = {
   name: 'AdmissionWebhook',
   admit(a, env) {
+    if (isDisabled('MutatingAdmissionWebhook', env)) return a.object;
     const result = env.host?.webhooks('mutating', a) ?? a;
     return 'code' in result ? new Refusal(result) : result.object;
   },
   validate(a, env) {
+    if (isDisabled('ValidatingAdmissionWebhook', env)) return undefined;
     const result = env.host?.webhooks('validating', a) ?? a;
     return 'code' in result ? new Refusal(result) : undefined;
   },

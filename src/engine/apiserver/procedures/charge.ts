@@ -7,6 +7,7 @@ import { forbiddenBy } from '../status.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import type { Environment, Procedure, Task } from '../Task.ts';
 import { answer } from './writing.ts';
+import { isDisabled } from '../admission/Admission.ts';
 
 /** A write that is charged to one quota after another before it is stored. */
 interface Charged extends Write {
@@ -30,7 +31,8 @@ export function behindQuotas(
   then: Task,
   env: Environment,
 ): Task {
-  if (!isChargeable(c.kind, c.info.subresource, write)) return then;
+  if (!isChargeable(c.kind, c.info.subresource, write) || isDisabled('ResourceQuota', env))
+    return then;
   const namespace = metaOf(write.object).namespace ?? '';
   const quotas = env.list('resourcequotas', namespace);
   if (quotas.length === 0) return then;

@@ -31,7 +31,7 @@ interface Binding extends KubeObject {
   readonly roleRef?: RoleRef;
 }
 
-type Lookup = Pick<Environment, 'get' | 'list'>;
+type Lookup = Pick<Environment, 'get' | 'list' | 'settings'>;
 
 const MASTERS = 'system:masters';
 const DENIED: Decision = { allowed: false, reason: '' };
@@ -142,7 +142,14 @@ export function rulesOf(user: UserInfo, namespace: string, env: Lookup): readonl
  * Models: plugin/pkg/auth/authorizer/rbac, apiserver pkg/authorization/authorizerfactory
  */
 export function decide(user: UserInfo, a: Access, env: Lookup): Decision {
-  if (user.groups.includes(MASTERS)) return { allowed: true, reason: '' };
+  const modes = env.settings?.modes ?? ['RBAC'];
+  if (user.groups.includes(MASTERS) || modes.includes('AlwaysAllow'))
+    return { allowed: true, reason: '' };
+  if (!modes.includes('RBAC'))
+    return {
+      allowed: false,
+      reason: modes.includes('AlwaysDeny') ? 'Everything is forbidden.' : '',
+    };
   let out = DENIED;
   const missing = visit(user, a.namespace, env, (rule, why) => {
     if (!ruleAllows(rule, a)) return true;

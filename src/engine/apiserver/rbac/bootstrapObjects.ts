@@ -4,6 +4,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { decode } from '../../api/fields/decode.ts';
 import { requestInfo } from '../requestInfo.ts';
 import { BINDINGS, CLUSTER_ROLES, ROLES } from './bootstrapPolicy.ts';
+import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 
 /** An object of the bootstrap policy and the collection that it belongs in. */
 export interface Bootstrap {
@@ -142,4 +143,43 @@ export function bootstrapObjects(): readonly Bootstrap[] {
       .map(bindingOf),
   ].map(decoded);
   return made;
+}
+
+function objectsIn(resource: string, namespace: string): readonly KubeObject[] {
+  const path = `${BASE}/${namespace && `namespaces/${namespace}/`}${resource}`;
+  return bootstrapObjects().flatMap((o) => (o.path === path ? o.body : []));
+}
+
+/** The bootstrap policy, for `decide`. */
+export const BOOTSTRAP_POLICY = {
+  list: objectsIn,
+  get: (resource: string, namespace: string, name: string) =>
+    objectsIn(resource, namespace).find((o) => o.metadata?.name === name),
+};
+
+let subjects: ReadonlySet<string> | undefined;
+
+/** Returns whether a binding of the bootstrap policy names a user or ServiceAccount. */
+export function isBootstrapSubject(username: string): boolean {
+  subjects ??= new Set(
+    [...BINDINGS.matchAll(/ ([us]):(\S+)/g)].map(([, type, name = '']) =>
+      type === 'u' ? name : `system:serviceaccount:${name.replace('/', ':')}`,
+    ),
+  );
+  return subjects.has(username);
+}
+
+/**
+ * Returns a stored role or binding with the bootstrap rules or subjects that it lacks; undefined when
+ * it lacks none or opts out. Models: component-helpers auth/rbac/reconciliation
+ */
+export function reconciled(stored: KubeObject, wanted: KubeObject): KubeObject | undefined {
+  const [autoupdate = ''] = Object.keys(ANNOTATIONS);
+  if (stored.metadata?.annotations?.[autoupdate] === 'false' || 'aggregationRule' in wanted)
+    return undefined;
+  const field = wanted.kind?.endsWith('Binding') ? 'subjects' : 'rules';
+  const listOf = (o: object) => (o as Partial<Record<string, readonly object[]>>)[field] ?? [];
+  const own = listOf(stored);
+  const missing = listOf(wanted).filter((item) => !own.some((x) => semanticEqual(x, item)));
+  return missing.length === 0 ? undefined : { ...stored, [field]: [...own, ...missing] };
 }

@@ -27,6 +27,7 @@ export function allocated(
     random: (below) => env.prng.int(below),
     dryRun,
     serviceCIDR: env.serviceCIDR,
+    nodePorts: env.settings?.nodePorts,
   });
   if ('object' in made) return made.object;
   if ('internal' in made) return serverError(made.internal);

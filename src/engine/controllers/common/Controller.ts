@@ -94,7 +94,7 @@ export abstract class Controller<
   protected readonly actor: Actor;
   protected readonly client: ControllerClient;
   protected readonly queue: WorkQueue;
-  protected readonly name: PartName<'controller'>;
+  readonly name: PartName<'controller'>;
   readonly #events: EventRecorder;
 
   constructor(actor: Actor, api: ApiClient, o: ControllerOptions<S>) {

@@ -8,6 +8,7 @@ import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
 import type { CidrSet } from './cidrSet.ts';
 import { cidrSet, pieceAt, pieceOf } from './cidrSet.ts';
+import { containsCIDR } from '../../api/meta/ip.ts';
 
 interface Ranges {
   /** The node of each allocated subnet, by index. */
@@ -27,9 +28,9 @@ export class NodeIpamController extends Controller<Ranges, NodeIpamController> {
     refused: (s: Step) => this.#release(s.key),
   };
   readonly #nodes: Informer<Node>;
-  readonly #set: CidrSet;
+  readonly #range: () => string;
 
-  constructor(actor: Actor, api: ApiClient, informers: Informers, clusterCIDR: string) {
+  constructor(actor: Actor, api: ApiClient, informers: Informers, clusterCIDR: () => string) {
     super(actor, api, {
       name: 'node-ipam-controller',
       account: 'node-controller',
@@ -37,7 +38,7 @@ export class NodeIpamController extends Controller<Ranges, NodeIpamController> {
       workers: 30,
       state: { owners: new PMap(), pieces: new PMap(), cursor: new PMap() },
     });
-    this.#set = cidrSet(clusterCIDR);
+    this.#range = clusterCIDR;
     this.#nodes = informers.of('v1', 'nodes');
     this.#nodes.onEvent({
       add: (n) => this.enqueue(n.metadata!.name!),
@@ -46,6 +47,21 @@ export class NodeIpamController extends Controller<Ranges, NodeIpamController> {
       },
       delete: (n) => this.#release(n.metadata!.name!),
     });
+  }
+
+  get #set(): CidrSet {
+    return cidrSet(this.#range());
+  }
+
+  /** Returns the error for a node whose range is outside of the cluster's, if there is one. */
+  outsider(): string | undefined {
+    const range = this.#range();
+    const node = this.#nodes
+      .list()
+      .find((n) => n.spec?.podCIDR && !containsCIDR(range, n.spec.podCIDR));
+    if (!node) return undefined;
+    const cidr = node.spec!.podCIDR!;
+    return `failed to mark cidr[${cidr}] at idx [0] as occupied for node: ${node.metadata!.name}: cidr ${cidr} is out the range of cluster cidr ${range}`;
   }
 
   /** Marks the nodes' existing ranges as used before allocating any. */

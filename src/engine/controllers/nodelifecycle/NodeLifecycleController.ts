@@ -13,7 +13,7 @@ import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
 import { podConditionOf, withPodCondition } from '../common/podCondition.ts';
 import { NOT_READY, UNREACHABLE } from '../common/taints.ts';
-import type { Health, MonitoredNode } from './health.ts';
+import type { GracePeriods, Health, MonitoredNode } from './health.ts';
 import { isOverdue, looked, monitoredNode, readyOf, withUnknown } from './health.ts';
 import type { TaintChange } from './nodeTaints.ts';
 import { changedTaints, hasNoExecute, noExecuteChange, noScheduleChange } from './nodeTaints.ts';
@@ -66,8 +66,9 @@ export class NodeLifecycleController extends Controller<Lifecycle, NodeLifecycle
   readonly #lostNodes: WorkQueue;
   /** Derived: the nodes of the last check, which are all registered. */
   #monitored: readonly MonitoredNode[] = [];
+  readonly #periods: () => GracePeriods;
 
-  constructor(actor: Actor, api: ApiClient, informers: Informers) {
+  constructor(actor: Actor, api: ApiClient, informers: Informers, periods: () => GracePeriods) {
     super(actor, api, {
       name: 'node-lifecycle-controller',
       account: 'node-controller',
@@ -79,6 +80,7 @@ export class NodeLifecycleController extends Controller<Lifecycle, NodeLifecycle
         taintTimer: false,
       },
     });
+    this.#periods = periods;
     this.#lostNodes = new WorkQueue(actor, `${this.name}Lost`, {
       then: `${this.name}.work`,
       workers: 8,
@@ -187,7 +189,8 @@ export class NodeLifecycleController extends Controller<Lifecycle, NodeLifecycle
     const old = this.state.health.get(name);
     const health = looked(old, m, this.#leases.get(m.leaseKey), now);
     if (health !== old) this.state.health.set(name, health);
-    const overdue = isOverdue(health, node, now) && withUnknown(node, now) !== node;
+    const overdue =
+      isOverdue(health, node, now, this.#periods()) && withUnknown(node, now) !== node;
     if (overdue) {
       const { sim } = this.actor;
       sim.blaming(sim.find(`${name}/kubelet`), () => this.enqueue(`lost ${name}`));
@@ -342,7 +345,7 @@ export class NodeLifecycleController extends Controller<Lifecycle, NodeLifecycle
   #lost(key: string, node: Node): void {
     const health = this.state.health.get(nameOf(node));
     const { now } = this.actor;
-    if (!health || !isOverdue(health, node, now)) return;
+    if (!health || !isOverdue(health, node, now, this.#periods())) return;
     const unknown = withUnknown(node, now);
     if (unknown === node) return;
     this.update(key, `${pathOf(node)}/status`, unknown, { then: 'marked', data: node });

@@ -2,14 +2,15 @@ import type { Lease } from '../../api/coordination/lease/fields.ts';
 import type { Node, NodeCondition } from '../../api/core/node/fields.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
-import { SECOND } from '../../sim/time.ts';
 import { NOT_READY, UNREACHABLE } from '../common/taints.ts';
 import { hasNoExecute } from './nodeTaints.ts';
 import { zoneOf } from './zones.ts';
 
-/** Time without a heartbeat after which a node is Unknown; a new node gets a little longer. */
-const GRACE_US = 50 * SECOND;
-const STARTUP_GRACE_US = 60 * SECOND;
+/** `--node-monitor-grace-period` and `--node-startup-grace-period`. */
+export interface GracePeriods {
+  readonly graceUs: number;
+  readonly startupGraceUs: number;
+}
 
 /** Conditions that become Unknown together. */
 const MONITORED = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
@@ -74,8 +75,10 @@ export function looked(
 }
 
 /** Whether nothing was seen of a node for too long. */
-export function isOverdue(h: Health, node: Node, now: SimTime): boolean {
-  return now > h.probedAt + GRACE_US && (now > h.probedAt + STARTUP_GRACE_US || !!readyOf(node));
+export function isOverdue(h: Health, node: Node, now: SimTime, periods: GracePeriods): boolean {
+  const { graceUs, startupGraceUs } = periods;
+  if (now <= h.probedAt + Math.min(graceUs, startupGraceUs)) return false;
+  return now > h.probedAt + (readyOf(node) ? graceUs : startupGraceUs);
 }
 
 /** Sets a node's conditions to Unknown; returns the same node when they already are. */

@@ -1,5 +1,6 @@
 import { runsInContainer } from '../../runtime/daemons.ts';
-import type { Actor } from '../../sim/Actor.ts';
+import type { ContainerdActor } from '../../runtime/ContainerdActor.ts';
+import type { Actor, StopKind } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import type { UnitName } from '../../startup/Unit.ts';
 import { UNIT_NAMES } from '../../startup/Unit.ts';
@@ -15,11 +16,38 @@ export function unitOf({ name, machine }: Actor): UnitName | undefined {
   return UNIT_NAMES.find((unit) => name === `${machine}/${unit}`);
 }
 
-/** Starts processes, except those of containers. The units of a machine that boots start with its kernel. */
+const CONTROL_PLANE = /\/(?:etcd|kube-(?:apiserver|controller-manager|scheduler))$/;
+
+const programOf = ({ name, machine }: Actor): string => name.slice(machine.length + 1);
+
+/** Returns the containers that run a process of the control plane, if its kubelet manages them. */
+function staticsOf({ sim, name, machine }: Actor) {
+  if (!CONTROL_PLANE.test(name)) return undefined;
+  const { statics } = (sim.find(`${machine}/containerd`) as ContainerdActor).containerd;
+  return statics.isManaged ? statics : undefined;
+}
+
+/** Stops a process from outside. The kubelet does not restart one of the control plane. */
+export function stopProcess(process: Actor, how: StopKind): void {
+  process.sim.stop(process, how);
+  staticsOf(process)?.follow(programOf(process));
+}
+
+/**
+ * Starts processes, except those of add-ons. The units of a machine that boots start with its kernel.
+ * A process of the control plane starts as a new container, and with its machine only if the kubelet does.
+ */
 export function startProcesses(actors: readonly Actor[]): void {
+  const managed = actors.filter(staticsOf);
   for (const a of actors) {
     const unit = unitOf(a);
     if (unit) systemdOf(a.sim, a.machine)!.start(unit);
-    else if (!runsInContainer(a)) a.sim.start(a);
+    else if (!runsInContainer(a) && !managed.includes(a)) a.sim.start(a);
+  }
+  for (const a of managed) {
+    const [statics, program] = [staticsOf(a)!, programOf(a)];
+    if (actors.some((other) => other.machine === a.machine && unitOf(other) && !other.up))
+      statics.release(program);
+    else if (statics.runOf(program)?.containers[0]) statics.start(program);
   }
 }

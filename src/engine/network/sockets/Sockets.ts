@@ -22,6 +22,7 @@ import type {
 import { endsConnection, isRaw, PLAIN_HTTP } from './PodServers.ts';
 import { hasArrived, resendUs } from './resend.ts';
 import type { Sender } from './Sender.ts';
+import { asContained } from '../../startup/OwnContainer.ts';
 
 const INGRESS_CONTROLLER = 'nginx-ingress-controller';
 const GATEWAY_PROXY = 'gateway-proxy';
@@ -29,7 +30,6 @@ const GATEWAY_PROXY = 'gateway-proxy';
 /** Ports of a machine's own programs, by program. All of them speak TLS. */
 const HOST_PORTS: Readonly<Record<number, string>> = {
   2379: 'etcd',
-  6443: 'kube-apiserver',
   10_250: 'kubelet',
 };
 
@@ -114,6 +114,7 @@ export class Sockets implements Part {
   #listens(to: SocketOf, packet: Arrived['packet']): boolean {
     if (this.#servers()?.listener(to, packet) !== undefined) return true;
     if (this.#healthPage(to, packet, '')) return true;
+    if (to === 'host' && this.#apiServerAt(packet)) return true;
     const program = to === 'host' ? HOST_PORTS[packet.dport] : undefined;
     if (program === undefined) return false;
     return this.#actor.sim.find(`${this.#actor.machine}/${program}`)?.up ?? false;
@@ -126,6 +127,15 @@ export class Sockets implements Part {
       | HealthServer
       | undefined;
     return kubelet?.healthPage?.(dport, path);
+  }
+
+  /** Returns the machine's API server if it listens at a packet's destination. */
+  #apiServerAt({ dst, dport }: Arrived['packet']): Actor | undefined {
+    const server = this.#actor.sim.find(`${this.#actor.machine}/kube-apiserver`);
+    const { host, port } = asContained(server)?.socket ?? {};
+    return server?.up && port === dport && (host === '0.0.0.0' || host === dst)
+      ? server
+      : undefined;
   }
 
   /** Passes a packet to the node process that listens on its port; returns false without one. */
@@ -168,8 +178,8 @@ export class Sockets implements Part {
       const served = servers.http(container, a);
       if (served) this.#after(served.delayUs + SERVE_US, { ...a, response: served.response });
     } else if (this.#listens(a.to, a.packet)) {
-      const { sim, machine, now } = this.#actor;
-      const api = a.tls && a.packet.dport === 6443 && sim.find(`${machine}/kube-apiserver`);
+      const { sim, now } = this.#actor;
+      const api = a.tls && this.#apiServerAt(a.packet);
       const health = this.#healthPage(a.to, a.packet, a.path);
       if (health) this.#after(SERVE_US, { ...a, response: health });
       else if (isClientHello(a))

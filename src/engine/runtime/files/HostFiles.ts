@@ -37,6 +37,11 @@ export class HostFiles {
     return !this.#disk.entries.has(key) && !this.#disk.hasBelow(key);
   }
 
+  /** Returns what the installation has put at a path. */
+  installed(path: string): FileNode | undefined {
+    return this.#installed().get(path);
+  }
+
   /** Returns what is at a path, without following a link. */
   get(path: string): FileNode | undefined {
     const written = this.#disk.entries.get(AREA.host + path);

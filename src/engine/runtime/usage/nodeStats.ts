@@ -2,7 +2,7 @@ import type { Counters, UsageTrack } from './Cgroup.ts';
 import { countersAt, ranAt, totalOf } from './Cgroup.ts';
 import type { Cgroups, UsageState } from './Cgroups.ts';
 import { programProfile } from './profiles.ts';
-import type { PMap } from '../../sim/PMap.ts';
+import type { StaticPodRuns } from '../static/StaticPodRun.ts';
 
 /** Cores that the kernel, the kubelet and the runtime use. Model-written. */
 const SYSTEM_CORES = 0.03;
@@ -34,26 +34,27 @@ export interface StatsSources {
   readonly statics: readonly Omit<ContainerStats, keyof Counters>[];
 }
 
-/** What a kubelet has seen of its static Pods, by name, and when it first read their folder. */
-interface SeenStaticPods {
-  readonly seen: Pick<
-    PMap<string, { readonly up: boolean; readonly since: number }>,
-    'get' | 'keys'
-  >;
-  readonly readAt: number;
-}
-
-/** Collects the sources of a node. A static Pod's name is that of its program. */
+/** Collects the sources of a node. `readAt` is the start of its kubelet. */
 export function statsSources(
   node: string,
-  { cgroups, state }: { readonly cgroups: Cgroups; readonly state: UsageState },
-  { seen, readAt }: SeenStaticPods,
+  {
+    cgroups,
+    state,
+  }: {
+    readonly cgroups: Cgroups;
+    readonly state: UsageState & { readonly staticPods: StaticPodRuns };
+  },
+  { readAt }: { readonly readAt: number },
 ): StatsSources {
-  const statics = seen.keys().flatMap((pod) => {
-    const { up, since } = seen.get(pod)!;
-    const name = pod.replace(`-${node}`, '');
-    return up ? [{ key: `kube-system/${name}-${node}`, name, startedAt: since }] : [];
-  });
+  const statics = Object.entries(state.staticPods ?? {}).flatMap(
+    ([
+      name,
+      {
+        spec,
+        containers: [c],
+      },
+    ]) => (c && !c.end ? [{ key: spec.key, name, startedAt: c.startedAt }] : []),
+  );
   const { untrackedUs } = state;
   return { node, startedAt: readAt, cgroups, tracks: cgroups.tracks(), untrackedUs, statics };
 }

@@ -42,7 +42,7 @@ const CONFIGURATION: Fields = {
 };
 
 /** Fields of upstream's that nothing here reads. */
-const NOT_MODELLED = new Set([
+export const NOT_MODELLED = new Set([
   'leaderElection',
   'clientConnection',
   'extenders',

@@ -10,16 +10,18 @@ export const MIRROR = 'kubernetes.io/config.mirror';
 /** The annotation with the uid that a static Pod has on its node. */
 export const HASH = 'kubernetes.io/config.hash';
 
-/** Whether a static Pod, or its mirror, is one of kubeadm's four. */
-export function isControlPlanePod({ metadata }: Pod): boolean {
-  return metadata?.labels?.['tier'] === 'control-plane';
+/** Returns the program of one of kubeadm's four static Pods, by the Pod's name; undefined for any other Pod. */
+export function controlPlaneProgram({ metadata, spec }: Pod): string | undefined {
+  const [, program, node] =
+    /^(etcd|kube-(?:apiserver|controller-manager|scheduler))-(.+)/.exec(metadata?.name ?? '') ?? [];
+  return metadata?.namespace === 'kube-system' && node === spec?.nodeName ? program : undefined;
 }
 
 /** Whether a Pod is the mirror of a manifest that a user has written. */
 export function isFileMirror(pod: Pod): boolean {
   const annotations = pod.metadata?.annotations;
   const isMirror = annotations?.[MIRROR] !== undefined && annotations[SOURCE] === 'file';
-  return isMirror && !isControlPlanePod(pod);
+  return isMirror && controlPlaneProgram(pod) === undefined;
 }
 
 /** Whether a kubelet has read a Pod from a file. */

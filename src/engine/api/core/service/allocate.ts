@@ -10,13 +10,11 @@ import { checkClusterIPs } from './validateAddresses.ts';
 
 /** Dry runs get ports above this number, which are never allocated. */
 const DUMMY_PORT = 32_768;
-const PORTS = { first: 30_000, dynamic: 30_086, last: 32_767 };
 
 const IP_TAKEN = 'provided IP is already allocated';
 const IP_RANGE = 'the provided network does not match the current range';
 const PORT_TAKEN = 'provided port is already allocated';
-const PORT_RANGE =
-  'provided port is not in the valid range. The range of valid ports is 30000-32767';
+const PORT_RANGE = 'provided port is not in the valid range. The range of valid ports is';
 
 type Tried = { readonly spec: ServiceSpec } | Exclude<Allocation<Service>, { object: Service }>;
 
@@ -35,7 +33,7 @@ function free(
 ): number | undefined {
   const search = (from: number, to: number): number | undefined => {
     const count = to - from + 1;
-    const start = random(count);
+    const start = count > 0 ? random(count) : 0;
     for (let i = 0; i < count; i++) {
       const n = from + ((start + i) % count);
       if (!taken(n)) return n;
@@ -168,6 +166,13 @@ function allocatesPorts(s: ServiceSpec): boolean {
   return s.type === 'NodePort' || s.allocateLoadBalancerNodePorts === true;
 }
 
+/** The ports below `dynamic` are chosen last. Models: portallocator calculateRangeOffset */
+function portRange({ nodePorts: [first, last] = [30_000, 32_767] }: AllocationPool) {
+  const size = last - first + 1;
+  const offset = size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 32)), 128);
+  return { first, dynamic: first + offset, last };
+}
+
 /** The node ports allocated by this operation and by other Services. */
 class NodePorts {
   readonly #used: Set<number>;
@@ -184,7 +189,8 @@ class NodePorts {
   /** Allocates a requested port. Returns the error, or undefined on success. */
   take(port: number): string | undefined {
     const { dryRun } = this.#pool;
-    if (!dryRun && (port < PORTS.first || port > PORTS.last)) return PORT_RANGE;
+    const { first, last } = portRange(this.#pool);
+    if (!dryRun && (port < first || port > last)) return `${PORT_RANGE} ${first}-${last}`;
     if (dryRun ? this.#own.includes(port) : this.#used.has(port)) return PORT_TAKEN;
     this.#used.add(port);
     this.#own.push(port);
@@ -197,7 +203,7 @@ class NodePorts {
       this.#own.push(dummy);
       return dummy;
     }
-    const port = free(PORTS, (n) => this.#used.has(n), this.#pool.random);
+    const port = free(portRange(this.#pool), (n) => this.#used.has(n), this.#pool.random);
     if (port !== undefined) this.#used.add(port);
     return port;
   }

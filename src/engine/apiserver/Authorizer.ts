@@ -1,0 +1,98 @@
+import { userOf } from './authenticate.ts';
+import { accessOf, authorize, isTrusted, refused } from './authorize.ts';
+import { HEALTH_PATHS } from './health.ts';
+import { BOOTSTRAP_POLICY, isBootstrapSubject } from './rbac/bootstrapObjects.ts';
+import type { Access } from './rbac/RbacAuthorizer.ts';
+import { decide } from './rbac/RbacAuthorizer.ts';
+import type { ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { RequestInfo } from './requestInfo.ts';
+import { unauthorized } from './status.ts';
+import type { Environment } from './Task.ts';
+
+const ACCOUNTS = 'system:serviceaccount:';
+const MEMO_MAX = 2000;
+
+/** What an authorizer needs to know of its server. */
+export interface PolicySource {
+  /** Whether the watch cache is filled. */
+  readonly isReady: () => boolean;
+  /** Whether the server has had the time to write the bootstrap policy of a new cluster. */
+  readonly hasPolicy: () => boolean;
+}
+
+/**
+ * Applies a server's settings for clients to a request, and RBAC to those of the scheduler, the
+ * controller-manager and its controllers. Their decisions are kept until a role or binding changes.
+ */
+export class Authorizer {
+  readonly #env: Environment;
+  readonly #source: PolicySource;
+  /** Derived. */
+  readonly #allowed = new Map<string, boolean>();
+
+  constructor(env: Environment, source: PolicySource) {
+    this.#env = env;
+    this.#source = source;
+  }
+
+  /** Must be called when the policy may have changed. */
+  forget(): void {
+    this.#allowed.clear();
+  }
+
+  /** Returns the rejection of a request's connection, before its token is read. */
+  admitClient({ user, headers }: ApiRequest): ApiResponse | undefined {
+    const { allowsAnonymous, acceptsCertificates } = this.#env.settings!;
+    if (allowsAnonymous && acceptsCertificates) return undefined;
+    if (!user || user.username === 'system:anonymous')
+      return allowsAnonymous || headers?.['authorization'] ? undefined : unauthorized();
+    const hasCertificate =
+      !user.username.startsWith(ACCOUNTS) && user.username !== 'system:apiserver';
+    return hasCertificate && !acceptsCertificates ? unauthorized() : undefined;
+  }
+
+  /** Returns the rejection of a request, or undefined. */
+  check(r: ApiRequest, info: RequestInfo): ApiResponse | undefined {
+    const env = this.#env;
+    const user = userOf(r);
+    const { modes } = env.settings!;
+    // A real server keeps its roles while etcd is away.
+    if (!this.#source.isReady())
+      return HEALTH_PATHS.includes(info.path) ? undefined : authorize(r, info, env);
+    if (user.groups.includes('system:nodes') && modes.includes('Node'))
+      return authorize(r, info, env);
+    const isChecked = isBootstrapSubject(user.username) || user.groups.includes('system:nodes');
+    if (isTrusted(user) && !(isChecked && this.#source.hasPolicy())) return undefined;
+    const access = accessOf(r, info);
+    if (this.#allows(user, access)) return undefined;
+    return refused(user, access, decide(user, access, env).reason);
+  }
+
+  #allows(user: UserInfo, access: Access): boolean {
+    const env = this.#env;
+    const isAccount = user.username.startsWith(ACCOUNTS);
+    if (!isTrusted(user) && user.username !== 'system:anonymous')
+      return decide(user, access, env).allowed;
+    const { verb, group, resource, subresource, namespace, name, path } = access;
+    const key = `${user.username} ${user.groups.length} ${verb} ${group} ${resource} ${subresource} ${path}`;
+    const everywhere = this.#remembered(key, () => {
+      const wide = { ...access, namespace: '', name: '' };
+      // Where a controller's request differs from the real one's, its role does not cover it.
+      const isUncovered = isAccount && !decide(user, wide, BOOTSTRAP_POLICY).allowed;
+      return isUncovered || decide(user, wide, env).allowed;
+    });
+    return (
+      everywhere ||
+      this.#remembered(`${key} ${namespace} ${name}`, () => decide(user, access, env).allowed)
+    );
+  }
+
+  #remembered(key: string, compute: () => boolean): boolean {
+    let allowed = this.#allowed.get(key);
+    if (allowed === undefined) {
+      if (this.#allowed.size >= MEMO_MAX) this.forget();
+      this.#allowed.set(key, (allowed = compute()));
+    }
+    return allowed;
+  }
+}

@@ -1,0 +1,37 @@
+import type { ServingSocket } from '../../startup/OwnContainer.ts';
+
+/** What an API server has read from its flags and files. Plain data. */
+export interface ServerSettings {
+  readonly socket: ServingSocket;
+  /** `--advertise-address`; '' for the machine's. */
+  readonly advertised: string;
+  readonly etcdServers: readonly string[];
+  /** Why every handshake with etcd fails, and the flag that causes it. */
+  readonly etcdHandshake?: {
+    readonly flag: string;
+    readonly value: string;
+    readonly error: string;
+  };
+  /** `--authorization-mode`. */
+  readonly modes: readonly string[];
+  readonly allowsAnonymous: boolean;
+  /** `--client-ca-file` holds the cluster's authority. */
+  readonly acceptsCertificates: boolean;
+  readonly disabledPlugins: readonly string[];
+  readonly nodePorts: readonly [first: number, last: number];
+  /** For the taints not-ready and unreachable. */
+  readonly tolerationSeconds: readonly [number, number];
+}
+
+/** The settings in kubeadm's manifest. */
+export const KUBEADM_SETTINGS: ServerSettings = {
+  socket: { host: '0.0.0.0', port: 6443 },
+  advertised: '',
+  etcdServers: ['https://127.0.0.1:2379'],
+  modes: ['Node', 'RBAC'],
+  allowsAnonymous: true,
+  acceptsCertificates: true,
+  disabledPlugins: [],
+  nodePorts: [30_000, 32_767],
+  tolerationSeconds: [300, 300],
+};
