@@ -15,9 +15,9 @@ test('a request goes from stop to stop through the shop, and a curl stops at the
   const address = byId(page, 'browser/address');
   const caption = byId(page, 'caption');
   await expect(address).toHaveValue('books.example.com/');
-  await address.fill('https://books.example.com/');
+  await address.fill('ftp://books.example.com/');
   await address.press('Enter');
-  await expect(byId(page, 'visit/error')).toContainText('TLS is not modelled');
+  await expect(byId(page, 'visit/error')).toContainText('Only HTTP and HTTPS');
 
   await address.fill('books.example.com/books/');
   await address.press('Enter');

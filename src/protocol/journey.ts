@@ -1,3 +1,5 @@
+import type { Certificate } from '../engine/api/certificates/Certificate.ts';
+import type { CertificateProblem } from '../engine/api/certificates/verify.ts';
 import type { FieldPath } from './problems.ts';
 
 /** What happened at a stop. The part before the dot is the kind of place. */
@@ -5,6 +7,8 @@ export type StopCode =
   | `caller.${'named' | 'direct' | 'asks' | 'noName' | 'noDns' | 'noRoute'}`
   | `node.${'closed' | 'unreachable'}`
   | `ingress.${'rule' | 'default' | 'noRule' | 'ignored' | 'noController' | 'noService' | 'noPort'}`
+  | `ingress.${'redirect' | 'needsTls'}`
+  | `tls.${Exclude<JourneyTls['result'], 'refused'> | CertificateProblem}`
   | `service.${'lists' | 'picks' | 'nodePort' | 'balancer' | 'headless' | 'alias'}`
   | `service.${'aliasOutside' | 'listsNone' | 'empty' | 'noPort' | 'noRules' | 'notLocal'}`
   | `gate.${'in' | 'out' | 'dropsIn' | 'dropsOut' | 'dropsDns'}`
@@ -46,6 +50,20 @@ export interface JourneyAnswer {
   readonly by: string;
 }
 
+/** A TLS handshake. */
+export interface JourneyTls {
+  /** `unchecked`: the client went on despite problems. `plain`: the server does not speak TLS. */
+  readonly result: 'trusted' | 'unchecked' | 'refused' | 'plain' | 'noCertificate';
+  /** The name that the client asked for; '' for an address. */
+  readonly serverName: string;
+  /** What the server sent, its own certificate first. */
+  readonly chain: readonly Certificate[];
+  readonly pem: string;
+  /** `namespace/name` of the certificate's Secret, or ''. */
+  readonly secret: string;
+  readonly problems: readonly CertificateProblem[];
+}
+
 /** The request of a command, as the engine recorded it. */
 export interface Journey {
   readonly root: number;
@@ -59,7 +77,7 @@ export interface Journey {
   readonly host: string;
   readonly path: string;
   readonly stops: readonly Stop[];
-  /** `connected`: the server accepted a connection that is not HTTP. */
+  /** `connected`: the server accepted a connection that is not HTTP. `tls`: the handshake failed. */
   readonly outcome:
     | 'pending'
     | 'answered'
@@ -67,8 +85,10 @@ export interface Journey {
     | 'unresolved'
     | 'refused'
     | 'closed'
+    | 'tls'
     | 'timeout';
   readonly answer?: JourneyAnswer;
+  readonly tls?: JourneyTls;
   /** From the first packet to the answer, µs; 0 without one. */
   readonly us: number;
 }

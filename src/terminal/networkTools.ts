@@ -1,7 +1,6 @@
 import type { HttpRequest, TaskRequest } from '../engine/network/client/NetRequest.ts';
 import type { Finding } from '../engine/network/client/NetTask.ts';
 import { authority } from '../engine/network/client/requestLine.ts';
-import type { HttpRequestLine } from '../engine/network/sockets/PodServers.ts';
 import { clientHello, judgeHandshake, serverNameOf } from '../engine/network/tls/handshake.ts';
 import type { TerminalTask } from '../engine/network/client/TerminalTask.ts';
 import { NETWORK_PATH } from '../engine/network/client/TerminalTask.ts';
@@ -65,7 +64,8 @@ async function exchange(
 ): Promise<Pick<Finding, 'outcome' | 'response' | 'handshake'> & Partial<Finding>> {
   const { method, path, body } = request;
   const headers = { Host: authority(request), ...request.headers };
-  const ask = (line: HttpRequestLine) => server({ method, ...line }).catch(() => undefined);
+  const ask = (line: ReturnType<typeof clientHello>) =>
+    server({ method, ...line }).catch(() => undefined);
   if (!request.handshake) {
     const response = await ask({ path, headers, body });
     return { response, outcome: response ? 'ok' : 'closed' };

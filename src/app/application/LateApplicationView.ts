@@ -4,7 +4,17 @@ import { Loading } from '../kit/Loading.tsx';
 
 export const LateApplicationView = late(
   withTexts(
-    ['application', 'pod', 'diagram', 'problems', 'request', 'reach', 'stream', 'rollout'],
+    [
+      'application',
+      'pod',
+      'diagram',
+      'problems',
+      'request',
+      'security',
+      'reach',
+      'stream',
+      'rollout',
+    ],
     async () => (await import('./ApplicationView.tsx')).ApplicationView,
   ),
   Loading,

@@ -20,7 +20,7 @@ function requestOf({ command, perSecond }: LoadCommand): LoadRequest | string {
   if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > RATE_MAX)
     return `a load has 1 to ${RATE_MAX} requests a second`;
   return {
-    url: `${authority(r)}${r.path}`,
+    url: `${r.tls ? 'https://' : ''}${authority(r)}${r.path}`,
     host: r.address || r.host,
     port: r.port,
     path: r.path,

@@ -5,6 +5,7 @@ import { nameText } from '../../engine/network/client/tlsOutput.ts';
 import type { ToolContext, Wait } from '../../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
+import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import { Config } from './Config.ts';
 import type { Extensions } from './extensions.ts';
 import { readExtensions, sectionExtensions } from './extensions.ts';
@@ -31,7 +32,7 @@ function timeOption(c: ToolContext, o: Options, name: string): number | undefine
     (_, century = '20', ...p: string[]) =>
       `${century}${p[0]}-${p[1]}-${p[2]}T${p[3]}:${p[4]}:${p[5]}Z`,
   );
-  const us = iso === text ? NaN : Date.parse(iso) * 1000;
+  const us = iso === text ? NaN : (parseRfc3339(iso) ?? NaN);
   if (us >= 0) return us;
   throw new ToolError(`-${name}: the date must be in the format [CC]YYMMDDHHMMSSZ, from 1970 on`);
 }
@@ -64,7 +65,7 @@ function sign(c: ToolContext, o: Options, content: Placeholder): number {
 /** A certificate has the extensions of its request only with `-copy_extensions`. */
 function copied(o: Options, request: Placeholder): Placeholder {
   const { key, subject } = request;
-  return /^copy/.test(o.value('copy_extensions') ?? '') ? request : { key, subject };
+  return o.value('copy_extensions')?.startsWith('copy') ? request : { key, subject };
 }
 
 function readConfig(c: ToolContext, path: string | undefined): Config | undefined {

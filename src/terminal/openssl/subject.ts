@@ -72,7 +72,10 @@ export function askSubject(
   const before = c.state as readonly string[] | undefined;
   const answers = (c.state = before ? [...before, (readLine(c) ?? '').trim()] : []);
   const next = isBatch ? undefined : questions[answers.length];
-  if (next) return void c.err(`${next[1]} [${usual(next[0])}]:`);
+  if (next) {
+    c.err(`${next[1]} [${usual(next[0])}]:`);
+    return undefined;
+  }
   return subjectOf(
     c,
     questions.map(([name], i) => [name, answers[i] === '.' ? '' : answers[i] || usual(name)]),

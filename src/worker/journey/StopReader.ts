@@ -8,10 +8,11 @@ import { endOf, isProxied, synOf } from '../path/requestPaths.ts';
 import type { Call } from './calls.ts';
 import { isHttp, replyOn, requestOn, targetOf } from './calls.ts';
 import { gateStop } from './gateStops.ts';
-import { ingressStops, unservedStop } from './ingressStops.ts';
+import { ingressStops, ownAnswerStop, unservedStop } from './ingressStops.ts';
 import type { Parties, Party, Server } from './Parties.ts';
 import { proxySetting } from './proxySetting.ts';
 import { aliasStop, headlessStop, translationOf } from './serviceStops.ts';
+import { tlsStop } from './tlsStops.ts';
 
 /** Limits a journey through proxies that call each other. */
 const STOPS_MAX = 40;
@@ -129,7 +130,7 @@ export class StopReader {
     const node = cluster.fabric.byNodeIP(dst);
     const isClosed = node && lastWord(c);
     if (!isClosed && call.waits && hasArrived(synOf(c))) return;
-    const isWeb = isClosed && port === 80 && !controllerIP(cluster);
+    const isWeb = isClosed && (port === 80 || port === 443) && !controllerIP(cluster);
     if (isWeb && !this.#add(unservedStop(this.#parties, this.#host))) return;
     const params = { name: '', node: node?.name ?? '', port, target: targetOf(call) };
     if (isClosed) this.stops.push({ code: 'node.closed', at: '', params, last: true });
@@ -155,10 +156,13 @@ export class StopReader {
   }
 
   #route(server: Server, connection: Connection): void {
+    if (!this.#add(tlsStop(this.#parties, server, connection))) return;
     const request = requestOn(connection);
     const onward = this.#onward({ server, connection });
     if (!request || (!onward && !lastWord(connection))) return;
     this.served.push({ server, connection });
+    const own = !onward && ownAnswerStop(this.#parties, request, replyOn(connection)?.response);
+    if (own) return void this.stops.push(own);
     const stops = ingressStops(this.#parties, server.ingresses!, request, onward !== undefined);
     if (!stops.every((stop) => this.#add(stop)) || !onward?.connection) return;
     const flight = synOf(onward.connection);
@@ -179,7 +183,7 @@ export class StopReader {
       return void this.stops.push({ ...stop, ...field, code, last: true });
     }
     if (end !== 'accepted') return void this.stops.push({ ...stop, code: 'pod.gone', last: true });
-    if (!isAccepted(c)) return;
+    if (!isAccepted(c) || !this.#add(tlsStop(this.#parties, server, c))) return;
     this.served.push(served);
     const onward = this.stops.length < STOPS_MAX ? this.#onward(served) : undefined;
     if (onward) {

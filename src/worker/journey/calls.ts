@@ -9,6 +9,7 @@ import type {
 } from '../../engine/network/sockets/messages.ts';
 import type { HttpResponse } from '../../engine/network/sockets/PodServers.ts';
 import { hasArrived } from '../../engine/network/sockets/resend.ts';
+import { isClientHello } from '../../engine/network/tls/handshake.ts';
 import type { TraceRow } from '../../engine/sim/Trace.ts';
 import type { Connection } from '../path/connections.ts';
 import { connectionsIn } from '../path/connections.ts';
@@ -72,7 +73,9 @@ export function callsIn(cluster: Cluster, packets: readonly TraceRow[]): readonl
 /** Returns the first request that was sent on a connection. */
 export function requestOn(c: Connection | undefined): HttpArrived | undefined {
   const payloads = c?.data.map((p) => p.flight.payload as Partial<HttpArrived> | undefined);
-  return payloads?.find((p): p is HttpArrived => p?.headers !== undefined);
+  return payloads?.find(
+    (p): p is HttpArrived => p?.headers !== undefined && !isClientHello(p as HttpArrived),
+  );
 }
 
 /** Returns whether a connection has carried a request in HTTP. */
@@ -85,7 +88,8 @@ export function isHttp(c: Connection | undefined): boolean {
 export function replyOn(c: Connection | undefined): Reply | undefined {
   for (const { at, flight } of c?.replies ?? []) {
     const response = (flight.payload as Returned | undefined)?.response;
-    if (response && hasArrived(flight)) return { at: at + flight.us, response };
+    if (response && !response.certificate && hasArrived(flight))
+      return { at: at + flight.us, response };
   }
   return undefined;
 }

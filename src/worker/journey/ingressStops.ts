@@ -1,7 +1,7 @@
 import type { Route } from '../../engine/addons/ingress/routeOf.ts';
 import { routeOf } from '../../engine/addons/ingress/routeOf.ts';
 import type { Ingress } from '../../engine/api/networking/ingress/fields.ts';
-import type { HttpRequestLine } from '../../engine/network/sockets/PodServers.ts';
+import type { HttpRequestLine, HttpResponse } from '../../engine/network/sockets/PodServers.ts';
 import { ingressFor } from '../../engine/operations/outsideHosts.ts';
 import type { Stop, StopCode } from '../../protocol/journey.ts';
 import type { FieldPath } from '../../protocol/problems.ts';
@@ -39,6 +39,19 @@ function unroutedStop(parties: Parties, host: string, path: string): Stop {
     ? stopAt(ignored, 'ingress.ignored', ['spec', 'ingressClassName'])
     : stopAt(ingressFor(all, host) ?? all[0], 'ingress.noRule', ['spec', 'rules']);
   return { ...stop, params: { ...stop.params, host, path }, last: true };
+}
+
+/** Returns the stop of a request that the controller has answered because it lacks TLS. */
+export function ownAnswerStop(
+  parties: Parties,
+  { headers }: HttpRequestLine,
+  response: HttpResponse | undefined,
+): Stop | undefined {
+  if (response?.status !== 308 && response?.status !== 400) return undefined;
+  const all = parties.ingresses();
+  const ingress = ingressFor(all, (headers['Host'] ?? '').replace(/:\d+$/, '')) ?? all[0];
+  if (response.status === 308) return stopAt(ingress, 'ingress.redirect', ['spec', 'tls']);
+  return { ...stopAt(ingress, 'ingress.needsTls', ['spec', 'tls']), last: true };
 }
 
 /** Returns the stops at an Ingress and at its Service. `isSent`: the controller has called a Pod. */

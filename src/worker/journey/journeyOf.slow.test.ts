@@ -77,6 +77,27 @@ beforeAll(async () => {
 
 beforeEach(() => world.order({ ask: 'restore', bytes: shop }));
 
+it('[WO60] records a handshake with the verdict of its client', async () => {
+  const host = 'books.example.com';
+  await run(`openssl req -x509 -nodes -newkey rsa -keyout /tmp/k -out /tmp/c -subj /CN=${host}
+    kubectl -n bookshop create secret tls books --cert /tmp/c --key /tmp/k`);
+  const saved = `kubectl -n bookshop get secret books -o jsonpath='{.data.tls\\.crt}' | base64 -d > /tmp/c`;
+  await patch('ingress bookshop', '/spec/tls', [{ hosts: [host], secretName: 'books' }]);
+  expect(codes(await browse('/'))).toBe('ingress.redirect answer.redirect');
+  const ip = await world.order({ ask: 'outsideIP', host });
+  const get = (flags: string) =>
+    typed(`${saved}; curl ${flags} --resolve ${host}:443:${ip} https://${host}/`);
+  const refused = await get('');
+  expect(codes(refused)).toBe('tls.selfSigned!');
+  expect(refused).toMatchObject({ host, outcome: 'tls', tls: { secret: 'bookshop/books' } });
+  expect(codes(await get('-k'))).toBe(`tls.unchecked ${TO_WEB} pod.answers answer.back`);
+  expect(codes(await get('--cacert /tmp/c'))).toBe(`tls.trusted ${TO_WEB} pod.answers answer.back`);
+  expect(codes(await curl({ at: 'outside' }, `https://${ip}:80/`))).toBe('tls.plain!');
+  expect(codes(await curl({ at: 'outside' }, `http://${ip}:443/`))).toBe(
+    'ingress.needsTls! answer.error',
+  );
+});
+
 it('[WO60] follows a request through the Ingress and nginx, with the field that decided each stop', async () => {
   const j = await browse('/books/');
   expect(codes(j)).toBe(`${TO_WEB} pod.passes ${TO_CATALOG}`);

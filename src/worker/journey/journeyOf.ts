@@ -1,5 +1,6 @@
 import type { Cluster } from '../../engine/Cluster.ts';
 import { parseCommand } from '../../engine/network/client/parseCommand.ts';
+import { authority } from '../../engine/network/client/requestLine.ts';
 import { OUTSIDE } from '../../engine/network/path/Fabric.ts';
 import { reasonPhrase } from '../../engine/network/sockets/reasonPhrase.ts';
 import type { Journey, JourneyAnswer, Stop } from '../../protocol/journey.ts';
@@ -11,6 +12,7 @@ import { Parties } from './Parties.ts';
 import { isPacket, rowsSince } from './rowsSince.ts';
 import type { Served } from './StopReader.ts';
 import { StopReader } from './StopReader.ts';
+import { handshakeOn } from './tlsStops.ts';
 
 const BODY_MAX = 4000;
 
@@ -32,6 +34,7 @@ function chosenCall(calls: readonly Call[], root: number): Call | undefined {
 
 function outcomeOf({ connection: c, lookups, waits }: Call, reply?: Reply): Journey['outcome'] {
   if (reply?.response.status) return 'answered';
+  if (/^(?:refused|plain|noCertificate)$/.test(handshakeOn(c)?.result ?? '')) return 'tls';
   if (c && isAccepted(c) && !isHttp(c) && !waits) return 'connected';
   if (waits) return 'pending';
   if (!c) return lookups.length > 0 ? 'unresolved' : 'timeout';
@@ -67,8 +70,7 @@ function answerStop(a: JourneyAnswer, stops: readonly Stop[], at: string, name: 
 function commandedAddress(cluster: Cluster, root: number): { host?: string; path?: string } {
   const request = parseCommand(cluster.traffic.result(root)?.command ?? []);
   if (request.kind !== 'http') return {};
-  const { host, port, path } = request;
-  return { host: port === 80 ? host : `${host}:${port}`, path };
+  return { host: authority(request), path: request.path };
 }
 
 /** Returns the stops of a command's request. Objects and rules are read as they are now. */
@@ -78,7 +80,8 @@ export function journeyOf(cluster: Cluster, root: number): Journey | undefined {
   if (!call) return undefined;
   const request = isHttp(call.connection) ? requestOn(call.connection) : undefined;
   const commanded = commandedAddress(cluster, root);
-  const host = request?.headers['Host'] ?? commanded.host ?? targetOf(call);
+  const tls = handshakeOn(call.connection);
+  const host = request?.headers['Host'] ?? commanded.host ?? (tls?.serverName || targetOf(call));
   const parties = new Parties(cluster);
   const client = parties.at(call.ip);
   const reader = new StopReader(parties, calls, host);
@@ -97,6 +100,7 @@ export function journeyOf(cluster: Cluster, root: number): Journey | undefined {
     stops: answer ? [...stops, answerStop(answer, stops, client.key, name)] : stops,
     outcome: stops.at(-1)?.code === 'pod.notHttp' && !answer ? 'connected' : outcomeOf(call, reply),
     ...(answer && { answer }),
+    ...(tls && { tls }),
     us: reply ? reply.at - call.at : 0,
   };
 }

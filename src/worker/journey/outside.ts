@@ -19,13 +19,15 @@ function addressesOfIngress(i: Ingress, entry: string): readonly string[] {
   return rules.length > 0 ? rules : [`${ip}/`];
 }
 
+const schemeOf = (port = 0): string => (port === 443 ? 'https://' : '');
+
 function addressesOfService(s: Service, entry: string): readonly string[] {
   const ip = balancerIP(s);
   return (s.spec?.ports ?? [])
     .filter((p) => (p.protocol ?? 'TCP') === 'TCP')
     .flatMap(({ port, nodePort }) => [
-      ...(ip ? [`${ip}${port === 80 ? '' : `:${port}`}/`] : []),
-      ...(nodePort ? [`${entry}:${nodePort}/`] : []),
+      ...(ip ? [`${schemeOf(port)}${ip}${port === 80 || port === 443 ? '' : `:${port}`}/`] : []),
+      ...(nodePort ? [`${schemeOf(port)}${entry}:${nodePort}/`] : []),
     ]);
 }
 

@@ -60,7 +60,7 @@ export function isAccepted(c: Connection): boolean {
 
 /** Returns the packet with which the server answered or ended a connection. */
 export function lastWord(c: Connection): Packet | undefined {
-  return c.replies.find((r) => r.verb !== 'SYN-ACK');
+  return c.replies.find((r) => r.verb !== 'SYN-ACK' && r.verb !== 'ServerHello');
 }
 
 function arrivalOf({ syns }: Connection): number {

@@ -5,7 +5,7 @@ import { stopLoad } from '../../session/actions.ts';
 import { session } from '../../session/session.ts';
 import { useCluster } from '../../stores/clusterStore.ts';
 import { director } from '../../stores/Director.ts';
-import { addressText, parseAddress } from '../request/address.ts';
+import { parseAddress, urlOf } from '../request/address.ts';
 import { player } from '../request/JourneyPlayer.ts';
 import { useBrowserCover, useRequest } from '../request/requestStore.ts';
 import { curlArguments, visit } from '../request/sending.ts';
@@ -20,7 +20,7 @@ async function startLoad(typed: string): Promise<void> {
   const address = parseAddress(typed);
   if (typeof address === 'string' || !(await curlArguments(address))) return visit(typed);
   player.clear();
-  const curl = ['curl', `http://${addressText(address)}`];
+  const curl = ['curl', urlOf(address)];
   const command = { do: 'load', command: curl, perSecond: PER_SECOND } as const;
   await session.order({ ask: 'command', command });
   director.play();

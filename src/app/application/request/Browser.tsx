@@ -1,6 +1,7 @@
 import { ArrowRight, Globe } from 'lucide-react';
 import { useEffect, useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Journey } from '../../../protocol/journey.ts';
 import { duration } from '../../kit/clock.ts';
 import { Mark } from '../../kit/Mark.tsx';
 import { useView } from '../../stores/viewStore.ts';
@@ -11,13 +12,14 @@ import { player } from './JourneyPlayer.ts';
 import type { Visited } from './requestStore.ts';
 import { addressIn, isUnderWay, useBrowserCover, useRequest, whyPast } from './requestStore.ts';
 import { markOf } from './results.ts';
+import { SecurityButton, SecurityDetails } from './Security.tsx';
 import { visit } from './sending.ts';
 import { useAddresses } from './useAddresses.ts';
 import './browser.css';
 
 const ICON = { className: 'ic', size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
-function AddressBar() {
+function AddressBar({ journey }: { journey: Journey | undefined }) {
   const { t } = useTranslation('request');
   const list = useId();
   const address = useRequest(addressIn);
@@ -33,6 +35,7 @@ function AddressBar() {
         void visit(address);
       }}
     >
+      {journey && <SecurityButton journey={journey} />}
       <input
         data-id="browser/address"
         aria-label={t('address')}
@@ -67,7 +70,7 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
   const past = useRequest(whyPast);
   if (waits) return <div className="browser-skeleton" />;
   if (past && visited && 'journey' in visited) {
-    const { answer, outcome, host, path } = visited.journey;
+    const { answer, outcome } = visited.journey;
     return (
       <>
         <p className="dim">
@@ -78,7 +81,7 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
             type="button"
             className="btn"
             data-id="visit/again"
-            onClick={() => void visit(host + path)}
+            onClick={() => void visit(visited.address)}
           >
             {t('again')}
           </button>
@@ -122,6 +125,8 @@ export function Browser() {
   const visited = useRequest((s) => s.visited);
   const own = visited && 'journey' in visited ? visited.journey : undefined;
   const waits = useRequest((s) => s.sending === 'browser' || (s.journey === own && isUnderWay(s)));
+  const isCurrent = !useRequest(whyPast) && !waits && !cover;
+  const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
   useAddresses();
   useEffect(() => player.attach(), []);
   useEffect(followTerminal, []);
@@ -133,8 +138,9 @@ export function Browser() {
           <b>{t('browser')}</b>
           <span className="dim">{t('browser.outside')}</span>
         </p>
-        <AddressBar />
+        <AddressBar journey={shown?.address === address ? shown.journey : undefined} />
       </header>
+      {shown?.address === address && <SecurityDetails {...shown} />}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
       <div className="browser-page" aria-busy={waits} tabIndex={visited ? 0 : undefined}>
         {cover ? <cover.Page /> : <Page visited={visited} waits={waits} />}

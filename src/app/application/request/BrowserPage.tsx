@@ -3,6 +3,7 @@ import type { JourneyAnswer } from '../../../protocol/journey.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { RichText } from '../../kit/RichText.tsx';
 import type { Visited } from './requestStore.ts';
+import { CertificateWarning } from './Security.tsx';
 
 /** A body up to this length is shown like a heading. */
 const SHORT_MAX = 40;
@@ -36,7 +37,10 @@ export function BrowserPage({ visited }: { readonly visited: Visited }) {
   if ('journey' in visited && visited.journey.answer)
     return <Answer answer={visited.journey.answer} />;
   const isSent = 'journey' in visited;
-  const why = isSent ? visited.journey.outcome : visited.problem;
+  if (isSent && visited.journey.tls?.result === 'refused')
+    return <CertificateWarning {...visited} />;
+  const outcome = isSent ? visited.journey.outcome : visited.problem;
+  const why = isSent && outcome === 'tls' ? visited.journey.tls!.result : outcome;
   const host = isSent ? visited.journey.host : visited.host;
   return (
     <article data-id="visit/error" role={isSent ? undefined : 'alert'}>

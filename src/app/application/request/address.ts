@@ -1,33 +1,45 @@
-/** An address for HTTP. `path` includes the query. */
+/** An address for HTTP or HTTPS. `path` includes the query. */
 export interface Address {
   readonly host: string;
   readonly port: number;
   readonly path: string;
+  readonly tls?: true;
 }
 
 /** Why a text is no address that the browser can open. */
-export type AddressProblem = 'empty' | 'invalid' | 'https' | 'scheme' | 'localhost';
+export type AddressProblem = 'empty' | 'invalid' | 'scheme' | 'localhost';
 
-/** Parses what was typed into an address bar, with or without `http://`. */
+/** Parses what was typed into an address bar, with or without its scheme. */
 export function parseAddress(typed: string): Address | AddressProblem {
   const text = typed.trim();
   if (text === '') return 'empty';
   const scheme = /^([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase();
-  if (scheme && scheme !== 'http') return scheme === 'https' ? 'https' : 'scheme';
+  const tls = scheme === 'https';
+  if (scheme && scheme !== 'http' && !tls) return 'scheme';
   if (text.startsWith('/')) return 'invalid';
   try {
     const { hostname: host, port, pathname, search } = new URL(scheme ? text : `http://${text}`);
     if (!/^[a-z\d][\w.-]*$/.test(host) || port === '0') return 'invalid';
     if (/^(?:localhost$|127\.)/.test(host)) return 'localhost';
-    return { host, port: Number(port || 80), path: pathname + search };
+    return {
+      host,
+      port: Number(port || (tls ? 443 : 80)),
+      path: pathname + search,
+      ...(tls && { tls }),
+    };
   } catch {
     return 'invalid';
   }
 }
 
 /** Formats an address as the address bar shows it. */
-export function addressText({ host, port, path }: Address): string {
-  return `${host}${port === 80 ? '' : `:${port}`}${path}`;
+export function addressText({ host, port, path, tls }: Address): string {
+  return `${tls ? 'https://' : ''}${host}${port === (tls ? 443 : 80) ? '' : `:${port}`}${path}`;
+}
+
+/** Returns an address with its scheme. */
+export function urlOf(address: Address): string {
+  return `${address.tls ? '' : 'http://'}${addressText(address)}`;
 }
 
 /** Returns the address that a redirect's `Location` names. */

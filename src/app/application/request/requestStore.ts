@@ -4,7 +4,7 @@ import type { Journey, OutsideAddress } from '../../../protocol/journey.ts';
 
 /** What the browser's page shows: an answer, or why nothing was sent. */
 export type Visited =
-  | { readonly journey: Journey }
+  | { readonly journey: Journey; readonly address: string }
   | { readonly problem: string; readonly host: string };
 
 interface RequestState {

@@ -1,9 +1,11 @@
 import type { TrafficFrom } from '../../../engine/api/ClusterCommand.ts';
+import type { Trust } from '../../../engine/api/certificates/verify.ts';
 import type { Journey } from '../../../protocol/journey.ts';
 import { session, SessionError } from '../../session/session.ts';
 import { useApplication } from '../applicationStore.ts';
 import type { Address, AddressProblem } from './address.ts';
-import { addressText, isIP, parseAddress, redirected } from './address.ts';
+import { addressText, isIP, parseAddress, redirected, urlOf } from './address.ts';
+import { exceptionOf, useCertificates } from './certificateStore.ts';
 import { player } from './JourneyPlayer.ts';
 import type { Visited } from './requestStore.ts';
 import { useRequest } from './requestStore.ts';
@@ -22,11 +24,18 @@ const STEP_MAX_US = 5e6;
 const REDIRECTS_MAX = 5;
 
 /** Runs `curl`, and the clock at full speed until it has ended. */
-async function curl(from: TrafficFrom, args: readonly string[]): Promise<Journey | undefined> {
+async function curl(
+  from: TrafficFrom,
+  args: readonly string[],
+  trust?: Trust,
+): Promise<Journey | undefined> {
   const seconds = from.at === 'outside' ? BROWSER_SECONDS : POD_SECONDS;
   const limits = ['-m', String(seconds), '--connect-timeout', String(CONNECT_SECONDS)];
   const command = ['curl', '-sS', ...limits, ...args];
-  const root = await session.order({ ask: 'command', command: { do: 'traffic', from, command } });
+  const root = await session.order({
+    ask: 'command',
+    command: { do: 'traffic', from, command, ...(trust && { trust }) },
+  });
   player.expect(root);
   for (let us = FIRST_STEP_US, waited = 0; waited <= seconds * 1e6; waited += us) {
     await session.order({ ask: 'advance', us });
@@ -39,10 +48,20 @@ async function curl(from: TrafficFrom, args: readonly string[]): Promise<Journey
 /** Returns the arguments with which `curl` opens an address from outside; undefined for an unknown host. */
 export async function curlArguments(address: Address): Promise<readonly string[] | undefined> {
   const { host, port } = address;
-  const url = `http://${addressText(address)}`;
+  const url = urlOf(address);
   if (isIP(host)) return [url];
   const ip = await session.order({ ask: 'outsideIP', host });
   return ip === '' ? undefined : ['--resolve', `${host}:${port}:${ip}`, url];
+}
+
+/** Sends the browser's request. After a warning that the user has passed, it connects again. */
+async function load({ tls }: Address, args: readonly string[]): Promise<Journey | undefined> {
+  const { trusted, exceptions } = useCertificates.getState();
+  const trust = { authorities: trusted.join(''), needsAlternativeNames: true };
+  const journey = await curl({ at: 'outside' }, args, tls && trust);
+  const isPassed =
+    journey?.tls?.result === 'refused' && exceptions.includes(exceptionOf(journey.tls));
+  return isPassed ? curl({ at: 'outside' }, args, { ...trust, insecure: true }) : journey;
 }
 
 /** Opens an address and follows its redirects. */
@@ -53,10 +72,11 @@ async function open(address: Address | AddressProblem, redirects = 0): Promise<V
   if (redirects > REDIRECTS_MAX) return { problem: 'loop', host };
   const args = await curlArguments(address);
   if (!args) return { problem: 'unknown', host };
-  const journey = await curl({ at: 'outside' }, args);
+  const journey = await load(address, args);
   if (!journey) return { problem: 'invalid', host };
   const { status = 0, location = '' } = journey.answer ?? {};
-  if (status < 300 || status >= 400 || location === '') return { journey };
+  if (status < 300 || status >= 400 || location === '')
+    return { journey, address: addressText(address) };
   player.record(journey);
   return open(redirected(address, location), redirects + 1);
 }
@@ -92,7 +112,10 @@ export function visit(typed: string): Promise<void> {
 export function sendFrom(pod: string, address: string): Promise<void> {
   return send('pod', async () => {
     const from = { at: 'pod', name: pod.replace(/^Pod\//, '') } as const;
-    const journey = await curl(from, [`http://${address}`]);
+    const journey = await curl(
+      from,
+      address.endsWith(':443') ? ['-k', `https://${address}`] : [`http://${address}`],
+    );
     if (journey) player.play(journey, () => sendFrom(pod, address));
     else player.clear();
   });

@@ -116,7 +116,7 @@ export class IngressCertificates implements Part {
   #load(key: string): void {
     const secret = this.#secrets.get(key);
     const served = secret && secretCertificate(secret);
-    if (typeof served === 'object') return void this.state.loaded.set(key, served);
+    if (typeof served === 'object') return this.state.loaded.set(key, served);
     if (!secret) this.state.loaded.delete(key);
     const hasPair = secret?.data?.['tls.crt'] !== undefined && 'tls.key' in secret.data;
     const invalid = hasPair

@@ -1,3 +1,4 @@
+import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { Certificate } from './Certificate.ts';
 import type { DerElement } from './der.ts';
 import { bytesOf, elementsOf, fieldsOf, hexOf } from './der.ts';
@@ -48,7 +49,7 @@ function timeOf(time: DerElement | undefined): number {
   const text = time?.content ?? '';
   const century = text.length > 13 ? '' : text < '50' ? '20' : '19';
   const iso = (century + text).replace(/^(\d{4})(..)(..)(..)(..)(..)Z$/, '$1-$2-$3T$4:$5:$6Z');
-  return iso.length === 20 ? Date.parse(iso) * 1000 : NaN;
+  return parseRfc3339(iso) ?? NaN;
 }
 
 function alternativeName(name: DerElement): string {

@@ -24,7 +24,7 @@ import { hostTask } from './hostFetch.ts';
 import type { HttpRequest, TaskRequest } from './NetRequest.ts';
 import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
 import { requestLine } from './requestLine.ts';
-import { arrivedAt, FIRST_PACKETS, tcp } from './taskPackets.ts';
+import { arrivedAt, FIRST_PACKETS, tcp, verdictOf } from './taskPackets.ts';
 import type { Then } from './Then.ts';
 
 /**
@@ -203,7 +203,7 @@ export class NetClients implements Part {
   }
 
   #ref(id: number, t: NetTask): ClientRef {
-    return { kernel: this.#actor.id, task: id, round: t.round, costs: t.costs };
+    return { kernel: this.#actor.id, task: id, round: t.round, costs: t.costs, ...verdictOf(t) };
   }
 
   #outgoing(t: NetTask, o: Pick<Outgoing, 'packet' | 'flag' | 'verb'>): Outgoing {
@@ -385,6 +385,7 @@ export class NetClients implements Part {
   #greeted(id: number, t: NetTask, request: HttpRequest, { failure, served }: Handshake): void {
     if (!failure && request.handshake === 'first')
       return this.#request(id, t, request.method, requestLine(request));
+    this.state.tasks.set(id, t);
     if (served) this.close(id);
     this.#end(id, t, failure ? 'tls failed' : 'ok');
   }

@@ -25,3 +25,11 @@ export function arrivedAt(f: Flight, client: ClientRef): Arrived {
   const to = f.end.end === 'pod' ? f.end.uid : 'host';
   return { packet: f.packet, to, client };
 }
+
+/** Returns what the packets after a handshake record of its result. */
+export function verdictOf({ handshake }: NetTask): Pick<ClientRef, 'problems' | 'refuses'> {
+  return {
+    ...(handshake && { problems: handshake.problems }),
+    ...(handshake?.failure && { refuses: true }),
+  };
+}

@@ -1,3 +1,4 @@
+import type { CertificateProblem } from '../../api/certificates/verify.ts';
 import type { DnsAnswer, DnsQuestion } from '../dns/Dns.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { HopCosts } from '../path/HopList.ts';
@@ -11,6 +12,9 @@ export interface ClientRef {
   /** Answers to an earlier packet of the task are ignored. */
   readonly round: number;
   readonly costs: HopCosts;
+  /** The client's verdict on a certificate, for the trace. It is not part of the message. */
+  readonly problems?: readonly CertificateProblem[];
+  readonly refuses?: true;
 }
 
 /** The owner of the receiving socket: a Pod's uid, or `host` for the machine. */
