@@ -24,7 +24,7 @@ function missingBlock(blocks: readonly PemBlock[], of: 'certificate' | 'key'): s
 }
 
 /** Returns whether a key from `readKey` belongs to a certificate. */
-export function fitsKey(certificate: Certificate, key: string): boolean {
+function fitsKey(certificate: Certificate, key: string): boolean {
   return key.endsWith(':') ? certificate.key.startsWith(key) : certificate.key === key;
 }
 

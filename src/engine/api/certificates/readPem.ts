@@ -35,7 +35,7 @@ export function pemBlocks(pem: string): readonly PemBlock[] {
 }
 
 /** Returns a distinguished name as `/CN=jane/O=dev`. */
-export function distinguishedName(name: DerElement | undefined): string {
+function distinguishedName(name: DerElement | undefined): string {
   return elementsOf(name)
     .flatMap((set) => elementsOf(set).map(elementsOf))
     .map(([type, value]) => {
