@@ -3,7 +3,6 @@ import type { DataOf, StepName, Steps } from '../sim/Steps.ts';
 import type { TraceInfo } from '../sim/Trace.ts';
 import type { CriAsked, CriCall, CriStep } from '../runtime/Cri.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
-import type { CriSocket } from '../runtime/CriSocket.ts';
 import { dialError } from '../api/runtimeEndpoint.ts';
 import { MS } from '../sim/time.ts';
 
@@ -20,8 +19,8 @@ export class CriClient {
   /** Sends a CRI call. The handler `then` receives a `CriAnswer` with `data`. */
   ask<K extends CriStep>(request: CriCall, then: K, data: DataOf<K>): void {
     const asked: CriAsked = { request, client: this.#actor.id, then, data };
-    const socket = this.#runtimeActor()?.containerd.socket;
-    if (socket?.isOpen === false) return this.#whileDown(asked, socket);
+    const runtime = this.#runtimeActor();
+    if (runtime?.up === false) return this.#whileDown(asked, runtime);
     const options = TOLD[request.call] ? { trace: traceOf(request) } : undefined;
     this.send('containerd.cri', asked, options);
   }
@@ -38,9 +37,12 @@ export class CriClient {
   }
 
   /** A new sandbox and a user's command fail at once. Other calls wait for the runtime. */
-  #whileDown(asked: CriAsked, socket: CriSocket): void {
+  #whileDown(asked: CriAsked, { containerd }: ContainerdActor): void {
     const { request: r, then, data } = asked;
-    if (r.call !== 'runPodSandbox' && !(r.call === 'exec' && r.client)) return socket.hold(asked);
+    if (r.call === 'stopPodSandbox' && !containerd.state.pods.has(r.podUid))
+      return this.#actor.after(MS, then, { data: data as never });
+    if (r.call !== 'runPodSandbox' && !(r.call === 'exec' && r.client))
+      return containerd.socket.hold(asked);
     this.#actor.after(MS, then, {
       error: dialError(),
       errorCode: 'Unavailable',

@@ -76,6 +76,7 @@ export class Kubelet implements Part {
     deadline: (uid: string) => this.#deadline(uid),
     cleanup: (uid: string) => this.#cleanup(uid),
     cleaned: (a: CriAnswer<string>) => this.#restartReturned(a.data),
+    endOrphans: () => this.#endOrphans(),
     removed: (_: CriAnswer) => undefined,
     orphanStopped: (a: { data: string }) => this.#removeOrphan(a.data),
     notModelled: (d: MissingFeature) => this.#notModelled(d),
@@ -163,6 +164,9 @@ export class Kubelet implements Part {
 
   onStart(): void {
     this.state.gone.clear();
+    // A standalone kubelet waits for no API server before it ends the Pods that it does not have.
+    if (this.#facts.settings.server === '')
+      this.#actor.after(HOUSEKEEPING_US, 'kubelet.endOrphans', undefined);
   }
 
   /** Returns the last reported status of a container. */

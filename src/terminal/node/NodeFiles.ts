@@ -6,6 +6,7 @@ import type { MachineView } from '../../protocol/machine.ts';
 import type { SendOrder } from '../Clusters.ts';
 import { HOME } from '../HomeFiles.ts';
 import type { TerminalFiles } from '../Workstation.ts';
+import { linkOf } from '../../engine/bootstrap/files/FileSet.ts';
 import { zoneFiles } from '../../engine/shell/timeZone.ts';
 import { Files } from '../../engine/shell/Files.ts';
 import type { NodeRun } from './NodeTool.ts';
@@ -108,6 +109,7 @@ export class NodeFiles implements TerminalFiles {
     this.#memory = new MemoryFiles([], installedAt);
     for (const path of DIRECTORIES) this.#set(path, this.get('/')!);
     for (const [path, text] of [...this.#provided, ...zoneFiles()]) this.#setText(path, text);
+    this.#set('/lib', linkOf('usr/lib', installedAt));
     for (const [path, file] of files) this.#set(path, file);
   }
 

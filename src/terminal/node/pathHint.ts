@@ -24,7 +24,8 @@ export function pathHint({ name, args, files }: ToolContext, isNode: boolean): s
 
 const PORTABLE_TOOLS =
   /^(?:cat|ls|less|more|head|tail|find|tree|stat|e?grep|sed|awk|yq|cp|mv|rm|tee|openssl|vim?|nano)$/;
-const OF_KUBEADM = /^\/(?:etc\/kubernetes|var\/lib\/(?:kubelet|etcd))/;
+const OF_KUBEADM =
+  /^\/(?:etc\/(?:kubernetes|cni|default\/kubelet)|(?:etc|usr\/lib|lib)\/systemd|var\/lib\/(?:kubelet|etcd)|var\/log\/(?:pods|containers))/;
 
 /** Returns whether a program outside of `ssh` names files that kubeadm installs, and none of its own machine. */
 export function needsNodeFiles(c: ToolContext): boolean {
