@@ -16,9 +16,10 @@ const terms = read('docs/korean.md')
     return [term.trim(), new RegExp(forms.join('|'))] as const;
   });
 
-/** Every line with Hangul in a JSON or YAML file, without its key, code and placeholders' names. */
+/** Every line with Hangul in a JSON or YAML file or a Korean page, without its key, code and placeholders' names. */
 const texts = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
-  .filter((path) => /\.(json|yaml)$/.test(path))
+  .filter((path) => /\.(json|yaml|ko\.md)$/.test(path))
+  .concat('../README.ko.md')
   .flatMap((path) =>
     read(path)
       .split('\n')

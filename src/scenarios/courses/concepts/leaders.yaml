@@ -13,8 +13,8 @@ start:
 tasks:
   - id: lose
     text:
-      en: Of three schedulers, only the one on `${{ old }}` is active. Select this node on the map, press **Power off** in its details, and wait for a new leader.
-      ko: 스케줄러 3개 중 `${{ old }}`에 있는 것만 일합니다. 지도에서 이 노드를 선택하고 상세 정보의 **전원 끄기**를 누른 뒤 새 리더를 기다리세요.
+      en: Of three schedulers, only the one on `${{ old }}` is active. Select this node on the map, press **Power off** in the inspector, and wait for a new leader.
+      ko: 스케줄러 3개 중 `${{ old }}`에 있는 것만 일합니다. 지도에서 이 노드를 선택하고 인스펙터의 **전원 끄기**를 누른 뒤 새 리더를 기다리세요.
     let:
       old:
         cel: leaders['kube-scheduler']

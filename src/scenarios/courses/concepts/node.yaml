@@ -16,8 +16,8 @@ start:
 tasks:
   - id: off
     text:
-      en: Select `worker-1` on the map and press **Power off** in its details.
-      ko: 지도에서 `worker-1`을 선택하고 상세 정보의 **전원 끄기**를 누르세요.
+      en: Select `worker-1` on the map and press **Power off** in the inspector.
+      ko: 지도에서 `worker-1`을 선택하고 인스펙터의 **전원 끄기**를 누르세요.
     select: Node/worker-1
     question:
       text:

@@ -13,8 +13,8 @@ start:
 tasks:
   - id: elect
     text:
-      en: The leader of etcd is on `${{ first }}`. Select this node on the map and press **Power off** in its details.
-      ko: etcd 리더는 `${{ first }}`에 있습니다. 지도에서 이 노드를 선택하고 상세 정보의 **전원 끄기**를 누르세요.
+      en: The leader of etcd is on `${{ first }}`. Select this node on the map and press **Power off** in the inspector.
+      ko: etcd 리더는 `${{ first }}`에 있습니다. 지도에서 이 노드를 선택하고 인스펙터의 **전원 끄기**를 누르세요.
     let:
       first:
         cel: leaders.etcd

@@ -47,8 +47,8 @@ tasks:
     solution:
       - apply: pending
     after:
-      en: The Pod is stored and waits. The tab **Why** in its details shows why each node was ruled out.
-      ko: Pod는 저장된 채로 기다립니다. Pod 상세 정보의 **이유** 탭에서 노드마다 탈락한 이유를 볼 수 있습니다.
+      en: The Pod is stored and waits. The tab **Why** in the inspector shows why each node was ruled out.
+      ko: Pod는 저장된 채로 기다립니다. Pod를 선택하면 인스펙터의 **이유** 탭에서 노드마다 탈락한 이유를 볼 수 있습니다.
 
   - id: label
     text:
@@ -85,4 +85,4 @@ tasks:
       - run: kubectl label node worker-2 disktype=ssd --overwrite
     after:
       en: 'The scheduler saw the node change, tried the Pod again and bound it. It never contacts the node: it writes its decision to the API server.'
-      ko: 스케줄러는 노드가 바뀐 것을 보고 Pod를 다시 검토해 배치했습니다. 노드와 직접 통신하지 않고 결정을 API 서버에 기록할 뿐입니다.
+      ko: 스케줄러는 노드가 바뀐 것을 보고 Pod를 다시 검토해 배정했습니다. 노드와 직접 통신하지 않고 결정을 API 서버에 기록할 뿐입니다.

@@ -52,7 +52,7 @@ tasks:
       - apply: ubuntu
     after:
       en: The API server stored the Pod in etcd, the scheduler chose a node, and its kubelet started the container. The control plane is kept free of ordinary Pods; among workers with the best score the choice is random.
-      ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인에는 일반 Pod를 배치하지 않으며, 최고점인 워커가 여럿이면 무작위로 고릅니다.
+      ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인에는 일반 Pod를 배정하지 않으며, 최고점인 워커가 여럿이면 무작위로 고릅니다.
 
   - id: ends
     text:

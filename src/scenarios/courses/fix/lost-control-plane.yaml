@@ -31,8 +31,8 @@ tasks:
     hints:
       - en: The API server stores nothing itself. Look at the processes of `cp-1`.
         ko: API 서버는 직접 저장하지 않습니다. `cp-1`의 프로세스를 살펴보세요.
-      - en: Select etcd on the map and start it in its details.
-        ko: 지도에서 etcd를 선택하고 상세 정보에서 시작하세요.
+      - en: Select etcd on the map and start it in the inspector.
+        ko: 지도에서 etcd를 선택하고 인스펙터에서 시작하세요.
     check:
       - run: kubectl create configmap write-test
         label:
@@ -79,7 +79,7 @@ tasks:
         spoiler: true
         label:
           en: The next Pod will get a node too
-          ko: 다음 Pod도 노드에 배치될 수 있습니다
+          ko: 다음 Pod도 노드에 배정될 수 있습니다
         found:
           en: No scheduler is at work.
           ko: 동작 중인 스케줄러가 없습니다.
@@ -89,4 +89,4 @@ tasks:
           target: cp-1/kube-scheduler
     after:
       en: 'Pending without an event means that no scheduler has seen the Pod. Nothing was lost: once it had the Lease, the scheduler found the waiting Pods in the API.'
-      ko: 이벤트 없는 Pending은 스케줄러가 그 Pod를 본 적이 없다는 뜻입니다. 잃은 것은 없습니다. 스케줄러는 Lease를 얻은 뒤 기다리던 Pod를 API에서 찾아 배치했습니다.
+      ko: 이벤트 없는 Pending은 스케줄러가 그 Pod를 본 적이 없다는 뜻입니다. 잃은 것은 없습니다. 스케줄러는 Lease를 얻은 뒤 기다리던 Pod를 API에서 찾아 배정했습니다.

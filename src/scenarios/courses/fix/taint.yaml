@@ -60,7 +60,7 @@ tasks:
         spoiler: true
         label:
           en: The scheduler is allowed to place it there
-          ko: 스케줄러가 이 노드에 배치할 수 있습니다
+          ko: 스케줄러가 이 노드에 배정할 수 있습니다
         found:
           en: The template has no toleration; `nodeName` only bypasses the scheduler.
           ko: 템플릿에 toleration이 없습니다. `nodeName`은 스케줄러를 건너뛸 뿐입니다.

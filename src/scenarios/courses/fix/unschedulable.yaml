@@ -7,7 +7,7 @@ domains: [cka/troubleshooting, cka/workloads]
 causes: hidden
 about:
   en: Pods wait beside empty nodes, then spread over them.
-  ko: 빈 노드 옆에서 기다리던 Pod가 노드마다 배치됩니다.
+  ko: 빈 노드 옆에서 기다리던 Pod가 노드마다 배정됩니다.
 start:
   steps:
     - apply: web

@@ -51,7 +51,7 @@ tasks:
   - id: drain
     text:
       en: 'Prepare `worker-1` for maintenance: move the Pods of `web` away within their budget, and keep new Pods off it.'
-      ko: '`worker-1`을 점검할 수 있게 준비하세요. PDB를 지키면서 `web`의 Pod를 옮기고 새 Pod도 배치되지 않게 합니다.'
+      ko: '`worker-1`을 점검할 수 있게 준비하세요. PDB를 지키면서 `web`의 Pod를 옮기고 새 Pod도 배정되지 않게 합니다.'
     exam: true
     hints:
       - en: Use `kubectl drain`. It needs a flag to leave the Pods of DaemonSets alone.
@@ -71,7 +71,7 @@ tasks:
         cel: object.spec.?unschedulable.orValue(false)
         label:
           en: '`worker-1` takes no new Pods'
-          ko: '`worker-1`에 새 Pod가 배치되지 않습니다'
+          ko: '`worker-1`에 새 Pod가 배정되지 않습니다'
         found:
           en: It is schedulable.
           ko: 스케줄링이 가능한 상태입니다.
@@ -120,7 +120,7 @@ tasks:
         cel: '!object.spec.?unschedulable.orValue(false)'
         label:
           en: '`worker-1` takes new Pods again'
-          ko: '`worker-1`에 다시 새 Pod가 배치될 수 있습니다'
+          ko: '`worker-1`에 다시 새 Pod가 배정될 수 있습니다'
         found:
           en: It is still cordoned.
           ko: 아직 cordon 상태입니다.
@@ -129,4 +129,4 @@ tasks:
       - run: kubectl uncordon worker-1
     after:
       en: The scheduler places each Pod once and never rebalances. The node fills again with the next new Pods.
-      ko: 스케줄러는 Pod를 한 번 배치할 뿐 다시 분산하지 않습니다. 이 노드는 앞으로 생기는 Pod로 채워집니다.
+      ko: 스케줄러는 Pod를 한 번 배정할 뿐 다시 분산하지 않습니다. 이 노드는 앞으로 생기는 Pod로 채워집니다.
