@@ -5,7 +5,7 @@ import { newestProcess } from './etcd/members/newestProcess.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
 import { addonsReady } from './bootstrap/addonsReady.ts';
-import type { Manifest } from './bootstrap/manifests.ts';
+import type { Manifest } from './bootstrap/Manifest.ts';
 import { bootManifests } from './bootstrap/manifests.ts';
 import { Informer } from './client/Informer.ts';
 import type { ControllerManager } from './controllers/ControllerManager.ts';
@@ -116,6 +116,7 @@ export class Cluster {
   readonly #machines = new MachineList();
   #removed: readonly string[] = [];
   readonly #context: MachineContext;
+  readonly #manifests: readonly Manifest[];
   /** Numbers of the processes and machines of the configuration. */
   readonly #actors: number;
   readonly #configured: number;
@@ -144,7 +145,7 @@ export class Cluster {
     this.schedulers = planes.schedulers;
     this.kubeadm = new KubeadmRuns(this, planes);
     this.fabric = new ClusterFabric(
-      podCIDR,
+      () => this.kubeadm.podCIDR || podCIDR,
       () =>
         this.#machines.all.filter((m) => !this.#removed.includes(m.config.name)).map(netMachineOf),
       (from, to) => wireUs(this.sim.network.link(from, to), this.sim.prng),
@@ -154,7 +155,7 @@ export class Cluster {
       sim: this.sim,
       cluster: this.config,
       fabric: this.fabric,
-      podCIDR,
+      kubeadm: this.kubeadm,
       servers: () => this.readyServers(),
       proxyModels: new ProxyModels(),
       policyModels: new PolicyModels(),
@@ -163,7 +164,8 @@ export class Cluster {
     this.outside = new KernelActor(this.sim, OUTSIDE, this.fabric, () => undefined);
     this.outside.loads.hosts = (host) => outsideIP(this, host);
     this.traffic = new Traffic(this.outside);
-    this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), this.#bootObjects());
+    this.#manifests = addons && controlPlanes.length > 0 ? bootManifests(this.config) : [];
+    this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), this.#manifests);
     this.cloud = addons ? new CloudActor(this.sim, () => this.readyServers()) : undefined;
     this.#actors = this.sim.actors.length;
     if (addons) this.#constructProvisioner();
@@ -409,11 +411,6 @@ export class Cluster {
     else for (const m of added) if (m.name === machine) this.#construct(m);
   }
 
-  #bootObjects(): readonly Manifest[] {
-    const { addons, controlPlanes } = this.config;
-    return addons && controlPlanes.length > 0 ? bootManifests(this.config) : [];
-  }
-
   #constructProvisioner(): Actor {
     return new LocalPathActor(this.sim, () => this.readyServers());
   }
@@ -480,7 +477,7 @@ export class Cluster {
       this.kubelets.every((k) => isAside(k) || k.nodeStatus.state.registered) &&
       this.sim.actors.every((a) => isAside(a) || hasSynced(a)) &&
       this.apiServers.every((s) => s.apiServer.state.cache.has(account)) &&
-      addonsReady(this.#bootObjects(), (key) => this.#stored(key))
+      addonsReady(this.#manifests, (key) => this.#stored(key))
     );
   }
 }

@@ -33,6 +33,13 @@ export interface MachinePod {
 /** A machine as a shell on it sees it. */
 export interface MachineView {
   readonly name: string;
+  readonly ip: string;
+  /** Its packages' version at the start of the cluster. */
+  readonly installedVersion: string;
+  /** It had not joined at the start, so its user has no kubeconfig yet. */
+  readonly wasPrepared: boolean;
+  /** The control-plane nodes beside it. */
+  readonly otherControlPlanes: readonly string[];
   /** The start of the cluster, µs. */
   readonly installedAt: number;
   /** Is false without power or without a Link to the terminal. */

@@ -138,10 +138,11 @@ export class Shell {
     if (input.trim() === '') return 0;
     if (signal.aborted) return INTERRUPTED;
     if (this.#foreground) return this.sibling().run(input, io, signal);
-    const { history, files, ports } = this.#workstation;
+    const { history, files, ports, node } = this.#workstation;
     history.push(input.trimEnd());
     this.#around.onLine?.();
-    files.provide(`${HOME}/.kube/config`, goYaml(configObject(ownConfig(this.config))));
+    if (!node?.lacksKubeconfig)
+      files.provide(`${HOME}/.kube/config`, goYaml(configObject(ownConfig(this.config))));
     this.#io = io;
     this.exited = false;
     const end = (): void => queueMicrotask(() => this.#end());

@@ -49,7 +49,13 @@ export interface Workstation {
   readonly config: KubeConfig;
   readonly files: TerminalFiles;
   /** Is set within `ssh`: the node, the files of the user's own machine, and the number of sessions. */
-  readonly node?: { readonly name: string; readonly home: TerminalFiles; readonly depth: number };
+  readonly node?: {
+    readonly name: string;
+    readonly home: TerminalFiles;
+    readonly depth: number;
+    /** Its user has only the kubeconfig that is on its disk. */
+    readonly lacksKubeconfig: boolean;
+  };
   readonly ports: LocalPorts;
   /** Is undefined when there is only the cluster of the transport. */
   readonly clusters: Clusters | undefined;

@@ -8,7 +8,8 @@ import type { AsyncProgram } from './AsyncPrograms.ts';
 import { eitherSignal } from './eitherSignal.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { ENABLE_GATEWAY } from '../engine/api/gateway/unmodelled.ts';
-import { ToolError } from '../engine/shell/ToolError.ts';
+import { unloaded } from './unloaded.ts';
+import { kubectlOnNode } from './node/kubectlOnNode.ts';
 import { execInControlPlane } from './node/controlPlaneExec.ts';
 
 /** Errors that follow from differences between this cluster and those of courses. */
@@ -86,10 +87,6 @@ async function withHints(words: readonly string[], env: Env, isAttended: boolean
   return code;
 }
 
-function unloaded(): never {
-  throw new ToolError('its code could not be loaded; check the connection and reload the page');
-}
-
 /** Returns kubectl, or by their names helm, docker and podman, as a program of the terminal. */
 export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram {
   return (c, io) => {
@@ -121,6 +118,8 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
     }
     if (name === 'helm')
       return import('./helm/helm.ts').then(({ helm }) => helm(args, env), unloaded);
-    return withHints(args, env, keyboard.isAttended());
+    const onNode = w.node && kubectlOnNode(w.node, args, env);
+    if (onNode === false) return Promise.resolve(1);
+    return withHints(args, { ...env, ...onNode }, keyboard.isAttended());
   };
 }

@@ -14,6 +14,7 @@ import { sshKeygen } from './sshKeygen.ts';
 import { yq } from './yq.ts';
 import { Files } from '../engine/shell/Files.ts';
 import { parseOptions } from '../engine/shell/tools/options.ts';
+import { askingTool } from './node/askingTool.ts';
 import { ssh } from './node/ssh.ts';
 import { CLEAR } from './Workstation.ts';
 import { nodePs } from './node/processTools.ts';
@@ -30,7 +31,7 @@ ls, cat, mkdir    the editor's files are in the home directory
 curl, wget        reach NodePorts, load balancers and kubectl port-forward
 grep, sed, awk, jq, xargs, base64, watch and more: ls /bin
 minikube          profiles, Services and nodes: minikube help
-ssh NODE          a shell on a node: systemctl, journalctl, crictl, etcdctl
+ssh NODE          a shell on a node: systemctl, journalctl, crictl, etcdctl, kubeadm, apt
 sleep 30          waits on the cluster's clock
 
 Variables, aliases, loops, pipes, here-documents and & work as usual.
@@ -43,8 +44,7 @@ const MISSING: Readonly<Record<string, string>> = {
   'k3d vagrant': 'minikube start creates another cluster',
   'ctr nerdctl': 'crictl lists the containers of a node',
   rsync: 'scp copies files to and from nodes',
-  'apt apt-get apt-cache apt-mark apt-key dpkg gpg yum dnf brew snap git':
-    'the page reaches no network; drop files on it instead',
+  'apt-key dpkg gpg yum dnf brew snap git': 'the page reaches no network; drop files on it instead',
   'nslookup dig': `names resolve in a Pod: ${FROM_A_POD} nslookup NAME`,
   'kubectx kubens': 'see kubectl config use-context and set-context',
   [`lsb_release file zip unzip man tmux ip ifconfig netstat ss lsof free uptime modprobe swapoff sysctl ${UNMODELLED_PROGRAMS.join(' ')}`]:
@@ -159,6 +159,18 @@ export function terminalTools(
       if (c.args[0] !== 'build') throw new NotModelled('commands other than "kustomize build"');
       return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);
     },
+    kubeadm: askingTool(
+      w,
+      keyboard,
+      programs,
+      async () => (await import('./node/kubeadm/kubeadm.ts')).kubeadm,
+    ),
+    'apt apt-get apt-cache apt-mark': askingTool(
+      w,
+      keyboard,
+      programs,
+      async () => (await import('./node/apt/apt.ts')).apt,
+    ),
     wait,
     yq,
     'ssh-keygen': sshKeygen,

@@ -2,12 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { quoteRegex } from '../engine/shell/text/Regex.ts';
+import type { ClusterOptions } from '../library/api.ts';
 import { bootDriver } from '../library/bootDriver.ts';
 import { createShell, withTimeout } from '../library/createShell.ts';
 
 /**
  * A transcript has sessions (`## title`), each on a new cluster, with commands (`$ `, continued by
  * `> `) and their output. `…` matches any text within a line, or any lines when it is alone.
+ * A title that begins with `scenario NAME:` chooses the cluster.
  * A line that begins with `# [ID]` cites the rule of a SPEC.md that the next command checks.
  * The output in jq.txt, awk.txt and offline.txt was recorded from jq 1.8.2, mawk 1.3.4 and
  * kubectl 1.34.3. Other expectations are model-written, unless a session's title names a source.
@@ -23,8 +25,9 @@ function fits(output: string, expected: string): boolean {
   return new RegExp(`^${pattern}$`).test(`${output}\n`);
 }
 
-async function replay(steps: readonly string[]): Promise<void> {
-  const driver = bootDriver({ controlPlanes: 1, nodes: 2 });
+async function replay(title: string, steps: readonly string[]): Promise<void> {
+  const scenario = /^scenario (\w+):/.exec(title)?.[1] as ClusterOptions['scenario'];
+  const driver = bootDriver(scenario ? { scenario } : { controlPlanes: 1, nodes: 2 });
   const files = new Map<string, string>();
   const write = (name: string, text: string): void => void files.set(name, text);
   const shell = createShell(driver, {
@@ -54,7 +57,8 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
     .replace(CITATION, '')
     .split(/^## /m)
     .slice(1);
-  it.each(sessions.map((s) => [s.split('\n')[0], s.split(/^\$ /m).slice(1)]))('%s', (_, steps) =>
-    replay(steps),
+  it.each(sessions.map((s) => [s.split('\n')[0]!, s.split(/^\$ /m).slice(1)] as const))(
+    '%s',
+    (title, steps) => replay(title, steps),
   );
 });

@@ -1,4 +1,6 @@
 import type { ClusterCommand, RecordedCommand } from '../engine/api/ClusterCommand.ts';
+import { ETCD_PATH } from '../engine/api/EtcdCall.ts';
+import { KUBEADM_PATH } from '../engine/api/KubeadmCall.ts';
 
 const READS = new Set(['GET', 'HEAD', 'OPTIONS']);
 
@@ -6,18 +8,23 @@ const READS = new Set(['GET', 'HEAD', 'OPTIONS']);
 export function isChange(c: ClusterCommand): boolean {
   if (c.do === 'request')
     return !READS.has(c.method) && !c.query?.['continues'] && c.query?.['dryRun'] === undefined;
-  if (c.do === 'kubeadm') return c.step === 'phase';
+  if (c.do === 'kubeadm') return c.step === 'begin';
   return c.do !== 'open' && c.do !== 'cancel';
 }
 
-/** Returns the first change of the run of kubeadm that a command belongs to. */
+/** Returns the beginning of the run of kubeadm that has sent the n-th command. */
 function kubeadmRun(commands: readonly RecordedCommand[], n: number): RecordedCommand | undefined {
-  const limit = commands.findLastIndex(
+  const limit = commands.findLast(
     ({ command: c }, i) => i <= n && c.do === 'kubeadm' && c.step !== 'phase',
   );
-  const c = commands[limit]?.command;
-  if (c?.do !== 'kubeadm' || c.step === 'end') return undefined;
-  return commands.find((r, i) => i > limit && isChange(r.command));
+  const [begin, c] = [limit?.command, commands[n]?.command];
+  if (begin?.do !== 'kubeadm' || begin.step === 'end' || !c) return undefined;
+  // A run that a reload has cut off has no end, so the command must be one that kubeadm sends.
+  const isOwn =
+    ('machine' in c && c.machine === begin.machine) ||
+    (c.do === 'request' && [KUBEADM_PATH, ETCD_PATH].includes(c.path)) ||
+    (c.do === 'fault' && c.fault.target === `${begin.machine}/kubelet`);
+  return isOwn ? limit : undefined;
 }
 
 /**
@@ -29,7 +36,11 @@ export function lastChange({
 }: {
   readonly commands: readonly RecordedCommand[];
 }): number {
-  const last = commands.findLastIndex((c) => isChange(c.command));
+  // A run that only reads, such as `kubeadm token list`, is no action.
+  const last = commands.findLastIndex(
+    ({ command: c }) =>
+      isChange(c) && !(c.do === 'kubeadm' && c.step === 'begin' && c.action === 'token'),
+  );
   const run = kubeadmRun(commands, last);
   if (run) return run.at;
   if (!commands[last]?.continues) return commands[last]?.at ?? 0;

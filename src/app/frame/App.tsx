@@ -100,8 +100,8 @@ function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string 
 /** Renders the page and its overlays. */
 export function App({ settings }: { settings: Settings }) {
   const machines = useMemo(() => {
-    const { controlPlanes, workers } = scenarioOf(settings.scenario);
-    return { controlPlanes: controlPlanes.length, workers: workers.length };
+    const { controlPlanes, workers, prepared = [] } = scenarioOf(settings.scenario);
+    return { controlPlanes: controlPlanes.length, workers: workers.length + prepared.length };
   }, [settings]);
   const { embed } = settings;
   const opening = usePlayback((p) => p.opening !== undefined || p.noRoom === true);

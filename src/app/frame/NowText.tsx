@@ -14,6 +14,10 @@ import type { Words } from '../story/caption.ts';
 
 const NAMES_MAX = 4;
 
+function listed(names: readonly string[]): string {
+  return names.slice(0, NAMES_MAX).join(', ') + (names.length > NAMES_MAX ? ' …' : '');
+}
+
 function largeSummary({ nodes, ready, poweredOff }: Totals, t: Words['t']): string {
   const off = poweredOff > 0 ? t('now.off', { names: formatNumber(poweredOff) }) : '';
   return `${t('now', { nodes: formatNumber(nodes), ready: formatNumber(ready) })} ${off}`;
@@ -23,6 +27,8 @@ function summary(t: Words['t']): string {
   const { nodes, pods, components, large, totals } = readCluster();
   if (large && !totals) return '';
   const machines = Object.values(nodes);
+  if (machines.length > 0 && !machines.some((m) => m.controlPlane || m.joined))
+    return t('now.bare', { name: machines[0]!.name });
   if (!machines.some((m) => components[`${m.name}/etcd`]?.state === 'leader'))
     return t('now.stale', {});
   if (totals) return largeSummary(totals, t);
@@ -32,13 +38,14 @@ function summary(t: Words['t']): string {
   }
   const states = [...counts].map(([status, n]) => t('now.count', { status, n: formatNumber(n) }));
   const off = machines.filter((m) => !m.powered).map((m) => m.name);
-  const names = off.slice(0, NAMES_MAX).join(', ') + (off.length > NAMES_MAX ? ' …' : '');
+  const aside = machines.filter((m) => !m.joined).map((m) => m.name);
   return [
     t('now', {
-      nodes: machines.length,
-      ready: machines.filter((m) => m.status === 'Ready').length,
+      nodes: machines.length - aside.length,
+      ready: machines.filter((m) => m.joined && m.status === 'Ready').length,
     }),
-    off.length > 0 ? t('now.off', { names }) : '',
+    aside.length > 0 ? t('now.aside', { names: listed(aside) }) : '',
+    off.length > 0 ? t('now.off', { names: listed(off) }) : '',
     states.length > 0 ? t('now.pods', { pods: states.join(', ') }) : '',
   ].join(' ');
 }

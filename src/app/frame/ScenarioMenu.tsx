@@ -1,15 +1,18 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Scenario } from '../../scenarios/scenarios.ts';
-import { PRESETS, SCENARIOS, scenarioOf } from '../../scenarios/scenarios.ts';
+import { KUBEADM_SCENARIOS, PRESETS, SCENARIOS, scenarioOf } from '../../scenarios/scenarios.ts';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
 import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { readSettings } from '../link/readSettings.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { startScenario } from './startScenario.ts';
 
-function sizeOf({ controlPlanes, workers, preset }: Scenario) {
-  return { controlPlanes: controlPlanes.length, workers: preset?.nodes ?? workers.length };
+function sizeOf({ controlPlanes, workers, preset, prepared = [] }: Scenario) {
+  return {
+    controlPlanes: controlPlanes.length,
+    workers: preset?.nodes ?? workers.length + prepared.length,
+  };
 }
 
 /** Machines that the open cluster has, or is going to have. */
@@ -26,7 +29,7 @@ function useSize(): { controlPlanes: number; workers: number } {
 export function useScenarios(): { title: string; entries: () => readonly MenuEntry[] } {
   const { t } = useTranslation('frame');
   const title = t('scenarioNodes', useSize());
-  const entries = (): readonly MenuEntry[] =>
+  const sizes = (): readonly MenuEntry[] =>
     [...SCENARIOS, ...PRESETS].map((s) => {
       const label = t('scenarioNodes', sizeOf(s));
       const act = (): void => void startScenario(s.id);
@@ -39,7 +42,15 @@ export function useScenarios(): { title: string; entries: () => readonly MenuEnt
         apart: s === PRESETS[0],
       };
     });
-  return { title, entries };
+  const forKubeadm = (): readonly MenuEntry[] =>
+    KUBEADM_SCENARIOS.map(({ id }, i) => ({
+      id: `scenario/${id}`,
+      label: t(`scenario.${id}`),
+      heading: i === 0 ? t('scenario.kubeadm') : undefined,
+      act: () => void startScenario(id),
+      apart: i === 0,
+    }));
+  return { title, entries: () => [...sizes(), ...forKubeadm()] };
 }
 
 /** The menu of cluster sizes. */

@@ -8,6 +8,7 @@ import { useProblems } from '../stores/problemStore.ts';
 import { domName, VIEWS } from '../stores/views.ts';
 import { useView } from '../stores/viewStore.ts';
 import { DetailsSwitch } from './DetailsSwitch.tsx';
+import { OldNote } from './OldNote.tsx';
 import { TabList } from './TabList.tsx';
 import './viewBar.css';
 
@@ -33,6 +34,7 @@ export function ViewBar({ instead, hasSlots }: { instead?: ReactNode; hasSlots?:
       )}
       <div className="view-bar-end">
         {hasSlots && <div className="view-bar-slot" ref={setEndSlot} />}
+        <OldNote />
         {hidden && <HiddenNote about="bar" />}
         {!hidden && (troubled || view === 'application') && <LateProblemCount />}
         <DetailsSwitch />

@@ -25,3 +25,6 @@ export const CNI_FOLDER = '/etc/cni/net.d';
 
 /** The file that the agent of the Pod network writes. */
 export const CNI_FILE = `${CNI_FOLDER}/10-overlay.conflist`;
+
+/** The manifest of the Pod network, on a prepared machine. */
+export const POD_NETWORK_FILE = '/root/pod-network.yaml';

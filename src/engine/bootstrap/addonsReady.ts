@@ -1,6 +1,6 @@
 import type { DaemonSet } from '../api/apps/daemonset/fields.ts';
 import type { Deployment } from '../api/apps/deployment/fields.ts';
-import type { Manifest } from './manifests.ts';
+import type { Manifest } from './Manifest.ts';
 
 /** Whether everything that manifests start runs; `get` reads an object by its key in the store. */
 export function addonsReady(
@@ -9,7 +9,8 @@ export function addonsReady(
 ): boolean {
   return manifests.every(({ path, object }) => {
     const resource = path.slice(path.lastIndexOf('/') + 1);
-    const { name, namespace } = object.metadata!;
+    const { name } = object.metadata!;
+    const namespace = /\/namespaces\/([^/]+)/.exec(path)?.[1];
     const place = namespace === undefined ? name : `${namespace}/${name}`;
     const o = get(`/registry/${resource}/${place}`);
     if (o === undefined) return false;

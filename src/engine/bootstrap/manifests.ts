@@ -3,15 +3,14 @@ import { CNI_CONFIG } from '../api/cniConfig.ts';
 import { CLUSTER_DNS } from '../api/kubeletDefaults.ts';
 import { SERVICE_CIDR } from '../api/core/service/serviceRange.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-
-/** An object that is created at the start, and where. */
-export interface Manifest {
-  /** The collection. */
-  readonly path: string;
-  readonly object: KubeObject;
-  /** Waits until the nodes are ready, so that its Pods spread over them. */
-  readonly needsNodes?: true;
-}
+import { CLUSTER_CA } from '../api/certificates/placeholders.ts';
+import { API_PORT, CLUSTER_ENDPOINT, ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
+import { isOld } from '../api/oldNumbers.ts';
+import { EPOCH } from '../sim/time.ts';
+import { keyPair } from './files/certificateFiles.ts';
+import { CLUSTER_ADMINS, clusterInfo, joinRights, kubeletConfig } from './joinManifests.ts';
+import type { Manifest } from './Manifest.ts';
+import { configMap } from './Manifest.ts';
 
 /** The release of all components. */
 export const VERSION = 'v1.36.3';
@@ -32,12 +31,12 @@ export interface ClusterSettings {
 
 /** Returns the images that go with a release of 1.35 or 1.36, beside those of the control plane. */
 export function releaseImages(version: string) {
-  const isOld = version.startsWith('v1.35.');
+  const old = isOld(version);
   return {
     proxy: `${REGISTRY}/kube-proxy:${version}`,
-    coredns: `${REGISTRY}/coredns/coredns:${isOld ? 'v1.13.1' : 'v1.14.2'}`,
-    pause: `${REGISTRY}/pause:${isOld ? '3.10.1' : '3.10.2'}`,
-    etcd: `${REGISTRY}/etcd:${isOld ? '3.6.6-0' : '3.6.8-0'}`,
+    coredns: `${REGISTRY}/coredns/coredns:${old ? 'v1.13.1' : 'v1.14.2'}`,
+    pause: `${REGISTRY}/pause:${old ? '3.10.1' : '3.10.2'}`,
+    etcd: `${REGISTRY}/etcd:${old ? '3.6.6-0' : '3.6.8-0'}`,
   };
 }
 
@@ -46,17 +45,8 @@ const CNI_IMAGE = 'docker.io/kubarium/overlay-cni:v1.0.0';
 
 const SYSTEM = '/api/v1/namespaces/kube-system';
 const APPS = '/apis/apps/v1/namespaces/kube-system';
-const RBAC = 'rbac.authorization.k8s.io';
 const LINUX = { 'kubernetes.io/os': 'linux' };
 const ALL_TAINTS = [{ operator: 'Exists' }];
-
-function configMap(namespace: string, name: string, data: object, labels?: object): Manifest {
-  const metadata = { name, namespace, ...(labels ? { labels } : {}) };
-  return {
-    path: `/api/v1/namespaces/${namespace}/configmaps`,
-    object: { metadata, data } as KubeObject,
-  };
-}
 
 function serviceAccount(name: string): Manifest {
   const metadata = { name, namespace: 'kube-system' };
@@ -86,17 +76,6 @@ proxy: {}
 scheduler: {}
 `;
 }
-
-const CLUSTER_INFO = `apiVersion: v1
-kind: Config
-clusters:
-- cluster:
-    server: https://kubernetes.default.svc.cluster.local:6443
-  name: ""
-contexts: []
-current-context: ""
-users: []
-`;
 
 const COREFILE = `.:53 {
     errors
@@ -309,16 +288,6 @@ const coreDns = (image: string): Manifest => ({
   } as KubeObject,
 });
 
-/** The rights of the group in `admin.conf`. */
-const CLUSTER_ADMINS: Manifest = {
-  path: `/apis/${RBAC}/v1/clusterrolebindings`,
-  object: {
-    metadata: { name: 'kubeadm:cluster-admins' },
-    roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: 'cluster-admin' },
-    subjects: [{ apiGroup: RBAC, kind: 'Group', name: 'kubeadm:cluster-admins' }],
-  } as KubeObject,
-};
-
 /** Claims without a class get this one: a folder on the node of the Pod that needs it first. */
 const STANDARD_CLASS: Manifest = {
   path: '/apis/storage.k8s.io/v1/storageclasses',
@@ -363,13 +332,17 @@ export const POD_NETWORK: readonly Manifest[] = [
  * Returns the initial objects of a cluster that boots with nodes, in this order: the uploads of
  * `kubeadm init`, its two add-ons, a CNI plugin and a StorageClass; CoreDNS' Pods come last.
  */
-export function bootManifests({ version = VERSION }: Pick<ClusterConfig, 'version'>): Manifest[] {
-  const settings = { version, endpoint: '10.0.0.10:6443', podSubnet: POD_CIDR };
+export function bootManifests(config: Pick<ClusterConfig, 'version' | 'prepared' | 'epoch'>) {
+  const { version = VERSION, epoch = EPOCH } = config;
+  const settings = { version, endpoint: `${ENDPOINT_IP}:${API_PORT}`, podSubnet: POD_CIDR };
+  // Other clusters get the objects for joining from the first run of kubeadm.
+  const forJoining = (config.prepared ?? config.version) ? [kubeletConfig(), ...joinRights()] : [];
   const dns = dnsAddon(settings);
   return [
     CLUSTER_ADMINS,
     kubeadmConfig(settings),
-    configMap('kube-public', 'cluster-info', { kubeconfig: CLUSTER_INFO }),
+    clusterInfo(CLUSTER_ENDPOINT, keyPair(epoch, CLUSTER_CA).crt),
+    ...forJoining,
     ...dns.slice(0, -1),
     ...proxyAddon(settings),
     ...POD_NETWORK,

@@ -6,6 +6,11 @@ import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { MS } from '../sim/time.ts';
+import { BootstrapSigner } from './bootstrap/BootstrapSigner.ts';
+import { TokenCleaner } from './bootstrap/TokenCleaner.ts';
+import { Approver } from './certificates/Approver.ts';
+import { requestSource } from './certificates/RequestController.ts';
+import { Signer } from './certificates/Signer.ts';
 import type { Controller } from './common/Controller.ts';
 import { Informers } from './common/Informers.ts';
 import { CronJobController } from './cronjob/CronJobController.ts';
@@ -185,6 +190,7 @@ function controllersOf(
   { endpointBatchUs }: ManagerFlags,
 ): readonly Controller[] {
   const collector = new GarbageCollector(actor, api, informers);
+  const requests = requestSource(actor, api, informers);
   return [
     new ReplicationManager(actor, api, informers),
     new EndpointsController(actor, api, informers, endpointBatchUs),
@@ -213,5 +219,9 @@ function controllersOf(
     new TTLAfterFinishedController(actor, api, informers),
     new RootCACertPublisher(actor, api, informers),
     new TokensController(actor, api, informers),
+    new BootstrapSigner(actor, api, informers),
+    new TokenCleaner(actor, api, informers),
+    new Approver(actor, api, requests),
+    new Signer(actor, api, requests),
   ];
 }

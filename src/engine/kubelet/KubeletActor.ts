@@ -13,6 +13,7 @@ import { NodeLease } from './NodeLease.ts';
 import { NodeStatus } from './NodeStatus.ts';
 import { Reporter } from './Reporter.ts';
 import { RuntimeConfig } from './RuntimeConfig.ts';
+import { TlsBootstrap } from './start/TlsBootstrap.ts';
 import { StaticPods } from './StaticPods.ts';
 import type { StatsSources } from '../runtime/usage/nodeStats.ts';
 import { statsSources } from '../runtime/usage/nodeStats.ts';
@@ -67,6 +68,7 @@ function clientOptions(facts: MachineFacts, all: KubeletOptions['servers']): Api
 /** The process `<machine>/kubelet`. */
 export class KubeletActor extends Actor implements UnitProgram {
   readonly facts: MachineFacts;
+  readonly tlsBootstrap: TlsBootstrap;
   readonly kubelet: Kubelet;
   readonly nodeStatus: NodeStatus;
   readonly server: KubeletServer;
@@ -138,6 +140,8 @@ export class KubeletActor extends Actor implements UnitProgram {
       onChange: () => kubelet.syncFilePods(),
     });
     this.addPart('configuration', configuration);
+    const host = () => runtime().files.host;
+    this.tlsBootstrap = new TlsBootstrap(this, { api, configuration, host, log });
   }
 
   launch(launch: Launch | undefined): void {

@@ -17,7 +17,8 @@ import { UserspaceMode } from './UserspaceMode.ts';
 /** Dependencies of a node's proxier. */
 export interface KubeProxyFacts {
   readonly ip: string;
-  readonly clusterCIDR: string;
+  /** `kubeadm init` may set it after the process was constructed. */
+  readonly clusterCIDR: () => string;
   readonly cores: number;
   readonly kernel: () => KernelActor;
   /** Text of its configuration file. */
@@ -38,7 +39,9 @@ function configOf(machine: string, f: KubeProxyFacts): ProxyConfig {
       { name: 'eth0', addresses: [f.ip] },
     ],
     detectLocalMode: 'ClusterCIDR',
-    clusterCIDRs: [f.clusterCIDR],
+    get clusterCIDRs() {
+      return [f.clusterCIDR()];
+    },
     podCIDRs: [],
     masqueradeAll: false,
     masqueradeBit: 14,

@@ -43,9 +43,9 @@ export class KubeadmRuns {
     return prepared?.some((m) => m.name === machine) ? 'prepared' : 'worker';
   }
 
-  /** The range of all Pod addresses that `init` was given; undefined for that of the boot. */
+  /** The range of all Pod addresses that `init` was given, '' for none; undefined without an `init`. */
   get podCIDR(): string | undefined {
-    for (const { state } of this.#actors.values()) if (state.podCIDR) return state.podCIDR;
+    for (const { state } of this.#actors.values()) if (state.podCIDR !== null) return state.podCIDR;
     return undefined;
   }
 
@@ -66,7 +66,17 @@ export class KubeadmRuns {
 
   /** Runs a command that `refusal` accepts. */
   take(c: KubeadmCommand): void {
-    (this.on(c.machine) ?? this.add(c.machine)).take(c);
+    const actor = this.on(c.machine) ?? this.add(c.machine);
+    const { sim } = this.#cluster;
+    const effects = c.step === 'phase' ? c : undefined;
+    // The range of an earlier cluster ends with it.
+    if (effects?.podCIDR !== undefined)
+      for (const a of this.#actors.values()) a.state.podCIDR = null;
+    actor.take(c);
+    if (effects?.role === 'prepared') {
+      actor.removePods();
+      for (const process of this.#planes.on(c.machine)) sim.stop(process, 'term');
+    }
     if (this.roleOf(c.machine) === 'control-plane' && this.#planes.on(c.machine).length === 0)
       this.#planes.add(this.#cluster.present().find((m) => m.name === c.machine)!);
   }

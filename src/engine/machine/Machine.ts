@@ -1,5 +1,6 @@
 import { CoreDnsActor } from '../addons/coredns/CoreDnsActor.ts';
 import { IngressControllerActor } from '../addons/ingress/IngressControllerActor.ts';
+import { ownRange } from '../addons/overlaycni/CniInstaller.ts';
 import { OverlayCniActor } from '../addons/overlaycni/OverlayCniActor.ts';
 import type { PolicyModels } from '../addons/overlaycni/PolicyModels.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
@@ -18,6 +19,7 @@ import { componentLog } from '../operations/componentLog.ts';
 import { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import type { KubeadmRuns } from './KubeadmRuns.ts';
 import { EPOCH } from '../sim/time.ts';
 import { constructOnDemand } from './onDemand.ts';
 import { API_PORT } from '../api/kubeconfig/clusterEndpoint.ts';
@@ -46,7 +48,7 @@ export interface MachineContext {
   readonly sim: Simulation;
   readonly cluster: ClusterConfig;
   readonly fabric: ClusterFabric;
-  readonly podCIDR: string;
+  readonly kubeadm: KubeadmRuns;
   readonly servers: () => readonly Actor[];
   readonly proxyModels: ProxyModels;
   readonly policyModels: PolicyModels;
@@ -93,7 +95,10 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   const kubelet = new KubeletActor(sim, name, {
     servers,
     runtime: () => runtime.containerd,
-    machine: config,
+    // After a reset it no longer registers as the node that it was at the boot.
+    get machine() {
+      return context.kubeadm.on(name)?.state.role ? { ...config, labels: {}, taints: [] } : config;
+    },
     version: cluster.version ?? VERSION,
     find: (host) => serverMachine(context, host),
     journal: (line) => systemd.log('kubelet', line),
@@ -109,7 +114,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   const inside = (program: string) => runtime.daemonContainer(program);
   const proxy = new KubeProxyActor(sim, name, servers, {
     ip: config.ip,
-    clusterCIDR: context.podCIDR,
+    clusterCIDR: () => context.fabric.podNetwork,
     cores: Math.max(1, Math.floor(milliValue(config.cpu) / 1000)),
     kernel: () => kernel,
     file: () => inside('kube-proxy').read('/var/lib/kube-proxy/config.conf') ?? '',
@@ -120,6 +125,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   const dns = new CoreDnsActor(sim, name, servers, inside('coredns'));
   const agent = new OverlayCniActor(sim, name, servers, {
     cni: () => runtime.cni,
+    ownRange: () => (context.kubeadm.podCIDR === '' ? ownRange(config.ip) : undefined),
     firewall: () => kernel.firewall,
     models: context.policyModels,
   });

@@ -6,6 +6,10 @@ import type {
 } from '../api/KubeadmCall.ts';
 import type { Answer } from '../client/ApiClient.ts';
 import { ApiClient } from '../client/ApiClient.ts';
+import { CriClient } from '../kubelet/CriClient.ts';
+import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
+import type { CriAnswer } from '../runtime/Cri.ts';
+import { DOCKER_UID } from '../runtime/docker/DockerState.ts';
 import type { Part } from '../sim/Actor.ts';
 import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
@@ -34,7 +38,8 @@ export class KubeadmActor extends Actor implements Part {
     failed: false,
     /** Is null while the machine has the role of the boot. */
     role: null as MachineRole | null,
-    podCIDR: '',
+    /** Is set by `init`; '' when that was given no range for Pods. */
+    podCIDR: null as string | null,
     /** The machine of the API server that it dials; '' for any. */
     server: '',
     /** The incarnation of the machine's kernel in which the run began. */
@@ -42,6 +47,7 @@ export class KubeadmActor extends Actor implements Part {
   };
   readonly handlers = {
     answered: (a: Answer<number>) => this.#cluster.kubectl.listener?.answered(a.data, a.response),
+    removed: (_: CriAnswer<undefined>) => undefined,
   };
   readonly #cluster: Reached;
   readonly #api: ApiClient;
@@ -81,6 +87,17 @@ export class KubeadmActor extends Actor implements Part {
     } else {
       state.failed = s.failed;
       sim.stop(this, 'term');
+    }
+  }
+
+  /** Has the runtime stop and remove the containers of all Pods, as `kubeadm reset` does. */
+  removePods(): void {
+    const { containerd } = this.sim.find(`${this.machine}/containerd`) as ContainerdActor;
+    const cri = new CriClient(this);
+    for (const podUid of containerd.state.pods.keys()) {
+      if (podUid.startsWith(DOCKER_UID)) continue;
+      for (const call of ['stopPodSandbox', 'removePod'] as const)
+        cri.ask({ call, podUid }, 'run.removed', undefined);
     }
   }
 

@@ -1,7 +1,7 @@
 import type { RequestCommand } from '../api/ClusterCommand.ts';
 import type { ApiResponse } from '../apiserver/Request.ts';
 import { Kubeadm } from '../bootstrap/Kubeadm.ts';
-import type { Manifest } from '../bootstrap/manifests.ts';
+import type { Manifest } from '../bootstrap/Manifest.ts';
 import type { Answer, ClientRequest, WatchStep } from '../client/ApiClient.ts';
 import { ApiClient } from '../client/ApiClient.ts';
 import type { Part } from '../sim/Actor.ts';

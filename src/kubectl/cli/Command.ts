@@ -27,6 +27,8 @@ export interface Env {
   readonly writeFile?: (path: string, text: string) => void;
   /** Returns a seeded random number in [0, 1). */
   readonly random?: () => number;
+  /** The version that kubectl reports as its own, when a node's package has another one. */
+  readonly version?: string | undefined;
   /** Environment variables. */
   readonly variables?: Readonly<Record<string, string>>;
   /** Is called with every manifest that is read. */

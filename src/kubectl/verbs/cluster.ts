@@ -1,11 +1,12 @@
 import type { Command } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
+import { isOld, OLD_NUMBERS } from '../../engine/api/oldNumbers.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import { indentedJson } from '../print/indentedJson.ts';
 import { labelsAt, listAt, textAt } from '../print/read.ts';
 
 /** The kubectl release that is modelled. */
-const CLIENT = { major: '1', minor: '36', gitVersion: 'v1.36.3' };
+const RELEASE = 'v1.36.3';
 const KUSTOMIZE = 'v5.8.1';
 
 /** `kubectl version`. Models: kubectl pkg/cmd/version */
@@ -19,16 +20,18 @@ export const VERSION: Command = {
     const server = c.flags.bool('client')
       ? undefined
       : await c.client.ask({ method: 'GET', path: '/version' });
+    const gitVersion = c.env.version ?? RELEASE;
     const all = {
-      clientVersion: CLIENT,
+      clientVersion: { major: '1', minor: gitVersion.split('.')[1], gitVersion },
       kustomizeVersion: KUSTOMIZE,
       ...(server ? { serverVersion: server } : {}),
     };
     if (output === 'json') c.env.out(`${indentedJson(all)}\n`);
     else if (output === 'yaml') c.env.out(goYaml(all));
     else {
-      c.env.out(`Client Version: ${CLIENT.gitVersion}\nKustomize Version: ${KUSTOMIZE}\n`);
+      c.env.out(`Client Version: ${gitVersion}\nKustomize Version: ${KUSTOMIZE}\n`);
       if (server) c.env.out(`Server Version: ${textAt(server, 'gitVersion')}\n`);
+      if ([gitVersion, textAt(server, 'gitVersion')].some(isOld)) c.env.err(OLD_NUMBERS);
     }
   },
 };

@@ -10,7 +10,6 @@ import type { NodeTool } from './NodeTool.ts';
 import { SYSTEMD_TOOLS } from './systemd.ts';
 import { kubelet } from './processTools.ts';
 import { FIRST_NODE } from './firstNode.ts';
-import { kubeadm } from './kubeadm.ts';
 
 /** Returns the note for a program that was started outside of `ssh` and runs on the first node. */
 export function firstNodeHint(name: string): string {
@@ -22,7 +21,6 @@ export const NODE_TOOLS = {
   ...KERNEL_TOOLS,
   ...SYSTEMD_TOOLS,
   kubelet,
-  kubeadm,
   crictl,
   etcdctl,
   etcdutl: etcdctl,

@@ -80,7 +80,12 @@ export function ssh(w: Workstation, keyboard: Keyboard): AsyncProgram {
     const io = { ...streams, ask, pause, clear: () => streams.out(CLEAR) };
     return connect(w, target.replace(/.*@/, ''), true).then(async ({ order, machine }) => {
       const files = new NodeFiles(order, machine);
-      const node = { name: machine.name, home: w.node?.home ?? w.files, depth };
+      const node = {
+        name: machine.name,
+        home: w.node?.home ?? w.files,
+        depth,
+        lacksKubeconfig: machine.wasPrepared,
+      };
       const shell = keyboard.login({ ...w, files, node, history: [] });
       const finish = async (): Promise<void> => {
         await files.flush();

@@ -8,6 +8,7 @@ import { base64Bytes } from '../../go/base64.ts';
 import { sClient, verify } from './check.ts';
 import { req, x509 } from './issue.ts';
 import { writeKey } from './pemFiles.ts';
+import { convertPublicKey, digest } from './publicKey.ts';
 
 type Verb = readonly [
   options: string,
@@ -17,6 +18,8 @@ type Verb = readonly [
 /** Those of the second line choose algorithms and serial numbers, which placeholders lack. */
 const ISSUING = `in= out= days= not_before= not_after= CA= CAkey= copy_extensions= new text noout subject inform= outform=
   sha256 sha384 sha512 set_serial=`;
+
+const PUBLIC = 'pubin pubout in= out= outform=';
 
 function rand(c: ToolContext, o: Options): void {
   if (!o.has('hex') && !o.has('base64')) throw new NotModelled('rand without -hex or -base64');
@@ -43,9 +46,12 @@ const VERBS: Readonly<Record<string, Verb>> = {
     req,
   ],
   x509: [
-    `${ISSUING} req key|signkey= extfile= extensions= issuer dates startdate enddate ext= checkend= checkhost= CAcreateserial CAserial=`,
+    `${ISSUING} req key|signkey= extfile= extensions= issuer pubkey dates startdate enddate ext= checkend= checkhost= CAcreateserial CAserial=`,
     x509,
   ],
+  rsa: [PUBLIC, convertPublicKey],
+  pkey: [PUBLIC, convertPublicKey],
+  dgst: ['sha256 hex', digest],
   verify: ['CAfile= untrusted=', verify],
   s_client: ['connect= servername= noservername CAfile= showcerts', sClient],
 };
@@ -58,7 +64,8 @@ export function openssl(net: NetAccess): Tool {
     const [options, run] = VERBS[name]!;
     const words = rest.map((word) => word.replace(/^-(?=[a-z])/i, '--'));
     const o = parseOptions(words, options);
-    if ([...o.values('inform'), ...o.values('outform')].some((form) => !/^pem$/i.test(form)))
+    const outputs = options === PUBLIC ? [] : o.values('outform');
+    if ([...o.values('inform'), ...outputs].some((form) => !/^pem$/i.test(form)))
       throw new NotModelled('formats other than PEM');
     try {
       return run(c, o, net) ?? 0;

@@ -9,6 +9,7 @@ import { FileError, NotModelled, ToolError } from '../../engine/shell/ToolError.
 
 /** Labels of PEM. */
 export const KEY = 'PRIVATE KEY';
+export const PUBLIC_KEY = 'PUBLIC KEY';
 export const REQUEST = 'CERTIFICATE REQUEST';
 export const CERTIFICATE = 'CERTIFICATE';
 

@@ -8,7 +8,7 @@ import { NotModelled } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Extensions } from './extensions.ts';
-import { REQUEST } from './pemFiles.ts';
+import { PUBLIC_KEY, REQUEST } from './pemFiles.ts';
 
 const KEPT = ['basicConstraints', 'subjectAltName'];
 const MISSING = '        not modelled: public key, other extensions and signature\n';
@@ -59,6 +59,9 @@ function fieldText(
       return until;
     case 'dates':
       return from + until;
+    case 'pubkey':
+      if (facts.isReal) throw new NotModelled('the public key of a real certificate');
+      return toPem(PUBLIC_KEY, { key: facts.key });
     case 'text':
       return certificateText(facts);
     case 'ext': {

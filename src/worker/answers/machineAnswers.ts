@@ -1,4 +1,5 @@
 import { controlPlanePods } from '../../engine/bootstrap/controlPlanePods.ts';
+import { VERSION } from '../../engine/bootstrap/manifests.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import { imageId } from '../../engine/runtime/images/imageName.ts';
 import { systemdOf } from '../../engine/machine/systemd/startProcesses.ts';
@@ -68,6 +69,12 @@ export function machineView(
   const { images } = runtime.state;
   return {
     name,
+    ip: machine.ip,
+    installedVersion: config.version ?? VERSION,
+    wasPrepared: config.prepared?.includes(machine) ?? false,
+    otherControlPlanes: cluster
+      .controlPlaneMachines()
+      .flatMap((m) => (m === machine ? [] : m.name)),
     installedAt: config.epoch ?? EPOCH,
     reachable: kernel.up && !sim.silent(cluster.kubectl, kernel),
     running: sim.actors.filter((a) => a.machine === name && a.up).map((a) => a.name.split('/')[1]!),

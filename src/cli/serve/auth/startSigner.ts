@@ -1,10 +1,10 @@
 import { hasCondition } from '../../../engine/api/certificates/certificatesigningrequest/conditions.ts';
 import type { CertificateSigningRequest } from '../../../engine/api/certificates/certificatesigningrequest/fields.ts';
+import { kubeletRequest, REQUESTS_PATH } from '../../../engine/api/certificates/kubeletRequests.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import type { KeyPair } from './certificates.ts';
 import { SIGNERS, signRequest } from './certificates.ts';
 
-const PATH = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const USER = {
   username: 'system:serviceaccount:kube-system:certificate-controller',
   groups: ['system:authenticated'],
@@ -18,7 +18,8 @@ async function issue(
 ): Promise<void> {
   const due =
     hasCondition(csr, 'Approved') && !hasCondition(csr, 'Failed') && !csr.status?.certificate;
-  if (!due || !SIGNERS.has(csr.spec?.signerName ?? '')) return;
+  // The placeholders of the simulated kubelets are signed within the cluster.
+  if (!due || !SIGNERS.has(csr.spec?.signerName ?? '') || kubeletRequest(csr)) return;
   const status = await signRequest(authority, csr).then(
     (pem) => ({ ...csr.status, certificate: btoa(pem) }),
     ({ message }: Error) => {
@@ -26,13 +27,13 @@ async function issue(
       return { conditions: [...(csr.status?.conditions ?? []), failed] };
     },
   );
-  const path = `${PATH}/${encodeURIComponent(csr.metadata?.name ?? '')}/status`;
+  const path = `${REQUESTS_PATH}/${encodeURIComponent(csr.metadata?.name ?? '')}/status`;
   await live.request({ method: 'PUT', path, user: USER, body: { ...csr, status } });
 }
 
 /** Signs approved CertificateSigningRequests while the cluster runs. Models: pkg/controller/certificates/signer */
 export function startSigner(live: LiveCluster, authority: KeyPair): void {
-  live.open({ method: 'GET', path: PATH, query: { watch: 'true' }, user: USER }, (step) => {
+  live.open({ method: 'GET', path: REQUESTS_PATH, query: { watch: 'true' }, user: USER }, (step) => {
     if ('reply' in step)
       void issue(live, authority, step.reply.event.object as CertificateSigningRequest);
     else if (!('response' in step && step.response.watch)) {

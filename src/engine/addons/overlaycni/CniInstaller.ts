@@ -8,6 +8,18 @@ import { MS } from '../../sim/time.ts';
 /** Retry delay while the node has no Pod CIDR. */
 const RETRY_US = 500 * MS;
 
+/** What the installer needs of its machine. */
+export interface InstallerFacts {
+  readonly cni: () => Cni;
+  /** Returns a range in a cluster that assigns none to its nodes. */
+  readonly ownRange: () => string | undefined;
+}
+
+/** Returns the range that the agent chooses for a machine by itself. */
+export function ownRange(ip: string): string {
+  return `10.244.${ip.split('.')[3]}.0/24`;
+}
+
 declare module '../../sim/Steps.ts' {
   interface Steps extends StepsOf<'installer', CniInstaller> {}
 }
@@ -26,12 +38,12 @@ export class CniInstaller implements Part {
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
-  readonly #cni: () => Cni;
+  readonly #facts: InstallerFacts;
 
-  constructor(actor: Actor, api: ApiClient, cni: () => Cni) {
+  constructor(actor: Actor, api: ApiClient, facts: InstallerFacts) {
     this.#actor = actor;
     this.#api = api;
-    this.#cni = cni;
+    this.#facts = facts;
     actor.addPart('installer', this);
   }
 
@@ -44,8 +56,11 @@ export class CniInstaller implements Part {
   }
 
   #node({ response }: Answer): void {
-    const podCIDR = response.code === 200 ? (response.body as Node).spec?.podCIDR : undefined;
-    if (podCIDR) this.#cni().configure(podCIDR);
+    const podCIDR =
+      response.code === 200
+        ? ((response.body as Node).spec?.podCIDR ?? this.#facts.ownRange())
+        : undefined;
+    if (podCIDR) this.#facts.cni().configure(podCIDR);
     else this.#actor.after(RETRY_US, 'installer.ask', undefined);
   }
 }

@@ -3,18 +3,17 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { NetworkPolicy } from '../../api/networking/networkpolicy/fields.ts';
 import { ApiClient } from '../../client/ApiClient.ts';
 import { Informer } from '../../client/Informer.ts';
-import type { Cni } from '../../network/cni/Cni.ts';
 import type { PodFirewall } from '../../network/cni/policy/PodFirewall.ts';
 import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
+import type { InstallerFacts } from './CniInstaller.ts';
 import { CniInstaller } from './CniInstaller.ts';
 import { BY_UID, PolicyAgent } from './PolicyAgent.ts';
 import type { PolicyModels } from './PolicyModels.ts';
 import { uidOnNode } from '../../api/core/pod/mirror.ts';
 
 /** Dependencies of a machine's agent. */
-export interface OverlayCniFacts {
-  readonly cni: () => Cni;
+export interface OverlayCniFacts extends InstallerFacts {
   readonly firewall: () => PodFirewall;
   readonly models: PolicyModels;
 }
@@ -35,7 +34,7 @@ export class OverlayCniActor extends Actor {
     const groups = ['system:serviceaccounts', 'system:authenticated'];
     const user = { username: 'system:serviceaccount:kube-system:overlay-cni', groups };
     const api = new ApiClient(this, { user, userAgent: 'overlay-cni', servers });
-    this.installer = new CniInstaller(this, api, facts.cni);
+    this.installer = new CniInstaller(this, api, facts);
     const policies = new Informer<NetworkPolicy>(this, 'policies', api, {
       path: '/apis/networking.k8s.io/v1/networkpolicies',
     });

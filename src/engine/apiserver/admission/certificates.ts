@@ -1,5 +1,6 @@
 import { hasCondition } from '../../api/certificates/certificatesigningrequest/conditions.ts';
 import type { CertificateSigningRequest } from '../../api/certificates/certificatesigningrequest/fields.ts';
+import { kubeletRequest } from '../../api/certificates/kubeletRequests.ts';
 import { requestedGroups } from '../../api/certificates/requestedGroups.ts';
 import { isTrusted } from '../authorize.ts';
 import { decide } from '../rbac/RbacAuthorizer.ts';
@@ -54,7 +55,7 @@ export const certificates: AdmissionPlugin = {
     return new Refusal(forbiddenBy(a.kind, a.name, why));
   },
   warnings: (a, env) =>
-    a.subresource === 'approval' && !env.host && hasCondition(a.object!, 'Approved')
+    a.subresource === 'approval' && !env.host && hasCondition(a.object!, 'Approved') && !kubeletRequest(a.object!)
       ? ['not modelled: signing certificates in the browser; "kubarium serve" signs them']
       : [],
 };

@@ -6,6 +6,7 @@ import type { Bound } from '../../api/core/serviceaccount/token.ts';
 import { ISSUER, legacyBinding, readClaims } from '../../api/core/serviceaccount/token.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Secret } from '../../api/core/secret/fields.ts';
+import { readToken, TOKEN_PATTERN, TOKEN_PREFIX } from '../../api/helpers/bootstrapToken.ts';
 import { base64Encode } from '../../../go/base64.ts';
 
 const GROUPS_ALL = 'system:authenticated';
@@ -35,12 +36,24 @@ function userOfAccount(namespace: string, { name, uid }: Bound): UserInfo {
   };
 }
 
+/** Models: plugin/pkg/auth/authenticator/token/bootstrap */
+function userOfBootstrapToken(token: string, id: string, env: Lookup): UserInfo | undefined {
+  const secret = env.get('secrets', 'kube-system', TOKEN_PREFIX + id) as Secret | undefined;
+  const t = secret?.metadata?.deletionTimestamp === undefined ? readToken(secret) : undefined;
+  const isValid = t?.token === token && t.expiresAt > env.now && t.usages.includes('authentication');
+  if (!isValid || t.groups.some((g) => !g.startsWith('system:bootstrappers:'))) return undefined;
+  const groups = ['system:bootstrappers', ...t.groups, GROUPS_ALL];
+  return { username: `system:bootstrap:${id}`, groups };
+}
+
 /**
- * Returns the user of a ServiceAccount token. Returns undefined when the token is invalid or
+ * Returns the user of a ServiceAccount token or a bootstrap token. Returns undefined when the token is invalid or
  * expired, or its bound object is gone.
  * Models: pkg/serviceaccount/jwt.go, claims.go
  */
 export function userOfToken(token: string, env: Lookup, audience = ISSUER): UserInfo | undefined {
+  const id = TOKEN_PATTERN.exec(token)?.[1];
+  if (id !== undefined && audience === ISSUER) return userOfBootstrapToken(token, id, env);
   const claims = readClaims(token, env.host);
   const legacy = claims && legacyBinding(claims);
   if (legacy) {

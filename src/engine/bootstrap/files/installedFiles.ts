@@ -9,6 +9,7 @@ import { kubeconfigFiles, kubeletCredentials } from './kubeconfigFiles.ts';
 import { kubeletFiles } from './kubeletFiles.ts';
 import { manifestFiles } from './manifestFiles.ts';
 import { packageFiles } from './packageFiles.ts';
+import { podNetworkFiles } from './podNetworkFiles.ts';
 
 /** How a machine was set up before the simulation began. */
 export interface Installation {
@@ -26,7 +27,7 @@ export interface Installation {
 /** Returns the files that the packages and kubeadm have left on a machine. */
 export function installedFiles({ machine, role, version, at, pods }: Installation): FileSet {
   const packages = packageFiles(version, at);
-  if (role === 'prepared') return packages;
+  if (role === 'prepared') return { ...packages, ...podNetworkFiles(at) };
   const setup = { name: machine.name, ip: machine.ip, endpoint: CLUSTER_ENDPOINT, at };
   const node = { ...packages, ...kubeletFiles(machine, at), ...kubeletCredentials(setup) };
   if (role === 'worker') return node;

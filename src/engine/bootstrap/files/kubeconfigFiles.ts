@@ -61,8 +61,9 @@ export function kubeconfigFiles(
 
 /** Returns the kubelet's kubeconfig and certificates after its TLS bootstrap, and the cluster's CA. */
 export function kubeletCredentials(
-  { name, endpoint, at }: NodeSetup,
+  { name, endpoint, at }: Omit<NodeSetup, 'ip'>,
   authority = keyPair(at, CLUSTER_CA).crt,
+  issued?: string,
 ): FileSet {
   const username = `system:node:${name}`;
   const { crt, key } = keyPair(at, `/O=system:nodes/CN=${username}`);
@@ -74,7 +75,7 @@ export function kubeletCredentials(
   return {
     [KUBELET_KUBECONFIG]: fileOf(kubeconfigText(endpoint, authority, username, user), at, PRIVATE),
     [`${PKI_FOLDER}/ca.crt`]: fileOf(authority, at),
-    [dated]: fileOf(crt + key, at, PRIVATE),
+    [dated]: fileOf((issued ?? crt) + key, at, PRIVATE),
     [KUBELET_CLIENT_PEM]: linkOf(dated, at),
     ...pairFiles(`${KUBELET_FOLDER}/pki/kubelet`, serving, at),
   };

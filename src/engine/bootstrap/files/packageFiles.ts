@@ -11,6 +11,7 @@ import {
   RUNTIME_ENDPOINT,
   UNIT_FOLDER,
 } from '../../api/nodePaths.ts';
+import { aptFiles } from './aptFiles.ts';
 import type { FileSet } from './FileSet.ts';
 import { directoryOf, fileOf, linkOf } from './FileSet.ts';
 
@@ -81,6 +82,7 @@ export function packageFiles(version: string, at: number): FileSet {
     ...binaryFiles('kubectl', version, at),
     ...binaryFiles('crictl', 'v1.36.0', at),
     ...binaryFiles('containerd', 'v2.1.4', at),
+    ...aptFiles(version, at),
     ...unitFiles('kubelet', KUBELET_UNIT, at),
     ...unitFiles('containerd', CONTAINERD_UNIT, at),
     [`${UNIT_FOLDER}/kubelet.service.d/10-kubeadm.conf`]: fileOf(DROP_IN, at),

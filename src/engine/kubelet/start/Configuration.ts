@@ -20,7 +20,7 @@ export interface KubeletSite {
   readonly find: FindMachine;
 }
 
-/** The settings of the running kubelet. They change only at its start. */
+/** The settings of the running kubelet. They change only at its start, and with its TLS bootstrap. */
 export class Configuration implements Part {
   readonly state = {
     /** Is null while the machine's files are as installed. */
@@ -60,6 +60,13 @@ export class Configuration implements Part {
     if (path) start.log({ at: 'kubelet.go:386', text: 'Adding static pod path', fields: { path } });
     start.log({ at: 'server.go:1285', text: 'Started kubelet' });
     if ('error' in settings.reach) this.#cripple(start, settings.reach);
+  }
+
+  /** Takes the identity of the node, when the TLS bootstrap has ended. */
+  bootstrapped(): void {
+    const { bootstrap: _, reach, ...rest } = this.settings;
+    const user = { username: `system:node:${this.#actor.machine}`, groups: ['system:nodes'] };
+    this.state.read = { ...rest, reach: { ...reach, user } };
   }
 
   /** Returns the error of a request to the API server, as Go's client words it. */

@@ -14,6 +14,10 @@ export interface ApiAccess {
   /** The URL of its kubeconfig; '' in standalone mode. */
   readonly server: string;
   readonly reach: ServerAccess | ServerError;
+  /** The identity of its bootstrap kubeconfig and the PEM that it trusts, until it has a certificate. */
+  readonly bootstrap?:
+    | (Pick<ServerAccess, 'user'> & Readonly<Record<'token' | 'authority', string | undefined>>)
+    | undefined;
 }
 
 /** What a kubelet has read at its start. Plain data. */

@@ -1,3 +1,4 @@
+import { toPem } from '../../api/certificates/placeholders.ts';
 import type { Kubeconfig, KubeconfigError } from '../../api/kubeconfig/loadKubeconfig.ts';
 import { loadKubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';
 import type { FindMachine } from '../../api/kubeconfig/reachServer.ts';
@@ -44,15 +45,23 @@ function invalidity(start: Startup, config: Kubeconfig | KubeconfigError): Inval
 }
 
 /** Reads the bootstrap kubeconfig in place of an invalid kubeconfig. */
-function bootstrap(start: Startup, { kind, place, err }: Invalid): never {
+function bootstrap(
+  start: Startup,
+  { kind, place, err }: Invalid,
+  reachOf: (config: Kubeconfig) => ApiAccess['reach'],
+): ApiAccess {
   if (err) start.log({ at: 'bootstrap.go:242', text: 'Unhandled Error', fields: { err } });
   const config = loadKubeconfig(start.text('bootstrap-kubeconfig'), (p) => start.host.text(p));
-  const error = 'error' in config ? config.error : 'not modelled: the TLS bootstrap';
-  return start.fail(
-    kind,
-    `failed to run Kubelet: unable to load bootstrap kubeconfig: ${error}`,
-    place,
-  );
+  if ('error' in config) {
+    const error = `failed to run Kubelet: unable to load bootstrap kubeconfig: ${config.error}`;
+    return start.fail(kind, error, place);
+  }
+  const { server, token } = config;
+  const reach = reachOf(config);
+  if ('error' in reach) return { server, reach };
+  const authority = config.authority && toPem('CERTIFICATE', config.authority);
+  const own = { token, user: reach.user, authority };
+  return { server, reach: { machine: reach.machine, user: undefined }, bootstrap: own };
 }
 
 /** Reads the kubeconfig. Throws `ProgramExit`. Models: pkg/kubelet/certificate/bootstrap LoadClientConfig */
@@ -61,10 +70,12 @@ export function readCredentials(start: Startup, node: string, find: FindMachine)
   if (path === '') return STANDALONE;
   const config = loadKubeconfig(path, (file) => start.host.text(file));
   const invalid = invalidity(start, config);
-  if (invalid && start.text('bootstrap-kubeconfig') !== '') return bootstrap(start, invalid);
+  const reachOf = (of: Kubeconfig) => reachServer(of, node, find, start.now);
+  if (invalid && start.text('bootstrap-kubeconfig') !== '')
+    return bootstrap(start, invalid, reachOf);
   if ('error' in config) {
     const err = `failed to run Kubelet: unable to load kubeconfig: ${config.error}`;
     return start.fail('file', err, invalid!.place);
   }
-  return { server: config.server, reach: reachServer(config, node, find, start.now) };
+  return { server: config.server, reach: reachOf(config) };
 }

@@ -11,8 +11,8 @@ function networkOf(ip: string, bits: number): number {
 
 /** The machines of a cluster, found by address. Everything here is derived. */
 export class ClusterFabric implements Fabric {
-  readonly podNetwork: string;
   readonly listeners: ClientListener[] = [];
+  readonly #podNetwork: () => string;
   readonly #machines: () => readonly NetMachine[];
   readonly #wire: Fabric['wire'];
   readonly #gateway: (p: Tuple) => string | undefined;
@@ -23,15 +23,19 @@ export class ClusterFabric implements Fabric {
 
   /** `gateway` names the machine that addresses of load balancers and the like lead to. */
   constructor(
-    podNetwork: string,
+    podNetwork: () => string,
     machines: () => readonly NetMachine[],
     wire: Fabric['wire'],
     gateway: (p: Tuple) => string | undefined,
   ) {
-    this.podNetwork = podNetwork;
+    this.#podNetwork = podNetwork;
     this.#machines = machines;
     this.#wire = wire;
     this.#gateway = gateway;
+  }
+
+  get podNetwork(): string {
+    return this.#podNetwork();
   }
 
   byName(machine: string): NetMachine | undefined {
