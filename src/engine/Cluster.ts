@@ -136,7 +136,7 @@ export class Cluster {
     const podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
     this.sim = new Simulation(seed, epoch);
     const flags = { clusterCIDR: podCIDR, endpointBatchUs: preset ? SECOND : 0 };
-    const planes = (this.#planes = new ControlPlanes(this.sim, controlPlanes, flags));
+    const planes = (this.#planes = new ControlPlanes(this.sim, this.config, flags));
     // Without a control plane the first machine has a stopped one, so that the lists are not empty.
     for (const m of machines.slice(0, controlPlanes.length || 1)) planes.add(m);
     this.etcds = planes.etcds;

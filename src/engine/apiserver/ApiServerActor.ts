@@ -70,7 +70,8 @@ export class ApiServerActor extends Actor implements ContainedProgram {
 
   configure(container: OwnContainer): void {
     const start = new ServerStart(this, container, API_SERVER_FLAGS);
-    this.apiServer.state.settings = readSettings(start, this.ip);
+    const version = /:(v1\.\d+\.\d+)$/.exec(container.image)?.[1];
+    this.apiServer.state.settings = { ...readSettings(start, this.ip), version };
   }
 
   probe(target: ProbeTarget): number | undefined {

@@ -145,7 +145,7 @@ export class Dispatcher {
     const { cache } = this.#in;
     const hasMetrics = cache.get('apiservices', '', 'v1beta1.metrics.k8s.io') !== undefined;
     const r =
-      version(path) ??
+      version(path, this.#in.env.settings?.version) ??
       openIdDocument(path, this.#in.env.host) ??
       documentAt(request, cache.list(DEFINITIONS, ''), hasMetrics);
     if (!r) return unknownPath(path);

@@ -1,4 +1,4 @@
-import type { MachineConfig } from '../api/ClusterConfig.ts';
+import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
 import { ApiServerActor } from '../apiserver/ApiServerActor.ts';
 import { ControllerManager } from '../controllers/ControllerManager.ts';
 import { EtcdActor } from '../etcd/EtcdActor.ts';
@@ -23,13 +23,12 @@ export class ControlPlanes {
   readonly managers: ControllerManager[] = [];
   readonly schedulers: SchedulerActor[] = [];
   readonly #sim: Simulation;
-  readonly #founders: readonly MachineConfig[];
+  readonly #config: ClusterConfig;
   readonly #flags: ManagerFlags;
 
-  /** `founders` are etcd's members at the boot. */
-  constructor(sim: Simulation, founders: readonly MachineConfig[], flags: ManagerFlags) {
+  constructor(sim: Simulation, config: ClusterConfig, flags: ManagerFlags) {
     this.#sim = sim;
-    this.#founders = founders;
+    this.#config = config;
     this.#flags = flags;
   }
 
@@ -43,10 +42,13 @@ export class ControlPlanes {
       write: (path, text) =>
         files().write(AREA.host + path, { ...fileNode(text), modifiedAt: sim.now }),
     };
-    const place = { ip, founders: this.#founders, peers: () => etcds, disk };
+    const { controlPlanes: founders, version } = this.#config;
+    const place = { ip, founders, peers: () => etcds, disk };
     const etcd = new EtcdActor(sim, name, place);
     const memberAt = (url: string) => listenerAt(etcds, name, url);
     const server = new ApiServerActor(sim, name, { member: () => etcd, memberAt, ip });
+    const { state } = server.apiServer;
+    if (version) state.settings = { ...state.settings, version };
     etcds.push(etcd);
     this.apiServers.push(server);
     this.managers.push(new ControllerManager(sim, name, () => [server], this.#flags));

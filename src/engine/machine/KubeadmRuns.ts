@@ -67,16 +67,12 @@ export class KubeadmRuns {
   /** Runs a command that `refusal` accepts. */
   take(c: KubeadmCommand): void {
     const actor = this.on(c.machine) ?? this.add(c.machine);
-    const { sim } = this.#cluster;
     const effects = c.step === 'phase' ? c : undefined;
     // The range of an earlier cluster ends with it.
     if (effects?.podCIDR !== undefined)
       for (const a of this.#actors.values()) a.state.podCIDR = null;
     actor.take(c);
-    if (effects?.role === 'prepared') {
-      actor.removePods();
-      for (const process of this.#planes.on(c.machine)) sim.stop(process, 'term');
-    }
+    if (effects?.role === 'prepared') actor.removePods();
     if (this.roleOf(c.machine) === 'control-plane' && this.#planes.on(c.machine).length === 0)
       this.#planes.add(this.#cluster.present().find((m) => m.name === c.machine)!);
   }

@@ -54,10 +54,8 @@ export interface MachineContext {
   readonly policyModels: PolicyModels;
 }
 
-function installationOf(
-  machine: MachineConfig,
-  { cluster, podCIDR: podSubnet }: MachineContext,
-): Installation {
+function installationOf(machine: MachineConfig, { cluster, fabric }: MachineContext): Installation {
+  const podSubnet = fabric.podNetwork;
   const index = cluster.controlPlanes.indexOf(machine);
   const other = cluster.prepared?.includes(machine) ? 'prepared' : 'worker';
   return {

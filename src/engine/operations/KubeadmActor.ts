@@ -94,6 +94,8 @@ export class KubeadmActor extends Actor implements Part {
   removePods(): void {
     const { containerd } = this.sim.find(`${this.machine}/containerd`) as ContainerdActor;
     const cri = new CriClient(this);
+    for (const program of Object.keys(containerd.statics.runs ?? {}))
+      containerd.statics.remove(program);
     for (const podUid of containerd.state.pods.keys()) {
       if (podUid.startsWith(DOCKER_UID)) continue;
       for (const call of ['stopPodSandbox', 'removePod'] as const)

@@ -2,6 +2,8 @@ import type { ServingSocket } from '../../startup/OwnContainer.ts';
 
 /** What an API server has read from its flags and files. Plain data. */
 export interface ServerSettings {
+  /** The tag of its image, when that names a release; absent: the simulated one. */
+  readonly version?: string | undefined;
   readonly socket: ServingSocket;
   /** `--advertise-address`; '' for the machine's. */
   readonly advertised: string;
