@@ -17,7 +17,7 @@ import { parseOptions } from '../engine/shell/tools/options.ts';
 import { askingTool } from './node/askingTool.ts';
 import { ssh } from './node/ssh.ts';
 import { CLEAR } from './Workstation.ts';
-import { nodePs } from './node/processTools.ts';
+import { killall, nodePs } from './node/processTools.ts';
 import { UNMODELLED_PROGRAMS } from '../engine/shell/tools/unmodelledTools.ts';
 import { scp } from './node/scp.ts';
 
@@ -191,10 +191,12 @@ export function terminalTools(
     tools[name] = programs.tool(nodeProgram(w, tool));
   if (w.node) {
     tools['ps'] = programs.tool(nodeProgram(w, nodePs));
+    tools['killall'] = programs.tool(nodeProgram(w, killall));
+    tools['pager'] = (c) => c.exec(['less', ...c.args]);
     tools['docker podman'] = failing(
       (name) => new NotModelled(`${name} within ssh (crictl lists the containers of a node)`),
     );
-    tools['pgrep pidof pkill killall top'] = failing(
+    tools['pgrep pidof pkill top'] = failing(
       (name) => new NotModelled(`${name} on a node (use ps, systemctl or crictl)`),
     );
   }

@@ -1,13 +1,12 @@
 import { baseName } from '../../engine/shell/paths.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { KubectlError } from '../../kubectl/client/errors.ts';
-import { textAt } from '../../kubectl/print/read.ts';
+import { listAt, textAt } from '../../kubectl/print/read.ts';
 import type { ProgramIo } from '../AsyncPrograms.ts';
 import type { Workstation } from '../Workstation.ts';
 import { ETCD_VERSION, etcdctl } from './etcdctl.ts';
 import { onNodeDisk } from './NodeFiles.ts';
 import { connect } from './nodeTools.ts';
-import { NODE_VERSION } from './processTools.ts';
 
 /**
  * Runs a command of `kubectl exec` in a static Pod of the control plane, and returns its exit code. These
@@ -29,7 +28,8 @@ export async function execInControlPlane(
     if (name === component) {
       if (args.join() !== '--version')
         throw new NotModelled('arguments other than --version; "kubectl describe" shows the flags');
-      io.out(name === 'etcd' ? `etcd Version: ${ETCD_VERSION}\n` : `Kubernetes ${NODE_VERSION}\n`);
+      const version = textAt(listAt(pod, 'spec.containers')[0], 'image').replace(/.*:/, '');
+      io.out(name === 'etcd' ? `etcd Version: ${ETCD_VERSION}\n` : `Kubernetes ${version}\n`);
       return 0;
     }
     const node = { ...(await connect(w, textAt(pod, 'spec.nodeName'))), transport: w.transport };

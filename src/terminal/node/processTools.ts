@@ -1,8 +1,7 @@
-import { NotModelled } from '../../engine/shell/ToolError.ts';
+import { readBinary } from '../../engine/shell/binaries.ts';
+import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import type { NodeTool } from './NodeTool.ts';
-
-/** The version of the programs of Kubernetes on a node. */
-export const NODE_VERSION = 'v1.36.3';
+import { sendFault } from './NodeTool.ts';
 
 const DAEMONS = new Map([
   ['kube-proxy', '/usr/local/bin/kube-proxy'],
@@ -23,7 +22,18 @@ export const nodePs: NodeTool = async ({ machine, out, err }) => {
 };
 
 /** `kubelet --version`. */
-export const kubelet: NodeTool = async ({ args, out }) => {
+export const kubelet: NodeTool = async ({ args, machine, out }) => {
   if (args.join() !== '--version') throw new NotModelled('a second kubelet; use systemctl');
-  out(`Kubernetes ${NODE_VERSION}\n`);
+  const binary = readBinary(new Map(machine.files).get('/usr/bin/kubelet')?.text ?? '');
+  if (!binary) throw new ToolError('command not found', 127);
+  out(`Kubernetes ${binary.version}\n`);
+};
+
+/** `killall` for the API server, which kubeadm's guide ends before an upgrade. The kubelet starts it again. */
+export const killall: NodeTool = async (run) => {
+  const name = 'kube-apiserver';
+  if (!/^(?:(?:-s |--signal |-)(?:SIG)?TERM )?kube-apiserver$/.test(run.args.join(' ')))
+    throw new NotModelled('killall on a node (use ps, systemctl or crictl)');
+  if (!run.machine.running.includes(name)) throw new ToolError(`${name}: no process found`);
+  await sendFault(run, { kind: 'restart', target: `${run.machine.name}/${name}`, how: 'term' });
 };
