@@ -35,6 +35,7 @@ function processPods({ statics }: Containerd, node: string): readonly MachinePod
   return Object.entries(statics.runs ?? {}).map(([name, { spec, createdAt, containers }]) => ({
     id: staticContainerId(name, node, `${spec.hash}/${createdAt}`),
     key: spec.key,
+    podUid: spec.hash,
     ready: true,
     attempt: 0,
     createdAt,

@@ -121,6 +121,9 @@ export const ADDON_MODELS: Readonly<Record<string, Model>> = {
   'cert-manager': idle(
     "cert-manager's controller: Issuers and Certificates are stored, and no certificate is issued",
   ),
+  'kube-apiserver kube-controller-manager kube-scheduler': idle(
+    'a further instance of the control plane: it serves its port and does no work',
+  ),
   cainjector: idle("cert-manager's CA injection"),
   'cert-manager-webhook': idle(
     "cert-manager's webhook: its resources are validated by their schemas only",

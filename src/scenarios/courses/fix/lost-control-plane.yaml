@@ -31,8 +31,8 @@ tasks:
     hints:
       - en: The API server stores nothing itself. Look at the processes of `cp-1`.
         ko: API 서버는 직접 저장하지 않습니다. `cp-1`의 프로세스를 살펴보세요.
-      - en: Select etcd on the map and start it in the inspector.
-        ko: 지도에서 etcd를 선택하고 인스펙터에서 시작하세요.
+      - en: Select etcd on the map and start it in the inspector. An API server that has ended meanwhile returns after its back-off, or when you start it.
+        ko: 지도에서 etcd를 선택하고 인스펙터에서 시작하세요. 그사이 종료된 API 서버는 백오프가 끝나거나 직접 시작하면 돌아옵니다.
     check:
       - run: kubectl create configmap write-test
         label:
