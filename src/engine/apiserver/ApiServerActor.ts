@@ -15,11 +15,12 @@ import type {
   ServingSocket,
 } from '../startup/OwnContainer.ts';
 import { listensAt, ServerStart } from '../startup/ServerStart.ts';
-import { healthQuestion } from './health.ts';
-import { requestInfo } from './requestInfo.ts';
 import { API_SERVER_FLAGS } from './start/flagTable.ts';
 import { readSettings } from './start/readSettings.ts';
 import type { Members } from './StoreConnection.ts';
+
+/** The health checks that read from etcd. */
+const WITH_STORE = /^\/(?:livez|readyz|healthz)(?:\/etcd|\?|$)/;
 
 interface ApiServerOptions extends Members {
   readonly tokens?: TokenFile | undefined;
@@ -77,12 +78,10 @@ export class ApiServerActor extends Actor implements ContainedProgram {
   probe(target: ProbeTarget): number | undefined {
     const { state, authorizer, store } = this.apiServer;
     if (!listensAt(this.socket, target, this.ip) || state.dialUntil > 0) return undefined;
-    const [path = '', query = ''] = target.path.split('?');
-    const request = { method: 'GET', path };
-    const refusal = authorizer.admitClient(request) ?? authorizer.check(request, requestInfo(path));
-    if (refusal) return refusal.code;
-    const checks = healthQuestion(request)?.checks ?? [];
-    const needsStore = checks.some((c) => c.startsWith('etcd') && !query.includes(`exclude=${c}`));
+    const { path } = target;
+    const refusal = authorizer.probeStatus(path);
+    if (refusal !== 200) return refusal;
+    const needsStore = WITH_STORE.test(path) && !path.includes('exclude=etcd');
     return needsStore && !(state.ready && store.hasQuorum) ? 500 : 200;
   }
 }

@@ -6,6 +6,7 @@ import type { Access } from './rbac/RbacAuthorizer.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from './Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
+import { requestInfo } from './requestInfo.ts';
 import { unauthorized } from './status.ts';
 import type { Environment } from './Task.ts';
 
@@ -66,6 +67,16 @@ export class Authorizer {
     const access = accessOf(r, info);
     if (this.#allows(user, access)) return undefined;
     return refused(user, access, decide(user, access, env).reason);
+  }
+
+  /** Returns 200 when an anonymous GET of a path is let through, or else the code of its rejection. */
+  probeStatus(path: string): number {
+    if (!this.#env.settings!.allowsAnonymous) return 401;
+    const isAllowed = (): boolean => {
+      const request = { method: 'GET', path: path.split('?')[0]! };
+      return !this.check(request, requestInfo(request.path));
+    };
+    return (this.#source.isReady() ? this.#remembered(path, isAllowed) : isAllowed()) ? 200 : 403;
   }
 
   #allows(user: UserInfo, access: Access): boolean {

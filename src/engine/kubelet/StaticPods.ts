@@ -3,7 +3,6 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import { isInertMirror, MIRROR, mirrorOf, HASH, SOURCE } from '../api/core/pod/mirror.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';
-import { keyOfObject } from '../client/Informer.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
@@ -127,9 +126,8 @@ export class StaticPods implements Part {
   }
 
   #syncAll(isPoll: boolean): void {
-    const { sim, machine } = this.#actor;
-    if (!sim.find(`${machine}/containerd`)!.up) return;
     const { statics, files } = this.#parts.runtime();
+    if (!statics.processOf('containerd')!.up) return;
     if (!statics.isManaged)
       this.#supervisor.adopt(this.#installedManifests(), (m) => this.#startOf(m));
     let manifests = this.#manifests();
@@ -147,13 +145,13 @@ export class StaticPods implements Part {
   }
 
   /** Returns when a process has started that ran before its container was recorded. */
-  #startOf({ pod }: ControlPlaneManifest): number {
-    const status = this.#pods.get(keyOfObject(pod))?.status?.containerStatuses?.[0];
+  #startOf({ key }: ControlPlaneManifest): number {
+    const status = this.#pods.get(key)?.status?.containerStatuses?.[0];
     return parseRfc3339(status?.state?.running?.startedAt ?? '') ?? this.#actor.now;
   }
 
-  #syncMirror(program: string, { pod, hash }: ControlPlaneManifest): void {
-    const mirror = this.#pods.get(keyOfObject(pod));
+  #syncMirror(program: string, { pod, key, hash }: ControlPlaneManifest): void {
+    const mirror = this.#pods.get(key);
     if (!mirror) return this.#create(pod, hash);
     const { name = '', deletionTimestamp, annotations } = mirror.metadata!;
     if (deletionTimestamp !== undefined || annotations?.[MIRROR] !== hash)

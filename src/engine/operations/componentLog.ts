@@ -44,8 +44,11 @@ function ownLines(process: Process, startedAt: number): readonly LogLine[] {
     return [
       klog(startedAt, 'server_linux.go:136', `"Using ${process.proxier.state.mode} Proxier"`),
     ];
-  const { host, port } = asContained(process)?.socket ?? {};
-  const address = port && `${host === '0.0.0.0' ? '[::]' : host}:${port}`;
+  const program = asContained(process);
+  const { host = '', port = 0 } = program?.socket ?? {};
+  const target = { host: host.replace('0.0.0.0', '127.0.0.1'), port, path: '/healthz' };
+  const isServing = port > 0 && program!.probe!(target) !== undefined;
+  const address = isServing && `${host.replace('0.0.0.0', '[::]')}:${port}`;
   const elector = process.parts.get('elector');
   return [
     ...(address

@@ -60,8 +60,9 @@ const WORKLOADS = ['pods', 'deployments', 'replicasets', 'services', 'endpoints'
 const RANDOM = /[\da-f-]{36,}|2026-[^"]+|10\.[\d.]+|worker-\d|zone-\w|-[b-df-hj-np-tv-z\d]{5}\b/g;
 
 function objectsOf(cluster: Cluster, resource: string): unknown[] {
+  // The controller-manager of a preset has a wider range for Pods.
   return list(resource, '', cluster)
-    .filter((o) => !/^(coredns|kube-dns|cp-1)/.test(o.metadata!.name!))
+    .filter((o) => !/^(coredns|kube-dns|cp-1|kube-controller-manager-)/.test(o.metadata!.name!))
     .map((o) => {
       // These depend on the order in which Pods became ready.
       const timing = resource.startsWith('endpoint') && { generation: 0, annotations: {} };

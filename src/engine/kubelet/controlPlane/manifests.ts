@@ -5,6 +5,7 @@ import { decode } from '../../api/fields/decode.ts';
 import { kindOfResource } from '../../api/kinds.ts';
 import { hashHex, hashValue } from '../../sim/hash.ts';
 import type { ControlPlaneManifest } from './staticSpec.ts';
+import { keyOfObject } from '../../client/Informer.ts';
 
 /** Manifests by program. */
 export type ControlPlaneManifests = ReadonlyMap<string, ControlPlaneManifest>;
@@ -38,7 +39,9 @@ export function controlPlaneManifests(
     PROGRAMS.flatMap((program) => {
       const { pod, path = `${MANIFEST_FOLDER}/${program}.yaml` } =
         files.findLast((file) => controlPlaneProgram(file.pod) === program) ?? {};
-      return pod ? [[program, { pod, path, hash: hashOf(pod) }] as const] : [];
+      return pod
+        ? [[program, { pod, key: keyOfObject(pod), path, hash: hashOf(pod) }] as const]
+        : [];
     }),
   );
 }

@@ -38,7 +38,7 @@ export function reflects(status: PodStatus | undefined, run: StaticPodRun, s: Su
   const ready = isReady(run, s);
   return (
     shown?.ready === ready &&
-    shown.containerID === idOf(c) &&
+    (c ? shown.containerID?.endsWith(c.id) === true : !shown.containerID) &&
     shown.started === (s.started && !c?.end) &&
     !shown.state?.running === (!c || c.end !== undefined) &&
     shown.state?.waiting?.reason === (s.waiting ?? (c ? undefined : CREATING))?.reason &&

@@ -1,7 +1,7 @@
 import type { Container, Probe } from '../../api/core/pod/containerFields.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { asContained } from '../../startup/OwnContainer.ts';
-import { portOf, requestOf } from '../ports.ts';
+import { portOf } from '../ports.ts';
 import { probeOutcome } from '../probeOutcome.ts';
 
 /** Returns the answer of a program. Those with a `socket` speak HTTPS, and etcd's metrics port does not. */
@@ -13,7 +13,8 @@ function answerOf(
 ) {
   const program = asContained(process);
   if (!program?.probe) return {};
-  const { host = ip, path } = requestOf(httpGet);
+  const { path: given = '/' } = httpGet;
+  const [host, path] = [httpGet.host || ip, given.startsWith('/') ? given : `/${given}`];
   const port = portOf(c, httpGet.port) ?? 0;
   const status = program.probe({ host: host === 'localhost' ? '127.0.0.1' : host, port, path });
   if (status === undefined) return { error: 'connection refused' };
@@ -31,6 +32,8 @@ export function probeProcess(
   ip: string,
 ): string | undefined {
   if (!probe.httpGet) return undefined;
-  const outcome = probeOutcome(probe, c, () => ip, answerOf(process, c, probe.httpGet, ip));
+  const answer = answerOf(process, c, probe.httpGet, ip);
+  if (answer.status === 200) return undefined;
+  const outcome = probeOutcome(probe, c, () => ip, answer);
   return outcome.result === 'failure' ? outcome.text : undefined;
 }

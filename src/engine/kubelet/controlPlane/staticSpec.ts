@@ -8,13 +8,15 @@ import { expandStatic } from '../environment.ts';
 export interface ControlPlaneManifest {
   /** Named for its node. */
   readonly pod: Pod;
+  /** `namespace/name`. */
+  readonly key: string;
   readonly path: string;
   readonly hash: string;
 }
 
 /** Returns what the runtime needs to start the first container of a manifest. */
-export function staticSpec({ pod, path: file, hash }: ControlPlaneManifest): StaticSpec {
-  const { metadata, spec } = pod;
+export function staticSpec({ pod, key, path: file, hash }: ControlPlaneManifest): StaticSpec {
+  const { spec } = pod;
   const c = spec!.containers![0]!;
   const { image = '', command, args } = c;
   const mounts = (c.volumeMounts ?? []).flatMap(({ name, mountPath = '', subPath = '' }) => {
@@ -24,7 +26,7 @@ export function staticSpec({ pod, path: file, hash }: ControlPlaneManifest): Sta
   });
   const words = command?.length ? [...command, ...(args ?? [])] : (args ?? imageOf(image).cmd);
   return {
-    key: `${metadata!.namespace}/${metadata!.name}`,
+    key,
     hash,
     file,
     image,

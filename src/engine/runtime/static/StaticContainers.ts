@@ -55,6 +55,8 @@ export class StaticContainers {
   derivedLog: DerivedLog = () => [];
   readonly #actor: Actor;
   readonly #runtime: Runtime;
+  /** Derived: the names of the processes, which are looked up every second. */
+  #names: Record<string, string> | undefined;
 
   constructor(actor: Actor, runtime: Runtime) {
     this.#actor = actor;
@@ -75,7 +77,8 @@ export class StaticContainers {
   }
 
   processOf(program: string): Actor | undefined {
-    return this.#actor.sim.find(`${this.#actor.machine}/${program}`);
+    const { sim, machine } = this.#actor;
+    return sim.find(((this.#names ??= {})[program] ??= `${machine}/${program}`));
   }
 
   /** Returns the container of a program's Pod. What it writes goes to the newest one. */
