@@ -1,6 +1,7 @@
 import { API_SERVER_FAULTS } from './apiServer.ts';
 import { CONTROLLER_MANAGER_FAULTS } from './controllerManager.ts';
 import { KUBELET_FAULTS } from './kubelet.ts';
+import { ETCD_FAULTS } from './etcd.ts';
 import { SCHEDULER_FAULTS } from './scheduler.ts';
 import type { UsualFault } from './UsualFault.ts';
 
@@ -10,5 +11,6 @@ export const USUAL_FAULTS: readonly UsualFault[] = [
   API_SERVER_FAULTS,
   CONTROLLER_MANAGER_FAULTS,
   KUBELET_FAULTS,
+  ETCD_FAULTS,
   SCHEDULER_FAULTS,
 ].flat();

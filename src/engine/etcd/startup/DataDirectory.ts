@@ -4,6 +4,7 @@ import type { Actor } from '../../sim/Actor.ts';
 import { loadState, saveState } from '../../sim/state.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { ProgramExit } from '../../startup/ProgramExit.ts';
+import type { FailureCause } from '../../startup/ProgramFailure.ts';
 import type { Etcd } from '../Etcd.ts';
 import type { EtcdCluster } from '../members/EtcdCluster.ts';
 import { idOf, keepMembers, newCluster, votersOf } from '../members/EtcdCluster.ts';
@@ -12,6 +13,7 @@ import { newStoreState } from '../mvcc/Store.ts';
 import { newRaftState } from '../raft/RaftState.ts';
 import { replaceData } from '../replaceData.ts';
 import type { Former } from './DataState.ts';
+import { etcdLine } from './etcdLog.ts';
 import type { AskPeer } from './firstCluster.ts';
 import { firstCluster } from './firstCluster.ts';
 import type { Launch } from './Launch.ts';
@@ -26,6 +28,13 @@ export interface HostDisk {
 }
 
 type Process = Actor & { readonly etcd: Etcd };
+
+/** Returns the cause of a start without data: the volume's path, or a flag that leads outside of every volume. */
+function directoryCause({ flags }: Launch, path: string | undefined, log: string): FailureCause {
+  if (path === undefined) return flags.cause('data-dir', 'mount', log);
+  const cause = flags.cause('data-dir', 'file', log);
+  return path === cause.value ? cause : { ...cause, setting: `path: ${path}`, value: path };
+}
 
 /**
  * Decides at each start which data a member has. The data stays in the process's state, and the
@@ -51,6 +60,11 @@ export class DataDirectory {
     const path = container.hostPath(directory);
     const text = container.read(directory + ETCD_DATABASE);
     const snapshot = parseSnapshot(text ?? '');
+    const fields = { 'data-dir': given, 'dir-type': text === undefined ? 'empty' : 'member' };
+    const log = etcdLine(launch.now, text === undefined ? 'empty' : 'initialized', fields);
+    const isMisplaced = text === undefined && this.#disk?.text(this.#etcd.state.path + ETCD_DATABASE) === databaseText(this.#etcd.state.token);
+    if (isMisplaced && flags.text('initial-cluster-state') === 'new') container.cripple(directoryCause(launch, path, log));
+    else container.log(log);
     if (text !== undefined && !snapshot) this.#reopen(launch, text, path);
     else {
       if (snapshot) this.#restore(launch, snapshot);

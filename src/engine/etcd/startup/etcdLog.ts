@@ -1,9 +1,12 @@
 import { rfc3339Micro } from '../../sim/rfc3339.ts';
 import type { FailureCause } from '../../startup/ProgramFailure.ts';
 
-/** The lines with which etcd ends or reports a fault, as `level|caller|msg`. */
+/** The lines with which etcd starts, ends or reports a fault, as `level|caller|msg`. */
 const LINES = {
   flags: 'warn|etcdmain/etcd.go:66|failed to verify flags',
+  shadowed: 'fatal|flags/flag.go:85|conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))',
+  initialized: 'info|etcdmain/etcd.go:107|server has already been initialized',
+  empty: 'info|etcdmain/etcd.go:124|Initialize and start etcd server',
   start: 'fatal|etcdmain/etcd.go:183|discovery failed',
   listener: 'fatal|etcdmain/etcd.go:198|listener failed',
   server: 'warn|etcdserver/server.go:860|server error',
@@ -17,10 +20,10 @@ const LINES = {
 /** The name of one of etcd's lines. */
 export type EtcdLine = keyof typeof LINES;
 
-/** Formats a line of etcd's log with its error. */
-export function etcdLine(now: number, line: EtcdLine, error: string): string {
+/** Formats a line of etcd's log with its error, or with other fields. */
+export function etcdLine(now: number, line: EtcdLine, error: string | Readonly<Record<string, string>>): string {
   const [level, caller, msg] = LINES[line].split('|');
-  return JSON.stringify({ level, ts: rfc3339Micro(now), caller, msg, error });
+  return JSON.stringify({ level, ts: rfc3339Micro(now), caller, msg, ...(typeof error === 'string' ? { error } : error) });
 }
 
 /** The end of a running member. */

@@ -115,7 +115,10 @@ function handshakeError(launch: Launch, side: 'client' | 'peer'): string {
     launch.container.notModelled(`TLS without --${flag}`);
     return '';
   }
-  const problems = certificateProblems(readCertificates(pem), '', launch.now, { authorities });
+  const chain = readCertificates(pem);
+  if (chain[0]!.subject !== `/CN=${launch.host.name}`)
+    launch.container.notModelled(`checks of the names in etcd's ${side} certificate, which is for ${chain[0]!.subject}`);
+  const problems = certificateProblems(chain, '', launch.now, { authorities });
   const isTrusted = !problems.some((p) => /^(?:selfSigned|unknownIssuer|issuerNotCA)/.test(p));
   const isAuthority = readCertificates(authorities).some((c) => c.issuer === c.subject);
   if (isTrusted && isAuthority) return '';
