@@ -15,6 +15,7 @@ import { isMemberChange } from './members/changeMembers.ts';
 import type { EtcdCluster, Host } from './members/EtcdCluster.ts';
 import type { MembersState, Peer } from './members/Members.ts';
 import { Members, newMembersState } from './members/Members.ts';
+import { traceChange } from './members/traceChange.ts';
 import { StoreRequests } from './StoreRequests.ts';
 import type { DataState } from './startup/DataState.ts';
 import { newDataState } from './startup/DataState.ts';
@@ -324,15 +325,19 @@ export class Etcd implements Part, RaftHost {
 
   #applyRequest(p: Proposal): EtcdResponse {
     const { request } = p;
-    if (isMemberChange(request)) return this.#applyChange(request);
+    if (isMemberChange(request)) return this.#applyChange(request, p);
     if (request.type === 'memberPublish') this.members.publish(p.member, request);
     return this.#requests.apply(p, this.state.applied);
   }
 
-  #applyChange(change: MemberChange): EtcdResponse {
+  #applyChange(change: MemberChange, { member, cause, root }: Proposal): EtcdResponse {
     const { revision } = this.state;
     const result = this.members.changed(change);
     if (typeof result === 'string') return { type: 'error', reason: result, revision };
+    if (member === this.state.id) {
+      this.#actor.sim.because(cause, root);
+      traceChange(this.#actor, change, this.state.cluster, result);
+    }
     this.configure(result.cluster);
     // The log does not hold the first members, so a new one must begin with a snapshot.
     if (change.type === 'memberAdd') this.#cutLog(2);

@@ -38,14 +38,15 @@ export class EtcdCalls implements Part {
     actor.addPart('etcdClient', this);
   }
 
-  /** Sends a call. It begins no chain, because Kubernetes takes no part in it. */
+  /** Sends a call. Only a change begins a chain. */
   send(body: unknown, id: number): void {
     const actor = this.#actor;
     const { machine, request } = (body ?? {}) as { machine?: string; request?: EtcdRequest };
     const member = actor.sim.find(`${machine}/etcd`);
-    actor.sim.endCommand();
+    if (request?.type === 'memberList') actor.sim.endCommand();
     if (member && isMemberCall(request))
       actor.send(member, 'etcd.request', { id, client: actor.id, request });
+    actor.sim.endCommand();
     const response = { type: 'error', reason: 'timeout', revision: 0 } as const;
     actor.after(TIMEOUT_US, 'etcdClient.response', { id, response });
   }
