@@ -3,6 +3,8 @@ import type { ControlPlaneView, MemberView } from '../../protocol/controlPlane.t
 import { cutOff, heal, slow, start, stop } from '../session/actions.ts';
 import { formatNumber } from '../kit/formatNumber.ts';
 import { Mark } from '../kit/Mark.tsx';
+import { RichText } from '../kit/RichText.tsx';
+import { hasMajority } from './isReached.ts';
 import { LogEnd } from './LogEnd.tsx';
 import { memberMark, roleName } from './memberMark.ts';
 import { Neighbours } from './Neighbours.tsx';
@@ -73,6 +75,11 @@ export function MemberCard({ member, view }: Props) {
       </dl>
       <LogEnd member={member} />
       <p>{words}</p>
+      {!isStarted && !member.isLearner && !hasMajority(view) && (
+        <p className="stops">
+          <RichText text={t('unstarted.lost')} />
+        </p>
+      )}
       {isStarted && <Neighbours member={member} view={view} />}
       {isStarted && <Doings member={member} alone={view.members.length === 1} />}
     </li>

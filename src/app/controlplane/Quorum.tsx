@@ -10,7 +10,6 @@ export function Quorum({ view }: { readonly view: ControlPlaneView }) {
   const { t } = useTranslation('controlplane');
   const { members, voters, quorum, waiting, now } = view;
   const up = reachedVoters(view);
-  const missing = members.find((m) => m.role === 'unstarted' && !m.isLearner);
   const spare = up - quorum;
   const state = spare < 0 ? 'lost' : spare === 0 ? 'last' : 'spare';
   const { count } = waiting;
@@ -28,15 +27,6 @@ export function Quorum({ view }: { readonly view: ControlPlaneView }) {
         />
       </p>
       <output>{t(`quorum.${state}`, { spare })}</output>
-      {missing && (
-        <p data-id="quorum/unstarted">
-          <RichText
-            text={t(state === 'lost' ? 'unstarted.lost' : 'unstarted.counts', {
-              machine: missing.machine,
-            })}
-          />
-        </p>
-      )}
       <p data-id="quorum/waiting">
         <RichText
           text={
