@@ -41,7 +41,7 @@ import { outsideIP } from './operations/outsideHosts.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './network/client/TerminalTask.ts';
 import { proxyModeError, switchProxyMode } from './operations/switchProxyMode.ts';
-import { fileError, writeFile } from './operations/machineFiles.ts';
+import { bringsEtcd, fileError, writeFile } from './operations/machineFiles.ts';
 
 /** A config that also accepts a number of default machines in place of each list. */
 export interface ClusterSize extends Pick<ClusterConfig, 'seed' | 'prepared' | 'version'> {
@@ -330,6 +330,7 @@ export class Cluster {
         break;
       }
       case 'writeFile':
+        if (bringsEtcd(this.sim, c) && !this.config.preset) this.#planes.add(this.#machines.named(c.machine)!.config);
         writeFile(this.sim, c);
         break;
       case 'reloadUnits':
@@ -460,7 +461,8 @@ export class Cluster {
       ...(this.#machines.named(machine)?.actors ?? []),
       ...onDemandOn(this.sim, machine),
     ];
-    return this.isControlPlane(machine) ? [...this.#planes.on(machine), ...own] : own;
+    const plane = this.#planes.on(machine).filter((a) => a.incarnation > 0 || this.isControlPlane(machine));
+    return plane.length > 0 ? [...plane, ...own] : own;
   }
 
   #stored(key: string): unknown {

@@ -9,7 +9,7 @@ import { createShell, withTimeout } from '../library/createShell.ts';
 /**
  * A transcript has sessions (`## title`), each on a new cluster, with commands (`$ `, continued by
  * `> `) and their output. `…` matches any text within a line, or any lines when it is alone.
- * A title that begins with `scenario NAME:` chooses the cluster.
+ * A title that begins with `scenario NAME:` or `N control planes:` chooses the cluster.
  * A line that begins with `# [ID]` cites the rule of a SPEC.md that the next command checks.
  * The output in jq.txt, awk.txt and offline.txt was recorded from jq 1.8.2, mawk 1.3.4 and
  * kubectl 1.34.3. Other expectations are model-written, unless a session's title names a source.
@@ -27,7 +27,8 @@ function fits(output: string, expected: string): boolean {
 
 async function replay(title: string, steps: readonly string[]): Promise<void> {
   const scenario = /^scenario (\w+):/.exec(title)?.[1] as ClusterOptions['scenario'];
-  const driver = bootDriver(scenario ? { scenario } : { controlPlanes: 1, nodes: 2 });
+  const controlPlanes = Number(/^(\d) control planes:/.exec(title)?.[1] ?? 1);
+  const driver = bootDriver(scenario ? { scenario } : { controlPlanes, nodes: 2 });
   const files = new Map<string, string>();
   const write = (name: string, text: string): void => void files.set(name, text);
   const shell = createShell(driver, {

@@ -16,6 +16,11 @@ export function fileError(
   return isValid && path.startsWith('/') ? undefined : 'invalid file';
 }
 
+/** Returns whether a command writes etcd's static Pod on a machine that has no process for it. */
+export function bringsEtcd(sim: Simulation, { machine, file }: FileCommand): boolean {
+  return /image: \S*\/etcd:/.test(file?.text ?? '') && !sim.find(`${machine}/etcd`);
+}
+
 /** Writes or removes a file of a machine. */
 export function writeFile(sim: Simulation, { machine, path, file }: FileCommand): void {
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
