@@ -330,7 +330,8 @@ export class Cluster {
         break;
       }
       case 'writeFile':
-        if (bringsEtcd(this.sim, c) && !this.config.preset) this.#planes.add(this.#machines.named(c.machine)!.config);
+        if (bringsEtcd(this.sim, c) && !this.config.preset)
+          this.#planes.add(this.#machines.named(c.machine)!.config);
         writeFile(this.sim, c);
         break;
       case 'reloadUnits':
@@ -461,7 +462,9 @@ export class Cluster {
       ...(this.#machines.named(machine)?.actors ?? []),
       ...onDemandOn(this.sim, machine),
     ];
-    const plane = this.#planes.on(machine).filter((a) => a.incarnation > 0 || this.isControlPlane(machine));
+    const plane = this.#planes
+      .on(machine)
+      .filter((a) => a.incarnation > 0 || this.isControlPlane(machine));
     return plane.length > 0 ? [...plane, ...own] : own;
   }
 

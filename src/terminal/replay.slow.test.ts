@@ -23,6 +23,7 @@ for n in 1 2 3; do
   ssh cp-$n etcdctl --{cacert=$p/ca.crt,cert=$p/peer.crt,key=$p/peer.key} get /registry/pods/default/loop --keys-only | grep loop
 done
 kubectl exec loop -- cat /a
+ssh cp-1 cat /etc/kubernetes/manifests/etcd.yaml | ssh worker-1 'cat > /etc/kubernetes/manifests/etcd.yaml'
 kubectl run client --image=bitnami/kubectl --command -- \\
   awk 'BEGIN { while (system("sleep 1; kubectl get pods")) print ++n }'
 sleep 10`;

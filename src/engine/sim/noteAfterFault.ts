@@ -2,7 +2,16 @@ import type { Actor } from './Actor.ts';
 import type { TraceInfo, TraceRow } from './Trace.ts';
 
 /** Verbs of the rows with which a fault of a machine, process or Link begins or ends, or etcd's voters change. */
-const FAULTS = new Set(['Stopped', 'Started', 'Restarted', 'Partitioned', 'LinkChanged', 'Healed', 'VoterAdded', 'MemberRemoved']);
+const FAULTS = new Set([
+  'Stopped',
+  'Started',
+  'Restarted',
+  'Partitioned',
+  'LinkChanged',
+  'Healed',
+  'VoterAdded',
+  'MemberRemoved',
+]);
 /** A change of leader later than this is not attributed to a fault, µs. */
 const REACH_US = 90e6;
 

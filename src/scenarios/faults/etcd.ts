@@ -32,7 +32,10 @@ export const ETCD_FAULTS: readonly UsualFault[] = [
   },
   {
     id: 'etcd-foreign-address',
-    title: { en: 'It listens at an address of another machine', ko: '다른 머신의 주소에서 수신하려 함' },
+    title: {
+      en: 'It listens at an address of another machine',
+      ko: '다른 머신의 주소에서 수신하려 함',
+    },
     ...edit('client-urls=https://127.0.0.1', 'client-urls=https://172.0.0.1'),
     symptom: { command: LOG, shows: '172.0.0.1:2379: bind: cannot assign requested address' },
     cause: 'address',

@@ -17,13 +17,19 @@ function change(run: Run, request: MemberChange): number {
 
 /** Returns the scene that the first hop of an election in a command's story opens. */
 function sceneOf(run: Run, root: number) {
-  const found = election(run, { at: workOf(run, root, /^(Campaigns|NoQuorum|SteppedDown)$/)[0]!.at })!;
+  const found = election(run, {
+    at: workOf(run, root, /^(Campaigns|NoQuorum|SteppedDown)$/)[0]!.at,
+  })!;
   return { found, words: electionBeats(found).map((beat) => electionWords(found, beat)) };
 }
 
 it('[RA11] shows the unstarted voter for which a cluster of one stops', () => {
   const run = runOf(1, 1);
-  const root = change(run, { type: 'memberAdd', peerUrls: ['https://10.0.0.21:2380'], isLearner: false });
+  const root = change(run, {
+    type: 'memberAdd',
+    peerUrls: ['https://10.0.0.21:2380'],
+    isLearner: false,
+  });
   expect(controlPlaneView(run.cluster)).toMatchObject({
     voters: 2,
     quorum: 2,
@@ -44,6 +50,9 @@ it('[RA12] shows the election after the removal of a leader, in which it and a l
   change(run, { type: 'memberAdd', peerUrls: ['https://10.0.0.21:2380'], isLearner: true });
   const { key } = controlPlaneView(run.cluster).members.find((m) => m.role === 'leader')!;
   const { found, words } = sceneOf(run, change(run, { type: 'memberRemove', key }));
-  expect(words[1]).toMatchObject({ caption: 'election:silence.removed', params: { quorum: 2, all: 2 } });
+  expect(words[1]).toMatchObject({
+    caption: 'election:silence.removed',
+    params: { quorum: 2, all: 2 },
+  });
   expect(found.ballots.at(-1)!.replies.toSorted()).toEqual(['none', 'none', 'own', 'yes']);
 });

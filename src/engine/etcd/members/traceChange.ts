@@ -6,11 +6,22 @@ import type { EtcdCluster } from './EtcdCluster.ts';
 import { majorityOf, votersOf } from './EtcdCluster.ts';
 
 /** Traces an applied change of members, with the majority in `num` and the voters in `note`. */
-export function traceChange(actor: Actor, { type }: MemberChange, before: EtcdCluster, { cluster, key }: Changed): void {
+export function traceChange(
+  actor: Actor,
+  { type }: MemberChange,
+  before: EtcdCluster,
+  { cluster, key }: Changed,
+): void {
   if (type === 'memberUpdate') return;
-  const { name, peerUrls, isLearner } = [...cluster.members, ...before.members].find((m) => m.key === key)!;
+  const { name, peerUrls, isLearner } = [...cluster.members, ...before.members].find(
+    (m) => m.key === key,
+  )!;
   const added = isLearner ? 'LearnerAdded' : 'VoterAdded';
-  const verb = { memberAdd: added, memberPromote: 'LearnerPromoted', memberRemove: 'MemberRemoved' }[type];
+  const verb = {
+    memberAdd: added,
+    memberPromote: 'LearnerPromoted',
+    memberRemove: 'MemberRemoved',
+  }[type];
   const object = name || hostAndPort(peerUrls[0] ?? '')[0];
   const voters = votersOf(cluster);
   actor.sim.note(actor, { kind: 'work', verb, object, num: majorityOf(voters), note: `${voters}` });

@@ -62,8 +62,12 @@ export class DataDirectory {
     const snapshot = parseSnapshot(text ?? '');
     const fields = { 'data-dir': given, 'dir-type': text === undefined ? 'empty' : 'member' };
     const log = etcdLine(launch.now, text === undefined ? 'empty' : 'initialized', fields);
-    const isMisplaced = text === undefined && this.#disk?.text(this.#etcd.state.path + ETCD_DATABASE) === databaseText(this.#etcd.state.token);
-    if (isMisplaced && flags.text('initial-cluster-state') === 'new') container.cripple(directoryCause(launch, path, log));
+    const isMisplaced =
+      text === undefined &&
+      this.#disk?.text(this.#etcd.state.path + ETCD_DATABASE) ===
+        databaseText(this.#etcd.state.token);
+    if (isMisplaced && flags.text('initial-cluster-state') === 'new')
+      container.cripple(directoryCause(launch, path, log));
     else container.log(log);
     if (text !== undefined && !snapshot) this.#reopen(launch, text, path);
     else {

@@ -13,8 +13,12 @@ function readFlags({ argv, env }: OwnContainer, now: number): Flags {
   const args = argv.slice(1);
   const given = new Flags(ETCD_FLAGS, args);
   const fromEnv = Object.entries(env).flatMap(([variable, value]) => {
-    const name = variable.replace(/^ETCD_/, '').toLowerCase().replaceAll('_', '-');
-    if (!variable.startsWith('ETCD_') || value === '' || !settingsOf(ETCD_FLAGS).has(name)) return [];
+    const name = variable
+      .replace(/^ETCD_/, '')
+      .toLowerCase()
+      .replaceAll('_', '-');
+    if (!variable.startsWith('ETCD_') || value === '' || !settingsOf(ETCD_FLAGS).has(name))
+      return [];
     if (!given.has(name)) return `--${name}=${value}`;
     const log = etcdLine(now, 'shadowed', { 'environment-variable': variable });
     throw new ProgramExit({ kind: 'flag', log, setting: variable, value });

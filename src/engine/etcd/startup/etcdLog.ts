@@ -4,7 +4,8 @@ import type { FailureCause } from '../../startup/ProgramFailure.ts';
 /** The lines with which etcd starts, ends or reports a fault, as `level|caller|msg`. */
 const LINES = {
   flags: 'warn|etcdmain/etcd.go:66|failed to verify flags',
-  shadowed: 'fatal|flags/flag.go:86|conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))',
+  shadowed:
+    'fatal|flags/flag.go:86|conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))',
   initialized: 'info|etcdmain/etcd.go:107|server has already been initialized',
   empty: 'info|etcdmain/etcd.go:124|Initialize and start etcd server',
   start: 'fatal|etcdmain/etcd.go:183|discovery failed',
@@ -21,9 +22,19 @@ const LINES = {
 export type EtcdLine = keyof typeof LINES;
 
 /** Formats a line of etcd's log with its error, or with other fields. */
-export function etcdLine(now: number, line: EtcdLine, error: string | Readonly<Record<string, string>>): string {
+export function etcdLine(
+  now: number,
+  line: EtcdLine,
+  error: string | Readonly<Record<string, string>>,
+): string {
   const [level, caller, msg] = LINES[line].split('|');
-  return JSON.stringify({ level, ts: rfc3339Micro(now), caller, msg, ...(typeof error === 'string' ? { error } : error) });
+  return JSON.stringify({
+    level,
+    ts: rfc3339Micro(now),
+    caller,
+    msg,
+    ...(typeof error === 'string' ? { error } : error),
+  });
 }
 
 /** The end of a running member. */

@@ -117,7 +117,9 @@ function handshakeError(launch: Launch, side: 'client' | 'peer'): string {
   }
   const chain = readCertificates(pem);
   if (chain[0]!.subject !== `/CN=${launch.host.name}`)
-    launch.container.notModelled(`checks of the names in etcd's ${side} certificate, which is for ${chain[0]!.subject}`);
+    launch.container.notModelled(
+      `checks of the names in etcd's ${side} certificate, which is for ${chain[0]!.subject}`,
+    );
   const problems = certificateProblems(chain, '', launch.now, { authorities });
   const isTrusted = !problems.some((p) => /^(?:selfSigned|unknownIssuer|issuerNotCA)/.test(p));
   const isAuthority = readCertificates(authorities).some((c) => c.issuer === c.subject);
