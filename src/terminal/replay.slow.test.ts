@@ -17,6 +17,7 @@ sleep 10
 kubectl delete pod loop --now
 rm -r /var/lib/etcd
 etcdutl snapshot restore /tmp/b.db --data-dir /var/lib/etcd
+ssh cp-1 "cd /etc/kubernetes/manifests; mv etcd.yaml /tmp; sleep 3; mv /tmp/etcd.yaml .; sleep 3"
 ssh cp-3 mv /tmp/etcd.yaml /etc/kubernetes/manifests
 sleep 30
 for n in 1 2 3; do

@@ -36,6 +36,7 @@ it('[RA11] shows the unstarted voter for which a cluster of one stops', () => {
     before: { voters: 1, quorum: 1 },
     members: [{ role: 'candidate' }, { machine: 'worker-1', role: 'unstarted' }],
   });
+  expect(workOf(run, root, /^VoterAdded$/)).toMatchObject([{ num: 2, body: '2' }]);
   const { words } = sceneOf(run, root);
   expect(words[0]!.caption).toBe('election:heartbeats.unstarted');
   expect(words.at(-1)).toMatchObject({

@@ -5,7 +5,7 @@ import type { Changed } from './changeMembers.ts';
 import type { EtcdCluster } from './EtcdCluster.ts';
 import { majorityOf, votersOf } from './EtcdCluster.ts';
 
-/** Traces an applied change of members, with the majority in `num` and the voters in `note`. */
+/** Traces an applied change of members, with the majority in `num` and the voters in `body`. */
 export function traceChange(
   actor: Actor,
   { type }: MemberChange,
@@ -24,5 +24,5 @@ export function traceChange(
   }[type];
   const object = name || hostAndPort(peerUrls[0] ?? '')[0];
   const voters = votersOf(cluster);
-  actor.sim.note(actor, { kind: 'work', verb, object, num: majorityOf(voters), note: `${voters}` });
+  actor.sim.note(actor, { kind: 'work', verb, object, num: majorityOf(voters), body: `${voters}` });
 }
