@@ -2,17 +2,17 @@ import { databaseText, databaseToken, ETCD_DATABASE, parseSnapshot } from '../..
 import type { EtcdSnapshot } from '../../api/etcdFiles.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { loadState, saveState } from '../../sim/state.ts';
-import { PMap } from '../../sim/PMap.ts';
 import { ProgramExit } from '../../startup/ProgramExit.ts';
 import type { FailureCause } from '../../startup/ProgramFailure.ts';
 import type { Etcd } from '../Etcd.ts';
+import type { KeyValue } from '../EtcdApi.ts';
 import type { EtcdCluster } from '../members/EtcdCluster.ts';
 import { idOf, keepMembers, newCluster, votersOf } from '../members/EtcdCluster.ts';
-import type { StoreState } from '../mvcc/Store.ts';
 import { newStoreState } from '../mvcc/Store.ts';
 import { newRaftState } from '../raft/RaftState.ts';
 import { replaceData } from '../replaceData.ts';
 import type { Former } from './DataState.ts';
+import { listedState, loadListed } from './DataState.ts';
 import { etcdLine } from './etcdLog.ts';
 import type { AskPeer } from './firstCluster.ts';
 import { firstCluster } from './firstCluster.ts';
@@ -164,21 +164,20 @@ export class DataDirectory {
     const cluster = saved['cluster'] as EtcdCluster;
     const changesAll = isShared && cluster.id === etcd.state.cluster.id;
     if (!changesAll && cluster.members.length > 1)
-      return loadState(etcd.state, { ...saved, role: 'follower' });
-    const kvs: StoreState['kvs'] = new PMap();
-    kvs.load(saved['kvs'] as never);
+      return loadListed(etcd.state, { ...saved, role: 'follower' });
+    const kvs = saved['kvs'] as readonly (readonly [string, KeyValue])[];
     if (!changesAll) {
       etcd.state.id = saved['id'] as number;
       etcd.configure(cluster);
     }
-    replaceData(this.#members(), new Map(kvs.values().map((kv) => [kv.key, kv.value])));
+    replaceData(this.#members(), new Map(kvs.map(([key, kv]) => [key, kv.value])));
   }
 
   /** Keeps the present data under its token, unless no directory of the machine can name it. */
   #leave(isShared: boolean): void {
     const s = this.#etcd.state;
     if (s.id === 0 || s.path === undefined) return;
-    const { former: _earlier, ...state } = saveState(s);
+    const { former: _earlier, ...state } = listedState(s);
     const former = { token: s.token, state, isShared };
     s.former = [...s.former.slice(1 - FORMER_MAX), former];
   }

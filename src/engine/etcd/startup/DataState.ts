@@ -1,5 +1,7 @@
 import { ETCD_DIRECTORY } from '../../api/etcdFiles.ts';
-import type { SavedState } from '../../sim/state.ts';
+import { PLog } from '../../sim/PLog.ts';
+import { PMap } from '../../sim/PMap.ts';
+import type { SavedState, StateRecord } from '../../sim/state.ts';
 
 /** The content of a data directory that the process has left. */
 export interface Former {
@@ -20,4 +22,28 @@ export interface DataState extends Record<string, unknown> {
 /** Returns the state of a process that kubeadm has set up. */
 export function newDataState(): DataState {
   return { token: '', path: ETCD_DIRECTORY, former: [] };
+}
+
+/** Returns a state with its containers as lists. Their roots would make the state hash depend on keyframes. */
+export function listedState(state: StateRecord): SavedState {
+  const listed = (v: unknown): unknown => {
+    if (v instanceof PMap) return v.keys().map((key) => [key, v.get(key)] as unknown);
+    return v instanceof PLog ? [v.first, v.slice(v.first, v.end)] : v;
+  };
+  return Object.fromEntries(Object.entries(state).map(([name, v]) => [name, listed(v)]));
+}
+
+/** Restores a state from `listedState`. */
+export function loadListed(state: StateRecord, saved: SavedState): void {
+  for (const [name, value] of Object.entries(saved)) {
+    const own = state[name];
+    if (own instanceof PMap) {
+      own.clear();
+      for (const [key, item] of value as [string, unknown][]) own.set(key, item);
+    } else if (own instanceof PLog) {
+      const [first, items] = value as [number, unknown[]];
+      own.reset(first);
+      for (const item of items) own.push(item);
+    } else state[name] = value;
+  }
 }
