@@ -68,6 +68,11 @@ export function kindsOf({ tasks }: Lesson): readonly string[] {
     ...t.warnings.map((w) => w.when),
     t.question?.observe,
   ]);
+  return kindsRead(checks);
+}
+
+/** Returns the kinds of the objects that some checks read. */
+export function kindsRead(checks: readonly (Check | undefined)[]): readonly string[] {
   const targets = checks.flatMap((c) => c?.get ?? c?.ready ?? []);
   return [...new Set(targets.map((t) => kindNamed(t.split('/')[0]!).kind))];
 }

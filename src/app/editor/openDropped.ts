@@ -20,7 +20,7 @@ type CourseFiles = [name: string, text: string][];
 const PROGRESS_MARK = '"kubarium-progress-';
 
 function isCourseFile(text: string): boolean {
-  const isLesson = /^(tasks|lessons):/m.test(text) && /^(id|title):/m.test(text);
+  const isLesson = /^(tasks|lessons|chapters):/m.test(text) && /^(id|title):/m.test(text);
   return (isLesson || text.includes(PROGRESS_MARK)) && !/^kind:/m.test(text);
 }
 

@@ -1,4 +1,9 @@
 import { useEffect, useMemo } from 'react';
+import {
+  awaitLecture,
+  closeLeftLecture,
+  followLectureLink,
+} from '../lessons/lecture/followLectureLink.ts';
 import { followLessonLink } from '../lessons/followLessonLink.ts';
 import { scenarioOf } from '../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../canvas/useLayout.ts';
@@ -14,6 +19,7 @@ import { followApplies } from '../offers/followApplies.ts';
 import { session } from '../session/session.ts';
 import { ShareDialog } from '../share/ShareButton.tsx';
 import { useShare } from '../share/shareStore.ts';
+import { useLectureMode } from '../stores/lectureMode.ts';
 import { useView } from '../stores/viewStore.ts';
 import { useVisit } from '../stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
@@ -35,6 +41,7 @@ async function begin(settings: Settings): Promise<void> {
   const { embed } = settings;
   if (embed === '') acceptDrops();
   if (embed === '') followApplies();
+  awaitLecture();
   await startCluster(settings);
   linkSelection();
   switchViews();
@@ -42,12 +49,21 @@ async function begin(settings: Settings): Promise<void> {
   // Without them, the system's own font has the syllables that the first picture does not need.
   void session.started.then(() => import('../kit/hangul.css')).catch(() => undefined);
   if (embed === '') void session.started.then(fetchRest);
+  await closeLeftLecture();
   await followLessonLink();
+  await followLectureLink();
   await openLink(settings);
 }
 
 const Present = late<{ machines: ExpectedMachines; onClose: () => void }>(
   withTexts(['notes', 'keys'], async () => (await import('./Present.tsx')).Present),
+);
+
+const LectureView = late(
+  withTexts(
+    ['lecture', 'notes', 'keys'],
+    async () => (await import('../lessons/lecture/LectureView.tsx')).LectureView,
+  ),
 );
 
 function stopPresenting(): void {
@@ -107,6 +123,7 @@ export function App({ settings }: { settings: Settings }) {
   const opening = usePlayback((p) => p.opening !== undefined || p.noRoom === true);
   const shared = useShare((s) => s.state.is !== 'none');
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
+  const lecture = useLectureMode();
   useShortcuts();
   useEffect(() => {
     void begin(settings);
@@ -115,9 +132,10 @@ export function App({ settings }: { settings: Settings }) {
     <>
       <Sprite />
       <Guard what="page">
-        <Frame machines={machines} embed={embed} />
+        {lecture !== 'script' && <Frame machines={machines} embed={embed} />}
+        {lecture !== 'off' && <LectureView />}
       </Guard>
-      {settings.live === '' ? kept && <KeepNote /> : <LiveNote />}
+      {settings.live === '' ? kept && lecture === 'off' && <KeepNote /> : <LiveNote />}
       {opening && <OpeningNote />}
       <EngineNotes settings={settings} />
       {shared && <ShareNote />}

@@ -4,17 +4,31 @@ import { createPortal } from 'react-dom';
 
 const SIZE = 'popup,width=1100,height=720';
 
+const STYLES = 'link[rel=stylesheet], style';
+
+function copyStyle(to: Document, el: Element): void {
+  const copy = to.importNode(el, true);
+  if (el instanceof HTMLLinkElement) (copy as HTMLLinkElement).href = el.href;
+  to.head.append(copy);
+}
+
 /** Copies the page's styles into an unstyled document. */
 function dress(to: Document, title: string): void {
   to.title = title;
   const { lang, dataset } = document.documentElement;
   to.documentElement.lang = lang;
   to.documentElement.dataset['theme'] = dataset['theme'] ?? 'light';
-  for (const el of document.querySelectorAll('link[rel=stylesheet], style')) {
-    const copy = to.importNode(el, true);
-    if (el instanceof HTMLLinkElement) (copy as HTMLLinkElement).href = el.href;
-    to.head.append(copy);
-  }
+  for (const el of document.querySelectorAll(STYLES)) copyStyle(to, el);
+}
+
+/** Copies the styles that the page loads later, as for a scene. Returns how to stop. */
+function followStyles(to: Document): () => void {
+  const observer = new MutationObserver((changes) => {
+    for (const node of changes.flatMap((change) => [...change.addedNodes]))
+      if (node instanceof Element && node.matches(STYLES)) copyStyle(to, node);
+  });
+  observer.observe(document.head, { childList: true });
+  return () => observer.disconnect();
 }
 
 /** Opens an empty window with the page's styles; undefined when the browser forbids it. */
@@ -40,6 +54,7 @@ export function SecondWindow({ where, onClosed, children }: Props) {
     where.addEventListener('pagehide', onClosed);
     return () => where.removeEventListener('pagehide', onClosed);
   }, [where, onClosed]);
+  useEffect(() => followStyles(where.document), [where]);
   useEffect(() => () => where.close(), [where]);
   return createPortal(children, where.document.body);
 }

@@ -26,7 +26,7 @@ function twoDigits(n: number): string {
 }
 
 /** The time since the notes were opened, and the time of day. */
-function Elapsed() {
+export function Elapsed() {
   const { t } = useTranslation('notes');
   const text = useRef<HTMLElement>(null);
   const day = useRef<HTMLElement>(null);
@@ -57,7 +57,8 @@ function useHint(hop: Hop | undefined): string {
   return known === undefined ? '' : t(`hint.${known}`);
 }
 
-function OwnNotes() {
+/** A field for the lecturer's own notes, which the browser keeps. */
+export function OwnNotes() {
   const { t } = useTranslation('notes');
   const [text, setText] = useState(() => storage.read(OWN_NOTES) ?? '');
   return (

@@ -63,7 +63,7 @@ const TIME = {
 } as const;
 
 /** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
-function meantFor(target: EventTarget | null, key: string): boolean {
+export function meantFor(target: EventTarget | null, key: string): boolean {
   const el = target as HTMLElement | null;
   if (el?.closest?.('[role=dialog], [role=menu]')) return true;
   if (el?.closest?.('textarea')) return key !== 'Escape';

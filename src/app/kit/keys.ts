@@ -52,6 +52,21 @@ export const KEYS = {
     race: ['r'],
     leave: ['Escape'],
   },
+  lecture: {
+    step: ['PageDown', 'Space', 'ArrowRight', 'ArrowDown', 'Enter'],
+    stepBack: ['PageUp', 'ArrowLeft', 'ArrowUp', 'Backspace'],
+    first: ['Home'],
+    last: ['End'],
+    blank: ['b', '.'],
+    chapters: ['c'],
+    notesHere: ['s'],
+    notes: ['n'],
+    live: ['Escape', 'l'],
+    fullScreen: ['f'],
+  },
+  live: {
+    back: ['PageDown', 'PageUp', 'F2'],
+  },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
 
 export type KeyPlace = keyof typeof KEYS;

@@ -27,7 +27,12 @@ const ClassPage = late(
   withTexts(['class'], async () => (await import('./class/ClassPage.tsx')).ClassPage),
 );
 
+const LecturesPage = late(
+  withTexts(['lecture'], async () => (await import('./lecture/LecturesPage.tsx')).LecturesPage),
+);
+
 const PAGES = new Map([
+  ['lectures', <LecturesPage key="lectures" />],
   ['domains', <DomainsPage key="domains" />],
   ['exam', <ExamPage key="exam" />],
   ['progress', <ProgressPage key="progress" />],

@@ -1,7 +1,9 @@
 import type { RawFile } from '../../lessons/decodeFolder.ts';
 import { decodeFolder } from '../../lessons/decodeFolder.ts';
+import { isLecture } from '../../lessons/lecture/readLecture.ts';
 import { isProgressFile } from '../../lessons/Progress.ts';
 import type { Problem } from '../../lessons/readDocument.ts';
+import { fetchClicked } from '../kit/fetchLate.ts';
 import { addCourse, showIndex, showProblems, useCatalogue } from './catalogue.ts';
 import { openProgress } from './class/openProgress.ts';
 
@@ -10,6 +12,15 @@ export type TextFile = readonly [name: string, text: string];
 
 /** Adds lesson files to the index as a course, and shows progress files. `unread`: files without a text. */
 export function openFiles(files: readonly TextFile[], unread: readonly Problem[] = []): void {
+  const lectures = files.filter(([, text]) => isLecture(text));
+  if (lectures.length > 0) {
+    const others = files.filter((file) => !lectures.includes(file));
+    const cameAlone = others.length + unread.length === 0;
+    if (!cameAlone) openFiles(others, unread);
+    return void fetchClicked(() => import('./lecture/openLectureFiles.ts')).then((code) =>
+      code?.openLectureFiles(Object.fromEntries(lectures), cameAlone),
+    );
+  }
   const progress = files.filter((file) => isProgressFile(...file));
   const lessons = files.filter((file) => !progress.includes(file));
   if (progress.length === 0 && unread.length > 0) return showProblems({ problems: unread });

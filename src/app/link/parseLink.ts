@@ -34,8 +34,8 @@ export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, r
 ]);
 
 /** These start a cluster of their own; the lessons validate them. */
-const LESSON_NAMES = ['lesson', 'course', 'exam'];
-const FRAGMENT_NAMES = [...STEP_NAMES, 'panel', 'select', 'lesson'];
+const LESSON_NAMES = ['lesson', 'course', 'exam', 'lecture'];
+const FRAGMENT_NAMES = [...STEP_NAMES, 'panel', 'select', 'lesson', 'lecture', 'step'];
 const NAMES = [
   ...new Set([...FRAGMENT_NAMES, ...CHOICES.keys(), ...LESSON_NAMES, 'seed', 'live', 'show']),
 ];

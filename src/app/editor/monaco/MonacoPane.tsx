@@ -6,6 +6,7 @@ import { activeVerdicts, setText, useEditor } from '../../stores/editorStore.ts'
 import type { Handover } from '../PlainText.tsx';
 import { scrollsToLit } from '../scrollsToLit.ts';
 import { actAsField } from './actAsField.ts';
+import { letTabLeave } from './letTabLeave.ts';
 import { ProblemMarks } from './ProblemMarks.tsx';
 import { startMonaco } from './startMonaco.ts';
 
@@ -88,17 +89,6 @@ function create(host: HTMLElement, label: string): Instance {
     padding: PADDING,
     scrollbar: { verticalScrollbarSize: 8, horizontal: 'hidden', useShadows: false },
   });
-}
-
-/** Makes Tab move the focus after Escape instead of indenting, until typing or refocusing. */
-function letTabLeave(editor: Instance): void {
-  const leaves = (tabFocusMode: boolean): void => editor.updateOptions({ tabFocusMode });
-  const closes =
-    'suggestWidgetVisible findWidgetVisible parameterHintsVisible inSnippetMode editorHasSelection editorHasMultipleSelections';
-  const when = closes.split(' ').map((name) => `!${name}`);
-  editor.addCommand(monaco.KeyCode.Escape, () => leaves(true), when.join(' && '));
-  editor.onDidBlurEditorText(() => leaves(false));
-  editor.onDidChangeModelContent(() => leaves(false));
 }
 
 /** Returns whether the editor was focused by keyboard; mouse users need no exit hint. */

@@ -1,38 +1,84 @@
 import { Check, Download, Link } from 'lucide-react';
 import { Dialog } from 'radix-ui';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RawFile } from '../../../lessons/decodeFolder.ts';
 import { decodeFolder } from '../../../lessons/decodeFolder.ts';
+import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
+import { isLecture, readLecture } from '../../../lessons/lecture/readLecture.ts';
+import type { Lesson } from '../../../lessons/Lesson.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
 import { isMarkdown, readLesson } from '../../../lessons/readLesson.ts';
 import { CopyButton } from '../../kit/CopyButton.tsx';
 import { download } from '../../kit/download.ts';
+import { fetchClicked } from '../../kit/fetchLate.ts';
+import { late } from '../../kit/late.tsx';
+import { Loading } from '../../kit/Loading.tsx';
 import { RichText } from '../../kit/RichText.tsx';
 import { LINK_MAX, pageAddress } from '../../share/makeShare.ts';
 import { encodeText } from '../../link/shareCode.ts';
 import { DRAFT } from '../catalogue.ts';
 import { FileButton } from '../index/FileButton.tsx';
+import { DRAFT_LECTURE } from '../lecture/lectureList.ts';
 import { openLesson } from '../player.ts';
 import { Problems } from '../Problems.tsx';
 import { editLesson, setDraft, useDraft } from './draft.ts';
+import { LecturePreview } from './LecturePreview.tsx';
 import { LessonPreview } from './LessonPreview.tsx';
 import '../../kit/dialog.css';
 import './lessonEditor.css';
 
-/** Height of a line in the text field, px. */
-const LINE_PX = 20;
+const SourcePane = late(async () => (await import('./SourcePane.tsx')).SourcePane, Loading);
 
-function LinkButton({ text, valid }: { text: string; valid: boolean }) {
+/** The paragraphs of the reference, by the kind of file. */
+const FIELDS = {
+  lesson: ['lesson', 'task', 'step', 'check', 'cel', 'course'],
+  lecture: ['lecture', 'lectureStep', 'kinds', 'step', 'check', 'cel'],
+};
+
+const NONE: readonly Problem[] = [];
+
+/** Esc in the text closes its suggestions or lets Tab leave it. */
+function keepForText(e: KeyboardEvent): void {
+  if (!(e.target as Element).closest('.monaco-editor')) return;
+  // The dialog stays open for a key that is marked as handled.
+  e.preventDefault();
+}
+
+interface PreviewProps {
+  readonly file: Lesson | Lecture;
+  readonly source: string;
+  readonly onClose: () => void;
+}
+
+function Preview({ file, source, onClose }: PreviewProps) {
+  if ('tasks' in file) {
+    const play = (task: number): void => {
+      onClose();
+      void openLesson({ course: DRAFT, lesson: file, source }, task);
+    };
+    return <LessonPreview lesson={file} onTry={play} />;
+  }
+  const present = async (step: number): Promise<void> => {
+    const code = await fetchClicked(() => import('../lecture/lecturePlayer.ts'));
+    // A reload of the lecture reads the stored draft.
+    setDraft(source);
+    onClose();
+    code?.openLecture({ name: DRAFT_LECTURE, lecture: file, source }, { step, slide: 0 });
+  };
+  return <LecturePreview lecture={file} onTry={(step) => void present(step)} />;
+}
+
+function LinkButton({ text, valid, kind }: { text: string; valid: boolean; kind: string }) {
   const { t } = useTranslation('lessons');
   const [made, setMade] = useState({ text: '', link: '' });
   useEffect(() => {
     let wanted = valid;
     void encodeText(text).then(
-      (code) => wanted && setMade({ text, link: `${pageAddress()}#lesson=${code}` }),
+      (code) => wanted && setMade({ text, link: `${pageAddress()}#${kind}=${code}` }),
     );
     return () => void (wanted = false);
-  }, [text, valid]);
+  }, [text, valid, kind]);
   if (made.link.length > LINK_MAX) return <span className="dim">{t('editor.tooLong')}</span>;
   return (
     <CopyButton text={made.text === text ? made.link : ''} className="btn" dataId="editor/link">
@@ -46,71 +92,44 @@ function LinkButton({ text, valid }: { text: string; valid: boolean }) {
   );
 }
 
-/** A lesson's text beside its preview or its mistakes, with the ways to share it. */
+/** The text of a lesson or a lecture beside its preview or its mistakes, with the ways to share it. */
 export function LessonEditor({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('lessons');
   const { text, replaced } = useDraft();
-  const read = useMemo(() => readLesson(text), [text]);
-  const [refused, setRefused] = useState<readonly Problem[]>([]);
-  const field = useRef<HTMLTextAreaElement>(null);
-  const gutter = useRef<HTMLPreElement>(null);
-  const lesson = 'value' in read ? read.value : undefined;
-  const problems = 'problems' in read ? read.problems : [];
-  const lines = text.split('\n');
-  const goTo = (line: number): void => {
-    const end = lines.slice(0, line).join('\n').length;
-    field.current?.focus();
-    field.current?.setSelectionRange(end - (lines[line - 1]?.length ?? 0), end);
-    field.current?.scrollTo(0, (line - 5) * LINE_PX);
-  };
+  const kind = isLecture(text) ? 'lecture' : 'lesson';
+  const read = useMemo(() => (isLecture(text) ? readLecture(text) : readLesson(text)), [text]);
+  const [refused, setRefused] = useState(NONE);
+  const [reveal, setReveal] = useState<{ line: number }>();
+  const file = 'value' in read ? read.value : undefined;
+  const problems = 'problems' in read ? read.problems : NONE;
+  const [title, about, fields] =
+    kind === 'lecture'
+      ? ['editor.lectureTitle', 'editor.lectureAbout', 'editor.lectureFields']
+      : ['write', 'editor.about', 'editor.fields'];
   const open = (chosen: readonly RawFile[]): void => {
     const files = decodeFolder(chosen);
     setRefused('problems' in files ? files.problems : []);
     if ('value' in files) editLesson(Object.values(files.value)[0]);
   };
-  const play = (task: number): void => {
-    onClose();
-    if (lesson) void openLesson({ course: DRAFT, lesson, source: text }, task);
-  };
   return (
     <Dialog.Root open onOpenChange={onClose}>
       <Dialog.Portal>
         <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog lesson-editor">
-          <Dialog.Title>{t('write')}</Dialog.Title>
+        <Dialog.Content className="dialog lesson-editor" onEscapeKeyDown={keepForText}>
+          <Dialog.Title>{t(title)}</Dialog.Title>
           <Dialog.Description className="dim">
-            <RichText text={t('editor.about')} />
+            <RichText text={t(about)} /> {t('editor.keys')}
           </Dialog.Description>
           <div className="lesson-sides">
-            <div className="lesson-source" style={{ lineHeight: `${LINE_PX}px` }}>
-              <pre ref={gutter} aria-hidden>
-                {lines.map((_, i) => i + 1).join('\n')}
-                {[...new Set(problems.map((p) => p.line))].map((line) => (
-                  <mark key={line} style={{ top: (line - 1) * LINE_PX }}>
-                    {line}
-                  </mark>
-                ))}
-              </pre>
-              <textarea
-                ref={field}
-                aria-label={t('editor.text')}
-                aria-invalid={!lesson}
-                spellCheck={false}
-                wrap="off"
-                value={text}
-                onChange={(e) => setDraft(e.target.value)}
-                onScroll={(e) => gutter.current?.scrollTo(0, e.currentTarget.scrollTop)}
-              />
+            <div className="lesson-source">
+              <SourcePane {...{ text, problems, reveal }} />
             </div>
             <section className="lesson-preview" aria-label={t('editor.preview')}>
-              {lesson ? (
-                <LessonPreview lesson={lesson} onTry={play} />
-              ) : (
-                <Problems problems={problems} onLine={goTo} />
-              )}
+              {file && <Preview file={file} source={text} onClose={onClose} />}
+              <Problems problems={problems} onLine={(line) => setReveal({ line })} />
               <details>
-                <summary>{t('editor.fields')}</summary>
-                {['lesson', 'task', 'step', 'check', 'cel', 'course'].map((id) => (
+                <summary>{t(fields)}</summary>
+                {FIELDS[kind].map((id) => (
                   <p key={id}>
                     <RichText text={t(`fields.${id}`)} />
                   </p>
@@ -129,13 +148,13 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
               </button>
             )}
             <span className="grow" />
-            <LinkButton text={text} valid={lesson !== undefined} />
+            <LinkButton text={text} valid={file !== undefined} kind={kind} />
             <button
               type="button"
               className="btn"
               data-id="editor/save"
               onClick={() =>
-                download(`${lesson?.id ?? 'lesson'}.${isMarkdown(text) ? 'md' : 'yaml'}`, text)
+                download(`${file?.id ?? kind}.${isMarkdown(text) ? 'md' : 'yaml'}`, text)
               }
             >
               <Download size={14} aria-hidden />

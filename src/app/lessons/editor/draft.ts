@@ -1,10 +1,8 @@
 import { create } from 'zustand';
-import { storage } from '../../kit/storage.ts';
 import { useView } from '../../stores/viewStore.ts';
 import { showIndex } from '../catalogue.ts';
 import EXAMPLE from './example.yaml?raw';
-
-const KEY = 'kubarium.draft.1';
+import { storedDraft, storeDraft } from './storedDraft.ts';
 
 interface Draft {
   readonly open: boolean;
@@ -16,19 +14,19 @@ interface Draft {
 /** The lesson in the lesson editor. */
 export const useDraft = create<Draft>(() => ({
   open: false,
-  text: storage.read(KEY) ?? EXAMPLE,
+  text: storedDraft() ?? EXAMPLE,
   replaced: undefined,
 }));
 
 /** Stores what was typed. */
 export function setDraft(text: string): void {
   useDraft.setState({ text });
-  storage.write(KEY, text);
+  storeDraft(text);
 }
 
 /** Opens the lesson editor, with another text if one is given. The stored draft changes only by typing. */
 export function editLesson(text?: string): void {
-  const typed = storage.read(KEY) ?? undefined;
+  const typed = storedDraft();
   if (text !== undefined) useDraft.setState({ text, replaced: typed === text ? undefined : typed });
   useDraft.setState({ open: true });
   useView.getState().setPresenting(false);

@@ -10,8 +10,10 @@ export function evenFor(members: number): number {
 }
 
 /** Loads the scene that compares an even number of members with the odd number below it. */
-export async function loadEven(): Promise<Scene> {
-  const even = evenFor(quorumOf(readCluster().components).members);
+export async function loadEven(
+  members = quorumOf(readCluster().components).members,
+): Promise<Scene> {
+  const even = evenFor(members);
   const [{ evenScene }, runs] = await Promise.all([
     withTexts(['even'], () => import('./evenScene.tsx'))(),
     session.order({ ask: 'losses', even }),

@@ -3,6 +3,7 @@ import type { SchedulingQuestion } from '../../../protocol/scheduling.ts';
 import { loadTexts } from '../../i18n/loadTexts.ts';
 import { session } from '../../session/session.ts';
 import type { ClusterView } from '../../stores/clusterStore.ts';
+import { useLectureMode } from '../../stores/lectureMode.ts';
 import { useLessonOpen } from '../../stores/lessonStore.ts';
 import type { Scene } from '../../stores/Scene.ts';
 import { useView } from '../../stores/viewStore.ts';
@@ -26,8 +27,9 @@ export async function loadScene(
     loadTexts(i18next.language, ['schedule']),
   ]);
   if (!answer || answer.first.nodes.length === 0) return undefined;
-  // In a lesson or an exam, a fix would solve the learner's task.
-  const show = showOf(answer, { brief, withFixes: !useLessonOpen.getState() });
+  // In a lesson or an exam a fix would solve the learner's task, and a lecture would lose its place.
+  const withFixes = !useLessonOpen.getState() && useLectureMode.getState() !== 'script';
+  const show = showOf(answer, { brief, withFixes });
   const { key } = question;
   const { uid } = answer.first;
   const openTable = (): void => {

@@ -1,0 +1,114 @@
+import type { Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures/test.ts';
+
+test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce', idleLoads: 'none' });
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+const hash = (page: Page) => page.evaluate(() => window.kubarium.hash());
+
+/** Waits until a slide is shown and the cluster is that of the slide. */
+async function expectSlide(page: Page, slide: string): Promise<void> {
+  await expect(page.locator(`[data-step="${slide}"][aria-busy="false"]`)).toBeVisible();
+}
+
+/** Presses a key, and returns the slide that follows with its texts. Runs in the page. */
+async function pressAndRead(key: string): Promise<readonly [string, string]> {
+  const main = document.querySelector<HTMLElement>('[data-id="lecture"]')!;
+  const before = main.dataset['step'];
+  const changed = new Promise<void>((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (main.dataset['step'] === before) return;
+      observer.disconnect();
+      resolve();
+    });
+    observer.observe(main, { attributeFilter: ['data-step'] });
+  });
+  window.dispatchEvent(new KeyboardEvent('keydown', { key }));
+  await changed;
+  const parts = main.querySelectorAll('h1, [role="alert"], .slide-map, .slide-choices');
+  return [main.dataset['step']!, [...parts].map((part) => part.textContent).join('|')];
+}
+
+test('the lecture goes forwards and back by Page Down and Page Up', async ({ page }) => {
+  await page.goto('/?lecture=core-concepts&lang=ko');
+  await expectSlide(page, 'start.1');
+  const seen = [];
+  const hashes = new Map<string, string>();
+  do {
+    seen.push(await page.evaluate(pressAndRead, 'PageDown'));
+    const [slide] = seen.at(-1)!;
+    if (!['apply.3', 'no-command.1'].includes(slide)) continue;
+    await expectSlide(page, slide);
+    hashes.set(slide, await hash(page));
+  } while (seen.at(-1)![0] !== 'recap.1');
+  const texts = new Map(seen);
+  expect(texts.size).toBe(seen.length);
+  expect(seen.filter(([, text]) => text === '' || text.includes('실행하지 못했'))).toEqual([]);
+  expect(texts.get('no-command.2')).toMatch(/CrashLoopBackOff.*클러스터의 답:재시작을 반복한다/);
+
+  for (const [slide, text] of seen.toReversed().slice(1)) {
+    expect(await page.evaluate(pressAndRead, 'PageUp')).toEqual([slide, text]);
+    if (!hashes.has(slide)) continue;
+    await expectSlide(page, slide);
+    expect(await hash(page)).toBe(hashes.get(slide));
+  }
+
+  // A reload keeps the slide, and presses that do not wait all count.
+  await page.reload();
+  await expectSlide(page, seen[0]![0]);
+  for (let i = 0; i < 14; i++) await page.keyboard.press('PageDown');
+  await expectSlide(page, seen[14]![0]);
+});
+
+const OWN = `id: own
+title: Own
+chapters:
+  - title: One
+    steps:
+      - id: run
+        kind: do
+        text: Run it.
+        notes: Point at the Pod.
+        do: [run: kubectl run web --image=nginx:1.27, wait: 10s]
+        hops: []
+      - id: later
+        kind: tour
+        text: Later.
+        do: [run: kubectl delete pod web --wait=false, wait: 5s]
+`;
+
+test("a teacher's lecture plays from the editor, goes live and leaves the visitor's cluster alone", async ({
+  page,
+}) => {
+  await page.goto('/?lang=en&paused=1&lecture=none');
+  await expect(byId(page, 'region/lessons')).toContainText('There is no lecture “none”');
+  const own = await hash(page);
+  await byId(page, 'lecture/write').click();
+  await page.getByRole('textbox', { name: 'Lesson file' }).fill(`${OWN}        vie`);
+  await page.keyboard.press('Control+Space');
+  await page.getByRole('option', { name: /^view/ }).click();
+  await page.getByRole('option', { name: /^objects/ }).click();
+  await byId(page, 'editor/try').first().click();
+  await expectSlide(page, 'run.1');
+  const scripted = await hash(page);
+  await page.keyboard.press('s');
+  await expect(byId(page, 'region/notes')).toContainText(/0:00–1:00.*Point at the Pod/);
+  await page.keyboard.press('s');
+
+  await page.keyboard.press('Escape');
+  await expect(byId(page, 'Pod/default/web')).toBeVisible();
+  await page.evaluate(async () => {
+    await window.kubarium.advance('10s');
+    await window.kubarium.kubectl('run live --image=nginx:1.27');
+  });
+  const pods = await page.evaluate(() => window.kubarium.kubectl('get pods -o name'));
+  expect(pods.stdout).toBe('pod/live\npod/web\n');
+  await page.keyboard.press('PageDown');
+  await expectSlide(page, 'run.1');
+  expect(await hash(page)).toBe(scripted);
+
+  await byId(page, 'lecture/leave').click();
+  await expect(page.getByRole('dialog', { name: 'Write a lecture' })).toBeVisible();
+  expect(await hash(page)).toBe(own);
+});

@@ -1,0 +1,976 @@
+id: core-concepts
+title:
+  en: Core concepts in 45 minutes
+  ko: 핵심 개념 45분
+about:
+  en: Architecture, control plane, nodes, objects and templates, in the order of the study note.
+  ko: 아키텍처, 컨트롤 플레인, 노드, 오브젝트, 템플릿을 노트의 순서대로 다룹니다.
+chapters:
+  - title: { en: 1 Architecture, ko: 1 아키텍처 }
+    start: { cluster: default }
+    parts: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, kubelet]
+    steps:
+      - id: start
+        kind: title
+        takes: 30s
+        text:
+          en: Core concepts of Kubernetes
+          ko: 쿠버네티스 핵심 개념
+        about:
+          en: What a cluster is made of, and what happens after you apply a file.
+          ko: 클러스터는 무엇으로 이루어져 있고, 파일을 적용하면 무슨 일이 일어날까요?
+        notes:
+          en: Every picture comes from a simulated cluster that runs in this tab. Questions are answered by that cluster, so let the room vote before you press.
+          ko: 오늘 보는 그림은 모두 이 탭에서 실행되는 시뮬레이션 클러스터에서 나옵니다. 질문의 답도 클러스터가 내므로, 넘기기 전에 먼저 손을 들게 하세요.
+        ask:
+          en: You run 100 containers with Docker, and a server fails at night. Who starts them again?
+          ko: Docker로 컨테이너 100개를 운영하는데 밤중에 서버 한 대가 고장 났습니다. 누가 다시 띄울까요?
+      - id: control-plane
+        kind: tour
+        takes: 60s
+        light: [control-plane]
+        text:
+          en: '**The control plane decides.** It is also called the master. One node is enough; three keep it available.'
+          ko: '**컨트롤 플레인은 클러스터 전체를 관리합니다.** 노트에서 마스터 노드라고 부르는 부분입니다. 1대로도 되지만 가용성을 위해 보통 3대를 둡니다.'
+        notes:
+          en: Name the four programs once. etcd stores, the API server is the only door, the scheduler picks nodes, and the controller manager keeps things as they were asked for. They need not share a machine.
+          ko: 네 가지 컴포넌트를 한 번씩 짚어 주세요. etcd는 저장하고, API 서버는 유일한 창구이고, 스케줄러는 노드를 고르고, 컨트롤러 매니저는 원하는 상태를 유지합니다. 꼭 한 머신에 모여 있을 필요는 없습니다.
+        ask:
+          en: Follow the lines. Which program is connected to etcd?
+          ko: 선을 따라가 보세요. etcd와 연결된 컴포넌트는 무엇인가요?
+      - id: workers
+        kind: tour
+        takes: 60s
+        light: [workers]
+        parts: [etcd, kube-apiserver, kubelet, kube-proxy, containerd]
+        do:
+          - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+        until: { ready: deployment/web }
+        text:
+          en: '**Worker nodes run the Pods.** A Pod is one or more containers. Each node has a kubelet, a kube-proxy and a container runtime.'
+          ko: '**워커 노드는 Pod를 실행합니다.** Pod는 컨테이너 하나 이상의 묶음입니다. 노드마다 kubelet, kube-proxy, 컨테이너 런타임이 있습니다.'
+        notes:
+          en: The three programs of a worker always sit on the same machine. The controller manager is not among them; it belongs to the control plane.
+          ko: 워커 노드의 세 컴포넌트는 반드시 한 머신에 함께 있습니다. 컨트롤러 매니저는 워커가 아니라 컨트롤 플레인에 있다는 점도 짚어 주세요.
+      - id: add-ons
+        kind: tour
+        takes: 60s
+        light: [coredns, cni]
+        parts: [etcd, kube-apiserver, kubelet]
+        text:
+          en: '**Add-ons complete the cluster.** The network plugin connects Pods across nodes, and CoreDNS finds them by name.'
+          ko: '**애드온은 클러스터에 기능을 더합니다.** 네트워크 플러그인이 여러 노드의 Pod를 연결하고, CoreDNS가 이름으로 주소를 찾아 줍니다.'
+        notes:
+          en: Add-ons are ordinary Pods. The note lists Services and Ingress here too. Both are objects; an Ingress works only when an Ingress controller is installed as an add-on.
+          ko: 애드온도 평범한 Pod로 실행됩니다. 노트에는 Service와 Ingress도 나오는데, 이 둘은 오브젝트입니다. Ingress는 Ingress 컨트롤러라는 애드온을 설치해야 동작합니다.
+      - id: three-schedulers
+        kind: question
+        takes: 60s
+        light: [kube-scheduler]
+        text:
+          en: There are three schedulers. How many of them work?
+          ko: 스케줄러가 3개 있습니다. 실제로 일하는 것은 몇 개일까요?
+        measure: { working: kube-scheduler }
+        options:
+          - { value: 1, text: { en: Only one, ko: 1개만 } }
+          - { value: 2, text: { en: 'A majority, two', ko: 과반수인 2개 } }
+          - { value: 3, text: { en: All three, ko: 3개 모두 } }
+        after:
+          en: The one with the key, a Lease, works. The others wait.
+          ko: 열쇠인 Lease를 가진 리더만 일하고, 나머지는 대기합니다.
+        notes:
+          en: API servers and etcd members all serve at once. Schedulers and controller managers elect a leader through the Lease API.
+          ko: API 서버와 etcd는 여러 개가 동시에 일합니다. 스케줄러와 컨트롤러 매니저는 Lease API로 리더 하나를 정합니다.
+        ask:
+          en: What could go wrong if two schedulers placed Pods at the same time?
+          ko: 스케줄러 2개가 동시에 Pod를 배정하면 어떤 문제가 생길까요?
+      - id: power-off
+        kind: do
+        takes: 45s
+        light: [kube-scheduler]
+        let:
+          old: { cel: "leaders['kube-scheduler']" }
+        do:
+          - fault: { kind: stop, target: '${{ old }}', how: power }
+        hops: []
+        text:
+          en: "**We power off the leader's machine, `${{ old }}`.** The Pods keep running, but no scheduler works now."
+          ko: '**리더가 있는 `${{ old }}` 노드의 전원을 끕니다.** Pod는 계속 실행되지만, 지금은 일하는 스케줄러가 없습니다.'
+        notes:
+          en: A machine without power sends no farewell. The other two API servers still answer.
+          ko: 전원이 나간 머신은 아무것도 알리지 못합니다. 남은 API 서버 2개는 그대로 요청을 받습니다.
+        ask:
+          en: How can the others find out that the leader is gone?
+          ko: 대기 중인 스케줄러는 리더가 사라진 것을 어떻게 알 수 있을까요?
+      - id: lease
+        kind: scene
+        scene: lease
+        takes: 105s
+        do: [wait: 25s]
+        text:
+          en: The Lease moves
+          ko: Lease 넘겨받기
+        notes:
+          en: There is no vote here. A Lease is an object with a name and a time, and the first to write its own name after the expiry has it. The leaders' Leases are in `kube-system`.
+          ko: 여기에는 투표가 없습니다. Lease는 보유자와 갱신 시각을 적은 오브젝트이고, 만료된 뒤 먼저 자기 이름을 쓴 쪽이 리더가 됩니다. 리더의 Lease는 `kube-system`에 있습니다.
+        ask:
+          en: Why not wait one second in place of fifteen?
+          ko: 15초가 아니라 1초만 기다리면 안 될까요?
+
+  - title: 2-1 etcd
+    start: { cluster: default }
+    parts: [etcd, kube-apiserver]
+    steps:
+      - id: etcd
+        kind: title
+        takes: 20s
+        text:
+          en: 'etcd: the memory of the cluster'
+          ko: 'etcd: 클러스터의 저장소'
+        about:
+          en: It holds the state of every object, and its members agree by Raft.
+          ko: 모든 오브젝트의 상태를 보관하고, 멤버끼리 Raft로 합의합니다.
+        notes:
+          en: Whoever has the data of etcd can rebuild the cluster. That is why it is kept on several machines.
+          ko: etcd의 데이터만 있으면 클러스터를 복구할 수 있습니다. 그래서 여러 머신에 나눠 보관합니다.
+      - id: write
+        kind: do
+        takes: 100s
+        do:
+          - run: kubectl create namespace team-a
+        text:
+          en: '**Let us follow one write.** One of the three members is the leader.'
+          ko: '**쓰기 하나를 따라가 봅시다.** 멤버 3개 중 하나가 리더입니다.'
+        hops:
+          - hop: store
+            text:
+              en: '**The API server hands the write to etcd.** Whichever member gets it, it goes to the leader.'
+              ko: '**API 서버가 쓰기를 etcd에 넘깁니다.** 어느 멤버가 받든 쓰기는 리더에게 전달됩니다.'
+          - hop: append
+            text:
+              en: '**The leader copies it to the followers.** Each writes it to its own log.'
+              ko: '**리더가 팔로워에게 복제합니다.** 팔로워는 각자 자기 로그에 기록합니다.'
+          - hop: commit
+            text:
+              en: '**One confirmation is enough.** With the leader, 2 of 3 have it. That is a majority, so the write is committed.'
+              ko: '**응답은 하나면 충분합니다.** 리더까지 3개 중 2개, 곧 과반수가 기록했으므로 커밋됩니다.'
+          - hop: answer
+            text:
+              en: '**Only now does kubectl get its answer.** The write survives the loss of any one machine.'
+              ko: '**그제야 kubectl이 응답을 받습니다.** 이제 어느 머신 하나가 고장 나도 이 쓰기는 남습니다.'
+        notes:
+          en: The leader does not wait for the slowest member. All of this takes a few milliseconds.
+          ko: 리더는 가장 느린 멤버를 기다리지 않습니다. 이 모든 과정이 몇 밀리초 안에 끝납니다.
+        ask:
+          en: Would the write succeed with one follower off? With both?
+          ko: 팔로워 하나가 꺼져 있어도 쓸 수 있을까요? 둘 다 꺼져 있다면 어떨까요?
+      - id: election
+        kind: scene
+        scene: election
+        takes: 120s
+        let:
+          leader: { cel: "leaders['etcd']" }
+        do:
+          - fault: { kind: stop, target: '${{ leader }}', how: power }
+          - wait: 8s
+        text:
+          en: The leader of etcd fails
+          ko: etcd 리더의 장애와 선출
+        notes:
+          en: Unlike the Lease, this is a real vote. The timers are random so that two members rarely stand at once. The pre-vote keeps a member that is cut off from disturbing the others.
+          ko: Lease와 달리 이번에는 진짜 투표입니다. 타이머가 무작위여서 두 멤버가 동시에 후보가 되는 일은 드뭅니다. 사전 투표는 고립된 멤버가 나머지를 방해하지 못하게 합니다.
+        ask:
+          en: Watch the timers. Which member will stand first?
+          ko: 타이머를 보세요. 어느 멤버가 먼저 후보가 될까요?
+      - id: four-members
+        kind: question
+        takes: 60s
+        light: [etcd]
+        text:
+          en: Three members survive the loss of one. Are four safer?
+          ko: 멤버가 3개면 1개의 장애를 견딥니다. 4개면 더 안전할까요?
+        measure: { survives: 4 }
+        options:
+          - { value: 2, text: { en: 'Yes, they survive two', ko: 2개까지 견딘다 } }
+          - { value: 1, text: { en: 'No, still only one', ko: 똑같이 1개만 견딘다 } }
+        after:
+          en: A majority of four is three, so only one may fail.
+          ko: 4개의 과반수는 3개이므로, 여전히 1개까지만 견딥니다.
+        notes:
+          en: The answer comes from a second cluster with four members, which loses one machine after the other. The next step shows that run.
+          ko: 멤버가 4개인 클러스터를 따로 만들어 머신을 하나씩 꺼 본 결과입니다. 다음 단계에서 그 과정을 봅니다.
+      - id: even
+        kind: scene
+        scene: even
+        takes: 60s
+        text:
+          en: Three members beside four
+          ko: 멤버 3개와 4개 비교
+        notes:
+          en: The fourth machine costs money and gains nothing. That is why etcd has 1, 3 or 5 members.
+          ko: 네 번째 머신은 비용만 들고 얻는 것이 없습니다. 그래서 etcd 멤버는 1, 3, 5개처럼 홀수로 둡니다.
+        ask:
+          en: How many members are needed to survive the loss of two?
+          ko: 2개의 장애를 견디려면 멤버가 몇 개 필요할까요?
+
+  - title: { en: '2-2 API, scheduler', ko: 2-2 API·스케줄러 }
+    start: { cluster: default }
+    parts: [etcd, kube-apiserver, kube-scheduler, kubelet]
+    steps:
+      - id: api-server
+        kind: title
+        takes: 15s
+        text:
+          en: The API server and the scheduler
+          ko: API 서버와 스케줄러
+        about:
+          en: From a file to a running Pod (2-2 and 2-3)
+          ko: 파일 하나가 실행 중인 Pod가 되기까지 (2-2, 2-3)
+        notes:
+          en: We follow one Pod all the way. Ask the room to watch which program every message passes.
+          ko: Pod 하나를 끝까지 따라갑니다. 모든 메시지가 어느 컴포넌트를 지나는지 지켜보게 하세요.
+      - id: nginx
+        kind: file
+        file: nginx
+        lines: [2, 10]
+        takes: 30s
+        text:
+          en: '**This file asks for one Pod with nginx.** It says what to run, and nothing about where.'
+          ko: '**nginx Pod 하나를 요청하는 파일입니다.** 무엇을 실행할지만 적혀 있고, 어디서 실행할지는 없습니다.'
+        notes:
+          en: Point at `kind` and `image` only. The last chapter reads a file line by line.
+          ko: '`kind`와 `image`만 짚어 주세요. 파일의 구조는 마지막 장에서 자세히 봅니다.'
+      - id: apply
+        kind: do
+        takes: 90s
+        parts: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, kubelet]
+        do:
+          - apply: nginx
+          - wait: 15s
+        text:
+          en: We apply the file.
+          ko: 파일을 적용합니다.
+        hops:
+          - hop: request
+            text:
+              en: '**kubectl sends the Pod to an API server.** It is an ordinary HTTP request.'
+              ko: '**kubectl이 Pod를 API 서버로 보냅니다.** 평범한 HTTP 요청입니다.'
+          - hop: check
+            text:
+              en: '**The API server checks the request.** Who sends it? May they do this? Are the fields valid?'
+              ko: '**API 서버가 요청을 검사합니다.** 누가 보냈는지, 권한이 있는지, 필드가 올바른지 확인합니다.'
+          - hop: store
+            text:
+              en: '**It stores the desired state in etcd.** No other component talks to etcd.'
+              ko: '**원하는 상태를 etcd에 저장합니다.** etcd와 통신하는 컴포넌트는 API 서버뿐입니다.'
+          - hop: answer
+            text:
+              en: '**kubectl prints “created”.** So far the Pod is only a record: it has no node and no container.'
+              ko: '**kubectl에 “created”가 출력됩니다.** 아직은 기록일 뿐이어서 노드도 컨테이너도 없습니다.'
+        notes:
+          en: '`kubectl logs` and `kubectl exec` pass through the API server too. It does not choose the node itself; that is the job of the scheduler.'
+          ko: '`kubectl logs`와 `kubectl exec`도 API 서버를 거칩니다. 노드를 고르는 것은 API 서버가 아니라 스케줄러입니다.'
+        ask:
+          en: kubectl has printed “created”. Is nginx running?
+          ko: “created”가 출력되었습니다. 지금 nginx가 실행 중일까요?
+      - id: whom-it-tells
+        kind: question
+        takes: 45s
+        light: [kube-scheduler]
+        text:
+          en: The scheduler picks a node. Does it call that node?
+          ko: 스케줄러가 노드를 골랐습니다. 그 노드에 직접 알릴까요?
+        measure: { receivers: kube-scheduler }
+        options:
+          - { value: kubelet, text: { en: 'Yes, its kubelet', ko: kubelet에 알린다 } }
+          - { value: etcd, text: { en: 'No, it writes to etcd', ko: etcd에 직접 쓴다 } }
+          - { value: kube-apiserver, text: { en: 'No, the API server', ko: API 서버에만 알린다 } }
+        hop: bind
+        after:
+          en: All components talk only through the API server.
+          ko: 모든 컴포넌트는 API 서버를 통해서만 통신합니다.
+        notes:
+          en: The answer is read from all messages that the scheduler sent for this Pod. It asks the API server to write the name of the node into the Pod; that is a Binding.
+          ko: 이 Pod 때문에 스케줄러가 보낸 메시지를 모두 확인한 결과입니다. 스케줄러는 Pod에 노드 이름을 적어 달라고 API 서버에 요청할 뿐이고, 이를 바인딩이라고 합니다.
+      - id: schedule
+        kind: scene
+        scene: schedule
+        takes: 75s
+        text:
+          en: How the scheduler chose
+          ko: 스케줄러가 노드를 고른 과정
+        notes:
+          en: First it rules nodes out, then it ranks the rest. A taint keeps ordinary Pods off the control plane. It counts what Pods have requested, not what they use.
+          ko: 먼저 조건에 맞지 않는 노드를 거르고, 남은 노드에 점수를 매깁니다. 컨트롤 플레인은 taint 때문에 제외됩니다. 실제 사용량이 아니라 Pod의 요청량으로 계산합니다.
+      - id: start-pod
+        kind: do
+        takes: 45s
+        parts: [etcd, kube-apiserver, kube-scheduler, kubelet, containerd]
+        do: [wait: 1s]
+        text:
+          en: '**The Pod has a node.** From here on, that node does the work.'
+          ko: '**Pod에 노드가 배정되었습니다.** 이제부터는 그 노드가 할 일입니다.'
+        hops:
+          - hop: assign
+            text:
+              en: '**The kubelet learns of its new Pod.** It watches the API server for Pods with the name of its node.'
+              ko: '**kubelet이 새 Pod를 알게 됩니다.** 자기 노드에 배정되는 Pod를 API 서버에서 watch하고 있었습니다.'
+          - hop: start
+            text:
+              en: '**The runtime pulls the image and starts the container,** on the order of the kubelet.'
+              ko: '**런타임이 이미지를 받아 컨테이너를 시작합니다.** kubelet의 지시에 따른 것입니다.'
+          - hop: running
+            text:
+              en: '**The kubelet reports: Running.** This too goes to the API server, which stores it.'
+              ko: '**kubelet이 Running 상태를 보고합니다.** 이 보고도 API 서버를 거쳐 저장됩니다.'
+        notes:
+          en: No component gave the kubelet an order. Each one watches the API server and acts on what concerns it.
+          ko: kubelet에 명령을 내린 컴포넌트는 없습니다. 각자 API 서버를 지켜보다가 자기 일이 생기면 처리합니다.
+      - id: picky
+        kind: file
+        file: pending
+        lines: [7, 8]
+        takes: 20s
+        text:
+          en: '**A Pod can set conditions.** This one wants a node with the label `disktype: ssd`.'
+          ko: '**Pod는 노드에 조건을 걸 수 있습니다.** 이 Pod는 `disktype: ssd` 레이블이 있는 노드를 원합니다.'
+        notes:
+          en: CPU, memory and the number of Pods on a node are conditions too.
+          ko: CPU와 메모리, 노드의 Pod 수도 같은 방식으로 조건이 됩니다.
+        ask:
+          en: No node has this label. Will the API server refuse the Pod?
+          ko: 이 레이블이 있는 노드는 없습니다. API 서버가 이 Pod를 거부할까요?
+      - id: pending
+        kind: scene
+        scene: schedule
+        takes: 40s
+        do:
+          - apply: pending
+          - wait: 3s
+        text:
+          en: When no node fits
+          ko: 조건에 맞는 노드가 없을 때
+        notes:
+          en: 'The Pod is stored and stays Pending. To show the rest live, press Esc and run `kubectl label node worker-2 disktype=ssd`; Page Down returns here.'
+          ko: 'Pod는 저장된 채 Pending으로 남습니다. Esc를 누르고 `kubectl label node worker-2 disktype=ssd`를 실행하면 배정되는 모습을 볼 수 있습니다. Page Down으로 돌아옵니다.'
+
+  - title: { en: 2-4 Controllers, ko: 2-4 컨트롤러 }
+    start: { cluster: default }
+    parts: [kube-apiserver, etcd, kube-scheduler, kube-controller-manager, kubelet]
+    steps:
+      - id: controllers
+        kind: title
+        takes: 15s
+        text:
+          en: The controller manager
+          ko: 컨트롤러 매니저
+        about:
+          en: Controllers compare what is with what was asked for, and close the gap.
+          ko: 컨트롤러는 현재 상태를 원하는 상태와 비교하고 그 차이를 메웁니다.
+        notes:
+          en: One program holds dozens of controllers. Each works like a thermostat.
+          ko: 프로그램 하나에 컨트롤러 수십 개가 들어 있습니다. 하나하나가 온도 조절기처럼 동작합니다.
+      - id: deployment
+        kind: do
+        takes: 75s
+        do:
+          - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+        until: { ready: deployment/web }
+        text:
+          en: '**This time we create no Pod.** We ask for a Deployment with three replicas.'
+          ko: '**이번에는 Pod를 직접 만들지 않습니다.** 레플리카가 3개인 Deployment를 요청합니다.'
+        hops:
+          - hop: create
+            text:
+              en: '**The Deployment controller creates a ReplicaSet.** Like everyone else, it asks the API server.'
+              ko: '**Deployment 컨트롤러가 ReplicaSet을 만듭니다.** 컨트롤러도 API 서버에 요청합니다.'
+          - hop: create
+            text:
+              en: '**The ReplicaSet controller creates Pods.** It wants three and has found none.'
+              ko: '**ReplicaSet 컨트롤러가 Pod를 만듭니다.** 3개를 원하는데 하나도 없기 때문입니다.'
+        after:
+          en: '**The scheduler and the kubelets do the rest,** just as for the single Pod.'
+          ko: '**나머지는 스케줄러와 kubelet의 몫입니다.** 앞에서 본 Pod 하나와 같은 과정입니다.'
+        notes:
+          en: The controller decides that a Pod exists. The scheduler only decides where it runs.
+          ko: Pod를 몇 개 둘지는 컨트롤러가 정하고, 스케줄러는 어디서 실행할지만 정합니다.
+      - id: chain
+        kind: lab
+        view: objects
+        takes: 45s
+        text:
+          en: '**Deployment → ReplicaSet → Pods.** The ReplicaSet keeps the number, and the Deployment changes versions.'
+          ko: '**Deployment → ReplicaSet → Pod.** ReplicaSet은 개수를 유지하고, Deployment는 버전 교체를 맡습니다.'
+        notes:
+          en: 'The name of a Pod shows the chain: the Deployment, the hash of its ReplicaSet, and five random letters.'
+          ko: Pod 이름에도 이 관계가 보입니다. Deployment 이름, ReplicaSet의 해시, 무작위 다섯 글자 순입니다.
+      - id: delete-one
+        kind: question
+        view: objects
+        takes: 60s
+        let:
+          pod: { get: pods, jsonpath: '{.items[0].metadata.name}' }
+        do:
+          - run: kubectl delete pod ${{ pod }} --wait=false
+          - wait: 10s
+        text:
+          en: We delete `${{ pod }}`. What happens?
+          ko: '`${{ pod }}` Pod를 지우면 어떻게 될까요?'
+        observe:
+          get: pods
+          cel: "items.size() < 3 ? 'two' : items.exists(p, p.metadata.name == vars.pod) ? 'same' : 'new'"
+        options:
+          - { value: two, text: { en: Two Pods remain, ko: 2개만 남는다 } }
+          - { value: same, text: { en: That Pod returns, ko: 그 Pod가 되살아난다 } }
+          - { value: new, text: { en: A new Pod is created, ko: 새 Pod가 생긴다 } }
+        after:
+          en: The ReplicaSet counted two, and made a Pod with a new name.
+          ko: 하나가 모자라자 ReplicaSet이 새 이름의 Pod를 만들었습니다.
+        notes:
+          en: Compare the name of the marked Pod with the one before. A Pod is never revived; it is replaced.
+          ko: 표시된 Pod의 이름을 앞 화면과 비교해 보세요. Pod는 되살리는 것이 아니라 교체하는 것입니다.
+        ask:
+          en: Then how do we get rid of a Pod for good?
+          ko: 그렇다면 Pod 수를 정말로 줄이려면 어떻게 해야 할까요?
+      - id: scale
+        kind: do
+        view: application
+        takes: 45s
+        do:
+          - run: kubectl scale deployment web --replicas=4
+        until: { ready: deployment/web }
+        hops: []
+        text:
+          en: We change only the desired state, and the controllers follow.
+          ko: 원하는 상태만 바꾸면 나머지는 컨트롤러가 맞춥니다.
+        notes:
+          en: This is what declarative means. We never said “start one more”.
+          ko: 이것이 선언적 방식입니다. “1개를 더 띄워라”가 아니라 “4개여야 한다”고 적었을 뿐입니다.
+
+  - title: 3-1 kubelet
+    start: { cluster: default }
+    parts: [etcd, kube-apiserver, kubelet, containerd]
+    steps:
+      - id: kubelet
+        kind: title
+        takes: 15s
+        text:
+          en: 'kubelet: the agent on each node'
+          ko: 'kubelet: 노드의 관리자'
+        about:
+          en: It runs the Pods of its node, checks them, and reports their state.
+          ko: 자기 노드의 Pod를 실행하고, 상태를 점검하고, 컨트롤 플레인에 보고합니다.
+        notes:
+          en: A process can run and still be stuck. The kubelet finds that out with a probe.
+          ko: 프로세스가 살아 있어도 응답하지 못할 수 있습니다. kubelet은 프로브로 이를 알아냅니다.
+      - id: probe
+        kind: file
+        file: probed
+        lines: [11, 12, 13, 14]
+        takes: 45s
+        do: [apply: probed]
+        until: { ready: pod/app }
+        text:
+          en: '**A `livenessProbe` asks: are you alive?** Here the kubelet requests `/` from nginx every 5 seconds.'
+          ko: '**`livenessProbe`는 살아 있는지 묻는 검사입니다.** 여기서는 kubelet이 5초마다 nginx에 `/`를 요청합니다.'
+        notes:
+          en: A probe can be an HTTP request, a TCP connection or a command. The kubelet runs it itself, without the control plane.
+          ko: 프로브는 HTTP 요청, TCP 연결, 명령 실행 중에서 고릅니다. 컨트롤 플레인을 거치지 않고 kubelet이 직접 실행합니다.
+      - id: break-probe
+        kind: do
+        takes: 120s
+        do:
+          - run: kubectl exec app -- rm /usr/share/nginx/html/index.html
+        until: { ready: pod/app, cel: 'object.status.containerStatuses[0].restartCount > 0' }
+        text:
+          en: We delete the page that the probe asks for.
+          ko: 프로브가 요청하는 페이지를 지워 봅니다.
+        hops:
+          - hop: event
+            text:
+              en: The probe fails, and the kubelet reports it.
+              ko: 프로브가 실패하고, kubelet이 이를 보고합니다.
+          - hop: stop
+            text:
+              en: '**After three failures in a row, it stops the container.** One failure could be a hiccup.'
+              ko: '**3번 연속 실패하면 컨테이너를 종료합니다.** 한 번의 실패는 일시적인 문제일 수 있기 때문입니다.'
+        after:
+          en: '**A new container runs in the same Pod, on the same node.** It starts from the image, so the page is back.'
+          ko: '**같은 노드, 같은 Pod에서 새 컨테이너가 실행됩니다.** 이미지에서 다시 시작했으므로 지운 페이지도 돌아왔습니다.'
+        notes:
+          en: Compare it with the last chapter. A controller replaces a Pod; the kubelet replaces a container inside one.
+          ko: 앞 장과 비교해 주세요. 컨트롤러는 Pod를 교체하고, kubelet은 Pod 안의 컨테이너를 교체합니다.
+        ask:
+          en: Will the Pod have a new name afterwards? Is the scheduler involved?
+          ko: Pod의 이름이 바뀔까요? 스케줄러도 관여할까요?
+
+  - title: 3-2 kube-proxy
+    start:
+      cluster: default
+      steps:
+        - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=3
+        - run: kubectl expose deployment web --port=80
+        - run: kubectl run client --image=nicolaka/netshoot -- sleep infinity
+        - wait: 15s
+    parts: [etcd, kube-apiserver, kubelet]
+    steps:
+      - id: kube-proxy
+        kind: title
+        takes: 15s
+        text:
+          en: 'kube-proxy: the way to a Pod'
+          ko: 'kube-proxy: Pod로 가는 길'
+        about: userspace, iptables, ipvs, nftables
+        notes:
+          en: Pods come and go, and their addresses with them. Clients need an address that stays.
+          ko: Pod는 수시로 교체되고 그때마다 IP도 바뀝니다. 클라이언트에게는 변하지 않는 주소가 필요합니다.
+      - id: service
+        kind: tour
+        takes: 45s
+        light: [kube-proxy]
+        let:
+          ip: { get: service/web, jsonpath: '{.spec.clusterIP}' }
+        text:
+          en: '**The Service `web` gives three Pods one address: `${{ ip }}`.** No machine has this address. kube-proxy makes it work, on every node.'
+          ko: '**Service `web`은 Pod 3개에 주소 하나를 줍니다: `${{ ip }}`** 이 주소를 가진 머신은 없습니다. 노드마다 있는 kube-proxy가 길을 만듭니다.'
+        notes:
+          en: This address is the cluster IP. We now send the same request from `client` in four modes, in the order of their age.
+          ko: 이 주소가 클러스터 IP입니다. 이제 `client`에서 같은 요청을 네 가지 모드로, 등장한 순서대로 보내 봅니다.
+      - id: userspace
+        kind: scene
+        scene: request
+        takes: 80s
+        do:
+          - mode: userspace
+          - wait: 3s
+          - &request
+            run: kubectl exec client -- curl -s ${{ ip }}
+        text:
+          en: 'userspace: kube-proxy relays'
+          ko: 'userspace 모드: kube-proxy가 직접 중계'
+        notes:
+          en: This mode gave kube-proxy its name. Every byte climbs out of the kernel into a process and back, and the Pods take turns. It was removed in 1.26.
+          ko: kube-proxy라는 이름이 여기서 나왔습니다. 모든 데이터가 커널에서 프로세스로 올라갔다 내려오고, Pod는 라운드 로빈으로 고릅니다. 1.26에서 제거되었습니다.
+        ask:
+          en: How many connections does this one request need?
+          ko: 이 요청 하나에 연결이 몇 개 필요할까요?
+      - id: iptables
+        kind: scene
+        scene: request
+        takes: 80s
+        do: [mode: iptables, wait: 3s, *request]
+        text:
+          en: 'iptables: kube-proxy only writes rules'
+          ko: 'iptables 모드: kube-proxy는 규칙만 관리'
+        notes:
+          en: This is the default. The packet stays in the kernel, which reads the rules from the top and picks a Pod at random.
+          ko: 기본 모드입니다. 패킷은 커널을 벗어나지 않습니다. 커널이 규칙을 위에서부터 차례로 읽고 Pod를 무작위로 고릅니다.
+        ask:
+          en: Does this request still work if kube-proxy is stopped?
+          ko: kube-proxy를 중지해도 이 요청은 성공할까요?
+      - id: ipvs
+        kind: scene
+        scene: request
+        beats: [find, pick, reply]
+        takes: 50s
+        do: [mode: ipvs, wait: 3s, *request]
+        text:
+          en: 'ipvs: a load balancer in the kernel'
+          ko: 'ipvs 모드: 커널의 L4 로드 밸런서'
+        notes:
+          en: One lookup finds the Service, and there are several algorithms; the default is round robin. It is faster only with many Services, and deprecated since 1.35.
+          ko: 한 번의 조회로 Service를 찾고, 분산 알고리즘도 고를 수 있습니다. 기본값은 라운드 로빈입니다. Service가 많을 때만 더 빠르며, 1.35부터 사용 중단 예정입니다.
+      - id: nftables
+        kind: scene
+        scene: request
+        beats: [find, pick, reply]
+        takes: 40s
+        do: [mode: nftables, wait: 3s, *request]
+        text:
+          en: 'nftables: the successor of both'
+          ko: 'nftables 모드: iptables와 ipvs의 후속'
+        notes:
+          en: The note ends with ipvs. Kubernetes has since moved on to nftables, which keeps all Services in one map.
+          ko: 노트는 ipvs에서 끝나지만, 그 뒤 쿠버네티스는 nftables로 방향을 잡았습니다. 모든 Service를 맵 하나에 담습니다.
+      - id: tries-again
+        kind: question
+        view: requests
+        takes: 70s
+        do:
+          - run: kubectl scale deployment web --replicas=2
+          - run: kubectl run broken --labels=app=web --image=nicolaka/netshoot -- sleep infinity
+          - mode: userspace
+          - wait: 20s
+          - &dozen
+            run: kubectl exec client -- sh -c 'for i in $(seq 12); do curl -s ${{ ip }}; done'
+            mayFail: true
+          - mode: iptables
+          - wait: 3s
+          - *dozen
+          - mode: ipvs
+          - wait: 3s
+          - *dozen
+        text:
+          en: One of three Pods refuses connections. Which mode tries again?
+          ko: Pod 3개 중 하나가 연결을 거부합니다. 재시도하는 모드는 무엇일까요?
+        measure: { retries: web }
+        options: [value: userspace, value: iptables, value: ipvs]
+        after:
+          en: Only a process that holds the connection can try another Pod.
+          ko: 연결을 직접 중계하는 프로세스만 다른 Pod로 재시도할 수 있습니다.
+        notes:
+          en: Each mode gets twelve requests. The broken Pod has the label of the Service and counts as ready, but listens on no port.
+          ko: 모드마다 요청을 12개씩 보냅니다. 고장 난 Pod는 Service의 레이블을 달고 준비된 상태이지만, 어떤 포트도 리슨하지 않습니다.
+      - id: retry
+        kind: scene
+        scene: request
+        beats: [miss, bounce, arrive]
+        takes: 40s
+        do: [mode: userspace, wait: 3s, *dozen]
+        text:
+          en: A broken Pod under userspace
+          ko: 고장 난 Pod와 userspace 모드
+        notes:
+          en: The client's own connection ends at kube-proxy, so it never learns of the refusal.
+          ko: 클라이언트의 연결은 kube-proxy에서 끝나므로, 클라이언트는 거부가 있었다는 사실조차 모릅니다.
+      - id: no-retry
+        kind: scene
+        scene: request
+        beats: [miss, fail]
+        takes: 40s
+        do: [mode: iptables, wait: 3s, *dozen, *dozen]
+        text:
+          en: A broken Pod under iptables
+          ko: 고장 난 Pod와 iptables 모드
+        notes:
+          en: A rule rewrites an address and is done. That is why Pods need a `readinessProbe`, which takes a broken one out of the rules.
+          ko: 규칙은 주소를 바꿀 뿐 결과를 지켜보지 않습니다. 그래서 고장 난 Pod를 규칙에서 빼 주는 `readinessProbe`가 필요합니다.
+        ask:
+          en: How could we keep requests away from this Pod?
+          ko: 이 Pod로 요청이 가지 않게 하려면 어떻게 해야 할까요?
+      - id: race
+        kind: lab
+        view: race
+        takes: 30s
+        text:
+          en: '**With few Services, only userspace is slow.** The three modes in the kernel hardly differ.'
+          ko: '**Service가 적을 때는 userspace만 느립니다.** 커널에서 처리하는 세 모드는 거의 차이가 없습니다.'
+        notes:
+          en: The times are from a model that is fitted to published benchmarks. Each row says whether its figure is published or assumed.
+          ko: 시간은 공개 벤치마크에 맞춘 모델의 값입니다. 공개된 수치인지 추정값인지는 줄마다 적혀 있습니다.
+        ask:
+          en: Which row will grow with 10,000 Services?
+          ko: Service가 10,000개가 되면 어느 줄이 길어질까요?
+      - id: race-large
+        kind: lab
+        view: race
+        services: 10000
+        takes: 50s
+        text:
+          en: '**With 10,000 Services, the long list of rules takes time.** ipvs and nftables still need one lookup.'
+          ko: '**Service가 10,000개면 규칙 목록이 길어진 만큼 느려집니다.** ipvs와 nftables는 여전히 한 번만 조회합니다.'
+        notes:
+          en: This is why ipvs and later nftables were added. userspace finds its Service through iptables rules too, so it grows as well.
+          ko: ipvs가, 그리고 뒤이어 nftables가 나온 이유입니다. userspace도 iptables 규칙으로 Service를 찾기 때문에 함께 느려집니다.
+
+  - title: { en: 4 Objects, ko: 4 오브젝트 }
+    start:
+      steps:
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+        - run: kubectl expose deployment web --port=80
+        - run: kubectl create job backup --image=busybox:1.36 -- true
+        - run: kubectl create namespace team-a
+        - apply: workloads
+        - wait: 30s
+    steps:
+      - id: objects
+        kind: title
+        takes: 15s
+        text:
+          en: Objects and controllers
+          ko: 오브젝트와 컨트롤러
+        about:
+          en: You write down the desired state, and the cluster keeps it.
+          ko: 관리자가 원하는 상태를 적어 두면 클러스터가 그 상태를 유지합니다.
+        notes:
+          en: So far we have seen the programs. Now we look at what they work on.
+          ko: 지금까지는 클러스터를 움직이는 프로그램을 보았습니다. 이제 그 프로그램들이 다루는 대상을 봅니다.
+      - id: basic-objects
+        kind: tour
+        view: objects
+        light: [Pod, Service, PersistentVolumeClaim, Namespace]
+        takes: 45s
+        text:
+          en: '**Four basic objects: Pod, Service, volume and Namespace.** They run containers, give an address, keep data, and divide the cluster.'
+          ko: '**기본 오브젝트는 Pod, Service, 볼륨, Namespace입니다.** 각각 컨테이너 실행, 고정 주소, 데이터 보관, 클러스터 분할을 맡습니다.'
+        notes:
+          en: A volume is a field of a Pod. One that outlives the Pod is requested with a PersistentVolumeClaim, as here.
+          ko: 볼륨은 Pod의 필드입니다. Pod가 사라져도 남는 볼륨은 여기처럼 PersistentVolumeClaim으로 요청합니다.
+      - id: workloads
+        kind: tour
+        view: objects
+        light: [Deployment, ReplicaSet, StatefulSet, DaemonSet, Job]
+        takes: 60s
+        text:
+          en: '**Controllers manage Pods, each by its own rule.** From the top: a number of equals, fixed names and data, one for each node, a task that ends.'
+          ko: '**컨트롤러는 저마다의 규칙으로 Pod를 관리합니다.** 위에서부터 개수 유지, 고정된 이름과 데이터, 노드마다 하나, 끝날 때까지 한 번입니다.'
+        notes:
+          en: Compare the names of the Pods. Those of the StatefulSet are numbered, and the Pod of the Job has completed.
+          ko: Pod 이름을 비교해 보세요. StatefulSet의 Pod에는 번호가 붙어 있고, Job의 Pod는 이미 완료되었습니다.
+        ask:
+          en: Which would you choose for a log collector? For a database?
+          ko: 로그 수집기에는 무엇이 어울릴까요? 데이터베이스라면 어떨까요?
+      - id: namespaces
+        kind: lab
+        view: profiles
+        takes: 60s
+        text:
+          en: '**Profile > cluster > namespace.** Each minikube profile is a whole cluster. Namespaces divide one cluster logically.'
+          ko: '**프로필 > 클러스터 > 네임스페이스.** minikube 프로필은 저마다 독립된 클러스터이고, 네임스페이스는 한 클러스터를 논리적으로 나눕니다.'
+        notes:
+          en: 'Every cluster begins with four: `default`, where kubectl acts; `kube-system` for the components; `kube-public`, meant for everyone to read; `kube-node-lease` for the heartbeats of nodes. The profile on the right is your own.'
+          ko: '처음부터 4개가 있습니다. `default`는 kubectl의 기본 공간, `kube-system`은 시스템 컴포넌트, `kube-public`은 누구나 읽어도 되는 것, `kube-node-lease`는 노드의 하트비트용입니다. 오른쪽은 원래 쓰던 프로필입니다.'
+      - id: same-name
+        kind: question
+        view: terminal
+        takes: 60s
+        do:
+          - run: kubectl run nginx --image=nginx:1.27
+          - run: kubectl run nginx --image=nginx:1.27 -n team-a
+            mayFail: true
+          - wait: 10s
+          - run: kubectl get pods -A -l run=nginx
+        text:
+          en: The same name in two namespaces. What happens to the second?
+          ko: 두 네임스페이스에 같은 이름으로 만들면 두 번째 Pod는 어떻게 될까요?
+        observe: { run: kubectl get pods -A -l run=nginx -o name | wc -l }
+        options:
+          - { value: 1, text: { en: It is refused, ko: 이름이 겹쳐 거부된다 } }
+          - { value: 2, text: { en: It is created too, ko: 따로 만들어진다 } }
+        after:
+          en: A name has to be unique only within its namespace.
+          ko: 이름은 네임스페이스 안에서만 고유하면 됩니다.
+        notes:
+          en: Permissions and quotas are set per namespace too. The nodes and the network stay shared.
+          ko: 권한과 할당량도 네임스페이스별로 정합니다. 노드와 네트워크는 여전히 함께 씁니다.
+
+  - title: { en: 5 Template, ko: 5 템플릿 }
+    start: { cluster: default }
+    steps:
+      - id: template
+        kind: title
+        takes: 15s
+        text:
+          en: The template
+          ko: 템플릿
+        about:
+          en: A YAML file of the desired state, much like a Docker Compose file.
+          ko: Docker Compose 파일처럼, 원하는 상태를 YAML로 적은 파일입니다.
+        notes:
+          en: This is the example of the note, unchanged.
+          ko: 노트의 예제를 그대로 씁니다.
+      - id: kind
+        kind: file
+        file: ubuntu
+        lines: [1, 2]
+        takes: 30s
+        text:
+          en: '**`apiVersion` and `kind` say what this is.** Here it is a Pod, in version 1 of the core API.'
+          ko: '**`apiVersion`과 `kind`는 무엇을 만들지 정합니다.** 여기서는 v1 API의 Pod입니다.'
+        notes:
+          en: Every template begins with these two lines. `kubectl api-resources` lists the kinds.
+          ko: 모든 템플릿은 이 두 줄로 시작합니다. 쓸 수 있는 종류는 `kubectl api-resources`로 확인합니다.
+      - id: metadata
+        kind: file
+        file: ubuntu
+        lines: [3, 4, 5, 6, 7]
+        takes: 30s
+        text:
+          en: '**`metadata` gives it a name and labels.** Services and controllers find their Pods by labels.'
+          ko: '**`metadata`에는 이름과 레이블을 적습니다.** Service와 컨트롤러는 레이블로 자기 Pod를 찾습니다.'
+        notes:
+          en: Keys and values of labels are your own choice. Indentation carries meaning, and tabs are not allowed.
+          ko: 레이블의 키와 값은 자유롭게 정합니다. 들여쓰기가 곧 구조이며 탭은 쓸 수 없습니다.
+      - id: spec
+        kind: file
+        file: ubuntu
+        lines: [8, 9, 10, 11]
+        takes: 30s
+        text:
+          en: '**`spec` is the desired state.** One container, from the image `ubuntu:20.04`.'
+          ko: '**`spec`이 원하는 상태입니다.** `ubuntu:20.04` 이미지로 컨테이너 하나를 실행합니다.'
+        notes:
+          en: The dash begins an item of a list, so a Pod can have several containers. The cluster adds `status`, the present state.
+          ko: 하이픈은 목록의 항목이므로 컨테이너를 여러 개 둘 수도 있습니다. 현재 상태인 `status`는 클러스터가 채웁니다.
+      - id: no-command
+        kind: question
+        file: ubuntu
+        lines: [11]
+        takes: 75s
+        do: [apply: ubuntu]
+        until:
+          get: pod/ubuntu
+          cel: object.status.containerStatuses.all(c, c.restartCount > 2 && has(c.state.waiting))
+        within: 10m
+        text:
+          en: This file names no command. What will the Pod do?
+          ko: command가 없는 이 Pod를 적용하면 어떻게 될까요?
+        observe:
+          get: pod/ubuntu
+          cel: "object.status.containerStatuses[0].restartCount > 1 ? 'restarts' : object.status.phase"
+        options:
+          - { value: Running, text: { en: Keep running, ko: 계속 실행된다 } }
+          - { value: Succeeded, text: { en: Run once and stop, ko: 한 번 실행되고 끝난다 } }
+          - { value: restarts, text: { en: Keep restarting, ko: 재시작을 반복한다 } }
+        after:
+          en: Its shell ends at once, and the kubelet starts it again.
+          ko: 셸이 곧바로 끝나고, kubelet이 계속 다시 시작합니다.
+        notes:
+          en: The command of this image is bash, which ends when it has no input. By default a Pod has `restartPolicy` Always.
+          ko: 이 이미지의 기본 명령은 bash인데, 입력이 없으면 바로 끝납니다. Pod의 `restartPolicy`는 기본값이 Always입니다.
+        ask:
+          en: What does `docker run ubuntu` do without `-it`?
+          ko: '`-it` 없이 `docker run ubuntu`를 실행하면 어떻게 되던가요?'
+      - id: back-off
+        kind: do
+        view: terminal
+        takes: 45s
+        do:
+          - run: kubectl get pod ubuntu
+          - run: kubectl describe pod ubuntu | grep -E '^Name:|State|Reason:|Exit'
+        text:
+          en: '**CrashLoopBackOff means: waiting for the next restart.** The first is at once, then after 10 s, 20 s and so on, up to 5 minutes.'
+          ko: '**CrashLoopBackOff는 다음 재시작을 기다린다는 뜻입니다.** 처음에는 즉시, 그다음부터는 10초, 20초 … 최대 5분을 기다립니다.'
+        notes:
+          en: The exit code is 0, so nothing has crashed. A container lives exactly as long as its main process.
+          ko: 종료 코드가 0이므로 오류가 난 것은 아닙니다. 컨테이너는 메인 프로세스가 실행되는 동안에만 살아 있습니다.
+        ask:
+          en: What do we have to add to the file?
+          ko: 파일에 무엇을 추가해야 할까요?
+      - id: fix
+        kind: do
+        file: ubuntu-fixed
+        lines: [12]
+        takes: 45s
+        do:
+          - run: kubectl delete pod ubuntu --wait=false
+          - wait: 5s
+          - apply: ubuntu-fixed
+          - wait: 15s
+        until: { ready: pod/ubuntu }
+        hops: []
+        text:
+          en: With a command that never ends, the Pod keeps running.
+          ko: 끝나지 않는 명령을 주면 Pod가 계속 실행됩니다.
+        notes:
+          en: The command of an existing Pod cannot be changed, so we delete the Pod and create it again. A Deployment would do that for us.
+          ko: 이미 만든 Pod의 명령은 바꿀 수 없어서 지우고 다시 만듭니다. Deployment를 쓰면 이 교체도 알아서 해 줍니다.
+      - id: recap
+        kind: recap
+        takes: 90s
+        text:
+          en: What to remember
+          ko: 오늘의 정리
+        points:
+          - en: You write the **desired state**, and **etcd** keeps it by majority.
+            ko: 템플릿에 적은 **원하는 상태**는 **etcd**가 과반수 합의로 보관합니다.
+          - en: All components talk only through the **API server**.
+            ko: 모든 컴포넌트는 **API 서버**를 통해서만 통신합니다.
+          - en: '**Controllers** create Pods, and the **scheduler** gives them nodes.'
+            ko: '**컨트롤러**가 Pod를 만들고, **스케줄러**가 노드를 배정합니다.'
+          - en: The **kubelet** runs and checks the containers of its node.
+            ko: '**kubelet**이 자기 노드의 컨테이너를 실행하고 점검합니다.'
+          - en: '**kube-proxy** writes the rules that lead from a Service to its Pods.'
+            ko: '**kube-proxy**가 Service에서 Pod로 가는 규칙을 관리합니다.'
+        link: '?lesson=template'
+        notes:
+          en: The link opens a lesson in which students repeat the last experiment themselves, and leads to the other lessons. It needs only a browser.
+          ko: 링크를 열면 방금 본 실험을 학생이 직접 해 보는 수업이 시작되고, 다른 수업으로도 이어집니다. 브라우저만 있으면 됩니다.
+        ask:
+          en: Who can name the components that a Pod passes, from Apply to Running?
+          ko: 적용부터 Running까지 Pod가 거치는 컴포넌트를 순서대로 말해 볼까요?
+
+files:
+  nginx: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: nginx
+      labels:
+        app: nginx
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.27
+  pending: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: picky
+      labels: {app: picky}
+    spec:
+      nodeSelector:
+        disktype: ssd
+      containers:
+        - name: nginx
+          image: nginx:1.27
+  probed: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: app
+      labels:
+        app: nginx
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.27
+          livenessProbe:
+            httpGet:
+              {path: /, port: 80}
+            periodSeconds: 5
+  ubuntu-fixed: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: ubuntu
+      labels:
+        app: ubuntu
+        ver: 20-04-lts
+    spec:
+      containers:
+        - name: ubuntu
+          image: ubuntu:20.04
+          command: [sleep, infinity]
+  workloads: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: db}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          containers:
+            - name: db
+              image: redis:7
+              volumeMounts: [{name: data, mountPath: /data}]
+      volumeClaimTemplates:
+        - metadata: {name: data}
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources: {requests: {storage: 1Gi}}
+    ---
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: logs}
+    spec:
+      selector: {matchLabels: {app: logs}}
+      template:
+        metadata: {labels: {app: logs}}
+        spec:
+          containers:
+            - name: logs
+              image: busybox:1.36
+              command: [sleep, infinity]
