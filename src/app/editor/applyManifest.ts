@@ -85,6 +85,7 @@ export async function applyManifest(
   const results = await applyText(text, way, {
     namespace: namespaceOf(useContextOf.getState()),
     only,
+    addonTransport: hurried,
     onResult,
     signal,
   });

@@ -50,6 +50,8 @@ export interface ApplyTextOptions {
   readonly dryRun?: boolean;
   /** The key of the one object to apply. The rest of the text is left out, with its mistakes. */
   readonly only?: string | undefined;
+  /** Carries the requests that enable an add-on, in place of the text's own transport. */
+  readonly addonTransport?: Transport;
   readonly signal?: AbortSignal;
   /** Called with each result as it comes. */
   readonly onResult?: (r: AppliedObject) => void;
@@ -65,7 +67,8 @@ export async function applyText(
   o: ApplyTextOptions,
 ): Promise<readonly AppliedObject[]> {
   const rule = { namespace: o.namespace, enforce: false };
-  if (!o.dryRun && text.includes(ENABLE_ADDON)) await enableAddons(text, transport, o.signal);
+  if (!o.dryRun && text.includes(ENABLE_ADDON))
+    await enableAddons(text, o.addonTransport ?? transport, o.signal);
   const { infos, unusable } = await objectsOf(text, transport, rule, o.signal);
   const results: AppliedObject[] = [];
   const push = (r: AppliedObject): void => {

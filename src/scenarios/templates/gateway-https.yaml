@@ -1,26 +1,5 @@
 # Its address: ip=$(kubectl get gateway bank -o jsonpath='{.status.addresses[0].value}')
 # Then try: curl -kv --resolve bank.example.com:443:$ip https://bank.example.com
-apiVersion: v1
-kind: Secret
-metadata:
-  name: bank-tls
-type: kubernetes.io/tls
-# A self-signed placeholder for bank.example.com. Make your own with: openssl req -x509
-stringData:
-  tls.crt: |
-    -----BEGIN CERTIFICATE-----
-    QSBwbGFjZWhvbGRlciBmcm9tIEt1YmFyaXVtLCB3aXRob3V0IGNyeXB0b2dyYXBo
-    eS4geyJrZXkiOiJiYW5rIiwic3ViamVjdCI6Ii9DTj1iYW5rLmV4YW1wbGUuY29t
-    IiwiaXNzdWVyIjoiL0NOPWJhbmsuZXhhbXBsZS5jb20iLCJ1bnRpbCI6NDEwMjQ0
-    NDgwMDAwMDAwMCwibmFtZXMiOlsiRE5TOmJhbmsuZXhhbXBsZS5jb20iXSwiZnJv
-    bSI6MTcwNDA2NzIwMDAwMDAwMH0=
-    -----END CERTIFICATE-----
-  tls.key: |
-    -----BEGIN PRIVATE KEY-----
-    QSBwbGFjZWhvbGRlciBmcm9tIEt1YmFyaXVtLCB3aXRob3V0IGNyeXB0b2dyYXBo
-    eS4geyJrZXkiOiJiYW5rIn0=
-    -----END PRIVATE KEY-----
----
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:
@@ -74,6 +53,27 @@ spec:
           requestRedirect:
             scheme: https
             statusCode: 301
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: bank-tls
+type: kubernetes.io/tls
+# A self-signed placeholder for bank.example.com. Make your own with: openssl req -x509
+stringData:
+  tls.crt: |
+    -----BEGIN CERTIFICATE-----
+    QSBwbGFjZWhvbGRlciBmcm9tIEt1YmFyaXVtLCB3aXRob3V0IGNyeXB0b2dyYXBo
+    eS4geyJrZXkiOiJiYW5rIiwic3ViamVjdCI6Ii9DTj1iYW5rLmV4YW1wbGUuY29t
+    IiwiaXNzdWVyIjoiL0NOPWJhbmsuZXhhbXBsZS5jb20iLCJ1bnRpbCI6NDEwMjQ0
+    NDgwMDAwMDAwMCwibmFtZXMiOlsiRE5TOmJhbmsuZXhhbXBsZS5jb20iXSwiZnJv
+    bSI6MTcwNDA2NzIwMDAwMDAwMH0=
+    -----END CERTIFICATE-----
+  tls.key: |
+    -----BEGIN PRIVATE KEY-----
+    QSBwbGFjZWhvbGRlciBmcm9tIEt1YmFyaXVtLCB3aXRob3V0IGNyeXB0b2dyYXBo
+    eS4geyJrZXkiOiJiYW5rIn0=
+    -----END PRIVATE KEY-----
 ---
 apiVersion: v1
 kind: Service

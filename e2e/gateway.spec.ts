@@ -1,0 +1,16 @@
+import { expect } from '@playwright/test';
+import './fixtures/kubarium.ts';
+import { test } from './fixtures/test.ts';
+
+test.use({ idleLoads: 'none' });
+
+test('a template of Gateway API enables its add-on on a new page', async ({ page, editor }) => {
+  await page.goto('/?lang=en&seed=1&pace=100');
+  await page.getByRole('button', { name: 'Templates' }).click();
+  await page.locator('[data-id="template/gateway-https"]').click();
+  await editor.apply.click();
+  await expect(page.getByText('6 objects created')).toBeVisible();
+  const line = 'kubectl wait --for=condition=Programmed gateway/bank';
+  const { stdout } = await page.evaluate((l) => window.kubarium.kubectl(l), line);
+  expect(stdout).toContain('condition met');
+});
