@@ -22,7 +22,8 @@ function deployment(name: string, replicas: number, port: number): unknown {
     name: 'web',
     image: 'nginx:1.27',
     ports: port > 0 ? [{ containerPort: 80, hostPort: port }] : [],
-    resources: { requests: { cpu: '700m', memory: '256Mi' } },
+    // A Pod with a host port must still fit on a node that the others have filled.
+    resources: { requests: { cpu: port > 0 ? '100m' : '700m', memory: '256Mi' } },
   };
   const labels = { app: name };
   return {
