@@ -31,7 +31,7 @@ chapters:
         light: [control-plane]
         text:
           en: '**The control plane decides.** It is also called the master. One node is enough; three keep it available.'
-          ko: '**컨트롤 플레인은 클러스터 전체를 관리합니다.** 노트에서 마스터 노드라고 부르는 부분입니다. 1대로도 되지만 가용성을 위해 보통 3대를 둡니다.'
+          ko: '**컨트롤 플레인은 클러스터 전체를 관리합니다.** 강의 노트에서 마스터 노드라고 부르는 부분입니다. 1대로도 되지만 가용성을 위해 보통 3대를 둡니다.'
         notes:
           en: Name the four programs once. etcd stores, the API server is the only door, the scheduler picks nodes, and the controller manager keeps things as they were asked for. They need not share a machine.
           ko: 네 가지 컴포넌트를 한 번씩 짚어 주세요. etcd는 저장하고, API 서버는 유일한 창구이고, 스케줄러는 노드를 고르고, 컨트롤러 매니저는 원하는 상태를 유지합니다. 꼭 한 머신에 모여 있을 필요는 없습니다.
@@ -425,7 +425,7 @@ chapters:
           - { value: new, text: { en: A new Pod is created, ko: 새 Pod가 생긴다 } }
         after:
           en: The ReplicaSet counted two, and made a Pod with a new name.
-          ko: 하나가 모자라자 ReplicaSet이 새 이름의 Pod를 만들었습니다.
+          ko: 하나가 부족해지자 ReplicaSet이 새 이름의 Pod를 만들었습니다.
         notes:
           en: Compare the name of the marked Pod with the one before. A Pod is never revived; it is replaced.
           ko: 표시된 Pod의 이름을 앞 화면과 비교해 보세요. Pod는 되살리는 것이 아니라 교체하는 것입니다.
