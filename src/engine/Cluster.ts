@@ -112,7 +112,7 @@ export class Cluster {
   readonly traffic: Traffic;
   readonly kubectl: KubectlActor;
   readonly kubeadm: KubeadmRuns;
-  readonly #planes: ControlPlanes;
+  readonly planes: ControlPlanes;
   readonly #machines = new MachineList();
   #removed: readonly string[] = [];
   readonly #context: MachineContext;
@@ -136,7 +136,7 @@ export class Cluster {
     const podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
     this.sim = new Simulation(seed, epoch);
     const flags = { clusterCIDR: podCIDR, endpointBatchUs: preset ? SECOND : 0 };
-    const planes = (this.#planes = new ControlPlanes(this.sim, this.config, flags));
+    const planes = (this.planes = new ControlPlanes(this.sim, this.config, flags));
     // Without a control plane the first machine has a stopped one, so that the lists are not empty.
     for (const m of machines.slice(0, controlPlanes.length || 1)) planes.add(m);
     this.etcds = planes.etcds;
@@ -253,7 +253,7 @@ export class Cluster {
   /** Whether a process exists only as a record: an ended kubeadm, or a control plane on another kind of machine. */
   isDormant(a: Actor): boolean {
     if (a === this.kubeadm.on(a.machine)) return !a.up;
-    return !this.isControlPlane(a.machine) && this.#planes.on(a.machine).includes(a);
+    return !this.isControlPlane(a.machine) && this.planes.on(a.machine).includes(a);
   }
 
   /** Returns why a command is invalid, or undefined. */
@@ -331,7 +331,7 @@ export class Cluster {
       }
       case 'writeFile':
         if (bringsEtcd(this.sim, c) && !this.config.preset)
-          this.#planes.add(this.#machines.named(c.machine)!.config);
+          this.planes.add(this.#machines.named(c.machine)!.config);
         writeFile(this.sim, c);
         break;
       case 'reloadUnits':
@@ -386,7 +386,7 @@ export class Cluster {
     this.sim.truncate(this.#actors);
     this.#machines.truncate(this.#configured);
     this.fabric.forget();
-    this.#planes.truncate(this.config.controlPlanes.length || 1);
+    this.planes.truncate(this.config.controlPlanes.length || 1);
     this.kubeadm.clear();
     const { actors } = k.sim;
     for (let n = -1; n < this.sim.actors.length && this.sim.actors.length < actors.length;) {
@@ -409,7 +409,7 @@ export class Cluster {
     else if (program === 'kubeadm') this.kubeadm.add(machine);
     else if (ON_DEMAND.includes(program!))
       this.#machines.named(machine)!.runtime.processOf(program!);
-    else if (program === 'etcd') this.#planes.add(this.#machines.named(machine)!.config);
+    else if (program === 'etcd') this.planes.add(this.#machines.named(machine)!.config);
     else for (const m of added) if (m.name === machine) this.#construct(m);
   }
 
@@ -462,7 +462,7 @@ export class Cluster {
       ...(this.#machines.named(machine)?.actors ?? []),
       ...onDemandOn(this.sim, machine),
     ];
-    const plane = this.#planes
+    const plane = this.planes
       .on(machine)
       .filter((a) => a.incarnation > 0 || this.isControlPlane(machine));
     return plane.length > 0 ? [...plane, ...own] : own;

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Layout, Level, MachineInput, Room } from '../graph/layout.ts';
 import { layout } from '../graph/layout.ts';
-import { readCluster, useCluster } from '../stores/clusterStore.ts';
+import { useCluster } from '../stores/clusterStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { hasGuests } from './shownPods.ts';
 
@@ -20,9 +20,8 @@ function expected(e: ExpectedMachines): string {
   return [...masters, ...workers].join(' ');
 }
 
-function present(names: readonly string[]): string {
-  const { nodes } = readCluster();
-  const words = names.map((n) => (nodes[n]?.controlPlane ? `*${n}` : n));
+function present(names: readonly string[], controlPlanes: readonly string[]): string {
+  const words = names.map((n) => (controlPlanes.includes(n) ? `*${n}` : n));
   return words.sort(byNumber.compare).join(' ');
 }
 
@@ -31,12 +30,16 @@ function inputOf(word: string): MachineInput {
   return { name: controlPlane ? word.slice(1) : word, controlPlane };
 }
 
-/** The geometry; a new one only when machines come or go, or the level, the room or its layers change. */
+/** The geometry; a new one only when machines come, go or change their role, or the level, the room or its layers change. */
 export function useLayout(e: ExpectedMachines, level: Level, { width, height }: Room): Layout {
   const names = useCluster((s) => s.machines);
   const guests = useCluster(hasGuests);
   const details = useView((s) => s.details);
-  const key = useMemo(() => (names.length === 0 ? expected(e) : present(names)), [names, e]);
+  const planes = useCluster((s) => s.machines.filter((n) => s.nodes[n]?.controlPlane).join(' '));
+  const key = useMemo(
+    () => (names.length === 0 ? expected(e) : present(names, planes.split(' '))),
+    [names, planes, e],
+  );
   return useMemo(() => {
     const room = width > 0 && height > 0 ? { width, height, details, guests } : undefined;
     return layout(key.split(' ').map(inputOf), level, room);

@@ -5,7 +5,7 @@ import { KUBEADM_SCENARIOS, PRESETS, SCENARIOS, scenarioOf } from '../../scenari
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
 import { LazyMenu } from '../kit/LazyMenu.tsx';
 import { readSettings } from '../link/readSettings.ts';
-import { readCluster, useCluster } from '../stores/clusterStore.ts';
+import { useCluster } from '../stores/clusterStore.ts';
 import { startScenario } from './startScenario.ts';
 
 function sizeOf({ controlPlanes, workers, preset, prepared = [] }: Scenario) {
@@ -19,8 +19,9 @@ function sizeOf({ controlPlanes, workers, preset, prepared = [] }: Scenario) {
 function useSize(): { controlPlanes: number; workers: number } {
   const machines = useCluster((s) => s.machines);
   const count = useCluster((s) => s.totals?.nodes ?? s.machines.length);
-  const { nodes } = readCluster();
-  const controlPlanes = machines.filter((m) => nodes[m]?.controlPlane).length;
+  const controlPlanes = useCluster(
+    (s) => s.machines.filter((m) => s.nodes[m]?.controlPlane).length,
+  );
   if (machines.length > 0) return { controlPlanes, workers: count - controlPlanes };
   return sizeOf(scenarioOf(readSettings(window.location.search).scenario));
 }

@@ -59,7 +59,7 @@ function startCluster(
   const started: LiveCluster[] = [];
   const prepare = (run: Run): void => {
     installKeys(run.cluster.sim, authenticator);
-    run.cluster.apiServers.forEach(({ apiServer }, i) => {
+    run.cluster.planes.eachServer(({ apiServer }, i) => {
       const webhooks = new Webhooks(i, apiServer.env, () => started[0]);
       apiServer.host = {
         certificate: authenticator.certificate,

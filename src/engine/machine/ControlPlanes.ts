@@ -22,6 +22,7 @@ export class ControlPlanes {
   readonly apiServers: ApiServerActor[] = [];
   readonly managers: ControllerManager[] = [];
   readonly schedulers: SchedulerActor[] = [];
+  #prepare: (server: ApiServerActor, index: number) => void = () => undefined;
   readonly #sim: Simulation;
   readonly #config: ClusterConfig;
   readonly #flags: ManagerFlags;
@@ -50,9 +51,15 @@ export class ControlPlanes {
     const { state } = server.apiServer;
     if (version) state.settings = { ...state.settings, version };
     etcds.push(etcd);
-    this.apiServers.push(server);
+    this.#prepare(server, this.apiServers.push(server) - 1);
     this.managers.push(new ControllerManager(sim, name, () => [server], this.#flags));
     this.schedulers.push(new SchedulerActor(sim, name, () => [server]));
+  }
+
+  /** Calls a function for each API server, also for those that are constructed later. */
+  eachServer(prepare: (server: ApiServerActor, index: number) => void): void {
+    this.#prepare = prepare;
+    this.apiServers.forEach(prepare);
   }
 
   /** Returns the processes of a machine; none when it never had a control plane. */

@@ -1,3 +1,4 @@
+import { POD_NETWORK_FILE } from '../../engine/api/nodePaths.ts';
 import { parseLabelSelector } from '../../engine/api/helpers/parseLabelSelector.ts';
 import { matches } from '../../engine/api/helpers/Requirement.ts';
 import { decodeFile } from '../manifest/decodeFile.ts';
@@ -18,8 +19,13 @@ export function namesFiles(c: Invocation): boolean {
 
 function noNetwork(c: Invocation, url: string): KubectlError {
   const name = baseName(url.replace(/[?#].*/, ''));
+  const refusal = `unable to read URL ${quoted(url)}: not modelled: this page reaches no network.`;
+  if (/flannel|calico|weave|cilium|antrea|kube-router/.test(url))
+    return new KubectlError(
+      `${refusal}\nA prepared machine has a Pod network in ${POD_NETWORK_FILE}`,
+    );
   return new KubectlError(
-    `unable to read URL ${quoted(url)}: not modelled: this page reaches no network.
+    `${refusal}
 Open the address in another tab and save the file. Drop it on this page, or paste its text after
 "vi ${name}". Then run: kubectl ${c.verb} -f ${name}`,
   );

@@ -83,7 +83,9 @@ async function dispatch(run: KubeadmRun, args: readonly string[]): Promise<void>
   if (!name || rest[0] === 'phase' || (name === 'upgrade node' && words.length > 2))
     throw new NotModelled(`kubeadm ${words.join(' ')} ("kubeadm help" lists the commands)`);
   const command = COMMANDS[name]!;
-  await command.run(run, new CommandLine(rest, command));
+  const line = new CommandLine(rest, command);
+  if (line.text('v')) run.node.err('kubeadm: not modelled: the further lines of --v\n');
+  await command.run(run, line);
   if (name === 'upgrade plan' && isOld(run.machine.installedVersion)) run.node.err(OLD_NUMBERS);
 }
 
