@@ -11,10 +11,14 @@ export const CLUSTER_ENDPOINT = `https://${ENDPOINT_IP}:${API_PORT}`;
 export const API_SERVICE_IP = '10.96.0.1';
 
 /** Returns the names and addresses in the serving certificate of a machine's API server. */
-export function apiServerNames({ name, ip }: { readonly name: string; readonly ip: string }) {
+export function apiServerNames(
+  { name, ip }: { readonly name: string; readonly ip: string },
+  endpoint = CLUSTER_ENDPOINT,
+) {
+  const named = /\/\/([a-z][^:]*)/i.exec(endpoint)?.slice(1) ?? [];
   const inside = ['', '.default', '.default.svc', '.default.svc.cluster.local'];
   return {
-    names: [name, ...inside.map((suffix) => `kubernetes${suffix}`)],
+    names: [...new Set([name, ...named]), ...inside.map((suffix) => `kubernetes${suffix}`)],
     addresses: [API_SERVICE_IP, ip, ENDPOINT_IP],
   };
 }

@@ -91,6 +91,13 @@ function tlsError(ca: Pem, crt: Pem, key: Pem): Omit<KubeconfigError, 'path'> | 
   return error === undefined ? undefined : { error, line: (/key/.test(error) ? key : crt).line };
 }
 
+/** Returns the address on the machines' network that `/etc/hosts` has for a name, or else the name. */
+function resolved(host: string, read: ReadFile): string {
+  const text = /^[\d.]+$/.test(host) ? '' : (read('/etc/hosts') ?? '');
+  const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  return lines.find((words) => words[0]!.startsWith('10.') && words.includes(host))?.[0] ?? host;
+}
+
 function connectionOf(
   path: string,
   cluster: Entry,
@@ -117,7 +124,7 @@ function connectionOf(
     server: server.replace(/\/$/, ''),
     line,
     isHttps,
-    host,
+    host: resolved(host, read),
     port: Number(port ?? (isHttps ? 443 : 80)),
     authority: fromPem('CERTIFICATE', ca.text ?? ''),
     authorityLine: ca.line,

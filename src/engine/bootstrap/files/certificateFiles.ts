@@ -77,11 +77,11 @@ export function authorityFiles(at: number): FileSet {
 }
 
 /** Returns a control-plane node's own certificates of kubeadm's phase `certs`. */
-export function certificateFiles({ name: node, ip, at }: NodeSetup): FileSet {
+export function certificateFiles({ name: node, ip, at, endpoint }: NodeSetup): FileSet {
   const files = {};
   const etcd = { names: [node, 'localhost'], addresses: [ip, '127.0.0.1'] };
   const served = new Map([
-    ['apiserver', apiServerNames({ name: node, ip })],
+    ['apiserver', apiServerNames({ name: node, ip }, endpoint)],
     ['etcd-peer', etcd],
     ['etcd-server', etcd],
   ]);

@@ -50,12 +50,12 @@ export function selected(files: FileSet, ...beginnings: readonly string[]): File
   return Object.fromEntries(Object.entries(files).filter(isWanted));
 }
 
-function servedNames({ machine }: KubeadmRun, pair: string): string | undefined {
+function servedNames(machine: NodeSetup, pair: string): string | undefined {
   const { name, ip } = machine;
   if (pair === 'etcd/server' || pair === 'etcd/peer')
     return `DNS names [${[name, 'localhost'].sort().join(' ')}] and IPs [${ip} 127.0.0.1 ::1]`;
   if (pair !== 'apiserver') return undefined;
-  const { names, addresses } = apiServerNames(machine);
+  const { names, addresses } = apiServerNames(machine, machine.endpoint);
   return `DNS names [${names.toSorted().join(' ')}] and IPs [${addresses.join(' ')}]`;
 }
 
@@ -69,7 +69,7 @@ export async function writeCertificates(run: KubeadmRun, cluster: Json): Promise
       continue;
     }
     run.say('certs', `Generating "${pair}" certificate and key`);
-    const names = servedNames(run, pair);
+    const names = servedNames(setupOf(run, cluster), pair);
     if (names) run.say('certs', `${pair} serving cert is signed for ${names}`);
   }
   const hasKey = run.disk.has(`${PKI_FOLDER}/sa.key`);

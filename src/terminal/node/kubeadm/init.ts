@@ -8,7 +8,12 @@ import {
   PKI_FOLDER,
   POD_NETWORK_FILE,
 } from '../../../engine/api/nodePaths.ts';
-import { kubeletCredentials } from '../../../engine/bootstrap/files/kubeconfigFiles.ts';
+import { CLUSTER_CA } from '../../../engine/api/certificates/placeholders.ts';
+import { keyPair } from '../../../engine/bootstrap/files/certificateFiles.ts';
+import {
+  kubeconfigText,
+  kubeletCredentials,
+} from '../../../engine/bootstrap/files/kubeconfigFiles.ts';
 import { CLUSTER_ADMINS } from '../../../engine/bootstrap/joinManifests.ts';
 import { NotModelled } from '../../../engine/shell/ToolError.ts';
 import type { Json } from '../../../kubectl/print/read.ts';
@@ -74,12 +79,22 @@ function tokensOf(line: CommandLine, node: Json): readonly TokenWish[] {
   return listed.length > 0 ? listed : [own];
 }
 
-function checkEndpoint({ machine: { name, ip } }: KubeadmRun, endpoint: string): void {
-  const host = endpoint.replace(`:${API_PORT}`, '');
-  if (endpoint && ![ENDPOINT_IP, name, ip].includes(host)) {
-    const own = `the load balancer ${ENDPOINT_IP}:${API_PORT}, ${name}:${API_PORT} and ${ip}:${API_PORT}`;
-    throw new NotModelled(`the control-plane endpoint ${endpoint}; there are ${own}`);
-  }
+/** A name must be in `/etc/hosts`, or be that of a machine. */
+function checkEndpoint(run: KubeadmRun, endpoint: string): void {
+  const [host = '', port = String(API_PORT), ...rest] = endpoint.split(':');
+  if (!endpoint) return;
+  if (rest.length > 0 || !/^[a-z\d][a-z\d.-]*$/.test(host))
+    fail(
+      `hostport ${endpoint}: host '${host}' must be a valid IP address or a valid RFC-1123 DNS subdomain`,
+    );
+  const { name, ip } = run.machine;
+  const text = kubeconfigText(`https://${host}`, keyPair(0, CLUSTER_CA).crt, 'probe', {});
+  const address = Api.of(run, ADMIN_KUBECONFIG, text).config.host;
+  if (port === String(API_PORT) && [ENDPOINT_IP, name, ip].includes(address)) return;
+  const own = `the load balancer ${ENDPOINT_IP}, this machine, and their names in /etc/hosts`;
+  throw new NotModelled(
+    `the control-plane endpoint ${endpoint}; there are ${own}, at port ${API_PORT}`,
+  );
 }
 
 function clusterOf(run: KubeadmRun, line: CommandLine, given: Json): Json {

@@ -80,7 +80,7 @@ export async function createToken(
 /** Returns the command that joins a worker, or with a key or '' a control-plane node. It has several lines. */
 export function joinCommand({ config }: Api, token: string, certificateKey?: string): string {
   const hash = config.authority && publicKeyPin(config.authority);
-  const worker = `kubeadm join ${config.host}:${config.port} --token ${token} \\\n\t--discovery-token-ca-cert-hash ${hash} `;
+  const worker = `kubeadm join ${config.server.replace('https://', '')} --token ${token} \\\n\t--discovery-token-ca-cert-hash ${hash} `;
   if (certificateKey === undefined) return worker;
   return `${worker}\\\n\t--control-plane ${certificateKey && `--certificate-key ${certificateKey}`}`;
 }
