@@ -132,6 +132,15 @@ function delegated(c: ToolContext): Wait | undefined {
   return c.exec(['ssh', o.value('n') ?? FIRST_NODE, ...o.operands]);
 }
 
+/** Returns kubeadm and apt, whose code is loaded at their first run. */
+function installers(w: Workstation, keyboard: Keyboard, programs: AsyncPrograms) {
+  const tool = askingTool.bind(undefined, w, keyboard, programs);
+  return {
+    kubeadm: tool(async () => (await import('./node/kubeadm/kubeadm.ts')).kubeadm),
+    'apt apt-get apt-cache apt-mark': tool(async () => (await import('./node/apt/apt.ts')).apt),
+  };
+}
+
 /** Returns the programs that the terminal has in addition to those of a container. */
 export function terminalTools(
   w: Workstation,
@@ -159,18 +168,7 @@ export function terminalTools(
       if (c.args[0] !== 'build') throw new NotModelled('commands other than "kustomize build"');
       return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);
     },
-    kubeadm: askingTool(
-      w,
-      keyboard,
-      programs,
-      async () => (await import('./node/kubeadm/kubeadm.ts')).kubeadm,
-    ),
-    'apt apt-get apt-cache apt-mark': askingTool(
-      w,
-      keyboard,
-      programs,
-      async () => (await import('./node/apt/apt.ts')).apt,
-    ),
+    ...installers(w, keyboard, programs),
     wait,
     yq,
     'ssh-keygen': sshKeygen,
