@@ -6,7 +6,7 @@ test('every panel opens without a cluster, and init puts a control plane on the 
   page,
   cluster,
 }) => {
-  await page.goto('./?scenario=bare&pace=x10');
+  await page.goto('./?scenario=bare&pace=10');
   await expect(page.getByText('There is no cluster yet.')).toBeVisible();
   for (const name of ['Control plane', 'Traffic lab', 'Rules', 'Sequence', 'Access', 'Timeline']) {
     await page.getByRole('tab', { name }).click();
