@@ -39,6 +39,31 @@ describe('an attempt', () => {
     }
   });
 
+  it('shares only the folder lesson with the terminal, and lets no check change it', async () => {
+    const { world, attempt, phaseAfter } = await open(
+      `{id: l, title: L, start: {cluster: small}, files: {lesson/a/b.txt: old}, tasks: [{id: t, text: T,
+        check: [{run: 'cat lesson/a/b.txt; echo x > lesson/a/b.txt; rm -r lesson', equals: new}]}]}`,
+    );
+    world.files.write('own.txt', 'mine');
+    const { output } = await attempt.solve([
+      { run: 'ls; echo x > own.txt; rm own.txt; sed -i s/old/new/ lesson/a/b.txt' },
+    ]);
+    expect(output.split('\n').slice(1)).toEqual(['lesson']);
+    expect(await phaseAfter(1)).toBe('done');
+    expect(world.files.names().map(world.files.read)).toEqual(['new', 'mine']);
+  });
+
+  it('changes a machine in a step, and only reads it in a check', async () => {
+    const { world, phaseAfter } = await open(
+      lesson(
+        `check: [{run: 'ssh worker-1 "cat /opt/a; rm /opt/a" 2>/dev/null; true', equals: x}]`,
+        `run: 'ssh worker-1 "echo x > /opt/a"'`,
+      ),
+    );
+    expect(await phaseAfter(1)).toBe('done');
+    expect((await world.run('ssh worker-1 cat /opt/a')).output).toBe('x');
+  });
+
   it('begins the time of a condition again after a break', async () => {
     const { world, phaseAfter } = await open(
       lesson('check: [get: cm/a], for: 5s', `run: ${CREATE}`),
@@ -76,8 +101,8 @@ describe('an attempt', () => {
     const { attempt: opened, world } = await open(lesson(`check: [run: "${LOOP}"]`));
     // Like a worker, it answers in a later turn of the event loop.
     const order: SendOrder = (o) => nextTurn().then(() => world.order(o));
-    const { transport, hurried } = world;
-    const port = { order, transport, hurried, template: (id: string) => world.template(id) };
+    const { transport, hurried, files } = world;
+    const port = { order, transport, hurried, files, template: (id: string) => world.template(id) };
     const attempt = new Attempt(opened.lesson, port, opened.records);
     const named: string[] = [];
     attempt.onEndless = (command) => named.push(command);

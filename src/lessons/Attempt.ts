@@ -1,9 +1,11 @@
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
+import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import type { CheckContext, CheckResult, Scene } from './checks.ts';
 import { evaluate, kindsOf } from './checks.ts';
 import type { Results } from './conditions.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
+import { isInFolder, lessonFolder } from './lessonFolder.ts';
 import type { Outcome } from './runCommand.ts';
 import { runSteps } from './steps.ts';
 import type { Variables } from './variables.ts';
@@ -18,6 +20,8 @@ export interface LessonPort {
   /** Runs a paused clock as fast as possible. */
   readonly hurried: Transport;
   readonly template: (id: string) => Promise<string>;
+  /** The terminal's home directory. */
+  readonly files: ShellFiles;
 }
 
 /** A moment of one branch: its time, the number of commands before it and the time of the last one. */
@@ -137,6 +141,8 @@ export class Attempt {
         if (!ok) throw new Error(output);
       }
     };
+    for (const [name, text] of Object.entries(this.lesson.files))
+      if (isInFolder(name)) this.#port.files.write(name, text);
     await run(this.lesson.start.steps);
     await this.#begin(0, {});
     for (const task of this.lesson.tasks.slice(0, index)) {
@@ -298,7 +304,8 @@ export class Attempt {
 
   #context({ vars, begun }: TaskRecord, scene: Scene): CheckContext {
     const { signal } = this.#abort;
-    return { order: this.#order, scene, vars, commandsBefore: begun.commands, signal };
+    const files = lessonFolder(this.#port.files, 'check');
+    return { order: this.#order, scene, files, vars, commandsBefore: begun.commands, signal };
   }
 
   async #begin(index: number, before: Variables): Promise<void> {
@@ -344,6 +351,7 @@ export class Attempt {
       order: this.#order,
       transport,
       manifest: this.manifest,
+      files: lessonFolder(this.#port.files, 'step'),
       vars,
       signal,
     });

@@ -6,6 +6,7 @@ import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import { ALL_SCENARIOS } from '../scenarios/scenarios.ts';
 import { DOMAIN_IDS } from './domains.ts';
 import { compileExpression } from './expression.ts';
+import { isInFolder } from './lessonFolder.ts';
 
 // The schema of a lesson file, as `docs/lessons.md` describes it.
 // The message of a validation is the code of a `Problem`, a space, and its detail.
@@ -36,7 +37,12 @@ function countOf(o: object, keys: readonly string[]): number {
   return keys.filter((key) => key in o).length;
 }
 
-const id = v.pipe(v.string(), v.regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'id'));
+const ID = /^[a-z0-9][a-z0-9-]{0,62}$/;
+const id = v.pipe(v.string(), v.regex(ID, 'id'));
+const fileName = v.pipe(
+  v.string(),
+  v.check((name) => ID.test(name) || isInFolder(name), 'id'),
+);
 const words = v.pipe(v.string(), v.trim(), v.nonEmpty('empty'));
 const scalar = v.pipe(v.union([v.string(), v.number(), v.boolean()]), v.transform(String));
 const language = v.pipe(v.string(), v.regex(/^[a-z]{2}$/, 'language'));
@@ -186,7 +192,7 @@ export const LESSON = v.strictObject({
   causes: v.optional(v.picklist(['shown', 'hidden']), 'shown'),
   start: v.optional(start, {}),
   tasks: list(task, 1),
-  files: v.optional(v.record(id, v.string()), {}),
+  files: v.optional(v.record(fileName, v.string()), {}),
 });
 
 /** The schema of a `course.yaml`, which lists the lesson files beside it. */

@@ -8,6 +8,7 @@ import { JsonPath } from '../go/jsonpath/jsonPath.ts';
 import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { Answers } from '../protocol/questions.ts';
+import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import { evaluateExpression } from './expression.ts';
 import type { Finding } from './findings.ts';
 import {
@@ -32,6 +33,7 @@ export type Scene = Answers['scene'];
 export interface CheckContext {
   readonly order: SendOrder;
   readonly scene: Scene;
+  readonly files?: ShellFiles;
   readonly vars: Variables;
   /** How many of the scene's commands came before the task. */
   readonly commandsBefore: number;
@@ -115,6 +117,12 @@ async function onFork(
   }
 }
 
+/** A copy of the cluster has only its API, so a check reads the machines of the cluster itself. */
+function readOnly(order: SendOrder): SendOrder {
+  return (o) =>
+    o.ask === 'command' ? Promise.reject(new Error('a check cannot change a machine')) : order(o);
+}
+
 function sendRequest(
   url: string,
   { from: pod, host }: Check,
@@ -145,7 +153,11 @@ async function readSource(check: Check, context: CheckContext): Promise<Source> 
     return onFork(run, context, async (fork, signal) => {
       const { isCut, ...outcome } = await runCommand(
         fill(run, vars),
-        forkTransport(fork, signal),
+        {
+          transport: forkTransport(fork, signal),
+          order: readOnly(context.order),
+          files: context.files,
+        },
         signal,
       );
       if (isCut) throw new Error(`printed more than a million characters: ${run}`);

@@ -1,4 +1,6 @@
 import type { Transport } from '../kubectl/client/Transport.ts';
+import type { SendOrder } from '../protocol/orders.ts';
+import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import { Shell } from '../terminal/Shell.ts';
 
 /** Whether a command, step or request succeeded, and what it printed. */
@@ -7,18 +9,25 @@ export interface Outcome {
   readonly output: string;
 }
 
+/** What a command reaches: the API, the machines, and the lesson's folder. */
+interface Reach {
+  readonly transport: Transport;
+  readonly order: SendOrder;
+  readonly files?: ShellFiles | undefined;
+}
+
 const OUTPUT_MAX = 1_000_000;
 
-/** Runs a command line in a new shell, which has no access to the visitor's files and other clusters. */
+/** Runs a command line in a new shell, which has no access to the visitor's own files and other clusters. */
 export async function runCommand(
   line: string,
-  transport: Transport,
+  { transport, order, files }: Reach,
   signal: AbortSignal,
 ): Promise<Outcome & { readonly isCut: boolean }> {
   let output = '';
   const write = (text: string): void => void (output.length <= OUTPUT_MAX && (output += text));
   const io = { out: write, err: write, clear: () => undefined };
-  const shell = new Shell(transport);
+  const shell = new Shell(transport, { order, ...(files && { files }) });
   try {
     const code = await shell.run(line, io, signal);
     return { ok: code === 0, output: output.trim(), isCut: output.length > OUTPUT_MAX };

@@ -1,6 +1,7 @@
 import { applyText } from '../kubectl/apply/applyText.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
+import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import type { Step } from './Lesson.ts';
 import type { Outcome } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
@@ -13,6 +14,7 @@ export interface StepContext {
   readonly transport: Transport;
   /** Resolves to a file of the lesson or a template of the gallery. */
   readonly manifest: (name: string) => Promise<string>;
+  readonly files?: ShellFiles;
   readonly vars: Variables;
   readonly signal: AbortSignal;
 }
@@ -29,7 +31,7 @@ async function runStep(step: Step, context: StepContext): Promise<Outcome> {
   const { order, transport, vars, signal } = context;
   if (step.run) {
     const line = fill(step.run, vars);
-    const { ok, output } = await runCommand(line, transport, signal);
+    const { ok, output } = await runCommand(line, context, signal);
     return { ok, output: `$ ${line}\n${output}`.trim() };
   }
   if (step.apply) {

@@ -8,7 +8,7 @@ import { untilAborted } from '../kubectl/client/untilAborted.ts';
 import { goYaml } from '../go/yaml/goYaml.ts';
 import { textAt } from '../kubectl/print/read.ts';
 import { Bash } from './Bash.ts';
-import type { Clusters } from './Clusters.ts';
+import type { Clusters, SendOrder } from './Clusters.ts';
 import { completeLine } from './completeLine.ts';
 import type { Completions } from './completions.ts';
 import type { ShellFiles } from './HomeFiles.ts';
@@ -23,6 +23,8 @@ interface Surroundings {
   /** Without them, files exist only in the shell's memory. */
   readonly files?: ShellFiles;
   readonly clusters?: Clusters;
+  /** Reaches the cluster's machines, for a shell without `clusters`. */
+  readonly order?: SendOrder;
   /** Earlier commands, to which new ones are added. */
   readonly history?: string[];
   /** Is called after a command was added. */
@@ -64,15 +66,16 @@ export class Shell {
   #onComplete: LoginShell['complete'] | undefined;
 
   constructor(transport: Transport, around: Surroundings = {}, shared?: Workstation) {
-    const { config = pageConfig(), clusters, history = [] } = around;
+    const { config = pageConfig(), clusters, order = clusters?.order, history = [] } = around;
     this.#around = around;
     this.#workstation = shared ?? {
       transport,
       config,
       clusters,
+      order,
       history,
       ports: new LocalPorts(),
-      files: new WorkstationFiles(around.files, transport.now(), clusters?.order, (text) =>
+      files: new WorkstationFiles(around.files, transport.now(), order, (text) =>
         this.#output('stderr', text),
       ),
     };

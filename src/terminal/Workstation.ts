@@ -1,7 +1,7 @@
 import type { KubeConfig } from '../kubectl/cli/Command.ts';
 import type { LocalPorts } from '../kubectl/client/LocalPorts.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
-import type { Clusters } from './Clusters.ts';
+import type { Clusters, SendOrder } from './Clusters.ts';
 import type { Completions } from './completions.ts';
 import type { FileSystem } from '../engine/shell/FileSystem.ts';
 
@@ -59,6 +59,8 @@ export interface Workstation {
   readonly ports: LocalPorts;
   /** Is undefined when there is only the cluster of the transport. */
   readonly clusters: Clusters | undefined;
+  /** Reaches the cluster's machines. Is undefined when only its API can be reached. */
+  readonly order: SendOrder | undefined;
   readonly history: string[];
 }
 

@@ -9,6 +9,7 @@ import { runCommand } from '../lessons/runCommand.ts';
 import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
+import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import { Host } from '../worker/Host.ts';
 import { Run } from '../worker/Run.ts';
 
@@ -36,6 +37,14 @@ export class LessonWorld implements LessonPort {
   #id = 0;
   /** When the last step or check began, µs. */
   #since = 0;
+  #home = new Map<string, string>();
+
+  readonly files: ShellFiles = {
+    names: () => [...this.#home.keys()],
+    read: (name) => this.#home.get(name),
+    write: (name, text) => void this.#home.set(name, text),
+    remove: (name) => void this.#home.delete(name),
+  };
 
   /** Virtual time, µs. */
   get now(): number {
@@ -84,7 +93,9 @@ export class LessonWorld implements LessonPort {
   snapshot({ lesson, records }: Attempt): () => Attempt {
     const copy = copier(this.#host.present!.run);
     const kept = structuredClone(records);
+    const home = [...this.#home];
     return () => {
+      this.#home = new Map(home);
       this.#resume(copy());
       return new Attempt(lesson, this, structuredClone(kept));
     };
@@ -107,7 +118,7 @@ export class LessonWorld implements LessonPort {
 
   /** Runs a line as if it were typed in the terminal. */
   run(line: string): Promise<Outcome> {
-    return runCommand(line, this.transport, new AbortController().signal);
+    return runCommand(line, this, new AbortController().signal);
   }
 
   /** Goes to the moment before the last change, as the page's Undo does. */

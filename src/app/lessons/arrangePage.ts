@@ -1,4 +1,5 @@
 import type { Attempt, TaskStatus } from '../../lessons/Attempt.ts';
+import { isInFolder } from '../../lessons/lessonFolder.ts';
 import { fill } from '../../lessons/variables.ts';
 import { closePod, openPod } from '../application/pod/openPod.ts';
 import { NARROW } from '../frame/useMedia.ts';
@@ -36,6 +37,11 @@ function openView(attempt: Attempt, index: number): void {
   useView.setState({ view: named === 'race' ? 'traffic' : (named ?? 'cluster') });
 }
 
+function showFile(name: string): void {
+  const file = useEditor.getState().files.find((f) => f.name === name);
+  if (file) useEditor.setState({ active: file.id });
+}
+
 /** Opens the address that a finished task names in the Browser of the Application view. */
 export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const address = lesson.tasks[index]!.visit;
@@ -52,7 +58,8 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   openView(attempt, index);
   if (inside) openPod(fill(inside, vars));
   else if (tasks[index]!.view || attempt.records.length === 1) closePod();
-  if (open) openFile(open, await attempt.manifest(open));
+  if (open && isInFolder(open)) showFile(open);
+  else if (open) openFile(open, await attempt.manifest(open));
   else if (attempt.records.length === 1) openFile('scratch', '');
   if (open && useView.getState().view === 'traffic') showEditor();
   if (window.matchMedia(NARROW).matches) return;

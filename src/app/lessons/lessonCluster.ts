@@ -6,6 +6,7 @@ import { sessionTransport } from '../session/transport.ts';
 import { useContextOf } from '../stores/contextStore.ts';
 import { LESSON_PROFILE } from '../stores/lessonStore.ts';
 import { templateText } from '../stores/templateText.ts';
+import { EDITOR_FILES } from '../terminal/editorFiles.ts';
 import { usePlayer } from './playerStore.ts';
 import { leaveProfile, startInProfile } from './spareProfile.ts';
 
@@ -18,6 +19,7 @@ export const PORT: LessonPort = {
     sleep: async (us) => void (await session.order({ ask: 'advance', us })),
   },
   template: templateText,
+  files: EDITOR_FILES,
 };
 
 /** Returns whether the lessons' profile is the open one. */

@@ -27,9 +27,8 @@ export const NODE_TOOLS = {
 };
 
 /** Returns the machine with a name or address. Throws ssh's error when it cannot be reached. */
-export async function connect({ clusters }: Workstation, node: string, withLogs = false) {
-  if (!clusters) throw new NotModelled('access to the nodes of this cluster');
-  const { order } = clusters;
+export async function connect({ order }: Workstation, node: string, withLogs = false) {
+  if (!order) throw new NotModelled('access to the nodes of this cluster');
   const machine = await order({ ask: 'machine', node, withLogs });
   if (!machine)
     throw new ToolError(`Could not resolve hostname ${node}: Name or service not known`, 255);

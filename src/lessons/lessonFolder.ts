@@ -1,0 +1,18 @@
+import type { ShellFiles } from '../terminal/HomeFiles.ts';
+
+/** Returns whether a file lies in `~/lesson`, the only folder that a lesson shares with the terminal. */
+export function isInFolder(name: string): boolean {
+  return /^lesson(?:\/\w[\w.-]*)+$/.test(name);
+}
+
+/** Returns the terminal's files as a lesson's commands see them. Changes of a check stay in its shell. */
+export function lessonFolder(home: ShellFiles, user: 'step' | 'check'): ShellFiles {
+  const mayChange = (name: string): boolean => user === 'step' && isInFolder(name);
+  return {
+    names: () => home.names().filter(isInFolder),
+    read: (name) => (isInFolder(name) ? home.read(name) : undefined),
+    stores: mayChange,
+    write: (name, text) => mayChange(name) && home.write(name, text),
+    ...(user === 'step' && { remove: (name) => mayChange(name) && home.remove?.(name) }),
+  };
+}
