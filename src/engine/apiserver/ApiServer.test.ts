@@ -268,6 +268,19 @@ describe('kube-apiserver', () => {
     ]);
   });
 
+  it('[AS11] ends a watch from a version that is too old without a bookmark', () => {
+    const made = s.ask({ method: 'POST', path: MAPS, body: { metadata: { name: 'c' } } });
+    s.ask({ method: 'DELETE', path: `${MAPS}/c` });
+    const server = s.servers[0]!;
+    s.sim.stop(server, 'kill');
+    s.sim.start(server);
+    s.sim.runUntil(s.sim.now + 5 * SECOND);
+    const query = { watch: '1', allowWatchBookmarks: 'true', resourceVersion: versionOf(made) };
+    s.client.request(server, { method: 'GET', path: MAPS, query });
+    s.sim.runUntil(s.sim.now + SECOND);
+    expect(s.client.events.map(([type]) => type)).toEqual(['ERROR']);
+  });
+
   it('[AS12] pages a list at one version', () => {
     for (const name of ['a', 'b', 'c']) {
       s.ask({ method: 'POST', path: MAPS, body: { metadata: { name } } });

@@ -153,7 +153,8 @@ export class WatchHub {
     if (known || from >= cache.revision) return true;
     const gone = expired(`too old resource version: ${from} (${cache.oldest(w.prefix)})`);
     this.#sendTo(id, kind, { type: 'ERROR', object: gone.body }, undefined);
-    this.expire(id);
+    // A bookmark would let the client resume after the changes that it has missed.
+    this.#close(id);
     return false;
   }
 
@@ -262,21 +263,21 @@ export class WatchHub {
 
   /** Closes the watches that cover a key; their clients resume from their last revision. */
   endAt(key: string): void {
-    const { actor, state } = this.#in;
-    for (const id of state.watchers.keys()) {
-      const w = state.watchers.get(id)!;
-      if (!key.startsWith(w.prefix)) continue;
-      this.#watchers.remove(id);
-      actor.send(actor.sim.actor(w.client), 'api.closed', { id: w.call, reason: 'timeout' });
-    }
+    const { watchers } = this.#in.state;
+    for (const id of watchers.keys()) if (key.startsWith(watchers.get(id)!.prefix)) this.#close(id);
   }
 
   /** Closes a watch at its timeout. */
   expire(id: number): void {
-    const { actor, state } = this.#in;
-    const w = state.watchers.get(id);
+    const w = this.#in.state.watchers.get(id);
     if (!w) return;
     if (w.bookmarks) this.#mark(id, w);
+    this.#close(id);
+  }
+
+  #close(id: number): void {
+    const { actor, state } = this.#in;
+    const w = state.watchers.get(id)!;
     this.#watchers.remove(id);
     actor.send(actor.sim.actor(w.client), 'api.closed', { id: w.call, reason: 'timeout' });
   }

@@ -299,6 +299,8 @@ export class Informer<T extends KubeObject> implements Part {
     const { event, cause, root } = s.reply;
     const object = event.object as T;
     if (event.type === 'ERROR') {
+      // The end of this watch must not open another one beside the list.
+      this.#api.cancel(s.reply.id);
       this.#list();
       return;
     }

@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { hashValue } from './hash.ts';
+import { PLog } from './PLog.ts';
 import { PMap } from './PMap.ts';
 
 type Op =
@@ -113,4 +115,17 @@ it('counts the keys of a range', () => {
     const expected = bounds.map((to) => keys.filter((key) => key >= from && key < to).length);
     expect(bounds.map((to) => map.count(from, to))).toEqual(expected);
   }
+});
+
+it('[SM2] hashes a message with snapshots alike, whenever keyframes and hashes were taken', () => {
+  const message = (isObserved: boolean) => {
+    const [map, log] = [new PMap<number, number>(), new PLog<number>()];
+    for (let i = 0; i < 300; i++) {
+      map.set(i, i);
+      log.push(i);
+      if (isObserved) for (const c of [map, log]) void [c.snap(), c.sum()];
+    }
+    return { map: map.snap(), log: log.snap() };
+  };
+  expect(hashValue(message(true))).toEqual(hashValue(message(false)));
 });

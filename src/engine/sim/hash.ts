@@ -59,12 +59,19 @@ const TRUE: Hash = { a: 71, b: 73 };
 const FALSE: Hash = { a: 79, b: 83 };
 const TYPED: Hash = { a: 97, b: 89 };
 
+/** A message may carry the nodes of a `PMap` or `PLog`. Their epochs and cached hashes are no content. */
+function isBookkeeping(o: Readonly<Record<string, unknown>>, field: string): boolean {
+  return (
+    (field === 'e' || field === 'h' || field === 've') && typeof o['e'] === 'number' && 'h' in o
+  );
+}
+
 function hashObject(o: Readonly<Record<string, unknown>>): Hash {
   let a = 0x1234_567;
   let b = 0x7654_321;
   for (const k in o) {
     const v = o[k];
-    if (v === undefined) continue;
+    if (v === undefined || isBookkeeping(o, k)) continue;
     const h = chain(hashString(k), hashValue(v));
     a = (a + h.a) | 0;
     b = (b + h.b) | 0;
