@@ -1,3 +1,4 @@
+import type { AppGatewayApi } from './gateways.ts';
 import type { PodRow } from './rows.ts';
 
 /** Keys are those of the page: `Service/shop/api`. All lists are in the order of creation. */
@@ -23,6 +24,8 @@ export interface AppEntrance extends Named {
   readonly routes: readonly AppRoute[];
   /** The name of the workload that serves it; '' without one. */
   readonly controller: string;
+  /** The Secrets of `spec.tls` by host; '' stands for the controller's default certificate. */
+  readonly tls?: readonly { readonly host: string; readonly secret: string }[];
 }
 
 export interface AppServicePort {
@@ -166,6 +169,7 @@ export interface AppNamespace {
   readonly services: readonly AppService[];
   readonly workloads: readonly AppWorkload[];
   readonly shelf: readonly AppShelfItem[];
+  readonly gatewayApi?: AppGatewayApi;
 }
 
 /** What the view Application draws. Namespaces without any of these objects are left out. */

@@ -9,19 +9,33 @@ export type StopCode =
   | `ingress.${'rule' | 'default' | 'noRule' | 'ignored' | 'noController' | 'noService' | 'noPort'}`
   | `ingress.${'redirect' | 'needsTls'}`
   | `tls.${Exclude<JourneyTls['result'], 'refused'> | CertificateProblem}`
+  | `gateway.${'listener' | 'noListener' | 'noRule' | 'misdirected' | 'needsTls'}`
+  | `gateway.${'noPort' | 'noPod' | 'closed'}`
+  | `route.${'rule' | 'best' | 'split' | 'redirect' | 'rewrite' | 'headers'}`
+  | `route.${'BackendNotFound' | 'RefNotPermitted' | 'invalid' | 'noBackend'}`
+  | `service.${'backend' | 'backendEmpty'}`
   | `service.${'lists' | 'picks' | 'nodePort' | 'balancer' | 'headless' | 'alias'}`
   | `service.${'aliasOutside' | 'listsNone' | 'empty' | 'noPort' | 'noRules' | 'notLocal'}`
   | `gate.${'in' | 'out' | 'dropsIn' | 'dropsOut' | 'dropsDns'}`
   | `pod.${'passes' | 'answers' | 'accepts' | 'refuses' | 'loopback' | 'gone' | 'silent'}`
-  | `pod.${'resolves' | 'closes' | 'notHttp'}`
+  | `pod.${'resolves' | 'closes' | 'notHttp' | 'late'}`
   | `answer.${'back' | 'error' | 'redirect'}`;
+
+/** A listener or a rule that did not take a request. */
+export interface Loser {
+  /** The key of its row. */
+  readonly at: string;
+  /** `no.`: this part of the request does not match. `by.`: it matches, and this criterion decided. */
+  readonly why: `${'listener' | 'no' | 'by'}.${string}`;
+  readonly params: Readonly<Record<string, string | number>>;
+}
 
 /** A place that a request has reached. Keys are those of the page: `Service/shop/api`. */
 export interface Stop {
   readonly code: StopCode;
   /** The values of its sentence. `name` is that of the place. */
   readonly params: Readonly<Record<string, string | number>>;
-  /** The object; for a gate, the Pod that it guards. '' for the browser and for what is no object. */
+  /** The object or its row; for a gate, the Pod that it guards. '' for the browser and for what is no object. */
   readonly at: string;
   /** `toward` is the object that the request was on its way to, or ''. */
   readonly gate?: {
@@ -29,6 +43,7 @@ export interface Stop {
     readonly toward: string;
     readonly policies: readonly string[];
   };
+  readonly losers?: readonly Loser[];
   /** The request got no further. */
   readonly last?: true;
   /** The field that decided. */
@@ -103,6 +118,6 @@ export interface TraceMark {
 export interface OutsideAddress {
   /** `shop.example.com/api`, `10.0.0.21:30080/` */
   readonly address: string;
-  /** The key of its Ingress or Service. */
+  /** The key of its Ingress, Gateway, route or Service. */
   readonly object: string;
 }

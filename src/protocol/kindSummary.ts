@@ -1,4 +1,5 @@
 import type { AppEntrance, AppGate, AppGauge, AppService, AppUse } from './application.ts';
+import type { AppGateway, AppGatewayClass, AppGrant, AppHttpRoute } from './gateways.ts';
 
 export interface PolicySummary {
   readonly of: 'policy';
@@ -30,11 +31,20 @@ export interface WorkloadSummary {
   }[];
 }
 
+/** `users` are the keys of a class's Gateways, or of the routes that name a Gateway. */
+export type GatewayApiSummary = { readonly of: 'gatewayApi' } & (
+  | { readonly class: AppGatewayClass; readonly users: readonly string[] }
+  | { readonly gateway: AppGateway; readonly users: readonly string[] }
+  | { readonly route: AppHttpRoute }
+  | { readonly grant: AppGrant }
+);
+
 /** What the inspector shows first of an object, by its kind. */
 export type KindSummary =
   | { readonly of: 'service'; readonly service: AppService }
   | { readonly of: 'entrance'; readonly entrance: AppEntrance; readonly missing: readonly string[] }
   | { readonly of: 'autoscaler'; readonly gauge: AppGauge; readonly target: string }
+  | GatewayApiSummary
   | PolicySummary
   | ShelfSummary
   | WorkloadSummary;

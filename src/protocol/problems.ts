@@ -26,7 +26,7 @@ export type Remedy =
   | { readonly do: 'create'; readonly manifest: Readonly<Record<string, unknown>> }
   | {
       readonly do: 'install';
-      readonly addon: 'ingress' | 'metrics-server';
+      readonly addon: 'gateway' | 'ingress' | 'metrics-server';
     }
   | { readonly do: 'restart' | 'rollBack' | 'inspect' | 'why'; readonly object: string }
   | { readonly do: 'logs'; readonly object: string; readonly container: string }
@@ -38,6 +38,17 @@ export type ProblemId =
   | 'ingress-no-rule'
   | 'ingress-service-missing'
   | 'ingress-port-missing'
+  | 'gateway-no-controller'
+  | 'gateway-not-accepted'
+  | 'listener-conflict'
+  | 'route-gateway-missing'
+  | 'route-not-accepted'
+  | 'route-backend-missing'
+  | 'grant-missing'
+  | 'certificate-missing'
+  | 'certificate-invalid'
+  | 'certificate-expired'
+  | 'certificate-wrong-name'
   | 'load-balancer-no-address'
   | 'selector-matches-nothing'
   | 'selector-other-namespace'
@@ -87,7 +98,7 @@ export interface Finding extends Pick<Problem, 'id' | 'object'> {
   /** The wrong field of `object`. The longest part of it that a file has is underlined. */
   readonly field: FieldPath;
   readonly says: Worded;
-  /** The drawn thing that has the mark: an Ingress, a Service, a workload or an item of the shelf. */
+  /** The drawn thing that has the mark: an entrance, a route, a Service, a workload or an item of the shelf. */
   readonly at: string;
   /** The other end, if the problem is about a call, a route or a use: a key, or a name that does not resolve. */
   readonly other: string;

@@ -13,7 +13,7 @@ export interface ReachPort {
 export interface ReachParty {
   /** A workload's key, or the role. */
   readonly key: string;
-  readonly role: 'workload' | 'controller' | 'others' | 'dns' | 'outside';
+  readonly role: 'workload' | 'controller' | 'gateway' | 'others' | 'dns' | 'outside';
   readonly name: string;
   readonly namespace: string;
   /** `app=api`: the labels that all its Pods have, without generated ones. */

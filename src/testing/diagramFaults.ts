@@ -1,6 +1,9 @@
 import { createInstance } from 'i18next';
 import EN from '../app/application/diagram/diagram.en.json' with { type: 'json' };
 import KO from '../app/application/diagram/diagram.ko.json' with { type: 'json' };
+import GATEWAY_EN from '../app/application/gateway/gateway.en.json' with { type: 'json' };
+import GATEWAY_KO from '../app/application/gateway/gateway.ko.json' with { type: 'json' };
+import { gatewayPicture } from '../app/application/gateway/gatewayPicture.ts';
 import type { Setting, Thing } from '../app/application/diagram/layout/Drawing.ts';
 import { drawFrame } from '../app/application/diagram/layout/frames.ts';
 import { drawFolded } from '../app/application/diagram/layout/heads.ts';
@@ -21,7 +24,10 @@ export const ROOMS = {
 
 const texts = createInstance();
 void texts.init({
-  resources: { en: { translation: EN }, ko: { translation: KO } },
+  resources: {
+    en: { translation: EN, gateway: GATEWAY_EN },
+    ko: { translation: KO, gateway: GATEWAY_KO },
+  },
   initAsync: false,
   keySeparator: false,
   interpolation: { escapeValue: false },
@@ -42,6 +48,7 @@ export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Shee
     slots: (w) => w.pods.map((pod) => pod.key),
     opened: '',
     shelves: [],
+    gatewayPicture,
     ...chosen,
   };
   return facts.namespaces.map((ns) => (ns.complete ? drawFrame : drawFolded)(ns, setting));
@@ -58,8 +65,8 @@ function contains(outer: Box, { x, y, w, h }: Box): boolean {
   return x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
 }
 
-function overlaps({ things, fences, left, width, height }: Sheet): string[] {
-  const frame = { x: left, y: 0, w: width - left, h: height };
+function overlaps({ things, fences, left, width, height, above }: Sheet): string[] {
+  const frame = { x: left, y: -above, w: width - left, h: height + above };
   const pairs = things.flatMap((a, i) =>
     things.slice(0, i).flatMap((b) => {
       const belongs = a.within === b.id && (a.shape === 'disc' || contains(b.box, a.box));
@@ -102,7 +109,17 @@ function absent({ ns, things, boxes, form, setting }: Sheet): string[] {
   if (form === 'folded' || setting.opened) return [];
   const pods = ns.workloads.flatMap((w) => w.pods);
   const drawn = new Set([...things.map((thing) => thing.key), ...boxes.keys()]);
-  const all = [...ns.entrances, ...ns.services, ...ns.workloads, ...pods, ...ns.shelf];
+  const { gateways = [], routes = [], grants = [] } = ns.gatewayApi ?? {};
+  const all = [
+    ...gateways,
+    ...routes,
+    ...grants,
+    ...ns.entrances,
+    ...ns.services,
+    ...ns.workloads,
+    ...pods,
+    ...ns.shelf,
+  ];
   return all.filter(({ key }) => !drawn.has(key)).map(({ key }) => `${key} is not drawn`);
 }
 

@@ -18,6 +18,8 @@ export interface Places {
    * box of what contains it: a small card, or a folded Namespace.
    */
   box(key: string): Box | undefined;
+  /** Returns the box of a listener or a rule, if it is drawn. */
+  row(key: string): Box | undefined;
   /**
    * Returns the corners of the way along the wires: from the browser to an entrance or a Service, from
    * an entrance or a Pod to a Service, from a Service to a Pod. Other pairs get a way through the gutters.

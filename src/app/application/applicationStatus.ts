@@ -43,6 +43,8 @@ export function applicationStatus(facts: Application): ApplicationStatus {
     wanted,
     services: behind.filter((pods) => pods.length > 0).length,
     served: new Set(behind.flat()).size,
-    isExposed: own.some((n) => n.entrances.length > 0) || all.some((s) => s.outside.length > 0),
+    isExposed:
+      own.some((n) => n.entrances[0] ?? n.gatewayApi?.gateways[0]) ||
+      all.some((s) => s.outside.length > 0),
   };
 }

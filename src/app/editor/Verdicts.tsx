@@ -6,8 +6,9 @@ import type { Verdict } from '../stores/editorStore.ts';
 import { revealLine } from '../stores/editorStore.ts';
 
 const Recreate = late(async () => (await import('./Recreate.tsx')).Recreate);
+const EnableGateway = late(async () => (await import('./EnableGateway.tsx')).EnableGateway);
 
-function Refusal({ line, message, recreate }: Verdict) {
+function Refusal({ line, message, recreate, needsGateway }: Verdict) {
   const { t } = useTranslation('editor');
   return (
     <li className="editor-note fail">
@@ -18,6 +19,7 @@ function Refusal({ line, message, recreate }: Verdict) {
         </button>{' '}
         <Explained message={message} />
         {recreate && <Recreate {...recreate} />}
+        {needsGateway && <EnableGateway />}
       </div>
     </li>
   );

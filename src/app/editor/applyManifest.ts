@@ -1,3 +1,4 @@
+import { ENABLE_GATEWAY } from '../../engine/api/gateway/unmodelled.ts';
 import { isImmutable } from '../kit/reasons.ts';
 import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
 import type { AppliedObject } from '../../kubectl/apply/applyText.ts';
@@ -95,8 +96,10 @@ export async function applyManifest(
 /** Converts the results of an apply to what the editor shows. */
 export function appliedOf(results: readonly AppliedObject[], text: string): Applied {
   const taken = results.filter((r) => r.verb !== 'failed').map((r) => r.key);
+  const verdicts = results.length === 0 ? [NOTHING] : results.flatMap((r) => verdictsOf(r, text));
+  const unknown = verdicts.find((v) => !v.ok && v.message.endsWith(ENABLE_GATEWAY));
   return {
-    verdicts: results.length === 0 ? [NOTHING] : results.flatMap((r) => verdictsOf(r, text)),
+    verdicts: verdicts.map((v) => (v === unknown ? { ...v, needsGateway: true } : v)),
     subject: subjectOf(taken),
   };
 }

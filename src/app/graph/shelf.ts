@@ -41,6 +41,8 @@ const ORDER = [
   'ReplicationController',
   'Service',
   'Ingress',
+  'Gateway',
+  'HTTPRoute',
   'HorizontalPodAutoscaler',
   'PodDisruptionBudget',
   'NetworkPolicy',

@@ -16,6 +16,8 @@ export interface EditorFile {
 
 /** The result for one document or problem, with its line and original message. */
 export interface Verdict {
+  /** It is the first refusal of a kind that the add-on gateway would define. */
+  readonly needsGateway?: boolean;
   readonly ok: boolean;
   readonly line: number;
   readonly column?: number;

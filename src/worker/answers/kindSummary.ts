@@ -12,6 +12,7 @@ import { serviceFacts } from '../application/serviceFacts.ts';
 import { usesOf } from '../application/usesOf.ts';
 import { workloadsIn } from '../application/Workload.ts';
 import { templateOf } from '../application/workloadOf.ts';
+import { gatewaySummary } from '../gateway/gatewaySummary.ts';
 import { ClusterIndex } from '../overview/ClusterIndex.ts';
 import type { Stored } from '../overview/StoredObjects.ts';
 import { podState } from '../rows/podRow.ts';
@@ -107,6 +108,7 @@ export function kindSummary({ cluster }: Run, { key }: { readonly key: string })
   const index = ClusterIndex.of(cluster);
   const object = index.objects.get(key);
   const namespace = object?.metadata?.namespace;
-  if (!object || !namespace) return undefined;
+  const ofGatewayApi = object && gatewaySummary(index.objects, object);
+  if (!object || !namespace || ofGatewayApi) return ofGatewayApi;
   return (BY_KIND.get(object.kind ?? '') ?? ofWorkload)({ index, object, key, namespace });
 }

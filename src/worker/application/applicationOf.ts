@@ -1,5 +1,7 @@
 import { prefixOf } from '../../engine/apiserver/storage.ts';
 import type { AppNamespace } from '../../protocol/application.ts';
+import { gatewayApiFacts } from '../gateway/gatewayFacts.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { ClusterIndex } from '../overview/ClusterIndex.ts';
 import { isLarge } from '../overview/isLarge.ts';
 import type { Stored } from '../overview/StoredObjects.ts';
@@ -18,7 +20,7 @@ const FOLDED = { complete: false, entrances: [], services: [], workloads: [], sh
 
 /** Returns whether a Namespace belongs to the cluster or to an add-on. */
 export function isSystemNamespace(name: string): boolean {
-  return name.startsWith('kube-') || name === 'ingress-nginx';
+  return name.startsWith('kube-') || name === 'ingress-nginx' || name === 'gateway-system';
 }
 
 /** Returns a Namespace's workloads without reading its Pods, so without those that have no owner. */
@@ -43,7 +45,28 @@ function summaryOf(index: ClusterIndex, name: string, workloads: readonly Stored
   };
 }
 
-function isEmpty({ totals, entrances, services, shelf }: AppNamespace): boolean {
+/** Leaves out the Deployments and Services that do the work of Gateways. */
+function withoutProxies(ns: AppNamespace, own: readonly Workload[]): AppNamespace {
+  const hidden = new Set(ns.gatewayApi?.gateways.flatMap((g) => g.proxy));
+  const isProxy = (key: string): boolean =>
+    own.some((w) => w.key === key && gatewayBehind(w.object) !== '');
+  const proxies = ns.workloads.filter((w) => isProxy(w.key));
+  const pods = proxies.flatMap((w) => w.pods);
+  return {
+    ...ns,
+    totals: {
+      workloads: ns.totals.workloads - proxies.length,
+      pods: ns.totals.pods - pods.length,
+      ready: ns.totals.ready - pods.filter((pod) => pod.class === 'good').length,
+    },
+    names: ns.names.filter((name) => !proxies.some((w) => w.name === name)),
+    workloads: ns.workloads.filter((w) => !proxies.includes(w)),
+    services: ns.services.filter((s) => !hidden.has(s.key) || !s.workloads.every(isProxy)),
+  };
+}
+
+function isEmpty({ totals, entrances, services, shelf, gatewayApi }: AppNamespace): boolean {
+  if (gatewayApi) return false;
   return totals.workloads + totals.pods + entrances.length + services.length + shelf.length === 0;
 }
 
@@ -65,7 +88,8 @@ export function applicationOf(index: ClusterIndex, open: readonly string[]) {
     const own = read.get(name);
     const summary = summaryOf(index, name, own?.map((w) => w.object) ?? controllersIn(index, name));
     if (!own || !isComplete(name)) return { ...summary, ...FOLDED };
-    return {
+    const gatewayApi = gatewayApiFacts(objects, name);
+    const ns = {
       ...summary,
       complete: true,
       entrances: entranceFacts(index, name),
@@ -73,7 +97,8 @@ export function applicationOf(index: ClusterIndex, open: readonly string[]) {
       workloads: workloadFacts(index, name, all),
       shelf: shelfFacts(objects, name),
     };
+    return gatewayApi ? withoutProxies({ ...ns, gatewayApi }, own) : ns;
   });
-  const callers = all.filter((w) => isComplete(w.namespace));
+  const callers = all.filter((w) => isComplete(w.namespace) && !gatewayBehind(w.object));
   return { namespaces: namespaces.filter((n) => !isEmpty(n)), callers };
 }

@@ -33,11 +33,20 @@ function routesOf({ spec, metadata }: Ingress): readonly AppRoute[] {
   return [...rules, ...route('', '', spec?.defaultBackend)];
 }
 
+function tlsOf({ spec, metadata }: Ingress): NonNullable<AppEntrance['tls']> {
+  return (spec?.tls ?? []).flatMap(({ hosts, secretName }) => {
+    const secret = secretName ? `Secret/${metadata?.namespace}/${secretName}` : '';
+    const all = hosts ?? (spec?.rules ?? []).map((rule) => rule.host ?? '');
+    return all.map((host) => ({ host, secret }));
+  });
+}
+
 /** Returns the Ingresses of a Namespace. */
 export function entranceFacts(index: ClusterIndex, namespace: string): readonly AppEntrance[] {
   return inOrder<Ingress & Stored>(index.objects, namespace, 'ingresses').map((ingress) => ({
     ...named(ingress),
     routes: routesOf(ingress),
     controller: controllerFor(index, ingress)?.metadata?.name ?? '',
+    ...(ingress.spec?.tls && { tls: tlsOf(ingress) }),
   }));
 }

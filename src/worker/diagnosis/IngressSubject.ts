@@ -2,6 +2,7 @@ import { CONTROLLER } from '../../engine/addons/ingress/IngressController.ts';
 import type { Ingress, IngressBackend } from '../../engine/api/networking/ingress/fields.ts';
 import type { IngressClass } from '../../engine/api/networking/ingressclass/fields.ts';
 import type { FieldPath } from '../../protocol/problems.ts';
+import type { CertificateUse } from './certificates.ts';
 import { Subject } from './Subject.ts';
 import type { WorkloadObject } from './WorkloadSubject.ts';
 import { WorkloadSubject } from './WorkloadSubject.ts';
@@ -36,6 +37,18 @@ export class IngressSubject extends Subject<Ingress> {
       ),
     );
     return [...routed, ...at(defaultBackend, 'defaultBackend')];
+  }
+
+  /** Only ingress-nginx is known to need them. */
+  get certificates(): readonly CertificateUse[] {
+    const { tls = [] } = this.object.spec ?? {};
+    if (tls.length === 0 || this.controllers.length === 0) return [];
+    return tls.flatMap(({ hosts = [], secretName }, i) => {
+      const field = ['spec', 'tls', i, 'secretName'];
+      return secretName
+        ? { hosts, secrets: [{ key: this.keyOf('Secret', secretName), field }] }
+        : [];
+    });
   }
 
   /** The workloads of ingress-nginx, running or not. */

@@ -1,4 +1,8 @@
+import { gatewayRefs } from '../../engine/addons/gateway/rules/attachments.ts';
+import { targetKey } from '../../engine/addons/gateway/rules/references.ts';
 import type { KubeEvent } from '../../engine/api/core/event/fields.ts';
+import type { HTTPRoute } from '../../engine/api/gateway/fields.ts';
+import { GATEWAY_GROUP } from '../../engine/api/gateway/fields.ts';
 import { labelTexts } from '../application/Workload.ts';
 import { templateOf, WORKLOAD_RESOURCES } from '../application/workloadOf.ts';
 import type { Stored } from '../overview/StoredObjects.ts';
@@ -9,6 +13,7 @@ const ROOT = '/registry/';
 /** The resources that rules read. */
 const RESOURCES = new Set([
   ...WORKLOAD_RESOURCES.values(),
+  GATEWAY_GROUP,
   ...`apiservices configmaps controllerrevisions endpointslices events horizontalpodautoscalers
   ingressclasses ingresses namespaces networkpolicies persistentvolumeclaims persistentvolumes
   pods resourcequotas secrets serviceaccounts services storageclasses`.split(/\s+/),
@@ -43,6 +48,9 @@ export function tagsOf(o: Stored): readonly string[] {
   const tags = ownerReferences.map(({ uid }) => `owner ${uid}`);
   if (o.kind !== 'Pod') tags.push(`kind ${o.kind} ${namespace}`);
   if (o.kind === 'Service') tags.push(`service ${name}`);
+  if (o.kind === 'Gateway') tags.push(`gateway ${name}`);
+  for (const ref of o.kind === 'HTTPRoute' ? gatewayRefs(o as HTTPRoute) : [])
+    tags.push(`parent Gateway/${targetKey(o, ref)}`);
   return isWorkload(o) ? tags.concat(workloadTags(o, namespace)) : tags;
 }
 

@@ -2,6 +2,7 @@ import type { HorizontalPodAutoscaler } from '../../engine/api/autoscaling/horiz
 import type { PersistentVolumeClaim } from '../../engine/api/core/persistentvolumeclaim/fields.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { Finding, ProblemId } from '../../protocol/problems.ts';
+import type { GatewaySubject, RouteSubject } from './GatewaySubject.ts';
 import type { IngressSubject } from './IngressSubject.ts';
 import type { ServiceSubject } from './ServiceSubject.ts';
 import type { Subject } from './Subject.ts';
@@ -10,6 +11,8 @@ import type { WorkloadSubject } from './WorkloadSubject.ts';
 /** What rules can examine. */
 export interface Subjects {
   readonly ingress: IngressSubject;
+  readonly gateway: GatewaySubject;
+  readonly route: RouteSubject;
   readonly service: ServiceSubject;
   readonly workload: WorkloadSubject;
   readonly claim: Subject<PersistentVolumeClaim>;
@@ -40,7 +43,7 @@ export interface Fault
 /** One kind of problem. `find` reads the cluster only through its subject. */
 export interface Rule<Of extends keyof Subjects> {
   readonly id: ProblemId;
-  readonly of: Of;
+  readonly of: Of | readonly Of[];
   /** The default is red. */
   readonly tone?: 'amber';
   find(subject: Subjects[Of]): readonly Fault[];

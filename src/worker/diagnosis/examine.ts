@@ -1,3 +1,4 @@
+import type { Gateway, HTTPRoute } from '../../engine/api/gateway/fields.ts';
 import type { Ingress } from '../../engine/api/networking/ingress/fields.ts';
 import type { Service } from '../../engine/api/core/service/fields.ts';
 import { josa } from '../../protocol/josa.ts';
@@ -7,6 +8,7 @@ import { objectKey } from '../overview/StoredObjects.ts';
 import { GO_TO_LINE } from './actions.ts';
 import type { Moment } from './Evidence.ts';
 import { Evidence } from './Evidence.ts';
+import { GatewaySubject, RouteSubject } from './GatewaySubject.ts';
 import { IngressSubject } from './IngressSubject.ts';
 import { isWorkload } from './ObjectIndex.ts';
 import type { Fault, Rule, Subjects } from './Rule.ts';
@@ -30,6 +32,8 @@ export interface Examination extends Pick<Evidence, 'reads' | 'from' | 'until'> 
 
 const SUBJECTS: ReadonlyMap<string | undefined, keyof Subjects> = new Map([
   ['Ingress', 'ingress'],
+  ['Gateway', 'gateway'],
+  ['HTTPRoute', 'route'],
   ['Service', 'service'],
   ['PersistentVolumeClaim', 'claim'],
   ['HorizontalPodAutoscaler', 'autoscaler'],
@@ -44,6 +48,8 @@ export function subjectKind(o: Stored | undefined): keyof Subjects | undefined {
 function subjectOf(evidence: Evidence, o: Stored, of: keyof Subjects): Subject {
   if (of === 'workload') return new WorkloadSubject(evidence, o);
   if (of === 'service') return new ServiceSubject(evidence, o as Service);
+  if (of === 'gateway') return new GatewaySubject(evidence, o as Gateway);
+  if (of === 'route') return new RouteSubject(evidence, o as HTTPRoute);
   return of === 'ingress' ? new IngressSubject(evidence, o as Ingress) : new Subject(evidence, o);
 }
 
@@ -78,7 +84,7 @@ export function examine(moment: Moment, key: string): Examination {
   const of = namespace?.metadata?.deletionTimestamp ? undefined : subjectKind(object);
   const subject = of && subjectOf(evidence, object!, of);
   const candidates = RULES.flatMap((rule: Rule<keyof Subjects>, rank) =>
-    rule.of === of
+    of && (rule.of === of || (typeof rule.of !== 'string' && rule.of.includes(of)))
       ? rule.find(subject as Subjects[typeof of]).map((fault) => candidateOf(fault, rank, key))
       : [],
   );

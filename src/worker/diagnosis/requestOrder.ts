@@ -2,15 +2,15 @@
 type Graph = ReadonlyMap<string, { readonly next: readonly string[] }>;
 
 /**
- * Numbers objects so that each comes before those behind it, beginning at the Ingresses. A cycle
+ * Numbers objects so that each comes before those behind it, beginning at the entrances. A cycle
  * is cut where it returns.
  */
 export function requestOrder(graph: Graph): ReadonlyMap<string, number> {
   const behind = new Set([...graph.values()].flatMap((node) => node.next));
   const keys = [...graph.keys()].sort();
   const roots = keys.filter((key) => !behind.has(key));
-  const isIngress = (key: string): number => Number(key.startsWith('Ingress/'));
-  roots.sort((a, b) => isIngress(b) - isIngress(a));
+  const isEntrance = (key: string): number => Number(/^(?:Ingress|Gateway)\//.test(key));
+  roots.sort((a, b) => isEntrance(b) - isEntrance(a));
   const seen = new Set<string>();
   const walk = (starts: readonly string[]): readonly string[] => {
     const left: string[] = [];

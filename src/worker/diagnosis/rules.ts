@@ -1,3 +1,7 @@
+import { certificateExpired } from './problems/certificateExpired.ts';
+import { certificateInvalid } from './problems/certificateInvalid.ts';
+import { certificateMissing } from './problems/certificateMissing.ts';
+import { certificateWrongName } from './problems/certificateWrongName.ts';
 import { claimCannotBind } from './problems/claimCannotBind.ts';
 import { claimMissing } from './problems/claimMissing.ts';
 import { configKeyMissing } from './problems/configKeyMissing.ts';
@@ -5,6 +9,9 @@ import { configMissing } from './problems/configMissing.ts';
 import { containerCannotStart } from './problems/containerCannotStart.ts';
 import { containerCrashes } from './problems/containerCrashes.ts';
 import { envOutdated } from './problems/envOutdated.ts';
+import { gatewayNoController } from './problems/gatewayNoController.ts';
+import { gatewayNotAccepted } from './problems/gatewayNotAccepted.ts';
+import { grantMissing } from './problems/grantMissing.ts';
 import { hpaNoMetricsServer } from './problems/hpaNoMetricsServer.ts';
 import { hpaNoRequest } from './problems/hpaNoRequest.ts';
 import { hpaTargetMissing } from './problems/hpaTargetMissing.ts';
@@ -15,6 +22,7 @@ import { ingressPortMissing } from './problems/ingressPortMissing.ts';
 import { ingressServiceMissing } from './problems/ingressServiceMissing.ts';
 import { initContainerFails } from './problems/initContainerFails.ts';
 import { jobFailed } from './problems/jobFailed.ts';
+import { listenerConflict } from './problems/listenerConflict.ts';
 import { listensOnLoopback } from './problems/listensOnLoopback.ts';
 import { livenessRestarts } from './problems/livenessRestarts.ts';
 import { loadBalancerNoAddress } from './problems/loadBalancerNoAddress.ts';
@@ -28,6 +36,9 @@ import { policyDropsDns } from './problems/policyDropsDns.ts';
 import { quotaExceeded } from './problems/quotaExceeded.ts';
 import { readinessFails } from './problems/readinessFails.ts';
 import { rolloutStuck } from './problems/rolloutStuck.ts';
+import { routeBackendMissing } from './problems/routeBackendMissing.ts';
+import { routeGatewayMissing } from './problems/routeGatewayMissing.ts';
+import { routeNotAccepted } from './problems/routeNotAccepted.ts';
 import { selectorMatchesNothing } from './problems/selectorMatchesNothing.ts';
 import { selectorOtherNamespace } from './problems/selectorOtherNamespace.ts';
 import { serviceAccountMissing } from './problems/serviceAccountMissing.ts';
@@ -43,6 +54,17 @@ export const RULES = [
   ingressNoRule,
   ingressServiceMissing,
   ingressPortMissing,
+  gatewayNoController,
+  gatewayNotAccepted,
+  listenerConflict,
+  routeGatewayMissing,
+  routeNotAccepted,
+  routeBackendMissing,
+  grantMissing,
+  certificateMissing,
+  certificateInvalid,
+  certificateExpired,
+  certificateWrongName,
   loadBalancerNoAddress,
   selectorMatchesNothing,
   selectorOtherNamespace,

@@ -6,6 +6,8 @@ import type { Tuple } from '../../engine/network/kernel/Conntrack.ts';
 import type { Flight } from '../../engine/network/path/Flight.ts';
 import { CONTROLLER } from '../../engine/operations/outsideHosts.ts';
 import type { PathParty, ServiceAddressKind } from '../../protocol/requestPath.ts';
+import { workloadOf } from '../application/workloadOf.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import { newestMember } from '../newestMember.ts';
 import { StoredObjects } from '../overview/StoredObjects.ts';
 import { Directory } from '../path/Directory.ts';
@@ -29,6 +31,8 @@ export interface Server extends Party {
   readonly speaksHttp?: boolean;
   /** The rules in force, if it is an Ingress controller. */
   readonly ingresses?: readonly Ingress[];
+  /** The key of the Gateway whose Pod it is. */
+  readonly gateway?: string;
 }
 
 function partyOf({ namespace, name, workload, ip }: PathParty): Party {
@@ -61,7 +65,16 @@ export class Parties {
   }
 
   /** Returns the receiver of a packet, also if the packet was dropped before it. */
-  server({ end, hops, packet }: Flight): Server {
+  server(flight: Flight): Server {
+    const server = this.#receiver(flight);
+    const pod = this.objects.get(server.key);
+    const gateway = pod && gatewayBehind(workloadOf(this.objects, pod));
+    if (!gateway) return server;
+    const name = `Gateway ${gateway.split('/')[2]}`;
+    return { ...server, gateway, name, workload: name };
+  }
+
+  #receiver({ end, hops, packet }: Flight): Server {
     const { dst, dport: port } = hops.at(-1)?.packet ?? packet;
     if (end.end !== 'pod' && end.end !== 'host') return { ...this.at(dst), port };
     const { containerd } = this.cluster.runtimes.find((r) => r.machine === end.machine) ?? {};

@@ -2,12 +2,14 @@ import { OUTSIDE } from '../../engine/network/path/Fabric.ts';
 import { hasArrived } from '../../engine/network/sockets/resend.ts';
 import { controllerIP } from '../../engine/operations/outsideHosts.ts';
 import type { Stop, StopCode } from '../../protocol/journey.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { Connection } from '../path/connections.ts';
 import { dialsFor, isAccepted, lastWord } from '../path/connections.ts';
 import { endOf, isProxied, synOf } from '../path/requestPaths.ts';
 import type { Call } from './calls.ts';
 import { isHttp, replyOn, requestOn, targetOf } from './calls.ts';
 import { gateStop } from './gateStops.ts';
+import { closedStop, GatewayStops } from './gatewayStops.ts';
 import { ingressStops, ownAnswerStop, unservedStop } from './ingressStops.ts';
 import type { Parties, Party, Server } from './Parties.ts';
 import { proxySetting } from './proxySetting.ts';
@@ -105,9 +107,11 @@ export class StopReader {
     if (flight.hops.length === 0) return this.#miss(call, c);
     const server = parties.server(flight);
     if (server.ingresses) return this.#route(server, carrier ?? c);
+    if (server.gateway) return this.#enter(client, server, c, carrier ?? c);
     const { dst, dport } = flight.hops.at(-1)?.packet ?? c.sent;
     const isSent = carrier && (dst !== c.sent.dst || dport !== c.sent.dport);
     const translation = translationOf(parties, c, isSent ? server : undefined);
+    if (!isSent && !this.#add(this.#closedGateway(c, translation?.stop))) return;
     const service = translation?.stop ?? headlessStop(parties, call, server);
     const alias = aliasStop(parties, call);
     const toward = (alias ?? service)?.at ?? server.key;
@@ -165,12 +169,52 @@ export class StopReader {
     if (own) return void this.stops.push(own);
     const stops = ingressStops(this.#parties, server.ingresses!, request, onward !== undefined);
     if (!stops.every((stop) => this.#add(stop)) || !onward?.connection) return;
-    const flight = synOf(onward.connection);
-    const pod = this.#parties.server(flight);
-    const passage = { client: server, server: pod, toward: pod.key };
-    if (!this.#add(gateStop(this.#parties, flight, 'ingress', passage))) return;
-    const ports = { object: stops.at(-1)!.at, path: ['spec', 'ports'] };
-    this.#arrive({ server: pod, connection: onward.connection }, {}, ports);
+    this.#toBackend(server, onward.connection, stops.at(-1)!.at);
+  }
+
+  /** Returns the stop of a connection that the Service of a Gateway has not sent on. */
+  #closedGateway({ sent }: Connection, atService: Stop | undefined): Stop | undefined {
+    const gateway = gatewayBehind(this.#parties.serviceAt(sent)?.service ?? {});
+    const why = atService?.code === 'service.noPort' ? 'noPort' : 'noPod';
+    return gateway ? closedStop(gateway, why, sent.dport) : undefined;
+  }
+
+  /** Follows a connection into a Gateway. Its Service and its Pod are no stops of their own. */
+  #enter(client: Party, server: Server, sent: Connection, c: Connection): void {
+    const at = server.gateway!;
+    const passage = { client, server: { ...server, key: at }, toward: at };
+    const gates = [
+      gateStop(this.#parties, synOf(sent), 'egress', passage),
+      gateStop(this.#parties, synOf(c), 'ingress', passage),
+    ];
+    if (!gates.every((stop) => this.#add(stop))) return;
+    const end = endOf(c, synOf(c));
+    if (end !== 'accepted')
+      return void this.stops.push(
+        closedStop(at, end === 'refused' ? 'closed' : 'noPod', server.port),
+      );
+    const stops = new GatewayStops(this.#parties, server);
+    const tls = tlsStop(this.#parties, server, c);
+    const [request, response] = [requestOn(c), replyOn(c)?.response];
+    if (!this.#add(tls && stops.handshake(tls)) || !request || !response) return;
+    const served = { server, connection: c };
+    this.served.push(served);
+    const onward = response.choice?.endpoint ? this.#onward(served)?.connection : undefined;
+    const inside = stops.read({ request, response, onward: requestOn(onward) });
+    if (!inside.every((stop) => this.#add(stop)) || !onward) return;
+    this.#toBackend({ ...server, key: at }, onward, inside.at(-1)!.at);
+    if (response.status === 504 && /^pod\.(?:silent|closes)$/.test(this.stops.at(-1)!.code))
+      this.stops.push(stops.late(this.stops.pop()!, response.choice!));
+  }
+
+  /** Follows the connection of a proxy that calls a Pod of a Service by itself. */
+  #toBackend(client: Party, connection: Connection, service: string): void {
+    const flight = synOf(connection);
+    const server = this.#parties.server(flight);
+    const passage = { client, server, toward: server.key };
+    for (const direction of ['egress', 'ingress'] as const)
+      if (!this.#add(gateStop(this.#parties, flight, direction, passage))) return;
+    this.#arrive({ server, connection }, {}, { object: service, path: ['spec', 'ports'] });
   }
 
   #arrive(served: Served, more: Pick<Stop, 'sender'>, targetPort: Stop['field']): void {

@@ -3,6 +3,8 @@ import type { Ingress } from '../../engine/api/networking/ingress/fields.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import { balancerIP, entryIP, ingressIP } from '../../engine/operations/outsideHosts.ts';
 import type { OutsideAddress } from '../../protocol/journey.ts';
+import { gatewayAddresses } from '../gateway/gatewayAddresses.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import { newestMember } from '../newestMember.ts';
 import { objectKey, StoredObjects } from '../overview/StoredObjects.ts';
 
@@ -31,7 +33,7 @@ function addressesOfService(s: Service, entry: string): readonly string[] {
     ]);
 }
 
-/** Returns the addresses of Ingresses, then those of Services. The Ingress controller's own are left out. */
+/** Returns the addresses of Ingresses, routes and Services. Those of controllers and proxies are left out. */
 export function outsideAddresses(cluster: Cluster): readonly OutsideAddress[] {
   const objects = new StoredObjects(newestMember(cluster));
   const [entry, controller] = [entryIP(cluster), ingressIP(cluster)];
@@ -41,10 +43,10 @@ export function outsideAddresses(cluster: Cluster): readonly OutsideAddress[] {
   });
   const services = objects
     .list('services')
-    .filter((s) => s.metadata?.name !== 'ingress-nginx-controller')
+    .filter((s) => s.metadata?.name !== 'ingress-nginx-controller' && !gatewayBehind(s))
     .flatMap((s) => {
       const all = addressesOfService(s as Service, entry);
       return all.map((address) => ({ address, object: objectKey(s) }));
     });
-  return [...ingresses, ...services].slice(0, ADDRESSES_MAX);
+  return [...ingresses, ...gatewayAddresses(objects), ...services].slice(0, ADDRESSES_MAX);
 }

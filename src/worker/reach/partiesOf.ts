@@ -6,6 +6,7 @@ import type { ReachParty } from '../../protocol/reach.ts';
 import { socketsOf } from '../application/socketsOf.ts';
 import type { Workload } from '../application/Workload.ts';
 import { inOrder, labelTexts, workloadsIn } from '../application/Workload.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { ClusterIndex } from '../overview/ClusterIndex.ts';
 import type { Stored } from '../overview/StoredObjects.ts';
 import { rulesOf, sharedLabels } from './allowingRule.ts';
@@ -41,9 +42,10 @@ function workloadParty(index: ClusterIndex, { key, namespace, object, pods }: Wo
   const isController = pods
     .slice(0, 3)
     .some((pod) => socketsOf(index, pod).some((s) => s.program === 'nginx-ingress-controller'));
-  const role = isController ? 'controller' : 'workload';
+  const gateway = gatewayBehind(object).split('/')[2];
+  const role = gateway ? 'gateway' : isController ? 'controller' : 'workload';
   const ends = pods.flatMap((pod) => endOf(index, pod) ?? []);
-  return partyOf({ key, role, name: object.metadata?.name ?? '', namespace }, ends);
+  return partyOf({ key, role, name: gateway ?? object.metadata?.name ?? '', namespace }, ends);
 }
 
 function runningIn(index: ClusterIndex, namespace: string): readonly Party[] {
@@ -136,7 +138,7 @@ export function partiesOf(
       (party) => keys.includes(party.shown.key) || party.ends.some(({ ip }) => addresses.has(ip)),
     );
   };
-  const controllers = foreign.filter(({ shown }) => shown.role === 'controller');
+  const controllers = foreign.filter(({ shown }) => shown.role !== 'workload');
   const senders = [...new Set([...controllers, ...named('ingress', also.rows)])];
   const receivers = named('egress', also.columns).filter(
     (party) => party.shown.ports.length > 0 && !dns.ends.some(({ ip }) => ip === party.ends[0]!.ip),

@@ -4,6 +4,7 @@ import type { Finding, NetTask, Source } from '../../engine/network/client/NetTa
 import type { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
 import type { Flight } from '../../engine/network/path/Flight.ts';
 import type { ClientRef } from '../../engine/network/sockets/messages.ts';
+import type { GatewayChoice } from '../../engine/network/sockets/PodServers.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Leg } from '../../protocol/stream.ts';
 import { answeredName, droppedBy } from '../application/CallLog.ts';
@@ -27,6 +28,9 @@ export interface RecentCall {
   /** The route of an Ingress controller that received the call, or that sent it. */
   received?: IngressRoute;
   readonly forwarded: IngressRoute | undefined;
+  /** What a Gateway chose for the call that it received, or for which it sent this one. */
+  taken?: GatewayChoice;
+  readonly passedOn: GatewayChoice | undefined;
 }
 
 function socketOf({ source, sport }: NetTask): string {
@@ -84,6 +88,7 @@ export class RecentCalls implements ClientListener {
       gate: !policy ? '' : policy.egress ? 'egress' : 'ingress',
       result: flight.end.end === 'dropped' ? 'failed' : 'waiting',
       forwarded: inbound && this.#callOf(inbound)?.received,
+      passedOn: then.what === 'gatewayProxy.upstream' ? then.data.choice : undefined,
     };
     if (now - (this.#calls[0]?.at ?? now) > 2 * RECENT_US) this.#dropBefore(now - RECENT_US);
     this.#calls.push(call);
@@ -99,6 +104,7 @@ export class RecentCalls implements ClientListener {
     const call = this.#open.get(socketOf(task));
     if (!call) return;
     this.#open.delete(socketOf(task));
+    if (response?.choice) call.taken = response.choice;
     if (response?.by && !call.received) call.endpoint = response.by;
     if (response) call.result = response.status < 400 ? 'good' : 'failed';
     else if (outcome === 'ok') call.result = 'connected';

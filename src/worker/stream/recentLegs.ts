@@ -3,9 +3,11 @@ import type { Service } from '../../engine/api/core/service/fields.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import { isPodTerminal } from '../../engine/controllers/common/pods.ts';
 import { PATIENCE_US } from '../../engine/network/load/LoadRuns.ts';
+import { objectOf, rowKey } from '../../protocol/gateways.ts';
 import type { Leg } from '../../protocol/stream.ts';
 import { GONE } from '../../protocol/stream.ts';
 import { calledServices } from '../application/serviceNamed.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import { newestMember } from '../newestMember.ts';
 import { objectKey, StoredObjects } from '../overview/StoredObjects.ts';
 import type { RecentCall } from './RecentCalls.ts';
@@ -18,6 +20,8 @@ const TAIL_US = 500_000;
 class Addresses {
   readonly #pods = new Map<string, string>();
   readonly #nodePorts = new Map<number, string>();
+  /** The Gateways, by the keys of their Services. */
+  readonly gateways = new Map<string, string>();
   readonly #called: ReturnType<typeof calledServices>;
 
   constructor(objects: StoredObjects) {
@@ -27,6 +31,7 @@ class Addresses {
       if (status?.podIP && isOwn) this.#pods.set(status.podIP, objectKey(o));
     }
     for (const o of objects.list('services')) {
+      if (gatewayBehind(o)) this.gateways.set(objectKey(o), gatewayBehind(o));
       for (const { nodePort } of (o as Service).spec?.ports ?? [])
         if (nodePort) this.#nodePorts.set(nodePort, objectKey(o));
     }
@@ -42,16 +47,32 @@ class Addresses {
   }
 }
 
+type Way = Pick<Leg, 'from' | 'via' | 'to'>;
+
 /** Returns a call's way; undefined if it is not from a Pod or from outside, or passes no Service. */
-function wayOf(c: RecentCall, at: Addresses): Pick<Leg, 'from' | 'via' | 'to'> | undefined {
+function wayOf(c: RecentCall, at: Addresses): Way | undefined {
   const to = at.pod(c.endpoint);
   if (c.forwarded)
     return { from: `Ingress/${c.forwarded.ingress}`, via: `Service/${c.forwarded.service}`, to };
+  if (c.passedOn) {
+    const { route, rule = 0, service } = c.passedOn;
+    return { from: rowKey(`HTTPRoute/${route}`, rule), via: `Service/${service}`, to };
+  }
   const from = at.pod(c.source.ip) || (c.source.from === 'pod' ? GONE : '');
   if (from === '' && c.source.from !== 'outside') return undefined;
   if (c.received) return { from, via: `Ingress/${c.received.ingress}`, to: '' };
   const via = at.service(c);
+  const gateway = at.gateways.get(via);
+  if (gateway) return { from, via: gateway, to: '' };
   return via === '' ? undefined : { from, via, to };
+}
+
+/** A call to a Gateway goes on from its listener to a route. */
+function waysOf(c: RecentCall, at: Addresses): readonly Way[] {
+  const way = wayOf(c, at);
+  const { gateway, listener = '', route } = c.taken ?? {};
+  if (!way || !route || way.via !== `Gateway/${gateway}`) return way ? [way] : [];
+  return [way, { from: rowKey(way.via, listener), via: `HTTPRoute/${route}`, to: '' }];
 }
 
 /** Counts the calls of the last ten seconds by their way, without those of a load that was stopped. */
@@ -62,13 +83,12 @@ export function recentLegs(cluster: Cluster): readonly Leg[] {
   const addresses = new Addresses(new StoredObjects(newestMember(cluster)));
   const legs = new Map<string, { -readonly [K in keyof Leg]: Leg[K] }>();
   const stoppedAt = cluster.outside.loads.endless?.stoppedAt ?? -Infinity;
-  // The outside, and the Ingresses and Pods that its calls have reached.
+  // The outside, and the entrances, routes and Pods that its calls have reached.
   const loaded = new Set(['']);
-  for (const call of calls) {
-    const way = wayOf(call, addresses);
-    if (!way) continue;
+  const ways = calls.flatMap((call) => waysOf(call, addresses).map((way) => ({ call, way })));
+  for (const { call, way } of ways) {
     const { at, result, gate } = call;
-    if (at <= stoppedAt + TAIL_US && loaded.has(way.from)) {
+    if (at <= stoppedAt + TAIL_US && loaded.has(objectOf(way.from))) {
       loaded.add(way.via).add(way.to);
       continue;
     }

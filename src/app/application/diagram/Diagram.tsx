@@ -5,14 +5,15 @@ import { useSize } from '../../canvas/useSize.ts';
 import { useView } from '../../stores/viewStore.ts';
 import { useApplication } from '../applicationStore.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
+import type { Places } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
 import { RequestLayer } from '../request/RequestLayer.tsx';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
 import { useDiagram } from './diagramStore.ts';
 import { FrameView } from './FrameView.tsx';
-import { WireView } from './figures.tsx';
+import { SignView, WireView } from './figures.tsx';
 import { partsOf } from './layout/keys.ts';
-import { leadOf, type Placed, placesOf } from './layout/places.ts';
+import { bridgesOf, leadOf, type Placed, placesOf } from './layout/places.ts';
 import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { elementAt, press, pressKey, spotOf } from './presses.ts';
@@ -49,8 +50,9 @@ function useRoomForRequests(frames: readonly Placed[]): void {
   }, [frames]);
 }
 
-/** The browser's wire up to each frame that it enters. */
-function Leads({ frames }: { frames: readonly Placed[] }) {
+/** The browser's wire up to each frame that it enters, and the wires between frames. */
+function Leads({ frames, places }: { frames: readonly Placed[]; places: Places }) {
+  const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
   return (
     <svg className="dg-ink" data-form={frames[0]?.sheet.form} aria-hidden="true">
       {frames.map((frame) => {
@@ -63,6 +65,12 @@ function Leads({ frames }: { frames: readonly Placed[] }) {
         } as const;
         return door && <WireView key={ns.name} wire={wire} />;
       })}
+      {bridges.wires.map((wire) => (
+        <WireView key={wire.id} wire={wire} />
+      ))}
+      {bridges.signs.map((sign) => (
+        <SignView key={sign.id} sign={sign} />
+      ))}
     </svg>
   );
 }
@@ -135,7 +143,7 @@ const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application }
           <FrameView key={frame.sheet.ns.name} frame={frame} attention={attention} />
         ))}
       </div>
-      <Leads frames={frames} />
+      <Leads frames={frames} places={places} />
       <LoadLayer places={places} />
       <RequestLayer places={places} />
       <Callouts places={places} height={room.stacked ? 0 : room.height} />

@@ -1,3 +1,4 @@
+import { Lock } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Mark } from '../../kit/Mark.tsx';
 import type { MarkName } from '../../kit/marks.ts';
@@ -21,6 +22,7 @@ function Age({ service }: { service: string }) {
 function Run({ text, style, tone, hue = 1, ageOf }: Span) {
   if (style === 'chip') return <WorkloadChip letter={text} hue={hue} />;
   if (style === 'mark') return <Mark name={text as MarkName} size={13} />;
+  if (style === 'lock') return <Lock className="dg-lock" size={13} strokeWidth={2.25} />;
   if (style === 'disk') return <i className={`dg-disk dg-${text}`} data-tone={tone} />;
   return (
     <span className={`dg-${style}`} data-tone={tone}>

@@ -1,4 +1,16 @@
-import { ChevronDown, Database, FileText, Globe, KeyRound, LogIn, Split } from 'lucide-react';
+import {
+  ChevronDown,
+  Database,
+  DoorOpen,
+  FileText,
+  Globe,
+  Handshake,
+  KeyRound,
+  Layers,
+  LogIn,
+  Route,
+  Split,
+} from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import type { AppWorkload } from '../../../protocol/application.ts';
 import { Replicas } from '../../inspector/Replicas.tsx';
@@ -18,6 +30,10 @@ const CALLS = '#calls';
 
 const ICONS = {
   entrance: LogIn,
+  gateway: DoorOpen,
+  route: Route,
+  class: Layers,
+  grant: Handshake,
   service: Split,
   outside: Globe,
   ConfigMap: FileText,

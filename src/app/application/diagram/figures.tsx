@@ -7,7 +7,13 @@ const PLUG = <path d="M0 -6h-4a6 6 0 0 0 0 12h4z" />;
 
 /** The figure of each sign, drawn around its point. */
 const FIGURES: Readonly<Record<Sign['shape'], (sign: Sign) => ReactNode>> = {
-  tip: () => <path d="M-1 0l-8 -5v10z" />,
+  tip: ({ size = 0 }) => <path d={`M-1 0l${-8 - size / 2} ${-5 - size / 2}v${10 + size}z`} />,
+  share: ({ text }) => (
+    <>
+      <rect x="-23" y="-9" width="46" height="18" rx="4" />
+      <text>{text}</text>
+    </>
+  ),
   pin: () => <circle r="3" />,
   plug: () => PLUG,
   unplugged: () => PLUG,
@@ -70,9 +76,17 @@ export const SignView = memo(function SignView({ sign }: { sign: Sign }) {
 });
 
 export const WireView = memo(function WireView({ wire }: { wire: Wire }) {
-  const { id, look, tone, points } = wire;
+  const { id, look, tone, points, width } = wire;
+  const style = width ? ({ strokeWidth: width, strokeLinecap: 'butt' } as const) : undefined;
   return (
-    <path className="dg-wire" data-wire={id} data-look={look} data-tone={tone} d={pathOf(points)} />
+    <path
+      className="dg-wire"
+      data-wire={id}
+      data-look={look}
+      data-tone={tone}
+      style={style}
+      d={pathOf(points)}
+    />
   );
 });
 

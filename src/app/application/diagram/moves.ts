@@ -29,11 +29,14 @@ function inColumn(sheet: Sheet, from: Thing, step: number): Thing | undefined {
 /** Returns the thing at the other end of a wire, or else the nearest one in that direction. */
 function alongWire(sheet: Sheet, from: Thing, step: number): Thing | undefined {
   const stops = stopsOf(sheet).slice(1);
-  const key = (from.shape === 'disc' ? from.key : (from.within ?? from.key)) ?? from.action?.target;
+  const isOwn = from.shape === 'disc' || from.shape === 'row';
+  const key = (isOwn ? from.id : (from.within ?? from.key)) ?? from.action?.target;
   const ends = sheet.links.flatMap(([a, b]) =>
     (step > 0 ? a : b) === key ? (step > 0 ? b : a) : [],
   );
-  const wired = stops.filter((thing) => ends.includes(thing.key ?? thing.action?.target ?? ''));
+  const wired = stops.filter((thing) =>
+    ends.includes(thing.key ?? thing.action?.target ?? thing.id),
+  );
   const beside = stops.filter((thing) => (thing.column - from.column) * step > 0);
   const far = ({ box, column }: Thing): number =>
     Math.abs(box.y - from.box.y) + 1000 * Math.abs(column - from.column);

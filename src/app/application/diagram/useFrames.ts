@@ -6,6 +6,7 @@ import { useCausesHidden } from '../../stores/lessonStore.ts';
 import { useProblems } from '../../stores/problemStore.ts';
 import { workloadNamed } from '../../stores/workloads.ts';
 import { useApplication } from '../applicationStore.ts';
+import { hasGatewayApi, usePicture } from '../gateway/usePicture.ts';
 import { useDiagram } from './diagramStore.ts';
 import { openByThemselves } from './folding.ts';
 import type { Setting } from './layout/Drawing.ts';
@@ -15,6 +16,8 @@ import { Sheets } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
 
 export type Room = Pick<Setting, 'width' | 'height' | 'stacked'>;
+
+const WITH_GATEWAYS = ['diagram', 'gateway'];
 
 /** Returns `value`, but while `held` the value from before. */
 export function useHeld<T>(value: T, held: boolean): T {
@@ -65,7 +68,10 @@ export function useFrames(
   pointed: boolean,
   found: readonly string[],
 ): readonly Placed[] {
-  const { t, i18n } = useTranslation('diagram');
+  const hasGateways = hasGatewayApi(facts);
+  const { t, i18n, ready } = useTranslation(hasGateways ? WITH_GATEWAYS : 'diagram');
+  const picture = usePicture(hasGateways);
+  const gatewayPicture = ready ? picture : undefined;
   const held = useApplication((s) => s.holding) || pointed;
   const settled = useHeld(facts.calls, held);
   const slots = useSlots(facts, held);
@@ -90,11 +96,25 @@ export function useFrames(
         findings,
         opened,
         shelves,
+        gatewayPicture,
         t: say,
         chip: workloadNamed,
         reached: reached && new Set(reached),
       }),
-    [width, height, stacked, language, calls, settled, findings, opened, shelves, say, reached],
+    [
+      width,
+      height,
+      stacked,
+      language,
+      calls,
+      settled,
+      findings,
+      opened,
+      shelves,
+      say,
+      reached,
+      gatewayPicture,
+    ],
   );
   return useMemo(() => {
     if (width === 0) return [];

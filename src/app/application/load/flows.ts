@@ -1,4 +1,5 @@
 import type { Application } from '../../../protocol/application.ts';
+import { objectOf } from '../../../protocol/gateways.ts';
 import type { Leg, LoadAnswer } from '../../../protocol/stream.ts';
 import { GONE } from '../../../protocol/stream.ts';
 
@@ -17,9 +18,11 @@ export interface Branch {
   readonly gate: Leg['gate'];
 }
 
-/** The stream through a Service or an Ingress. */
+/** The stream through a Service, an entrance or a route. */
 export interface Flow {
   readonly via: string;
+  /** The rule that sends all of its calls, if it also sends to others, and this Service's part of them. */
+  readonly split?: { readonly rule: string; readonly part: number };
   readonly calls: number;
   /** Calls per second. */
   readonly rate: number;
@@ -57,11 +60,19 @@ function endOf({ from, via, to, gate }: Leg): string {
   return gate === 'egress' ? from : to || via;
 }
 
+function splitOf(own: readonly Leg[], all: readonly Leg[]): Pick<Flow, 'split'> {
+  const rule = own[0]!.from;
+  if (!rule.startsWith('HTTPRoute/') || own.some((l) => l.from !== rule)) return {};
+  const sent = all.filter((l) => l.from === rule);
+  const part = sum(own, 'calls') / sum(sent, 'calls');
+  return part < 1 ? { split: { rule, part } } : {};
+}
+
 /** Returns the streams of a moment. `facts` says which Pods are ready endpoints. */
 export function flowsOf({ legs, now }: LoadAnswer, facts: Application): readonly Flow[] {
   const services = new Map(facts.namespaces.flatMap((n) => n.services).map((s) => [s.key, s]));
   const failed = legs.filter((l) => l.failed > 0);
-  const passesOn = new Set(failed.map((l) => l.from));
+  const passesOn = new Set(failed.map((l) => objectOf(l.from)));
   return grouped(legs, 'via').flatMap(([via, own]): Flow[] => {
     const [calls, last] = [sum(own, 'calls'), lastOf(own)];
     if (calls < CALLS_MIN || now - last > SILENCE_US) return [];
@@ -78,6 +89,7 @@ export function flowsOf({ legs, now }: LoadAnswer, facts: Application): readonly
     return [
       {
         via,
+        ...splitOf(own, legs),
         calls,
         rate: ((calls - 1) * 1e6) / spanUs,
         callers: callers.map(branchOf),
@@ -98,12 +110,16 @@ function percents(pods: readonly Branch[]): (readonly [string, number])[] {
     .map((p, i) => [p.key, whole(p) + Number(i < spare)]);
 }
 
-/** Returns each Pod's part of its Service's calls in per cent; of several Services, the busiest. */
+/** Returns each Pod's part of its Service's calls in per cent, or of a rule's that has weights; of several, the busiest. */
 export function sharesOf(flows: readonly Flow[]): Readonly<Record<string, number>> {
   return Object.fromEntries(
     flows
       .toSorted((a, b) => a.calls - b.calls)
-      .flatMap(({ pods }) => percents(pods.filter((p) => p.gate === ''))),
+      .flatMap((flow) => {
+        const rule = flow.split?.rule;
+        const all = rule ? flows.filter((f) => f.split?.rule === rule) : [flow];
+        return percents(all.flatMap((f) => f.pods).filter((p) => p.gate === ''));
+      }),
   );
 }
 

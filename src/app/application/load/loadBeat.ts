@@ -1,5 +1,6 @@
 import type { ScalingDecision } from '../../../engine/api/metrics/ScalingDecision.ts';
 import type { AppGauge, Application } from '../../../protocol/application.ts';
+import { objectOf } from '../../../protocol/gateways.ts';
 import type { BrowserLoad } from '../../../protocol/stream.ts';
 import type { Beat } from '../../stores/Scene.ts';
 import { nameOf } from '../diagram/layout/keys.ts';
@@ -49,6 +50,8 @@ function failureBeat({ via, callers, pods, endsAt, calls }: Flow): Beat {
   const params = { percent: Math.max(1, Math.round(100 * failing)), name: nameOf(via) };
   if ([...callers, ...pods].some((b) => b.gate !== '')) return beat('fails.gate', 'failed', params);
   if (via.startsWith('Ingress/')) return beat('fails.entrance', 'failed', params);
+  if (via.startsWith('Gateway/')) return beat('fails.gateway', 'failed', params);
+  if (via.startsWith('HTTPRoute/')) return beat('fails.route', 'failed', params);
   const ends = pods.filter((p) => endsAt.includes(p.key));
   if (ends.length === 0)
     return beat(pods.length > 0 ? 'fails.gone' : 'fails.empty', 'failed', params);
@@ -60,6 +63,13 @@ function browserBeat(browser: BrowserLoad): Beat {
   if (browser.results.length === 0) return beat('begins', 'waiting', { address: browser.address });
   if (failing > 0) return beat('fails.browser', 'failed', { percent: failing });
   return beat('sends', 'good', { rate, percent: percentOf(browser, isSuccess) });
+}
+
+function splitBeat(rule: string, flows: readonly Flow[]): Beat {
+  const shares = flows.flatMap(({ via, split }) =>
+    split?.rule === rule ? `${nameOf(via)} ${Math.round(100 * split.part)} %` : [],
+  );
+  return beat('splits', 'good', { name: nameOf(objectOf(rule)), shares: shares.join(', ') });
 }
 
 /** Returns the caption of the present load: a failure, a rescale, or how it spreads. */
@@ -78,6 +88,7 @@ export function loadBeat(
   const flow = services.find((f) => f.via === rescale?.via) ?? services.find(isLast) ?? services[0];
   if (!flow || (own && percentOf(own, isFailure) > 0)) return own && browserBeat(own);
   const params = { name: nameOf(flow.via), rate: roundRate(flow.rate), count: flow.pods.length };
+  if (flow.split && flow.via !== rescale?.via) return splitBeat(flow.split.rule, services);
   if (flow.via !== rescale?.via) return beat('spreads', 'good', params);
   const { current: from, desired: to } = rescale.decision;
   const more = { ...params, from, to, metric: rescale.gauge.metric };

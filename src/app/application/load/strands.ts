@@ -140,14 +140,15 @@ class Weaver {
     );
     const height = (l: Lane): number => l.points.at(isOut ? -1 : 0)![1];
     const total = lanes.reduce((n, l) => n + l.calls, 0);
-    let left = STREAM_PX / 2;
+    const px = STREAM_PX * (flow.split?.part ?? 1);
+    let left = px / 2;
     return lanes
       .filter((lane) => !isOut || lane.failing > 0 || !liesOnCard(lane.points))
       .sort((a, b) => height(a) - height(b))
       .map((lane, i) => {
         const share = lane.calls / total;
-        const shift = left - (STREAM_PX * share) / 2;
-        left -= STREAM_PX * share;
+        const shift = left - (px * share) / 2;
+        left -= px * share;
         const way = withoutJogs(lane.points);
         const whole = shifted(way, shift, isOut ? way.length - 2 : 0);
         const gate = this.#gate(lane, isOut ? 'ingress' : 'egress');
@@ -159,7 +160,7 @@ class Weaver {
           wire: gate ? cutAt(lane.points, gate) : lane.points,
           isPlugged: isOut && lane.failing === 0 && this.#endsAtSocket(lane),
           phase: (i + 0.5) / lanes.length,
-          width: Math.max(STRAND_MIN_PX, STREAM_PX * share + 0.5),
+          width: Math.max(STRAND_MIN_PX, px * share + 0.5),
           apart: (DROPS_APART_PX * this.#fullRate) / (flow.rate * share),
           failing: lane.failing,
           cross: gate ?? (ends ? beforeEnd(lane.points) : undefined),

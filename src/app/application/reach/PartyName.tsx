@@ -5,7 +5,13 @@ import { WorkloadChip } from '../../kit/WorkloadChip.tsx';
 import { workloadNamed } from '../../stores/workloads.ts';
 import { nameOf } from './wording.ts';
 
-const ICONS = { controller: LogIn, others: Boxes, dns: BookOpenText, outside: Globe };
+const ICONS = {
+  controller: LogIn,
+  gateway: LogIn,
+  others: Boxes,
+  dns: BookOpenText,
+  outside: Globe,
+};
 
 /** A workload's chip, or the icon of another row or column. */
 export function PartyMark({ party: { role, namespace, name } }: { party: ReachParty }) {

@@ -4,10 +4,11 @@ import type { Journey, Stop } from '../../../protocol/journey.ts';
 import type { Point } from '../../graph/route.ts';
 import { useCausesHidden } from '../../stores/lessonStore.ts';
 import type { Places } from '../Places.ts';
+import { LoserTags } from './Losers.tsx';
 import { useRequest } from './requestStore.ts';
 import { isGood } from './results.ts';
 import type { Leg } from './trail.ts';
-import { legsOf, looseEnd, numberAt, outlineOf, pathOf, symptomWay } from './trail.ts';
+import { legsOf, looseEnd, outlineOf, pathOf, symptomWay } from './trail.ts';
 import { useEnding } from './useEnding.ts';
 import { isGone, workloadOf } from './workloadOf.ts';
 import './request.css';
@@ -45,8 +46,8 @@ function Cross({ point, tone }: { point: Point; tone: string }) {
 }
 
 /** The number of a stop that the dot has reached. */
-function Reached({ leg: { box, points, dot }, n }: { leg: Leg; n: number }) {
-  const point = box ? numberAt(box) : (dot ?? points).at(-1);
+function Reached({ leg: { number, points, dot }, n }: { leg: Leg; n: number }) {
+  const point = number ?? (dot ?? points).at(-1);
   if (!point) return null;
   return (
     <i className="request-number" style={at(point)}>
@@ -144,6 +145,7 @@ function Trail({ journey, places }: Drawn) {
   );
   return (
     <>
+      <LoserTags losers={passed.flatMap(({ stop }) => stop.losers ?? [])} places={places} />
       <svg className="request-trail" width={places.width} height={places.height}>
         <marker id="request-tip" orient="auto" markerUnits="userSpaceOnUse" overflow="visible">
           <polygon points="1,0 -14,-7 -14,7" />

@@ -7,6 +7,7 @@ import { Mark } from '../../kit/Mark.tsx';
 import { RichText } from '../../kit/RichText.tsx';
 import { useCausesHidden } from '../../stores/lessonStore.ts';
 import { player } from './JourneyPlayer.ts';
+import { LoserList } from './Losers.tsx';
 import { isUnderWay, useRequest } from './requestStore.ts';
 import { markOf } from './results.ts';
 import { titleOf } from './stopBeats.ts';
@@ -58,6 +59,7 @@ function Stops({ journey }: { journey: Journey }) {
                 {i <= current && <RichText text={t(`short.${stop.code}`, literals(stop.params))} />}
               </span>
             </button>
+            {i === current && stop.losers?.[0] && <LoserList losers={stop.losers} />}
           </li>
         ))}
       </ol>

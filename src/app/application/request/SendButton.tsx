@@ -19,7 +19,7 @@ function outsideOf(target: string): readonly string[] {
 export function SendButton({ target }: { readonly target: string }) {
   const { t } = useTranslation('request');
   const name = t('send', { name: target.replace(/\/.*\//, ' ') });
-  const hasChoice = useRequest((s) => s.addresses.filter((a) => a.object === target).length > 1);
+  const count = useRequest((s) => s.addresses.filter((a) => a.object === target).length);
   const entries = (): readonly MenuEntry[] => {
     const fromBrowser = outsideOf(target).map((address, i) => ({
       id: `send/${address}`,
@@ -36,7 +36,7 @@ export function SendButton({ target }: { readonly target: string }) {
     const none = { id: 'send/none', label: t('send.none'), disabled: true, act: () => undefined };
     return fromBrowser.length + fromPods.length > 0 ? [...fromBrowser, ...fromPods] : [none];
   };
-  if (hasChoice || !target.startsWith('Ingress/')) {
+  if (count > 1 || target.startsWith('Service/')) {
     return (
       <LazyMenu name={name} dataId={`send/${target}`} className="request-send" entries={entries}>
         {PLANE}
@@ -50,6 +50,7 @@ export function SendButton({ target }: { readonly target: string }) {
       data-id={`send/${target}`}
       aria-label={name}
       title={name}
+      disabled={count === 0}
       onClick={() => void visit(outsideOf(target)[0] ?? '')}
     >
       {PLANE}

@@ -24,8 +24,8 @@ export function isOnPurpose(
   );
 }
 
-/** Returns the key of the Pod or Ingress that sent the request on to stop `index`; '' for the browser. */
+/** Returns the key of the Pod, Ingress or rule that sent the request on to stop `index`; '' for the browser. */
 export function callerOf({ stops }: Journey, index: number): string {
   const before = stops.slice(0, index);
-  return before.findLast((s) => /^(?:caller|pod|ingress)\./.test(s.code))?.at ?? '';
+  return before.findLast((s) => /^(?:caller|pod|ingress|route)\./.test(s.code))?.at ?? '';
 }

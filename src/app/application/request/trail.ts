@@ -1,3 +1,4 @@
+import { objectOf } from '../../../protocol/gateways.ts';
 import type { Journey, Stop } from '../../../protocol/journey.ts';
 import type { Box } from '../../graph/layout.ts';
 import type { Point } from '../../graph/route.ts';
@@ -9,6 +10,8 @@ export interface Leg {
   readonly points: readonly Point[];
   readonly dot?: readonly Point[];
   readonly box?: Box | undefined;
+  /** The place of its number. */
+  readonly number?: Point;
 }
 
 /** The dot waits this far before a wire's end, so that it covers no text. */
@@ -23,6 +26,8 @@ const SOCKET = 20;
 /** The width up to which a box is a Service's disc. */
 const DISC_MAX = 30;
 
+const NUMBER_PX = 24;
+
 /** The length of the way of a request that reaches nothing on the diagram. */
 const STUB = 18;
 
@@ -32,11 +37,12 @@ const LABEL = { h: 22, mark: 34, letter: 6 };
 const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
 const centre = ({ x, y, w, h }: Box): Point => [x + w / 2, y + h / 2];
 
-/** Returns the place of a stop's number: at the lower right corner, or below a disc. Problems and notes are above. */
-export function numberAt({ x, y, w, h }: Box): Point {
+/** Returns the place of a stop's number: at the lower right corner, or below a disc. Problems and notes are above.
+ * The numbers of `later` stops at the same place follow it. */
+function numberAt({ x, y, w, h }: Box, later: number): Point {
   if (w <= DISC_MAX) return [x + w / 2, y + h + 12];
   // In a flat tile it would cover the Pod's status.
-  return [x + w + (h > DISC_MAX ? -6 : 3), y + h - 2];
+  return [x + w + (h > DISC_MAX ? -6 : 3) - later * NUMBER_PX, y + h - 2];
 }
 
 function lengthOf(points: readonly Point[]): number {
@@ -101,9 +107,10 @@ class Walk {
     this.#workloadOf = workloadOf;
   }
 
-  to(stop: Stop): void {
+  to(stop: Stop, later: number): void {
     if (stop.code.startsWith('answer.')) this.legs.push(this.#back());
-    else this.legs.push(stop.gate ? this.#toGate(stop.at, stop.gate) : this.#toObject(stop.at));
+    else
+      this.legs.push(stop.gate ? this.#toGate(stop.at, stop.gate) : this.#toObject(stop.at, later));
   }
 
   #back(): Leg {
@@ -130,21 +137,23 @@ class Walk {
     return { points: part(way, from, this.#done) };
   }
 
-  #toObject(key: string): Leg {
+  #toObject(key: string, later: number): Leg {
     const places = this.#places;
     const box = key ? places.box(key) : undefined;
     const [from, done] = [this.#at, this.#done];
     if (!box) return { points: stub(places.box(from)) };
     [this.#at, this.#done] = [key, 0];
-    if (from === key) return { points: [], dot: [numberAt(box)], box };
+    const number = numberAt(box, later);
+    const isInside = objectOf(from) === objectOf(key);
+    if (isInside) return { points: [], dot: [number], box, number };
     const way = places.way(from, key);
-    if (!way) return { points: [[box.x - BEFORE, centre(box)[1]]], box };
+    if (!way) return { points: [[box.x - BEFORE, centre(box)[1]]], box, number };
     // The wire to a Pod of a small card would cross the card's text.
     if (key.startsWith('Pod/') && way.at(-1)![0] > box.x + BEFORE)
-      return { points: [], dot: [numberAt(box)], box };
+      return { points: [], dot: [number], box, number };
     const length = lengthOf(way);
     const dot = part(way, done, Math.max(done, length - BEFORE));
-    return { points: part(way, done, length), dot, box };
+    return { points: part(way, done, length), dot, box, number };
   }
 }
 
@@ -155,7 +164,9 @@ export function legsOf(
   workloadOf: (pod: string) => string,
 ): readonly Leg[] {
   const walk = new Walk(places, originOf(journey), workloadOf);
-  for (const stop of journey.stops) walk.to(stop);
+  const placed = journey.stops.map((s) => (s.gate || s.code.startsWith('answer.') ? '' : s.at));
+  for (const [i, stop] of journey.stops.entries())
+    walk.to(stop, placed.slice(i + 1).filter((at) => at === stop.at).length);
   return walk.legs;
 }
 
@@ -224,6 +235,6 @@ export function outlineOf({ x, y, w, h }: Box, key: string): string {
     [right, bottom],
     [left, bottom],
   ];
-  const radius = key.startsWith('Service/') ? 26 : isPod ? 5 : 9;
+  const radius = key.startsWith('Service/') ? 26 : isPod || key.includes('#') ? 5 : 9;
   return pathOf([[left, middle - gap], ...corners, [left, middle + gap]], radius);
 }

@@ -7,7 +7,11 @@ import { useRequest } from './requestStore.ts';
 export function useAddresses(): void {
   const version = useApplication(({ facts }) =>
     JSON.stringify(
-      facts?.namespaces.map((n) => [n.entrances, n.services.flatMap((s) => s.outside)]),
+      facts?.namespaces.map((n) => [
+        n.entrances,
+        n.gatewayApi,
+        n.services.flatMap((s) => s.outside),
+      ]),
     ),
   );
   const { value } = useAsked({ ask: 'outsideAddresses' }, version);

@@ -22,14 +22,18 @@ import 'monaco-editor/features/tokenization/register';
 import 'monaco-editor/features/wordHighlighter/register';
 import 'monaco-editor/features/wordOperations/register';
 import 'monaco-editor/languages/definitions/yaml/register';
-import { configureMonacoYaml } from 'monaco-yaml';
-import schema from 'virtual:kubernetes-schema';
+import { configureMonacoYaml, type JSONSchema } from 'monaco-yaml';
+import { FIRST_SCHEMA, followSchema } from './followSchema.ts';
 import { addHoverHints } from './hoverHints.ts';
 import { applyMonacoTheme } from './monacoTheme.ts';
 import YamlWorker from './yaml.worker?worker';
 import { withYamlWorker } from './yamlWorker.ts';
 
 let started = false;
+
+const schemasOf = (schema: JSONSchema) => [
+  { uri: 'kubarium://schema/all.json', fileMatch: ['**/*.yaml'], schema },
+];
 
 /** Prepares Monaco once: workers, YAML with the schema of the served kinds, colours. */
 export function startMonaco(): void {
@@ -38,15 +42,16 @@ export function startMonaco(): void {
   self.MonacoEnvironment = {
     getWorker: (_id, label) => (label === 'yaml' ? new YamlWorker() : new EditorWorker()),
   };
-  configureMonacoYaml(withYamlWorker(), {
+  const yaml = configureMonacoYaml(withYamlWorker(), {
     yamlVersion: '1.1',
     enableSchemaRequest: false,
     isKubernetes: true,
     validate: true,
     completion: true,
     hover: true,
-    schemas: [{ uri: 'kubarium://schema/all.json', fileMatch: ['**/*.yaml'], schema }],
+    schemas: schemasOf(FIRST_SCHEMA),
   });
+  followSchema((schema) => yaml.update({ schemas: schemasOf(schema) }));
   addHoverHints();
   applyMonacoTheme();
   const theme = new MutationObserver(applyMonacoTheme);

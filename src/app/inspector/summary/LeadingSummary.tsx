@@ -1,6 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { AppGauge } from '../../../protocol/application.ts';
 import type { ShelfSummary, WorkloadSummary } from '../../../protocol/kindSummary.ts';
+import { withTexts } from '../../i18n/withTexts.ts';
+import { late } from '../../kit/late.tsx';
 import { useAsked } from '../../session/useAsked.ts';
 import { readNow } from '../../stores/timeStore.ts';
 import { useCalm } from '../../stores/useCalm.ts';
@@ -10,6 +12,10 @@ import { ObjectLink } from './ObjectLink.tsx';
 import { Chips, Part } from './Part.tsx';
 import { ServiceSummary } from './ServiceSummary.tsx';
 import './summary.css';
+
+const GatewaySummary = late(
+  withTexts(['gateway'], async () => (await import('./GatewaySummary.tsx')).GatewaySummary),
+);
 
 function Shelf({ keys, users }: ShelfSummary) {
   const { t } = useTranslation('inspector');
@@ -98,6 +104,8 @@ export function LeadingSummary({ of }: { of: string }) {
       return <ServiceSummary {...value} />;
     case 'entrance':
       return <EntranceSummary {...value} />;
+    case 'gatewayApi':
+      return <GatewaySummary summary={value} />;
     case 'policy':
       return <NetworkPolicySummary {...value} />;
     case 'shelf':

@@ -1,4 +1,9 @@
-import type { AppCall, AppWorkload } from '../../../../protocol/application.ts';
+import type {
+  AppCall,
+  AppNamespace,
+  AppShelfItem,
+  AppWorkload,
+} from '../../../../protocol/application.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { Box } from '../../../graph/layout.ts';
 import type { Point } from '../../../graph/route.ts';
@@ -6,7 +11,18 @@ import type { MarkName } from '../../../kit/marks.ts';
 import type { Workload } from '../../../stores/workloads.ts';
 import type { Text, Tone } from './text.ts';
 
-export type Icon = 'entrance' | 'service' | 'outside' | 'ConfigMap' | 'Secret' | 'disk' | 'fold';
+export type Icon =
+  | 'entrance'
+  | 'gateway'
+  | 'route'
+  | 'class'
+  | 'grant'
+  | 'service'
+  | 'outside'
+  | 'ConfigMap'
+  | 'Secret'
+  | 'disk'
+  | 'fold';
 
 /** What a press on a thing does. The target is a key, or the name of a Namespace. */
 export interface Action {
@@ -22,6 +38,8 @@ export interface Thing {
     | 'namespace'
     | 'folded'
     | 'entrance'
+    | 'table'
+    | 'row'
     | 'pill'
     | 'disc'
     | 'card'
@@ -67,6 +85,8 @@ export interface Wire {
   readonly points: readonly Point[];
   readonly look: 'solid' | 'dotted' | 'off' | 'tether';
   readonly tone?: Tone | undefined;
+  /** Set for a backend's share of a rule. */
+  readonly width?: number | undefined;
 }
 
 /** A small figure on a wire or an edge. */
@@ -74,6 +94,7 @@ export interface Sign {
   readonly id: string;
   readonly shape:
     | 'tip'
+    | 'share'
     | 'pin'
     | 'plug'
     | 'unplugged'
@@ -88,13 +109,27 @@ export interface Sign {
   /** Degrees. */
   readonly turn?: number;
   readonly text?: string;
-  /** The width of a gate, or the number of failed probes. */
+  /** The width of a gate or of a tip's wire, or the number of failed probes. */
   readonly size?: number;
   readonly tone?: Tone | 'pale' | undefined;
 }
 
 /** How a frame is drawn: in full, with small cards, or as one row. */
 export type Form = 'full' | 'small' | 'folded';
+
+/** The part of a frame that has its Gateways and routes. It draws on a `Sheet`. */
+export interface GatewayPart<Sheet = unknown> {
+  /** What is left for the shelf. */
+  readonly shelf: readonly AppShelfItem[];
+  /** The keys of the Services that rules name, in their order. */
+  readonly backends: readonly string[];
+  /** The x from which the rest of the frame is at its right; 0 if that is below it. */
+  readonly beside: number;
+  /** Returns its lower edge. */
+  draw(sheet: Sheet): number;
+  /** Draws what lies outside of the frame. */
+  finish(sheet: Sheet): void;
+}
 
 /** What the layout reads besides the Namespaces. */
 export interface Setting {
@@ -117,4 +152,8 @@ export interface Setting {
   readonly opened: string;
   /** The Namespaces whose shelf is shown below their small cards. */
   readonly shelves: readonly string[];
+  /** Is undefined until its code is loaded. */
+  readonly gatewayPicture?:
+    | ((ns: AppNamespace, setting: Setting, left: number) => GatewayPart)
+    | undefined;
 }

@@ -19,6 +19,16 @@ export interface Tether {
   readonly tone: Tone | undefined;
 }
 
+/** A wire from a listener to a route, or from a rule to a Service. Its start may be in another frame. */
+export interface Routed extends Pick<Wire, 'look' | 'tone' | 'width'> {
+  readonly from: string;
+  readonly to: string;
+  /** Its own port, in place of that of `from`. */
+  readonly start?: Port;
+  /** It is refused, and has a cross. */
+  readonly isCut: boolean;
+}
+
 /** Where the Pods of a card join its calls. */
 interface Callers {
   readonly pods: readonly (readonly [key: string, at: Point])[];
@@ -44,6 +54,9 @@ export class Sheet {
   readonly outs = new Map<string, Port>();
   readonly callers = new Map<string, Callers>();
   readonly tethers: Tether[] = [];
+  readonly routed: Routed[] = [];
+  /** The Gateways, to which the browser has a wire. */
+  readonly entries: { readonly key: string; readonly works: boolean }[] = [];
   /** Boxes of gates, and of objects that are drawn as a part of something else. */
   readonly boxes = new Map<string, Box>();
   /** The lines between two keys, by `from>to`. */
@@ -54,6 +67,11 @@ export class Sheet {
   door: Point | undefined;
   width: number;
   height = 0;
+  /** The height of what lies above the frame. */
+  above = 0;
+  /** Where Services, cards and the shelf begin: beside or below the Gateways and routes. */
+  indent = 0;
+  drop = 0;
   /** The lower edge of the cards, above the shelf. */
   cardsEnd = 0;
   /** The full form for a low panel: entrances, pills and tiles are flatter. */
@@ -69,6 +87,11 @@ export class Sheet {
   /** The x of the frame's left edge. The browser's wire runs in the margin before it. */
   get left(): number {
     return this.setting.stacked ? 8 : 20;
+  }
+
+  /** The column in which the arrow keys find Gateways and routes. */
+  get bandColumn(): number {
+    return this.indent > 0 ? -2 : 0;
   }
 
   findingsAt(key: string): Finding[] {

@@ -6,7 +6,11 @@ import { isOpenToOutside } from './units.ts';
 type Direction = NonNullable<AppCall['dropped']>;
 
 /** Returns whether a workload's gate would drop every call that is drawn through it. */
-export function dropsAll({ ns, setting }: Sheet, workload: string, direction: Direction): boolean {
+export function dropsAll(
+  { ns, setting, routed }: Sheet,
+  workload: string,
+  direction: Direction,
+): boolean {
   const services = ns.services.filter((s) => s.workloads.includes(workload));
   const isOwn = (service: string): boolean => services.some((s) => s.key === service);
   const calls = shownCalls(setting).filter((c) =>
@@ -14,6 +18,7 @@ export function dropsAll({ ns, setting }: Sheet, workload: string, direction: Di
   );
   const isEntered =
     services.some(isOpenToOutside) ||
+    routed.some(({ to }) => isOwn(to)) ||
     ns.entrances.some((e) => e.routes.some((route) => isOwn(route.service)));
   if (direction === 'ingress' && isEntered) return false;
   return calls.length > 0 && calls.every((c) => c.dropped === direction);

@@ -18,10 +18,22 @@ function routeLine({ setting }: Sheet, { path, service, port }: AppRoute): Span[
   return [word, span(path || '*', 'id'), span(backend, 'address')];
 }
 
-function routeLines(sheet: Sheet, { routes }: AppEntrance): Span[][] {
+/** A host with TLS has a lock, and the name of its certificate's Secret. */
+function hostLine(sheet: Sheet, { key, tls }: AppEntrance, host: string): Span[] {
+  const { t, reached } = sheet.setting;
+  const name = host ? span(host, 'address') : span(t('anyHost'), 'dim');
+  const secret = tls?.find((entry) => entry.host === host)?.secret;
+  if (secret === undefined) return [name];
+  const tone = toneOf(sheet.findingsAt(key).filter((f) => f.other === secret));
+  const source = secret && !reached ? `  Secret ${nameOf(secret)}` : '';
+  return [span('lock', 'lock'), name, span(source, 'dim', tone)];
+}
+
+function routeLines(sheet: Sheet, e: AppEntrance): Span[][] {
+  const { routes } = e;
   const hosts = [...new Set(routes.map((r) => r.host))];
   return hosts.flatMap((host) => [
-    [host ? span(host, 'address') : span(sheet.setting.t('anyHost'), 'dim')],
+    hostLine(sheet, e, host),
     ...(sheet.setting.reached
       ? []
       : routes.filter((r) => r.host === host).map((r) => routeLine(sheet, r))),

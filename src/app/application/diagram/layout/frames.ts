@@ -1,9 +1,9 @@
 import type { AppNamespace } from '../../../../protocol/application.ts';
-import type { Setting } from './Drawing.ts';
+import type { Form, GatewayPart, Setting } from './Drawing.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
 import { type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
 import { drawName } from './heads.ts';
-import { nameOf } from './keys.ts';
+import { nameOf, partsOf } from './keys.ts';
 import { drawLinks } from './links.ts';
 import { indentOf } from './pills.ts';
 import { type Column, Sheet } from './Sheet.ts';
@@ -21,6 +21,7 @@ import {
   standIns,
   type Unit,
   unitsOf,
+  withBackends,
 } from './units.ts';
 
 /** Above these numbers the cards are small. */
@@ -30,6 +31,8 @@ export const WORKLOADS_MAX = 6;
 const FULL = { least: 190, usual: 250, most: 370, gutter: GUTTER };
 const SMALL = { least: 104, usual: 128, most: 220, gutter: 38 };
 const STAND_IN = 136;
+/** The height of a GatewayClass above a frame. */
+const CLASS_H = 32;
 /** Below this width there is one column. */
 const SINGLE_BELOW = 470;
 
@@ -42,6 +45,22 @@ interface Frame {
   /** The x of the first column, and the width that the columns and their gutters have. */
   readonly x: number;
   readonly room: number;
+  readonly gateways: GatewayPart | undefined;
+}
+
+/** Draws the Gateways and routes of a new sheet, and then the rest. */
+function drawn(
+  { ns, setting, gateways }: Frame,
+  form: Form,
+  drawRest: (sheet: Sheet) => void,
+): Sheet {
+  const sheet = new Sheet(ns, setting, form);
+  sheet.indent = gateways?.beside ?? 0;
+  const end = gateways?.draw(sheet) ?? 0;
+  if (sheet.indent === 0) sheet.drop = end;
+  drawRest(sheet);
+  sheet.height = Math.max(sheet.height, end);
+  return sheet;
 }
 
 function columnsAt(x: number, widths: readonly number[], gutter: number): Column[] {
@@ -129,13 +148,13 @@ function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined
   return { cells, columns: columnsAt(frame.x, widths, FULL.gutter), pair, isFlat: false };
 }
 
-function full({ ns, setting }: Frame, plan: FullPlan): Sheet {
-  const sheet = new Sheet(ns, setting, 'full');
-  sheet.isFlat = plan.isFlat;
-  const last = plan.columns.at(-1)!;
-  sheet.width = Math.max(setting.width, last.x + last.w + 8);
-  drawFull(sheet, plan);
-  return sheet;
+function full(frame: Frame, plan: FullPlan): Sheet {
+  return drawn(frame, 'full', (sheet) => {
+    sheet.isFlat = plan.isFlat;
+    const last = plan.columns.at(-1)!;
+    sheet.width = Math.max(sheet.width, last.x + last.w + 8);
+    drawFull(sheet, plan);
+  });
 }
 
 function single(frame: Frame, ranking: Ranking, isWhole: boolean): Sheet {
@@ -158,7 +177,8 @@ function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
   const least = grid.isFlat ? 3 : 1;
   for (let kept = TILES_MAX; ; kept--) {
     const sheet = full(frame, { ...grid, kept, isSingle: false, isWhole });
-    if (sheet.height <= frame.setting.height || kept === least) return sheet;
+    if (sheet.height + (frame.gateways ? CLASS_H : 0) <= frame.setting.height || kept === least)
+      return sheet;
   }
 }
 
@@ -225,10 +245,10 @@ function small(frame: Frame): Sheet {
     ),
     SMALL.gutter,
   );
-  const sheet = new Sheet(ns, setting, 'small');
-  sheet.width = Math.max(setting.width, columns.at(-1)!.x + columns.at(-1)!.w + 12);
-  drawSmall(sheet, cells, columns);
-  return sheet;
+  return drawn(frame, 'small', (sheet) => {
+    sheet.width = Math.max(setting.width, columns.at(-1)!.x + columns.at(-1)!.w + 12);
+    drawSmall(sheet, cells, columns);
+  });
 }
 
 /** Returns the drawing of one unit or entrance at full size, between its neighbours. */
@@ -269,15 +289,22 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
 
 /** Draws an open Namespace in the largest form that its room allows. */
 export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
-  const ns = setting.reached ? symptomsOf(facts, setting.reached) : facts;
-  const own = unitsOf(ns, !setting.reached);
+  const { left } = new Sheet(facts, setting, 'full');
+  const gateways = facts.gatewayApi && setting.gatewayPicture?.(facts, setting, left);
+  const { shelf = facts.shelf, backends = [], beside = 0 } = gateways ?? {};
+  const rest = gateways ? { ...facts, shelf } : facts;
+  const ns = setting.reached ? symptomsOf(rest, setting.reached) : rest;
+  const near = backends.filter((key) => partsOf(key).namespace === ns.name);
+  const routed = new Set([...routedIn(ns), ...near]);
+  const own = unitsOf(ns, setting.reached ? [] : routed);
   const calls = shownCalls({ calls: setting.settled, reached: setting.reached });
-  const units = [...own, ...foreignUnits(ns.name, own, calls)];
-  const routed = routedIn(ns);
+  const units = withBackends(ns.name, [...own, ...foreignUnits(ns.name, own, calls)], backends);
   const entered = new Set(
-    own.filter((u) => u.services.some((s) => routed.has(s.key) || isOpenToOutside(s))),
+    units.filter(
+      (u) => u.isRouted ?? u.services.some((s) => routed.has(s.key) || isOpenToOutside(s)),
+    ),
   );
-  const x = new Sheet(ns, setting, 'full').left + 18;
+  const x = beside || left + 18;
   const { sheet, isOpened } = arrange({
     ns,
     setting,
@@ -285,8 +312,10 @@ export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
     entered,
     x,
     room: setting.width - x + 22,
+    gateways,
   });
   drawName(sheet, isOpened);
+  gateways?.finish(sheet);
   drawLinks(sheet);
   return sheet;
 }

@@ -161,7 +161,7 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
 export function drawFull(sheet: Sheet, plan: FullPlan): void {
   const { columns, isSingle } = plan;
   sheet.streets.push(TOP - 6);
-  let y = drawEntrances(sheet, columns, TOP);
+  let y = drawEntrances(sheet, columns, Math.max(TOP, sheet.drop));
   const users: User[] = [];
   for (const [i, row] of rowsOf(plan.cells).entries()) {
     const drawn = drawRow(sheet, row, i === 0 ? y : sheet.gap(y + 2, 3), plan);

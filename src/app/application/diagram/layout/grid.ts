@@ -54,7 +54,8 @@ export function rank(
     return columns.get(unit)!;
   };
   const sorted = units.toSorted((a, b) => Number(entered.has(b)) - Number(entered.has(a)));
-  const isBound = (unit: Unit): boolean => callers.has(unit) || (first > 0 && entered.has(unit));
+  const isBound = (unit: Unit): boolean =>
+    callers.has(unit) || !!unit.isRouted || (first > 0 && entered.has(unit));
   const bound = sorted.filter(isBound);
   const count = Math.max(first, ...bound.map((unit) => columnOf(unit) + 1));
   const rows = new Map<Unit, number>();

@@ -1,11 +1,12 @@
 import type { AppCall } from '../../../../protocol/application.ts';
+import { objectOf } from '../../../../protocol/gateways.ts';
 import type { Point } from '../../../graph/route.ts';
 import { BROWSER } from '../../Places.ts';
 import type { Wire } from './Drawing.ts';
 import { needsCross } from './drops.ts';
 import { DISC_X } from './entrances.ts';
 import { between, findWires, joined, type Port, straighten } from './router.ts';
-import { type Sheet, type Tether, toneOf } from './Sheet.ts';
+import { type Routed, type Sheet, type Tether, toneOf } from './Sheet.ts';
 import { shownCalls } from './spoken.ts';
 import { isOpenToOutside } from './units.ts';
 
@@ -13,7 +14,7 @@ import { isOpenToOutside } from './units.ts';
 const DOOR_Y = 72;
 const DOOR_MAX = 130;
 
-type Link = Tether;
+type Link = Tether & Partial<Pick<Routed, 'width' | 'isCut'>>;
 
 /** Returns the port for a wire from an entrance or the browser: from above in the first row. */
 function arrival(sheet: Sheet, key: string, from: number): Port | undefined {
@@ -24,6 +25,7 @@ function arrival(sheet: Sheet, key: string, from: number): Port | undefined {
 function fromBrowser(sheet: Sheet): Link[] {
   const { stacked, reached } = sheet.setting;
   const ends = [
+    ...sheet.entries,
     ...sheet.ns.entrances.map((e) => ({ key: e.key, works: !!reached || e.controller !== '' })),
     ...sheet.ns.services
       .filter(isOpenToOutside)
@@ -62,6 +64,15 @@ function routes(sheet: Sheet): Link[] {
   );
 }
 
+/** Those from a listener in another frame are drawn between the frames. */
+function attachments(sheet: Sheet): Link[] {
+  return sheet.routed.flatMap(({ start: own, tone, ...link }): Link[] => {
+    const start = own ?? sheet.outs.get(link.from) ?? sheet.ins.get(link.from);
+    const end = sheet.ins.get(link.to);
+    return start && end ? [{ ...link, tone, ports: [start, end] }] : [];
+  });
+}
+
 function call(sheet: Sheet, { from, service: to, first }: AppCall): Link[] {
   const [start, end] = [sheet.outs.get(from), sheet.ins.get(to)];
   if (!start || !end) return [];
@@ -80,25 +91,35 @@ function drawEnd(sheet: Sheet, link: Link, points: readonly Point[]): void {
   const id = `${link.from}>${link.to}`;
   const isDisc = sheet.things.some((thing) => thing.id === link.to && thing.shape === 'disc');
   const tone = link.look === 'off' ? 'pale' : link.tone;
-  if (!isDisc) sheet.signs.push({ id, shape: 'tip', at, turn, tone });
+  if (!isDisc)
+    sheet.signs.push({ id, shape: 'tip', at, turn, tone, ...(link.width && { size: link.width }) });
   const refused = sheet.setting.findings.filter(
     (f) => f.at === link.to && f.other === link.from && f.id === 'service-port-missing',
   );
   const back: Point = turn === 0 ? [at[0] - 11, at[1]] : [at[0], at[1] - 19];
-  if (refused[0] || needsCross(sheet, link.from, link.to))
+  if (link.isCut) sheet.signs.push({ id: `${id}#x`, shape: 'cross', at: back, tone: link.tone });
+  else if (refused[0] || needsCross(sheet, link.from, link.to))
     sheet.signs.push({ id: `${id}#x`, shape: 'cross', at: back, tone: toneOf(refused) });
   if (sheet.setting.reached && link.look === 'off' && turn !== 0)
     sheet.signs.push({ id: `${id}#ask`, shape: 'ask', at: back });
 }
 
+/** A wide wire ends inside its tip. */
+function shortened(points: readonly Point[], by: number): readonly Point[] {
+  const [[u, v], [x, y]] = points.slice(-2) as [Point, Point];
+  const back = Math.min(by, Math.abs(x - u) + Math.abs(y - v));
+  return points.with(-1, [x - Math.sign(x - u) * back, y - Math.sign(y - v) * back]);
+}
+
 function drawLink(sheet: Sheet, link: Link, points: readonly Point[]): void {
-  const { from, to, look, tone } = link;
+  const { from, to, look, tone, width } = link;
   const id = `${from}>${to}`;
   const wire: Wire = { id, points, look, tone };
-  sheet.wires.push(wire);
+  sheet.wires.push(width ? { ...wire, width, points: shortened(points, 7 + width / 2) } : wire);
   sheet.ways.set(id, points);
   if (look === 'tether') return;
   sheet.links.push([from, to]);
+  if (objectOf(from) !== from) sheet.links.push([objectOf(from), to]);
   drawEnd(sheet, link, points);
   const { pods = [], bus = 0 } = sheet.callers.get(from) ?? {};
   const rows = new Map(pods.map(([, start]) => [start[1], start]));
@@ -132,9 +153,15 @@ function drawStubs(sheet: Sheet): void {
 /** Finds and draws the wires between the things of a frame. */
 export function drawLinks(sheet: Sheet): void {
   const calls = shownCalls(sheet.setting).flatMap((c) => call(sheet, c));
-  const links = [...fromBrowser(sheet), ...routes(sheet), ...calls, ...sheet.tethers];
-  const wanted = links.map(({ from, to, look, ports }) => ({
-    from: look === 'tether' ? `${from}#uses` : from,
+  const links: Link[] = [
+    ...fromBrowser(sheet),
+    ...routes(sheet),
+    ...attachments(sheet),
+    ...calls,
+    ...sheet.tethers,
+  ];
+  const wanted = links.map(({ from, to, look, ports, width }) => ({
+    from: look === 'tether' ? `${from}#uses` : width ? `${from}>${to}` : from,
     to,
     ...between(...ports),
   }));

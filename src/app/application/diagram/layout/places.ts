@@ -1,6 +1,8 @@
+import { objectOf } from '../../../../protocol/gateways.ts';
 import type { Box } from '../../../graph/layout.ts';
 import { boxAround, type Point } from '../../../graph/route.ts';
 import { BROWSER, type Places } from '../../Places.ts';
+import type { Sign, Wire } from './Drawing.ts';
 import { partsOf } from './keys.ts';
 import { fromPod } from './links.ts';
 import { between, findWire, joined, straighten } from './router.ts';
@@ -18,8 +20,8 @@ export interface Placed {
 export function stack(sheets: readonly Sheet[]): Placed[] {
   let next = 0;
   return sheets.map((sheet) => {
-    const top = next;
-    next += sheet.height + (sheet.form === 'folded' ? 0 : 6);
+    const top = next + sheet.above;
+    next = top + sheet.height + (sheet.form === 'folded' ? 0 : 6);
     return { sheet, top };
   });
 }
@@ -34,7 +36,7 @@ const marginOf = ({ sheet }: Placed): number => sheet.left / 2;
 function originOf(frames: readonly Placed[]): Point {
   const first = frames[0]?.sheet;
   if (first?.setting.stacked) return [first.left + 44, 0];
-  return [0, first?.door?.[1] ?? 72];
+  return [0, (first?.door?.[1] ?? 72) + (frames[0]?.top ?? 0)];
 }
 
 /** Returns the way from the browser to the point where its wire enters a frame. */
@@ -42,13 +44,19 @@ export function leadOf(frames: readonly Placed[], frame: Placed): Point[] {
   const { door, setting } = frame.sheet;
   if (!door) return [];
   const origin = originOf(frames);
-  const [x, y, end] = [marginOf(frame), setting.stacked ? 4 : origin[1], door[1] + frame.top];
+  const isBelow = setting.stacked && frame === frames[0];
+  const [x, y, end] = [
+    isBelow ? door[0] : marginOf(frame),
+    setting.stacked ? 4 : origin[1],
+    door[1] + frame.top,
+  ];
   return straighten([origin, [origin[0], y], [x, y], [x, end], [door[0], end]]);
 }
 
 function boxIn({ sheet, top }: Placed, key: string): Box {
   const own = sheet.boxes.get(key) ?? sheet.things.find((thing) => thing.key === key)?.box;
   const workload = GATE.test(key) && sheet.things.find((t) => t.key === key.replace(GATE, ''))?.box;
+  if (!own && objectOf(key) !== key) return boxIn({ sheet, top }, objectOf(key));
   const box = own ?? (workload || sheet.things[0]!.box);
   return { ...box, y: box.y + top };
 }
@@ -111,12 +119,30 @@ function inkOf({ wires, signs }: Sheet): Box[] {
   return [...segments, ...signs.map(({ at: [x, y] }) => ({ x: x - 12, y: y - 12, w: 24, h: 24 }))];
 }
 
+/** Returns the wires from listeners to the routes of other frames, and the signs at their ends. */
+export function bridgesOf(frames: readonly Placed[], places: Places) {
+  const wires: Wire[] = [];
+  const signs: Sign[] = [];
+  for (const { from, to, look, tone, isCut } of frames.flatMap((f) => f.sheet.routed)) {
+    const isBridge =
+      from.startsWith('Gateway/') && partsOf(from).namespace !== partsOf(to).namespace;
+    const points = isBridge ? places.way(from, to) : undefined;
+    if (!points) continue;
+    const [id, [x, y]] = [`${from}>${to}`, points.at(-1)!];
+    wires.push({ id, points, look, tone });
+    if (isCut) signs.push({ id, shape: 'cross', at: [x - 12, y], tone });
+    else signs.push({ id, shape: 'tip', at: [x, y], tone: look === 'off' ? 'pale' : tone });
+  }
+  return { wires, signs };
+}
+
 /** Returns where everything is, for the layers above the diagram. */
 export function placesOf(frames: readonly Placed[]): Places {
   const byName = new Map(frames.map((frame) => [frame.sheet.ns.name, frame]));
   const frameOf = (key: string) => byName.get(partsOf(key).namespace);
   const origin = originOf(frames);
-  const way = (from: string, to: string): readonly Point[] | undefined => {
+  const way = (from: string, row: string): readonly Point[] | undefined => {
+    const to = objectOf(row);
     const [a, b] = [frameOf(from), frameOf(to)];
     if (!b || (!a && from !== BROWSER)) return undefined;
     const inside = (!a || a === b) && (wayIn(b.sheet, from, to) ?? wayByService(b.sheet, from, to));
@@ -133,6 +159,7 @@ export function placesOf(frames: readonly Placed[]): Places {
       const frame = frameOf(key);
       return frame && boxIn(frame, key);
     },
+    row: (key) => (frameOf(key)?.sheet.boxes.has(key) ? boxIn(frameOf(key)!, key) : undefined),
     way,
     taken: frames.flatMap(({ sheet, top }) =>
       [

@@ -151,10 +151,8 @@ function drawCount(sheet: Sheet, top: number): number {
   if (missing > 0) counts.push(t('shelf.missing', { n: missing }));
   const isShown = shelves.includes(sheet.ns.name);
   const verb = t(isShown ? 'shelf.hide' : 'shelf.show');
-  const [x, width] = [
-    sheet.left + 18,
-    Math.min(sheet.width, sheet.setting.width) - sheet.left - 36,
-  ];
+  const x = sheet.indent || sheet.left + 18;
+  const width = Math.min(sheet.width, sheet.setting.width) - x - 18;
   const text = wrap([[span(`${counts.join(' · ')}  `, 'dim'), span(verb, 'link')]], width);
   const box = { x: x + width - text.w, y: top + 18, w: text.w, h: text.h + 8 };
   const action = { do: 'shelf', target: sheet.ns.name } as const;
@@ -177,7 +175,7 @@ function drawCount(sheet: Sheet, top: number): number {
 /** Draws a Namespace with small cards. An entrance is a unit with its key as the only stand-in. */
 export function drawSmall(sheet: Sheet, cells: readonly Cell[], columns: readonly Column[]): void {
   sheet.streets.push(TOP - 8);
-  let y = TOP - 20;
+  let y = Math.max(TOP, sheet.drop) - 20;
   for (const row of rowsOf(cells)) {
     const top = y + 20;
     for (const { unit, column: index } of row) {

@@ -103,6 +103,7 @@ export function spokenEntrance(e: AppEntrance, { t, reached }: Setting): string 
   return list(
     `Ingress ${e.name}`,
     ...e.routes.map((r) => t('say.route', { from: r.host + r.path || '*', to: nameOf(r.service) })),
+    ...(e.tls ?? []).map(({ host, secret }) => `HTTPS ${host} ${nameOf(secret)}`.trim()),
     e.controller ? t('servedBy', { name: e.controller }) : t('noController'),
   );
 }

@@ -34,7 +34,7 @@ function stretch(sheet: Sheet, items: readonly AppShelfItem[], all: readonly Use
     .map((item) => ({ item, users: sorted.filter((u) => usesOf(u.workload, item.key)[0]) }))
     .sort((a, b) => middle(a.users) - middle(b.users));
   const row: Stretch[] = [];
-  let next = sheet.left + 18;
+  let next = sheet.indent || sheet.left + 18;
   for (const { item, users } of entries) {
     // Narrow items begin further left, which makes room for a second one below a card.
     const x = Math.max(next, (users[0]?.box.x ?? 0) - (w < WIDTH.usual ? 44 : 0));

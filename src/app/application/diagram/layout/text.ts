@@ -16,6 +16,7 @@ const STYLES = {
   chip: [0, 18, 21, 'mono'],
   mark: [0, 18, 15, 'mono'],
   disk: [0, 16, 15, 'mono'],
+  lock: [0, 16, 16, 'mono'],
 } as const;
 
 type Style = keyof typeof STYLES;

@@ -12,6 +12,8 @@ export interface Unit {
   readonly workloads: readonly AppWorkload[];
   /** The keys of callers and Services that are drawn elsewhere. */
   readonly standIns: readonly string[];
+  /** The rules of routes lead to it from the left, so it is in the first column that calls allow. */
+  readonly isRouted?: boolean;
 }
 
 export function keysOf(unit: Unit): string[] {
@@ -24,7 +26,7 @@ export const standIns = (keys: readonly string[]): Unit => ({
   standIns: keys,
 });
 
-/** A Service without a uid does not exist: an Ingress only names it. */
+/** A Service without a uid does not exist: an Ingress or a route only names it. */
 function outline(key: string): AppService {
   const lists = { ports: [], selector: [], workloads: [], endpoints: [], elsewhere: [] };
   return { key, uid: '', name: nameOf(key), type: 'ClusterIP', outside: [], ...lists };
@@ -38,17 +40,17 @@ export function routedIn(ns: AppNamespace): Set<string> {
   return new Set(ns.entrances.flatMap((e) => e.routes.map((r) => r.service)).filter(nameOf));
 }
 
-/** Groups Services and workloads. A Service that selects nothing joins the workload of its name. */
-export function unitsOf(ns: AppNamespace, withOutlines: boolean): Unit[] {
+/** Groups Services and workloads. A Service that selects nothing joins the workload of its name. Those of `named` that do not exist get an outline. */
+export function unitsOf(ns: AppNamespace, named: Iterable<string>): Unit[] {
   const known = new Set(ns.services.map((s) => s.key));
-  const missing = withOutlines ? [...routedIn(ns)].filter((key) => !known.has(key)) : [];
+  const missing = [...named].filter((key) => !known.has(key));
   const services = [...ns.services, ...missing.map(outline)];
   const parents = new Map<string, string>();
   const root = (key: string): string => (parents.has(key) ? root(parents.get(key)!) : key);
   for (const s of services) {
     const isAlone = s.workloads.length === 0 && s.elsewhere.length === 0;
-    const named = isAlone ? ns.workloads.find((w) => w.name === s.name) : undefined;
-    for (const key of named ? [named.key] : s.workloads) {
+    const namesake = isAlone ? ns.workloads.find((w) => w.name === s.name) : undefined;
+    for (const key of namesake ? [namesake.key] : s.workloads) {
       if (root(key) !== root(s.key)) parents.set(root(s.key), root(key));
     }
   }
@@ -61,6 +63,21 @@ export function unitsOf(ns: AppNamespace, withOutlines: boolean): Unit[] {
   for (const w of ns.workloads) unitOf(w.key).workloads.push(w);
   for (const s of services) unitOf(s.key).services.push(s);
   return [...units.values()].map((unit) => ({ ...unit, standIns: [] }));
+}
+
+/** Puts the units that rules lead to first, in the order of the rules, with a stand-in for each Service elsewhere. */
+export function withBackends(
+  ns: string,
+  units: readonly Unit[],
+  backends: readonly string[],
+): Unit[] {
+  const unitOf = (key: string): Unit[] => {
+    const unit = units.find((u) => keysOf(u).includes(key));
+    return unit ? [unit] : partsOf(key).namespace === ns ? [] : [standIns([key])];
+  };
+  const routed = new Set(backends.flatMap(unitOf));
+  const others = units.filter((unit) => !routed.has(unit));
+  return [...[...routed].map((unit) => ({ ...unit, isRouted: true })), ...others];
 }
 
 /** Returns the far ends of the calls that enter and leave some units. */

@@ -115,8 +115,12 @@ export class ProxyConfig {
     return undefined;
   }
 
+  rules(route: string): readonly CompiledRule[] | undefined {
+    return this.#entries.get(routeKey(route)) as readonly CompiledRule[] | undefined;
+  }
+
   rule({ route, rule }: Candidate): CompiledRule {
-    return (this.#entries.get(routeKey(route)) as readonly CompiledRule[])[rule]!;
+    return this.rules(route)![rule]!;
   }
 
   endpoints(service: string, port: number): readonly Upstream[] {

@@ -1,0 +1,42 @@
+import { useTranslation } from 'react-i18next';
+import type { Loser } from '../../../protocol/journey.ts';
+import type { Places } from '../Places.ts';
+
+interface Props {
+  readonly losers: readonly Loser[];
+}
+
+/** Dims the listeners and rules that did not take a request, and puts the reason on each. */
+export function LoserTags({ losers, places }: Props & { readonly places: Places }) {
+  const { t } = useTranslation('request');
+  return losers.map(({ at, why, params }) => {
+    const box = places.row(at);
+    return (
+      box && (
+        <p
+          key={at}
+          className="request-loser"
+          data-id={`loser/${at}`}
+          style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+        >
+          <span className="cut">{t(`lost.${why}`, params)}</span>
+        </p>
+      )
+    );
+  });
+}
+
+/** The same in words, below a stop in the list. */
+export function LoserList({ losers }: Props) {
+  const { t } = useTranslation('request');
+  return (
+    <ul className="request-losers" aria-label={t('losers')}>
+      {losers.map(({ at, why, params }) => (
+        <li key={at}>
+          {t('rule' in params ? 'title.route' : 'loser.listener', params)}:{' '}
+          {t(`lost.${why}`, params)}
+        </li>
+      ))}
+    </ul>
+  );
+}
