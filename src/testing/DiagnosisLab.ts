@@ -4,7 +4,7 @@ import { bootDriver } from '../library/bootDriver.ts';
 import { createShell } from '../library/createShell.ts';
 import type { Finding } from '../protocol/problems.ts';
 import { Diagnosis } from '../worker/diagnosis/Diagnosis.ts';
-import type { BrokenApp } from './brokenApps.ts';
+import type { BrokenApp } from './BrokenApp.ts';
 
 /** A small cluster in which applications are broken and diagnosed. */
 export class DiagnosisLab {

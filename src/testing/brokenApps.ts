@@ -1,4 +1,5 @@
-import type { ProblemId, Remedy } from '../protocol/problems.ts';
+import type { BrokenApp } from './BrokenApp.ts';
+import { GATEWAY_APPS } from './gatewayApps.ts';
 import {
   CALL_API,
   CPU_REQUEST,
@@ -14,27 +15,6 @@ import {
   withClaim,
   withPolicy,
 } from './smallApp.ts';
-
-/** An application with exactly one problem, in the Namespace `default`. */
-export interface BrokenApp {
-  readonly id: ProblemId;
-  /** Distinguishes the cases of one id. */
-  readonly variant?: string;
-  readonly object: string;
-  readonly sentence: string;
-  /** What its button does. */
-  readonly does: Remedy['do'];
-  /** Is installed first, with `minikube addons enable`. */
-  readonly addon?: 'ingress' | 'metrics-server';
-  /** Is applied first, and runs for 10 s. */
-  readonly before?: string;
-  readonly manifest: string;
-  /** 10 s after the manifest: a kubectl command line, and a host with path that is requested from outside. */
-  readonly kubectl?: string;
-  readonly request?: string;
-  /** The problem is shown this long after the last step. */
-  readonly seconds: number;
-}
 
 const BAD_PROBE = '{ httpGet: { path: /healthz, port: 80 }, periodSeconds: 2 }';
 
@@ -91,6 +71,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     manifest: ingressTo('web', 8080),
     seconds: 5,
   },
+  ...GATEWAY_APPS,
   {
     id: 'load-balancer-no-address',
     object: 'Service/default/web',

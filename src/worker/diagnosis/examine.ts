@@ -3,6 +3,7 @@ import type { Ingress } from '../../engine/api/networking/ingress/fields.ts';
 import type { Service } from '../../engine/api/core/service/fields.ts';
 import { josa } from '../../protocol/josa.ts';
 import type { Finding, Worded } from '../../protocol/problems.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { Stored } from '../overview/StoredObjects.ts';
 import { objectKey } from '../overview/StoredObjects.ts';
 import { GO_TO_LINE } from './actions.ts';
@@ -42,6 +43,8 @@ const SUBJECTS: ReadonlyMap<string | undefined, keyof Subjects> = new Map([
 /** Returns as what rules examine an object; undefined if none does. */
 export function subjectKind(o: Stored | undefined): keyof Subjects | undefined {
   if (!o || o.metadata?.deletionTimestamp !== undefined) return undefined;
+  // The ports of a Gateway's Service follow its listeners, which have rules of their own.
+  if (o.kind === 'Service' && gatewayBehind(o)) return undefined;
   return isWorkload(o) ? 'workload' : SUBJECTS.get(o.kind);
 }
 

@@ -127,6 +127,20 @@ const HEALTHY: Readonly<Record<string, readonly [manifest: string, ...lines: str
     'kubectl run try --image=busybox:1.36 --restart=Never -- sh -c "wget -T 1 http://web; wget http://wbe; wget -T 1 http://api:81"',
     'kubectl exec deploy/web -- curl -m 1 api:81',
   ],
+  'a shared Gateway with a wildcard certificate from another Namespace': [
+    alone({ 'v1 Namespace infra': '' }),
+    `minikube addons enable gateway
+    openssl req -x509 -nodes -newkey rsa:2048 -keyout k -out c -subj '/CN=*.shop.test'
+    kubectl create secret tls wild --cert=c --key=k
+    kubectl apply -f - <<'END'\n${plus({
+      'gateway.networking.k8s.io/v1 Gateway edge infra':
+        "spec: { gatewayClassName: kubarium, listeners: [{ name: https, protocol: HTTPS, port: 443, hostname: '*.shop.test', allowedRoutes: { namespaces: { from: All } }, tls: { certificateRefs: [{ name: wild, namespace: default }] } }] }",
+      'gateway.networking.k8s.io/v1 HTTPRoute web':
+        'spec: { parentRefs: [{ name: edge, namespace: infra }], hostnames: [www.shop.test], rules: [{ backendRefs: [{ name: web, port: 80 }] }] }',
+      'gateway.networking.k8s.io/v1 ReferenceGrant wild':
+        "spec: { from: [{ group: gateway.networking.k8s.io, kind: Gateway, namespace: infra }], to: [{ group: '', kind: Secret }] }",
+    })}END`,
+  ],
   'an image with unknown ports': [edited('nginx:1.27', 'example/shop:1.0')],
   'a Namespace that is deleted': [
     alone({ 'v1 Namespace shop': '' }),

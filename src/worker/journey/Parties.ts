@@ -4,7 +4,7 @@ import type { Ingress } from '../../engine/api/networking/ingress/fields.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Tuple } from '../../engine/network/kernel/Conntrack.ts';
 import type { Flight } from '../../engine/network/path/Flight.ts';
-import { CONTROLLER } from '../../engine/operations/outsideHosts.ts';
+import { balancerIP, CONTROLLER } from '../../engine/operations/outsideHosts.ts';
 import type { PathParty, ServiceAddressKind } from '../../protocol/requestPath.ts';
 import { workloadOf } from '../application/workloadOf.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
@@ -108,6 +108,11 @@ export class Parties {
   serviceNamed(name: string): Service | undefined {
     const [, service, namespace] = /([^.]+)\.([^.]+)\.svc\.cluster\.local\.?$/.exec(name) ?? [];
     return service ? this.directory.service(`${namespace}/${service}`) : undefined;
+  }
+
+  /** Returns the key of the Gateway that has an address, or ''. */
+  gatewayAt(ip: string): string {
+    return gatewayBehind([...this.directory.services()].find((s) => balancerIP(s) === ip) ?? {});
   }
 
   ingresses(): readonly Ingress[] {

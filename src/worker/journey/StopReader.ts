@@ -131,6 +131,8 @@ export class StopReader {
   #miss(call: Call, c: Connection): void {
     const { dst, dport: port } = c.sent;
     const { cluster } = this.#parties;
+    const gateway = this.#parties.gatewayAt(dst);
+    if (gateway) return void this.stops.push(closedStop(gateway, 'noPort', port));
     const node = cluster.fabric.byNodeIP(dst);
     const isClosed = node && lastWord(c);
     if (!isClosed && call.waits && hasArrived(synOf(c))) return;

@@ -75,10 +75,13 @@ export function FrameView({ frame, attention }: { frame: Placed; attention: Atte
         );
       })}
       <svg className="dg-ink" aria-hidden="true">
-        {signs.map((sign) => (
-          <SignView key={sign.id} sign={sign} />
-        ))}
+        {signs.map((sign) => sign.shape !== 'share' && <SignView key={sign.id} sign={sign} />)}
       </svg>
+      {sheet.routed.length > 0 && (
+        <svg className="dg-ink dg-shares" aria-hidden="true">
+          {signs.map((sign) => sign.shape === 'share' && <SignView key={sign.id} sign={sign} />)}
+        </svg>
+      )}
     </div>
   );
 }

@@ -88,7 +88,7 @@ export class Band {
   }
 
   #gap(): void {
-    this.#y = this.#sheet.gap(this.#y, this.#place.isBeside ? 2 : 3);
+    this.#y = this.#place.isBeside ? this.#y + 18 : this.#sheet.gap(this.#y, 3);
   }
 
   /** `turn` gives the wires of different listeners different lanes. */

@@ -12,7 +12,8 @@ export function drawClasses(sheet: Sheet, gateways: readonly AppGateway[]): void
   const { t, reached, stacked, width } = sheet.setting;
   const [name] = sheet.things;
   for (const [i, { class: own, key }] of gateways.entries()) {
-    if (gateways.slice(0, i).some((g) => g.class.key === own.key)) continue;
+    const isDrawn = gateways.slice(0, i).some((g) => g.class.key === own.key);
+    if (isDrawn || (reached && !own.uid)) continue;
     const gateway = sheet.things.find((thing) => thing.id === key)!.box;
     const state = !own.uid ? t('missing') : own.isServed || reached ? '' : t('noController');
     const lines = [

@@ -3,7 +3,7 @@ import { fieldPlace } from '../../../kubectl/apply/fieldPlace.ts';
 import type { ToPage } from '../../../protocol/messages.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import type { BrokenApp } from '../../../testing/brokenApps.ts';
+import type { BrokenApp } from '../../../testing/BrokenApp.ts';
 import { BROKEN_APPS } from '../../../testing/brokenApps.ts';
 import { edited, HEALTHY_APP } from '../../../testing/smallApp.ts';
 import { Host } from '../../../worker/Host.ts';
@@ -59,7 +59,7 @@ const clusters = new Map<BrokenApp['addon'], Uint8Array>();
 beforeAll(async () => {
   await session.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
   clusters.set(undefined, await automation.snapshot());
-  for (const addon of ['ingress', 'metrics-server'] as const) {
+  for (const addon of ['gateway', 'ingress', 'metrics-server'] as const) {
     await automation.restore(clusters.get(undefined)!);
     await run(`minikube addons enable ${addon}`);
     await advance(20);

@@ -30,13 +30,13 @@ export function LoserTags({ losers, places }: Props & { readonly places: Places 
 export function LoserList({ losers }: Props) {
   const { t } = useTranslation('request');
   return (
-    <ul className="request-losers" aria-label={t('losers')}>
+    <div className="request-losers">
       {losers.map(({ at, why, params }) => (
-        <li key={at}>
+        <p key={at}>
           {t('rule' in params ? 'title.route' : 'loser.listener', params)}:{' '}
           {t(`lost.${why}`, params)}
-        </li>
+        </p>
       ))}
-    </ul>
+    </div>
   );
 }

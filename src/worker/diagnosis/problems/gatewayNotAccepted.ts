@@ -7,15 +7,18 @@ const MESSAGE_MAX = 140;
 export const gatewayNotAccepted: Rule<'gateway'> = {
   id: 'gateway-not-accepted',
   of: 'gateway',
-  find({ checked, references }) {
-    const { accepted, listeners = [] } = checked ?? {};
+  find({ checked, references, object }) {
+    if (!checked) return [];
+    const { listeners } = checked;
+    const unusable = object.status?.conditions?.find((c) => c.reason === 'AddressNotUsable');
+    const accepted = checked.accepted ?? unusable;
     if (accepted && accepted.reason !== 'ListenersNotValid') {
-      const why = plain(accepted.message, MESSAGE_MAX);
+      const why = plain(accepted.message ?? '', MESSAGE_MAX);
       const says = {
-        en: `**The Gateway is not accepted.** ${why}.`,
-        ko: `**Gateway가 수락되지 않았습니다.** ${why}`,
+        en: `**The Gateway takes no requests.** ${why}.`,
+        ko: `**Gateway가 요청을 받지 않습니다.** ${why}`,
       };
-      const where = accepted.reason === 'UnsupportedAddress' ? ['addresses'] : [];
+      const where = accepted.reason?.includes('Address') ? ['addresses'] : [];
       return [{ field: ['spec', ...where], says }];
     }
     return listeners.flatMap((l, i): readonly Fault[] => {

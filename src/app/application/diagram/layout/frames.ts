@@ -174,7 +174,7 @@ function single(frame: Frame, ranking: Ranking, isWhole: boolean): Sheet {
 /** Returns the drawing that keeps the most room for tiles within the height. */
 function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
   // A flat drawing scrolls anyway, so it does not give up the room for a third Pod.
-  const least = grid.isFlat ? 3 : 1;
+  const least = grid.isFlat && !frame.gateways ? 3 : 1;
   for (let kept = TILES_MAX; ; kept--) {
     const sheet = full(frame, { ...grid, kept, isSingle: false, isWhole });
     if (sheet.height + (frame.gateways ? CLASS_H : 0) <= frame.setting.height || kept === least)
@@ -203,7 +203,9 @@ function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
   if (!grid || isLowEnough(frame, grid, tiles)) return grid;
   const pair = pairIn(frame);
   const flat = { ...((pair && fullGrid(frame, ranking, pair)) ?? grid), isFlat: true };
-  const isFew = frame.units.length <= COLUMNS_MAX || flat.cells.every((cell) => cell.row === 0);
+  // The backends of routes are one below the other.
+  const few = frame.gateways ? 2 : COLUMNS_MAX;
+  const isFew = frame.units.length <= few || flat.cells.every((cell) => cell.row === 0);
   return isFew || isLowEnough(frame, flat, 1) ? flat : undefined;
 }
 

@@ -64,11 +64,20 @@ function routes(sheet: Sheet): Link[] {
   );
 }
 
+/** A wire from a rule turns early, so that the tip of a wide one has room. */
+function backendPort({ ins, indent }: Sheet, key: string): Port | undefined {
+  const port = ins.get(key);
+  const [edge, free] = (port?.stub ?? []) as Point[];
+  if (!edge || edge[1] !== free![1] || free![0] > indent) return port;
+  const x = indent - 24;
+  return { stub: [edge, [x, edge[1]]], lanes: [x] };
+}
+
 /** Those from a listener in another frame are drawn between the frames. */
 function attachments(sheet: Sheet): Link[] {
   return sheet.routed.flatMap(({ start: own, tone, ...link }): Link[] => {
     const start = own ?? sheet.outs.get(link.from) ?? sheet.ins.get(link.from);
-    const end = sheet.ins.get(link.to);
+    const end = own ? backendPort(sheet, link.to) : sheet.ins.get(link.to);
     return start && end ? [{ ...link, tone, ports: [start, end] }] : [];
   });
 }

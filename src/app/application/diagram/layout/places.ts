@@ -129,7 +129,8 @@ export function bridgesOf(frames: readonly Placed[], places: Places) {
     const points = isBridge ? places.way(from, to) : undefined;
     if (!points) continue;
     const [id, [x, y]] = [`${from}>${to}`, points.at(-1)!];
-    wires.push({ id, points, look, tone });
+    // Where they share the margin, a working wire lies on top.
+    wires[look === 'off' ? 'unshift' : 'push']({ id, points, look, tone });
     if (isCut) signs.push({ id, shape: 'cross', at: [x - 12, y], tone });
     else signs.push({ id, shape: 'tip', at: [x, y], tone: look === 'off' ? 'pale' : tone });
   }

@@ -27,7 +27,7 @@ interface Wanted {
 
 const BEND = 14;
 const SHARED = 60;
-/** Only the streets with the shortest detour are tried. */
+/** The streets with the shortest detour are tried first, and the others only if all of them are blocked. */
 const STREETS_TRIED = 12;
 
 /** Removes repeated points, and those in line with their neighbours. */
@@ -60,9 +60,9 @@ function runTogether(a: Box, b: Box): boolean {
   return a.h + b.h === 0 && Math.abs(a.y - b.y) < 4 && a.x <= b.x + b.w && b.x <= a.x + a.w;
 }
 
-function candidates({ start, end, lanes }: Wanted, streets: readonly number[]) {
+function candidates({ start, end, lanes }: Wanted, streets: readonly number[], count: number) {
   const detour = (y: number): number => Math.abs(y - start[1]) + Math.abs(y - end[1]);
-  const near = streets.toSorted((a, b) => detour(a) - detour(b)).slice(0, STREETS_TRIED);
+  const near = streets.toSorted((a, b) => detour(a) - detour(b)).slice(0, count);
   const all = [...new Set([end[1], start[1], ...near])].flatMap((y) =>
     lanes[0].flatMap((x, i) =>
       lanes[1].map((u, j) => {
@@ -76,8 +76,13 @@ function candidates({ start, end, lanes }: Wanted, streets: readonly number[]) {
 }
 
 /** Returns the cheapest line that avoids all blocks and, where it can, the lanes of `others`. */
-export function findWire(wanted: Wanted, ground: Ground, others: readonly Box[] = []): Point[] {
-  const all = candidates(wanted, ground.streets);
+export function findWire(
+  wanted: Wanted,
+  ground: Ground,
+  others: readonly Box[] = [],
+  count = STREETS_TRIED,
+): Point[] {
+  const all = candidates(wanted, ground.streets, count);
   let best = { points: all[0]!.points, cost: Infinity };
   for (const { points, parts, cost } of all) {
     if (cost >= best.cost) break;
@@ -85,7 +90,8 @@ export function findWire(wanted: Wanted, ground: Ground, others: readonly Box[] 
     const shared = parts.filter((s) => others.some((other) => runTogether(s, other))).length;
     if (cost + shared * SHARED < best.cost) best = { points, cost: cost + shared * SHARED };
   }
-  return best.points;
+  const isBlocked = best.cost === Infinity && count < ground.streets.length;
+  return isBlocked ? findWire(wanted, ground, others, Infinity) : best.points;
 }
 
 const found = new Map<string, readonly Point[][]>();

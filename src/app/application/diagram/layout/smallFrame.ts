@@ -158,6 +158,7 @@ function drawCount(sheet: Sheet, top: number): number {
   const action = { do: 'shelf', target: sheet.ns.name } as const;
   const label = `${counts.join(', ')}, ${verb}`;
   sheet.put({ id: `${sheet.ns.name}#shelf`, shape: 'note', box, text, action, label, column: 0 });
+  sheet.blocks.push(box);
   const across = Math.max(1, Math.floor((width + 12) / 230));
   const pitch = Math.floor((width + 12) / across);
   const columns = Array.from({ length: across }, (_, index) => ({
