@@ -6,8 +6,7 @@ import { rowKey } from '../protocol/gateways.ts';
 const NAMES = ['edge', 'public-entrance-of-the-shop', 'a'];
 const HOSTS = ['', 'shop.example.com', '*.checkout.eu-west-1.staging.example.com'];
 
-/** Returns the facts with made-up Gateways, routes and grants. The same seed gives the same facts. */
-export function withRandomGateways(facts: Application, seed: number): Application {
+function chanceOf(seed: number) {
   const random = new Prng(seed);
   const pick = <T>(all: readonly T[]): T => all[random.int(all.length)]!;
   const some = <T>(least: number, most: number, make: (i: number) => T): T[] =>
@@ -16,42 +15,56 @@ export function withRandomGateways(facts: Application, seed: number): Applicatio
     const name = `${pick(NAMES)}-${i}`;
     return { key: `${kind}/${ns}/${name}`, uid: kind + ns + name, name };
   };
-  const gateway = ({ name: ns, shelf }: AppNamespace, i: number): AppGateway => {
-    const own = named('Gateway', ns, i);
-    const secrets = [
-      `Secret/${ns}/missing-tls`,
-      'Secret/certs/wildcard',
-      ...shelf.flatMap((s) => (s.kind === 'Secret' ? s.key : [])),
-    ];
-    const listeners = some(1, 3, (j) => ({
-      key: rowKey(own.key, `l${j}`),
-      name: `l${j}`,
-      protocol: j > 0 ? 'HTTPS' : 'HTTP',
-      port: 80 + j,
-      hostname: pick(HOSTS),
-      takes: pick(['Same', 'All', 'shared-gateway-access=true']),
-      secrets: j > 0 ? [pick(secrets)] : [],
-      routes: random.int(2),
-      failure: pick(['', '', 'InvalidCertificateRef']),
-    }));
-    const name = pick(['kubarium', 'kubarium', 'istio']);
-    const served = {
-      key: `GatewayClass/${name}`,
-      uid: pick(['', name]),
-      name,
-      controller: '',
-      isServed: true,
-    };
-    return {
-      ...own,
-      class: served,
-      address: pick(['', '203.0.113.10']),
-      failure: '',
-      listeners,
-      proxy: [],
-    };
+  return { random, pick, some, named };
+}
+
+function gatewayOf(
+  { random, pick, some, named }: ReturnType<typeof chanceOf>,
+  { name: ns, shelf }: AppNamespace,
+  i: number,
+): AppGateway {
+  const own = named('Gateway', ns, i);
+  const secrets = [
+    `Secret/${ns}/missing-tls`,
+    'Secret/certs/wildcard',
+    ...shelf.flatMap((s) => (s.kind === 'Secret' ? s.key : [])),
+  ];
+  const listeners = some(1, 3, (j) => ({
+    key: rowKey(own.key, `l${j}`),
+    name: `l${j}`,
+    protocol: j > 0 ? 'HTTPS' : 'HTTP',
+    port: 80 + j,
+    hostname: pick(HOSTS),
+    takes: pick(['Same', 'All', 'shared-gateway-access=true']),
+    secrets: j > 0 ? [pick(secrets)] : [],
+    routes: random.int(2),
+    failure: pick(['', '', 'InvalidCertificateRef']),
+  }));
+  const name = pick(['kubarium', 'kubarium', 'istio']);
+  const served = {
+    key: `GatewayClass/${name}`,
+    uid: pick(['', name]),
+    name,
+    controller: '',
+    isServed: true,
   };
-  const gateways = facts.namespaces.map((ns, n) => some(n === 0 ? 1 : 0, 2, (i) => gateway(ns, i)));
+  return {
+    ...own,
+    class: served,
+    address: pick(['', '203.0.113.10']),
+    failure: '',
+    listeners,
+    proxy: [],
+  };
+}
+
+/** Returns the facts with made-up Gateways, routes and grants. The same seed gives the same facts. */
+export function withRandomGateways(facts: Application, seed: number): Application {
+  const chance = chanceOf(seed);
+  const { pick, some, named } = chance;
+  const gateways = facts.namespaces.map((ns, n) =>
+    some(n === 0 ? 1 : 0, 2, (i) => gatewayOf(chance, ns, i)),
+  );
   const route = (ns: AppNamespace, i: number): AppHttpRoute => {
     const own = named('HTTPRoute', ns.name, i);
     const services = [

@@ -2,8 +2,13 @@ import { useTranslation } from 'react-i18next';
 import { ENABLE_GATEWAY } from '../../engine/api/gateway/unmodelled.ts';
 import { Addons } from '../../kubectl/addons/addons.ts';
 import { reveal } from '../kit/reveal.ts';
-import { transport } from '../session/transport.ts';
+import { sessionTransport } from '../session/transport.ts';
 import { applyActive } from './applying.ts';
+
+/** The story is that of the user's objects, not of the add-on's. */
+function enable(signal: AbortSignal): Promise<void> {
+  return new Addons(sessionTransport({ run: false, hurry: true }), signal).enable('gateway');
+}
 
 /** Offers to enable the add-on gateway and to apply the file again. */
 export function EnableGateway() {
@@ -15,7 +20,7 @@ export function EnableGateway() {
       data-id="button/enable-gateway"
       title={ENABLE_GATEWAY}
       ref={reveal}
-      onClick={() => void applyActive((signal) => new Addons(transport, signal).enable('gateway'))}
+      onClick={() => void applyActive(enable)}
     >
       {t('enableGateway')}
     </button>

@@ -40,7 +40,7 @@ it.each([
   ['http://shop.test:81/', undefined, 'noPort'],
   ['https://shop.test/', undefined, 'selfSigned'],
   ['https://shop.test:8443/', undefined, 'closed'],
-])('WO63 %s gets %s after the stops: %s', async (url, status, codes) => {
+])('[WO63] %s gets %s after the stops: %s', async (url, status, codes) => {
   const { answer, stops } = await curl(url);
   expect([answer?.status, stops.map((s) => s.code.split('.')[1]).join(' ')]).toEqual([
     status,
@@ -48,7 +48,7 @@ it.each([
   ]);
 });
 
-it('WO63 names the listener and the rule, their fields, and why the others lost', async () => {
+it('[WO63] names the listener and the rule, their fields, and why the others lost', async () => {
   const [tls, listener, rule] = (await curl('https://shop.test/api', '-k', '-H', 'x-beta: yes'))
     .stops;
   expect([tls, listener, rule].map((s) => `${s!.at} ${s!.field!.path.join('.')}`)).toEqual([
@@ -61,7 +61,7 @@ it('WO63 names the listener and the rule, their fields, and why the others lost'
   expect(reasons).toMatchObject({ 1: 'by.longerPrefix', 2: 'by.moreHeaders', 4: 'no.path' });
 });
 
-it('WO63 leaves the proxy out of the facts and the addresses, and gives it a row in the matrix', async () => {
+it('[WO63] leaves the proxy out of the facts and the addresses, and gives it a row in the matrix', async () => {
   const { facts } = await world.order({ ask: 'application' });
   const infra = facts!.namespaces.find((ns) => ns.name === 'infra')!;
   expect([infra.workloads, infra.services.map((s) => s.name), infra.totals.pods]).toEqual([

@@ -4,7 +4,7 @@ import type { Journey, Stop } from '../../../protocol/journey.ts';
 import type { Point } from '../../graph/route.ts';
 import { useCausesHidden } from '../../stores/lessonStore.ts';
 import type { Places } from '../Places.ts';
-import { LoserTags } from './Losers.tsx';
+import { LoserTags } from './LoserTags.tsx';
 import { useRequest } from './requestStore.ts';
 import { isGood } from './results.ts';
 import type { Leg } from './trail.ts';

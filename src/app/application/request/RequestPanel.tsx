@@ -1,13 +1,12 @@
 import { CircleX, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Journey } from '../../../protocol/journey.ts';
+import type { Journey, Loser } from '../../../protocol/journey.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { Mark } from '../../kit/Mark.tsx';
 import { RichText } from '../../kit/RichText.tsx';
 import { useCausesHidden } from '../../stores/lessonStore.ts';
 import { player } from './JourneyPlayer.ts';
-import { LoserList } from './Losers.tsx';
 import { isUnderWay, useRequest } from './requestStore.ts';
 import { markOf } from './results.ts';
 import { titleOf } from './stopBeats.ts';
@@ -17,6 +16,21 @@ import './request.css';
 /** Returns what a request is listed as: the browser's path, or the address that a Pod called. */
 function targetOf({ client, host, path }: Journey): string {
   return client === '' && path !== '' ? path : host + (path === '/' ? '' : path);
+}
+
+/** Why the other listeners or rules did not take a request. */
+function LoserList({ losers }: { losers: readonly Loser[] }) {
+  const { t } = useTranslation('request');
+  return (
+    <div className="request-losers">
+      {losers.map(({ at, why, params }) => (
+        <p key={at}>
+          {t('rule' in params ? 'title.route' : 'loser.listener', params)}:{' '}
+          {t(`lost.${why}`, params)}
+        </p>
+      ))}
+    </div>
+  );
 }
 
 function Stops({ journey }: { journey: Journey }) {

@@ -117,7 +117,7 @@ function drawEnd(sheet: Sheet, link: Link, points: readonly Point[]): void {
 function shortened(points: readonly Point[], by: number): readonly Point[] {
   const [[u, v], [x, y]] = points.slice(-2) as [Point, Point];
   const back = Math.min(by, Math.abs(x - u) + Math.abs(y - v));
-  return points.with(-1, [x - Math.sign(x - u) * back, y - Math.sign(y - v) * back]);
+  return [...points.slice(0, -1), [x - Math.sign(x - u) * back, y - Math.sign(y - v) * back]];
 }
 
 function drawLink(sheet: Sheet, link: Link, points: readonly Point[]): void {
@@ -171,7 +171,8 @@ export function drawLinks(sheet: Sheet): void {
   ];
   const wanted = links.map(({ from, to, look, ports, width }) => ({
     from: look === 'tether' ? `${from}#uses` : width ? `${from}>${to}` : from,
-    to,
+    // The wire of a weight shares no lane.
+    to: width ? `${from}>${to}` : to,
     ...between(...ports),
   }));
   for (const [i, line] of findWires(wanted, sheet).entries()) {

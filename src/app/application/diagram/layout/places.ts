@@ -102,6 +102,12 @@ function wayOut(frame: Placed, key: string): Point[] {
   );
 }
 
+/** Returns the way out of a frame. That of a rule follows its wire to the stand-in of its Service. */
+function wayOff(frame: Placed, from: string, to: string): Point[] {
+  const wire = from.startsWith('HTTPRoute/') && frame.sheet.ways.get(`${from}>${to}`);
+  return wire ? [...shifted(wire, frame.top), ...wayOut(frame, to)] : wayOut(frame, from);
+}
+
 /** Returns the way to a Pod that passes the first Service which selects it. */
 function wayByService(sheet: Sheet, from: string, pod: string): Point[] | undefined {
   const service = sheet.ns.services.find((s) => sheet.ways.has(`${s.key}>${pod}`));
@@ -148,7 +154,7 @@ export function placesOf(frames: readonly Placed[]): Places {
     if (!b || (!a && from !== BROWSER)) return undefined;
     const inside = (!a || a === b) && (wayIn(b.sheet, from, to) ?? wayByService(b.sheet, from, to));
     if (inside) return straighten([...(a ? [] : leadOf(frames, b)), ...shifted(inside, b.top)]);
-    const start = a ? wayOut(a, from) : [origin, [marginOf(b), origin[1]] as Point];
+    const start = a ? wayOff(a, from, to) : [origin, [marginOf(b), origin[1]] as Point];
     return straighten([...start, ...wayOut(b, to).reverse()]);
   };
   const last = frames.at(-1);

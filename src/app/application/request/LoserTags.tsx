@@ -4,10 +4,11 @@ import type { Places } from '../Places.ts';
 
 interface Props {
   readonly losers: readonly Loser[];
+  readonly places: Places;
 }
 
 /** Dims the listeners and rules that did not take a request, and puts the reason on each. */
-export function LoserTags({ losers, places }: Props & { readonly places: Places }) {
+export function LoserTags({ losers, places }: Props) {
   const { t } = useTranslation('request');
   return losers.map(({ at, why, params }) => {
     const box = places.row(at);
@@ -24,19 +25,4 @@ export function LoserTags({ losers, places }: Props & { readonly places: Places 
       )
     );
   });
-}
-
-/** The same in words, below a stop in the list. */
-export function LoserList({ losers }: Props) {
-  const { t } = useTranslation('request');
-  return (
-    <div className="request-losers">
-      {losers.map(({ at, why, params }) => (
-        <p key={at}>
-          {t('rule' in params ? 'title.route' : 'loser.listener', params)}:{' '}
-          {t(`lost.${why}`, params)}
-        </p>
-      ))}
-    </div>
-  );
 }
