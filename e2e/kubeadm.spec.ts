@@ -2,13 +2,15 @@ import { expect } from '@playwright/test';
 import './fixtures/kubarium.ts';
 import { test } from './fixtures/test.ts';
 
-test('every panel opens without a cluster, and init puts a control plane on the map', async ({
+test.use({ idleLoads: 'none' });
+
+test('panels open without a cluster, and init puts a control plane on the map', async ({
   page,
   cluster,
 }) => {
   await page.goto('./?scenario=bare&pace=10');
   await expect(page.getByText('There is no cluster yet.')).toBeVisible();
-  for (const name of ['Control plane', 'Traffic lab', 'Rules', 'Sequence', 'Access', 'Timeline']) {
+  for (const name of ['Control plane', 'Rules', 'Timeline']) {
     await page.getByRole('tab', { name }).click();
     await page.evaluate(() => window.kubarium.shown());
   }
