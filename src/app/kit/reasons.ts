@@ -41,6 +41,7 @@ const REASONS = Object.entries({
   conflict: /Operation cannot be fulfilled/,
   unknownField: /unknown field|duplicate field|^Property .* is not allowed|keys must be unique/,
   type: /cannot unmarshal|cannot be handled as|unrecognized type|^Incorrect type/,
+  gatewayAddon: /Gateway API is an add-on/,
   kind: /no matches for kind|(apiVersion|kind) not set/,
   yaml: /error (parsing|converting YAML)/,
   name: /RFC 1123|DNS-1035/,

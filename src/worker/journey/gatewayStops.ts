@@ -21,7 +21,7 @@ const LOSERS_MAX = 16;
 const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** A request that a Gateway has answered, and what it sent to a backend for it. */
-export interface Exchange {
+interface Exchange {
   readonly request: HttpRequestLine;
   readonly response: HttpResponse;
   readonly onward: HttpRequestLine | undefined;

@@ -38,7 +38,7 @@ const WIRE = { least: 1.5, more: 8 };
 const ITEM = { indent: 26, besideText: 44 };
 
 /** The column of a frame's Gateways and routes. Wires from listeners run at its left, and those of rules at its right. */
-export interface BandPlace {
+interface BandPlace {
   readonly x: number;
   readonly w: number;
   /** The Services are at its right, not below it. */
@@ -104,7 +104,9 @@ export class Band {
 
   #right(y: number): Port {
     const right = this.#place.x + this.#place.w;
-    const lanes = this.#place.isBeside ? [72, 60, 84] : [9, 19];
+    // The last lane passes an Ingress below that is wider than the band.
+    const outer = this.#sheet.setting.width - 9 - right;
+    const lanes = this.#place.isBeside ? [72, 60, 84] : [9, 19, outer];
     const stub: Point[] = [
       [right, y],
       [right + 2, y],

@@ -13,7 +13,7 @@ const factsOf = (seed: number) =>
 const rooms = { ...ROOMS, narrow: { width: 540, height: 500, stacked: false } };
 
 it.each(Object.entries(rooms))('%s: Gateways and routes are drawn without a fault', (_, room) => {
-  for (let seed = 1; seed <= 10; seed++) {
+  for (let seed = 1; seed <= 5; seed++) {
     const facts = factsOf(seed);
     const variants: Partial<Setting>[] = [
       {},

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { rowKey } from '../../../protocol/gateways.ts';
 import { plainText } from '../../../protocol/markup.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { Box } from '../../graph/layout.ts';
@@ -32,12 +33,15 @@ interface Anchored {
 }
 
 /** Returns the drawn things that a problem's callout may point to. */
-function anchorsOf({ at, object, field }: Finding, places: Places): readonly Box[] {
+function anchorsOf({ at, object, field, other }: Finding, places: Places): readonly Box[] {
   const gate = gateKey(at, field[1] === 'egress' ? 'egress' : 'ingress');
   const services = useApplication.getState().facts?.namespaces.flatMap((n) => n.services);
   const cards = services?.find((s) => s.key === at)?.workloads ?? [];
   const keys = object.startsWith('NetworkPolicy/') ? [gate, at] : [at, ...cards.slice(0, 2)];
-  return keys.flatMap((key) => places.box(key) ?? []);
+  const rule = field[1] === 'rules' ? places.row(rowKey(at, field[2] ?? '')) : undefined;
+  const isOwnSecret = other.startsWith(`Secret/${at.split('/')[1]}/`);
+  const all = at.startsWith('Gateway/') && isOwnSecret ? [other, ...keys] : keys;
+  return [...(rule ? [rule] : []), ...all.flatMap((key) => places.box(key) ?? [])];
 }
 
 function sizesOf(callout: HTMLElement): readonly Size[] {

@@ -57,7 +57,9 @@ function drawn(
   const sheet = new Sheet(ns, setting, form);
   sheet.indent = gateways?.beside ?? 0;
   const end = gateways?.draw(sheet) ?? 0;
-  if (sheet.indent === 0) sheet.drop = end;
+  // Small cards are as high as rules, so they begin beside the first one.
+  const [, rule = 0] = sheet.routed.find((wire) => wire.start)?.start!.stub[0] ?? [];
+  sheet.drop = sheet.indent === 0 ? end : form === 'small' ? rule - 25 : 0;
   drawRest(sheet);
   sheet.height = Math.max(sheet.height, end);
   return sheet;

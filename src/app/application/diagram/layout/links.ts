@@ -94,13 +94,16 @@ export function fromPod(start: Point, bus: number, way: readonly Point[]): Point
   return straighten([start, [x, start[1]], [x, way[0]![1]], ...way.slice(1)]);
 }
 
+/** A wire to a disc has no tip. */
+const isDisc = ({ things }: Sheet, key: string): boolean =>
+  things.some((thing) => thing.id === key && thing.shape === 'disc');
+
 function drawEnd(sheet: Sheet, link: Link, points: readonly Point[]): void {
   const [before, at] = points.slice(-2) as [Point, Point];
   const turn = (Math.atan2(at[1] - before[1], at[0] - before[0]) * 180) / Math.PI;
   const id = `${link.from}>${link.to}`;
-  const isDisc = sheet.things.some((thing) => thing.id === link.to && thing.shape === 'disc');
-  const tone = link.look === 'off' ? 'pale' : link.tone;
-  if (!isDisc)
+  const tone = link.tone ?? (link.look === 'off' ? 'pale' : undefined);
+  if (!isDisc(sheet, link.to))
     sheet.signs.push({ id, shape: 'tip', at, turn, tone, ...(link.width && { size: link.width }) });
   const refused = sheet.setting.findings.filter(
     (f) => f.at === link.to && f.other === link.from && f.id === 'service-port-missing',
@@ -124,7 +127,8 @@ function drawLink(sheet: Sheet, link: Link, points: readonly Point[]): void {
   const { from, to, look, tone, width } = link;
   const id = `${from}>${to}`;
   const wire: Wire = { id, points, look, tone };
-  sheet.wires.push(width ? { ...wire, width, points: shortened(points, 7 + width / 2) } : wire);
+  const tip = width && !isDisc(sheet, to) ? 7 + width / 2 : 0;
+  sheet.wires.push(width ? { ...wire, width, points: shortened(points, tip) } : wire);
   sheet.ways.set(id, points);
   if (look === 'tether') return;
   sheet.links.push([from, to]);
