@@ -365,7 +365,7 @@ export class ApiServer implements Part {
   #writesSystemObjects(call: ApiCall): boolean {
     const { sim, machine } = this.#actor;
     if (!this.state.ready || sim.actor(call.client).machine === machine) return false;
-    const writes = systemObjectWrites(infoOf(call), this.#env);
+    const writes = systemObjectWrites(call.request, infoOf(call), this.#env);
     const { cause, root } = sim;
     sim.because(0, 0);
     for (const request of writes) this.loopback?.(request);

@@ -1,6 +1,7 @@
 import { userOf } from './authenticate.ts';
 import { accessOf, authorize, isTrusted, refused } from './authorize.ts';
 import { HEALTH_PATHS } from './health.ts';
+import { hasStoredRights } from './rbac/addonRights.ts';
 import { BOOTSTRAP_POLICY, isBootstrapSubject } from './rbac/bootstrapObjects.ts';
 import type { Access } from './rbac/RbacAuthorizer.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
@@ -62,7 +63,7 @@ export class Authorizer {
       return HEALTH_PATHS.includes(info.path) ? undefined : authorize(r, info, env);
     if (user.groups.includes('system:nodes') && modes.includes('Node'))
       return authorize(r, info, env);
-    const isChecked = isBootstrapSubject(user.username) || user.groups.includes('system:nodes');
+    const isChecked = isBootstrapSubject(user.username) || user.groups.includes('system:nodes') || hasStoredRights(user, env);
     if (isTrusted(user) && !(isChecked && this.#source.hasPolicy())) return undefined;
     const access = accessOf(r, info);
     if (this.#allows(user, access)) return undefined;
@@ -81,7 +82,7 @@ export class Authorizer {
 
   #allows(user: UserInfo, access: Access): boolean {
     const env = this.#env;
-    const isAccount = user.username.startsWith(ACCOUNTS);
+    const isController = user.username.startsWith(ACCOUNTS) && !hasStoredRights(user, env);
     if (!isTrusted(user) && user.username !== 'system:anonymous')
       return decide(user, access, env).allowed;
     const { verb, group, resource, subresource, namespace, name, path } = access;
@@ -89,7 +90,7 @@ export class Authorizer {
     const everywhere = this.#remembered(key, () => {
       const wide = { ...access, namespace: '', name: '' };
       // Where a controller's request differs from the real one's, its role does not cover it.
-      const isUncovered = isAccount && !decide(user, wide, BOOTSTRAP_POLICY).allowed;
+      const isUncovered = isController && !decide(user, wide, BOOTSTRAP_POLICY).allowed;
       return isUncovered || decide(user, wide, env).allowed;
     });
     return (

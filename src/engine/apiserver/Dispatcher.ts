@@ -143,11 +143,10 @@ export class Dispatcher {
       return undefined;
     }
     const { cache } = this.#in;
-    const hasMetrics = cache.get('apiservices', '', 'v1beta1.metrics.k8s.io') !== undefined;
     const r =
       version(path, this.#in.env.settings?.version) ??
       openIdDocument(path, this.#in.env.host) ??
-      documentAt(request, cache.list(DEFINITIONS, ''), hasMetrics);
+      documentAt(request, cache.list(DEFINITIONS, ''), this.#in.env);
     if (!r) return unknownPath(path);
     return method === 'GET' ? r : methodNotAllowed();
   }

@@ -1,11 +1,12 @@
 import type { Definition } from '../api/apiextensions/customresourcedefinition/fields.ts';
 import type { APIService } from '../api/apiregistration/apiservice/fields.ts';
-import type { Endpoints } from '../api/core/endpoints/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import { SERVICE_CIDR } from '../api/core/service/serviceRange.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
 import { DEFINITIONS } from './custom/definitions.ts';
+import { missingServer } from './discovery/aggregatedApis.ts';
 import { servedResources } from './discovery/resources.ts';
+import { addonRightWrites } from './rbac/addonRights.ts';
 import type { ApiRequest } from './Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import type { Environment } from './Task.ts';
@@ -91,14 +92,10 @@ const MAINTAINED: Readonly<Record<string, Maintained>> = {
 /** Returns the write of an aggregated API's condition `Available`, when that has changed. */
 function availability(o: APIService, path: string, env: Environment): readonly ApiRequest[] {
   if (!o.spec?.service) return [];
-  const { namespace = '', name = '' } = o.spec.service;
-  const endpoints: Endpoints | undefined = env.get('endpoints', namespace, name);
-  const [status, reason, message] = !endpoints?.subsets?.some((s) => s.addresses?.length)
-    ? [
-        'False',
-        'MissingEndpoints',
-        `endpoints for service/${name} in "${namespace}" have no addresses`,
-      ]
+  const { name } = o.spec.service;
+  const missing = missingServer(o, env);
+  const [status, reason, message] = missing
+    ? ['False', ...missing]
     : o.spec.group === 'metrics.k8s.io' || name === 'metrics-server'
       ? ['True', 'Passed', 'all checks passed']
       : ['False', 'FailedDiscoveryCheck', 'not modelled: aggregated API servers'];
@@ -119,9 +116,9 @@ function availability(o: APIService, path: string, env: Environment): readonly A
  * Returns the writes that bring the server's own objects of a resource up to date. No component
  * reads these objects, so they are written when a client requests the resource.
  */
-export function systemObjectWrites(info: RequestInfo, env: Environment): readonly ApiRequest[] {
+export function systemObjectWrites(request: ApiRequest, info: RequestInfo, env: Environment): readonly ApiRequest[] {
   const maintained = info.kind && MAINTAINED[info.resource];
-  if (!maintained) return [];
+  if (!maintained) return addonRightWrites(request, info, env);
   const path = `/apis/${info.apiVersion}/${info.resource}`;
   const missing = new Map(maintained.wanted(env));
   const { label } = maintained;

@@ -1,5 +1,6 @@
 import type { ClusterConfig } from '../api/ClusterConfig.ts';
 import { CNI_CONFIG } from '../api/cniConfig.ts';
+import { proxyConfigText, proxyKubeconfigText } from '../api/proxyDefaults.ts';
 import { CLUSTER_DNS } from '../api/kubeletDefaults.ts';
 import { SERVICE_CIDR } from '../api/core/service/serviceRange.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
@@ -100,15 +101,6 @@ const COREFILE = `.:53 {
     reload
     loadbalance
 }
-`;
-
-const proxyConfig = (podSubnet: string): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
-bindAddress: 0.0.0.0
-clusterCIDR: ${podSubnet || '""'}
-ipvs:
-  scheduler: ""
-kind: KubeProxyConfiguration
-mode: ""
 `;
 
 /** A DaemonSet whose Pods live in the node's own network, on every node whatever its taints. */
@@ -315,8 +307,8 @@ export function dnsAddon({ version }: ClusterSettings): readonly Manifest[] {
 }
 
 /** Returns the objects of kube-proxy, its DaemonSet last. Models: cmd/kubeadm/app/phases/addons/proxy */
-export function proxyAddon({ version, podSubnet }: ClusterSettings): readonly Manifest[] {
-  const data = { 'config.conf': proxyConfig(podSubnet) };
+export function proxyAddon({ version, podSubnet, endpoint }: ClusterSettings): readonly Manifest[] {
+  const data = { 'config.conf': proxyConfigText(podSubnet), 'kubeconfig.conf': proxyKubeconfigText(endpoint ? `https://${endpoint}` : CLUSTER_ENDPOINT) };
   const config = configMap('kube-system', 'kube-proxy', data, { app: 'kube-proxy' });
   return [serviceAccount('kube-proxy'), config, kubeProxy(releaseImages(version).proxy)];
 }

@@ -1,5 +1,4 @@
 import { goQuote } from '../../go/goQuote.ts';
-import { kindOfResource } from '../api/kinds.ts';
 import { API_PORT } from '../api/kubeconfig/clusterEndpoint.ts';
 import type { Kubeconfig } from '../api/kubeconfig/loadKubeconfig.ts';
 import type { ServerAccess, ServerError } from '../api/kubeconfig/reachServer.ts';
@@ -14,6 +13,7 @@ import type { FailureCause } from '../startup/ProgramFailure.ts';
 import { listensAt } from '../startup/ServerStart.ts';
 import type { ApiClientOptions } from './ApiClient.ts';
 import { Informer } from './Informer.ts';
+import { goTypeAt } from './listOf.ts';
 import type { Election } from './start/Election.ts';
 
 /** An API server as its clients see it. */
@@ -144,8 +144,7 @@ export class ComponentConnection implements ApiClientOptions {
     const informer = this.#actor.parts.get(part);
     if (informer instanceof Informer) {
       const { path } = informer.options;
-      const [, version = '', resource = ''] = /^\/apis?\/(.+)\/(\w+)$/.exec(path) ?? [];
-      const type = `*v1.${kindOfResource(version, resource)?.kind ?? 'PartialObjectMetadata'}`;
+      const type = goTypeAt(path);
       const line = (error: string): string =>
         `"Failed to watch" ${err(`failed to list ${type}: ${error}`)} logger="UnhandledError" ${REFLECTOR} type="${type}"`;
       return [`Get ${path}?limit=500&resourceVersion=0`, 'reflector.go:227', line];

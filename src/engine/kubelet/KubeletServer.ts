@@ -193,10 +193,10 @@ export class KubeletServer implements Part {
     const written = runtime.container(id)
       ? runtime.processes.logOf(id)
       : runtime.statics?.logOf(id);
-    const isComponent = written?.length === 0 && isDaemon(status?.image ?? '');
+    const isComponent = isDaemon(status?.image ?? '') && written?.every((l) => l.text.startsWith('not modelled'));
     if (isComponent && of('previous') === 'true')
       return { code: 200, body: `not modelled: the previous log of ${c.container}\n` };
-    const lines = (isComponent && this.#componentLog(status!)) || written;
+    const lines = isComponent ? [...(this.#componentLog(status!) ?? []), ...written!] : written;
     if (!lines)
       return { code: 200, body: `unable to retrieve container logs for containerd://${id}` };
     const stamps = of('timestamps') === 'true';

@@ -7,7 +7,7 @@ import type { Kernel } from '../network/kernel/Kernel.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 
 /** KubeProxyConfiguration healthzBindAddress: 0.0.0.0:10256 */
-const HEALTH_PORT = 10_256;
+export const HEALTH_PORT = 10_256;
 
 /**
  * kube-proxy's health endpoints for load balancers: port 10256 of every node, and the health check

@@ -19,8 +19,8 @@ import { MEASURED_SYNCS, syncMs } from '../network/latency/syncCosts.ts';
 import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
 import { HealthPorts } from './HealthPorts.ts';
 import type { ProxyFile } from './ProxyFile.ts';
-import { readProxyFile } from './ProxyFile.ts';
 import type { Place, ProxyModel, ProxyModels, ServiceView } from './ProxyModel.ts';
+import type { ProxyConfiguration } from './start/ProxyConfiguration.ts';
 import { staleUdp } from './staleUdp.ts';
 import type { UserspaceMode } from './UserspaceMode.ts';
 import { MODE_RULES } from './modeRules.ts';
@@ -31,20 +31,8 @@ import { endpointCount, healthCheckedPorts, udpPorts } from './sourceRules.ts';
 import type { SyncNote } from './syncHistory.ts';
 import { withSync } from './syncHistory.ts';
 
-/** KubeProxyConfiguration minSyncPeriod of each mode. Models: pkg/proxy/apis/config/v1alpha1/defaults.go */
-const MIN_SYNC_US: Readonly<Record<ProxyMode, number>> = {
-  iptables: SECOND,
-  nftables: SECOND,
-  ipvs: 0,
-  userspace: SECOND,
-};
-
 /** A full sync is due again after this. Models: pkg/proxy/util/iptables FullSyncPeriod */
 const FULL_SYNC_US = 3600 * SECOND;
-
-/** KubeProxyConfiguration conntrack.maxPerCore and min. */
-const CONNTRACK_A_CORE = 32_768;
-const CONNTRACK_MIN = 131_072;
 
 /** Taint with which the cluster autoscaler marks a node for removal. */
 const LEAVING_TAINT = 'ToBeDeletedByClusterAutoscaler';
@@ -61,9 +49,7 @@ export interface KubeProxyOptions {
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
   readonly node: Informer<Node>;
-  readonly config: ProxyConfig;
-  /** Text of its configuration file. */
-  readonly file: () => string;
+  readonly configuration: ProxyConfiguration;
   /** Returns when the sandbox of its Pod was created. */
   readonly podStartedAt: () => number;
   /** Cores of the machine. */
@@ -138,15 +124,12 @@ export class KubeProxy implements Part {
   readonly health: HealthPorts;
   readonly #actor: Actor;
   readonly #o: KubeProxyOptions;
-  /** Derived: the configuration with the scheduler of the state. */
-  #config: ProxyConfig;
   /** Derived: the model of the last sync; undefined when it must be recomputed. */
   #model: ProxyModel | undefined;
 
   constructor(actor: Actor, options: KubeProxyOptions) {
     this.#actor = actor;
     this.#o = options;
-    this.#config = options.config;
     actor.addPart('proxier', this);
     this.health = new HealthPorts(actor, options.kernel, () => this.#healthFacts());
     const { services, slices, node } = options;
@@ -174,11 +157,7 @@ export class KubeProxy implements Part {
 
   /** Its configuration, and the facts of its node. */
   get config(): ProxyConfig {
-    const { scheduler } = this.state;
-    if (this.#config.ipvsScheduler !== scheduler) {
-      this.#config = { ...this.#o.config, ipvsScheduler: scheduler };
-    }
-    return this.#config;
+    return this.#o.configuration.config(this.state.scheduler);
   }
 
   onStart(): void {
@@ -212,8 +191,8 @@ export class KubeProxy implements Part {
   /** Mode and scheduler that a command chose hold until the file names another one. */
   #readFile(): void {
     const s = this.state;
-    if (this.#o.podStartedAt() < s.switchedAt) return;
-    const file = readProxyFile(this.#o.file());
+    const file = this.#o.configuration.state.read?.file;
+    if (!file || this.#o.podStartedAt() < s.switchedAt) return;
     if (file.mode === 'userspace' && this.#o.onDemand)
       this.#o.recordEvent('Warning', 'NotModelled', NO_USERSPACE);
     else if (file.mode !== s.file.mode && file.mode !== s.mode) {
@@ -234,11 +213,10 @@ export class KubeProxy implements Part {
     return { now: this.#actor.now, updatedAt, pendingSince, nodeEligible };
   }
 
-  /** Models: cmd/kube-proxy/app/server_linux.go getConntrackMax */
   #setConntrackMax(): void {
     const kernel = this.#o.kernel();
     kernel.touched();
-    kernel.state.conntrackMax = Math.max(CONNTRACK_MIN, CONNTRACK_A_CORE * this.#o.cores);
+    kernel.state.conntrackMax = this.#o.configuration.conntrackMax(this.#o.cores) || kernel.state.conntrackMax;
   }
 
   #onService(old: Service | undefined, now: Service | undefined): void {
@@ -297,8 +275,8 @@ export class KubeProxy implements Part {
   }
 
   /** Records the file that a switch has written, so that a later edit of it takes effect. */
-  assumeFile(text: string): void {
-    this.state.file = readProxyFile(text);
+  assumeFile(file: ProxyFile): void {
+    this.state.file = file;
     this.state.switchedAt = this.#actor.now;
   }
 
@@ -345,7 +323,7 @@ export class KubeProxy implements Part {
     if (s.pendingSince === 0) s.pendingSince = this.#actor.now;
     const { services, slices } = this.#o;
     if (s.busy || s.runAt > 0 || !services.synced || !slices.synced) return;
-    s.runAt = Math.max(this.#actor.now, s.endedAt + MIN_SYNC_US[s.mode]);
+    s.runAt = Math.max(this.#actor.now, s.endedAt + this.#o.configuration.minSyncUs(s.mode));
     this.#actor.at(s.runAt, 'proxier.run', s.runAt);
   }
 

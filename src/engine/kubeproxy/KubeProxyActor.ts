@@ -1,6 +1,7 @@
 import type { Node } from '../api/core/node/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
+import type { FindMachine } from '../api/kubeconfig/reachServer.ts';
 import { ApiClient } from '../client/ApiClient.ts';
 import { Informer } from '../client/Informer.ts';
 import { SeriesRecorder } from '../client/SeriesRecorder.ts';
@@ -8,10 +9,14 @@ import { serviceOfSlice } from './rules/model/EndpointInfo.ts';
 import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
 import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import type { AddonContainer, AddonProgram, OwnContainer } from '../startup/OwnContainer.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import { HEALTH_PORT } from './HealthPorts.ts';
 import type { KubeProxyOptions } from './KubeProxy.ts';
 import { BY_SERVICE, KubeProxy } from './KubeProxy.ts';
 import type { ProxyModels } from './ProxyModel.ts';
+import { ProxyConfiguration } from './start/ProxyConfiguration.ts';
+import { readProxySettings } from './start/readProxySettings.ts';
 import { UserspaceMode } from './UserspaceMode.ts';
 
 /** Dependencies of a node's proxier. */
@@ -21,8 +26,7 @@ export interface KubeProxyFacts {
   readonly clusterCIDR: () => string;
   readonly cores: number;
   readonly kernel: () => KernelActor;
-  /** Text of its configuration file. */
-  readonly file: () => string;
+  readonly find: FindMachine;
   /** Returns when the sandbox of its Pod was created. */
   readonly podStartedAt: () => number;
   readonly models: ProxyModels;
@@ -56,9 +60,10 @@ function configOf(machine: string, f: KubeProxyFacts): ProxyConfig {
 }
 
 /** The process `<machine>/kube-proxy`. */
-export class KubeProxyActor extends Actor {
+export class KubeProxyActor extends Actor implements AddonProgram {
   readonly proxier: KubeProxy;
   readonly userspace: UserspaceMode;
+  readonly #configuration: ProxyConfiguration;
 
   /** `servers` returns the API servers behind the cluster's address. */
   constructor(
@@ -70,7 +75,8 @@ export class KubeProxyActor extends Actor {
     super(sim, machine, 'kube-proxy');
     const groups = ['system:serviceaccounts', 'system:authenticated'];
     const user = { username: 'system:serviceaccount:kube-system:kube-proxy', groups };
-    const api = new ApiClient(this, { user, userAgent: 'kube-proxy', servers });
+    const api = new ApiClient(this, {
+ user, userAgent: 'kube-proxy', servers: () => this.#configuration.reachable(servers()), onAnswer: (step, response) => this.#configuration.onAnswer(step, response) });
     const services = new Informer<Service>(this, 'services', api, {
       path: '/api/v1/services',
       shared: 'kube-proxy/services',
@@ -87,7 +93,8 @@ export class KubeProxyActor extends Actor {
       query: { fieldSelector: `metadata.name=${machine}` },
     });
     const config = configOf(machine, facts);
-    const { models, cores, file, podStartedAt } = facts;
+    const { models, cores, podStartedAt } = facts;
+    this.#configuration = new ProxyConfiguration(this, config, facts.find);
     this.userspace = new UserspaceMode(this, facts.kernel, config, (port, path) =>
       this.proxier.health.answer(port, path),
     );
@@ -100,8 +107,7 @@ export class KubeProxyActor extends Actor {
       services,
       slices,
       node,
-      config,
-      file,
+      configuration: this.#configuration,
       podStartedAt,
       cores,
       kernel,
@@ -111,5 +117,13 @@ export class KubeProxyActor extends Actor {
       recordEvent,
     };
     this.proxier = new KubeProxy(this, options);
+  }
+
+  configure(container: OwnContainer): void {
+    this.#configuration.state.read = readProxySettings(container, this.machine, this.now);
+  }
+
+  onContainerStart(container: AddonContainer): void {
+    container.listen([this.#configuration.state.read!.metrics, { port: HEALTH_PORT }]);
   }
 }

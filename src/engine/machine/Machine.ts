@@ -115,12 +115,12 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     clusterCIDR: () => context.fabric.podNetwork,
     cores: Math.max(1, Math.floor(milliValue(config.cpu) / 1000)),
     kernel: () => kernel,
-    file: () => inside('kube-proxy').read('/var/lib/kube-proxy/config.conf') ?? '',
+    find: (host) => serverMachine(context, host),
     podStartedAt: () => inside('kube-proxy').podStartedAt,
     models: context.proxyModels,
     onDemand: cluster.preset !== undefined,
   });
-  const dns = new CoreDnsActor(sim, name, servers, inside('coredns'));
+  const dns = new CoreDnsActor(sim, name, servers, runtime.daemonContainers('coredns'));
   const agent = new OverlayCniActor(sim, name, servers, {
     cni: () => runtime.cni,
     ownRange: () => (context.kubeadm.podCIDR === '' ? ownRange(config.ip) : undefined),

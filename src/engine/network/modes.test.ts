@@ -251,7 +251,7 @@ describe('[PX14] modes of one cluster', () => {
   it('[PX17] are read from the ConfigMap when kube-proxy starts anew, and the scheduler of ipvs', () => {
     const c = withWeb(28, 'iptables', 3);
     const configure = (mode: string, scheduler: string): void => {
-      const text = `ipvs:\n  scheduler: ${scheduler}\nmode: "${mode}"\n`;
+      const text = `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nclusterCIDR: 10.244.0.0/16\nipvs:\n  scheduler: ${scheduler}\nmode: "${mode}"\n`;
       patch(c, 'api/v1', 'configmaps', { data: { 'config.conf': text } });
       const annotations = { 'kubectl.kubernetes.io/restartedAt': `${c.sim.now}` };
       const spec = { template: { metadata: { annotations } } };

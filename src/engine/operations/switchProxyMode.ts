@@ -4,7 +4,8 @@ import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import type { ConfigMap } from '../api/core/configmap/fields.ts';
 import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
 import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
-import { editProxyFile } from '../kubeproxy/ProxyFile.ts';
+import { editProxyFile, IPVS_SCHEDULERS } from '../kubeproxy/ProxyFile.ts';
+import { decodeProxyConfig } from '../kubeproxy/start/decodeProxyConfig.ts';
 
 type Switch = Extract<ClusterCommand, { do: 'proxyMode' }>;
 
@@ -17,7 +18,10 @@ export function switchProxyMode(
   const chosen = proxies.filter((p) => c.machine === undefined || p.machine === c.machine);
   for (const p of chosen) p.proxier.setMode(c.mode, c.scheduler);
   const text = c.machine === undefined ? writeConfigMap(servers, c) : undefined;
-  if (text !== undefined) for (const p of chosen) p.proxier.assumeFile(text);
+  if (text === undefined) return;
+  const file = decodeProxyConfig(text);
+  const scheduler = ('values' in file && file.values.get('ipvs.scheduler')) || '';
+  for (const p of chosen) p.proxier.assumeFile({ mode: c.mode, scheduler });
 }
 
 /** Returns the new file; undefined without an API server or without the ConfigMap. */
@@ -42,7 +46,6 @@ function writeConfigMap(servers: readonly ApiServerActor[], c: Switch): string |
 }
 
 const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'];
-const SCHEDULERS = ['rr', 'wrr', 'lc', 'wlc', 'sh', 'dh', 'sed', 'nq', 'mh'];
 
 /** Returns why a `proxyMode` command is invalid, or undefined. */
 export function proxyModeError(
@@ -51,7 +54,7 @@ export function proxyModeError(
 ): string | undefined {
   if (!MODES.includes(mode)) return `not modelled: kube-proxy mode ${mode}`;
   if (mode === 'userspace' && cluster.config.preset) return NO_USERSPACE;
-  if (scheduler !== undefined && !SCHEDULERS.includes(scheduler))
+  if (scheduler !== undefined && !IPVS_SCHEDULERS.includes(scheduler))
     return `not modelled: ipvs scheduler ${scheduler}`;
   const exists = machine === undefined || cluster.present().some((m) => m.name === machine);
   return exists ? undefined : `no machine ${machine}`;

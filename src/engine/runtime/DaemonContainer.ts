@@ -2,7 +2,7 @@ import { semanticEqual } from '../api/meta/semanticEqual.ts';
 import { Files } from '../shell/Files.ts';
 import { isWithin } from '../shell/paths.ts';
 import type { Actor } from '../sim/Actor.ts';
-import type { ContainedProgram, OwnContainer } from '../startup/OwnContainer.ts';
+import type { AddonContainer, ContainedProgram } from '../startup/OwnContainer.ts';
 import { ProgramExit } from '../startup/ProgramExit.ts';
 import type { FailureCause } from '../startup/ProgramFailure.ts';
 import { argvOf } from './argvOf.ts';
@@ -15,7 +15,7 @@ import type { RuntimeView } from './RuntimeView.ts';
 const ROOT = { cwd: '/', user: { uid: 0, gid: 0, groups: [] }, umask: 0 };
 
 /** The container of an add-on's process. */
-export class DaemonContainer implements OwnContainer {
+export class DaemonContainer implements AddonContainer {
   readonly #actor: Actor;
   readonly #runtime: RuntimeView;
   readonly #id: () => string | undefined;
@@ -34,6 +34,10 @@ export class DaemonContainer implements OwnContainer {
   /** When the newest sandbox of its Pod was created, in µs; 0 without a container. */
   get podStartedAt(): number {
     return this.#pod.sandboxes[0]?.createdAt ?? 0;
+  }
+
+  get podUid(): string {
+    return this.#spec?.podUid ?? '';
   }
 
   get image(): string {
@@ -116,7 +120,7 @@ export class DaemonContainer implements OwnContainer {
   }
 
   get #pod() {
-    return this.#runtime.pod(this.#spec?.podUid ?? '');
+    return this.#runtime.pod(this.podUid);
   }
 
   #fail(cause: FailureCause, end: { readonly exitCode?: number }): void {

@@ -11,7 +11,7 @@ import type { Containerd } from './Containerd.ts';
 import type { LogLine, LogRun, Output } from './containerLog.ts';
 import { isCut, linesOf, lineText, withLines } from './containerLog.ts';
 import type { CriAsked, CriCall, ExecCall, NewContainer } from './Cri.ts';
-import { configureDaemon, isDaemon, startDaemon, stopDaemon } from './daemons.ts';
+import { configureDaemon, isDaemon, notifyDaemon, startDaemon, stopDaemon } from './daemons.ts';
 import { environmentIn } from './environmentIn.ts';
 import type { FakeRun } from './fakes.ts';
 import { fakeOf, fakeRun, optionsOf, phaseOf } from './fakes.ts';
@@ -190,12 +190,14 @@ export class Processes implements Part {
     this.#runtime.write(id, launch);
     if (exec) return this.#run(id, { kind: 'start', argv: exec });
     startDaemon(this.#actor, this.state.daemons, id, programs.modelOf(id));
+    notifyDaemon(this.#actor, this.#runtime, id, 'onContainerStart');
     const end = { afterUs: exit === undefined ? undefined : afterUs, code: exit ?? 0, onTerm };
     return this.#startScripted(id, { ...end, reason: '', message: '', log: '' });
   }
 
   /** Wakes the processes of a container that wait for a change of its files. */
   filesChanged(id: string): void {
+    notifyDaemon(this.#actor, this.#runtime, id, 'onFilesChanged');
     const state = this.state.systems.get(id);
     if (id === this.#running || !state?.system.processes.some((p) => p.wait?.files)) return;
     this.#store(id, { ...state, filesChanged: true }, this.#actor.now + FILE_CHANGE_US);

@@ -3,7 +3,7 @@ import { imageOf } from './images/imageOf.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
-import type { ContainerKeeper } from '../startup/OwnContainer.ts';
+import type { AddonProgram, ContainerKeeper } from '../startup/OwnContainer.ts';
 import { asContained } from '../startup/OwnContainer.ts';
 import { DaemonContainer } from './DaemonContainer.ts';
 import type { ServerRequest } from './programs/Program.ts';
@@ -56,6 +56,21 @@ export function startDaemon(
   if (!actor) return;
   running.set(container, actor.name);
   host.sim.start(actor);
+}
+
+/** Passes an event of a container to its process, if it has one that runs. */
+export function notifyDaemon(
+  host: Actor,
+  runtime: RuntimeView,
+  container: string,
+  event: 'onContainerStart' | 'onFilesChanged',
+): void {
+  const name = runtime.processes.state.daemons.get(container);
+  const process = name === undefined ? undefined : host.sim.find(name);
+  const program: AddonProgram | undefined = asContained(process);
+  if (!process?.up || !program?.[event]) return;
+  host.sim.changes(process);
+  program[event](new DaemonContainer(host, runtime, () => container));
 }
 
 /** Stops the process of an ended container, unless another container runs it too. */

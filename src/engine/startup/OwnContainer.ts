@@ -51,6 +51,29 @@ export interface ContainedProgram {
   probe?(target: ProbeTarget): number | undefined;
 }
 
+/** A port of an add-on's server. `tcp` is any protocol but HTTP. */
+export interface AddonSocket {
+  readonly port: number;
+  readonly protocol?: 'tcp';
+  readonly loopback?: boolean;
+}
+
+/** The container of an add-on. */
+export interface AddonContainer extends OwnContainer {
+  readonly podUid: string;
+  /** Replaces the ports on which its server listens. */
+  listen(sockets: readonly AddonSocket[]): void;
+}
+
+/** The process of an add-on. It serves all containers of its program on its machine. */
+export interface AddonProgram extends ContainedProgram {
+  configure(container: AddonContainer): void;
+  /** Is called when a container runs, after the start of the process. */
+  onContainerStart?(container: AddonContainer): void;
+  /** Is called when a file in a volume of a running container has changed. */
+  onFilesChanged?(container: AddonContainer): void;
+}
+
 /** The process that keeps the containers of a machine. */
 export interface ContainerKeeper {
   containerOf(program: string): OwnContainer | undefined;

@@ -1,3 +1,4 @@
+import { AGGREGATED, staleDiscoveryError, staleVersions } from '../../engine/api/helpers/staleDiscovery.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
 import { textAt, textsAt, isTrue, listAt } from '../print/read.ts';
@@ -16,14 +17,20 @@ interface ApiResource {
   readonly categories: readonly string[];
 }
 
+/** Returns the group versions whose server is unavailable. */
+async function unavailable(c: Invocation): Promise<readonly string[]> {
+  return staleVersions(await c.client.ask({ method: 'GET', path: '/apis', headers: { accept: AGGREGATED } }));
+}
+
 /** The group versions that the API server serves, each group's preferred one first. */
 async function groupVersions(c: Invocation, preferred: boolean): Promise<readonly string[]> {
   const groups = await c.client.ask({ method: 'GET', path: '/apis' });
+  const stale = await unavailable(c);
   const found = listAt(groups, 'groups').flatMap((g) => {
     if (preferred) return [textAt(g, 'preferredVersion.groupVersion')];
     return listAt(g, 'versions').map((v) => textAt(v, 'groupVersion'));
   });
-  return ['v1', ...found];
+  return ['v1', ...found.filter((version) => !stale.includes(version))];
 }
 
 /** Returns all discovered resources, without subresources. */
@@ -73,11 +80,12 @@ export const API_RESOURCES: Command = {
     );
     if (output === 'name') {
       for (const r of chosen) c.env.out(`${[r.name, r.group].filter(Boolean).join('.')}\n`);
-      return;
+    } else {
+      const text = tableText(chosen, output === 'wide', !c.flags.bool('no-headers'));
+      c.env.out(tabbed(text, TABLE_TABS));
     }
-    c.env.out(
-      tabbed(tableText(chosen, output === 'wide', !c.flags.bool('no-headers')), TABLE_TABS),
-    );
+    const stale = await unavailable(c);
+    if (stale.length > 0) throw new KubectlError(staleDiscoveryError(stale));
   },
 };
 

@@ -1,8 +1,9 @@
+import type { CachePlugin } from '../../api/corefile/Corefile.ts';
+import { fullName, zoneOf } from '../../api/corefile/Corefile.ts';
 import type { DnsAnswer, DnsQuestion } from '../../network/dns/Dns.ts';
 import type { PMap } from '../../sim/PMap.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
-import { cacheRules, mayKeep } from './corefile.ts';
 
 /** A cached DNS answer. */
 export interface Kept {
@@ -14,8 +15,10 @@ export interface Kept {
 /** Cache size from which expired entries are evicted. */
 const KEPT_MAX = 9984;
 
-function keyOf(q: DnsQuestion): string {
-  return `${q.type} ${q.name.toLowerCase()}`;
+const KEPT_MIN_SECONDS = 5;
+
+function keyOf(podUid: string, q: DnsQuestion): string {
+  return `${podUid} ${q.type} ${q.name.toLowerCase()}`;
 }
 
 /**
@@ -29,23 +32,30 @@ export class AnswerCache {
     this.#kept = kept;
   }
 
-  find(q: DnsQuestion, now: SimTime): DnsAnswer | undefined {
-    const kept = this.#kept.get(keyOf(q));
+  find(podUid: string, q: DnsQuestion, now: SimTime): DnsAnswer | undefined {
+    const kept = this.#kept.get(keyOf(podUid, q));
     if (!kept || kept.until <= now) return undefined;
     const age = Math.floor((now - kept.at) / SECOND);
     const answers = kept.answer.answers.map((r) => ({ ...r, ttl: Math.max(0, r.ttl - age) }));
     return { ...kept.answer, answers };
   }
 
-  /** Keeps an answer as long as the Corefile and the answer itself allow. */
-  keep(q: DnsQuestion, answer: DnsAnswer, corefile: string, now: SimTime): void {
-    const rules = cacheRules(corefile);
-    const found = answer.rcode === 'NOERROR' && answer.answers.length > 0;
-    if (answer.rcode === 'SERVFAIL' || !mayKeep(rules, q.name.toLowerCase(), found)) return;
+  /** Keeps an answer as long as a Pod's plugin and the answer itself allow. Returns it with that TTL. */
+  keep({ podUid, cache }: { readonly podUid: string; readonly cache: CachePlugin }, q: DnsQuestion, answer: DnsAnswer, now: SimTime): DnsAnswer {
+    const name = fullName(q.name);
+    const rule = answer.answers.length > 0 ? cache.success : cache.denial;
+    const isError = answer.rcode === 'SERVFAIL' || answer.rcode === 'REFUSED';
+    if (isError || !zoneOf(cache.zones, name) || zoneOf(rule.disabled, name)) return answer;
     const ttls = [...answer.answers, ...(answer.authority ?? [])].map((r) => r.ttl);
-    const seconds = Math.min(rules.seconds, ...ttls);
+    const ttl = Math.min(rule.seconds, Math.max(KEPT_MIN_SECONDS, Math.min(...ttls)));
+    const kept = { ...answer, answers: answer.answers.map((r) => ({ ...r, ttl })) };
     if (this.#kept.size >= KEPT_MAX) this.#purge(now);
-    this.#kept.set(keyOf(q), { answer, at: now, until: now + seconds * SECOND });
+    this.#kept.set(keyOf(podUid, q), { answer: kept, at: now, until: now + ttl * SECOND });
+    return kept;
+  }
+
+  forget(podUid: string): void {
+    for (const key of this.#kept.keys()) if (key.startsWith(podUid)) this.#kept.delete(key);
   }
 
   #purge(now: SimTime): void {

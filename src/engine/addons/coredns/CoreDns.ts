@@ -1,9 +1,7 @@
-import type { Namespace } from '../../api/core/namespace/fields.ts';
-import type { Service } from '../../api/core/service/fields.ts';
-import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
-import type { Informer } from '../../client/Informer.ts';
-import type { DnsAnswer } from '../../network/dns/Dns.ts';
-import { flagsOf } from '../../network/dns/Dns.ts';
+import type { DnsServer, ForwardPlugin } from '../../api/corefile/Corefile.ts';
+import { fullName, zoneOf } from '../../api/corefile/Corefile.ts';
+import type { DnsAnswer, DnsQuestion } from '../../network/dns/Dns.ts';
+import { flagsOf, withoutDot } from '../../network/dns/Dns.ts';
 import { datagramMax, messageSize, querySize } from '../../network/dns/messageSize.ts';
 import { NO_SUCH_NAME, NODE_DNS_US } from '../../network/dns/nodeResolver.ts';
 import { questionIn, tcpAnswer } from '../../network/dns/overTcp.ts';
@@ -12,11 +10,17 @@ import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
+import type { AddonContainer } from '../../startup/OwnContainer.ts';
 import type { Kept } from './AnswerCache.ts';
 import { AnswerCache } from './AnswerCache.ts';
-import type { DnsSources } from './clusterRecords.ts';
-import { clusterAnswer, zoneRecord } from './clusterRecords.ts';
-import type { OwnContainer } from '../../startup/OwnContainer.ts';
+import type { ApiAccess } from './ApiAccess.ts';
+import type { DnsInformers } from './ClusterZone.ts';
+import { ClusterZone } from './ClusterZone.ts';
+import type { Forwarded } from './Forwarder.ts';
+import { Forwarder, isNodeResolver } from './Forwarder.ts';
+import { hostsAnswer } from './hostsAnswer.ts';
+import type { Instances } from './Instances.ts';
+import { rewriteName } from './rewriteName.ts';
 
 /** Time to look up a cluster name. */
 const LOOKUP_US = 60;
@@ -24,18 +28,27 @@ const LOOKUP_US = 60;
 /** Time to answer from the cache. */
 const CACHED_US = 20;
 
-const COREFILE = '/etc/coredns/Corefile';
+const SERVFAIL: DnsAnswer = { rcode: 'SERVFAIL', answers: [] };
 
-/** Indexes of the informers. */
-export const BY_IP = 'ip';
-export const OF_SERVICE = 'service';
-
-/** The informers and configuration of CoreDNS. */
+/** The other parts of the process. */
 export interface CoreDnsOptions {
-  readonly services: Informer<Service>;
-  readonly slices: Informer<EndpointSlice>;
-  readonly namespaces: Informer<Namespace>;
-  readonly container: OwnContainer;
+  readonly informers: DnsInformers;
+  readonly instances: Instances;
+  readonly access: ApiAccess;
+}
+
+/** A query in the server that handles it. */
+interface Query {
+  readonly a: DnsArrived;
+  readonly container: AddonContainer;
+  readonly server: DnsServer;
+}
+
+/** An answer on its way out. */
+interface Giving {
+  readonly a: DnsArrived;
+  readonly answer: DnsAnswer;
+  readonly keepsOrder?: boolean;
 }
 
 declare module '../../sim/Steps.ts' {
@@ -43,11 +56,10 @@ declare module '../../sim/Steps.ts' {
 }
 
 /**
- * CoreDNS with kubeadm's Corefile: resolves cluster names from its informers, and does not answer
- * until these have synced. The Corefile controls the log and the cache; kubeadm's caches nothing of the cluster's zone.
- * Models: coredns plugin/kubernetes, plugin/forward to a resolver without names
+ * Answers queries by the plugins of the container that they arrive at, in CoreDNS' fixed order:
+ * log, loadbalance, cache, rewrite, hosts, kubernetes, loop, forward.
  */
-export class CoreDns implements Part, DnsSources {
+export class CoreDns implements Part {
   readonly state = {
     queries: 0,
     kept: new PMap<string, Kept>(),
@@ -57,18 +69,20 @@ export class CoreDns implements Part, DnsSources {
   readonly handlers = {
     query: (a: DnsArrived) => this.#query(a),
     read: (a: HttpArrived) => this.#read(a),
-    give: (d: { a: DnsArrived; answer: DnsAnswer }) => this.#give(d.a, d.answer),
+    give: (d: Giving) => this.#give(d),
   };
   readonly #actor: Actor;
   readonly #o: CoreDnsOptions;
   readonly #cache = new AnswerCache(this.state.kept);
+  readonly #forwarder: Forwarder;
 
   constructor(actor: Actor, options: CoreDnsOptions) {
     this.#actor = actor;
     this.#o = options;
     actor.addPart('dns', this);
+    this.#forwarder = new Forwarder(actor, options.instances, (...f) => this.#forwarded(...f));
     const changed = (): void => void (this.state.changedAt = actor.now);
-    for (const i of [options.services, options.slices]) {
+    for (const i of [options.informers.services, options.informers.slices]) {
       i.onEvent({ add: changed, update: changed, delete: changed });
     }
   }
@@ -78,34 +92,10 @@ export class CoreDns implements Part, DnsSources {
     this.state.kept.clear();
   }
 
-  /** Whether its informers have synced. */
-  get ready(): boolean {
-    const { services, slices, namespaces } = this.#o;
-    return services.synced && slices.synced && namespaces.synced;
-  }
-
-  get serial(): number {
-    return Math.floor(this.state.changedAt / SECOND);
-  }
-
-  service(namespace: string, name: string): Service | undefined {
-    return this.#o.services.get(`${namespace}/${name}`);
-  }
-
-  namespace(name: string): boolean {
-    return this.#o.namespaces.get(name) !== undefined;
-  }
-
-  slicesOf(namespace: string, service: string): readonly EndpointSlice[] {
-    return this.#o.slices.byIndex(OF_SERVICE, `${namespace}/${service}`);
-  }
-
-  servicesAt(ip: string): readonly Service[] {
-    return this.#o.services.byIndex(BY_IP, ip);
-  }
-
-  slicesAt(ip: string): readonly EndpointSlice[] {
-    return this.#o.slices.byIndex(BY_IP, ip);
+  /** Is called when a container begins to serve a configuration. */
+  onLoaded(container: AddonContainer): void {
+    this.#cache.forget(container.podUid);
+    this.#forwarder.lookForLoops(container);
   }
 
   /** Handles data on a TCP connection. Anything but a query closes it. */
@@ -117,39 +107,86 @@ export class CoreDns implements Part, DnsSources {
       this.#actor.sim.schedule(kernel, this.#actor.now, 'sockets.hungUp', { ...a, reset: false });
   }
 
+  /** Returns the query with the server of the longest zone on its port. */
+  #queryOf(a: DnsArrived): Query | undefined {
+    const container = this.#o.instances.containerOf(a.to);
+    if (!container) return undefined;
+    const { servers } = this.#o.instances.of(container).corefile;
+    const onPort = servers.filter((s) => s.port === a.packet.dport);
+    const zone = zoneOf(onPort.map((s) => s.zone), fullName(a.question.name));
+    const server = onPort.find((s) => s.zone === zone);
+    return server && { a, container, server };
+  }
+
   #query(a: DnsArrived): void {
     this.state.queries++;
-    if (!this.ready) return this.#after(LOOKUP_US, a, { rcode: 'SERVFAIL', answers: [] });
-    const { question } = a;
-    const kept = this.#cache.find(question, this.#actor.now);
-    if (kept) return this.#after(CACHED_US, a, kept);
-    const own = clusterAnswer(question, this);
-    const answer = own ? this.#withZone(own) : NO_SUCH_NAME;
-    this.#cache.keep(question, answer, this.#o.container.read(COREFILE) ?? '', this.#actor.now);
-    return this.#after(own ? LOOKUP_US : NODE_DNS_US, a, answer);
+    const query = this.#queryOf(a);
+    if (!query) return this.#give({ a, answer: { rcode: 'REFUSED', answers: [] } });
+    const { container, server } = query;
+    const kept = server.cache && this.#cache.find(container.podUid, a.question, this.#actor.now);
+    if (kept) return this.#send(query, kept, CACHED_US);
+    const name = server.rewrite && rewriteName(server.rewrite, fullName(a.question.name)).name;
+    const question = name ? { ...a.question, name: withoutDot(name) } : a.question;
+    const own = this.#ownAnswer(query, question);
+    if (own) return this.#finish(query, own, LOOKUP_US);
+    if (this.#forwarder.endsLoop(container, a)) return undefined;
+    const forward = server.forward?.find((f) => takes(f, fullName(question.name)));
+    if (!forward) return this.#fail(query, `plugin/${lastPlugin(server)}: no next plugin found`);
+    if (isNodeResolver(forward.upstreams[0])) return this.#finish(query, NO_SUCH_NAME, NODE_DNS_US);
+    return this.#forwarder.ask({ podUid: container.podUid, question, forward, a, since: this.#actor.now });
   }
 
-  /** Adds the zone's SOA to an answer without records. */
-  #withZone(answer: DnsAnswer): DnsAnswer {
-    if (answer.answers.length > 0) return answer;
-    return { ...answer, authority: [zoneRecord(this.serial)] };
+  #ownAnswer({ container, server }: Query, question: DnsQuestion): DnsAnswer | undefined {
+    const { hosts, kubernetes } = server;
+    const listed = hosts && hostsAnswer(hosts, container.read(hosts.path) ?? '', question);
+    if (listed || !kubernetes) return listed;
+    const informers = this.#o.access.informersOf(container.podUid);
+    const serial = Math.floor(this.state.changedAt / SECOND);
+    return new ClusterZone(kubernetes, informers, serial).answer(question);
   }
 
-  #after(us: number, a: DnsArrived, answer: DnsAnswer): void {
-    const { container } = this.#o;
-    if (/^[ \t]*log\b/m.test(container.read(COREFILE) ?? '')) container.log(logLine(a, answer, us));
-    this.#actor.after(us, 'dns.give', { a, answer });
+  /** Handles an upstream's answer, or the error of the last one. */
+  #forwarded({ a, since, forward }: Forwarded, result: DnsAnswer | string): void {
+    const query = a && this.#queryOf(a);
+    if (!query) return;
+    if (typeof result === 'string') this.#fail(query, result, forward, this.#actor.now - since);
+    else this.#finish(query, { ...result, forwarded: true }, LOOKUP_US, this.#actor.now - since);
+  }
+
+  #fail(query: Query, error: string, forward?: ForwardPlugin, spentUs = 0): void {
+    const { a, container, server } = query;
+    const log = `[ERROR] plugin/errors: 2 ${a.question.name}. ${a.question.type}: ${error}`;
+    if (server.errors && forward) {
+      const source = { file: this.#o.instances.of(container).path, line: forward.line };
+      const value = forward.upstreams.map((u) => u.ip).join(' ');
+      container.cripple({ kind: 'address', log, setting: 'forward', value, source });
+    } else if (server.errors) container.log(log);
+    this.#send(query, SERVFAIL, LOOKUP_US, spentUs);
+  }
+
+  #finish(query: Query, found: DnsAnswer, us: number, spentUs = 0): void {
+    const { a, container, server } = query;
+    const { rewrite, cache } = server;
+    const restored = rewrite ? rewriteName(rewrite, fullName(a.question.name)).restore(found) : found;
+    const kept = cache && this.#cache.keep({ podUid: container.podUid, cache }, a.question, restored, this.#actor.now);
+    this.#send(query, kept ?? restored, us, spentUs);
+  }
+
+  #send({ a, container, server }: Query, answer: DnsAnswer, us: number, spentUs = 0): void {
+    if (server.log && zoneOf(server.log, fullName(a.question.name)))
+      container.log(logLine(a, answer, us + spentUs));
+    this.#actor.after(us, 'dns.give', { a, answer, ...(!server.loadbalance && { keepsOrder: true }) });
   }
 
   /** Sends an answer. `loadbalance` shuffles its addresses each time. */
-  #give(a: DnsArrived, answer: DnsAnswer): void {
+  #give({ a, answer, keepsOrder }: Giving): void {
     const kernel = this.#actor.sim.find(`${this.#actor.machine}/kernel`);
     if (!kernel) return;
     const { prng, sim } = this.#actor;
     // A CNAME stays before its target's records.
     const others = answer.answers.filter((r) => r.type !== 'A');
     const addresses = answer.answers.filter((r) => r.type === 'A');
-    for (let i = addresses.length - 1; i > 0; i--) {
+    for (let i = keepsOrder ? 0 : addresses.length - 1; i > 0; i--) {
       const j = prng.int(i + 1);
       [addresses[i], addresses[j]] = [addresses[j]!, addresses[i]!];
     }
@@ -158,6 +195,15 @@ export class CoreDns implements Part, DnsSources {
       sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response: tcpAnswer(shuffled) });
     else sim.schedule(kernel, sim.now, 'sockets.resolved', { ...a, answer: shuffled });
   }
+}
+
+function takes({ zone, except }: ForwardPlugin, name: string): boolean {
+  return zoneOf([zone], name) !== undefined && !zoneOf(except, name);
+}
+
+function lastPlugin(server: DnsServer): string | undefined {
+  const order = 'errors log loadbalance cache rewrite hosts kubernetes loop forward'.split(' ');
+  return order.findLast((name) => name in server);
 }
 
 /** Formats a query for the plugin `log`, whose size of the answer is without the EDNS record. */

@@ -5,8 +5,12 @@ import { ApiClient } from '../../client/ApiClient.ts';
 import { Informer } from '../../client/Informer.ts';
 import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
-import { BY_IP, CoreDns, OF_SERVICE } from './CoreDns.ts';
-import type { OwnContainer } from '../../startup/OwnContainer.ts';
+import type { AddonContainer, AddonProgram, ProbeTarget } from '../../startup/OwnContainer.ts';
+import { ApiAccess } from './ApiAccess.ts';
+import { BY_IP, OF_SERVICE } from './ClusterZone.ts';
+import { CoreDns } from './CoreDns.ts';
+import type { DnsContainers } from './Instances.ts';
+import { Instances } from './Instances.ts';
 
 function ipsOf(s: Service): readonly string[] {
   const ip = s.spec?.clusterIP ?? '';
@@ -19,20 +23,22 @@ function serviceOf(s: EndpointSlice): readonly string[] {
 }
 
 /** The process `<machine>/coredns`: runs while a container of CoreDNS does on its machine. */
-export class CoreDnsActor extends Actor {
+export class CoreDnsActor extends Actor implements AddonProgram {
   readonly dns: CoreDns;
+  readonly #instances: Instances;
+  readonly #access: ApiAccess;
 
   /** `servers` returns the API servers behind the cluster's address. */
   constructor(
     sim: Simulation,
     machine: string,
     servers: () => readonly Actor[],
-    container: OwnContainer,
+    containers: DnsContainers,
   ) {
     super(sim, machine, 'coredns');
     const groups = ['system:serviceaccounts', 'system:authenticated'];
     const user = { username: 'system:serviceaccount:kube-system:coredns', groups };
-    const api = new ApiClient(this, { user, userAgent: 'coredns', servers });
+    const api = new ApiClient(this, { user, userAgent: 'coredns', servers, onAnswer: (step, response) => this.#access.onAnswer(step, response) });
     const services = new Informer<Service>(this, 'services', api, {
       path: '/api/v1/services',
       indexers: { [BY_IP]: ipsOf },
@@ -47,6 +53,36 @@ export class CoreDnsActor extends Actor {
     const namespaces = new Informer<Namespace>(this, 'namespaces', api, {
       path: '/api/v1/namespaces',
     });
-    this.dns = new CoreDns(this, { services, slices, namespaces, container });
+    const informers = { services, slices, namespaces };
+    const instances = (this.#instances = new Instances(this, containers, (c) => this.dns.onLoaded(c)));
+    const access = (this.#access = new ApiAccess(this, api, informers, instances));
+    this.dns = new CoreDns(this, { informers, instances, access });
+  }
+
+  configure(container: AddonContainer): void {
+    this.#instances.configure(container);
+  }
+
+  onContainerStart(container: AddonContainer): void {
+    this.#instances.serve(container);
+    this.#access.onContainerStart(container);
+  }
+
+  onFilesChanged(container: AddonContainer): void {
+    this.#instances.onFilesChanged(container);
+  }
+
+  /** Models: coredns plugin/health, plugin/ready */
+  probe({ host, port, path }: ProbeTarget): number {
+    const { containers } = this.#instances;
+    const container = containers.find((c) => c.ip === host) ?? containers[0];
+    if (!container) return 503;
+    const { servers } = this.#instances.of(container).corefile;
+    if (path === '/health' && servers.some((s) => s.health === port)) return 200;
+    const asked = servers.filter((s) => s.ready === port);
+    if (path !== '/ready' || asked.length === 0) return 404;
+    if (!asked.some((s) => s.kubernetes) || this.#access.isReady(container.podUid)) return 200;
+    container.log('[INFO] plugin/ready: Plugins not ready: "kubernetes"');
+    return 503;
   }
 }

@@ -3,20 +3,18 @@ import type { Endpoint, EndpointSlice } from '../../api/discovery/endpointslice/
 import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../network/dns/Dns.ts';
 import { withoutDot } from '../../network/dns/Dns.ts';
 
-/** Seconds that an answer may be kept: the Corefile's `ttl`. */
-const TTL = 30;
-
-/** The zone that is served: `kubernetes cluster.local` of the Corefile. */
-export const ZONE = 'cluster.local';
-
-/** The Service in front of CoreDNS. */
-const OWN_SERVICE = `kube-dns.kube-system.svc.${ZONE}`;
+/** The Service in front of CoreDNS, without the zone. */
+const OWN_SERVICE = 'kube-dns.kube-system.svc';
 
 /** The longest chain of aliases that is followed. */
 const ALIASES_MAX = 10;
 
 /** Sources of records; read by key, never scanned. */
 export interface DnsSources {
+  /** Without the final dot. */
+  readonly zone: string;
+  readonly ttl: number;
+  readonly hasPods: boolean;
   /** The time of the zone's last change, in seconds. */
   readonly serial: number;
   service(namespace: string, name: string): Service | undefined;
@@ -44,12 +42,13 @@ const NONE: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
 
 const isAddress = (text: string): boolean =>
   /^((25[0-5]|(2[0-4]|1\d|[1-9])?\d)\.){4}$/.test(`${text}.`);
-const inZone = (name: string): boolean => `.${name}`.endsWith(`.${ZONE}`);
+const inZone = (name: string, { zone }: DnsSources): boolean => zone === '' || `.${name}`.endsWith(`.${zone}`);
+const within = (labels: string, { zone }: DnsSources): string => withoutDot(`${labels}.${zone}`);
 const isReady = (e: Endpoint): boolean => e.conditions?.ready !== false;
 const labelOf = (e: Endpoint, ip: string): string => e.hostname ?? ip.replaceAll('.', '-');
 
-function record(name: string, type: DnsType, data: string): DnsRecord {
-  return { name: `${name}.`, type, ttl: TTL, data };
+function record({ ttl }: DnsSources, name: string, type: DnsType, data: string): DnsRecord {
+  return { name: `${name}.`, type, ttl, data };
 }
 
 /** Returns an answer in which no record is repeated. */
@@ -73,7 +72,7 @@ function serviceTargets(
     const isName = before.length === 0 && !isAddress(externalName);
     return isName ? [{ name: withoutDot(externalName) }] : [];
   }
-  const name = `${service}.${namespace}.svc.${ZONE}`;
+  const name = within(`${service}.${namespace}.svc`, from);
   const label = before.length === 1 ? before[0] : undefined;
   const [port, protocol] = before.length === 2 ? before.map((b) => b.replace(/^_/, '')) : [];
   const fits = (p: Port): boolean =>
@@ -95,8 +94,8 @@ function serviceTargets(
 
 /** Returns the targets of a name in the zone: none for one that only has others below it, undefined for an unknown one. */
 function targetsOf(name: string, from: DnsSources): readonly Target[] | undefined {
-  if (name === `ns.dns.${ZONE}`) return targetsOf(OWN_SERVICE, from);
-  const [kind, namespace, first, ...rest] = name.split('.').slice(0, -2).toReversed();
+  if (name === within('ns.dns', from)) return targetsOf(within(OWN_SERVICE, from), from);
+  const [kind, namespace, first, ...rest] = name.split('.').toReversed().slice(from.zone ? from.zone.split('.').length : 0);
   if (kind === undefined) return [];
   if ((kind !== 'svc' && kind !== 'pod') || rest.length > 2) return undefined;
   if (namespace === undefined) return [];
@@ -105,7 +104,7 @@ function targetsOf(name: string, from: DnsSources): readonly Target[] | undefine
   if (kind === 'pod') {
     // `pods insecure` answers for any address, whether a Pod has it or not.
     const ip = first.replaceAll('-', '.');
-    return isAddress(ip) ? [{ name, ip, port: 0 }] : undefined;
+    return from.hasPods && isAddress(ip) ? [{ name, ip, port: 0 }] : undefined;
   }
   const service = from.service(namespace, first);
   const targets = service ? serviceTargets(service, rest.toReversed(), from) : [];
@@ -120,21 +119,21 @@ function addressRecords(
   depth = 0,
 ): readonly DnsRecord[] {
   return targets.flatMap(({ name, ip }) => {
-    if (ip !== undefined) return q.type === 'A' ? [record(q.name, 'A', ip)] : [];
-    const alias = record(q.name, 'CNAME', `${name}.`);
-    if (!inZone(name)) return [alias];
+    if (ip !== undefined) return q.type === 'A' ? [record(from, q.name, 'A', ip)] : [];
+    const alias = record(from, q.name, 'CNAME', `${name}.`);
+    if (!inZone(name, from)) return [alias];
     const next = depth < ALIASES_MAX ? (targetsOf(name, from) ?? []) : [];
     const further = addressRecords({ name, type: q.type }, next, from, depth + 1);
     return further.length > 0 ? [alias, ...further] : [];
   });
 }
 
-function srvAnswer(q: DnsQuestion, targets: readonly Target[]): DnsAnswer {
+function srvAnswer(q: DnsQuestion, targets: readonly Target[], from: DnsSources): DnsAnswer {
   const weight = Math.max(1, Math.floor(100 / targets.length));
   const served = targets.filter((t) => t.port !== undefined);
   return found(
-    served.map((t) => record(q.name, 'SRV', `0 ${weight} ${t.port} ${t.name}.`)),
-    served.map((t) => record(t.name, 'A', t.ip!)),
+    served.map((t) => record(from, q.name, 'SRV', `0 ${weight} ${t.port} ${t.name}.`)),
+    served.map((t) => record(from, t.name, 'A', t.ip!)),
   );
 }
 
@@ -153,38 +152,35 @@ function namesAt(ip: string, from: DnsSources): readonly string[] {
 function reverseAnswer(q: DnsQuestion, from: DnsSources): DnsAnswer | undefined {
   const names = namesAt(q.name.split('.').slice(0, -2).toReversed().join('.'), from);
   if (q.type !== 'PTR' || names.length === 0) return undefined;
-  return found(names.map((name) => record(q.name, 'PTR', `${name}.svc.${ZONE}.`)));
+  return found(names.map((name) => record(from, q.name, 'PTR', `${within(`${name}.svc`, from)}.`)));
 }
 
 /**
- * Returns CoreDNS's answer for a cluster name; undefined for other names.
+ * Returns the answer for a name in the zone or an address; undefined for an unknown address.
  * Models: coredns plugin/kubernetes, kubernetes/dns docs/specification.md 1.1.0
  */
 export function clusterAnswer(q: DnsQuestion, from: DnsSources): DnsAnswer | undefined {
   const name = q.name.toLowerCase();
   const { type } = q;
-  if (name.endsWith('.in-addr.arpa')) return reverseAnswer(q, from);
-  if (!inZone(name)) return undefined;
-  if (type === 'SOA') return found(name === ZONE ? [zoneRecord(from.serial)] : []);
-  if (type === 'TXT' && name === `dns-version.${ZONE}`)
-    return found([{ ...record(q.name, type, '"1.1.0"'), ttl: 28_800 }]);
-  if (type === 'NS' && name === ZONE) {
-    const addresses = clusterAnswer({ name: OWN_SERVICE, type: 'A' }, from)?.answers;
-    return found([record(q.name, type, `${OWN_SERVICE}.`)], addresses);
+  if (name.endsWith('.arpa')) return reverseAnswer(q, from);
+  if (type === 'SOA') return found(name === from.zone ? [zoneRecord(from)] : []);
+  if (type === 'TXT' && name === within('dns-version', from))
+    return found([{ ...record(from, q.name, type, '"1.1.0"'), ttl: 28_800 }]);
+  if (type === 'NS' && name === from.zone) {
+    const own = within(OWN_SERVICE, from);
+    const addresses = clusterAnswer({ name: own, type: 'A' }, from)?.answers;
+    return found([record(from, q.name, type, `${own}.`)], addresses);
   }
   const targets = targetsOf(name, from);
   if (!targets || (type === 'TXT' && targets.length === 0)) return NONE;
   if (type === 'A' || type === 'AAAA') return found(addressRecords(q, targets, from));
-  if (type === 'SRV') return srvAnswer(q, targets);
+  if (type === 'SRV') return srvAnswer(q, targets, from);
   const aliases = type === 'CNAME' ? targets.filter((t) => t.ip === undefined) : [];
-  return found(aliases.map((t) => record(q.name, type, `${t.name}.`)));
+  return found(aliases.map((t) => record(from, q.name, type, `${t.name}.`)));
 }
 
-/** Returns the zone's SOA, which sets the negative TTL. `serial` is the zone's last change. */
-export function zoneRecord(serial: number): DnsRecord {
-  return record(
-    ZONE,
-    'SOA',
-    `ns.dns.${ZONE}. hostmaster.${ZONE}. ${serial} 7200 1800 86400 ${TTL}`,
-  );
+/** Returns the zone's SOA, which sets the negative TTL. */
+export function zoneRecord(from: DnsSources): DnsRecord {
+  const names = `${within('ns.dns', from)}. ${within('hostmaster', from)}.`;
+  return record(from, from.zone, 'SOA', `${names} ${from.serial} 7200 1800 86400 ${from.ttl}`);
 }

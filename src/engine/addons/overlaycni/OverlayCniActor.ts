@@ -1,5 +1,6 @@
 import type { Namespace } from '../../api/core/namespace/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
+import { CNI_CONFIG } from '../../api/cniConfig.ts';
 import type { NetworkPolicy } from '../../api/networking/networkpolicy/fields.ts';
 import { ApiClient } from '../../client/ApiClient.ts';
 import { Informer } from '../../client/Informer.ts';
@@ -7,10 +8,16 @@ import type { PodFirewall } from '../../network/cni/policy/PodFirewall.ts';
 import { Actor } from '../../sim/Actor.ts';
 import type { Simulation } from '../../sim/Simulation.ts';
 import type { InstallerFacts } from './CniInstaller.ts';
+import { containerFlags } from '../../startup/Flags.ts';
+import type { ContainedProgram, OwnContainer } from '../../startup/OwnContainer.ts';
+import { ProgramExit } from '../../startup/ProgramExit.ts';
+import { missingFile } from '../../startup/ServerStart.ts';
 import { CniInstaller } from './CniInstaller.ts';
 import { BY_UID, PolicyAgent } from './PolicyAgent.ts';
 import type { PolicyModels } from './PolicyModels.ts';
 import { uidOnNode } from '../../api/core/pod/mirror.ts';
+
+const FLAGS = { modelled: 'config=/etc/overlay-cni/10-overlay.conflist', others: '' };
 
 /** Dependencies of a machine's agent. */
 export interface OverlayCniFacts extends InstallerFacts {
@@ -19,7 +26,7 @@ export interface OverlayCniFacts extends InstallerFacts {
 }
 
 /** The process `<machine>/overlay-cni`: runs while the container of its DaemonSet does. */
-export class OverlayCniActor extends Actor {
+export class OverlayCniActor extends Actor implements ContainedProgram {
   readonly installer: CniInstaller;
   readonly policies: PolicyAgent;
 
@@ -50,5 +57,14 @@ export class OverlayCniActor extends Actor {
       manual: true,
     });
     this.policies = new PolicyAgent(this, { api, policies, pods, namespaces, ...facts });
+  }
+
+  /** Reads the plugin's configuration, which it installs on the node. */
+  configure(container: OwnContainer): void {
+    const flags = containerFlags(FLAGS, container);
+    const path = flags.text('config');
+    const text = container.read(path);
+    if (text === undefined) throw new ProgramExit(flags.cause('config', 'file', missingFile(path, 'Error: %')));
+    if (text !== CNI_CONFIG) container.notModelled(`changes to ${path}`);
   }
 }

@@ -1,20 +1,14 @@
 import type { ConfigMap } from '../../api/core/configmap/fields.ts';
+import { readCorefile } from '../../api/corefile/readCorefile.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 
-/** The lines of kubeadm's Corefile, and those of the plugins `cache` and `log`. */
-const MODELLED_LINE =
-  /^(?:|\.:53|errors|health|ready|loop|reload|loadbalance|log|pods insecure|ttl 30|prometheus :9153|forward \. \/etc\/resolv\.conf|(?:kubernetes cluster\.local|fallthrough) in-addr\.arpa ip6\.arpa|(?:cache|disable|lameduck|max_concurrent)\b.*)$/;
+const SOURCE = { path: 'Corefile', port: 53, nameServers: () => ['10.0.0.2'] };
 
 function corefileWarnings({ metadata, data }: ConfigMap): readonly string[] {
   if (metadata?.name !== 'coredns' || metadata.namespace !== 'kube-system') return [];
-  const lines = (data?.['Corefile'] ?? '')
-    .split('\n')
-    .map((line) => line.replace(/#.*|[{}]/g, '').trim());
-  const ignored = lines.find((line) => !MODELLED_LINE.test(line));
-  if (ignored === undefined) return [];
-  return [
-    `not modelled: changes to the Corefile other than cache and log: ${ignored.slice(0, 80).replace(/[^ -~]/g, '?')}`,
-  ];
+  const corefile = readCorefile(data?.['Corefile'] ?? '', SOURCE);
+  const ignored = 'unmodelled' in corefile ? corefile.unmodelled.join(', ') : '';
+  return ignored ? [`not modelled: in the Corefile: ${ignored.slice(0, 200).replace(/[^ -~]/g, '?')}`] : [];
 }
 
 /** Warns of objects that a real add-on would act on and its model does not. Has no upstream counterpart. */

@@ -1,15 +1,16 @@
 import type { Definition } from '../../api/apiextensions/customresourcedefinition/fields.ts';
 import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { noSuchPath, noSuchResource, notModelled } from '../status.ts';
+import type { Environment } from '../Task.ts';
 import { discovery, hasOpenapi, isGroup, openapiIndex, rootIndex, UNSERVED } from './documents.ts';
 
 /** Returns the document at a non-resource path, or undefined. */
 export function documentAt(
   r: ApiRequest,
   definitions: readonly Definition[],
-  hasMetrics: boolean,
+  env: Environment,
 ): ApiResponse | undefined {
-  const found = discovery(r, definitions, hasMetrics);
+  const found = discovery(r, definitions, env);
   if (found) return found;
   const { path } = r;
   if (path === '/') return rootIndex();

@@ -1,4 +1,5 @@
 import { compareVersions } from '../../api/helpers/compareVersions.ts';
+import { AGGREGATED } from '../../api/helpers/staleDiscovery.ts';
 import type { Definition } from '../../api/apiextensions/customresourcedefinition/fields.ts';
 import { HEALTH_PATHS } from '../health.ts';
 import { negotiate } from '../negotiate.ts';
@@ -6,7 +7,8 @@ import type { ApiRequest, ApiResponse } from '../Request.ts';
 import { withCustom } from './customResources.ts';
 import type { ApiResource, Catalogue } from './resources.ts';
 import { servedResources } from './resources.ts';
-import { withMetrics } from '../metrics/metricsApi.ts';
+import type { Environment } from '../Task.ts';
+import { withAggregated } from './aggregatedApis.ts';
 
 /** Groups in the order of their priority. Models: pkg/controlplane/apiserver, kube-aggregator */
 const GROUPS = [
@@ -33,7 +35,6 @@ const GROUPS = [
 ];
 
 const SERVER = '10.96.0.1:443';
-const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
 /** Whether a group is served. */
 export function isGroup(name: string): boolean {
@@ -97,11 +98,8 @@ function discoveredVersion(apiVersion: string, of: Catalogue): object {
         ...(subresources.length > 0 ? { subresources } : {}),
       };
     });
-  return {
-    version: apiVersion.slice(apiVersion.indexOf('/') + 1),
-    resources,
-    freshness: 'Current',
-  };
+  const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
+  return of.stale?.includes(apiVersion) ? { version, freshness: 'Stale' } : { version, resources, freshness: 'Current' };
 }
 
 function aggregated(groups: readonly string[], of: Catalogue): ApiResponse {
@@ -156,13 +154,13 @@ function isDiscovery(path: string): boolean {
 export function discovery(
   r: ApiRequest,
   definitions: readonly Definition[],
-  hasMetrics: boolean,
+  env: Environment,
 ): ApiResponse | undefined {
   const path = r.path.length > 1 && r.path.endsWith('/') ? r.path.slice(0, -1) : r.path;
   if (!isDiscovery(path)) return undefined;
   const accept = r.headers?.['accept'];
-  const local = withCustom(ownCatalogue(), definitions);
-  const of = hasMetrics ? withMetrics(local) : local;
+  const of = withAggregated(withCustom(ownCatalogue(), definitions), env);
+  if (of.stale?.some((version) => path === `/apis/${version}`)) return { code: 503, body: 'service unavailable\n' };
   const root = paths.has(path);
   if (root && wantsAggregated(accept)) return aggregated(path === '/api' ? [''] : of.groups, of);
   const body = documentOf(path, of);

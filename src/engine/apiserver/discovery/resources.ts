@@ -25,6 +25,8 @@ export interface ApiResource {
 export interface Catalogue {
   readonly groups: readonly string[];
   readonly resources: ReadonlyMap<string, readonly ApiResource[]>;
+  /** The group versions whose server is unavailable. */
+  readonly stale?: readonly string[];
 }
 
 const ALL = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];

@@ -1,5 +1,6 @@
 import type { Namespace } from '../../api/core/namespace/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
+import { AGGREGATED, staleVersions } from '../../api/helpers/staleDiscovery.ts';
 import type { Kind } from '../../api/Kind.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
 import { KINDS } from '../../api/kinds.ts';
@@ -45,6 +46,7 @@ interface Look {
   /** Longest wait found so far, in seconds. */
   readonly estimate: number;
   readonly remaining: Remaining;
+  readonly stale?: readonly string[];
 }
 
 const NOTHING: Remaining = { resources: {}, finalizers: {}, errors: [] };
@@ -58,6 +60,7 @@ export class NamespaceController extends Controller<object, NamespaceController>
   override readonly handlers = {
     ...this.runner,
     got: (s: Step) => this.#got(s),
+    discovered: (s: Step<Look>) => this.#discovered(s),
     pods: (s: Step<Look>) => this.#podsListed(s),
     deleted: (s: Step<Look>) => this.#listRest(s.key, s.data),
     refused: (s: Step<Look>) => this.#refused(s),
@@ -107,8 +110,13 @@ export class NamespaceController extends Controller<object, NamespaceController>
     const definitions = this.#informers.of('apiextensions.k8s.io/v1', 'customresourcedefinitions');
     const custom = customResources(definitions.list()).filter((r) => r.namespaced);
     const look: Look = { ns, custom, at: 0, grace: 0, estimate: 0, remaining: NOTHING };
+    const request = { method: 'GET', path: '/apis', headers: { accept: AGGREGATED } };
+    this.ask(key, request, { then: 'discovered', data: look });
+  }
+
+  #discovered({ key, response, data }: Step<Look>): void {
     const request = { method: 'GET', path: collection(key, CONTENT[0]!) };
-    this.ask(key, request, { then: 'pods', data: look });
+    this.ask(key, request, { then: 'pods', data: { ...data, stale: staleVersions(response.body) } });
   }
 
   /** Estimates the Pods' termination time, unless their grace period is over. */
@@ -178,7 +186,7 @@ export class NamespaceController extends Controller<object, NamespaceController>
   /** While Pods remain, upstream reports no totals: "All content successfully removed". */
   #writeConditions(key: string, look: Look, remaining: Remaining): void {
     const old = look.ns.status?.conditions ?? [];
-    const conditions = namespaceConditions(old, remaining, this.actor.now);
+    const conditions = namespaceConditions(old, { ...remaining, stale: look.stale }, this.actor.now);
     if (conditions === old) {
       this.#conditionsWritten(key, look);
       return;
@@ -189,7 +197,7 @@ export class NamespaceController extends Controller<object, NamespaceController>
   }
 
   #conditionsWritten(key: string, look: Look): void {
-    if (look.remaining.errors.length > 0) this.fail(key);
+    if (look.remaining.errors.length > 0 || look.stale?.length) this.fail(key);
     else if (look.estimate > 0) {
       this.enqueueAfter(key, (Math.floor(look.estimate / 2) + 1) * SECOND);
     } else if (Object.keys(look.remaining.resources).length === 0) this.#finalize(key, look.ns);

@@ -1,4 +1,5 @@
 import type { Namespace } from '../../api/core/namespace/fields.ts';
+import { staleDiscoveryError } from '../../api/helpers/staleDiscovery.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 
@@ -10,6 +11,8 @@ export interface Remaining {
   readonly resources: Readonly<Record<string, number>>;
   readonly finalizers: Readonly<Record<string, number>>;
   readonly errors: readonly string[];
+  /** The group versions whose content is unknown, because their server is unavailable. */
+  readonly stale?: readonly string[] | undefined;
 }
 
 interface Found {
@@ -56,6 +59,10 @@ function problems(r: Remaining): readonly Found[] {
   const out: Found[] = [];
   const add = (type: string, reason: string, message: string): void =>
     void out.push({ type, status: 'True', reason, message });
+  if (r.stale?.length) {
+    const message = `Discovery failed for some groups, ${r.stale.length} failing: ${staleDiscoveryError(r.stale)}`;
+    add('NamespaceDeletionDiscoveryFailure', 'DiscoveryFailed', message);
+  }
   if (r.errors.length > 0) {
     const text = [...r.errors].sort().join(', ');
     const message = `Failed to delete all resource types, ${r.errors.length} remaining: ${text}`;

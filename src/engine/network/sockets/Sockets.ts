@@ -2,6 +2,7 @@ import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepName, Steps, StepsOf, StepTaking } from '../../sim/Steps.ts';
 import { DNS_PORT } from '../dns/Dns.ts';
+import { questionIn } from '../dns/overTcp.ts';
 import { reversed, tupleKey } from '../kernel/Conntrack.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import { SERVE_US } from '../latency/responseTime.ts';
@@ -166,7 +167,7 @@ export class Sockets implements Part {
     const container = servers?.listener(a.to, a.packet);
     const isWeb = (a.packet.dport === 80 || a.packet.dport === 443) && !(isRaw(a) && !a.body);
     const proxy = container !== undefined && isWeb ? this.#proxyOf(container) : undefined;
-    const names = a.packet.dport === DNS_PORT ? this.#nameServer(a) : undefined;
+    const names = a.packet.dport === DNS_PORT || questionIn(a) ? this.#nameServer(a) : undefined;
     if (container !== undefined && servers?.programOf(container) === GATEWAY_PROXY) {
       const { sim, machine, now } = this.#actor;
       const process = sim.find(`${machine}/${GATEWAY_PROXY}`)!;

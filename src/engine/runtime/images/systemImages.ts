@@ -28,6 +28,7 @@ export const SYSTEM_CATALOGUE: ReadonlyMap<string, Image> = new Map([
   }),
   system('registry.k8s.io/kube-proxy', 26_100_000, 800, {
     base: 'debian',
+    entrypoint: ['/usr/local/bin/kube-proxy'],
     sockets: [{ port: 10_249, loopback: true }, { port: 10_256 }],
   }),
   system('docker.io/kubarium/overlay-cni', 12_000_000, 600, { base: 'debian' }),

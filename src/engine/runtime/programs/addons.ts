@@ -1,6 +1,7 @@
 import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
 import { base64Encode } from '../../../go/base64.ts';
 import { SECOND } from '../../sim/time.ts';
+import { INGRESS_FLAGS, METRICS_FLAGS, withFlags } from './addonFlags.ts';
 import {
   bind,
   failure,
@@ -111,13 +112,13 @@ function idle(notModelled: string): Model {
 
 /** The programs of add-ons that are installed from their published manifests. */
 export const ADDON_MODELS: Readonly<Record<string, Model>> = {
-  'nginx-ingress-controller': ingressController,
+  'nginx-ingress-controller': withFlags(INGRESS_FLAGS, ingressController),
   'wait-shutdown': { start: () => ({ exit: 0 }) },
   'kube-webhook-certgen': certgen,
-  'metrics-server': metricsServer,
-  'gateway-controller': gatewayProgram('gateway-controller'),
+  'metrics-server': withFlags(METRICS_FLAGS, metricsServer),
+  'gateway-controller': withFlags({ modelled: '', others: '' }, gatewayProgram('gateway-controller')),
   // It serves until the nodes have removed its endpoint.
-  'gateway-proxy': gatewayProgram('gateway-proxy', { us: 2 * SECOND, code: 0 }),
+  'gateway-proxy': withFlags({ modelled: 'gateway', others: '' }, gatewayProgram('gateway-proxy', { us: 2 * SECOND, code: 0 })),
   'cert-manager': idle(
     "cert-manager's controller: Issuers and Certificates are stored, and no certificate is issued",
   ),
