@@ -164,7 +164,7 @@ export class Cluster {
     this.outside = new KernelActor(this.sim, OUTSIDE, this.fabric, () => undefined);
     this.outside.loads.hosts = (host) => outsideIP(this, host);
     this.traffic = new Traffic(this.outside);
-    this.#manifests = addons && controlPlanes.length > 0 ? bootManifests(this.config) : [];
+    this.#manifests = addons && controlPlanes.length > 0 ? bootManifests(this.config, podCIDR) : [];
     this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), this.#manifests);
     this.cloud = addons ? new CloudActor(this.sim, () => this.readyServers()) : undefined;
     this.#actors = this.sim.actors.length;

@@ -63,7 +63,10 @@ export class Authorizer {
       return HEALTH_PATHS.includes(info.path) ? undefined : authorize(r, info, env);
     if (user.groups.includes('system:nodes') && modes.includes('Node'))
       return authorize(r, info, env);
-    const isChecked = isBootstrapSubject(user.username) || user.groups.includes('system:nodes') || hasStoredRights(user, env);
+    const isChecked =
+      isBootstrapSubject(user.username) ||
+      user.groups.includes('system:nodes') ||
+      hasStoredRights(user, env);
     if (isTrusted(user) && !(isChecked && this.#source.hasPolicy())) return undefined;
     const access = accessOf(r, info);
     if (this.#allows(user, access)) return undefined;

@@ -116,7 +116,11 @@ function availability(o: APIService, path: string, env: Environment): readonly A
  * Returns the writes that bring the server's own objects of a resource up to date. No component
  * reads these objects, so they are written when a client requests the resource.
  */
-export function systemObjectWrites(request: ApiRequest, info: RequestInfo, env: Environment): readonly ApiRequest[] {
+export function systemObjectWrites(
+  request: ApiRequest,
+  info: RequestInfo,
+  env: Environment,
+): readonly ApiRequest[] {
   const maintained = info.kind && MAINTAINED[info.resource];
   if (!maintained) return addonRightWrites(request, info, env);
   const path = `/apis/${info.apiVersion}/${info.resource}`;

@@ -47,7 +47,7 @@ describe('Kubeadm', () => {
     c.sim.stop(c.kubectl, 'power');
     c.sim.start(c.kubectl);
     c.sim.runUntil(c.sim.now + 10 * SECOND);
-    expect(c.kubectl.kubeadm!.state.applied).toBe(bootManifests({}).length);
+    expect(c.kubectl.kubeadm!.state.applied).toBe(bootManifests({}, '').length);
     expect(count(systemPods(c), 'overlay-cni')).toBe(0);
   });
 

@@ -16,9 +16,6 @@ import { configMap } from './Manifest.ts';
 /** The release of all components. */
 export const VERSION = 'v1.36.3';
 
-/** Pods of all nodes get their addresses out of this range. */
-const POD_CIDR = '10.244.0.0/16';
-
 const REGISTRY = 'registry.k8s.io';
 
 /** What `kubeadm init` was given. */
@@ -308,7 +305,10 @@ export function dnsAddon({ version }: ClusterSettings): readonly Manifest[] {
 
 /** Returns the objects of kube-proxy, its DaemonSet last. Models: cmd/kubeadm/app/phases/addons/proxy */
 export function proxyAddon({ version, podSubnet, endpoint }: ClusterSettings): readonly Manifest[] {
-  const data = { 'config.conf': proxyConfigText(podSubnet), 'kubeconfig.conf': proxyKubeconfigText(endpoint ? `https://${endpoint}` : CLUSTER_ENDPOINT) };
+  const data = {
+    'config.conf': proxyConfigText(podSubnet),
+    'kubeconfig.conf': proxyKubeconfigText(endpoint ? `https://${endpoint}` : CLUSTER_ENDPOINT),
+  };
   const config = configMap('kube-system', 'kube-proxy', data, { app: 'kube-proxy' });
   return [serviceAccount('kube-proxy'), config, kubeProxy(releaseImages(version).proxy)];
 }
@@ -324,9 +324,12 @@ export const POD_NETWORK: readonly Manifest[] = [
  * Returns the initial objects of a cluster that boots with nodes, in this order: the uploads of
  * `kubeadm init`, its two add-ons, a CNI plugin and a StorageClass; CoreDNS' Pods come last.
  */
-export function bootManifests(config: Pick<ClusterConfig, 'version' | 'prepared' | 'epoch'>) {
+export function bootManifests(
+  config: Pick<ClusterConfig, 'version' | 'prepared' | 'epoch'>,
+  podSubnet: string,
+) {
   const { version = VERSION, epoch = EPOCH } = config;
-  const settings = { version, endpoint: `${ENDPOINT_IP}:${API_PORT}`, podSubnet: POD_CIDR };
+  const settings = { version, endpoint: `${ENDPOINT_IP}:${API_PORT}`, podSubnet };
   // Other clusters get the objects for joining from the first run of kubeadm.
   const forJoining = (config.prepared ?? config.version) ? [kubeletConfig(), ...joinRights()] : [];
   const dns = dnsAddon(settings);

@@ -193,7 +193,8 @@ export class KubeletServer implements Part {
     const written = runtime.container(id)
       ? runtime.processes.logOf(id)
       : runtime.statics?.logOf(id);
-    const isComponent = isDaemon(status?.image ?? '') && written?.every((l) => l.text.startsWith('not modelled'));
+    const isComponent =
+      isDaemon(status?.image ?? '') && written?.every((l) => l.text.startsWith('not modelled'));
     if (isComponent && of('previous') === 'true')
       return { code: 200, body: `not modelled: the previous log of ${c.container}\n` };
     const lines = isComponent ? [...(this.#componentLog(status!) ?? []), ...written!] : written;

@@ -216,7 +216,8 @@ export class KubeProxy implements Part {
   #setConntrackMax(): void {
     const kernel = this.#o.kernel();
     kernel.touched();
-    kernel.state.conntrackMax = this.#o.configuration.conntrackMax(this.#o.cores) || kernel.state.conntrackMax;
+    kernel.state.conntrackMax =
+      this.#o.configuration.conntrackMax(this.#o.cores) || kernel.state.conntrackMax;
   }
 
   #onService(old: Service | undefined, now: Service | undefined): void {

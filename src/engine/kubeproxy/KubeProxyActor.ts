@@ -76,7 +76,11 @@ export class KubeProxyActor extends Actor implements AddonProgram {
     const groups = ['system:serviceaccounts', 'system:authenticated'];
     const user = { username: 'system:serviceaccount:kube-system:kube-proxy', groups };
     const api = new ApiClient(this, {
- user, userAgent: 'kube-proxy', servers: () => this.#configuration.reachable(servers()), onAnswer: (step, response) => this.#configuration.onAnswer(step, response) });
+      user,
+      userAgent: 'kube-proxy',
+      servers: () => this.#configuration.reachable(servers()),
+      onAnswer: (step, response) => this.#configuration.onAnswer(step, response),
+    });
     const services = new Informer<Service>(this, 'services', api, {
       path: '/api/v1/services',
       shared: 'kube-proxy/services',

@@ -5,5 +5,12 @@ import type { ProxyModel } from './ProxyModel.ts';
 export function configKey(m: ProxyModel, c: ProxyConfig): string {
   const ranges = m.ports.some((p) => p.port.sourceRanges.length > 0);
   const addresses = c.nodePortAddresses.length > 0;
-  return ranges || addresses ? c.nodeName : '';
+  const settings = [
+    c.clusterCIDRs,
+    c.masqueradeAll,
+    c.masqueradeBit,
+    c.localhostNodePorts,
+    c.nodePortAddresses,
+  ];
+  return `${ranges || addresses ? c.nodeName : ''} ${settings.join(' ')}`;
 }

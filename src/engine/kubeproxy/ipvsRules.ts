@@ -2,6 +2,7 @@ import { EMPTY_KERNEL } from './rules/iptables/IptablesKernel.ts';
 import { ipvsData } from './rules/ipvs/IpvsData.ts';
 import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
 import type { Leftover, NodeRules } from '../network/kernel/NodeRules.ts';
+import { configKey } from './configKey.ts';
 import type { ProxyModel } from './ProxyModel.ts';
 
 const CLEAN: Leftover = { tables: EMPTY_KERNEL };
@@ -22,7 +23,7 @@ export function ipvsNodeRules(
   if (!byLeft) made.set(m, (byLeft = new WeakMap()));
   let known = byLeft.get(before);
   if (!known) byLeft.set(before, (known = new Map()));
-  const key = `${config.nodeName} ${config.ipvsScheduler}`;
+  const key = `${config.nodeName} ${config.ipvsScheduler} ${configKey(m, config)}`;
   let rules = known.get(key);
   if (rules) return rules;
   rules = { mode: 'ipvs', ipvs: ipvsData(m.ports, config, 'IPv4', before.tables) };

@@ -21,13 +21,13 @@ const made = new WeakMap<ProxyModel, Made>();
 export function nftablesRules(m: ProxyModel, config: ProxyConfig): NodeRules {
   let known = made.get(m);
   if (!known) made.set(m, (known = { shared: new Map(), own: new Map(), rules: new Map() }));
-  let rules = known.rules.get(config.nodeName);
-  if (rules) return rules;
   const key = configKey(m, config);
+  let rules = known.rules.get(config.nodeName + key);
+  if (rules) return rules;
   let shared = known.shared.get(key);
   if (!shared) known.shared.set(key, (shared = nftData(m.ports, config, 'IPv4')));
   const own = nftOwn(m.ports, config, 'IPv4');
   rules = { mode: 'nftables', shared, own };
-  known.rules.set(config.nodeName, rules);
+  known.rules.set(config.nodeName + key, rules);
   return rules;
 }

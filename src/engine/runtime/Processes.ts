@@ -190,14 +190,14 @@ export class Processes implements Part {
     this.#runtime.write(id, launch);
     if (exec) return this.#run(id, { kind: 'start', argv: exec });
     startDaemon(this.#actor, this.state.daemons, id, programs.modelOf(id));
-    notifyDaemon(this.#actor, this.#runtime, id, 'onContainerStart');
+    this.#notifyDaemon(id, 'onContainerStart');
     const end = { afterUs: exit === undefined ? undefined : afterUs, code: exit ?? 0, onTerm };
     return this.#startScripted(id, { ...end, reason: '', message: '', log: '' });
   }
 
   /** Wakes the processes of a container that wait for a change of its files. */
   filesChanged(id: string): void {
-    notifyDaemon(this.#actor, this.#runtime, id, 'onFilesChanged');
+    this.#notifyDaemon(id, 'onFilesChanged');
     const state = this.state.systems.get(id);
     if (id === this.#running || !state?.system.processes.some((p) => p.wait?.files)) return;
     this.#store(id, { ...state, filesChanged: true }, this.#actor.now + FILE_CHANGE_US);
@@ -306,6 +306,10 @@ export class Processes implements Part {
     this.#run(id, { kind: 'call', key, asked });
     if (r.timeoutUs > 0 && this.state.sessions.has(key))
       this.#actor.after(r.timeoutUs, 'processes.late', { id: key });
+  }
+
+  #notifyDaemon(id: string, event: 'onContainerStart' | 'onFilesChanged'): void {
+    notifyDaemon(this.#actor, this.#runtime, [id, this.state.daemons.get(id)], event);
   }
 
   #runsOwnProgram(id: string, spec: NewContainer): boolean {

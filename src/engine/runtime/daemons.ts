@@ -62,10 +62,9 @@ export function startDaemon(
 export function notifyDaemon(
   host: Actor,
   runtime: RuntimeView,
-  container: string,
+  [container, name]: readonly [container: string, process: string | undefined],
   event: 'onContainerStart' | 'onFilesChanged',
 ): void {
-  const name = runtime.processes.state.daemons.get(container);
   const process = name === undefined ? undefined : host.sim.find(name);
   const program: AddonProgram | undefined = asContained(process);
   if (!process?.up || !program?.[event]) return;

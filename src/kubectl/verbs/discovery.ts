@@ -1,4 +1,8 @@
-import { AGGREGATED, staleDiscoveryError, staleVersions } from '../../engine/api/helpers/staleDiscovery.ts';
+import {
+  AGGREGATED,
+  staleDiscoveryError,
+  staleVersions,
+} from '../../engine/api/helpers/staleDiscovery.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { KubectlError } from '../client/errors.ts';
 import { textAt, textsAt, isTrue, listAt } from '../print/read.ts';
@@ -19,7 +23,9 @@ interface ApiResource {
 
 /** Returns the group versions whose server is unavailable. */
 async function unavailable(c: Invocation): Promise<readonly string[]> {
-  return staleVersions(await c.client.ask({ method: 'GET', path: '/apis', headers: { accept: AGGREGATED } }));
+  return staleVersions(
+    await c.client.ask({ method: 'GET', path: '/apis', headers: { accept: AGGREGATED } }),
+  );
 }
 
 /** The group versions that the API server serves, each group's preferred one first. */

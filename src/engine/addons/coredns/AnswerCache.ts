@@ -41,7 +41,12 @@ export class AnswerCache {
   }
 
   /** Keeps an answer as long as a Pod's plugin and the answer itself allow. Returns it with that TTL. */
-  keep({ podUid, cache }: { readonly podUid: string; readonly cache: CachePlugin }, q: DnsQuestion, answer: DnsAnswer, now: SimTime): DnsAnswer {
+  keep(
+    { podUid, cache }: { readonly podUid: string; readonly cache: CachePlugin },
+    q: DnsQuestion,
+    answer: DnsAnswer,
+    now: SimTime,
+  ): DnsAnswer {
     const name = fullName(q.name);
     const rule = answer.answers.length > 0 ? cache.success : cache.denial;
     const isError = answer.rcode === 'SERVFAIL' || answer.rcode === 'REFUSED';

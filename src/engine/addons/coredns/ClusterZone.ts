@@ -48,7 +48,9 @@ export class ClusterZone implements DnsSources {
     const name = fullName(question.name);
     const zone = zoneOf(zones, name);
     if (!zone) return undefined;
-    this.zone = withoutDot(zone.endsWith('.arpa.') ? zones.find((z) => !z.endsWith('.arpa.'))! : zone);
+    this.zone = withoutDot(
+      zone.endsWith('.arpa.') ? zones.find((z) => !z.endsWith('.arpa.'))! : zone,
+    );
     const own = this.#informers && clusterAnswer(question, this);
     if (own?.answers.length) return own;
     if (own?.rcode !== 'NOERROR' && zoneOf(fallthrough, name)) return undefined;

@@ -113,7 +113,10 @@ export class CoreDns implements Part {
     if (!container) return undefined;
     const { servers } = this.#o.instances.of(container).corefile;
     const onPort = servers.filter((s) => s.port === a.packet.dport);
-    const zone = zoneOf(onPort.map((s) => s.zone), fullName(a.question.name));
+    const zone = zoneOf(
+      onPort.map((s) => s.zone),
+      fullName(a.question.name),
+    );
     const server = onPort.find((s) => s.zone === zone);
     return server && { a, container, server };
   }
@@ -133,7 +136,13 @@ export class CoreDns implements Part {
     const forward = server.forward?.find((f) => takes(f, fullName(question.name)));
     if (!forward) return this.#fail(query, `plugin/${lastPlugin(server)}: no next plugin found`);
     if (isNodeResolver(forward.upstreams[0])) return this.#finish(query, NO_SUCH_NAME, NODE_DNS_US);
-    return this.#forwarder.ask({ podUid: container.podUid, question, forward, a, since: this.#actor.now });
+    return this.#forwarder.ask({
+      podUid: container.podUid,
+      question,
+      forward,
+      a,
+      since: this.#actor.now,
+    });
   }
 
   #ownAnswer({ container, server }: Query, question: DnsQuestion): DnsAnswer | undefined {
@@ -167,15 +176,23 @@ export class CoreDns implements Part {
   #finish(query: Query, found: DnsAnswer, us: number, spentUs = 0): void {
     const { a, container, server } = query;
     const { rewrite, cache } = server;
-    const restored = rewrite ? rewriteName(rewrite, fullName(a.question.name)).restore(found) : found;
-    const kept = cache && this.#cache.keep({ podUid: container.podUid, cache }, a.question, restored, this.#actor.now);
+    const restored = rewrite
+      ? rewriteName(rewrite, fullName(a.question.name)).restore(found)
+      : found;
+    const kept =
+      cache &&
+      this.#cache.keep({ podUid: container.podUid, cache }, a.question, restored, this.#actor.now);
     this.#send(query, kept ?? restored, us, spentUs);
   }
 
   #send({ a, container, server }: Query, answer: DnsAnswer, us: number, spentUs = 0): void {
     if (server.log && zoneOf(server.log, fullName(a.question.name)))
       container.log(logLine(a, answer, us + spentUs));
-    this.#actor.after(us, 'dns.give', { a, answer, ...(!server.loadbalance && { keepsOrder: true }) });
+    this.#actor.after(us, 'dns.give', {
+      a,
+      answer,
+      ...(!server.loadbalance && { keepsOrder: true }),
+    });
   }
 
   /** Sends an answer. `loadbalance` shuffles its addresses each time. */

@@ -38,7 +38,12 @@ export class CoreDnsActor extends Actor implements AddonProgram {
     super(sim, machine, 'coredns');
     const groups = ['system:serviceaccounts', 'system:authenticated'];
     const user = { username: 'system:serviceaccount:kube-system:coredns', groups };
-    const api = new ApiClient(this, { user, userAgent: 'coredns', servers, onAnswer: (step, response) => this.#access.onAnswer(step, response) });
+    const api = new ApiClient(this, {
+      user,
+      userAgent: 'coredns',
+      servers,
+      onAnswer: (step, response) => this.#access.onAnswer(step, response),
+    });
     const services = new Informer<Service>(this, 'services', api, {
       path: '/api/v1/services',
       indexers: { [BY_IP]: ipsOf },
@@ -54,7 +59,9 @@ export class CoreDnsActor extends Actor implements AddonProgram {
       path: '/api/v1/namespaces',
     });
     const informers = { services, slices, namespaces };
-    const instances = (this.#instances = new Instances(this, containers, (c) => this.dns.onLoaded(c)));
+    const instances = (this.#instances = new Instances(this, containers, (c) =>
+      this.dns.onLoaded(c),
+    ));
     const access = (this.#access = new ApiAccess(this, api, informers, instances));
     this.dns = new CoreDns(this, { informers, instances, access });
   }

@@ -8,6 +8,7 @@ import { resolverConfig } from '../../network/dns/ResolverConfig.ts';
 import type { KernelActor } from '../../network/kernel/KernelActor.ts';
 import type { DnsArrived } from '../../network/sockets/messages.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
+import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { AddonContainer } from '../../startup/OwnContainer.ts';
@@ -53,7 +54,11 @@ export function isNodeResolver(upstream: Upstream | undefined): boolean {
 /** Sends queries to upstreams as packets from the Pod. Models: coredns plugin/forward, plugin/loop */
 export class Forwarder implements Part {
   readonly mayBeAbsent = true;
-  readonly state = { probes: [] as readonly LoopProbe[] };
+  readonly state = {
+    probes: [] as readonly LoopProbe[],
+    /** The plugin of each Pod whose last query has failed, by its line. */
+    failing: new PMap<string, number>(),
+  };
   readonly handlers = {
     probe: (query: Forwarded) => this.ask(query),
     answered: (f: Finished<Forwarded>) => this.#answered(f),
@@ -63,7 +68,11 @@ export class Forwarder implements Part {
   readonly #done: (query: Forwarded, result: DnsAnswer | string) => void;
 
   /** `done` gets the answer to a client's query, or Go's error. */
-  constructor(actor: Actor, instances: Instances, done: (query: Forwarded, result: DnsAnswer | string) => void) {
+  constructor(
+    actor: Actor,
+    instances: Instances,
+    done: (query: Forwarded, result: DnsAnswer | string) => void,
+  ) {
     this.#actor = actor;
     this.#instances = instances;
     this.#done = done;
@@ -72,6 +81,7 @@ export class Forwarder implements Part {
 
   onStart(): void {
     this.state.probes = [];
+    this.state.failing.clear();
   }
 
   ask(query: Forwarded): void {
@@ -81,7 +91,8 @@ export class Forwarder implements Part {
     const upstream = query.forward.upstreams[query.tries ?? 0];
     if (ip === undefined) return;
     if (!upstream) return this.#done(query, 'no healthy proxies');
-    if (clients.state.tasks.size >= QUERIES_MAX) return this.#done(query, { rcode: 'REFUSED', answers: [] });
+    if (clients.state.tasks.size >= QUERIES_MAX)
+      return this.#done(query, { rcode: 'REFUSED', answers: [] });
     const { name, type } = query.question;
     clients.begin({
       request: { kind: 'relay', name, type, server: upstream.ip, port: upstream.port },
@@ -96,7 +107,8 @@ export class Forwarder implements Part {
     const { podUid } = container;
     const { prng, now } = this.#actor;
     const probes = this.state.probes.filter((p) => p.query.podUid !== podUid);
-    for (const { loop, zone, port, forward: all } of this.#instances.of(container).corefile.servers) {
+    for (const { loop, zone, port, forward: all } of this.#instances.of(container).corefile
+      .servers) {
       const forward = all?.find((f) => zoneOf([f.zone], zone));
       if (!loop || !forward || isNodeResolver(forward.upstreams[0])) continue;
       const name = `${prng.int(2 ** 30)}.${prng.int(2 ** 30)}.${zone}`.replace(/\.+$/, '');
@@ -125,15 +137,26 @@ export class Forwarder implements Part {
   }
 
   #answered({ data, finding }: Finished<Forwarded>): void {
-    const { forward, tries = 0, a, since } = data;
+    const { forward, tries = 0, a, since, podUid } = data;
     const answer = finding.asked.at(-1)?.answer;
+    const { failing } = this.state;
+    if (answer && failing.get(podUid) === forward.line) {
+      failing.delete(podUid);
+      this.#instances.containerOf(podUid)?.recover();
+    }
     if (answer) return this.#done(data, answer);
     if (tries + 1 < forward.upstreams.length) return this.ask({ ...data, tries: tries + 1 });
-    const isProbe = !a && this.state.probes.some((p) => p.query.question.name === data.question.name);
+    failing.set(podUid, forward.line);
+    const isProbe =
+      !a && this.state.probes.some((p) => p.query.question.name === data.question.name);
     if (isProbe && this.#actor.now < since + LOOP_US)
       this.#actor.after(SECOND, 'forwarder.probe', { ...data, tries: 0 });
     const { ip, port } = forward.upstreams[tries]!;
-    const why = finding.unanswered?.[0]?.why === 'refused' ? 'read: connection refused' : 'i/o timeout';
-    return this.#done(data, `read udp ${finding.localIP}:${finding.localPort}->${ip}:${port}: ${why}`);
+    const why =
+      finding.unanswered?.[0]?.why === 'refused' ? 'read: connection refused' : 'i/o timeout';
+    return this.#done(
+      data,
+      `read udp ${finding.localIP}:${finding.localPort}->${ip}:${port}: ${why}`,
+    );
   }
 }

@@ -23,7 +23,8 @@ const FLAGS: SettingTable = {
 const BUILT_IN = '. {\nwhoami\nlog\n}';
 
 /** Stands in for a file that an earlier release has accepted and CoreDNS refuses. */
-const RESTORED = '. {\nkubernetes cluster.local in-addr.arpa\nforward . /etc/resolv.conf\nreload\nhealth\nready\n}';
+const RESTORED =
+  '. {\nkubernetes cluster.local in-addr.arpa\nforward . /etc/resolv.conf\nreload\nhealth\nready\n}';
 
 /** The containers of CoreDNS on a machine. */
 export interface DnsContainers {
@@ -80,7 +81,11 @@ export class Instances implements Part {
   readonly #onLoaded: (container: AddonContainer) => void;
 
   /** `onLoaded` is called when a container begins to serve a configuration. */
-  constructor(actor: Actor, containers: DnsContainers, onLoaded: (container: AddonContainer) => void) {
+  constructor(
+    actor: Actor,
+    containers: DnsContainers,
+    onLoaded: (container: AddonContainer) => void,
+  ) {
     this.#actor = actor;
     this.#containers = containers;
     this.#onLoaded = onLoaded;
@@ -103,10 +108,17 @@ export class Instances implements Part {
       const path = '/etc/coredns/Corefile';
       const text = container.read(path) ?? '';
       const own = load(container, path, DNS_PORT, text);
-      const corefile = own instanceof CorefileError ? load(container, path, DNS_PORT, RESTORED) : own;
+      const corefile =
+        own instanceof CorefileError ? load(container, path, DNS_PORT, RESTORED) : own;
       const servers = corefile instanceof CorefileError ? [] : corefile.servers;
       this.#actor.sim.changes(this.#actor);
-      running.set(container.podUid, { path, port: DNS_PORT, text, corefile: { servers, unmodelled: [] }, loadedAt: 0 });
+      running.set(container.podUid, {
+        path,
+        port: DNS_PORT,
+        text,
+        corefile: { servers, unmodelled: [] },
+        loadedAt: 0,
+      });
     }
     return running.get(container.podUid)!;
   }
@@ -140,7 +152,9 @@ export class Instances implements Part {
   serve(container: AddonContainer): void {
     const { servers, unmodelled } = this.of(container).corefile;
     const names = new Set(servers.map((s) => s.port));
-    const pages = new Set(servers.flatMap((s) => [s.health ?? [], s.ready ?? [], s.prometheus ?? []].flat()));
+    const pages = new Set(
+      servers.flatMap((s) => [s.health ?? [], s.ready ?? [], s.prometheus ?? []].flat()),
+    );
     container.listen([
       ...[...names].map((port) => ({ port, protocol: 'tcp' as const })),
       ...[...pages].map((port) => ({ port })),
@@ -168,7 +182,8 @@ export class Instances implements Part {
     this.state.running.set(podUid, seen);
     if (text === old.text) return;
     const corefile = load(container, old.path, old.port, text);
-    if (corefile instanceof CorefileError) return this.#keepOld(container, causeOf(corefile, old.path));
+    if (corefile instanceof CorefileError)
+      return this.#keepOld(container, causeOf(corefile, old.path));
     container.log('[INFO] Reloading\n[INFO] Reloading complete');
     container.recover();
     this.state.running.set(podUid, { ...seen, corefile, loadedAt: this.#actor.now });
@@ -178,9 +193,15 @@ export class Instances implements Part {
   /** An error of syntax is found before the restart, and any other error by it. */
   #keepOld(container: AddonContainer, cause: FailureCause): void {
     if (cause.kind === 'file' && !cause.log.startsWith('cannot serve'))
-      return container.cripple({ ...cause, log: `[WARNING] plugin/reload: Corefile parse failed: ${cause.log}` });
+      return container.cripple({
+        ...cause,
+        log: `[WARNING] plugin/reload: Corefile parse failed: ${cause.log}`,
+      });
     container.log(`[INFO] Reloading\n[ERROR] Restart failed: ${cause.log}`);
     const error = `starting with listener file descriptors: ${cause.log}`;
-    return container.cripple({ ...cause, log: `[ERROR] plugin/reload: Corefile changed but reload failed: ${error}` });
+    return container.cripple({
+      ...cause,
+      log: `[ERROR] plugin/reload: Corefile changed but reload failed: ${error}`,
+    });
   }
 }

@@ -42,7 +42,8 @@ const NONE: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
 
 const isAddress = (text: string): boolean =>
   /^((25[0-5]|(2[0-4]|1\d|[1-9])?\d)\.){4}$/.test(`${text}.`);
-const inZone = (name: string, { zone }: DnsSources): boolean => zone === '' || `.${name}`.endsWith(`.${zone}`);
+const inZone = (name: string, { zone }: DnsSources): boolean =>
+  zone === '' || `.${name}`.endsWith(`.${zone}`);
 const within = (labels: string, { zone }: DnsSources): string => withoutDot(`${labels}.${zone}`);
 const isReady = (e: Endpoint): boolean => e.conditions?.ready !== false;
 const labelOf = (e: Endpoint, ip: string): string => e.hostname ?? ip.replaceAll('.', '-');
@@ -95,7 +96,10 @@ function serviceTargets(
 /** Returns the targets of a name in the zone: none for one that only has others below it, undefined for an unknown one. */
 function targetsOf(name: string, from: DnsSources): readonly Target[] | undefined {
   if (name === within('ns.dns', from)) return targetsOf(within(OWN_SERVICE, from), from);
-  const [kind, namespace, first, ...rest] = name.split('.').toReversed().slice(from.zone ? from.zone.split('.').length : 0);
+  const [kind, namespace, first, ...rest] = name
+    .split('.')
+    .toReversed()
+    .slice(from.zone ? from.zone.split('.').length : 0);
   if (kind === undefined) return [];
   if ((kind !== 'svc' && kind !== 'pod') || rest.length > 2) return undefined;
   if (namespace === undefined) return [];

@@ -8,7 +8,11 @@ import { configLines } from '../../network/dns/ResolverConfig.ts';
  * Returns the answer of the plugin `hosts`, with the text of its file; undefined passes the query on.
  * Models: coredns plugin/hosts
  */
-export function hostsAnswer(hosts: HostsPlugin, file: string, q: DnsQuestion): DnsAnswer | undefined {
+export function hostsAnswer(
+  hosts: HostsPlugin,
+  file: string,
+  q: DnsQuestion,
+): DnsAnswer | undefined {
   const name = fullName(q.name);
   const { type } = q;
   const entries = configLines(`${file}\n${hosts.inline}`)
@@ -24,6 +28,7 @@ export function hostsAnswer(hosts: HostsPlugin, file: string, q: DnsQuestion): D
   }
   if (!zoneOf(hosts.zones, name)) return undefined;
   const addresses = entries.filter((e) => e.name === name).map((e) => e.ip);
-  if (addresses.length > 0) return answer(addresses.filter((ip) => type === (ip.includes(':') ? 'AAAA' : 'A')));
+  if (addresses.length > 0)
+    return answer(addresses.filter((ip) => type === (ip.includes(':') ? 'AAAA' : 'A')));
   return zoneOf(hosts.fallthrough, name) ? undefined : { rcode: 'SERVFAIL', answers: [] };
 }

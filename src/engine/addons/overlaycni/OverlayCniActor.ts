@@ -64,7 +64,8 @@ export class OverlayCniActor extends Actor implements ContainedProgram {
     const flags = containerFlags(FLAGS, container);
     const path = flags.text('config');
     const text = container.read(path);
-    if (text === undefined) throw new ProgramExit(flags.cause('config', 'file', missingFile(path, 'Error: %')));
+    if (text === undefined)
+      throw new ProgramExit(flags.cause('config', 'file', missingFile(path, 'Error: %')));
     if (text !== CNI_CONFIG) container.notModelled(`changes to ${path}`);
   }
 }

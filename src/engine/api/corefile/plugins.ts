@@ -1,11 +1,20 @@
 import { goQuote } from '../../../go/goQuote.ts';
 import { patternMistake } from '../../../go/regexp.ts';
 import { SECOND } from '../../sim/time.ts';
-import type { CachePlugin, ForwardPlugin, HostsPlugin, KubernetesPlugin, Plugins, RewriteRule, Upstream } from './Corefile.ts';
+import type {
+  CachePlugin,
+  ForwardPlugin,
+  HostsPlugin,
+  KubernetesPlugin,
+  Plugins,
+  RewriteRule,
+  Upstream,
+} from './Corefile.ts';
 import { fullName } from './Corefile.ts';
 import type { PluginSetup } from './PluginSetup.ts';
 
-const IPV4 = /^((?:(?:25[0-5]|(?:2[0-4]|1\d|[1-9])?\d)\.){3}(?:25[0-5]|(?:2[0-4]|1\d|[1-9])?\d))(?::(\d+))?$/;
+const IPV4 =
+  /^((?:(?:25[0-5]|(?:2[0-4]|1\d|[1-9])?\d)\.){3}(?:25[0-5]|(?:2[0-4]|1\d|[1-9])?\d))(?::(\d+))?$/;
 const IPV6 = /^\[?[\da-f]*:[\da-f]*:/i;
 
 function kubernetes(s: PluginSetup): KubernetesPlugin {
@@ -56,8 +65,14 @@ function forward(s: PluginSetup): ForwardPlugin {
   for (const option of options)
     if (option.name === 'max_concurrent' && s.integer(option) !== 1000) s.skip(option.name);
   const [policy = 'random'] = s.option('policy') ?? [];
-  if (upstreams.length > 1 && policy !== 'sequential') s.skip(`policy ${policy} (upstreams are asked in their order)`);
-  return { zone: fullName(zone), except: (s.option('except') ?? []).map(fullName), upstreams, line };
+  if (upstreams.length > 1 && policy !== 'sequential')
+    s.skip(`policy ${policy} (upstreams are asked in their order)`);
+  return {
+    zone: fullName(zone),
+    except: (s.option('except') ?? []).map(fullName),
+    upstreams,
+    line,
+  };
 }
 
 function hosts(s: PluginSetup): HostsPlugin {
@@ -78,7 +93,14 @@ function hosts(s: PluginSetup): HostsPlugin {
     else inline.push([name, ...args].join(' '));
   }
   const hasReverse = !s.option('no_reverse');
-  return { path, zones: s.zones(zones), inline: inline.join('\n'), ttl, hasReverse, fallthrough: s.fallthrough };
+  return {
+    path,
+    zones: s.zones(zones),
+    inline: inline.join('\n'),
+    ttl,
+    hasReverse,
+    fallthrough: s.fallthrough,
+  };
 }
 
 function cache(s: PluginSetup): CachePlugin {
@@ -104,13 +126,20 @@ function patternOf(s: PluginSetup, text: string): string {
   return patternMistake(text) ? s.fail(`invalid regex matching pattern: ${text}`) : text;
 }
 
-function answerRule(s: PluginSetup, match: string, words: readonly string[]): RewriteRule['answer'] {
+function answerRule(
+  s: PluginSetup,
+  match: string,
+  words: readonly string[],
+): RewriteRule['answer'] {
   const [, kind, from, to] = words;
   if (match === 'exact' && words.length === 0) return 'auto';
   if (words.length === 1) s.fail(`invalid arguments for ${match} rule`);
   if (words.join(' ') === 'answer auto') return 'auto';
   if (kind === 'name' && words.length === 4) return [patternOf(s, from!), to!];
-  s.skip(words.join(' ') || `name ${match} without an answer rule (a real client may reject its answers)`);
+  s.skip(
+    words.join(' ') ||
+      `name ${match} without an answer rule (a real client may reject its answers)`,
+  );
   return undefined;
 }
 
@@ -128,11 +157,15 @@ function rewrite(s: PluginSetup): readonly RewriteRule[] {
   }
   if (type !== 'name') s.fail(`invalid rule type ${goQuote(all[0]!)}`);
   if (words.length < 2) s.fail('too few arguments for a name rule');
-  const [match = '', from = '', to = '', ...rest] = words.length === 2 ? ['exact', ...words] : words;
+  const [match = '', from = '', to = '', ...rest] =
+    words.length === 2 ? ['exact', ...words] : words;
   const matches = 'exact, prefix, suffix, substring, and regex';
   if (!/^(?:exact|prefix|suffix|substring|regex)$/.test(match))
     s.fail(`name rule supports only ${matches} name matching, received: ${match}`);
-  const names = match === 'regex' ? { from: patternOf(s, from), to } : { from: fullName(from), to: fullName(to) };
+  const names =
+    match === 'regex'
+      ? { from: patternOf(s, from), to }
+      : { from: fullName(from), to: fullName(to) };
   const answer = answerRule(s, match, rest);
   return [{ match, ...names, continues: all[0] === 'continue', ...(answer && { answer }) }];
 }
@@ -172,7 +205,8 @@ function health(s: PluginSetup): number {
 /** Reads a directive whose arguments and options have no effect. */
 function switchedOn(s: PluginSetup): true {
   const { args, options } = s.directive;
-  for (const word of [...args, ...options.map((o) => o.name)]) if (!/^(?:round_robin|stdout)$/.test(word)) s.skip(word);
+  for (const word of [...args, ...options.map((o) => o.name)])
+    if (!/^(?:round_robin|stdout)$/.test(word)) s.skip(word);
   return true;
 }
 

@@ -35,10 +35,13 @@ interface Token {
 }
 
 /** The plugins of CoreDNS 1.14 in the order of their setup, and Caddy's `import`. */
-export const DIRECTIVES = `import root metadata geoip cancel tls quic grpc_server https https3 timeouts multisocket
+export const DIRECTIVES =
+  `import root metadata geoip cancel tls quic grpc_server https https3 timeouts multisocket
   reload nsid bufsize bind debug trace ready health pprof prometheus errors log dnstap local dns64 any chaos
   loadbalance tsig cache rewrite acl header dnssec autopath minimal template transfer hosts route53 azure clouddns
-  k8s_external kubernetes file auto secondary etcd loop forward grpc erratic whoami on sign view nomad`.split(/\s+/);
+  k8s_external kubernetes file auto secondary etcd loop forward grpc erratic whoami on sign view nomad`.split(
+    /\s+/,
+  );
 
 /** Returns the error of the parser at a line. */
 export function parsingError(path: string, line: number, message: string): string {
@@ -46,11 +49,13 @@ export function parsingError(path: string, line: number, message: string): strin
 }
 
 function tokensOf(text: string): Token[] {
-  return text.split('\n').flatMap((row, index) =>
-    [...row.matchAll(/"((?:\\.|[^"\\])*)"|#.*|[^\s#]+/g)]
-      .filter(([word]) => word[0] !== '#')
-      .map(([word, quoted]) => ({ text: quoted ?? word, line: index + 1 })),
-  );
+  return text
+    .split('\n')
+    .flatMap((row, index) =>
+      [...row.matchAll(/"((?:\\.|[^"\\])*)"|#.*|[^\s#]+/g)]
+        .filter(([word]) => word[0] !== '#')
+        .map(([word, quoted]) => ({ text: quoted ?? word, line: index + 1 })),
+    );
 }
 
 function linesOf(tokens: readonly Token[]): Words[] {

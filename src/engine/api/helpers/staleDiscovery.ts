@@ -1,6 +1,8 @@
 /** Returns client-go's error for group versions whose servers are unavailable. Models: ErrGroupDiscoveryFailed */
 export function staleDiscoveryError(groupVersions: readonly string[]): string {
-  const each = groupVersions.map((version) => `${version}: stale GroupVersion discovery: ${version}`);
+  const each = groupVersions.map(
+    (version) => `${version}: stale GroupVersion discovery: ${version}`,
+  );
   return `unable to retrieve the complete list of server APIs: ${each.sort().join(', ')}`;
 }
 

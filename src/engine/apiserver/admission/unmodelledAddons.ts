@@ -8,7 +8,9 @@ function corefileWarnings({ metadata, data }: ConfigMap): readonly string[] {
   if (metadata?.name !== 'coredns' || metadata.namespace !== 'kube-system') return [];
   const corefile = readCorefile(data?.['Corefile'] ?? '', SOURCE);
   const ignored = 'unmodelled' in corefile ? corefile.unmodelled.join(', ') : '';
-  return ignored ? [`not modelled: in the Corefile: ${ignored.slice(0, 200).replace(/[^ -~]/g, '?')}`] : [];
+  return ignored
+    ? [`not modelled: in the Corefile: ${ignored.slice(0, 200).replace(/[^ -~]/g, '?')}`]
+    : [];
 }
 
 /** Warns of objects that a real add-on would act on and its model does not. Has no upstream counterpart. */

@@ -11,7 +11,10 @@ type Objects = Pick<Environment, 'get' | 'list'>;
  * Returns the reason and the message when no server stands behind an APIService.
  * Models: kube-aggregator pkg/controllers/status/remote
  */
-export function missingServer({ spec }: APIService, env: Objects): readonly [string, string] | undefined {
+export function missingServer(
+  { spec }: APIService,
+  env: Objects,
+): readonly [string, string] | undefined {
   if (!spec?.service) return undefined;
   const { namespace = '', name = '', port = 443 } = spec.service;
   const subject = `service/${name} in "${namespace}"`;
@@ -30,7 +33,9 @@ export function missingServer({ spec }: APIService, env: Objects): readonly [str
 export function withAggregated(local: Catalogue, env: Objects): Catalogue {
   const hasMetrics = env.get('apiservices', '', 'v1beta1.metrics.k8s.io') !== undefined;
   const served = hasMetrics ? withMetrics(local) : local;
-  const missing = (env.list('apiservices', '') as readonly APIService[]).filter((o) => missingServer(o, env));
+  const missing = (env.list('apiservices', '') as readonly APIService[]).filter((o) =>
+    missingServer(o, env),
+  );
   if (missing.length === 0) return served;
   const stale = missing.map(({ spec }) => `${spec!.group}/${spec!.version}`);
   return {

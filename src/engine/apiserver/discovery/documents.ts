@@ -99,7 +99,9 @@ function discoveredVersion(apiVersion: string, of: Catalogue): object {
       };
     });
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
-  return of.stale?.includes(apiVersion) ? { version, freshness: 'Stale' } : { version, resources, freshness: 'Current' };
+  return of.stale?.includes(apiVersion)
+    ? { version, freshness: 'Stale' }
+    : { version, resources, freshness: 'Current' };
 }
 
 function aggregated(groups: readonly string[], of: Catalogue): ApiResponse {
@@ -160,7 +162,8 @@ export function discovery(
   if (!isDiscovery(path)) return undefined;
   const accept = r.headers?.['accept'];
   const of = withAggregated(withCustom(ownCatalogue(), definitions), env);
-  if (of.stale?.some((version) => path === `/apis/${version}`)) return { code: 503, body: 'service unavailable\n' };
+  if (of.stale?.some((version) => path === `/apis/${version}`))
+    return { code: 503, body: 'service unavailable\n' };
   const root = paths.has(path);
   if (root && wantsAggregated(accept)) return aggregated(path === '/api' ? [''] : of.groups, of);
   const body = documentOf(path, of);

@@ -31,7 +31,11 @@ function binding(name: string, role: string, account: string): ApiRequest {
  * written when a user first requests an object of RBAC, so that stored clusters get them too.
  * Models: cmd/kubeadm/app/phases/addons
  */
-export function addonRightWrites(request: ApiRequest, info: RequestInfo, env: Environment): readonly ApiRequest[] {
+export function addonRightWrites(
+  request: ApiRequest,
+  info: RequestInfo,
+  env: Environment,
+): readonly ApiRequest[] {
   if (info.group !== RBAC_GROUP || request.user?.username.startsWith('system:')) return [];
   if (areWritten(env) || !env.get('serviceaccounts', 'kube-system', 'coredns')) return [];
   const verbs = ['list', 'watch'];
@@ -39,13 +43,21 @@ export function addonRightWrites(request: ApiRequest, info: RequestInfo, env: En
     { apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'], verbs },
     { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs },
   ];
-  const own = { apiGroups: [''], resources: ['configmaps'], resourceNames: ['kube-proxy'], verbs: ['get'] };
+  const own = {
+    apiGroups: [''],
+    resources: ['configmaps'],
+    resourceNames: ['kube-proxy'],
+    verbs: ['get'],
+  };
   const subjects = [named('Group', 'system:bootstrappers:kubeadm:default-node-token')];
   return [
     create('clusterroles', 'system:coredns', { rules }),
     binding('system:coredns', 'system:coredns', 'coredns'),
     binding('kubeadm:node-proxier', 'system:node-proxier', 'kube-proxy'),
-    create('namespaces/kube-system/rolebindings', 'kube-proxy', { roleRef: named('Role', 'kube-proxy'), subjects }),
+    create('namespaces/kube-system/rolebindings', 'kube-proxy', {
+      roleRef: named('Role', 'kube-proxy'),
+      subjects,
+    }),
     create('namespaces/kube-system/roles', 'kube-proxy', { rules: [own] }),
   ];
 }

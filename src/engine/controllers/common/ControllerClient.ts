@@ -84,7 +84,7 @@ export class ControllerClient implements Part {
   request<K extends AnswerStep>(request: ClientRequest, then: K, data: DataOf<K>): void {
     const { now } = this.#actor;
     const type = request.headers?.['content-type'] ?? 'application/json';
-    const headers = { 'content-type': type, 'user-agent': this.#agent };
+    const headers = { ...request.headers, 'content-type': type, 'user-agent': this.#agent };
     const whole = { ...request, headers, user: this.#user };
     const full = Math.max(this.state.fullAt, now);
     this.state.fullAt = full + this.#tokenUs;

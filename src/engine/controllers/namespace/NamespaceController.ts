@@ -116,7 +116,10 @@ export class NamespaceController extends Controller<object, NamespaceController>
 
   #discovered({ key, response, data }: Step<Look>): void {
     const request = { method: 'GET', path: collection(key, CONTENT[0]!) };
-    this.ask(key, request, { then: 'pods', data: { ...data, stale: staleVersions(response.body) } });
+    this.ask(key, request, {
+      then: 'pods',
+      data: { ...data, stale: staleVersions(response.body) },
+    });
   }
 
   /** Estimates the Pods' termination time, unless their grace period is over. */
@@ -186,7 +189,11 @@ export class NamespaceController extends Controller<object, NamespaceController>
   /** While Pods remain, upstream reports no totals: "All content successfully removed". */
   #writeConditions(key: string, look: Look, remaining: Remaining): void {
     const old = look.ns.status?.conditions ?? [];
-    const conditions = namespaceConditions(old, { ...remaining, stale: look.stale }, this.actor.now);
+    const conditions = namespaceConditions(
+      old,
+      { ...remaining, stale: look.stale },
+      this.actor.now,
+    );
     if (conditions === old) {
       this.#conditionsWritten(key, look);
       return;

@@ -142,11 +142,14 @@ export function readProxySettings(
   const tables = mode === 'nftables' ? mode : 'iptables';
   const listOf = (key: string) => (of(key) === '' ? [] : of(key).split(','));
   const [host, port] = socketOf(of('metricsBindAddress'))!;
+  // The file of an earlier release names this range in a cluster with a wider one too.
+  const isReduced =
+    of('clientConnection.kubeconfig') === '' && of('clusterCIDR') === '10.244.0.0/16';
   const sections = ['iptables', 'ipvs', 'nftables'];
   return {
     file: { mode, scheduler: IPVS_SCHEDULERS.find((s) => s === of('ipvs.scheduler')) ?? '' },
     rules: {
-      clusterCIDRs: listOf('clusterCIDR'),
+      ...(!isReduced && { clusterCIDRs: listOf('clusterCIDR') }),
       masqueradeAll: goBool(of(`${tables}.masqueradeAll`))!,
       masqueradeBit: Number(of(`${tables}.masqueradeBit`)),
       localhostNodePorts: goBool(of('iptables.localhostNodePorts'))!,

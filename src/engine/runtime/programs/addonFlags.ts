@@ -30,7 +30,8 @@ const METRICS_FILES = {
   'tls-cert-file': '%',
   'tls-private-key-file': '%',
   'client-ca-file': 'unable to load client CA provider: %',
-  'kubelet-certificate-authority': 'unable to construct a client to connect to the kubelets: unable to construct transport: %',
+  'kubelet-certificate-authority':
+    'unable to construct a client to connect to the kubelets: unable to construct transport: %',
 };
 
 function metricsError(flags: Flags, host: ProgramHost): string | undefined {
@@ -95,7 +96,9 @@ export const INGRESS_FLAGS: AddonFlags = {
       return fatal('flags --publish-service and --publish-status-address are mutually exclusive');
     const path = missing(flags, 'kubeconfig', host);
     const start = 'Error while initiating a connection to the Kubernetes API server.';
-    return path ? fatal(missingFile(path, `${start} Reason: stat @: no such file or directory`)) : undefined;
+    return path
+      ? fatal(missingFile(path, `${start} Reason: stat @: no such file or directory`))
+      : undefined;
   },
 };
 
@@ -104,13 +107,18 @@ export function withFlags(table: AddonFlags, model: Model): Model {
   return {
     ...model,
     start(command, host) {
-      const exit = ([line, code]: readonly [string, number]) => ({ stderr: `${line}\n`, exit: code });
+      const exit = ([line, code]: readonly [string, number]) => ({
+        stderr: `${line}\n`,
+        exit: code,
+      });
       let flags: Flags;
       try {
         flags = new Flags(table, command.argv.slice(1));
       } catch (error) {
         if (!(error instanceof ProgramExit)) throw error;
-        return exit(table.refuse?.(error.message.replace('Error: ', '')) ?? [error.message, error.code]);
+        return exit(
+          table.refuse?.(error.message.replace('Error: ', '')) ?? [error.message, error.code],
+        );
       }
       const mistake = table.validate?.(flags, host);
       if (mistake) return exit(mistake);

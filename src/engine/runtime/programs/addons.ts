@@ -116,9 +116,15 @@ export const ADDON_MODELS: Readonly<Record<string, Model>> = {
   'wait-shutdown': { start: () => ({ exit: 0 }) },
   'kube-webhook-certgen': certgen,
   'metrics-server': withFlags(METRICS_FLAGS, metricsServer),
-  'gateway-controller': withFlags({ modelled: '', others: '' }, gatewayProgram('gateway-controller')),
+  'gateway-controller': withFlags(
+    { modelled: '', others: '' },
+    gatewayProgram('gateway-controller'),
+  ),
   // It serves until the nodes have removed its endpoint.
-  'gateway-proxy': withFlags({ modelled: 'gateway', others: '' }, gatewayProgram('gateway-proxy', { us: 2 * SECOND, code: 0 })),
+  'gateway-proxy': withFlags(
+    { modelled: 'gateway', others: '' },
+    gatewayProgram('gateway-proxy', { us: 2 * SECOND, code: 0 }),
+  ),
   'cert-manager': idle(
     "cert-manager's controller: Issuers and Certificates are stored, and no certificate is issued",
   ),
