@@ -45,7 +45,7 @@ import { WatchHub } from './WatchHub.ts';
 import type { HostServices } from './HostServices.ts';
 import { SUSPENDED } from './HostServices.ts';
 import { compactByCount, compactTo } from './Compactor.ts';
-import { systemObjectWrites } from './systemObjects.ts';
+import { hasSystemObjects, systemObjectWrites } from './systemObjects.ts';
 import { forwardMetrics, metricsResponse } from './metrics/metricsApi.ts';
 import type { ServerSettings } from './start/ServerSettings.ts';
 import { KUBEADM_SETTINGS } from './start/ServerSettings.ts';
@@ -356,7 +356,7 @@ export class ApiServer implements Part {
     const call = definition ? { ...asked, definition } : asked;
     const refusal = this.authorizer.check(request, info);
     if (refusal) this.#reply(call, refusal);
-    else if (info.kind?.noInformer && this.#writesSystemObjects(call)) {
+    else if (hasSystemObjects(info) && this.#writesSystemObjects(call)) {
       this.#actor.after(SYSTEM_OBJECTS_US, 'apiserver.resume', call);
     } else if (!this.#renewals.commit(call, info)) this.#dispatch(call);
   }

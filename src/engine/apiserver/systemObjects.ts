@@ -2,6 +2,7 @@ import type { Definition } from '../api/apiextensions/customresourcedefinition/f
 import type { APIService } from '../api/apiregistration/apiservice/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import { SERVICE_CIDR } from '../api/core/service/serviceRange.ts';
+import { RBAC_GROUP } from '../api/rbac/subjects.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
 import { DEFINITIONS } from './custom/definitions.ts';
 import { missingServer } from './discovery/aggregatedApis.ts';
@@ -110,6 +111,11 @@ function availability(o: APIService, path: string, env: Environment): readonly A
       body: { ...o, status: { conditions } },
     },
   ];
+}
+
+/** Returns whether a request for a resource may need `systemObjectWrites` first. */
+export function hasSystemObjects({ kind, group }: RequestInfo): boolean {
+  return kind?.noInformer === true || group === RBAC_GROUP;
 }
 
 /**

@@ -304,10 +304,13 @@ export function dnsAddon({ version }: ClusterSettings): readonly Manifest[] {
 }
 
 /** Returns the objects of kube-proxy, its DaemonSet last. Models: cmd/kubeadm/app/phases/addons/proxy */
-export function proxyAddon({ version, podSubnet, endpoint }: ClusterSettings): readonly Manifest[] {
+export function proxyAddon(
+  { version, podSubnet }: ClusterSettings,
+  server: string,
+): readonly Manifest[] {
   const data = {
     'config.conf': proxyConfigText(podSubnet),
-    'kubeconfig.conf': proxyKubeconfigText(endpoint ? `https://${endpoint}` : CLUSTER_ENDPOINT),
+    'kubeconfig.conf': proxyKubeconfigText(server),
   };
   const config = configMap('kube-system', 'kube-proxy', data, { app: 'kube-proxy' });
   return [serviceAccount('kube-proxy'), config, kubeProxy(releaseImages(version).proxy)];
@@ -339,7 +342,7 @@ export function bootManifests(
     clusterInfo(CLUSTER_ENDPOINT, keyPair(epoch, CLUSTER_CA).crt),
     ...forJoining,
     ...dns.slice(0, -1),
-    ...proxyAddon(settings),
+    ...proxyAddon(settings, CLUSTER_ENDPOINT),
     ...POD_NETWORK,
     STANDARD_CLASS,
     dns.at(-1)!,

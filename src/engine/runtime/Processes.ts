@@ -6,6 +6,7 @@ import { PMap } from '../sim/PMap.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { imageOf } from './images/imageOf.ts';
+import { misplacedBinary } from './images/systemImages.ts';
 import { argvOf } from './argvOf.ts';
 import type { Containerd } from './Containerd.ts';
 import type { LogLine, LogRun, Output } from './containerLog.ts';
@@ -163,7 +164,8 @@ export class Processes implements Part {
     const found: Lookup = this.#runsOwnProgram(id, spec)
       ? { path: word }
       : lookUp(this.#parts, id, word);
-    if (found.error) return { error: INIT_FAILED + found.error };
+    const error = found.error ?? misplacedBinary(word, imageOf(spec.image));
+    if (error) return { error: INIT_FAILED + error };
     const errno = argumentError(spec);
     return errno ? { execError: `exec ${found.path.slice(0, 255)}: ${errno}` } : found;
   }

@@ -2,6 +2,7 @@ import type { ApiRequest } from '../apiserver/Request.ts';
 import type { Answer } from '../client/ApiClient.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import type { Listening } from '../network/client/tools/NetAccess.ts';
+import { baseName } from '../shell/paths.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { MS } from '../sim/time.ts';
 import { hasProgram, startProgram } from './programs/startProgram.ts';
@@ -56,11 +57,6 @@ export function isSystemImage({ repository }: Image): boolean {
   return SYSTEM_CATALOGUE.has(repository);
 }
 
-/** Returns whether a word names the binary of a system image. Only an image with a system has it in its PATH. */
-function isOwnBinary(word: string, { entrypoint, main, base }: Image): boolean {
-  return word.replace(/^\.\//, '/') === entrypoint[0] || (word === main && base !== 'scratch');
-}
-
 function startSystemProgram({ main, sockets }: Image): Start {
   return {
     onTerm: { us: 50 * MS, code: 0 },
@@ -81,7 +77,7 @@ export class Programs {
   /** Returns whether a word names a program of a container's image, other than the shell's tools. */
   has(container: string, word: string): boolean {
     const host = this.hostOf(container);
-    if (isSystemImage(host.image)) return isOwnBinary(word, host.image);
+    if (isSystemImage(host.image)) return baseName(word) === host.image.main;
     return hasProgram(word, host);
   }
 

@@ -40,8 +40,8 @@ export const COREDNS_FAULTS: readonly UsualFault[] = [
     title: { en: 'The plugin ready has the wrong port', ko: 'ready 플러그인의 포트가 잘못됨' },
     ...editing(CONFIG, '  ready', '  ready :8182', RESTART),
     symptom: {
-      command: `${KUBECTL} describe pod -l k8s-app=kube-dns`,
-      shows: ':8181: connect: connection refused',
+      command: `${KUBECTL} get deployment coredns`,
+      shows: ' 0/2 ',
     },
   },
   {

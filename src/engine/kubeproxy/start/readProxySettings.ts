@@ -1,6 +1,7 @@
 import { goDuration } from '../../../go/duration.ts';
 import { goBool } from '../../../go/flags.ts';
 import { goQuote } from '../../../go/goQuote.ts';
+import { CLUSTER_CA, toPem } from '../../api/certificates/placeholders.ts';
 import { CLUSTER_ENDPOINT } from '../../api/kubeconfig/clusterEndpoint.ts';
 import type { Kubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';
 import { loadKubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';
@@ -33,6 +34,13 @@ export interface ProxySettings {
   /** Null leads to the cluster's endpoint. */
   readonly kubeconfig: Kubeconfig | null;
 }
+
+/** What the certificate in the volume of a ServiceAccount stands for. */
+const AUTHORITY = toPem('CERTIFICATE', {
+  key: CLUSTER_CA,
+  subject: CLUSTER_CA,
+  issuer: CLUSTER_CA,
+});
 
 /** One start of kube-proxy. Its methods throw `ProgramExit`. */
 class ProxyStart {
@@ -71,10 +79,10 @@ class ProxyStart {
     const text = this.#container.read(path);
     const hasAuthority = this.#container.read(ACCOUNT_CA) !== undefined;
     if (hasAuthority && text === proxyKubeconfigText(CLUSTER_ENDPOINT)) return null;
-    const config = loadKubeconfig(path, (p) => this.#container.read(p));
-    // The certificate in the volume of a ServiceAccount stands for the cluster's authority.
-    if (!('error' in config))
-      return text!.includes(ACCOUNT_CA) ? { ...config, skipsVerification: true } : config;
+    const config = loadKubeconfig(path, (p) =>
+      p === ACCOUNT_CA && hasAuthority ? AUTHORITY : this.#container.read(p),
+    );
+    if (!('error' in config)) return config;
     if (text === undefined) return this.fail(key, 'file', config.error);
     return this.#exit({ kind: 'file', log: config.error, source: sourceAt(path, config.line) });
   }

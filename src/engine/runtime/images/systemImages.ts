@@ -33,3 +33,13 @@ export const SYSTEM_CATALOGUE: ReadonlyMap<string, Image> = new Map([
   }),
   system('docker.io/kubarium/overlay-cni', 12_000_000, 600, { base: 'debian' }),
 ]);
+
+/** Returns runc's error for a path that has the name of a system image's binary and another folder. */
+export function misplacedBinary(
+  word: string,
+  { repository, entrypoint, main }: Image,
+): string | undefined {
+  const isMisplaced = word[0] === '/' && word.endsWith(`/${main}`) && word !== entrypoint[0];
+  if (!isMisplaced || !SYSTEM_CATALOGUE.has(repository)) return undefined;
+  return `exec: "${word}": stat ${word}: no such file or directory`;
+}

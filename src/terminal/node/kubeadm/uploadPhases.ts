@@ -7,7 +7,7 @@ import { goYaml } from '../../../go/yaml/goYaml.ts';
 import type { Json } from '../../../kubectl/print/read.ts';
 import { isTrue, labelsAt, mapAt, numberAt } from '../../../kubectl/print/read.ts';
 import type { Api } from './Api.ts';
-import { overlaid, settingsOf, yamlMap } from './configuration.ts';
+import { endpointUrl, overlaid, settingsOf, yamlMap } from './configuration.ts';
 import type { KubeadmRun } from './KubeadmRun.ts';
 
 const RULES = [
@@ -62,8 +62,13 @@ async function applyDns(api: Api, cluster: Json): Promise<void> {
 }
 
 /** Creates kube-proxy or replaces its DaemonSet. An existing configuration stays. */
-async function applyProxy(api: Api, cluster: Json, config: Json | undefined): Promise<void> {
-  const objects = proxyAddon(settingsOf(cluster)).map((manifest) => {
+async function applyProxy(
+  api: Api,
+  cluster: Json,
+  ip: string,
+  config: Json | undefined,
+): Promise<void> {
+  const objects = proxyAddon(settingsOf(cluster), endpointUrl(cluster, ip)).map((manifest) => {
     const data = labelsAt(manifest.object, 'data');
     if (!config || !data['config.conf']) return manifest;
     const text = goYaml(overlaid(yamlMap(data['config.conf']), config));
@@ -77,7 +82,7 @@ async function applyProxy(api: Api, cluster: Json, config: Json | undefined): Pr
 export async function applyAddons(run: KubeadmRun, api: Api, cluster: Json, proxyConfig?: Json) {
   const addons = [
     ['CoreDNS', 'dns', () => applyDns(api, cluster)],
-    ['kube-proxy', 'proxy', () => applyProxy(api, cluster, proxyConfig)],
+    ['kube-proxy', 'proxy', () => applyProxy(api, cluster, run.machine.ip, proxyConfig)],
   ] as const;
   for (const [name, section, apply] of addons) {
     if (isTrue(cluster, `${section}.disabled`)) continue;
