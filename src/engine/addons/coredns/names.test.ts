@@ -142,7 +142,7 @@ describe('names', () => {
   it('[NW44] with a cache for the zone an old answer lives on for its time, counting down', () => {
     const c = world(5);
     const path = '/api/v1/namespaces/kube-system';
-    const corefile = '.:53 {\n    kubernetes cluster.local\n    cache 30\n}\n';
+    const corefile = '.:53 {\n ready\n kubernetes cluster.local {\n ttl 30\n }\n cache 30\n}\n';
     const body = { data: { Corefile: corefile } };
     c.kubectl.ask({ method: 'PATCH', path: `${path}/configmaps/coredns`, headers: MERGE, body });
     const { response } = c.kubectl.ask({
