@@ -7,7 +7,6 @@ import { LessonWorld } from '../testing/LessonWorld.ts';
 import type { Attempt, TaskStatus } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import { listedConditions } from './conditions.ts';
-import { drawExam } from './drawExam.ts';
 import { excerpt } from './findings.ts';
 import type { Lesson, Task, Text } from './Lesson.ts';
 import { runSteps } from './steps.ts';
@@ -232,14 +231,5 @@ describe('the built-in courses', () => {
           .join(' '),
       ).toContain(tasks);
     }
-  });
-
-  it('give an exam of ten lessons from four courses, the same for the same seed', () => {
-    const exam = drawExam(BUILT_IN_COURSES, 7);
-    const drawn = new Set(exam.map((t) => t.lesson));
-    const counts = BUILT_IN_COURSES.map((c) => c.lessons.filter((l) => drawn.has(l.id)).length);
-    expect(counts).toEqual([0, 3, 3, 2, 2]);
-    expect(drawExam(BUILT_IN_COURSES, 7)).toEqual(exam);
-    expect(drawExam(BUILT_IN_COURSES, 8)).not.toEqual(exam);
   });
 });

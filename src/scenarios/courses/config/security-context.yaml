@@ -3,7 +3,7 @@ title:
   en: Not as root
   ko: root 없이 실행하기
 minutes: 4
-domains: [ckad/configuration]
+domains: [ckad/configuration, cka/workloads]
 about:
   en: The kubelet refuses a container that the API server accepted.
   ko: API 서버가 받아들인 컨테이너를 kubelet이 거부합니다.

@@ -3,7 +3,7 @@ title:
   en: A canary with two Deployments
   ko: Deployment 2개로 하는 카나리 배포
 minutes: 5
-domains: [ckad/deployment]
+domains: [ckad/deployment, cka/workloads]
 about:
   en: The wire of one Service plugs into the Pods of two Deployments.
   ko: Service 하나가 두 Deployment의 Pod에 연결됩니다.
