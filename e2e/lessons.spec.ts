@@ -131,10 +131,14 @@ test('an exam ends with its time, and is exported with the progress of the first
   await page.addInitScript(() =>
     localStorage.setItem('lessons', '["proxy.service","proxy.ipvs","proxy.nftables"]'),
   );
-  await page.goto('/?lang=en&exam=105');
+  // This exam begins with the task on storage.
+  await page.goto('/?lang=en&exam=104');
   await strip.expectPhase('open');
   await expect(strip.part('hint').or(strip.part('help'))).toHaveCount(0);
-  await kubectl(page, 'set image deployment/web nginx=nginx:1.27');
+  const volume = await kubectl(page, 'get pv -o name');
+  await kubectl(page, `patch ${volume.trim()} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`);
+  await kubectl(page, 'delete pod/app pvc/data --force --wait=false');
+  await strip.expectPhase('done');
   await strip.press('continue');
   await strip.expectPhase('open');
   await page.evaluate(() => {

@@ -81,8 +81,8 @@ tasks:
           en: It has no credentials left
           ko: 그 머신에 인증 정보가 남아 있지 않습니다
         found:
-          en: Its `kubelet.conf` is not known to be gone.
-          ko: '`kubelet.conf`가 삭제되었는지 확인되지 않습니다.'
+          en: It still has `kubelet.conf`, or is off.
+          ko: '`kubelet.conf`가 남아 있거나 머신에 접속할 수 없습니다.'
       - get: node/worker-1
         fails: true
         label:

@@ -59,8 +59,8 @@ tasks:
           en: A rule requires this of every new Pod
           ko: 새 Pod도 반드시 따라야 하는 규칙이 있습니다
         found:
-          en: The rule is about `${{ value }}`.
-          ko: 규칙이 보는 레이블은 `${{ value }}`입니다.
+          en: There is no required node affinity for `disk`.
+          ko: '`disk`에 대한 required 노드 어피니티가 없습니다.'
     solution:
       - run: kubectl patch deployment db -p '{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disk","operator":"In","values":["ssd","nvme"]}]}]}}}}}}}'
     after:

@@ -45,8 +45,8 @@ tasks:
           en: '`nightly` keeps 7 backups of `orders`'
           ko: '`nightly`가 `orders`의 백업 7개를 보관하도록 되어 있습니다'
         found:
-          en: It has `${{ value }}`.
-          ko: 지금 값은 `${{ value }}`입니다.
+          en: No Backup of this name has these values.
+          ko: 이 이름과 값을 가진 Backup이 없습니다.
     for: 2s
     solution:
       - apply: backups

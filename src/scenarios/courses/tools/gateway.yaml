@@ -35,8 +35,8 @@ tasks:
           en: The listener `https` of `edge` is programmed
           ko: '`edge`의 리스너 `https`가 Programmed 상태입니다'
         found:
-          en: 'It is ${{ value }}: see `kubectl describe gateway edge`.'
-          ko: ${{ value }} 상태입니다. `kubectl describe gateway edge`를 보세요.
+          en: 'It is missing or invalid: `kubectl describe gateway edge`.'
+          ko: 없거나 올바르지 않습니다. `kubectl describe gateway edge`를 보세요.
       - run: ip=$(kubectl get gateway edge -o jsonpath='{.status.addresses[0].value}' 2>/dev/null) && kubectl get secret shop-tls -o jsonpath='{.data.tls\.crt}' | base64 -d > /tmp/tls.crt && curl -s -m 1 -o /dev/null --cacert /tmp/tls.crt --resolve shop.example.com:443:$ip https://shop.example.com
         label:
           en: Port 443 presents the shop's certificate

@@ -39,6 +39,9 @@ tasks:
         label:
           en: '`fetch` has finished before `nginx` started'
           ko: '`fetch`가 `nginx`보다 먼저 실행을 마쳤습니다'
+        found:
+          en: No init container `fetch` has completed.
+          ko: 완료된 초기화 컨테이너 `fetch`가 없습니다.
       - run: kubectl exec site -c nginx -- grep -q Hello /usr/share/nginx/html/index.html
         label:
           en: '`nginx` has the page'

@@ -66,6 +66,9 @@ tasks:
         label:
           en: A further container has started in `api`
           ko: '`api`에서 추가한 컨테이너가 시작되었습니다'
+        found:
+          en: None has started.
+          ko: 시작된 것이 없습니다.
       - get: pod/api
         same: true
         label:
