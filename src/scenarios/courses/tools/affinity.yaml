@@ -30,7 +30,7 @@ tasks:
       - en: A `nodeSelector` takes one value for a label. Node affinity has the operator `In`, which takes several.
         ko: '`nodeSelector`에는 레이블마다 값을 하나만 쓸 수 있습니다. 노드 어피니티의 `In` 연산자는 값을 여러 개 받습니다.'
       - en: 'Beside `containers`, add `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}`.'
-        ko: '`containers`와 같은 깊이에 `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}`를 넣으세요.'
+        ko: '`containers`와 같은 깊이에 `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}` 줄을 넣으세요.'
     check:
       - ready: deployment/db
         jsonpath: '{.spec.replicas}'

@@ -33,7 +33,7 @@ tasks:
       - en: After **Apply**, `kubectl explain backup.spec` describes the new kind like any other.
         ko: '**적용**을 누르고 나면 `kubectl explain backup.spec`이 새 종류도 다른 종류처럼 설명해 줍니다.'
       - en: 'Its `apiVersion` is the group and the version. In a new file, apply `{apiVersion: example.com/v1, kind: Backup, metadata: {name: nightly}, spec: {database: orders, keep: 7}}`.'
-        ko: '`apiVersion`은 그룹과 버전을 이은 것입니다. 새 파일에 `{apiVersion: example.com/v1, kind: Backup, metadata: {name: nightly}, spec: {database: orders, keep: 7}}`을 적고 적용하세요.'
+        ko: '`apiVersion`은 그룹과 버전을 이은 것입니다. 새 파일에 `{apiVersion: example.com/v1, kind: Backup, metadata: {name: nightly}, spec: {database: orders, keep: 7}}` 내용을 적고 적용하세요.'
     check:
       - get: crd/backups.example.com
         label:
