@@ -136,7 +136,10 @@ test('an exam ends with its time, and is exported with the progress of the first
   await strip.expectPhase('open');
   await expect(strip.part('hint').or(strip.part('help'))).toHaveCount(0);
   const volume = await kubectl(page, 'get pv -o name');
-  await kubectl(page, `patch ${volume.trim()} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`);
+  await kubectl(
+    page,
+    `patch ${volume.trim()} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`,
+  );
   await kubectl(page, 'delete pod/app pvc/data --force --wait=false');
   await strip.expectPhase('done');
   await strip.press('continue');

@@ -206,8 +206,8 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, les
 });
 
 describe('the built-in courses', () => {
-  it('have 50 lessons with distinct ids', () => {
-    expect(BUILT_IN_COURSES.map((c) => c.lessons.length)).toEqual([10, 12, 10, 10, 8]);
+  it('have lessons with distinct ids', () => {
+    expect(BUILT_IN_COURSES.map((c) => c.lessons.length)).toEqual([10, 12, 10, 10, 8, 8, 5]);
     expect(new Set(LESSONS.map((l) => l.id)).size).toBe(LESSONS.length);
   });
 

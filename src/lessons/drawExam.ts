@@ -32,7 +32,9 @@ function drawDomains(random: Prng): readonly Domain[] {
 /** Draws tasks with `exam: true` by the weights of the CKA's domains, at most one of each lesson. */
 export function drawExam(courses: readonly Course[], seed: number): readonly ExamTask[] {
   const random = new Prng(seed);
-  const left = new Set(courses.flatMap((c) => c.lessons).filter((l) => l.tasks.some((t) => t.exam)));
+  const left = new Set(
+    courses.flatMap((c) => c.lessons).filter((l) => l.tasks.some((t) => t.exam)),
+  );
   return drawDomains(random).map((domain) => {
     const pool = [...left].filter((l) => examDomain(l) === domain);
     const lesson = pool[random.int(pool.length)]!;
