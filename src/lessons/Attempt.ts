@@ -245,6 +245,9 @@ export class Attempt {
     for (const [index, check] of checks.sort(([, a], [, b]) => costOf(a) - costOf(b))) {
       const context = { ...this.#context(record, scene), before: record.before?.[index] };
       if (hasFailed) {
+        // The strip does not list it yet.
+        if (check.spoiler && checks.some(([i, c]) => !c.spoiler && results[i]?.passed === false))
+          continue;
         const result = await evaluate(check, { ...context, seconds: LATER_S });
         if (!result.endless) results[index] = result;
         continue;

@@ -6,6 +6,8 @@ import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import { ALL_SCENARIOS } from '../scenarios/scenarios.ts';
 import { DOMAIN_IDS } from './domains.ts';
 import { compileExpression } from './expression.ts';
+import { loadAddress } from './load.ts';
+import { variablesIn } from './variables.ts';
 import { isInFolder } from './lessonFolder.ts';
 
 // The schema of a lesson file, as `docs/lessons.md` describes it.
@@ -13,6 +15,7 @@ import { isInFolder } from './lessonFolder.ts';
 
 const LIST_MAX = 50;
 const SECONDS_MAX = 900;
+const RATE_MAX = 100;
 
 /** A string that `parse` takes without throwing. */
 function parsedBy(parse: (text: string) => unknown) {
@@ -60,6 +63,11 @@ const seconds = v.pipe(
   v.transform((t) => Number.parseInt(t, 10) * (t.endsWith('m') ? 60 : 1)),
   v.maxValue(SECONDS_MAX, 'duration'),
 );
+const address = parsedBy((t) => variablesIn(t).length > 0 || loadAddress(t));
+const rate = v.pipe(
+  v.number(),
+  v.check((n) => Number.isInteger(n) && n >= 1 && n <= RATE_MAX, `expected 1 … ${RATE_MAX}`),
+);
 
 const fault = v.variant('kind', [
   v.strictObject({
@@ -83,20 +91,23 @@ const fault = v.variant('kind', [
   }),
 ]);
 
-const ACTIONS = ['run', 'apply', 'fault', 'mode', 'wait'];
+const ACTIONS = ['run', 'apply', 'fault', 'mode', 'load', 'wait'];
 const step = v.pipe(
   v.strictObject({
     run: v.optional(words),
     apply: v.optional(words),
     fault: v.optional(fault),
     mode: v.optional(v.picklist(['iptables', 'ipvs', 'nftables', 'userspace'])),
+    load: v.optional(address),
+    perSecond: v.optional(rate),
     wait: v.optional(seconds),
     mayFail: v.optional(v.boolean()),
   }),
   v.check((s) => countOf(s, ACTIONS) === 1, `oneOf ${ACTIONS.join(', ')}`),
+  v.check((s) => s.perSecond === undefined || !!s.load, 'missing load'),
 );
 
-const SOURCES = ['get', 'ready', 'run', 'request', 'sent'];
+const SOURCES = ['get', 'ready', 'run', 'request', 'load', 'sent'];
 const check = v.pipe(
   v.strictObject({
     get: v.optional(target),
@@ -107,6 +118,7 @@ const check = v.pipe(
     request: v.optional(words),
     from: v.optional(words),
     host: v.optional(words),
+    load: v.optional(address),
     sent: v.optional(pattern),
     cel: v.optional(parsedBy(compileExpression)),
     jsonpath: v.optional(parsedBy((t) => new JsonPath(t))),

@@ -2,7 +2,16 @@
 import type { SourcedCourse } from './readLesson.ts';
 import { readCourse } from './readLesson.ts';
 
-const FOLDERS = ['concepts', 'fix', 'network', 'config', 'workloads', 'tools', 'cluster'];
+const FOLDERS = [
+  'concepts',
+  'fix',
+  'network',
+  'config',
+  'workloads',
+  'tools',
+  'cluster',
+  'incidents',
+];
 
 const FILES = import.meta.glob<string>('../scenarios/courses/*/*.yaml', {
   query: '?raw',

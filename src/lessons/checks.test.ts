@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CheckContext } from './checks.ts';
+import type { CheckContext, Scene } from './checks.ts';
 import { evaluate } from './checks.ts';
 import type { Check } from './Lesson.ts';
 
@@ -9,7 +9,7 @@ function context(commandsBefore: number): CheckContext {
   const commands = COMMANDS.map((text, at) => ({ at, text }));
   return {
     order: () => Promise.reject(new Error('these checks read only the scene')),
-    scene: { now: commands.length, objects: [], components: [], off: [], commands },
+    scene: { now: commands.length, objects: [], components: [], off: [], load: undefined, commands },
     vars: {},
     commandsBefore,
     signal: new AbortController().signal,
@@ -48,5 +48,45 @@ describe('a comparison', () => {
     ['1', { percent: { of: 4, round: 'up' }, equals: '1' }, true],
   ] as const)('of %j with %j is %s', async (value, fields, expected) => {
     expect(await passes(value, fields)).toBe(expected);
+  });
+});
+
+describe('the check `load`', () => {
+  const QUIET = {
+    address: 'shop.example/',
+    startedAt: 0,
+    isFull: true,
+    calls: 50,
+    failed: 0,
+    failedAt: 0,
+  };
+
+  function read(load: Scene['load'], fields: Check = {}) {
+    const base = context(0);
+    const scene = { ...base.scene, now: 20e6, load };
+    return evaluate({ load: 'http://Shop.example:80', ...fields }, { ...base, scene });
+  }
+
+  it('passes when no recent request has failed', async () => {
+    expect(await read(QUIET)).toEqual({ passed: true, value: '0' });
+  });
+
+  it.each([
+    [undefined, 'noLoad', { address: 'shop.example/' }],
+    [{ ...QUIET, address: 'shop.example/other' }, 'noLoad', { address: 'shop.example/' }],
+    [{ ...QUIET, isFull: false, startedAt: 16e6 }, 'youngLoad', { seconds: 4 }],
+  ])('passes in neither sense with the load %j', async (load, code, values) => {
+    for (const fails of [false, true])
+      expect(await read(load, { fails })).toEqual({ passed: false, finding: { code, values } });
+  });
+
+  it('reports the share of errors, and after a pause the time since the last', async () => {
+    const failing = { ...QUIET, failed: 5, failedAt: 19e6 };
+    expect((await read(failing)).finding).toEqual({ code: 'loadErrors', values: { percent: 10 } });
+    expect(await read(failing, { fails: true })).toEqual({ passed: true, value: '10' });
+    expect((await read({ ...failing, failedAt: 14e6 })).finding).toEqual({
+      code: 'pastErrors',
+      values: { seconds: 6 },
+    });
   });
 });

@@ -20,6 +20,7 @@ import {
 } from './findings.ts';
 import { isReady } from './isReady.ts';
 import type { Check, Lesson } from './Lesson.ts';
+import { readLoad } from './load.ts';
 import type { Outcome } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
 import type { Variables } from './variables.ts';
@@ -60,6 +61,9 @@ export interface CheckResult {
 type Source = Outcome & {
   readonly object?: object | undefined;
   readonly items?: Scene['objects'];
+  readonly finding?: Finding;
+  /** There is nothing to judge, so the check does not pass even with `fails`. */
+  readonly isUnread?: true;
 };
 
 /** Returns the kinds of all objects that the checks of a lesson read. */
@@ -145,9 +149,10 @@ function sendRequest(
 }
 
 async function readSource(check: Check, context: CheckContext): Promise<Source> {
-  const { get = check.ready, run, request, sent } = check;
+  const { get = check.ready, run, request, load, sent } = check;
   const { vars, scene } = context;
   if (get) return readObjects(get, check, context);
+  if (load) return readLoad(fill(load, vars), scene);
   if (request) return sendRequest(fill(request, vars), check, context);
   if (run)
     return onFork(run, context, async (fork, signal) => {
@@ -223,7 +228,8 @@ function fits(check: Check, value: string, { vars, before }: CheckContext): bool
 
 /** Describes a source that has failed, or that has succeeded although it should fail. */
 function sourceFinding(check: Check, source: Source, { scene, vars }: CheckContext): Finding {
-  const { ok, items } = source;
+  const { ok, items, finding } = source;
+  if (finding) return finding;
   const used = variablesIn(check.get ?? check.ready ?? check.run ?? check.request ?? '');
   if (used.some((name) => !Object.hasOwn(vars, name))) return { code: 'later' };
   if (items) {
@@ -271,6 +277,7 @@ export async function evaluate(check: Check, context: CheckContext): Promise<Che
   let source: Source | undefined;
   try {
     source = await readSource(check, context);
+    if (source.isUnread) return { passed: false, finding: sourceFinding(check, source, context) };
     return judge(check, source, context);
   } catch (thrown) {
     const error = (thrown as Error).message;

@@ -14,8 +14,8 @@ export interface Condition {
 }
 
 /** Returns whether the generated texts of a check name no more than a symptom. */
-function isSymptom({ request, ready, jsonpath, cel, labels }: Check): boolean {
-  return (request ?? ready) !== undefined && (jsonpath ?? cel ?? labels) === undefined;
+function isSymptom({ request, load, ready, jsonpath, cel, labels }: Check): boolean {
+  return (request ?? load ?? ready) !== undefined && (jsonpath ?? cel ?? labels) === undefined;
 }
 
 /**

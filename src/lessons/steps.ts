@@ -3,6 +3,7 @@ import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import type { Step } from './Lesson.ts';
+import { loadCommand } from './load.ts';
 import type { Outcome } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
 import type { Variables } from './variables.ts';
@@ -48,6 +49,8 @@ async function runStep(step: Step, context: StepContext): Promise<Outcome> {
     }
   }
   if (step.mode) await order({ ask: 'command', command: { do: 'proxyMode', mode: step.mode } });
+  if (step.load)
+    await order({ ask: 'command', command: loadCommand(fill(step.load, vars), step.perSecond) });
   if (step.wait) await transport.sleep(step.wait * 1e6, signal);
   return { ok: true, output: '' };
 }

@@ -44,3 +44,13 @@ export const TEMPLATES: readonly Template[] = [
   { id: 'configmap', group: 'configuration' },
   { id: 'volume', group: 'configuration' },
 ];
+
+/** Returns the manifest of a template with its add-ons. `read` returns the file of a template. */
+export async function withAddons(
+  id: string,
+  read: (id: string) => Promise<string>,
+): Promise<string> {
+  const { addons = [] } = TEMPLATES.find((t) => t.id === id) ?? {};
+  const [own, ...others] = await Promise.all([id, ...addons].map(read));
+  return [own, ...others.map((t) => t.slice(t.indexOf('# From here on')))].join('---\n');
+}

@@ -9,6 +9,7 @@ import { runCommand } from '../lessons/runCommand.ts';
 import type { ToPage, ToWorker } from '../protocol/messages.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
+import { withAddons } from '../scenarios/templates.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import { Host } from '../worker/Host.ts';
 import { Run } from '../worker/Run.ts';
@@ -75,7 +76,7 @@ export class LessonWorld implements LessonPort {
   readonly hurried = this.transport;
 
   template(id: string): Promise<string> {
-    return readFile(join(TEMPLATES, `${id}.yaml`), 'utf8');
+    return withAddons(id, (name) => readFile(join(TEMPLATES, `${name}.yaml`), 'utf8'));
   }
 
   /** Starts a lesson's cluster and brings it to the beginning of a task. */

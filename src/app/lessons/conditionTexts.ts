@@ -29,8 +29,9 @@ function objectsPhrase(check: Check, name: string, t: TFunction): string {
 
 /** Returns what a check expects of its source, or '' when it has none. */
 function sourcePhrase(check: Check, t: TFunction): string {
-  const { get = check.ready, run, request, from, host, sent, fails } = check;
+  const { get = check.ready, run, request, from, host, load, sent, fails } = check;
   if (get) return objectsPhrase(check, get, t);
+  if (load) return t(fails ? 'label.loadFails' : 'label.load', { address: literal(load) });
   if (sent !== undefined)
     return t(fails ? 'label.notSent' : 'label.sent', { pattern: literal(sent) });
   const url = host ? `${request} (Host: ${host})` : request;

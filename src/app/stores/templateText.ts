@@ -1,5 +1,5 @@
 import i18next from 'i18next';
-import { TEMPLATES } from '../../scenarios/templates.ts';
+import { withAddons } from '../../scenarios/templates.ts';
 
 const TEXTS = import.meta.glob<string>('../../scenarios/templates/*.yaml', {
   query: '?raw',
@@ -18,12 +18,9 @@ function read(id: string): Promise<string> {
 
 /** Returns the manifest of a template and its add-ons, with its comments in the page's language. */
 export async function templateText(id: string): Promise<string> {
-  const { addons = [] } = TEMPLATES.find((t) => t.id === id) ?? {};
-  const [own, others, comments] = await Promise.all([
-    read(id),
-    Promise.all(addons.map(read)),
+  const [text, comments] = await Promise.all([
+    withAddons(id, read),
     COMMENTS[`../../scenarios/templateComments.${i18next.language}.json`]?.(),
   ]);
-  const text = [own, ...others.map((t) => t.slice(t.indexOf('# From here on')))].join('---\n');
   return text.replace(/(?<=# ).*/g, (comment) => comments?.[comment] ?? comment);
 }

@@ -5,6 +5,8 @@ import { newestMember } from '../newestMember.ts';
 import type { Typed } from '../preview/stored.ts';
 import { controlPlaneRows, otherRows } from '../rows/componentRows.ts';
 import type { Run } from '../Run.ts';
+import type { LoadErrors } from '../stream/loadErrors.ts';
+import { loadErrors } from '../stream/loadErrors.ts';
 
 /** The state of a cluster at one moment, as the checks of a lesson read it. */
 export interface Scene {
@@ -15,6 +17,7 @@ export interface Scene {
   readonly components: readonly ComponentRow[];
   /** Names of the machines without power. */
   readonly off: readonly string[];
+  readonly load: LoadErrors | undefined;
   /** The commands of this branch up to now, each as one line. */
   readonly commands: readonly { readonly at: number; readonly text: string }[];
 }
@@ -43,6 +46,7 @@ export function sceneAnswer(run: Run, q: { readonly kinds: readonly string[] }):
     objects,
     components: [...controlPlane, ...otherRows(cluster, new Set(controlPlane.map((c) => c.id)))],
     off: down.map((k) => k.machine),
+    load: loadErrors(cluster),
     commands: run.commands.map(({ at, command }) => ({ at, text: lineOf(command) })),
   };
 }

@@ -1,0 +1,95 @@
+id: coin-toss
+title:
+  en: Same shop, different luck
+  ko: 운에 따라 열리는 서점
+minutes: 6
+domains: [cka/troubleshooting, cka/networking, ckne/services]
+causes: hidden
+about:
+  en: For some customers the book list hangs. The shop’s own manifests are all correct.
+  ko: 일부 고객에게만 도서 목록이 뜨지 않습니다. 서점의 매니페스트에는 잘못이 없습니다.
+start:
+  steps:
+    - apply: shop
+    - wait: 12s
+    - run: |
+        nodes() { kubectl get pods -n bookshop -l app=$1 -o jsonpath='{range .items[*]}{.spec.nodeName}{"\n"}{end}'; }
+        kubectl label node $(nodes web | grep -v $(nodes stock) | head -1) network-test=true
+    - run: |
+        kubectl patch daemonset kube-proxy -n kube-system -p '
+        spec: {template: {spec: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
+          {nodeSelectorTerms: [{matchExpressions: [{key: network-test, operator: DoesNotExist}]}]}}}}}}'
+    - wait: 5s
+    - run: kubectl rollout restart deployment catalog -n bookshop
+    - wait: 5s
+    - load: books.example.com/books/
+    - wait: 5s
+tasks:
+  - id: repair
+    text:
+      en: '**“My friend next to me sees the books at once, and my screen stays blank. A minute later it is the other way round.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
+      ko: '**“옆자리 친구는 책이 바로 뜨는데 제 화면은 계속 하얘요. 조금 뒤에는 또 반대고요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+    exam: true
+    view: application
+    panel: terminal
+    hints:
+      - en: Which `web` Pod gets answers for `/books/`, and which does not? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
+        ko: 어느 `web` Pod가 `/books/`에 응답하고, 어느 Pod가 못 하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
+      - en: The two are alike, except for their node. What does that node lack? `kubectl get pods -A -o wide --sort-by=.spec.nodeName`
+        ko: 두 Pod는 노드만 다릅니다. 그 노드에는 무엇이 빠져 있나요? `kubectl get pods -A -o wide --sort-by=.spec.nodeName`
+      - en: Why is it left out? Compare `affinity` in `kubectl get ds kube-proxy -n kube-system -o yaml` with `kubectl get nodes --show-labels`.
+        ko: 왜 빠졌을까요? `kubectl get ds kube-proxy -n kube-system -o yaml`의 `affinity`를 `kubectl get nodes --show-labels`와 비교하세요.
+    check:
+      - load: books.example.com/books/
+        label:
+          en: No customer gets an error for 10 s
+          ko: 10초 동안 고객에게 오류가 없습니다
+      - get: deployments
+        namespace: bookshop
+        cel: >-
+          [['web', 'nginx', '2'], ['catalog', 'http-echo', '2'], ['stock', 'redis', '1']].filter(p, !items.exists(d,
+          d.metadata.name == p[0] && d.spec.template.spec.containers.exists(c, c.image.contains(p[1]))
+          && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
+        equals: ''
+        label:
+          en: '`web`, `catalog` and `stock` keep running'
+          ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
+        found:
+          en: '`${{ value }}`: too few ready Pods, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+      - run: |
+          page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
+          page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&
+            kubectl logs -n bookshop -l app=catalog | grep -q sample
+        spoiler: true
+        label:
+          en: The shop serves its own pages
+          ko: 서점의 원래 페이지가 나옵니다
+        found:
+          en: The front page or the list from `catalog` is missing.
+          ko: 첫 페이지나 `catalog`의 도서 목록이 나오지 않습니다.
+      - run: kubectl exec -n bookshop deploy/stock -- timeout 1 redis-cli -h catalog -p 5678 ping; test $? = 124
+        spoiler: true
+        label:
+          en: Only `web` may call `catalog`
+          ko: '`web`만 `catalog`를 호출할 수 있습니다'
+        found:
+          en: '`stock` is not blocked.'
+          ko: '`stock`의 호출이 차단되지 않습니다.'
+      - run: |
+          served=$(kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide | grep Running)
+          for node in $(kubectl get nodes --field-selector spec.unschedulable=false -o name); do
+            echo "$served" | grep -q " ${node#node/} " || exit 1
+          done
+        spoiler: true
+        label:
+          en: The next Pod is safe on any node
+          ko: 다음 Pod는 어느 노드에서든 안전합니다
+        found:
+          en: One node would give a new Pod the same trouble.
+          ko: 새 Pod가 같은 문제를 겪을 노드가 남아 있습니다.
+    solution:
+      - run: kubectl label nodes -l network-test network-test-
+    after:
+      en: '**What happened:** A label left over from a network test kept kube-proxy off one node. The node stayed Ready and kept its old rules, which worked until the Pods of `catalog` were replaced. Then they led to addresses that no longer existed. **Prevention:** Drain a node before you experiment on it, and alert when kube-proxy has fewer Pods than there are nodes.'
+      ko: '**원인:** 네트워크 테스트 후 남은 레이블 때문에 노드 하나에서 kube-proxy가 실행되지 않았습니다. 노드는 Ready인 채로 예전 규칙을 썼고, `catalog`의 Pod가 교체되자 그 규칙이 이미 사라진 주소로 요청을 보냈습니다. **재발 방지:** 노드에서 실험하기 전에 먼저 drain하고, kube-proxy의 Pod 수가 노드 수보다 적으면 알림이 오게 하세요.'

@@ -1,0 +1,78 @@
+id: nothing-changed
+title:
+  en: Nobody changed anything
+  ko: 아무도 건드리지 않았는데
+minutes: 5
+domains: [cka/troubleshooting, cka/workloads, ckad/configuration]
+causes: hidden
+about:
+  en: Every second visit fails, and there was no release today.
+  ko: 두 번에 한 번꼴로 실패하는데, 오늘은 배포도 없었습니다.
+start:
+  steps:
+    - apply: shop
+    - wait: 12s
+    - run: kubectl get configmap settings -n bookshop -o yaml | sed 's|catalog:5678|127.0.0.1:5678|' | kubectl replace -f -
+    - wait: 10s
+    - run: kubectl delete -n bookshop --wait=false $(kubectl get pods -n bookshop -l app=web -o name | head -1)
+    - wait: 7s
+    - load: books.example.com/books/
+    - wait: 5s
+tasks:
+  - id: repair
+    text:
+      en: '**“About every second time, I get an error page instead of the books. Your support says that nothing was changed today.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
+      ko: '**“두 번에 한 번은 책 대신 오류 화면이 나와요. 고객센터에서는 오늘 바꾼 게 없다던데요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+    exam: true
+    view: application
+    panel: terminal
+    hints:
+      - en: 'Half of the requests, and two servers: which one fails, and whom does it call? `kubectl logs -n bookshop -l app=web --prefix --tail=3`'
+        ko: 서버는 둘인데 절반이 실패합니다. 어느 쪽이 어디를 호출하다 실패하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
+      - en: The failing Pod is the younger one. What did it read at its start? `kubectl describe configmap settings -n bookshop`
+        ko: 실패하는 쪽은 나중에 생긴 Pod입니다. 시작할 때 무엇을 읽었나요? `kubectl describe configmap settings -n bookshop`
+      - en: The list is at `catalog:5678`. Correct it with `kubectl edit configmap settings -n bookshop`, and only then restart `web`.
+        ko: 도서 목록은 `catalog:5678`에 있습니다. `kubectl edit configmap settings -n bookshop`으로 먼저 고친 다음 `web`을 재시작하세요.
+    check:
+      - load: books.example.com/books/
+        label:
+          en: No customer gets an error for 10 s
+          ko: 10초 동안 고객에게 오류가 없습니다
+      - get: deployments
+        namespace: bookshop
+        cel: >-
+          [['web', 'nginx', '2'], ['catalog', 'http-echo', '2'], ['stock', 'redis', '1']].filter(p, !items.exists(d,
+          d.metadata.name == p[0] && d.spec.template.spec.containers.exists(c, c.image.contains(p[1]))
+          && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
+        equals: ''
+        label:
+          en: '`web`, `catalog` and `stock` keep running'
+          ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
+        found:
+          en: '`${{ value }}`: too few ready Pods, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+      - run: |
+          page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
+          page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&
+            kubectl logs -n bookshop -l app=catalog | grep -q sample
+        spoiler: true
+        label:
+          en: The shop serves its own pages
+          ko: 서점의 원래 페이지가 나옵니다
+        found:
+          en: The front page or the list from `catalog` is missing.
+          ko: 첫 페이지나 `catalog`의 도서 목록이 나오지 않습니다.
+      - run: kubectl exec -n bookshop deploy/stock -- timeout 1 redis-cli -h catalog -p 5678 ping; test $? = 124
+        spoiler: true
+        label:
+          en: Only `web` may call `catalog`
+          ko: '`web`만 `catalog`를 호출할 수 있습니다'
+        found:
+          en: '`stock` is not blocked.'
+          ko: '`stock`의 호출이 차단되지 않습니다.'
+    solution:
+      - run: kubectl get configmap settings -n bookshop -o yaml | sed 's|127.0.0.1:5678|catalog:5678|' | kubectl replace -f -
+      - run: kubectl rollout restart deployment web -n bookshop
+    after:
+      en: '**What happened:** A developer’s address, `127.0.0.1`, got into the ConfigMap. nginx reads its configuration only at its start, so nothing failed until one Pod was replaced. Restarting first would have broken the other one too. **Prevention:** Give each version of a ConfigMap a new name, as Kustomize does. A change is then a rollout, which fails while you watch and can be undone.'
+      ko: '**원인:** 개발용 주소 `127.0.0.1`이 ConfigMap에 들어갔습니다. nginx는 시작할 때만 설정을 읽으므로 Pod 하나가 교체되고 나서야 문제가 드러났습니다. 재시작부터 했다면 남은 Pod도 고장 났을 것입니다. **재발 방지:** Kustomize처럼 ConfigMap의 버전마다 새 이름을 붙이세요. 설정 변경이 곧 롤아웃이 되므로 문제가 바로 드러나고 롤백할 수도 있습니다.'

@@ -1,0 +1,87 @@
+id: rush-hour
+title:
+  en: Slow when it matters
+  ko: 손님이 몰리면 느려짐
+minutes: 5
+domains: [cka/troubleshooting, cka/workloads, ckad/observability]
+causes: hidden
+about:
+  en: The shop works at night, and gives up when the customers come.
+  ko: 밤에는 잘 되던 서점이 손님이 몰리자 버티지 못합니다.
+start:
+  steps:
+    - apply: shop
+    - wait: 12s
+    - run: kubectl set resources deployment catalog -n bookshop --requests=cpu=10m --limits=cpu=10m
+    - wait: 5s
+    - load: books.example.com/books/
+      perSecond: 10
+    - wait: 15s
+tasks:
+  - id: repair
+    text:
+      en: '**“Last night the shop was only a bit slow. Now that the sale has begun, I wait and wait, and no book appears.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
+      ko: '**“어젯밤에는 조금 느린 정도였는데, 할인이 시작되고부터는 아무리 기다려도 책이 안 나와요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+    exam: true
+    view: application
+    panel: terminal
+    hints:
+      - en: It depends on the number of customers, so something is used up. Is it the machines? `kubectl top nodes`
+        ko: 손님 수에 따라 달라진다면 어떤 자원이 바닥난 것입니다. 머신이 바쁜가요? `kubectl top nodes`
+      - en: The machines are idle. Which Pods stay at one and the same figure? `kubectl top pods -n bookshop`
+        ko: 머신은 한가합니다. 사용량이 같은 값에 붙어 있는 Pod가 있나요? `kubectl top pods -n bookshop`
+      - en: Compare that figure with Limits in `kubectl describe deployment catalog -n bookshop`, and give it room with `kubectl set resources`.
+        ko: 그 값을 `kubectl describe deployment catalog -n bookshop`의 Limits와 비교하고, `kubectl set resources`로 여유를 주세요.
+    check:
+      - load: books.example.com/books/
+        label:
+          en: No customer gets an error for 10 s
+          ko: 10초 동안 고객에게 오류가 없습니다
+      - get: deployments
+        namespace: bookshop
+        cel: >-
+          [['web', 'nginx', '2'], ['catalog', 'http-echo', '2'], ['stock', 'redis', '1']].filter(p, !items.exists(d,
+          d.metadata.name == p[0] && d.spec.template.spec.containers.exists(c, c.image.contains(p[1]))
+          && has(d.status.readyReplicas) && d.status.readyReplicas >= int(p[2]))).map(p, p[0]).join(', ')
+        equals: ''
+        label:
+          en: '`web`, `catalog` and `stock` keep running'
+          ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
+        found:
+          en: '`${{ value }}`: too few ready Pods, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+      - run: |
+          page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
+          page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&
+            kubectl logs -n bookshop -l app=catalog | grep -q sample
+        spoiler: true
+        label:
+          en: The shop serves its own pages
+          ko: 서점의 원래 페이지가 나옵니다
+        found:
+          en: The front page or the list from `catalog` is missing.
+          ko: 첫 페이지나 `catalog`의 도서 목록이 나오지 않습니다.
+      - run: kubectl exec -n bookshop deploy/stock -- timeout 1 redis-cli -h catalog -p 5678 ping; test $? = 124
+        spoiler: true
+        label:
+          en: Only `web` may call `catalog`
+          ko: '`web`만 `catalog`를 호출할 수 있습니다'
+        found:
+          en: '`stock` is not blocked.'
+          ko: '`stock`의 호출이 차단되지 않습니다.'
+      - get: deployment/catalog
+        namespace: bookshop
+        jsonpath: '{.spec.template.metadata.annotations.kubarium/cpu-per-request}'
+        same: true
+        spoiler: true
+        label:
+          en: A request costs as much as before
+          ko: 요청 하나의 처리 비용이 그대로입니다
+        found:
+          en: '`kubarium/cpu-per-request` stands for the program’s code. Put `7ms` back.'
+          ko: '`kubarium/cpu-per-request`는 프로그램 코드를 대신하는 값입니다. `7ms`로 되돌리세요.'
+    solution:
+      - run: kubectl set resources deployment catalog -n bookshop --requests=cpu=100m --limits=cpu=500m
+    after:
+      en: '**What happened:** To save money, `catalog` was limited to 10m of CPU: 1 ms in every 100 ms, while a request needs 7 ms. A CPU limit kills nothing and causes no event; the requests just queue. Even the autoscaler’s 5 Pods are too few. **Prevention:** Take limits from a load test, not from a quiet night, and alert on throttling.'
+      ko: '**원인:** 비용을 줄이려고 `catalog`의 CPU limit을 10m로 낮췄습니다. 100ms마다 1ms만 쓸 수 있는데 요청 하나에 7ms가 듭니다. CPU limit은 컨테이너를 종료하지도 이벤트를 남기지도 않고, 요청만 밀립니다. 오토스케일러의 최대치인 Pod 5개로도 모자랍니다. **재발 방지:** limit은 한가한 밤의 사용량이 아니라 부하 테스트로 정하고, 스로틀링에 알림을 설정하세요.'
