@@ -18,7 +18,7 @@ test('an incident keeps its load through a reload and a reset, and ends when the
   await page.locator('[data-id="browser/load"]').click();
   await expect(errors).toContainText('No load runs on books.example.com/books/');
   await strip.press('menu');
-  await strip.press('reset');
+  await strip.press('rebuild');
   await expect(errors).toContainText('100 % of the requests fail', { timeout: 30_000 });
   await page.evaluate(() => window.kubarium.kubectl('rollout undo deploy/catalog -n bookshop'));
   await strip.press('forward');
