@@ -28,22 +28,22 @@ tasks:
   - id: repair
     text:
       en: '**“My friend next to me sees the books at once, and my screen stays blank. A minute later it is the other way round.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
-      ko: '**“옆자리 친구는 책이 바로 뜨는데 제 화면은 계속 하얘요. 조금 뒤에는 또 반대고요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+      ko: '**“옆자리 친구는 책이 바로 뜨는데 제 화면은 계속 하얘요. 조금 뒤에는 또 반대고요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: Which `web` Pod gets answers for `/books/`, and which does not? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
-        ko: 어느 `web` Pod가 `/books/`에 응답하고, 어느 Pod가 못 하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
-      - en: The two are alike, except for their node. What does that node lack? `kubectl get pods -A -o wide --sort-by=.spec.nodeName`
-        ko: 두 Pod는 노드만 다릅니다. 그 노드에는 무엇이 빠져 있나요? `kubectl get pods -A -o wide --sort-by=.spec.nodeName`
-      - en: Why is it left out? Compare `affinity` in `kubectl get ds kube-proxy -n kube-system -o yaml` with `kubectl get nodes --show-labels`.
-        ko: 왜 빠졌을까요? `kubectl get ds kube-proxy -n kube-system -o yaml`의 `affinity`를 `kubectl get nodes --show-labels`와 비교하세요.
+      - en: Which `web` Pod gets answers for `/books/`, and which does not? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
+        ko: 어느 `web` Pod가 `/books/`에 응답하고, 어느 Pod가 못 하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
+      - en: They differ only in their node, where kube-proxy routes to Services. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
+        ko: 두 Pod는 노드만 다릅니다. Service로 가는 길은 노드의 kube-proxy가 만듭니다. `kubectl get pods -A -o wide | grep -E ' web-|kube-proxy'`
+      - en: Which label keeps it off that node? Remove the label. `kubectl get ds kube-proxy -n kube-system -o yaml | grep -A6 affinity:`
+        ko: 어떤 레이블 때문에 그 노드만 빠졌나요? 그 레이블을 지우세요. `kubectl get ds kube-proxy -n kube-system -o yaml | grep -A6 affinity:`
     check:
       - load: books.example.com/books/
         label:
-          en: No customer gets an error for 10 s
-          ko: 10초 동안 고객에게 오류가 없습니다
+          en: No errors for 10 s
+          ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
         cel: >-
@@ -55,8 +55,8 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: too few ready Pods, or another program.'
-          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
           page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&

@@ -20,22 +20,22 @@ tasks:
   - id: repair
     text:
       en: '**“The front page opens at once. But when I click on the books, the wheel just spins and spins.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
-      ko: '**“첫 화면은 바로 뜨는데, 도서 목록을 누르면 빙글빙글 로딩만 계속돼요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+      ko: '**“첫 화면은 바로 뜨는데, 도서 목록을 누르면 빙글빙글 로딩만 계속돼요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
       - en: Walk the path one call at a time. Does `web` reach `catalog`? `kubectl exec -n bookshop deploy/web -- curl -sS -m 2 catalog:5678`
         ko: 경로를 한 구간씩 확인하세요. `web`에서 `catalog`에 접속되나요? `kubectl exec -n bookshop deploy/web -- curl -sS -m 2 catalog:5678`
-      - en: A closed port refuses at once; silence means dropped packets. `kubectl describe networkpolicies -n bookshop`
-        ko: 닫힌 포트는 바로 거부합니다. 응답이 없다면 패킷이 버려지는 것입니다. `kubectl describe networkpolicies -n bookshop`
-      - en: A call must be allowed to leave and to enter. Add an egress rule for just this call, and keep the rest closed.
-        ko: 호출은 나가는 쪽과 들어오는 쪽에서 모두 허용되어야 합니다. 이 호출만 허용하는 egress 규칙을 추가하고 나머지는 막아 두세요.
+      - en: A closed port refuses at once; silence means dropped packets. `kubectl get networkpolicies -n bookshop`
+        ko: 닫힌 포트는 바로 거부합니다. 응답이 없다면 패킷이 버려지는 것입니다. `kubectl get networkpolicies -n bookshop`
+      - en: 'A call must be allowed to leave as well as to enter. Allow just this one: `kubectl edit networkpolicy audit-egress -n bookshop`'
+        ko: 나가는 쪽과 들어오는 쪽이 모두 허용해야 합니다. 이 호출만 허용하세요. `kubectl edit networkpolicy audit-egress -n bookshop`
     check:
       - load: books.example.com/books/
         label:
-          en: No customer gets an error for 10 s
-          ko: 10초 동안 고객에게 오류가 없습니다
+          en: No errors for 10 s
+          ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
         cel: >-
@@ -47,8 +47,8 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: too few ready Pods, or another program.'
-          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
           page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&
@@ -79,8 +79,8 @@ tasks:
     solution:
       - apply: web-to-catalog
     after:
-      en: '**What happened:** After an audit, the NetworkPolicy `audit-egress` let the shop’s Pods call only DNS. `only-web` still allowed the call into `catalog`, but it could no longer leave `web`. **Prevention:** List the calls that an application makes, apply their rules before the one that denies the rest, and test a page that needs them all.'
-      ko: '**원인:** 보안 점검 후 추가한 NetworkPolicy `audit-egress`가 서점의 Pod에 DNS 호출만 허용했습니다. `catalog`로 들어오는 호출은 `only-web`이 허용했지만, 그 호출이 `web`에서 나가지 못했습니다. **재발 방지:** 애플리케이션에 필요한 호출을 정리해 허용 규칙부터 적용한 뒤 나머지를 차단하고, 그 호출을 모두 거치는 페이지로 테스트하세요.'
+      en: '**What happened:** After an audit, the NetworkPolicy `audit-egress` let `web` call only DNS. `only-web` still allowed the call into `catalog`, but it could no longer leave `web`. **Prevention:** List the calls that an application makes, apply their rules before the one that denies the rest, and test a page that needs them all.'
+      ko: '**원인:** 보안 점검 후 추가한 NetworkPolicy `audit-egress`가 `web`에 DNS 호출만 허용했습니다. `catalog`로 들어오는 호출은 `only-web`이 허용했지만, 그 호출이 `web`에서 나가지 못했습니다. **재발 방지:** 애플리케이션에 필요한 호출을 정리해 허용 규칙부터 적용한 뒤 나머지를 차단하고, 그 호출을 모두 거치는 페이지로 테스트하세요.'
 files:
   audit: |
     apiVersion: networking.k8s.io/v1
@@ -89,7 +89,9 @@ files:
       name: audit-egress
       namespace: bookshop
     spec:
-      podSelector: {}
+      podSelector:
+        matchLabels:
+          app: web
       policyTypes: [Egress]
       egress:
         - to:

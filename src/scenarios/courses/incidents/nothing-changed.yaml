@@ -22,22 +22,22 @@ tasks:
   - id: repair
     text:
       en: '**“About every second time, I get an error page instead of the books. Your support says that nothing was changed today.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
-      ko: '**“두 번에 한 번은 책 대신 오류 화면이 나와요. 고객센터에서는 오늘 바꾼 게 없다던데요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+      ko: '**“두 번에 한 번은 책 대신 오류 화면이 나와요. 고객센터에서는 오늘 바꾼 게 없다던데요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: 'Half of the requests, and two servers: which one fails, and whom does it call? `kubectl logs -n bookshop -l app=web --prefix --tail=3`'
-        ko: 서버는 둘인데 절반이 실패합니다. 어느 쪽이 어디를 호출하다 실패하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
-      - en: The failing Pod is the younger one. What did it read at its start? `kubectl describe configmap settings -n bookshop`
-        ko: 실패하는 쪽은 나중에 생긴 Pod입니다. 시작할 때 무엇을 읽었나요? `kubectl describe configmap settings -n bookshop`
+      - en: 'Half of the requests, and two servers: which one fails, and whom does it call? `kubectl logs -n bookshop -l app=web --prefix --tail=2`'
+        ko: 서버는 둘인데 절반이 실패합니다. 어느 쪽이 어디를 호출하다 실패하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
+      - en: The failing Pod is the younger one. What did it read at its start? `kubectl describe configmap settings -n bookshop | grep -C2 proxy`
+        ko: 실패하는 쪽은 나중에 생긴 Pod입니다. 시작할 때 무엇을 읽었나요? `kubectl describe configmap settings -n bookshop | grep -C2 proxy`
       - en: The list is at `catalog:5678`. Correct it with `kubectl edit configmap settings -n bookshop`, and only then restart `web`.
         ko: 도서 목록은 `catalog:5678`에 있습니다. `kubectl edit configmap settings -n bookshop`으로 먼저 고친 다음 `web`을 재시작하세요.
     check:
       - load: books.example.com/books/
         label:
-          en: No customer gets an error for 10 s
-          ko: 10초 동안 고객에게 오류가 없습니다
+          en: No errors for 10 s
+          ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
         cel: >-
@@ -49,8 +49,8 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: too few ready Pods, or another program.'
-          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
           page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&

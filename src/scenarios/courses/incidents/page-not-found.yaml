@@ -20,22 +20,22 @@ tasks:
   - id: repair
     text:
       en: '**“Your book list says ‘Not Found’. I reload and it is back, and then it is gone again.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
-      ko: '**“도서 목록을 누르면 페이지가 없다고 나와요. 새로고침하면 됐다가 또 안 돼요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+      ko: '**“도서 목록을 누르면 페이지가 없다고 나와요. 새로고침하면 됐다가 또 안 돼요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
     hints:
-      - en: Only a share fails, so the servers differ. Who answers 404? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
-        ko: 일부만 실패한다면 서버마다 응답이 다른 것입니다. 누가 404로 응답하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=3`
-      - en: '`web` should have 2 Pods. How many endpoints does its Service have? `kubectl describe service web -n bookshop`'
-        ko: '`web`의 Pod는 2개여야 합니다. Service의 엔드포인트는 몇 개인가요? `kubectl describe service web -n bookshop`'
+      - en: Only a share fails, so the servers differ. Who answers 404? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
+        ko: 일부만 실패한다면 서버마다 응답이 다른 것입니다. 누가 404로 응답하나요? `kubectl logs -n bookshop -l app=web --prefix --tail=2`
+      - en: '`web` should have 2 Pods. How many endpoints does its Service have? `kubectl get endpointslices -n bookshop`'
+        ko: '`web`의 Pod는 2개여야 합니다. Service의 엔드포인트는 몇 개인가요? `kubectl get endpointslices -n bookshop`'
       - en: 'A Service takes every Pod that fits its selector. Take the odd one out: `kubectl get pods -n bookshop --show-labels`'
         ko: Service는 셀렉터에 맞는 Pod를 모두 씁니다. 잘못 끼어든 Pod를 빼세요. `kubectl get pods -n bookshop --show-labels`
     check:
       - load: books.example.com/books/
         label:
-          en: No customer gets an error for 10 s
-          ko: 10초 동안 고객에게 오류가 없습니다
+          en: No errors for 10 s
+          ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
         cel: >-
@@ -47,8 +47,8 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: too few ready Pods, or another program.'
-          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
           page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&

@@ -20,8 +20,8 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“Last night the shop was only a bit slow. Now that the sale has begun, I wait and wait, and no book appears.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
-      ko: '**“어젯밤에는 조금 느린 정도였는데, 할인이 시작되고부터는 아무리 기다려도 책이 안 나와요.”** 여러분이 `bookshop`의 당직자입니다. 서점의 기능과 보안은 그대로 두고 오류를 없애세요.'
+      en: '**“Last night it was just slow. Since the sale began, I wait and no book appears.”** You are on call for `bookshop`. Stop the errors, and keep the shop whole and protected.'
+      ko: '**“어젯밤에는 조금 느린 정도였는데, 할인이 시작되고부터는 아무리 기다려도 책이 안 나와요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal
@@ -30,13 +30,13 @@ tasks:
         ko: 손님 수에 따라 달라진다면 어떤 자원이 바닥난 것입니다. 머신이 바쁜가요? `kubectl top nodes`
       - en: The machines are idle. Which Pods stay at one and the same figure? `kubectl top pods -n bookshop`
         ko: 머신은 한가합니다. 사용량이 같은 값에 붙어 있는 Pod가 있나요? `kubectl top pods -n bookshop`
-      - en: Compare that figure with Limits in `kubectl describe deployment catalog -n bookshop`, and give it room with `kubectl set resources`.
-        ko: 그 값을 `kubectl describe deployment catalog -n bookshop`의 Limits와 비교하고, `kubectl set resources`로 여유를 주세요.
+      - en: 'Give it room with `kubectl set resources`. Now it has: `kubectl describe deploy catalog -n bookshop | grep -A3 Limits`'
+        ko: limit과 비교하고 `kubectl set resources`로 여유를 주세요. `kubectl describe deploy catalog -n bookshop | grep -A3 Limits`
     check:
       - load: books.example.com/books/
         label:
-          en: No customer gets an error for 10 s
-          ko: 10초 동안 고객에게 오류가 없습니다
+          en: No errors for 10 s
+          ko: 10초 동안 오류가 없습니다
       - get: deployments
         namespace: bookshop
         cel: >-
@@ -48,8 +48,8 @@ tasks:
           en: '`web`, `catalog` and `stock` keep running'
           ko: '`web`, `catalog`, `stock`이 계속 실행됩니다'
         found:
-          en: '`${{ value }}`: too few ready Pods, or another program.'
-          ko: '`${{ value }}`: 준비된 Pod가 모자라거나 다른 프로그램입니다.'
+          en: '`${{ value }}`: fewer ready Pods than at the start, or another program.'
+          ko: '`${{ value }}`: 준비된 Pod가 처음보다 적거나 다른 프로그램입니다.'
       - run: |
           page() { kubectl exec -n ingress-nginx deploy/ingress-nginx-controller -- curl -sSf -m 1 -H 'Host: books.example.com' "localhost$1"; }
           page / | grep -q nginx && page '/books/?sample' | grep -q '312 books in stock' &&
