@@ -9,7 +9,14 @@ function context(commandsBefore: number): CheckContext {
   const commands = COMMANDS.map((text, at) => ({ at, text }));
   return {
     order: () => Promise.reject(new Error('these checks read only the scene')),
-    scene: { now: commands.length, objects: [], components: [], off: [], load: undefined, commands },
+    scene: {
+      now: commands.length,
+      objects: [],
+      components: [],
+      off: [],
+      load: undefined,
+      commands,
+    },
     vars: {},
     commandsBefore,
     signal: new AbortController().signal,

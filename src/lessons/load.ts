@@ -29,7 +29,12 @@ export function readLoad(
 ): Outcome & { readonly finding: Finding; readonly isUnread?: true } {
   const address = loadAddress(text);
   const secondsSince = (at: number): number => Math.floor((now - at) / 1e6);
-  const unread = (finding: Finding) => ({ ok: false, output: '', finding, isUnread: true as const });
+  const unread = (finding: Finding) => ({
+    ok: false,
+    output: '',
+    finding,
+    isUnread: true as const,
+  });
   if (load?.address !== address) return unread({ code: 'noLoad', values: { address } });
   if (load.failed > 0) {
     const percent = Math.max(1, Math.round((100 * load.failed) / load.calls));
