@@ -10,6 +10,7 @@ import { bootManifests } from './bootstrap/manifests.ts';
 import { Informer } from './client/Informer.ts';
 import type { ControllerManager } from './controllers/ControllerManager.ts';
 import type { EtcdActor } from './etcd/EtcdActor.ts';
+import { noteBreak } from './operations/noteBreak.ts';
 import { KubectlActor, requestOf } from './operations/KubectlActor.ts';
 import { applyFault, faultError } from './operations/faults.ts';
 import { startProcesses, stopProcess, systemdOf } from './machine/systemd/startProcesses.ts';
@@ -265,6 +266,7 @@ export class Cluster {
         return readConfiguration(c.configuration).mistakes.join('\n') || undefined;
       case 'writeFile':
         return fileError(this.sim, c);
+      case 'break':
       case 'reloadUnits':
         return systemdOf(this.sim, c.machine) ? undefined : `no machine ${c.machine}`;
       case 'traffic':
@@ -349,6 +351,9 @@ export class Cluster {
         break;
       case 'kubeadm':
         this.kubeadm.take(c);
+        break;
+      case 'break':
+        noteBreak(this.sim, c);
         break;
       case 'addWorker':
         this.#add(c.machine ?? this.#nextWorker());

@@ -84,6 +84,8 @@ export type ToWorker =
       readonly hurry?: boolean;
       /** It belongs to the same action as the call before it, so that one Undo drops both. */
       readonly continues?: boolean;
+      /** It begins no chain, so no story shows it. */
+      readonly background?: boolean;
     }
   /** A watch or a followed log. `stream`s follow until it ends or is cancelled. */
   | {

@@ -30,10 +30,16 @@ export type Remedy =
     }
   | { readonly do: 'restart' | 'rollBack' | 'inspect' | 'why'; readonly object: string }
   | { readonly do: 'logs'; readonly object: string; readonly container: string }
-  | { readonly do: 'line' };
+  /** Runs a line in the terminal. */
+  | { readonly do: 'type'; readonly line: string }
+  | { readonly do: 'line' | 'members' };
 
 /** The kinds of problems. `docs/problems.md` describes each. */
 export type ProblemId =
+  | 'component-fails'
+  | 'component-stopped'
+  | 'manifest-missing'
+  | 'etcd-no-majority'
   | 'ingress-no-controller'
   | 'ingress-no-rule'
   | 'ingress-service-missing'
@@ -84,6 +90,25 @@ export type ProblemId =
   | 'hpa-no-metrics-server'
   | 'hpa-no-request';
 
+/** Where a wrong setting is written: a path on the machine, a key of a ConfigMap, or a workload. */
+export interface QuotedLine {
+  readonly file: string;
+  /** From 1. */
+  readonly line?: number;
+  readonly text?: string;
+}
+
+/** A fault of the catalogue whose cause the user has to find. */
+export interface Puzzle {
+  readonly fault: string;
+  readonly machine: string;
+  /** µs. */
+  readonly since: number;
+  readonly isRevealed: boolean;
+  /** It is `mended` while all works again, and stays `solved` once that is recorded. */
+  readonly state: 'open' | 'mended' | 'solved';
+}
+
 /** A problem as programs get it. */
 export interface Problem {
   readonly id: ProblemId;
@@ -91,6 +116,9 @@ export interface Problem {
   readonly object: string;
   /** Plain English. */
   readonly sentence: string;
+  /** For a program of the cluster itself: `cp-1/etcd`, and the place of its wrong setting if it has one. */
+  readonly component?: string;
+  readonly source?: QuotedLine;
 }
 
 /** A problem as the page shows it. Lists of them are in the order in which a request meets them. */
@@ -106,6 +134,8 @@ export interface Finding extends Pick<Problem, 'id' | 'object'> {
   readonly pods: readonly string[];
   /** How many probes in a row have failed, if that restarted a container. */
   readonly failedProbes?: number;
+  /** Is set for a program of the cluster itself, which `at` names: `cp-1/etcd`. */
+  readonly component?: { readonly source?: QuotedLine; readonly log?: string };
   readonly tone: 'red' | 'amber';
   readonly button: Worded;
   readonly remedy: Remedy;

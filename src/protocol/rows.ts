@@ -13,6 +13,16 @@ export interface ComponentRow {
   readonly raft?: RaftRow;
   /** kube-proxy in the ipvs mode only: how it chooses endpoints. */
   readonly scheduler?: string;
+  readonly symptom?: Symptom | undefined;
+  /** The tag of its image, `v1.35.7`: for the API server, the scheduler and the controller manager. */
+  readonly version?: string | undefined;
+}
+
+/** How a program fails. `from` and `until` are the wait before its next start, µs; 0 for none. */
+export interface Symptom {
+  readonly kind: 'crashing' | 'notStarted' | 'crippled' | 'noRuntime';
+  readonly from: number;
+  readonly until: number;
 }
 
 /** A member of etcd. */
@@ -34,6 +44,8 @@ export interface NodeRow {
   readonly controlPlane: boolean;
   /** Is false until it has joined and has a Node, and after `kubeadm reset`. */
   readonly joined: boolean;
+  /** It has the packages, and nothing that kubeadm writes. */
+  readonly prepared?: boolean;
   /** The kubelet's version as its Node reports it, `v1.35.7`; '' without a Node. */
   readonly version: string;
   /** The last run of kubeadm that changed it, with the phases that have begun, the present one last. */

@@ -28,7 +28,7 @@ export interface ShellFiles {
   /** Without it, `rm` hides a file from this shell only. */
   readonly remove?: (name: string) => void;
   /** Writes a file and shows it in an editor. */
-  readonly open?: (name: string, text: string) => void;
+  readonly open?: (name: string, text: string, line: number) => void;
 }
 
 /** The home directory of the terminal's user. */
@@ -124,9 +124,9 @@ export class HomeFiles implements TerminalFiles {
     if (!this.get(dirName(path)) && this.get(path)) this.#keepParents(path);
   }
 
-  open(path: string, text: string): boolean {
+  open(path: string, text: string, line: number): boolean {
     if (!this.#host?.open) return false;
-    this.#host.open(this.#nameOf(path), text);
+    this.#host.open(this.#nameOf(path), text, line);
     this.#private.delete(path);
     return true;
   }

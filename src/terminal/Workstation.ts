@@ -19,7 +19,7 @@ export interface TerminalFiles extends FileSystem {
   /** Gives the host back a file that a redirection has just emptied, if one of the inputs is unreadable. */
   spare?(path: string, inputs: readonly string[]): void;
   /** Shows a file in the host's editor; returns false when it has none. */
-  open?(path: string, text: string): boolean;
+  open?(path: string, text: string, line: number): boolean;
 }
 
 /** The terminal of a command. Background jobs write to that of the latest command. */

@@ -107,7 +107,7 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
       stdin: inputOf(c),
       variables: c.env,
       random: () => c.random(),
-      edit: (name, text) => home.open?.(absolutePath(home.directory, name), text) === true,
+      edit: (name, text) => home.open?.(absolutePath(home.directory, name), text, 1) === true,
       execInControlPlane: (pod, command) => execInControlPlane(w, io, pod, command),
       pause: () => keyboard.pause(),
     };

@@ -65,8 +65,8 @@ const failing =
     throw error(c.name);
   };
 
-function openInEditor(files: TerminalFiles, path: string, text: string): void {
-  if (!files.open?.(path, text)) throw new NotModelled('an editor outside of the page');
+function openInEditor(files: TerminalFiles, path: string, text: string, line: number): void {
+  if (!files.open?.(path, text, line)) throw new NotModelled('an editor outside of the page');
 }
 
 /** `vi`. A node's file is edited as a copy, which Enter writes back. */
@@ -74,6 +74,7 @@ function editor({ files: own, node }: Workstation, keyboard: Keyboard): AsyncPro
   return async ({ args, cwd, user, now }, io) => {
     const files = new Files(own, { cwd, user, umask: 0o022 }, now);
     const names = args.filter((a) => !/^[-+]./.test(a));
+    const line = Number(args.findLast((a) => /^\+\d+$/.test(a)) ?? 1);
     for (const name of names.length > 0 ? names : ['new.yaml']) {
       if (!node && name.startsWith('/etc/kubernetes/'))
         throw new ToolError(`${name} belongs to a node: first run "ssh ${FIRST_NODE}"`);
@@ -84,14 +85,14 @@ function editor({ files: own, node }: Workstation, keyboard: Keyboard): AsyncPro
       decodeFile(name, text);
       if (node) {
         const copy = childPath(node.home.directory, `${node.name}:${baseName(name)}`);
-        openInEditor(node.home, copy, text);
+        openInEditor(node.home, copy, text, line);
         io.out(`${name} is open in the editor; Enter saves it on the node\n`);
         await keyboard.pause(true);
         if (io.signal.aborted) return 1;
         files.write(name, node.home.get(copy)?.text ?? text);
         node.home.remove(copy);
       } else {
-        openInEditor(own, files.realPath(name), text);
+        openInEditor(own, files.realPath(name), text, line);
         io.out(`${name} is open in the editor; changes are saved as you type\n`);
       }
     }

@@ -14,7 +14,7 @@ import type {
   TraceRowView,
 } from '../protocol/rows.ts';
 import { newestMember } from './newestMember.ts';
-import { controlPlaneRows, otherRows } from './rows/componentRows.ts';
+import { controlPlaneRows, otherRows, symptomsOf } from './rows/componentRows.ts';
 import { eventRow } from './rows/eventRow.ts';
 import { nodeRow } from './rows/nodeRow.ts';
 import { objectRow } from './rows/objectRow.ts';
@@ -106,7 +106,7 @@ export class Observer {
   readonly #large: boolean;
   #revision = 0;
   #etcdId: string | undefined;
-  /** Modes of the kube-proxies, in order, and the progress of kubeadm. */
+  /** Modes of the kube-proxies, in order, the progress of kubeadm, and the symptoms. */
   #settings = '';
   #lifecycle = -1;
   #marks: TraceMarks;
@@ -248,19 +248,22 @@ export class Observer {
   #machines(out: RowChanges): void {
     const { sim } = this.#cluster;
     const rows = controlPlaneRows(this.#cluster);
-    for (const r of rows) this.#component(r, out);
+    const symptoms = symptomsOf(this.#cluster);
+    const add = (r: ComponentRow): void =>
+      this.#component({ ...r, symptom: symptoms.get(r.id) }, out);
+    for (const r of rows) add(r);
     const modes = this.#cluster.proxies
       .map(({ proxier: { state } }) => `${state.mode} ${state.scheduler}`)
       .join();
-    const settings = modes + this.#cluster.kubeadm.progress;
+    const settings = modes + this.#cluster.kubeadm.progress + JSON.stringify([...symptoms]);
     if (sim.lifecycle === this.#lifecycle && settings === this.#settings) return;
     this.#lifecycle = sim.lifecycle;
     this.#settings = settings;
     this.#count();
     const present = new Set(rows.map((r) => r.id));
-    for (const r of otherRows(this.#cluster, present)) {
+    for (const r of otherRows(this.#cluster, present, sim.actors, symptoms)) {
       present.add(r.id);
-      this.#component(r, out);
+      add(r);
     }
     for (const id of [...this.#components.keys()].filter((x) => !present.has(x))) {
       this.#components.delete(id);

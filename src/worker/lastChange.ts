@@ -9,6 +9,7 @@ export function isChange(c: ClusterCommand): boolean {
   if (c.do === 'request')
     return !READS.has(c.method) && !c.query?.['continues'] && c.query?.['dryRun'] === undefined;
   if (c.do === 'kubeadm') return c.step === 'begin';
+  if (c.do === 'break') return c.step === 'begin' || c.step === 'puzzle';
   return c.do !== 'open' && c.do !== 'cancel';
 }
 
@@ -27,9 +28,16 @@ function kubeadmRun(commands: readonly RecordedCommand[], n: number): RecordedCo
   return isOwn ? limit : undefined;
 }
 
+/** Returns the beginning of the fault of the catalogue that the n-th command is a part of. */
+function faultBegin(commands: readonly RecordedCommand[], n: number): RecordedCommand | undefined {
+  const next = commands.find(({ command: c }, i) => i > n && c.do === 'break')?.command;
+  if (next?.do !== 'break' || next.step !== 'end') return undefined;
+  return commands.findLast(({ command: c }, i) => i <= n && c.do === 'break' && isChange(c));
+}
+
 /**
  * Returns the virtual time at which the user's last action began to change something, µs; 0 for none.
- * The requests of one Apply are one action, and so is one run of kubeadm.
+ * The requests of one Apply are one action, and so are one run of kubeadm and one fault of the catalogue.
  */
 export function lastChange({
   commands,
@@ -41,7 +49,7 @@ export function lastChange({
     ({ command: c }) =>
       isChange(c) && !(c.do === 'kubeadm' && c.step === 'begin' && c.action === 'token'),
   );
-  const run = kubeadmRun(commands, last);
+  const run = faultBegin(commands, last) ?? kubeadmRun(commands, last);
   if (run) return run.at;
   if (!commands[last]?.continues) return commands[last]?.at ?? 0;
   const begins = commands.findLastIndex(

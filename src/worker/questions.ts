@@ -13,6 +13,7 @@ import type { RunInput } from '../protocol/RunInput.ts';
 import { applicationAnswer } from './application/applicationAnswer.ts';
 import { controlPlaneView } from './answers/controlPlaneView.ts';
 import { containerView, imageNotes } from './answers/imageAnswers.ts';
+import { puzzleOf } from './answers/puzzle.ts';
 import { Diagnosis } from './diagnosis/Diagnosis.ts';
 import { plainProblem } from './diagnosis/wording.ts';
 import { election } from './failover/election.ts';
@@ -220,6 +221,8 @@ export const QUESTIONS = {
     Diagnosis.ifCheap(cluster)?.findings() ?? ('unexamined' as const),
   /** The same for programs. */
   plainProblems: ({ cluster }: Run) => Diagnosis.of(cluster).findings().map(plainProblem),
+  /** The newest fault that was set as a puzzle, and whether it is mended. */
+  puzzle: puzzleOf,
   /** State hash: 16 hexadecimal digits. */
   hash: ({ cluster }: Run): string => runHash(cluster),
   /** Virtual time, ms. */

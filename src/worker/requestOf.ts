@@ -13,5 +13,6 @@ export function requestOf(m: Asking): RequestCommand {
     ...(m.query ? { query: m.query } : {}),
     ...(m.headers ? { headers: m.headers } : {}),
     ...('body' in m && m.body !== undefined ? { body: m.body } : {}),
+    ...(m.type === 'call' && m.background ? { background: true } : {}),
   };
 }

@@ -28,6 +28,7 @@ function Agent({ place, l, binary, box }: AgentProps) {
   const folded = isFolded(l, id);
   const drawn = useCluster((s) => isAgentDrawn(s, id, folded));
   const state = useCluster((s) => s.components[id]?.state);
+  const symptom = useCluster((s) => s.components[id]?.symptom?.kind);
   // The mode is written only while the nodes have different ones.
   const mode = useCluster((s) =>
     binary === 'kube-proxy' && proxyModes(s).includes(',') ? (s.components[id]?.detail ?? '') : '',
@@ -36,14 +37,14 @@ function Agent({ place, l, binary, box }: AgentProps) {
   const select = useView((s) => s.select);
   if (!drawn) return null;
   const word = state ? t(`state.${state}`) : t('booting');
-  const said = mode === '' ? word : `${word}, ${mode}`;
+  const said = [word, mode, symptom && t(`symptom.${symptom}`)].filter(Boolean).join(', ');
   const runtime = binary === 'containerd';
   const text = runtime ? t(place.narrow ? 'runtime.short' : 'runtime') : mode || binary;
   const dot = box.w <= DOT_W;
   const classes = [runtime ? 'runtime' : 'port', dot ? 'spot-only' : '', `b-${binary}`, state];
   return (
     <li
-      className={`${classes.join(' ')} ${selected ? 'sel' : ''}`}
+      className={`${classes.join(' ')} ${selected ? 'sel' : ''} ${symptom ? 'stuck' : ''}`}
       style={boxStyle(box)}
       data-id={id}
       data-actor={id}

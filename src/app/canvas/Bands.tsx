@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { quorumOf } from '../graph/componentMark.ts';
 import type { Layout } from '../graph/layout.ts';
+import { hasLowBand } from '../graph/layout.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { boxStyle } from './boxStyle.ts';
 
@@ -26,7 +27,8 @@ function Band({ l, name }: { l: Layout; name: keyof Layout['bands'] }) {
   const { t } = useTranslation('canvas');
   const box = l.bands[name];
   if (box.h === 0) return null;
-  const form = l.narrow ? 'above' : l.gutter < ROOMY_GUTTER ? 'slim' : '';
+  const isSlim = l.gutter < ROOMY_GUTTER || hasLowBand(l);
+  const form = l.narrow ? 'above' : isSlim ? 'slim' : '';
   return (
     <div className={`band ${name} ${form}`} style={boxStyle(box)}>
       <div

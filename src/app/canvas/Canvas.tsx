@@ -2,11 +2,14 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { roomIn } from '../graph/focus.ts';
 import type { Layout, Level, Room } from '../graph/layout.ts';
+import { withTexts } from '../i18n/withTexts.ts';
 import { late } from '../kit/late.tsx';
 import { useCluster } from '../stores/clusterStore.ts';
 import { isSystem } from '../stores/isSystem.ts';
 import { useLessonOpen } from '../stores/lessonStore.ts';
 import { isPlain, useMotion } from '../stores/motion.ts';
+import { useProblems } from '../stores/problemStore.ts';
+import { useScene } from '../stores/sceneStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { ApplyLine } from './ApplyLine.tsx';
 import { DotMap } from './DotMap.tsx';
@@ -25,6 +28,12 @@ import { useSpatialKeys } from './useSpatialKeys.ts';
 import { useThingMenu } from './useThingMenu.tsx';
 
 const UsageLines = late(async () => (await import('./UsageLines.tsx')).UsageLines);
+const MapProblems = late(
+  withTexts(
+    ['problems'],
+    async () => (await import('../application/problems/MapProblems.tsx')).MapProblems,
+  ),
+);
 
 /** A smaller map has no legend. */
 const LEGEND_FROM = { width: 620, height: 400 };
@@ -70,6 +79,8 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const showsUsage = useCluster(
     (s) => details && level === 'card' && [...s.pods.values()].some((p) => !isSystem(p.namespace)),
   );
+  const isFailing = useProblems((all) => all.some((p) => p.component));
+  const inScene = useScene((s) => s.scene !== undefined);
   useProbeTicks(section);
   const diagram = level !== 'dot' && width > 0;
   const isShrunk = Math.max(l.width / width, l.height / height) > (l.narrow ? NARROW_SHRINK : 1);
@@ -97,6 +108,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
       {diagram && section && !camera.moved && !l.narrow && <ApplyLine map={section} l={l} />}
       {section && <Explainer map={section} l={l} />}
       {showsUsage && section && <UsageLines map={section} />}
+      {diagram && section && isFailing && !inScene && <MapProblems map={section} l={l} />}
       {menu}
     </section>
   );

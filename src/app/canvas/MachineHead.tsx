@@ -6,12 +6,14 @@ import { useCluster } from '../stores/clusterStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { boxStyle } from './boxStyle.ts';
 import { nodeMark } from './nodeStatus.ts';
+import { Version } from './Version.tsx';
 
 /** Renders what is wrong with a node in one word, or else with Details its address. */
 function Note({ node }: { node: NodeRow }) {
   const { t } = useTranslation('canvas');
   const details = useView((s) => s.details);
   if (!node.powered) return <span className="note-word fail">{t('poweredOff')}</span>;
+  if (node.prepared) return details && <span className="ip">{node.ip}</span>;
   if (node.status === 'NotReady' || node.status === 'Unknown') {
     return <span className="note-word fail">NotReady</span>;
   }
@@ -25,7 +27,7 @@ export function MachineHead({ name, box, part }: { name: string; box: Box; part:
   const { t } = useTranslation('canvas');
   const node = useCluster((s) => s.nodes[name]);
   const select = useView((s) => s.select);
-  const present = node && node.status !== 'Absent';
+  const present = node && node.status !== 'Absent' && !node.prepared;
   return (
     <button
       type="button"
@@ -38,6 +40,7 @@ export function MachineHead({ name, box, part }: { name: string; box: Box; part:
     >
       <Mark name={present ? nodeMark(node) : 'c-stand'} size={15} />
       <b className="cut">{name}</b>
+      {present && <Version of={node.version} />}
       {node && node.pressure.length > 0 && (
         <span className="pressure" title={node.pressure.join(', ')}>
           <Mark name="n-pressure" />

@@ -1,5 +1,6 @@
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isUnfinished } from '../graph/joining.ts';
 import type { Box, Layout, Place } from '../graph/layout.ts';
 import type { Interior } from '../graph/stations.ts';
 import { interiorOf, isCompact } from '../graph/stations.ts';
@@ -58,7 +59,7 @@ function Cni({ node, box }: { node: string; box: Box }) {
 }
 
 function Pods({ place, l, n, vacant, water }: MachineData & Pick<Interior, 'water'>) {
-  if (water.h === 0) return null;
+  if (water.h === 0 || place.aside) return null;
   const tiled = !place.controlPlane && l.level !== 'card';
   // The key makes a tile read its Pods again.
   if (tiled) return <TileBody key={String(l.details)} node={place.name} />;
@@ -90,7 +91,9 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
     isCompact(place) ? 'compact' : '',
     place.brief ? 'brief' : '',
     place.narrow ? 'spine' : '',
-    present ? node.status : 'absent',
+    present && !place.aside ? node.status : 'absent',
+    place.aside ? 'aside' : '',
+    node && isUnfinished(node) ? 'unfinished' : '',
     present && !node.schedulable ? 'cordon' : '',
     node?.powered === false ? 'off' : '',
     selected ? 'sel' : '',
@@ -100,13 +103,13 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
     <li
       className={classes.join(' ')}
       data-id={`Node/${name}`}
-      aria-label={t('nodeItem', { name, status })}
+      aria-label={t('nodeItem', { name, status: place.aside ? t('aside') : status })}
     >
       <MachineHead name={name} box={head} part={controlPlane ? 'ControlPlaneNode' : 'Node'} />
       {controlPlane && <Components {...data} stations={stations} />}
       <Agents place={place} l={l} stations={stations} />
-      {meters && <Meters node={name} box={meters} />}
-      {meters && <Cni node={name} box={stations['cni']!} />}
+      {meters && !place.aside && <Meters node={name} box={meters} />}
+      {meters && !place.aside && <Cni node={name} box={stations['cni']!} />}
       <Pods {...data} water={water} />
     </li>
   );

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../protocol/problems.ts';
 import type { ObjectRow } from '../../protocol/rows.ts';
 import type { Box, Layout } from '../graph/layout.ts';
+import { hasLowBand } from '../graph/layout.ts';
 import type { ShelfRow } from '../graph/shelf.ts';
 import { shelf, steadyRows } from '../graph/shelf.ts';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
@@ -164,7 +165,7 @@ function useRows(held: readonly ShelfRow[] | undefined): readonly ShelfRow[] {
 function placeIn(l: Layout): Box {
   const band = l.bands.workers.h > 0 ? l.bands.workers : l.bands.controlPlane;
   if (l.narrow) return { x: band.w - 186, y: band.y + 2, w: 180, h: LINK_PX };
-  const top = band.h > 150 ? BAND_TITLE_PX : BAND_TITLE_PX - 16;
+  const top = hasLowBand(l) ? BAND_TITLE_PX - 16 : BAND_TITLE_PX;
   return { x: band.x + 4, y: band.y + top, w: l.gutter - 12, h: band.h - top - 4 };
 }
 

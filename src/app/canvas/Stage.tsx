@@ -3,7 +3,12 @@ import { ReactFlow, ViewportPortal } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import type { MouseEvent } from 'react';
 import { memo, useMemo } from 'react';
+import { isUnfinished, newestOfMixed } from '../graph/joining.ts';
 import type { Box, Layout } from '../graph/layout.ts';
+import { withTexts } from '../i18n/withTexts.ts';
+import { late } from '../kit/late.tsx';
+import type { ClusterView } from '../stores/clusterStore.ts';
+import { useCluster } from '../stores/clusterStore.ts';
 import { useFirstScreen } from '../stores/firstScreen.ts';
 import { Bands } from './Bands.tsx';
 import './canvas.css';
@@ -20,6 +25,8 @@ import { TileMarks } from './tiles/TileMarks.tsx';
 import type { Camera } from './useCamera.ts';
 import { WaitingPods } from './WaitingPods.tsx';
 import { WireLayer } from './WireLayer.tsx';
+
+const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
 
 const NODE_TYPES = { machine: MachineNode, client: ClientNode };
 /** In the narrow form, lit routes pass under kubectl. */
@@ -68,6 +75,14 @@ function chooseMachine({ target, currentTarget }: MouseEvent): void {
   currentTarget.querySelector<HTMLElement>('.hh')?.click();
 }
 
+function hasTags(s: ClusterView): boolean {
+  return (
+    Object.values(s.nodes).some((n) => isUnfinished(n) || n.kubeadm?.state === 'running') ||
+    s.componentIds.some((id) => s.components[id]!.symptom) ||
+    newestOfMixed(s) !== ''
+  );
+}
+
 interface Props {
   readonly l: Layout;
   readonly camera: Camera;
@@ -79,6 +94,7 @@ interface Props {
 export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
   const nodes = useNodes(l);
   const { start, onMove, onMoveEnd, setFlow } = camera;
+  const isTagged = useCluster(hasTags);
   if (!start) return null;
   return (
     <ReactFlow
@@ -112,6 +128,7 @@ export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
         {!bare && <Shelf l={l} />}
         <KinLines l={l} />
         <WaitingPods l={l} />
+        {isTagged && <Tags l={l} />}
         <FateLayer l={l} />
         <SceneOnMap l={l} />
       </ViewportPortal>

@@ -21,12 +21,14 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
   const { t } = useTranslation('canvas');
   const id = `${machine}/${binary}`;
   const state = useCluster((s) => s.components[id]?.state);
+  const symptom = useCluster((s) => s.components[id]?.symptom?.kind);
   const selected = useView((s) => s.selected === id);
   const select = useView((s) => s.select);
   const stuck = useCluster((s) => binary === 'etcd' && withoutQuorum(s.components));
   const lost = stuck && state !== 'down';
   const word = lost ? t('state.noQuorum') : state ? t(`state.${state}`) : '';
-  const mark = lost ? 'e-noq' : state ? componentMark(binary, state) : 'c-stand';
+  const usual = state ? componentMark(binary, state) : 'c-stand';
+  const mark = symptom === 'crashing' ? 'crashloop' : lost ? 'e-noq' : usual;
   const wide = binary === 'etcd' || binary === 'kube-apiserver';
   const classes = [
     'comp',
@@ -34,10 +36,11 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
     wide ? 'wide' : 'half',
     wide && counters ? 'counters' : '',
     state ?? 'booting',
-    lost ? 'stuck' : '',
+    lost || symptom ? 'stuck' : '',
     selected ? 'sel' : '',
   ];
-  const name = state ? t('componentItem', { binary, machine, state: word }) : binary;
+  const said = symptom ? `${word}, ${t(`symptom.${symptom}`)}` : word;
+  const name = state ? t('componentItem', { binary, machine, state: said }) : binary;
   return (
     <li
       className={classes.join(' ')}

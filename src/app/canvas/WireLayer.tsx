@@ -1,5 +1,6 @@
 import { memo, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { unwired } from '../graph/joining.ts';
 import type { Layout } from '../graph/layout.ts';
 import type { Line, Wires } from '../graph/lines.ts';
 import { wires } from '../graph/lines.ts';
@@ -48,13 +49,14 @@ function Layer({ l, lines, name }: { l: Layout; lines: readonly Line[]; name: st
 export const WireLayer = memo(function WireLayer({ l }: { l: Layout }) {
   const agents = useMemo(() => agentsIn(l), [l]);
   const ids = useCluster(
-    useShallow((s) =>
-      agents.filter(([id, folded]) => isAgentDrawn(s, id, folded)).map(([id]) => id),
-    ),
+    useShallow((s) => [
+      ...agents.filter(([id, folded]) => !isAgentDrawn(s, id, folded)).map(([id]) => id),
+      ...unwired(s),
+    ]),
   );
   const w: Wires = useMemo(() => {
-    const there = new Set(ids);
-    return wires(l, (id) => there.has(id));
+    const without = new Set(ids);
+    return wires(l, (id) => !without.has(id));
   }, [l, ids]);
   return (
     <>

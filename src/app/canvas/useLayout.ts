@@ -1,4 +1,6 @@
 import { useMemo } from 'react';
+import type { NodeRow } from '../../protocol/rows.ts';
+import { isAside } from '../graph/joining.ts';
 import type { Layout, Level, MachineInput, Room } from '../graph/layout.ts';
 import { layout } from '../graph/layout.ts';
 import { useCluster } from '../stores/clusterStore.ts';
@@ -20,26 +22,29 @@ function expected(e: ExpectedMachines): string {
   return [...masters, ...workers].join(' ');
 }
 
-function present(names: readonly string[], controlPlanes: readonly string[]): string {
-  const words = names.map((n) => (controlPlanes.includes(n) ? `*${n}` : n));
-  return words.sort(byNumber.compare).join(' ');
+/** Numbered workers come before others, and machines that have not joined last. */
+function rankOf(n: NodeRow): number {
+  return n.controlPlane ? 0 : (isAside(n) ? 3 : 1) + (/\d$/.test(n.name) ? 0 : 1);
+}
+
+function present(nodes: readonly NodeRow[]): string {
+  return nodes
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || byNumber.compare(a.name, b.name))
+    .map((n) => `${n.controlPlane ? '*' : isAside(n) ? '?' : ''}${n.name}`)
+    .join(' ');
 }
 
 function inputOf(word: string): MachineInput {
-  const controlPlane = word.startsWith('*');
-  return { name: controlPlane ? word.slice(1) : word, controlPlane };
+  const name = word.replace(/^[*?]/, '');
+  return { name, controlPlane: word.startsWith('*'), aside: word.startsWith('?') };
 }
 
 /** The geometry; a new one only when machines come, go or change their role, or the level, the room or its layers change. */
 export function useLayout(e: ExpectedMachines, level: Level, { width, height }: Room): Layout {
-  const names = useCluster((s) => s.machines);
+  const nodes = useCluster((s) => s.nodes);
   const guests = useCluster(hasGuests);
   const details = useView((s) => s.details);
-  const planes = useCluster((s) => s.machines.filter((n) => s.nodes[n]?.controlPlane).join(' '));
-  const key = useMemo(
-    () => (names.length === 0 ? expected(e) : present(names, planes.split(' '))),
-    [names, planes, e],
-  );
+  const key = useMemo(() => present(Object.values(nodes)) || expected(e), [nodes, e]);
   return useMemo(() => {
     const room = width > 0 && height > 0 ? { width, height, details, guests } : undefined;
     return layout(key.split(' ').map(inputOf), level, room);

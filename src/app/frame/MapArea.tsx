@@ -9,6 +9,7 @@ import { firstLook } from '../link/firstLook.ts';
 import { useLateSelection } from '../stores/useLateSelection.ts';
 import { domName } from '../stores/views.ts';
 import { useView } from '../stores/viewStore.ts';
+import { ClusterNotes } from './ClusterNotes.tsx';
 import { MapView } from './MapView.tsx';
 import { firstSizes, rememberResize } from './panelSizes.ts';
 import { ViewBar } from './ViewBar.tsx';
@@ -49,7 +50,10 @@ export function MapArea({ machines }: { machines: ExpectedMachines }) {
   const inspecting = useView((s) => (s.details && s.view === 'cluster') || s.selected !== '');
   return (
     <div className="map-area">
-      <ViewBar hasSlots />
+      <div>
+        <ViewBar hasSlots />
+        <ClusterNotes />
+      </div>
       <Group orientation="horizontal" id="map-area">
         <Panel id={`panel-${domName(view)}`} className="panel" minSize={280}>
           <Guard what="panel">

@@ -4,12 +4,18 @@ import { isFolded, stationOf, stationsOf } from './stations.ts';
 /** Widths of the lines' names, enough for every language. */
 const NAME_W = { raft: 38, api: 38, data: 92 } as const;
 
+interface RaftPiece extends Readonly<Record<'x0' | 'x1' | 'y', number>> {
+  /** The ids of its two members. */
+  readonly ends: readonly string[];
+}
+
 /** Returns the pieces of the Raft line, each between two neighbouring members of etcd. */
-export function raftPieces(l: Layout): readonly { x0: number; x1: number; y: number }[] {
+export function raftPieces(l: Layout): readonly RaftPiece[] {
   const masters = [...l.places.values()].filter((p) => p.controlPlane);
   const members = masters.map((p) => stationOf(l, `${p.name}/etcd`)!);
   return members.slice(1).map((s, i) => {
-    return { x0: members[i]!.x + members[i]!.w, x1: s.x, y: s.y + s.h / 2 };
+    const left = members[i]!;
+    return { x0: left.x + left.w, x1: s.x, y: s.y + s.h / 2, ends: [left.id, s.id] };
   });
 }
 

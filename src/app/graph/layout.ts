@@ -13,6 +13,8 @@ import {
 export interface MachineInput {
   readonly name: string;
   readonly controlPlane: boolean;
+  /** It has not joined. Such machines come last. */
+  readonly aside?: boolean;
 }
 
 /** How much of a machine is drawn: a rack with rows, a small rack of marks, or only a dot field. */
@@ -27,9 +29,7 @@ export interface Box {
 }
 
 /** A machine's position. `row` is the row of its workers, -1 for the control plane. */
-export interface Place extends Box {
-  readonly name: string;
-  readonly controlPlane: boolean;
+export interface Place extends Box, MachineInput {
   /** A narrow card: its components are stops of one line. */
   readonly narrow: boolean;
   /** A low or narrow card, without room for secondary text. */
@@ -85,6 +85,7 @@ const WORKER_MAX_H = 400;
 /** Cards below these heights are brief. */
 const DETAILED_MASTER_H = 145;
 const DETAILED_WORKER_H = 150;
+const LOW_BAND_H = 150;
 const LAPTOP: Room = { width: 1040, height: 700 };
 
 /** Returns the left edge and the width of each of `count` cards, centred in a band. */
@@ -133,6 +134,14 @@ function guestsHeight(g: Grid, guests: boolean): number {
   return Math.min(Math.max(g.height - taken, GUESTS_H), WORKER_MAX_H / 2);
 }
 
+/** Ends the ground of a single row of workers before the machines that have not joined. */
+function besideOthers(band: Box, workers: readonly Place[], g: Grid): Box {
+  const first = workers.find((p) => p.aside);
+  if (!first || g.rows > 1 || g.narrow) return band;
+  const end = first === workers[0] ? band.x + g.across.gutter : first.x;
+  return { ...band, w: end - g.across.gap / 2 - band.x };
+}
+
 /** Returns a client's box on a line: at the left end, or in the narrow form after the first stop. */
 function clientOn(g: Grid, y: number, narrowX: number, most: number): Box {
   const h = g.narrow ? 22 : Math.min(most, 2 * g.down.toApi - 10);
@@ -178,7 +187,7 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     width: g.width,
     height: dataY + down.foot,
     places: new Map([...masters, ...workers].map((p) => [p.name, p])),
-    bands: { controlPlane: upper, workers: lower },
+    bands: { controlPlane: upper, workers: besideOthers(lower, workers, g) },
     gutter: across.gutter,
     trunkX0: g.narrow ? 8 : kubectl.x + kubectl.w,
     trunkX1: g.width - Math.max(across.right, across.pad),
@@ -189,4 +198,9 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     kubectl,
     browser: clientOn(g, dataY, 92, 24),
   };
+}
+
+/** Returns whether the band with the list of objects is so low that its title must be small. */
+export function hasLowBand({ bands }: Layout): boolean {
+  return (bands.workers.h || bands.controlPlane.h) <= LOW_BAND_H;
 }

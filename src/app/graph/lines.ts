@@ -27,7 +27,7 @@ export interface Wires {
   readonly stops: readonly Stop[];
 }
 
-/** Whether a component is drawn: one that is not has no line. */
+/** Whether a station has a line. */
 export type Has = (actor: string) => boolean;
 
 interface Drawing {
@@ -61,7 +61,9 @@ function through(stops: readonly Station[], y0: number): string {
   return `M${stops[0]!.lineX} ${y0}${gaps.join('')}`;
 }
 
-function dataSpur(p: Place, l: Layout, y: number, out: Drawing): void {
+function dataSpur(p: Place, l: Layout, has: Has, out: Drawing): void {
+  if (!has(`${p.name}/cni`)) return;
+  const y = l.rows[p.row]?.dataY ?? l.dataY;
   const x = stationAt(l, p, 'cni').lineX;
   out.under.push(spur('data', `M${x} ${p.y + p.h - 8}V${y}`));
   out.stops.push({ kind: 'data', x, y });
@@ -75,15 +77,18 @@ function masterWires(p: Place, l: Layout, has: Has, out: Drawing): void {
   const inner = p.narrow
     ? through(elected, api.y + api.h)
     : `${elected.map((s) => `M${s.lineX} ${s.y + s.h}V${api.y}`).join('')}M${x} ${api.y + api.h}`;
-  out.over.push(spur('api', `M${x} ${etcd.y + etcd.h}V${api.y}${inner}V${l.apiY}`));
-  out.stops.push({ kind: 'api', x, y: l.apiY });
+  if (has(api.id)) {
+    out.over.push(spur('api', `M${x} ${etcd.y + etcd.h}V${api.y}${inner}V${l.apiY}`));
+    out.stops.push({ kind: 'api', x, y: l.apiY });
+  }
   for (const port of ['kubelet', 'kube-proxy'].map((b) => stationAt(l, p, b))) {
     if (has(port.id)) out.under.push(spur('api', bent(port.lineX, l.apiY, port.y + port.h)));
   }
-  if (l.rows.length === 0) dataSpur(p, l, l.dataY, out);
+  if (l.rows.length === 0) dataSpur(p, l, has, out);
 }
 
 function workerWires(p: Place, l: Layout, has: Has, out: Drawing): void {
+  if (!has(`${p.name}/kubelet`)) return;
   const row = l.rows[p.row]!;
   const ports = [stationAt(l, p, 'kubelet')];
   if (has(`${p.name}/kube-proxy`)) ports.push(stationAt(l, p, 'kube-proxy'));
@@ -93,7 +98,7 @@ function workerWires(p: Place, l: Layout, has: Has, out: Drawing): void {
   } else {
     out.under.push(spur('api', ports.map((s) => bent(s.lineX, row.apiY, s.y)).join('')));
   }
-  dataSpur(p, l, row.dataY, out);
+  dataSpur(p, l, has, out);
 }
 
 function trunks(l: Layout, stops: readonly Stop[]): Line[] {
@@ -114,7 +119,7 @@ function trunks(l: Layout, stops: readonly Stop[]): Line[] {
     const port = stationAt(l, last, 'kube-proxy').lineX - (last.narrow ? 0 : BEND / 2);
     if (i > 0) paths.api.push(`M${risers.api} ${l.apiY}V${row.apiY - 8}q0 8 8 8H${port}`);
     if (row.dataY === l.dataY) continue;
-    const x1 = Math.max(...along('data', row.dataY));
+    const x1 = Math.max(risers.data + 8, ...along('data', row.dataY));
     paths.data.push(`M${x1} ${row.dataY}H${risers.data + 8}q-8 0 -8 8V${l.dataY}`);
   }
   return (['api', 'data'] as const).flatMap((kind) =>
@@ -124,9 +129,11 @@ function trunks(l: Layout, stops: readonly Stop[]): Line[] {
 
 /** Returns all lines of the picture. Each represents a Link. */
 export function wires(l: Layout, has: Has): Wires {
-  const over = raftPieces(l).map(({ x0, x1, y }): Line => {
-    return { kind: 'raft', weight: 'trunk', d: `M${x0} ${y}H${x1}` };
-  });
+  const over = raftPieces(l)
+    .filter(({ ends }) => ends.every(has))
+    .map(({ x0, x1, y }): Line => {
+      return { kind: 'raft', weight: 'trunk', d: `M${x0} ${y}H${x1}` };
+    });
   const out: Drawing = { under: [], over, stops: [] };
   for (const p of l.places.values()) {
     if (p.controlPlane) masterWires(p, l, has, out);

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { isAside } from '../graph/joining.ts';
 import { podMark } from '../graph/podMark.ts';
 import { Mark } from '../kit/Mark.tsx';
 import { useView } from '../stores/viewStore.ts';
@@ -91,6 +92,7 @@ function StateWord({ selected }: { selected: Selected }) {
     }
     case 'node': {
       const { row } = selected;
+      if (row.powered && isAside(row)) return <p className="state">{t('aside')}</p>;
       const word = row.powered ? row.status : t('off');
       return (
         <p className={`state ${row.status === 'Ready' && row.powered ? 'good' : 'failed'}`}>
@@ -100,10 +102,19 @@ function StateWord({ selected }: { selected: Selected }) {
       );
     }
     case 'component':
+      if (selected.row.symptom) {
+        return (
+          <p className="state failed">
+            <Mark name="error" />
+            <b>{t(`canvas:symptom.${selected.row.symptom.kind}`)}</b>
+          </p>
+        );
+      }
       return (
         <p className="state">
           <b>{t(`state.${selected.row.state}`)}</b>
           {selected.row.detail !== '' && ` · ${selected.row.detail}`}
+          {selected.row.version && ` · ${selected.row.version}`}
         </p>
       );
     case 'object':

@@ -21,6 +21,10 @@ const Problems = late(
   ),
 );
 
+function ProblemsOf({ id }: { id: string }) {
+  return useProblems((all) => all.some((p) => isAbout(p, id))) && <Problems of={id} />;
+}
+
 /** Everything about the selected thing, in tabs. */
 export function Subject({ selected }: { selected: Selected }) {
   if (selected.type === 'component') {
@@ -28,6 +32,7 @@ export function Subject({ selected }: { selected: Selected }) {
       <div className="subject">
         <Heading selected={selected} />
         <div className="inspector-pad">
+          <ProblemsOf id={selected.row.id} />
           <ComponentSummary row={selected.row} />
         </div>
       </div>
@@ -42,7 +47,6 @@ function ObjectSubject({ selected }: { selected: Exclude<Selected, { type: 'comp
   const events = useEventsOf(selected.key);
   const hasWhy = !useCausesHidden() && selected.type === 'pod';
   const tabs = ['summary', ...(hasWhy ? ['why'] : []), 'events', 'yaml', 'history'];
-  const troubled = useProblems((all) => all.some((p) => isAbout(p, selected.key)));
   return (
     <Tabs.Root className="subject" defaultValue="summary">
       <Heading selected={selected} />
@@ -57,7 +61,7 @@ function ObjectSubject({ selected }: { selected: Exclude<Selected, { type: 'comp
         ))}
       </Tabs.List>
       <Tabs.Content value="summary" className="inspector-pad">
-        {troubled && <Problems of={selected.key} />}
+        <ProblemsOf id={selected.key} />
         <ObjectSummary selected={selected} object={asked.value?.object} />
       </Tabs.Content>
       {hasWhy && (

@@ -2,7 +2,7 @@ import { fetchClicked } from '../kit/fetchLate.ts';
 import { queryParameters } from '../link/address.ts';
 import { session } from '../session/session.ts';
 import { useContextOf } from '../stores/contextStore.ts';
-import { LESSON_PROFILE, useCausesHidden, useLessonOpen } from '../stores/lessonStore.ts';
+import { LESSON_PROFILE, hideCauses, useLessonOpen } from '../stores/lessonStore.ts';
 
 const inLesson = (): boolean => useContextOf.getState().profile === LESSON_PROFILE;
 
@@ -10,11 +10,11 @@ const inLesson = (): boolean => useContextOf.getState().profile === LESSON_PROFI
 export async function followLessonLink(): Promise<void> {
   const follow = async (search: string, hash: string): Promise<void> => {
     // The cluster is drawn before its lesson has loaded.
-    if (inLesson() && !useLessonOpen.getState()) useCausesHidden.setState(true, true);
+    if (inLesson() && !useLessonOpen.getState()) hideCauses('lesson', true);
     const code = await fetchClicked(() => import('./openLink.ts'));
     await session.started;
     await code?.openLink(queryParameters(search), hash);
-    if (!useLessonOpen.getState()) useCausesHidden.setState(false, true);
+    if (!useLessonOpen.getState()) hideCauses('lesson', false);
   };
   const { search, hash } = window.location;
   if (inLesson() || /[?&#](lesson|course|exam)=/.test(search + hash)) await follow(search, hash);

@@ -6,7 +6,7 @@ import type { Outcome } from '../../lessons/runCommand.ts';
 import { readTab } from '../keep/tab.ts';
 import { storage } from '../kit/storage.ts';
 import { queryParameters } from '../link/address.ts';
-import { useCausesHidden, useTrafficHidden } from '../stores/lessonStore.ts';
+import { hideCauses, useTrafficHidden } from '../stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
@@ -74,7 +74,7 @@ function hidesCauses({ entry, status, exam, revealed }: Player): boolean {
 usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
   const view = player.entry && viewOf(player.entry.lesson, player.status?.index ?? 0);
-  useCausesHidden.setState(hidden, true);
+  hideCauses('lesson', hidden);
   useTrafficHidden.setState(hidden && view !== 'traffic' && view !== 'race', true);
 });
 

@@ -52,6 +52,7 @@ const DOES = new Set([
   'writeFile',
   'reloadUnits',
   'kubeadm',
+  'break',
 ]);
 
 /**

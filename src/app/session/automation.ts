@@ -8,6 +8,7 @@ import { useView } from '../stores/viewStore.ts';
 import { useVisit } from '../stores/visitStore.ts';
 import { afterPaint } from './afterPaint.ts';
 import { durationMs } from './durationMs.ts';
+import { followPuzzle } from './followPuzzle.ts';
 import { session } from './session.ts';
 import { sessionTransport } from './transport.ts';
 
@@ -92,7 +93,7 @@ function play(pace?: Pace): Promise<void> {
 }
 
 async function problems(): ReturnType<Kubarium['problems']> {
-  const found = await session.order({ ask: 'plainProblems' });
+  const [found] = await Promise.all([session.order({ ask: 'plainProblems' }), followPuzzle()]);
   return useCausesHidden.getState() ? [] : found;
 }
 

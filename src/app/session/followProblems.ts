@@ -4,6 +4,7 @@ import { useCluster } from '../stores/clusterStore.ts';
 import { useCausesHidden } from '../stores/lessonStore.ts';
 import { useExamination, useProblems } from '../stores/problemStore.ts';
 import { useTime } from '../stores/timeStore.ts';
+import { followPuzzle } from './followPuzzle.ts';
 import { session } from './session.ts';
 
 /** Time between two questions while the clock moves, ms. */
@@ -14,6 +15,8 @@ function write(found: readonly Finding[]): void {
 }
 
 async function examine(): Promise<void> {
+  await followPuzzle();
+  if (useCausesHidden.getState()) return;
   const before = useExamination.getState();
   const ask = before === 'requested' ? 'problems' : 'followedProblems';
   const found = await session.order({ ask }).catch(() => undefined);
@@ -28,7 +31,7 @@ export function followProblems(): void {
   let outdated = false;
   let timer: number | undefined;
   const refresh = async (): Promise<void> => {
-    if (useCausesHidden.getState()) return write([]);
+    if (useCausesHidden.getState()) write([]);
     outdated = pending;
     if (pending) return;
     pending = true;

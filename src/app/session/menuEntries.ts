@@ -1,6 +1,8 @@
 import type { TFunction } from 'i18next';
 import type { MenuEntry } from '../kit/LazyMenu.tsx';
+import { fetchClicked } from '../kit/fetchLate.ts';
 import { readCluster } from '../stores/clusterStore.ts';
+import { useLessonOpen } from '../stores/lessonStore.ts';
 import { offeredModes } from '../stores/proxyModes.ts';
 import { useView } from '../stores/viewStore.ts';
 import {
@@ -19,6 +21,21 @@ import {
 } from './actions.ts';
 
 type T = TFunction<'canvas'>;
+
+/** Matches the programs that have usual faults, also in the names of their Pods. */
+const BREAKABLE =
+  /^(?:kubelet|containerd|etcd|coredns|kube-(?:apiserver|scheduler|controller-manager|proxy))/;
+
+function breakEntries(machine: string, name: string, t: T): readonly MenuEntry[] {
+  const [component] = BREAKABLE.exec(name) ?? [];
+  const node = readCluster().nodes[machine];
+  if (!component || !node?.powered || !node.joined || useLessonOpen.getState()) return [];
+  const open = async (): Promise<void> => {
+    const code = await fetchClicked(() => import('../breaking/openBreaking.tsx'));
+    await code?.openBreaking(machine, component);
+  };
+  return [{ id: 'fault/break', label: t('menu.break'), danger: true, act: () => void open() }];
+}
 
 function podEntries(uid: string, t: T): readonly MenuEntry[] {
   const pod = readCluster().pods.get(uid);
@@ -41,6 +58,7 @@ function podEntries(uid: string, t: T): readonly MenuEntry[] {
       danger: true,
       act: () => deletePod(namespace, name),
     },
+    ...(namespace === 'kube-system' ? breakEntries(pod.node, name, t) : []),
   ];
 }
 
@@ -104,6 +122,7 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
     },
     ...proxyEntries(name),
     ...powerEntries(name, node.powered, t),
+    ...breakEntries(name, 'kubelet', t),
     { id: 'fault/cut', label: t('menu.cutOff'), danger: true, act: () => cutOff(name) },
     { id: 'fault/heal', label: t('menu.heal'), act: () => heal(name) },
     ...(node.controlPlane
@@ -127,6 +146,7 @@ function componentEntries(id: string, t: T): readonly MenuEntry[] {
   return [
     { id: 'component/show', label: t('menu.show'), act: () => useView.getState().select(id) },
     ...powerEntries(id, row.state !== 'down', t),
+    ...breakEntries(row.machine, row.binary, t),
   ];
 }
 

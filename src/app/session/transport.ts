@@ -14,6 +14,8 @@ interface TransportOptions {
   readonly run: boolean;
   /** Runs the clock at full speed to each response, so that bulk requests are not animated. */
   readonly hurry?: boolean;
+  /** No story shows its requests. */
+  readonly background?: boolean;
   /**
    * For interactive use: a watch or a polling delay waits for Play instead of advancing a paused
    * clock. This callback gets a promise that settles when that wait ends.
@@ -63,7 +65,7 @@ function watch(
 
 /** Returns kubectl's transport in the page, which uses the session with the worker. */
 export function sessionTransport(options: TransportOptions): Transport {
-  const { run, onRoot, onStanding } = options;
+  const { run, onRoot, onStanding, background = false } = options;
   const runs = run && !onStanding;
   const stands = (): boolean => !useTime.getState().running;
   const waits = <T>(over: Promise<T>): Promise<T> => {
@@ -73,7 +75,7 @@ export function sessionTransport(options: TransportOptions): Transport {
   return {
     async request(r: KubeRequest): Promise<KubeResponse> {
       const hurry = options.hurry === true || r.query?.['continue'] !== undefined;
-      const { code, body, headers, root } = await session.call({ ...r, run, hurry });
+      const { code, body, headers, root } = await session.call({ ...r, run, hurry, background });
       onRoot?.(root);
       return { code, body, ...(headers ? { headers } : {}) };
     },

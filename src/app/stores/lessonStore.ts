@@ -6,8 +6,17 @@ export const LESSON_PROFILE = 'lesson-lab';
 /** Whether the task strip is shown. All other state of lessons loads with their first use. */
 export const useLessonOpen = create<boolean>(() => false);
 
-/** Whether the page shows symptoms only, as in troubleshooting lessons and the exam. */
+/** Whether the page shows symptoms only, as in troubleshooting lessons, the exam and puzzles. */
 export const useCausesHidden = create<boolean>(() => false);
+
+const hiders = new Set<string>();
+
+/** Hides the causes for a lesson or a puzzle. They show again when neither asks for that. */
+export function hideCauses(by: 'lesson' | 'puzzle', isHidden: boolean): void {
+  if (isHidden) hiders.add(by);
+  else hiders.delete(by);
+  useCausesHidden.setState(hiders.size > 0, true);
+}
 
 /** Whether the view Traffic is off. It is while causes are hidden, unless the task opens it. */
 export const useTrafficHidden = create<boolean>(() => false);

@@ -12,7 +12,8 @@ export function problemKey({ id, object, field, other }: Finding): string {
   return [id, object, field.join('.'), other].join(' ');
 }
 
-/** Returns whether a problem concerns an object or a Pod. */
-export function isAbout({ object, at, pods }: Finding, key: string): boolean {
+/** Returns whether a problem concerns an object, a Pod, a component or its node. */
+export function isAbout({ object, at, pods, component }: Finding, key: string): boolean {
+  if (component && key === `Node/${at.split('/')[0]}`) return true;
   return object === key || at === key || pods.includes(key);
 }

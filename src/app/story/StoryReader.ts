@@ -374,7 +374,15 @@ function answerCode(r: TraceRowView, open: OpenWrite | undefined): string {
   return r.num === 201 && objectRef(r.object).subresource === '' ? 'answered' : 'answered.done';
 }
 
+/** Returns the code of a phase of kubeadm. `init` and `join` share those of the phases that both have. */
+function phaseCode(path: string): string {
+  const [action, ...phase] = path.split('/');
+  if (action !== 'upgrade') return `kubeadm.${phase.at(-1)}`;
+  return `kubeadm.${phase[0] === 'control-plane' ? 'upgrade.' : ''}${phase.at(-1)}`;
+}
+
 function workCode(r: TraceRowView): string {
+  if (r.verb === 'KubeadmPhase') return phaseCode(r.object);
   if (r.object === ALL_MACHINES) return `work.${r.verb}.all`;
   const power = (r.verb === 'Stopped' || r.verb === 'Started') && r.object.includes('/');
   return `work.${r.verb}${power ? '.process' : ''}`;

@@ -17,10 +17,10 @@ export const EDITOR_FILES: ShellFiles = {
   read: readContent,
   write: (name, content) => write(name, content, /\.ya?ml$/.test(name)),
   remove: removeContent,
-  open(name, content) {
+  open(name, content, line) {
     write(name, content, true);
     useEditor.setState({ asVi: true });
     showEditor();
-    revealLine(1);
+    revealLine(Math.min(Math.max(line, 1), content.split('\n').length));
   },
 };

@@ -124,6 +124,16 @@ export type ClusterCommand =
   | { readonly do: 'reloadUnits'; readonly machine: string }
   /** Marks a step of a run of kubeadm. Its writes and requests are commands of their own. */
   | ({ readonly do: 'kubeadm'; readonly machine: string } & KubeadmStep)
+  /**
+   * Marks the commands that cause a fault of the catalogue: they follow `begin`, or `puzzle` if the
+   * cause is to stay hidden, up to `end`. A puzzle may later get `reveal` and `solved`.
+   */
+  | {
+      readonly do: 'break';
+      readonly step: 'begin' | 'puzzle' | 'end' | 'reveal' | 'solved';
+      readonly fault: string;
+      readonly machine: string;
+    }
   /** Adds a worker. Without a config it gets the next free name and the last worker's settings. */
   | { readonly do: 'addWorker'; readonly machine?: MachineConfig }
   /** Deletes the Node object and removes the machine permanently. */

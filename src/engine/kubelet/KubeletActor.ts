@@ -71,6 +71,7 @@ export class KubeletActor extends Actor implements UnitProgram {
   readonly tlsBootstrap: TlsBootstrap;
   readonly kubelet: Kubelet;
   readonly nodeStatus: NodeStatus;
+  readonly statics: StaticPods;
   readonly server: KubeletServer;
   readonly lease: NodeLease;
   readonly runtimeConfig: RuntimeConfig;
@@ -115,7 +116,7 @@ export class KubeletActor extends Actor implements UnitProgram {
     const parts = { api, pods, node, reporter, runtime, facts, setPressure };
     this.kubelet = new Kubelet(this, { ...parts, filePods: () => files.state.pods });
     const own = { ip: facts.ip, uid: () => node.get(machine)?.metadata?.uid };
-    const statics = this.addPart(
+    this.statics = this.addPart(
       'static',
       new StaticPods(this, api, pods, {
         installed: facts.staticPods,
@@ -125,7 +126,7 @@ export class KubeletActor extends Actor implements UnitProgram {
         reporter,
       }),
     );
-    this.statsSources = () => statsSources(machine, runtime(), statics.state);
+    this.statsSources = () => statsSources(machine, runtime(), this.statics.state);
     const { kubelet } = this;
     this.server = new KubeletServer(this, {
       runtime,

@@ -19,6 +19,8 @@ export interface UsualFault {
   };
   /** The kind of the `ProgramFailure` that it leaves, if it leaves one. */
   readonly cause?: CauseKind;
+  /** No program reports it, so the diagnosis names no component for it and it is set as no puzzle. */
+  readonly isSilent?: true;
 }
 
 /** Returns a command or a symptom of a fault for a machine. */

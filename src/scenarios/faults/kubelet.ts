@@ -1,6 +1,7 @@
 import type { UsualFault } from './UsualFault.ts';
 
 const DROP_IN = '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf';
+const RUNTIME_UNIT = '/usr/lib/systemd/system/containerd.service';
 const CONFIG = '/var/lib/kubelet/config.yaml';
 const KUBECONFIG = '/etc/kubernetes/kubelet.conf';
 const CNI_FILE = '10-overlay.conflist';
@@ -8,15 +9,24 @@ const CNI_FILE = '10-overlay.conflist';
 const NOT_READY = { command: 'kubectl get node {node}', shows: 'NotReady', seconds: 90 };
 
 const KUBELET = { component: 'kubelet', on: 'worker', symptom: NOT_READY } as const;
+const RUNTIME = { ...KUBELET, component: 'containerd' } as const;
 
-/** Returns the commands that replace a text in a file of the kubelet, and those that undo it. */
-function edit(file: string, right: string, wrong: string): Pick<UsualFault, 'breaks' | 'mends'> {
+/** Returns the commands that replace a text in a file of a unit, and those that undo it. */
+function edit(
+  file: string,
+  right: string,
+  wrong: string,
+  unit = 'kubelet',
+): Pick<UsualFault, 'breaks' | 'mends'> {
   const replace = (from: string, to: string): readonly string[] => [
     `ssh {node} "sed -i 's#${from}#${to}#' ${file}"`,
-    ...(file === DROP_IN ? ['ssh {node} systemctl daemon-reload'] : []),
-    'ssh {node} systemctl restart kubelet',
+    ...(file.includes('/systemd/') ? ['ssh {node} systemctl daemon-reload'] : []),
+    `ssh {node} systemctl restart ${unit}`,
   ];
-  return { breaks: replace(right, wrong), mends: replace(wrong, right) };
+  const breaks = replace(right, wrong);
+  // systemctl waits for containerd, and fails with it.
+  const last = unit === 'kubelet' ? breaks.at(-1)! : `${breaks.at(-1)} || true`;
+  return { breaks: breaks.with(-1, last), mends: replace(wrong, right) };
 }
 
 export const KUBELET_FAULTS: readonly UsualFault[] = [
@@ -71,6 +81,14 @@ export const KUBELET_FAULTS: readonly UsualFault[] = [
   },
   {
     ...KUBELET,
+    id: 'kubelet-cni-missing',
+    title: { en: 'The CNI configuration is missing', ko: 'CNI 설정 파일이 없음' },
+    breaks: [`ssh {node} mv /etc/cni/net.d/${CNI_FILE} /root/`],
+    mends: [`ssh {node} mv /root/${CNI_FILE} /etc/cni/net.d/`],
+    cause: 'file',
+  },
+  {
+    ...RUNTIME,
     id: 'kubelet-runtime-stopped',
     title: { en: 'containerd is stopped', ko: 'containerd가 중지됨' },
     breaks: ['ssh {node} systemctl stop containerd'],
@@ -78,11 +96,10 @@ export const KUBELET_FAULTS: readonly UsualFault[] = [
     cause: 'dependency',
   },
   {
-    ...KUBELET,
-    id: 'kubelet-cni-missing',
-    title: { en: 'The CNI configuration is missing', ko: 'CNI 설정 파일이 없음' },
-    breaks: [`ssh {node} mv /etc/cni/net.d/${CNI_FILE} /root/`],
-    mends: [`ssh {node} mv /root/${CNI_FILE} /etc/cni/net.d/`],
-    cause: 'file',
+    ...RUNTIME,
+    id: 'runtime-binary',
+    title: { en: 'The unit names a wrong binary', ko: '유닛의 실행 파일 경로가 틀림' },
+    ...edit(RUNTIME_UNIT, 'bin/containerd', 'sbin/containerd', 'containerd'),
+    cause: 'binary',
   },
 ];

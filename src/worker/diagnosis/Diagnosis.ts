@@ -5,6 +5,8 @@ import { newestMember } from '../newestMember.ts';
 import { ClusterIndex } from '../overview/ClusterIndex.ts';
 import { isLarge } from '../overview/isLarge.ts';
 import { causesOnly } from './causesOnly.ts';
+import { ailmentsOf } from './components/ailments.ts';
+import { componentFindings, podsOf } from './components/componentFindings.ts';
 import { earlierObjects } from './earlierObjects.ts';
 import type { Moment } from './Evidence.ts';
 import type { Candidate, Examination } from './examine.ts';
@@ -66,8 +68,22 @@ export class Diagnosis {
     return this.#sources.visits;
   }
 
-  /** Returns the problems, in the order in which a request meets them. */
+  /** Returns the problems: those of the cluster's own programs, then the others in the order of a request. */
   findings(): readonly Finding[] {
+    const { cluster } = this.#sources;
+    const ailments = ailmentsOf(cluster);
+    const explained = new Set(podsOf(ailments));
+    const hasNetwork = cluster.agents.some((agent) => agent.incarnation > 0);
+    // After `kubeadm init`, CoreDNS waits for a Pod network.
+    const isExpected = ({ id, at }: Finding): boolean =>
+      !hasNetwork && id === 'no-node-fits' && at.includes('/kube-system/');
+    const others = this.#ofObjects().filter(
+      (f) => !isExpected(f) && !f.pods.some((pod) => explained.has(pod)),
+    );
+    return [...componentFindings(cluster, ailments), ...others];
+  }
+
+  #ofObjects(): readonly Finding[] {
     const { cluster } = this.#sources;
     const machines = ClusterIndex.of(cluster);
     const moment = { sources: this.#sources, machines, now: cluster.sim.now };

@@ -29,6 +29,8 @@ export function butThereIs(name: string | undefined): Worded {
 }
 
 /** Returns a problem as programs get it. */
-export function plainProblem({ id, object, says }: Finding): Problem {
-  return { id, object, sentence: plainText(says.en) };
+export function plainProblem({ id, object, says, at, component }: Finding): Problem {
+  const source = component?.source;
+  const problem = { id, object, sentence: plainText(says.en) };
+  return { ...problem, ...(component && { component: at }), ...(source && { source }) };
 }

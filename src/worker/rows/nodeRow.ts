@@ -38,6 +38,7 @@ export function nodeRow(
     name: machine.name,
     controlPlane: role === 'control-plane',
     joined: role !== 'prepared' && node !== undefined,
+    prepared: role === 'prepared',
     version: node?.status?.nodeInfo?.kubeletVersion ?? '',
     kubeadm: runOf(kubeadm, machine.name),
     ip: node?.status?.addresses?.[0]?.address ?? machine.ip,

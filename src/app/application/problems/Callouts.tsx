@@ -24,6 +24,9 @@ const FORMS = ['usual', 'wide', 'slim'];
 /** The distance between octagons on one thing, px. */
 const OCTAGON_STEP = 26;
 
+/** What callouts need of a drawing. */
+export type Drawn = Omit<Places, 'way'>;
+
 interface Anchored {
   readonly key: string;
   readonly n: number;
@@ -33,7 +36,7 @@ interface Anchored {
 }
 
 /** Returns the drawn things that a problem's callout may point to. */
-function anchorsOf({ at, object, field, other }: Finding, places: Places): readonly Box[] {
+function anchorsOf({ at, object, field, other }: Finding, places: Drawn): readonly Box[] {
   const gate = gateKey(at, field[1] === 'egress' ? 'egress' : 'ingress');
   const services = useApplication.getState().facts?.namespaces.flatMap((n) => n.services);
   const cards = services?.find((s) => s.key === at)?.workloads ?? [];
@@ -95,14 +98,15 @@ function Evidence({ box }: { box: Box }) {
   const element = useRef<HTMLSpanElement>(null);
   const current = useCurrentProblem();
   useEffect(() => {
-    if (current.key) element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    if (current.key && !current.isUnasked)
+      element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [current]);
   const style = { left: box.x, top: box.y, width: box.w, height: box.h };
   return <span ref={element} className="problem-evidence" style={style} />;
 }
 
 interface CalloutsProps {
-  readonly places: Places;
+  readonly places: Drawn;
   /** The height of the diagram's panel. What a short drawing leaves of it is free room. */
   readonly height: number;
 }
@@ -147,7 +151,7 @@ export function Callouts({ places, height }: CalloutsProps) {
   const isCurrentPlaced = spots.get(current.key) !== undefined;
   useEffect(() => {
     const callout = layer.current!.querySelector('.problem-callout.current');
-    if (current.key === '' || !isCurrentPlaced || !callout) return;
+    if (current.key === '' || current.isUnasked || !isCurrentPlaced || !callout) return;
     callout.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     // The octagon that had the focus is gone.
     if (document.activeElement === document.body) callout.querySelector('button')?.focus();

@@ -52,7 +52,7 @@ export function ProblemList({ problems, className, dataId, children }: Props) {
                     title={t('show')}
                     onClick={() => goTo(problem)}
                   >
-                    {problem.object.replace('/', ' ')}
+                    {problem.component ? problem.at : problem.object.replace('/', ' ')}
                   </button>
                 </ProblemText>
               </li>

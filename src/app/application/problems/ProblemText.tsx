@@ -17,6 +17,24 @@ interface Props {
   readonly children?: ReactNode;
 }
 
+/** Renders the wrong line under its file, and the line of the log. */
+function Quote({ source, log }: NonNullable<Finding['component']>) {
+  return (
+    <>
+      {source && (
+        <figure className="problem-quote">
+          <figcaption>
+            {source.file}
+            {source.line && `:${source.line}`}
+          </figcaption>
+          {source.text && <code>{source.text}</code>}
+        </figure>
+      )}
+      {log && <samp className="problem-log">{log}</samp>}
+    </>
+  );
+}
+
 /** Renders a problem's number, sentence and button, as the cells of a `.problem`. */
 export function ProblemText({ problem, onTake, children }: Props) {
   const { t } = useTranslation('problems');
@@ -40,6 +58,7 @@ export function ProblemText({ problem, onTake, children }: Props) {
         <span className="sr">{t('numbered', { n })} </span>
         <RichText text={worded(problem.says)} />
       </p>
+      {problem.component && <Quote {...problem.component} />}
       <div className="problem-buttons">
         <button
           type="button"

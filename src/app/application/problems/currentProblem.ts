@@ -6,8 +6,10 @@ import { problemKey, useProblems } from '../../stores/problemStore.ts';
 import { useView } from '../../stores/viewStore.ts';
 import { useApplication } from '../applicationStore.ts';
 
-/** The key of the problem that the user went to, or ''. Each visit makes a new state. */
-export const useCurrentProblem = create<{ readonly key: string }>(() => ({ key: '' }));
+/** The key of the problem that the user went to, or ''. Each visit makes a new state. One that `isUnasked` takes no focus. */
+export const useCurrentProblem = create<{ readonly key: string; readonly isUnasked?: boolean }>(
+  () => ({ key: '' }),
+);
 
 export function leaveProblem(): void {
   if (useCurrentProblem.getState().key !== '') useCurrentProblem.setState({ key: '' });
@@ -19,13 +21,16 @@ function currentIndex(): number {
 }
 
 useProblems.subscribe(() => currentIndex() < 0 && leaveProblem());
-usePlayback.subscribe((now, was) => now.story?.root !== was.story?.root && leaveProblem());
+usePlayback.subscribe((now, was) => {
+  const isAsked = !useCurrentProblem.getState().isUnasked;
+  if (isAsked && now.story?.root !== was.story?.root) leaveProblem();
+});
 
-/** Goes to a problem in the diagram, and scrolls to its line if an open file has it. */
+/** Goes to a problem in the diagram or on the Cluster map, and scrolls to its line if an open file has it. */
 export function goToProblem(problem: Finding): void {
-  useView.setState({ view: 'application' });
+  useView.setState({ view: problem.component ? 'cluster' : 'application' });
   useApplication.setState({ shows: 'diagram', pod: '' });
-  useCurrentProblem.setState({ key: problemKey(problem) });
+  useCurrentProblem.setState({ key: problemKey(problem) }, true);
   const file = fileWith(problem.object);
   if (file) lightField(file, problem.object, problem.field);
 }

@@ -12,8 +12,10 @@ import { clusters, kubeconfig } from '../../session/clusters.ts';
 import { session } from '../../session/session.ts';
 import { transport } from '../../session/transport.ts';
 import { namespaceOf, useContextOf } from '../../stores/contextStore.ts';
+import { activeFile, revealLine, useEditor } from '../../stores/editorStore.ts';
 import { selectWhenThere } from '../../stores/selectWhenThere.ts';
 import { typeInTerminal } from '../../stores/terminalLines.ts';
+import { useView } from '../../stores/viewStore.ts';
 import { openWhy } from '../../stores/whyStore.ts';
 import { createInFile, editInFile } from './fixInFile.ts';
 
@@ -50,8 +52,15 @@ async function edit(remedy: Extract<Remedy, { do: 'edit' }>): Promise<void> {
   await session.together(() => runLine(line, shell), true);
 }
 
+/** Moves the caret to a line within a field that holds a whole file. */
+function revealText(text: string | undefined): void {
+  const lines = activeFile(useEditor.getState()).text.split('\n');
+  const at = lines.findIndex((line) => line.trim() === text);
+  if (at >= 0) revealLine(at + 1);
+}
+
 /** Does what a problem's button says. */
-export async function takeRemedy({ remedy, object, field }: Finding): Promise<void> {
+export async function takeRemedy({ remedy, object, field, component }: Finding): Promise<void> {
   switch (remedy.do) {
     case 'edit':
       return edit(remedy);
@@ -71,7 +80,11 @@ export async function takeRemedy({ remedy, object, field }: Finding): Promise<vo
       const key = remedy.object.replace(/^Pod\//, '');
       return openWhy({ key }, key);
     }
+    case 'type':
+      return typeInTerminal(remedy.line);
+    case 'members':
+      return useView.getState().openTab('controlplane');
     case 'line':
-      await showField(object, field);
+      if (await showField(object, field)) revealText(component?.source?.text);
   }
 }

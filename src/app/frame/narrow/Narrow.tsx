@@ -3,6 +3,7 @@ import { Headline } from '../../editor/Headline.tsx';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import { useView } from '../../stores/viewStore.ts';
 import { Clock } from '../clock/Clock.tsx';
+import { ClusterNotes } from '../ClusterNotes.tsx';
 import { ViewBar } from '../ViewBar.tsx';
 import { Head } from './Head.tsx';
 import './narrow.css';
@@ -18,6 +19,7 @@ export function Narrow({ machines }: { machines: ExpectedMachines }) {
       <LessonSlot />
       <Headline />
       <ViewBar instead={details && <Clock short />} />
+      <ClusterNotes />
       {details ? <Tabbed machines={machines} /> : <Stacked machines={machines} />}
     </main>
   );

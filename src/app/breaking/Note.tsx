@@ -1,0 +1,29 @@
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import './note.css';
+
+interface Props {
+  readonly id: string;
+  readonly icon: ReactNode;
+  readonly buttons?: ReactNode;
+  readonly onClose?: (() => void) | undefined;
+  readonly children: ReactNode;
+}
+
+/** A row above the map, about the cluster as a whole. */
+export function Note({ id, icon, buttons, onClose, children }: Props) {
+  const { t } = useTranslation('breaking');
+  return (
+    <aside className="cluster-note" data-id={`cluster-note/${id}`} aria-label={t('note')}>
+      {icon}
+      <div aria-live="polite">{children}</div>
+      <span className="cluster-note-buttons">{buttons}</span>
+      {onClose && (
+        <button type="button" className="btn bare" aria-label={t('close')} onClick={onClose}>
+          <X size={16} aria-hidden />
+        </button>
+      )}
+    </aside>
+  );
+}

@@ -1,0 +1,117 @@
+import { useTranslation } from 'react-i18next';
+import type { ComponentRow, NodeRow } from '../../../protocol/rows.ts';
+import { isAside } from '../../graph/joining.ts';
+import type { Layout, Place } from '../../graph/layout.ts';
+import { bodyOf, stationOf } from '../../graph/stations.ts';
+import { Mark } from '../../kit/Mark.tsx';
+import { RichText } from '../../kit/RichText.tsx';
+import { useCluster } from '../../stores/clusterStore.ts';
+import { boxStyle } from '../boxStyle.ts';
+import { Version } from '../Version.tsx';
+import { SymptomText } from './SymptomText.tsx';
+import './tags.css';
+
+/** The phases of a join that a card lists. The last one ends when the machine has its Node. */
+const JOIN_STEPS = ['preflight', 'discovery', 'kubelet-start', 'kubelet-wait-bootstrap'];
+/** A lower card lists none. */
+const STEPS_FROM_H = 96;
+
+/** Renders a station's symptom, or else its version, on its upper edge. */
+function StationTag({ row, l }: { row: ComponentRow; l: Layout }) {
+  const s = stationOf(l, row.id);
+  if (s?.id !== row.id) return null;
+  const { symptom, version } = row;
+  const isStop = l.places.get(row.machine)!.narrow && row.binary !== 'etcd';
+  const left = symptom && !isStop ? s.x + s.w / 2 : s.x + s.w - 2;
+  return (
+    <span
+      className={`station-tag ${symptom ? 'symptom' : ''} ${symptom && !isStop ? 'centred' : ''}`}
+      style={{ left, top: s.y }}
+      data-id={`tag/${row.id}`}
+    >
+      {symptom ? <SymptomText symptom={symptom} /> : <Version of={version} />}
+    </span>
+  );
+}
+
+function JoinSteps({ phases, state }: NonNullable<NodeRow['kubeadm']>) {
+  const { t } = useTranslation('tags');
+  const at = JOIN_STEPS.findLastIndex((phase) => phases.includes(phase));
+  const present = state === 'failed' ? 'error' : 'creating';
+  return (
+    <ol>
+      {JOIN_STEPS.map((phase, i) => (
+        <li key={phase} className={i > at ? 'dim' : ''}>
+          <Mark name={i < at ? 'ready' : i === at ? present : 'c-stand'} size={14} />
+          {t(phase)}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Renders what a machine outside of the cluster has, or how far it has joined. */
+function Aside({ node, place, l }: { node: NodeRow; place: Place; l: Layout }) {
+  const { t } = useTranslation('tags');
+  const box = bodyOf(place, l);
+  const { kubeadm } = node;
+  const isJoining = kubeadm?.action.startsWith('join') && kubeadm.state !== 'done';
+  const isRoomy = box.h >= STEPS_FROM_H;
+  const word = kubeadm?.state === 'running' ? `kubeadm ${kubeadm.action.split('-')[0]}` : '';
+  return (
+    <div className="aside-body" style={boxStyle(box)} data-id={`aside/${node.name}`}>
+      <b>{word || t(isJoining ? 'failed' : 'aside')}</b>
+      {isRoomy && (isJoining ? <JoinSteps {...kubeadm!} /> : <p>{t('aside.has')}</p>)}
+    </div>
+  );
+}
+
+function MachineTag({ node, l }: { node: NodeRow; l: Layout }) {
+  const place = l.places.get(node.name);
+  if (!place) return null;
+  if (isAside(node)) return <Aside node={node} place={place} l={l} />;
+  const phase = node.kubeadm?.state === 'running' && node.kubeadm.phases.at(-1);
+  if (!phase) return null;
+  const top = place.controlPlane ? place.y + 2 : bodyOf(place, l).y + 12;
+  return (
+    <span className="station-tag phase centred" style={{ left: place.x + place.w / 2, top }}>
+      kubeadm: {phase.split('/').at(-1)}
+    </span>
+  );
+}
+
+function NoControlPlane({ l }: { l: Layout }) {
+  const { t } = useTranslation('tags');
+  const { x, y, w, h } = l.bands.controlPlane;
+  const top = l.narrow ? 28 : 10;
+  const width = Math.min(300, w - l.gutter - 16);
+  const left = x + l.gutter + (w - l.gutter - 8 - width) / 2;
+  return (
+    <div
+      className="aside-body vacant"
+      style={boxStyle({ x: left, y: y + top, w: width, h: h - top - 10 })}
+    >
+      <b>{t('vacant')}</b>
+      <p>
+        <RichText text={t('vacant.how')} />
+      </p>
+    </div>
+  );
+}
+
+/** Renders symptoms, versions of the control plane, and the progress of kubeadm over the cards. */
+export function Tags({ l }: { l: Layout }) {
+  const nodes = Object.values(useCluster((s) => s.nodes));
+  const rows = Object.values(useCluster((s) => s.components));
+  return (
+    <div className="map-tags">
+      {!nodes.some((n) => n.controlPlane) && <NoControlPlane l={l} />}
+      {nodes.map((node) => (
+        <MachineTag key={node.name} node={node} l={l} />
+      ))}
+      {rows.map(
+        (row) => (row.symptom ?? row.version) && <StationTag key={row.id} row={row} l={l} />,
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+import { isOld } from '../../engine/api/oldNumbers.ts';
+import { withTexts } from '../i18n/withTexts.ts';
+import { late } from '../kit/late.tsx';
+import { useCluster } from '../stores/clusterStore.ts';
+import { useLessonOpen } from '../stores/lessonStore.ts';
+import { usePuzzle } from '../stores/puzzleStore.ts';
+
+const PuzzleNote = late(
+  withTexts(['breaking'], async () => (await import('../breaking/PuzzleNote.tsx')).PuzzleNote),
+);
+const KubeadmNote = late(
+  withTexts(['breaking'], async () => (await import('../breaking/KubeadmNote.tsx')).KubeadmNote),
+);
+
+/** Renders the note of a puzzle, or else outside of lessons that of a cluster for kubeadm. */
+export function ClusterNotes() {
+  const puzzle = usePuzzle();
+  const inLesson = useLessonOpen();
+  const isForKubeadm = useCluster((s) =>
+    Object.values(s.nodes).some((n) => n.prepared || n.kubeadm || isOld(n.version)),
+  );
+  if (puzzle) return <PuzzleNote puzzle={puzzle} />;
+  return isForKubeadm && !inLesson && <KubeadmNote />;
+}
