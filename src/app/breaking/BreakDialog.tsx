@@ -10,6 +10,7 @@ import { isSecret, usePuzzle } from '../stores/puzzleStore.ts';
 import { breakIt, faultsOn, reveal } from './breakIt.ts';
 import './breaking.css';
 import { Commands } from './Commands.tsx';
+import { useNames } from './useNames.ts';
 
 interface FaultsProps {
   readonly machine: string;
@@ -24,6 +25,7 @@ function oneOf(faults: readonly UsualFault[]): UsualFault {
 
 function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
   const { t, i18n } = useTranslation('breaking');
+  const { titleOf } = useNames();
   const planes = useCluster((s) => Object.values(s.nodes).filter((n) => n.controlPlane).length);
   const isBroken = useProblems((all) => all.some((p) => p.component));
   const puzzles = faults.filter((fault) => !fault.isSilent);
@@ -51,7 +53,7 @@ function Faults({ machine, faults, isBusy, onBreak }: FaultsProps) {
       <ul className="break-faults">
         {faults.map((fault) => (
           <li key={fault.id}>
-            <b id={fault.id}>{i18n.language === 'ko' ? fault.title.ko : fault.title.en}</b>
+            <b id={fault.id}>{titleOf(fault)}</b>
             <Commands lines={fault.breaks} machine={machine} />
             <button
               type="button"
@@ -81,6 +83,7 @@ interface Props {
 export function BreakDialog({ machine, first, onClose }: Props) {
   const { t } = useTranslation('breaking');
   const faults = faultsOn(useCluster((s) => s.nodes[machine]?.controlPlane === true));
+  const { nameOf } = useNames();
   const puzzle = usePuzzle();
   const [isBusy, setBusy] = useState(false);
   const [errors, setErrors] = useState<string>();
@@ -111,7 +114,7 @@ export function BreakDialog({ machine, first, onClose }: Props) {
               <Tabs.List aria-label={t('components')}>
                 {components.map((id) => (
                   <Tabs.Trigger key={id} value={id}>
-                    {t(`name.${id}`, { defaultValue: id })}
+                    {nameOf(id)}
                   </Tabs.Trigger>
                 ))}
               </Tabs.List>

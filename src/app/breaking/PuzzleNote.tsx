@@ -12,14 +12,16 @@ import { useView } from '../stores/viewStore.ts';
 import { reveal } from './breakIt.ts';
 import { Commands } from './Commands.tsx';
 import { Note } from './Note.tsx';
+import { useNames } from './useNames.ts';
 
 /** Renders the task of a puzzle, and its fault once that is mended or revealed. */
 export function PuzzleNote({ puzzle }: { puzzle: Puzzle }) {
-  const { t, i18n } = useTranslation('breaking');
+  const { t } = useTranslation('breaking');
+  const { nameOf, titleOf } = useNames();
   const [closed, close] = useState<string>();
   const fault = USUAL_FAULTS.find(({ id }) => id === puzzle.fault);
   const { machine } = puzzle;
-  const name = t(`name.${fault?.component}`, { defaultValue: fault?.component ?? '' });
+  const name = nameOf(fault?.component ?? '?');
   const dice = <Dices size={18} aria-hidden />;
   if (isSecret(puzzle)) {
     const buttons = (
@@ -45,7 +47,7 @@ export function PuzzleNote({ puzzle }: { puzzle: Puzzle }) {
   const id = puzzle.state === 'open' ? 'revealed' : puzzle.isRevealed ? 'mended' : 'solved';
   const key = `${puzzle.since} ${id}`;
   if (!fault || closed === key) return null;
-  const title = i18n.language === 'ko' ? fault.title.ko : fault.title.en;
+  const title = titleOf(fault);
   const mend = id === 'revealed' && (
     <button
       type="button"

@@ -1,12 +1,19 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { unwired } from '../graph/joining.ts';
 import { namePlates } from '../graph/labels.ts';
 import type { Layout } from '../graph/layout.ts';
+import { useCluster } from '../stores/clusterStore.ts';
 import { boxStyle } from './boxStyle.ts';
 
 /** Renders the names of the three lines. */
 export const Plates = memo(function Plates({ l }: { l: Layout }) {
   const { t } = useTranslation('canvas');
+  const hasRaft = useCluster((s) => {
+    const members = Object.values(s.nodes).filter((n) => n.controlPlane);
+    return members.length !== 2 || !members.some((n) => unwired(s).includes(`${n.name}/etcd`));
+  });
+  const plates = Object.entries(namePlates(l)).filter(([line]) => line !== 'raft' || hasRaft);
   const names: Readonly<Record<string, string>> = {
     raft: 'Raft',
     api: 'API',
@@ -14,7 +21,7 @@ export const Plates = memo(function Plates({ l }: { l: Layout }) {
   };
   return (
     <div className="plates">
-      {Object.entries(namePlates(l)).map(([line, box]) => (
+      {plates.map(([line, box]) => (
         <span key={line} className={`plate ${line}`} style={boxStyle(box)} data-id={`part/${line}`}>
           <button type="button" className="nopan" data-part={line} tabIndex={-1}>
             {names[line]}

@@ -6,6 +6,7 @@ import { session } from '../session/session.ts';
 import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
 import type { EditorFile } from '../stores/editorStore.ts';
 import { activeFile, openFile, showEditor, useEditor } from '../stores/editorStore.ts';
+import { lightLines } from '../stores/lightLines.ts';
 
 /** A longer value lights its first line only. */
 const LIT_MAX = 12;
@@ -49,7 +50,7 @@ function linesOf({ line, endLine, exact }: NonNullable<ReturnType<typeof fieldPl
 /** Puts a file in front and lights a field in it until the text or the file changes. */
 export function lightField(file: EditorFile, key: string, path: FieldPath, focus = false): void {
   const place = fieldPlace(file.text, key, path, namespaceOf(useContextOf.getState()));
-  if (place) light(file, linesOf(place), focus);
+  if (place) lightLines(file, linesOf(place), focus);
 }
 
 /** Lights those of some fields that a file has, and scrolls to the first of them. */
@@ -57,17 +58,7 @@ export function lightFields(file: EditorFile, key: string, paths: readonly Field
   const namespace = namespaceOf(useContextOf.getState());
   const places = paths.map((path) => fieldPlace(file.text, key, path, namespace));
   const lit = places.flatMap((place) => (place?.exact ? linesOf(place) : []));
-  if (lit.length > 0) light(file, lit, false);
-}
-
-function light(file: EditorFile, lit: readonly number[], focus: boolean): void {
-  const line = lit[0]!;
-  useEditor.setState({ active: file.id, lit, litTone: 'blue', reveal: { line, focus } });
-  const stop = useEditor.subscribe((now) => {
-    if (now.lit === lit && now.active === file.id && activeFile(now).text === file.text) return;
-    stop();
-    if (now.lit === lit) useEditor.setState({ lit: [] });
-  });
+  if (lit.length > 0) lightLines(file, lit, false);
 }
 
 /**

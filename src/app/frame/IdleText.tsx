@@ -11,7 +11,9 @@ export function IdleText() {
   const lesson = useLessonOpen();
   const hidden = useCausesHidden();
   const count = useCluster((s) => s.machines.length);
-  const healthy = useCluster((s) => !s.large && allNodesRun(s));
+  const healthy = useCluster(
+    (s) => !s.large && allNodesRun(s) && Object.values(s.nodes).every((n) => n.joined),
+  );
   const isApplication = useView((s) => s.view === 'application');
   if (lesson) return <RichText text={t(hidden ? 'idle.hidden' : 'idle.lesson')} />;
   if (!healthy || (isApplication && count > 0)) return <NowText />;

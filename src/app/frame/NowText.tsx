@@ -1,6 +1,7 @@
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Totals } from '../../protocol/overview.ts';
+import type { NodeRow } from '../../protocol/rows.ts';
 import { useApplication } from '../application/applicationStore.ts';
 import { StatusText } from '../application/StatusText.tsx';
 import { formatNumber } from '../kit/formatNumber.ts';
@@ -31,6 +32,11 @@ function summary(t: Words['t']): string {
     return t('now.bare', { name: machines[0]!.name });
   if (!machines.some((m) => components[`${m.name}/etcd`]?.state === 'leader'))
     return t('now.stale', {});
+  const serves = (m: NodeRow): boolean => {
+    const server = components[`${m.name}/kube-apiserver`];
+    return server?.state === 'running' && !server.symptom;
+  };
+  if (!machines.some(serves)) return t('now.noServer', {});
   if (totals) return largeSummary(totals, t);
   const counts = new Map<string, number>();
   for (const { namespace, status } of pods.values()) {

@@ -70,7 +70,10 @@ export const readCluster = (): ClusterView => useCluster.getState();
 
 /** Returns whether every node that the page has a row of is powered and ready. */
 export function allNodesRun({ nodes }: ClusterView): boolean {
-  return Object.values(nodes).every((n) => n.status === 'Ready' && n.powered);
+  const all = Object.values(nodes);
+  const joined = all.filter((n) => !n.prepared);
+  if (joined.length === 0) return all.length === 0;
+  return joined.every((n) => n.status === 'Ready' && n.powered);
 }
 
 /** Returns the cluster's Events by key. */

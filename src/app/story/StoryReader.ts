@@ -1,6 +1,6 @@
 import { ALL_MACHINES } from '../../engine/api/machines.ts';
 import type { TraceRowView } from '../../protocol/rows.ts';
-import { binaryOf, isClient } from './actors.ts';
+import { binaryOf, isClient, machineOf } from './actors.ts';
 import type { NewHop } from './groups.ts';
 import { Groups, RUNNING } from './groups.ts';
 import type { Hop, HopParams, HopPair, Story } from './Hop.ts';
@@ -118,6 +118,7 @@ export class StoryReader {
         this.#watch(r);
         break;
       case 'work':
+        if (this.#isKubeadms(r)) break;
         this.#effect(r);
         this.#addRow(
           r,
@@ -133,6 +134,13 @@ export class StoryReader {
         this.#lost(r);
     }
     return this.#growing.slice(before).map((g) => g.hop);
+  }
+
+  /** Returns whether a row is a stop or start of the kubelet that a phase of kubeadm includes. */
+  #isKubeadms({ verb, object }: TraceRowView): boolean {
+    const phase = this.#growing.findLast((g) => g.hop.verb === 'KubeadmPhase')?.hop;
+    const isPower = verb === 'Restarted' || verb === 'Stopped';
+    return isPower && phase !== undefined && object === `${machineOf(phase.from)}/kubelet`;
   }
 
   #request(r: TraceRowView): void {

@@ -72,6 +72,10 @@ const IRREGULAR: Readonly<Record<string, string>> = {
   horizontalpodautoscalers: 'HorizontalPodAutoscaler',
   resourcequotas: 'ResourceQuota',
   limitranges: 'LimitRange',
+  rolebindings: 'RoleBinding',
+  clusterroles: 'ClusterRole',
+  clusterrolebindings: 'ClusterRoleBinding',
+  certificatesigningrequests: 'CertificateSigningRequest',
 };
 
 /** The kind that a resource holds, as Kubernetes writes it. */

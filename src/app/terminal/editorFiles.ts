@@ -1,6 +1,7 @@
 import type { ShellFiles } from '../../terminal/HomeFiles.ts';
 import { fileNames, readContent, removeContent, writeContent } from '../editor/fileContents.ts';
-import { revealLine, showEditor, useEditor } from '../stores/editorStore.ts';
+import { activeFile, revealLine, showEditor, useEditor } from '../stores/editorStore.ts';
+import { lightLines } from '../stores/lightLines.ts';
 
 const FILES_MAX = 200;
 
@@ -21,6 +22,8 @@ export const EDITOR_FILES: ShellFiles = {
     write(name, content, true);
     useEditor.setState({ asVi: true });
     showEditor();
-    revealLine(Math.min(Math.max(line, 1), content.split('\n').length));
+    const last = content.split('\n').length;
+    if (line > 1) lightLines(activeFile(useEditor.getState()), [Math.min(line, last)], true);
+    else revealLine(1);
   },
 };

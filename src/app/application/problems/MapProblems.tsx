@@ -2,14 +2,15 @@ import { useEffect, useLayoutEffect, useState } from 'react';
 import type { Finding } from '../../../protocol/problems.ts';
 import { watchPlace } from '../../canvas/watchPlace.ts';
 import type { Box, Layout } from '../../graph/layout.ts';
-import { problemKey, useProblems } from '../../stores/problemStore.ts';
+import { isAbout, problemKey, useProblems } from '../../stores/problemStore.ts';
+import { useView } from '../../stores/viewStore.ts';
 import type { Drawn } from './Callouts.tsx';
 import { Callouts } from './Callouts.tsx';
 import { leaveProblem, useCurrentProblem } from './currentProblem.ts';
 
 /** What a callout must not cover. It may lie on the water of a node. */
 const TAKEN =
-  '.host.master, .hh, .port, .pod, .who, .plate, .band-title > *, .shelf > *, .station-tag';
+  '.host.master, .comp, .hh, .port, .pod, .who, .plate, .band-title > *, .shelf > *, .station-tag';
 
 /** Returns the station of a problem, or else its Pod or its node. */
 function anchorOf(map: HTMLElement, { at, pods }: Finding): Element | undefined {
@@ -26,7 +27,11 @@ function measure(map: HTMLElement, problems: readonly Finding[]): Drawn {
   const boxes = new Map<string, Box>();
   for (const problem of problems) {
     const anchor = problem.component && anchorOf(map, problem);
-    if (anchor) boxes.set(problem.at, boxOf(anchor));
+    if (!anchor) continue;
+    const box = boxOf(anchor);
+    // A callout below a station of the control plane leaves the other stations in sight.
+    const card = anchor.matches('.comp') && boxOf(anchor.closest('.host')!);
+    boxes.set(problem.at, card ? { ...box, h: card.y + card.h - box.y } : box);
   }
   const taken = [...map.querySelectorAll(TAKEN)].map(boxOf);
   // The pointer of a callout has to cross the card of its station.
@@ -56,11 +61,13 @@ export function MapProblems({ map, l }: { map: HTMLElement; l: Layout }) {
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new layout moves the stations
   }, [map, l, problems]);
   const [first] = problems;
-  const key = first?.component && !l.narrow ? problemKey(first) : '';
+  const isInspected = useView((s) => first !== undefined && isAbout(first, s.selected));
+  const key = first?.component && !l.narrow && !isInspected ? problemKey(first) : '';
   // The root cause is open even where it has to cover a part of the map.
   useEffect(() => {
-    if (key !== '') useCurrentProblem.setState({ key, isUnasked: true });
-    return leaveProblem;
+    if (key !== '' && useCurrentProblem.getState().key === '')
+      useCurrentProblem.setState({ key, isUnasked: true });
+    return () => void (useCurrentProblem.getState().isUnasked && leaveProblem());
   }, [key]);
   return drawn && <Callouts places={drawn} height={drawn.height} />;
 }

@@ -12,7 +12,7 @@ export const useCurrentProblem = create<{ readonly key: string; readonly isUnask
 );
 
 export function leaveProblem(): void {
-  if (useCurrentProblem.getState().key !== '') useCurrentProblem.setState({ key: '' });
+  if (useCurrentProblem.getState().key !== '') useCurrentProblem.setState({ key: '' }, true);
 }
 
 function currentIndex(): number {

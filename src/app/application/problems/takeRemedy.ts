@@ -12,7 +12,8 @@ import { clusters, kubeconfig } from '../../session/clusters.ts';
 import { session } from '../../session/session.ts';
 import { transport } from '../../session/transport.ts';
 import { namespaceOf, useContextOf } from '../../stores/contextStore.ts';
-import { activeFile, revealLine, useEditor } from '../../stores/editorStore.ts';
+import { activeFile, useEditor } from '../../stores/editorStore.ts';
+import { lightLines } from '../../stores/lightLines.ts';
 import { selectWhenThere } from '../../stores/selectWhenThere.ts';
 import { typeInTerminal } from '../../stores/terminalLines.ts';
 import { useView } from '../../stores/viewStore.ts';
@@ -54,9 +55,9 @@ async function edit(remedy: Extract<Remedy, { do: 'edit' }>): Promise<void> {
 
 /** Moves the caret to a line within a field that holds a whole file. */
 function revealText(text: string | undefined): void {
-  const lines = activeFile(useEditor.getState()).text.split('\n');
-  const at = lines.findIndex((line) => line.trim() === text);
-  if (at >= 0) revealLine(at + 1);
+  const file = activeFile(useEditor.getState());
+  const at = file.text.split('\n').findIndex((line) => line.trim() === text);
+  if (at >= 0) lightLines(file, [at + 1], true);
 }
 
 /** Does what a problem's button says. */

@@ -10,7 +10,7 @@ export function failedMembers({ nodes, components }: Machines): readonly string[
     .flatMap(({ name, powered, status }) => {
       if (!powered || status !== 'Ready') return name;
       const down = Object.values(components).filter(
-        (c) => c.machine === name && c.state === 'down',
+        (c) => c.machine === name && (c.state === 'down' || c.symptom),
       );
       return down.map((c) => c.id);
     });
@@ -19,7 +19,7 @@ export function failedMembers({ nodes, components }: Machines): readonly string[
 /** Returns the number of workers, and of those that run and are ready. */
 export function workerCounts({ nodes, totals }: Machines) {
   const isReady = (n: Machines['nodes'][string]): boolean => n.powered && n.status === 'Ready';
-  const rows = Object.values(nodes);
+  const rows = Object.values(nodes).filter((n) => !n.prepared);
   const planes = rows.filter((n) => n.controlPlane);
   const ready = totals?.ready ?? rows.filter(isReady).length;
   const readyPlanes = planes.filter((n) => (totals ? n.status === 'Ready' : isReady(n))).length;

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { ComponentRow, NodeRow } from '../../../protocol/rows.ts';
 import { isAside } from '../../graph/joining.ts';
 import type { Layout, Place } from '../../graph/layout.ts';
-import { bodyOf, stationOf } from '../../graph/stations.ts';
+import { bodyOf, interiorOf, stationOf } from '../../graph/stations.ts';
 import { Mark } from '../../kit/Mark.tsx';
 import { RichText } from '../../kit/RichText.tsx';
 import { useCluster } from '../../stores/clusterStore.ts';
@@ -10,11 +10,12 @@ import { boxStyle } from '../boxStyle.ts';
 import { Version } from '../Version.tsx';
 import { SymptomText } from './SymptomText.tsx';
 import './tags.css';
+import { useRun } from './useRun.ts';
 
 /** The phases of a join that a card lists. The last one ends when the machine has its Node. */
 const JOIN_STEPS = ['preflight', 'discovery', 'kubelet-start', 'kubelet-wait-bootstrap'];
-/** A lower card lists none. */
-const STEPS_FROM_H = 96;
+/** A lower card lists only the present one. */
+const STEPS_FROM_H = 92;
 
 /** Renders a station's symptom, or else its version, on its upper edge. */
 function StationTag({ row, l }: { row: ComponentRow; l: Layout }) {
@@ -34,14 +35,18 @@ function StationTag({ row, l }: { row: ComponentRow; l: Layout }) {
   );
 }
 
-function JoinSteps({ phases, state }: NonNullable<NodeRow['kubeadm']>) {
+function JoinSteps({
+  phases,
+  state,
+  isWhole,
+}: NonNullable<NodeRow['kubeadm']> & { isWhole: boolean }) {
   const { t } = useTranslation('tags');
   const at = JOIN_STEPS.findLastIndex((phase) => phases.includes(phase));
   const present = state === 'failed' ? 'error' : 'creating';
   return (
     <ol>
       {JOIN_STEPS.map((phase, i) => (
-        <li key={phase} className={i > at ? 'dim' : ''}>
+        <li key={phase} className={i > at ? 'dim' : ''} hidden={!isWhole && i !== at}>
           <Mark name={i < at ? 'ready' : i === at ? present : 'c-stand'} size={14} />
           {t(phase)}
         </li>
@@ -53,24 +58,28 @@ function JoinSteps({ phases, state }: NonNullable<NodeRow['kubeadm']>) {
 /** Renders what a machine outside of the cluster has, or how far it has joined. */
 function Aside({ node, place, l }: { node: NodeRow; place: Place; l: Layout }) {
   const { t } = useTranslation('tags');
-  const box = bodyOf(place, l);
-  const { kubeadm } = node;
+  const water = bodyOf(place, l);
+  const meters = interiorOf(place, l).meters?.h ?? 0;
+  const box = { ...water, y: water.y - meters, h: water.h + meters };
+  const kubeadm = useRun(node);
   const isJoining = kubeadm?.action.startsWith('join') && kubeadm.state !== 'done';
   const isRoomy = box.h >= STEPS_FROM_H;
   const word = kubeadm?.state === 'running' ? `kubeadm ${kubeadm.action.split('-')[0]}` : '';
   return (
     <div className="aside-body" style={boxStyle(box)} data-id={`aside/${node.name}`}>
       <b>{word || t(isJoining ? 'failed' : 'aside')}</b>
-      {isRoomy && (isJoining ? <JoinSteps {...kubeadm!} /> : <p>{t('aside.has')}</p>)}
+      {isJoining && <JoinSteps {...kubeadm!} isWhole={isRoomy} />}
+      {!isJoining && isRoomy && <p>{t('aside.has')}</p>}
     </div>
   );
 }
 
 function MachineTag({ node, l }: { node: NodeRow; l: Layout }) {
   const place = l.places.get(node.name);
+  const run = useRun(node);
   if (!place) return null;
   if (isAside(node)) return <Aside node={node} place={place} l={l} />;
-  const phase = node.kubeadm?.state === 'running' && node.kubeadm.phases.at(-1);
+  const phase = run?.state === 'running' && run.phases.at(-1);
   if (!phase) return null;
   const top = place.controlPlane ? place.y + 2 : bodyOf(place, l).y + 12;
   return (
