@@ -237,7 +237,7 @@ export class Observer {
     const node = newestMember(this.#cluster).state.kvs.get(`/registry/nodes/${name}`)?.value as
       | Node
       | undefined;
-    const powered = sim.find(`${name}/containerd`)?.up ?? false;
+    const powered = sim.find(`${name}/kernel`)?.up ?? false;
     const fresh = nodeRow(machine, node, kubeadm, powered);
     if (!changed(this.#nodes.get(name), fresh)) return;
     this.#nodes.set(name, fresh);

@@ -8,9 +8,11 @@ import { followPuzzle } from '../session/followPuzzle.ts';
 import { session } from '../session/session.ts';
 import { sessionTransport } from '../session/transport.ts';
 
-/** Returns the faults that a machine can have. A control-plane node also has those of a worker. */
+/** Returns the faults of a machine and of the add-ons. A control-plane node also has those of a worker. */
 export function faultsOn(isControlPlane: boolean): readonly UsualFault[] {
-  return USUAL_FAULTS.filter((fault) => isControlPlane || fault.on === 'worker');
+  return USUAL_FAULTS.filter(
+    ({ on, breaks }) => isControlPlane || on === 'worker' || !breaks.join().includes('{node}'),
+  );
 }
 
 /** Runs lines until one fails, and returns its errors. */

@@ -18,6 +18,7 @@ function expectDiagnosis(fault: UsualFault, node: string, problems: readonly Pro
   expect(more).toEqual([]);
   const isAddon = !fault.breaks.some((line) => line.includes('{node}'));
   expect(first?.component).toMatch(new RegExp(`^${isAddon ? '.+' : node}/${fault.component}$`));
+  if (isAddon && fault.cause !== 'rights') expect(first?.source?.text).toBeDefined();
   const [, wrong, file] = /ssh .*sed -i 's#[^#]*#([^#]*)#' ([^ "]+)/.exec(fault.breaks[0]!) ?? [];
   if (file)
     expect(first?.source).toMatchObject({ file, text: expect.stringContaining(wrong!.trim()) });

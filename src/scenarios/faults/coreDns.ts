@@ -37,6 +37,7 @@ export const COREDNS_FAULTS: readonly UsualFault[] = [
   {
     id: 'coredns-ready-port',
     component,
+    isSilent: true,
     title: { en: 'The plugin ready has the wrong port', ko: 'ready 플러그인의 포트가 잘못됨' },
     ...editing(CONFIG, '  ready', '  ready :8182', RESTART),
     symptom: {

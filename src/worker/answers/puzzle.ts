@@ -1,4 +1,5 @@
 import type { Node } from '../../engine/api/core/node/fields.ts';
+import { runsInContainer } from '../../engine/runtime/daemons.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Puzzle } from '../../protocol/problems.ts';
@@ -20,7 +21,9 @@ function isWell(c: Cluster, machine: string): boolean {
   const isOwn = (key: string): boolean => key.includes('/kube-system/');
   return (
     kubelet.statics.state.supervised.values().every((s) => s.started) &&
-    !ailmentsOf(c).some((a) => a.site.machine === machine) &&
+    !ailmentsOf(c).some(
+      (a) => a.site.machine === machine || runsInContainer(c.sim.find(a.id) ?? kubelet),
+    ) &&
     !Diagnosis.ifCheap(c)
       ?.findings()
       .some((f) => isOwn(f.object) && !f.object.startsWith('Pod/'))

@@ -38,7 +38,8 @@ function measure(map: HTMLElement, problems: readonly Finding[]): Drawn {
   const isAround = (b: Box): boolean =>
     b.h > 60 && [...boxes.values()].some((a) => a.x >= b.x && a.x < b.x + b.w && a.y < b.y + b.h);
   const { width, height } = frame;
-  return { width, height, box: (key) => boxes.get(key), taken: taken.filter((b) => !isAround(b)) };
+  const box = (key: string) => boxes.get(key);
+  return { width, height, box, row: box, taken: taken.filter((b) => !isAround(b)) };
 }
 
 /** Renders the problems of the cluster's own programs as callouts on the Cluster map. */

@@ -16,18 +16,23 @@ import { useRun } from './useRun.ts';
 const JOIN_STEPS = ['preflight', 'discovery', 'kubelet-start', 'kubelet-wait-bootstrap'];
 /** A lower card lists only the present one. */
 const STEPS_FROM_H = 92;
+const ROW_TAGS_FROM_W = 170;
+const OCTAGON_W = 22;
 
 /** Renders a station's symptom, or else its version, on its upper edge. */
 function StationTag({ row, l }: { row: ComponentRow; l: Layout }) {
   const s = stationOf(l, row.id);
   if (s?.id !== row.id) return null;
   const { symptom, version } = row;
-  const isStop = l.places.get(row.machine)!.narrow && row.binary !== 'etcd';
-  const left = symptom && !isStop ? s.x + s.w / 2 : s.x + s.w - 2;
+  const { narrow: isStop, x, w } = l.places.get(row.machine)!;
+  // The stops of a narrow card have their tag in their own row, if that has room.
+  const isInRow = isStop && w >= ROW_TAGS_FROM_W;
+  const end = isStop ? x + w - (symptom ? OCTAGON_W : 4) : s.x + s.w - 2;
+  const left = symptom && !isStop ? s.x + s.w / 2 : end;
   return (
     <span
       className={`station-tag ${symptom ? 'symptom' : ''} ${symptom && !isStop ? 'centred' : ''}`}
-      style={{ left, top: s.y }}
+      style={{ left, top: isInRow ? s.y + s.h / 2 + 1 : s.y }}
       data-id={`tag/${row.id}`}
     >
       {symptom ? <SymptomText symptom={symptom} /> : <Version of={version} />}
