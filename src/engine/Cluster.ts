@@ -316,12 +316,7 @@ export class Cluster {
         for (const server of this.apiServers) server.after(0, 'apiserver.compact', undefined);
         break;
       case 'resume':
-        this.sim.because(c.root, c.root);
-        this.apiServers[c.server]?.after(
-          0,
-          'apiserver.resume',
-          c.call as Steps['apiserver.resume'],
-        );
+        this.#resume(c);
         break;
       case 'fault':
         applyFault(this, c.fault);
@@ -366,6 +361,11 @@ export class Cluster {
     }
     this.sim.endCommand();
     return root;
+  }
+
+  #resume({ root, server, call }: Extract<ClusterCommand, { do: 'resume' }>): void {
+    this.sim.because(root, root);
+    this.apiServers[server]?.after(0, 'apiserver.resume', call as Steps['apiserver.resume']);
   }
 
   /** Returns a complete keyframe that can be used outside of this cluster. */

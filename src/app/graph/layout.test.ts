@@ -124,7 +124,8 @@ describe.each(CLUSTERS)('layout of %i + %i as %s', (masters, workers, level) => 
       const [none, all] = [wires(l, () => false), wires(l, () => true)];
       expect(all.under.length).toBeGreaterThan(none.under.length);
       expect(JSON.stringify(all), room).not.toMatch(/NaN|Infinity/);
-      expect(none.over.filter((x) => x.kind === 'raft')).toHaveLength(masters - 1);
+      expect([none.over, none.stops]).toEqual([[], []]);
+      expect(all.over.filter((x) => x.kind === 'raft')).toHaveLength(masters - 1);
     }
   });
 });

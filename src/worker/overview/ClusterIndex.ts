@@ -103,7 +103,7 @@ export class ClusterIndex {
   }
 
   isPowered({ machine }: NodeEntry): boolean {
-    return this.cluster.runtimes[machine]?.up ?? false;
+    return this.cluster.kernels[machine]?.up ?? false;
   }
 
   podsOn(node: string): readonly Stored[] {
