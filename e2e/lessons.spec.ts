@@ -23,7 +23,54 @@ async function kubectl(page: Page, line: string): Promise<string> {
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('the first course begins and ends in Korean at Story pace by its own buttons', async ({
+test('the offers and Help lead into First steps, whose first lesson is done by its texts', async ({
+  page,
+  editor,
+}) => {
+  const strip = new TaskStrip(page);
+  await page.goto('/?lang=en&pace=10&details=0');
+  await editor.apply.click();
+  await expect(byId(page, 'button/first-steps')).toBeInViewport({ ratio: 1 });
+  await byId(page, 'button/first-steps').click();
+  await strip.expectPhase('open');
+  expect(page.url()).toContain('lesson=first-pod');
+  await editor.apply.click();
+  await strip.expectPhase('done');
+  await expect(byId(page, 'caption')).toContainText('Pods: 1 Running');
+  for (const printed of ['start worker processes', 'deleted']) {
+    await strip.press('continue');
+    await strip.expectPhase('open');
+    await strip.press('run');
+    await expect(byId(page, 'region/terminal')).toContainText(printed);
+    await strip.expectPhase('done');
+  }
+  await strip.press('leave');
+  await byId(page, 'button/help').click();
+  await byId(page, 'help/first-steps').click();
+  await expect(byId(page, 'task/first-pod.run')).toHaveAttribute('aria-current', 'true');
+});
+
+test('a task hides the causes until it is done, and the whole shop is in view', async ({
+  page,
+}) => {
+  const strip = new TaskStrip(page);
+  const remedy = page.getByRole('button', { name: 'Set targetPort to 80' });
+  await page.goto('/?lang=en&lesson=first-repair&pace=10');
+  await expect(strip.part('causes')).toBeVisible();
+  await expect(byId(page, 'browser/address')).toHaveValue(/\d/);
+  await expect(remedy).toHaveCount(0);
+  await byId(page, 'visit/open').click();
+  await strip.press('continue');
+  await remedy.first().click();
+  await expect(byId(page, 'visit/page')).toHaveText('Now open');
+  await expect(
+    byId(page, 'diagram')
+      .getByRole('treeitem', { name: /ConfigMap/ })
+      .last(),
+  ).toBeInViewport({ ratio: 1 });
+});
+
+test('Core concepts begins and ends in Korean at Story pace by its own buttons', async ({
   page,
 }) => {
   test.slow();
@@ -56,6 +103,7 @@ test('a lesson has its own cluster, survives a reload and a deletion, and compar
   await page.goto('/?lang=en&pace=10');
   await kubectl(page, 'create configmap mine');
   await byId(page, 'button/lessons').click();
+  await byId(page, 'lessons/concepts').click();
   await strip.press('scheduler');
   await strip.region.getByRole('button', { name: 'Failed' }).click();
   expect(await kubectl(page, 'get configmaps')).not.toContain('mine');

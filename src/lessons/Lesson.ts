@@ -159,6 +159,7 @@ const task = v.strictObject({
   view: v.optional(v.picklist(['cluster', 'application', 'traffic', 'race'])),
   inside: v.optional(words),
   visit: v.optional(words),
+  causes: v.optional(v.picklist(['shown', 'hidden'])),
   panel: v.optional(
     v.picklist(['timeline', 'terminal', 'controlplane', 'traffic', 'rules', 'sequence', 'access']),
   ),
@@ -202,6 +203,7 @@ export const LESSON = v.strictObject({
   domains: v.optional(list(v.picklist(DOMAIN_IDS)), []),
   about: v.optional(text),
   causes: v.optional(v.picklist(['shown', 'hidden']), 'shown'),
+  captions: v.optional(v.picklist(['steps', 'state']), 'steps'),
   start: v.optional(start, {}),
   tasks: list(task, 1),
   files: v.optional(v.record(fileName, v.string()), {}),

@@ -3,6 +3,7 @@ import type { SourcedCourse } from './readLesson.ts';
 import { readCourse } from './readLesson.ts';
 
 const FOLDERS = [
+  'first',
   'concepts',
   'fix',
   'network',

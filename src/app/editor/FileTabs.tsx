@@ -13,6 +13,13 @@ function Tool({ name, ...props }: ComponentProps<'button'> & { readonly name: st
   return <button type="button" className="btn bare" aria-label={name} title={name} {...props} />;
 }
 
+/** A ref that keeps the chosen tab in view, also when the list gets narrower. */
+function keepInView(tab: HTMLElement): () => void {
+  const observer = new ResizeObserver(() => reveal(tab));
+  observer.observe(tab.parentElement!);
+  return () => observer.disconnect();
+}
+
 /** The open manifests, and the buttons for the preview and the templates. */
 export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview') => void }) {
   const { t } = useTranslation('editor');
@@ -35,7 +42,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
         {files.map(({ id, name }) => (
           <span
             key={id}
-            ref={id === active && !untouched ? reveal : undefined}
+            ref={id === active && !untouched ? keepInView : undefined}
             className={id === active ? 'file-tab chosen' : 'file-tab'}
           >
             <button

@@ -6,6 +6,7 @@ import { ProblemNumber } from '../kit/ProblemNumber.tsx';
 import { RichText } from '../kit/RichText.tsx';
 import { HopText } from '../sequence/HopText.tsx';
 import { useCaptionNote } from '../stores/captionNote.ts';
+import { useStateCaptions } from '../stores/lessonStore.ts';
 import type { Playback } from '../stores/playback.ts';
 import { captionHop, litHop, usePlayback } from '../stores/playback.ts';
 import { useRestingCaption } from '../stores/restingCaption.ts';
@@ -41,6 +42,8 @@ export function useCaptionHop(): Hop | 'now' | undefined {
     hasOwn && p.playing && !p.reading ? APPLICATION_US : outdatedAfter(p, story, isApplication),
   );
   const outdated = useTime((s) => at !== undefined && s.now - at > age);
+  const showsState = useStateCaptions();
+  if (hop && showsState && !story) return 'now';
   // The view Application explains requests itself.
   return outdated || (isApplication && hop?.code.startsWith('packet')) ? 'now' : hop;
 }

@@ -6,7 +6,7 @@ import type { Outcome } from '../../lessons/runCommand.ts';
 import { readTab } from '../keep/tab.ts';
 import { storage } from '../kit/storage.ts';
 import { queryParameters } from '../link/address.ts';
-import { hideCauses, useTrafficHidden } from '../stores/lessonStore.ts';
+import { hideCauses, useStateCaptions, useTrafficHidden } from '../stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
@@ -68,13 +68,15 @@ export function viewOf({ tasks }: Lesson, index: number): Task['view'] {
 function hidesCauses({ entry, status, exam, revealed }: Player): boolean {
   if (!entry || status?.phase === 'done') return false;
   if (exam) return true;
-  return entry.lesson.causes === 'hidden' && !(status && revealed.includes(status.index));
+  const causes = entry.lesson.tasks[status?.index ?? 0]?.causes ?? entry.lesson.causes;
+  return causes === 'hidden' && !(status && revealed.includes(status.index));
 }
 
 usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
   const view = player.entry && viewOf(player.entry.lesson, player.status?.index ?? 0);
   hideCauses('lesson', hidden);
+  useStateCaptions.setState(player.entry?.lesson.captions === 'state', true);
   useTrafficHidden.setState(hidden && view !== 'traffic' && view !== 'race', true);
 });
 

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../protocol/rows.ts';
 import { Mark } from '../kit/Mark.tsx';
+import { startFirstSteps } from '../lessons/startFirstSteps.ts';
 import { Bubble } from './Bubble.tsx';
 import type { Offer } from './offers.ts';
 
@@ -39,7 +40,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** Renders the offers that are left, each with a picture of what it does. */
+/** Renders the offers that are left, each with a picture of what it does, and a link to the first course. */
 export function OfferCards({ pods, left, onTake, onClose }: Props) {
   const { t } = useTranslation('offers');
   return (
@@ -58,6 +59,14 @@ export function OfferCards({ pods, left, onTake, onClose }: Props) {
           <b>{t(offer)}</b> {t(`${offer}.how`)}
         </button>
       ))}
+      <button
+        type="button"
+        className="link offer-course"
+        data-id="button/first-steps"
+        onClick={() => void startFirstSteps()}
+      >
+        {t('course.invite')}
+      </button>
     </Bubble>
   );
 }

@@ -1,4 +1,5 @@
 import type { PodRow } from '../../protocol/rows.ts';
+import { startFirstSteps } from '../lessons/startFirstSteps.ts';
 import type { ClusterView } from '../stores/clusterStore.ts';
 import { readCluster } from '../stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
@@ -13,6 +14,9 @@ import { OfferCards } from './OfferCards.tsx';
 import type { Offer } from './offers.ts';
 import { isOffered, OFFERS } from './offers.ts';
 import { quiet } from './onQuiet.ts';
+
+/** The caption's link after the last offer. */
+const COURSE = { text: 'offers:course', act: () => void startFirstSteps() };
 
 function ownPods({ pods }: ClusterView): readonly PodRow[] {
   const namespace = namespaceOf(useContextOf.getState());
@@ -69,6 +73,7 @@ class NginxGuide implements Guide {
       OnMap: () => left.length > 0 && <OfferCards {...cards} onTake={onTake} onClose={dismiss} />,
       staysWhile: (cluster) => pods.some((p) => cluster.pods.get(p.uid)),
       ...(replays && { link: { text: 'offers:again', act: watchAgain } }),
+      ...(left.length === 0 && { link: COURSE }),
     };
   }
 

@@ -20,3 +20,6 @@ export function hideCauses(by: 'lesson' | 'puzzle', isHidden: boolean): void {
 
 /** Whether the view Traffic is off. It is while causes are hidden, unless the task opens it. */
 export const useTrafficHidden = create<boolean>(() => false);
+
+/** Whether the caption shows the present state in place of the steps, which name the cluster's parts. */
+export const useStateCaptions = create<boolean>(() => false);

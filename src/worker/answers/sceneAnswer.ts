@@ -1,5 +1,6 @@
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
 import type { SessionInput } from '../../engine/apiserver/Request.ts';
+import { NETWORK_PATH, type TerminalTask } from '../../engine/network/client/TerminalTask.ts';
 import type { ComponentRow } from '../../protocol/rows.ts';
 import { newestMember } from '../newestMember.ts';
 import type { Typed } from '../preview/stored.ts';
@@ -27,6 +28,10 @@ function lineOf(c: ClusterCommand): string {
   if (c.do === 'traffic') return c.command.join(' ');
   if (c.do === 'fault') return `${c.fault.kind} ${c.fault.target}`;
   if (c.do !== 'request') return c.do;
+  if (c.path === NETWORK_PATH) {
+    const { request } = c.body as TerminalTask;
+    return `${c.method} ${c.path} ${'host' in request ? request.host : ''}`;
+  }
   const typed = (c.body as SessionInput | undefined)?.stdin ?? [];
   return [c.method, c.path, ...Object.values(c.query ?? {}), typed].flat().join(' ');
 }

@@ -50,6 +50,19 @@ function useRoomForRequests(frames: readonly Placed[]): void {
   }, [frames]);
 }
 
+/** The most that is scrolled away above the first things: a frame's head and its margin, px. */
+const HEAD_MAX = 40;
+
+/** When the panel gets too low for the first frame's cards, scrolls that frame's head out of view. */
+function useCardsInView(root: HTMLElement | null, first: Placed | undefined, height: number): void {
+  const hidden = first && !first.sheet.ns.system ? first.top + first.sheet.cardsEnd - height : 0;
+  const by = Math.min(Math.max(0, hidden), HEAD_MAX);
+  useEffect(() => {
+    const panel = root?.closest('.dg');
+    if (panel && panel.scrollTop < by) panel.scrollTop = by;
+  }, [root, by]);
+}
+
 /** The browser's wire up to each frame that it enters, and the wires between frames. */
 function Leads({ frames, places }: { frames: readonly Placed[]; places: Places }) {
   const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
@@ -109,6 +122,7 @@ const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application }
   const places = useMemo(() => placesOf(frames), [frames]);
   useSought(root, frames);
   useRoomForRequests(frames);
+  useCardsInView(root, frames[0], room.height);
   const attention = {
     hovered: thingAt(frames, hovered),
     focused: hasFocus ? thingAt(frames, current) : undefined,

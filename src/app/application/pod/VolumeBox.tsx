@@ -68,7 +68,9 @@ export function VolumeBox({ volume, place, named }: Props) {
         {mounts.map(({ container, path }) => (
           <li key={`${container} ${path}`}>
             {named && <span className="dim">{container} </span>}
-            <span className="inside-path">{path}</span>
+            <span className="inside-path">
+              {path.split(/(?=\/)/).flatMap((part, i) => [<wbr key={i} />, part])}
+            </span>
           </li>
         ))}
         {mounts.length === 0 && <li className="dim">{t('unmounted')}</li>}

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { Journey } from '../../../protocol/journey.ts';
 import { duration } from '../../kit/clock.ts';
 import { Mark } from '../../kit/Mark.tsx';
+import { useLessonOpen } from '../../stores/lessonStore.ts';
 import { useView } from '../../stores/viewStore.ts';
 import { LoadButton } from '../load/LoadButton.tsx';
 import { BrowserPage } from './BrowserPage.tsx';
@@ -68,6 +69,7 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
   const { t } = useTranslation('request');
   const hasAddress = useRequest((s) => s.addresses.length > 0);
   const past = useRequest(whyPast);
+  const inLesson = useLessonOpen();
   if (waits) return <div className="browser-skeleton" />;
   if (past && visited && 'journey' in visited) {
     const { answer, outcome } = visited.journey;
@@ -90,7 +92,12 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
     );
   }
   if (visited) return <BrowserPage visited={visited} />;
-  return <p className="dim">{t(hasAddress ? 'page.start' : 'page.nothing')}</p>;
+  if (hasAddress) return <p className="dim">{t('page.start')}</p>;
+  return (
+    <p className="dim">
+      {t('page.nothing')} {!inLesson && t('page.add')}
+    </p>
+  );
 }
 
 function Status({ visited, waits }: { visited: Visited | undefined; waits: boolean }) {

@@ -11,6 +11,8 @@ import { Dialog } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
 import '../../kit/dialog.css';
 import { RichText } from '../../kit/RichText.tsx';
+import { startFirstSteps } from '../../lessons/startFirstSteps.ts';
+import { useLessonOpen } from '../../stores/lessonStore.ts';
 import { useView } from '../../stores/viewStore.ts';
 import { useKeysOpen } from '../useShortcuts.ts';
 import './help.css';
@@ -62,6 +64,7 @@ function Manual() {
 /** Says what the page is, how it is used and what its words mean; leads to the lessons and the keys. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('help');
+  const inLesson = useLessonOpen();
   const leaveFor = (open: () => void) => (): void => {
     onClose();
     open();
@@ -88,12 +91,22 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
             </button>
             <button
               type="button"
-              className="primary"
+              className={inLesson ? 'primary' : 'btn'}
               data-id="help/lessons"
               onClick={leaveFor(() => useView.getState().openTab('lessons'))}
             >
               {t('lessons', { ns: 'frame' })}
             </button>
+            {!inLesson && (
+              <button
+                type="button"
+                className="primary"
+                data-id="help/first-steps"
+                onClick={leaveFor(() => void startFirstSteps())}
+              >
+                {t('firstSteps')}
+              </button>
+            )}
           </footer>
         </Dialog.Content>
       </Dialog.Portal>

@@ -200,8 +200,8 @@ function isLowEnough(frame: Frame, grid: Grid, kept: number): boolean {
 /** Returns the grid at full size, a flat one in a low panel, or undefined if the cards must be small. */
 function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
   const grid = fullGrid(frame, ranking);
-  // A workload alone is mostly watched while it scales or rolls.
-  const tiles = frame.ns.workloads.length === 1 ? TILES_MAX : TILES_MAX - 1;
+  // One or two workloads are mostly watched while they scale or roll.
+  const tiles = frame.ns.workloads.length <= 2 ? TILES_MAX : TILES_MAX - 1;
   if (!grid || isLowEnough(frame, grid, tiles)) return grid;
   const pair = pairIn(frame);
   const flat = { ...((pair && fullGrid(frame, ranking, pair)) ?? grid), isFlat: true };

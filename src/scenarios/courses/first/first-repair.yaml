@@ -1,0 +1,150 @@
+id: first-repair
+title:
+  en: The shop is down
+  ko: 쇼핑몰이 열리지 않을 때
+minutes: 4
+domains:
+  - kcna/fundamentals
+captions: state
+about:
+  en: Find where a request ends, and mend one line.
+  ko: 요청이 끊기는 곳을 찾아 한 줄을 고칩니다.
+start:
+  steps:
+    - apply: page
+    - apply: web
+    - apply: service
+    - apply: db
+    - wait: 14s
+tasks:
+  - id: follow
+    text:
+      en: 'A colleague changed something, and customers complain, although all Pods are running. First see it for yourself: press the arrow in the Browser, and read its answer.'
+      ko: 동료가 무언가를 바꾼 뒤로 접속이 안 된다는 문의가 들어옵니다. Pod는 모두 실행 중입니다. 먼저 직접 확인해 봅시다. 브라우저의 화살표를 누르고 결과를 읽어 보세요.
+    let:
+      ip:
+        get: service/web
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+    causes: hidden
+    view: application
+    open: service
+    check:
+      - sent: '^(curl|POST network) '
+        contains: ${{ ip }}
+        label:
+          en: You have sent a request to `${{ ip }}`
+          ko: '`${{ ip }}` 주소로 요청을 보냈습니다'
+        found:
+          en: None to this address yet.
+          ko: 이 주소로는 아직 보내지 않았습니다.
+    solution:
+      - run: curl -sS ${{ ip }}
+        mayFail: true
+    after:
+      en: 'The connection is refused: green Pods do not prove that a shop works. The diagram now shows more than a customer sees. The wires reach the Pods, but their red plugs miss the sockets.'
+      ko: 연결이 거부됩니다. Pod가 초록색이어도 접속은 안 될 수 있습니다. 이제 구성도에 원인이 표시됩니다. 선은 Pod까지 이어지지만 빨간 플러그가 소켓에서 어긋나 있습니다.
+
+  - id: fix
+    text:
+      en: 'A Service has two ports, like the two numbers of `-p` in Docker: `port` is the one that callers use, and **targetPort** the one on which the container listens. Make the shop answer again.'
+      ko: Docker의 `-p`에 숫자가 둘이듯 Service에도 포트가 둘입니다. `port`는 접속하는 쪽이 쓰는 포트이고, **targetPort**는 컨테이너가 리슨하는 포트입니다. 쇼핑몰이 다시 열리도록 고치세요.
+    hints:
+      - en: 'Compare the port at the end of the wires with the port on the Pods. Without a diagram you would ask: `kubectl describe service web`'
+        ko: '선 끝의 포트와 Pod에 적힌 포트를 비교하세요. 구성도가 없을 때는 이렇게 확인합니다: `kubectl describe service web`'
+      - en: 'nginx listens on 80. Change `targetPort: 8080` in line 11, and press **Apply**.'
+        ko: 'nginx는 80번 포트를 리슨합니다. 11번째 줄의 `targetPort: 8080`을 고치고 **적용**을 누르세요.'
+    check:
+      - request: http://${{ ip }}/
+        contains: Now open
+        label:
+          en: The shop’s page opens from outside
+          ko: 외부에서 쇼핑몰 페이지가 열립니다
+        found:
+          en: Another page answers.
+          ko: 다른 페이지가 응답합니다.
+    solution:
+      - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
+    visit: ${{ ip }}
+    after:
+      en: The shop is open again, and you have finished First steps. Under **All lessons**, go on with **Core concepts** to see how the cluster does all this, or with **Break and fix** for more faults to find.
+      ko: 쇼핑몰이 다시 열렸습니다. 첫걸음은 여기까지입니다. **수업 목록**에서 클러스터의 내부 동작이 궁금하면 **핵심 개념**으로, 장애를 더 찾아보고 싶으면 **장애 찾아 고치기**로 이어 가세요.
+files:
+  service: |
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+    spec:
+      type: LoadBalancer
+      selector:
+        app: web
+      ports:
+        - port: 80
+          targetPort: 8080
+  page: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: page
+    data:
+      index.html: |
+        Now open
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 3
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: nginx
+              image: nginx:1.27
+              volumeMounts:
+                - name: page
+                  mountPath: /usr/share/nginx/html
+          volumes:
+            - name: page
+              configMap:
+                name: page
+  db: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: db
+    spec:
+      selector:
+        matchLabels:
+          app: db
+      template:
+        metadata:
+          labels:
+            app: db
+        spec:
+          containers:
+            - name: redis
+              image: redis:7
+              volumeMounts:
+                - name: data
+                  mountPath: /data
+          volumes:
+            - name: data
+              persistentVolumeClaim:
+                claimName: data

@@ -1,0 +1,174 @@
+id: first-rollout
+title:
+  en: A new version without a pause
+  ko: 중단 없이 새 버전으로
+minutes: 4
+domains:
+  - kcna/fundamentals
+captions: state
+about:
+  en: Replace the Pods one by one while customers keep coming.
+  ko: 손님을 계속 받으면서 Pod를 하나씩 교체합니다.
+start:
+  steps:
+    - apply: page
+    - apply: web
+    - apply: service
+    - apply: db
+    - wait: 14s
+tasks:
+  - id: update
+    text:
+      en: 'With Docker, an update means stop, then start. A Deployment replaces its Pods one by one: a **rollout**. Press **Add load** in the Browser to bring customers. Then change `nginx:1.27` in line 17 to `nginx:1.28`, and press **Apply**.'
+      ko: Docker에서는 컨테이너를 내렸다가 다시 띄워 업데이트합니다. Deployment는 Pod를 하나씩 교체하며, 이를 **롤아웃**이라고 합니다. 브라우저의 **부하 주기**로 손님을 부른 뒤, 17번째 줄의 `nginx:1.27`을 `nginx:1.28`로 고치고 **적용**을 누르세요.
+    view: application
+    open: web
+    check:
+      - get: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        matches: (^|/)nginx:1\.28($|[.-])
+        label:
+          en: The Deployment asks for `nginx:1.28`
+          ko: Deployment의 이미지가 `nginx:1.28`입니다
+      - ready: deployment/web
+        same: true
+        label:
+          en: All its Pods are up to date
+          ko: Pod가 모두 최신 상태입니다
+      - get: deployment/web
+        jsonpath: '{.spec.replicas}'
+        atLeast: 3
+        label:
+          en: It still asks for 3 Pods
+          ko: Pod 개수는 그대로 3개입니다
+        found:
+          en: It asks for ${{ value }}.
+          ko: ${{ value }}개입니다.
+    solution:
+      - run: kubectl set image deployment/web nginx=nginx:1.28
+    after:
+      en: The chart **Rollout** shows that three Pods were ready at all times. An old one left only after a new one had passed its **probe** (`readinessProbe` in line 18), a test like Docker’s `HEALTHCHECK`.
+      ko: '**롤아웃** 차트를 보면 준비된 Pod가 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Docker의 `HEALTHCHECK`와 비슷한 검사입니다.'
+
+  - id: back
+    text:
+      en: 'Suppose that the new version has a bug. The Deployment remembers the one before: press **Roll back** below the chart, and watch the versions on the Pods.'
+      ko: 새 버전에 버그가 있다고 해 봅시다. Deployment는 이전 버전을 기억하고 있습니다. 차트 아래의 **롤백**을 누르고 Pod에 적힌 버전을 지켜보세요.
+    hints:
+      - en: 'This command does the same: `kubectl rollout undo deployment web`'
+        ko: '다음 명령으로도 됩니다: `kubectl rollout undo deployment web`'
+    check:
+      - get: deployment/web
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        matches: (^|/)nginx:1\.27($|[.-])
+        label:
+          en: The Deployment asks for `nginx:1.27`
+          ko: Deployment의 이미지가 `nginx:1.27`입니다
+      - ready: deployment/web
+        same: true
+        label:
+          en: All its Pods are up to date
+          ko: Pod가 모두 최신 상태입니다
+      - get: deployment/web
+        jsonpath: '{.spec.replicas}'
+        atLeast: 3
+        label:
+          en: It still asks for 3 Pods
+          ko: Pod 개수는 그대로 3개입니다
+        found:
+          en: It asks for ${{ value }}.
+          ko: ${{ value }}개입니다.
+    solution:
+      - run: kubectl rollout undo deployment web
+    after:
+      en: 'Going back is a rollout like any other: one Pod at a time, while the shop stays open. Under load, the Browser shows the share of requests that were answered.'
+      ko: 되돌리는 것도 똑같은 롤아웃입니다. 쇼핑몰을 열어 둔 채 Pod를 하나씩 교체했습니다. 부하를 주는 동안 브라우저에는 성공한 요청의 비율이 표시됩니다.
+files:
+  web: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 3
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: nginx
+              image: nginx:1.27
+              readinessProbe:
+                httpGet:
+                  port: 80
+                initialDelaySeconds: 3
+                periodSeconds: 2
+              lifecycle:
+                preStop:
+                  sleep:
+                    seconds: 2
+              volumeMounts:
+                - name: page
+                  mountPath: /usr/share/nginx/html
+          volumes:
+            - name: page
+              configMap:
+                name: page
+  page: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: page
+    data:
+      index.html: |
+        Now open
+  service: |
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+    spec:
+      type: LoadBalancer
+      selector:
+        app: web
+      ports:
+        - port: 80
+          targetPort: 80
+  db: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: db
+    spec:
+      selector:
+        matchLabels:
+          app: db
+      template:
+        metadata:
+          labels:
+            app: db
+        spec:
+          containers:
+            - name: redis
+              image: redis:7
+              volumeMounts:
+                - name: data
+                  mountPath: /data
+          volumes:
+            - name: data
+              persistentVolumeClaim:
+                claimName: data
