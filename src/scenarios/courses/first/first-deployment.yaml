@@ -101,7 +101,7 @@ tasks:
           ko: Deployment는 건드리지 않았습니다
         found:
           en: It has changed. Press Undo.
-          ko: Deployment가 바뀌었습니다. 실행 취소를 누르세요.
+          ko: Deployment가 바뀌었습니다. 되돌리기를 누르세요.
       - ready: pods
         labels:
           app: web

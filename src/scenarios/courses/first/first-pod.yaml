@@ -35,7 +35,7 @@ tasks:
       - apply: pod
     after:
       en: 'The green `web` is your Pod, on the node `${{ node }}`. You did not choose it: the **control plane** did, which has the top node to itself. All four nodes together are the **cluster**. You need none of the other names on the map yet.'
-      ko: 노드 `${{ node }}`에 생긴 초록색 `web`이 방금 만든 Pod입니다. 실행할 곳은 맨 위 노드에 있는 **컨트롤 플레인**이 골랐습니다. 노드 4대를 합쳐 **클러스터**라고 합니다. 지도의 다른 이름은 아직 몰라도 됩니다.
+      ko: 노드 `${{ node }}`에 생긴 초록색 `web`이 방금 만든 Pod입니다. 실행할 곳은 맨 위 노드에 있는 **컨트롤 플레인**이 골랐습니다. 노드 4개를 합쳐 **클러스터**라고 합니다. 지도의 다른 이름은 아직 몰라도 됩니다.
 
   - id: logs
     text:
