@@ -29,8 +29,8 @@ function lineOf(c: ClusterCommand): string {
   if (c.do === 'fault') return `${c.fault.kind} ${c.fault.target}`;
   if (c.do !== 'request') return c.do;
   if (c.path === NETWORK_PATH) {
-    const { request } = c.body as TerminalTask;
-    return `${c.method} ${c.path} ${'host' in request ? request.host : ''}`;
+    const request = (c.body as Partial<TerminalTask> | undefined)?.request;
+    return `${c.method} ${c.path} ${request && 'host' in request ? request.host : ''}`;
   }
   const typed = (c.body as SessionInput | undefined)?.stdin ?? [];
   return [c.method, c.path, ...Object.values(c.query ?? {}), typed].flat().join(' ');
