@@ -21,11 +21,10 @@ tasks:
       ko: Ingress `shop`이 HTTPS로 서비스하는 `shop.example.com`을 Gateway로 옮기려 합니다. 편집기의 Gateway에 같은 인증서를 쓰는 443번 포트 리스너 `https`를 추가해 적용하세요.
     exam: true
     view: application
-    panel: terminal
     open: edge
     hints:
-      - en: '`kubectl describe ingress shop` names the Secret with the certificate, under TLS.'
-        ko: '`kubectl describe ingress shop`의 TLS 항목에 인증서가 든 Secret의 이름이 나옵니다.'
+      - en: The certificate is in a Secret, which the Ingress in the diagram names beside the lock.
+        ko: 인증서는 Secret에 들어 있습니다. 그 이름은 구성도의 Ingress에서 자물쇠 옆에 나옵니다.
       - en: 'Copy the listener `http`, and change its name, protocol and port. Then add `tls: {certificateRefs: [{name: shop-tls}]}` to it.'
         ko: '리스너 `http`를 복사해 이름, 프로토콜, 포트를 바꾸고 `tls: {certificateRefs: [{name: shop-tls}]}`를 추가하세요.'
     check:
@@ -61,8 +60,8 @@ tasks:
         get: service/edge-kubarium
         jsonpath: '{.status.loadBalancer.ingress[0].ip}'
     hints:
-      - en: '`kubectl describe ingress shop` lists two paths. The route has a rule for only one of them.'
-        ko: '`kubectl describe ingress shop`에는 경로가 둘인데, 라우트에는 규칙이 하나뿐입니다.'
+      - en: The Ingress in the diagram has two paths. The route has a rule for only one of them.
+        ko: 구성도의 Ingress에는 경로가 둘인데, 라우트에는 규칙이 하나뿐입니다.
       - en: Copy the rule, with `/cart` and `cart`. Test it with `curl -k --resolve shop.example.com:443:${{ ip }} https://shop.example.com/cart`.
         ko: 규칙을 복사해 `/cart`와 `cart`로 바꾸세요. `curl -k --resolve shop.example.com:443:${{ ip }} https://shop.example.com/cart`로 시험할 수 있습니다.
     check:

@@ -23,8 +23,8 @@ tasks:
     hints:
       - en: '`helm template shop lesson/shop` prints the objects without creating them. Find the value that sets their number.'
         ko: '`helm template shop lesson/shop`은 오브젝트를 만들지 않고 출력만 합니다. 개수를 정하는 값을 찾아보세요.'
-      - en: '`helm install NAME FOLDER --set KEY=VALUE` overrides a default.'
-        ko: '`helm install NAME FOLDER --set KEY=VALUE`로 기본값을 덮어씁니다.'
+      - en: '`helm install NAME FOLDER --set KEY=VALUE` overrides a default. **Apply** does not help here: values are no manifest.'
+        ko: '`helm install NAME FOLDER --set KEY=VALUE`로 기본값을 덮어씁니다. 값 파일은 매니페스트가 아니므로 **적용** 버튼은 쓰지 않습니다.'
     check:
       - run: helm get manifest shop | awk '/replicas:/ {print $2}'
         equals: '3'
@@ -32,7 +32,7 @@ tasks:
           en: The release `shop` has 3 replicas
           ko: 릴리스 `shop`의 레플리카가 3개입니다
         found:
-          en: 'Helm has: ${{ value }}'
+          en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
       - ready: deployment/shop
         label:
@@ -61,7 +61,7 @@ tasks:
           en: The message of the release is `sale`
           ko: 릴리스의 메시지가 `sale`입니다
         found:
-          en: 'Helm has: ${{ value }}'
+          en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
       - run: helm get manifest shop | awk '/replicas:/ {print $2}'
         equals: '3'
@@ -69,7 +69,7 @@ tasks:
           en: It still has 3 replicas
           ko: 레플리카는 여전히 3개입니다
         found:
-          en: 'Helm has: ${{ value }}'
+          en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
       - ready: deployment/shop
         same: true
@@ -100,7 +100,7 @@ tasks:
           en: The message of the release is `welcome`
           ko: 릴리스의 메시지가 `welcome`입니다
         found:
-          en: 'Helm has: ${{ value }}'
+          en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
       - run: helm get manifest shop | awk '/replicas:/ {print $2}'
         equals: '3'
@@ -108,7 +108,7 @@ tasks:
           en: It still has 3 replicas
           ko: 레플리카는 여전히 3개입니다
         found:
-          en: 'Helm has: ${{ value }}'
+          en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
       - ready: deployment/shop
         same: true

@@ -22,8 +22,8 @@ tasks:
     panel: terminal
     open: lesson/prod/kustomization.yaml
     hints:
-      - en: '`kubectl kustomize lesson/prod` prints the result without applying it. The editor saves as you type.'
-        ko: '`kubectl kustomize lesson/prod`는 적용하지 않고 결과만 출력합니다. 편집기의 내용은 입력하는 즉시 저장됩니다.'
+      - en: '`kubectl kustomize lesson/prod` prints the result without applying it. The editor saves as you type; its **Apply** is not for this file.'
+        ko: '`kubectl kustomize lesson/prod`는 적용하지 않고 결과만 출력합니다. 편집기의 내용은 입력하는 즉시 저장되며, 이 파일에는 **적용** 버튼을 쓰지 않습니다.'
       - en: "Add the lines `replicas: [{name: web, count: 3}]` and `images: [{name: nginx, newTag: '1.28'}]`."
         ko: "`replicas: [{name: web, count: 3}]` 줄과 `images: [{name: nginx, newTag: '1.28'}]` 줄을 추가하세요."
     check:
