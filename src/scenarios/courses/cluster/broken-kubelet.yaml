@@ -23,8 +23,8 @@ tasks:
     view: cluster
     panel: terminal
     hints:
-      - en: 'A node is Ready while its kubelet reports. The kubelet is no Pod but a service of the machine: `ssh worker-1 systemctl status kubelet`.'
-        ko: 노드는 kubelet이 보고하는 동안 Ready입니다. kubelet은 Pod가 아니라 머신의 서비스입니다. `ssh worker-1 systemctl status kubelet`을 실행하세요.
+      - en: 'A node is Ready while its kubelet reports. The kubelet is no Pod but a service of the machine: `ssh worker-1 systemctl status kubelet | head -5`.'
+        ko: 노드는 kubelet이 보고하는 동안 Ready입니다. kubelet은 Pod가 아니라 머신의 서비스입니다. `ssh worker-1 systemctl status kubelet | head -5`을 실행하세요.
       - en: Read the lines Loaded and Active. `systemctl start` runs a service now, and `systemctl enable` at every boot.
         ko: Loaded 줄과 Active 줄을 읽으세요. `systemctl start`는 서비스를 지금 실행하고, `systemctl enable`은 부팅할 때마다 실행되게 합니다.
     check:
@@ -52,7 +52,7 @@ tasks:
       ko: '`worker-2`도 NotReady인데 kubelet을 시작해도 소용이 없습니다. 이유를 찾아 Ready로 만드세요.'
     exam: true
     hints:
-      - en: '`activating (auto-restart)` means that the kubelet starts and exits. Its last words are in `ssh worker-2 journalctl -u kubelet -n 5`.'
+      - en: '`activating (auto-restart)` means that the kubelet starts and exits. Its error is in `ssh worker-2 journalctl -u kubelet -n 5`.'
         ko: '`activating (auto-restart)`는 kubelet이 시작했다가 곧 종료된다는 뜻입니다. `ssh worker-2 journalctl -u kubelet -n 5`에서 마지막 오류를 보세요.'
       - en: It cannot open a file. See what is there with `ssh worker-2 ls /etc/kubernetes/pki`.
         ko: 파일 하나를 열지 못합니다. `ssh worker-2 ls /etc/kubernetes/pki`로 실제로 있는 파일을 확인하세요.

@@ -110,7 +110,7 @@ tasks:
           ko: v1.36.3으로 Ready이고 cordon이 풀렸습니다
         found:
           en: It is ${{ value }}.
-          ko: 지금은 ${{ value }}입니다.
+          ko: ${{ value }}입니다.
     within: 2m
     solution:
       - run: kubectl drain cp-1 --ignore-daemonsets
@@ -162,7 +162,7 @@ tasks:
           ko: v1.36.3으로 Ready이고 cordon이 풀렸습니다
         found:
           en: It is ${{ value }}.
-          ko: 지금은 ${{ value }}입니다.
+          ko: ${{ value }}입니다.
     within: 2m
     solution:
       - run: ssh worker-1 "apt-get update && apt-get install -y --allow-change-held-packages kubeadm='1.36.3-*' && kubeadm upgrade node"

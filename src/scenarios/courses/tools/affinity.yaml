@@ -51,7 +51,7 @@ tasks:
           ko: 빠른 노드 두 곳에서만 실행됩니다
         found:
           en: They are on ${{ value }}.
-          ko: '지금 노드: ${{ value }}'
+          ko: '노드: ${{ value }}'
       - get: deployment/db
         jsonpath: '{.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution..key}'
         contains: disk

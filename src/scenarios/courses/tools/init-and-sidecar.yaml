@@ -86,7 +86,7 @@ tasks:
           ko: 두 컨테이너와 명령이 그대로 있습니다
         found:
           en: The commands are `${{ value }}`.
-          ko: 지금 명령은 `${{ value }}`입니다.
+          ko: 명령은 `${{ value }}`입니다.
     solution:
       - run: kubectl delete job report
       - apply: report-with-sidecar

@@ -34,7 +34,7 @@ tasks:
           ko: 오버레이의 결과가 `nginx:1.28` 레플리카 3개입니다
         found:
           en: 'It gives: ${{ value }}'
-          ko: '지금 결과: ${{ value }}'
+          ko: '결과: ${{ value }}'
       - ready: deployment/web
         namespace: prod
         jsonpath: '{.spec.replicas} × {.spec.template.spec.containers[0].image}'
@@ -79,7 +79,7 @@ tasks:
           ko: 오버레이가 `MODE`를 `live`로 정합니다
         found:
           en: 'It gives: ${{ value }}'
-          ko: '지금 결과: ${{ value }}'
+          ko: '결과: ${{ value }}'
       - run: kubectl exec -n prod deployment/web -- printenv MODE
         equals: live
         label:

@@ -41,7 +41,7 @@ tasks:
           ko: 이미지와 명령이 그대로입니다
         found:
           en: It runs `${{ value }}`.
-          ko: 지금은 `${{ value }}`입니다.
+          ko: '`${{ value }}`입니다.'
     for: 5s
     solution:
       - run: kubectl set env deployment/db POSTGRES_PASSWORD=example

@@ -88,7 +88,7 @@ tasks:
           ko: '`batch`는 여전히 CPU 1개짜리 Pod 3개를 원합니다'
         found:
           en: It wants ${{ value }}.
-          ko: 지금은 ${{ value }}입니다.
+          ko: ${{ value }}입니다.
     for: 2s
     solution:
       - run: kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"priorityClassName":"urgent"}}}}'
