@@ -26,7 +26,7 @@ function edit(
   const breaks = replace(right, wrong);
   // systemctl waits for containerd, and fails with it.
   const last = unit === 'kubelet' ? breaks.at(-1)! : `${breaks.at(-1)} || true`;
-  return { breaks: breaks.with(-1, last), mends: replace(wrong, right) };
+  return { breaks: [...breaks.slice(0, -1), last], mends: replace(wrong, right) };
 }
 
 export const KUBELET_FAULTS: readonly UsualFault[] = [

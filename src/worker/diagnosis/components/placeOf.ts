@@ -35,8 +35,8 @@ function wordOf({ runtime }: Site, failure: ProgramFailure): string | undefined 
   return path === host ? undefined : ` path: ${host}`;
 }
 
-function storedAt<T>(c: Cluster, key: string): T | undefined {
-  return newestMember(c).state.kvs.get(`/registry/${key}`)?.value as T | undefined;
+function storedAt(c: Cluster, key: string): unknown {
+  return newestMember(c).state.kvs.get(`/registry/${key}`)?.value;
 }
 
 /** Returns the key of the DaemonSet or Deployment of an add-on's Pod. */
@@ -55,7 +55,8 @@ function inConfigMap(c: Cluster, pod: Pod, { file = '', line }: Partial<QuotedLi
   const name = `${pod.metadata!.namespace}/${volume.name}`;
   const path = mount!.subPath ?? file.slice(file.lastIndexOf('/') + 1);
   const key = volume.items?.find((item) => item.path === path)?.key ?? path;
-  const content = storedAt<{ data?: Record<string, string> }>(c, `configmaps/${name}`)?.data?.[key];
+  const map = storedAt(c, `configmaps/${name}`) as { data?: Record<string, string> } | undefined;
+  const content = map?.data?.[key];
   const stored = { object: `ConfigMap/${name}`, field: ['data', key] };
   return content === undefined ? undefined : { source: quoted(key, content, line), stored };
 }
@@ -82,6 +83,6 @@ export function placeOf(c: Cluster, site: Site, failure: ProgramFailure): Place 
   const isAddon = key !== undefined && key !== `kube-system/${program}-${site.machine}`;
   if (!isAddon)
     return source?.file ? lineIn(site, source.file, wordOf(site, failure), source.line) : undefined;
-  const pod = storedAt<Pod>(c, `pods/${key}`);
+  const pod = storedAt(c, `pods/${key}`) as Pod | undefined;
   return pod && ((source && inConfigMap(c, pod, source)) ?? inTemplate(pod, failure));
 }
