@@ -17,6 +17,7 @@ test('a canary shows its weights, why a rule lost, and its shares under load', a
   await expect(address).toHaveValue('news.example.com/');
   await address.press('Enter');
   await byId(page, 'stop/3').click();
+  await expect(byId(page, 'stop/3')).toContainText('Choice by weight');
   await expect(byId(page, 'caption')).toContainText('By its weight it gets 90 %');
   await expect(byId(page, 'loser/HTTPRoute/default/news#1')).toHaveText('header does not match');
 
@@ -42,6 +43,7 @@ test('without the add-on the editor checks a Gateway, Apply offers to enable it,
   await expect(marks).toHaveCount(0);
 
   await editor.apply.click();
+  await expect(editor.region.locator('.explanation')).toHaveText(/^Gateway API is an add-on/);
   await byId(page, 'button/enable-gateway').click();
   await expect(byId(page, 'problem/1')).toContainText('No controller serves the class nginx');
   await byId(page, 'problem/1').getByRole('button', { name: 'Use kubarium' }).click();

@@ -90,6 +90,7 @@ export interface AppGauge extends Named {
 
 /** A peer of a policy's rule: the workloads that it matches, and its selector or block as text. */
 export interface AppPeer {
+  /** A Gateway stands for its own Deployment. */
   readonly workloads: readonly string[];
   readonly text: string;
   /** Its selector matches no Pod and no template. */

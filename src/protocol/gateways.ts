@@ -54,6 +54,7 @@ export interface AppClause {
     | 'query'
     | 'redirect'
     | 'rewrite'
+    | 'prefix'
     | 'request'
     | 'response'
     | 'timeout'
@@ -62,12 +63,13 @@ export interface AppClause {
 }
 
 export interface AppBackend {
-  /** The Service may not exist. */
   readonly service: string;
   readonly port: number;
   /** Its part of the rule's requests, 0 to 100. */
   readonly percent: number;
   readonly failure: string;
+  /** Its Service does not exist. */
+  readonly isMissing?: boolean;
 }
 
 export interface AppRule {

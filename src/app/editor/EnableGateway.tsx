@@ -16,7 +16,7 @@ export function EnableGateway() {
   return (
     <button
       type="button"
-      className="primary fix"
+      className="primary fix enable"
       data-id="button/enable-gateway"
       title={ENABLE_GATEWAY}
       ref={reveal}

@@ -4,6 +4,7 @@ import type { ClusterView } from './clusterStore.ts';
 /** A workload as its chip shows it, the same in every view. */
 export interface Workload {
   readonly name: string;
+  /** Its initial, or a version such as `v2`. */
   readonly letter: string;
   /** The number of its colour, `--w1` to `--w6`. */
   readonly hue: number;
@@ -12,7 +13,7 @@ export interface Workload {
 const HUES = 6;
 /** Owners of owners that are followed: ReplicaSet and Deployment, or Job and CronJob. */
 const OWNERS_MAX = 3;
-const VERSION = /-(v)\d+$/;
+const VERSION = /-(v\d)$/;
 
 /** Hues by namespace and name, given in the order of first use, so that a chip keeps its colour. */
 const hues = new Map<string, number>();
@@ -31,8 +32,8 @@ function hueOf(key: string, letter: string): number {
 
 /** Returns the chip of a name. Workloads with the same letter get different hues. */
 export function workloadNamed(namespace: string, name: string): Workload {
-  const letter = (VERSION.exec(name)?.[1] ?? name.charAt(0)).toUpperCase();
-  return { name, letter, hue: hueOf(`${namespace}/${name}`, letter) };
+  const letter = VERSION.exec(name)?.[1] ?? name.charAt(0).toUpperCase();
+  return { name, letter, hue: hueOf(`${namespace}/${name}`, letter.charAt(0).toUpperCase()) };
 }
 
 /** Returns the name of the topmost owner of a Pod, or its own name. */

@@ -7,6 +7,7 @@ import type {
 import type { LabelSelector } from '../../engine/api/meta/ObjectMeta.ts';
 import { prefixOf } from '../../engine/apiserver/storage.ts';
 import type { AppGate, AppPeer, AppWorkload } from '../../protocol/application.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { Stored, StoredObjects } from '../overview/StoredObjects.ts';
 import type { Workload } from './Workload.ts';
 import { inOrder, named } from './Workload.ts';
@@ -53,7 +54,7 @@ export function rulesIn(objects: StoredObjects, namespace: string, all: readonly
     const peers = ipBlock ? [] : all.filter((w) => matches(podSelector, w) && isInside(w));
     const unmatched =
       !ipBlock && peers.length === 0 && !(namespaceSelector && selectsUnread(namespaceSelector));
-    const workloads = peers.map((w) => w.key);
+    const workloads = peers.map((w) => gatewayBehind(w.object) || w.key);
     return { workloads, text: peerText(peer), ...(unmatched && { unmatched }) };
   };
   return ({ spec }: NetworkPolicy, type: 'Ingress' | 'Egress'): AppGate['rules'] => {

@@ -31,21 +31,24 @@ export function changesText({ set = [], add = [], remove = [] }: HeaderChanges):
   ].join(' ');
 }
 
-/** An ellipsis stands for what stays of the path. */
-function targetText({ hostname = '', path }: UrlRewrite, port = ''): string {
+/** `rest` stands for what stays of the path. */
+function targetText({ hostname = '', path }: UrlRewrite, port = '', rest = ''): string {
   const prefix = path?.replacePrefixMatch;
-  return hostname + port + (prefix === undefined ? (path?.replaceFullPath ?? '') : `${prefix}…`);
+  return hostname + port + (prefix === undefined ? (path?.replaceFullPath ?? '') : prefix + rest);
 }
 
 function clauseOf(filter: RouteFilter): AppClause {
   const { requestRedirect, urlRewrite, requestHeaderModifier, responseHeaderModifier } = filter;
   if (requestRedirect) {
     const { statusCode = 302, scheme, port } = requestRedirect;
-    const target = targetText(requestRedirect, port ? `:${port}` : '');
+    const target = targetText(requestRedirect, port ? `:${port}` : '', '…');
     const value = `${statusCode} ${scheme ? `${scheme}://` : ''}${target || '…'}`;
     return { kind: 'redirect', value };
   }
-  if (urlRewrite) return { kind: 'rewrite', value: targetText(urlRewrite) };
+  if (urlRewrite) {
+    const kind = urlRewrite.path?.replacePrefixMatch === undefined ? 'rewrite' : 'prefix';
+    return { kind, value: targetText(urlRewrite) || '/' };
+  }
   if (requestHeaderModifier) return { kind: 'request', value: changesText(requestHeaderModifier) };
   return responseHeaderModifier
     ? { kind: 'response', value: changesText(responseHeaderModifier) }

@@ -105,6 +105,7 @@ export function routeFacts(route: HTTPRoute, objects: GatewayObjects): AppHttpRo
         port,
         percent: percentOf(weight, backends),
         failure: failure?.reason ?? '',
+        isMissing: !objects.service(service),
       })),
     };
   });

@@ -31,7 +31,7 @@ import {
 const TOP = 40;
 const HEAD_H = 52;
 /** The paddings of a row, and what the number of a rule and a percentage take of its width. */
-const ROW = { x: 10, y: 7, number: 22, percent: 48 };
+const ROW = { x: 10, y: 7, number: 46, percent: 48 };
 const BACKEND_H = 22;
 /** The width of the wire of a weight near 0, and what 100 % add to it. */
 const WIRE = { least: 1.5, more: 8 };
@@ -46,16 +46,18 @@ interface BandPlace {
   readonly shelf: readonly AppShelfItem[];
   /** The Secrets that are drawn here, and not on the shelf. */
   readonly secrets: ReadonlySet<string>;
+  /** The keys of the rules' Services, from the top down. */
+  readonly services: readonly string[];
 }
 
-/** Joins the backends of a rule that have the same Service. */
-function backendsOf({ backends }: AppRule): readonly AppBackend[] {
+/** Joins the backends of a rule that have the same Service, and puts them in the order of `services`, so that their wires do not cross. */
+function backendsOf({ backends }: AppRule, services: readonly string[]): readonly AppBackend[] {
   const all = new Map<string, AppBackend>();
   for (const b of backends) {
     const percent = Math.round(10 * (b.percent + (all.get(b.service)?.percent ?? 0))) / 10;
     all.set(b.service, { ...b, percent });
   }
-  return [...all.values()];
+  return services.flatMap((key) => all.get(key) ?? []);
 }
 
 /** Draws Gateways, routes and grants one below the other. */
@@ -248,7 +250,7 @@ export class Band {
     const sheet = this.#sheet;
     const { setting } = sheet;
     const { isBeside, x, w } = this.#place;
-    const backends = backendsOf(rule);
+    const backends = backendsOf(rule, this.#place.services);
     const isSplit = backends.length > 1 && !setting.reached;
     const room = w - 2 * ROW.x - 4;
     const lines = ruleLines(setting, rule);
@@ -273,19 +275,16 @@ export class Band {
         share: isSplit ? percentText(b.percent) : '',
       }),
     );
+    const name = [span(setting.t('gateway:rule', { n: rule.number }), 'dim')];
     const row = this.#row(rule.key, route.key, text, {
       uid: route.uid,
-      label: spoken([
-        [span(setting.t('gateway:rule', { n: rule.number }), 'dim')],
-        ...lines,
-        ...shares.map((s) => [span(s, 'dim')]),
-      ]),
-      aside: wrap([[span(`${rule.number}`, 'dim')]], ROW.number),
+      label: spoken([name, ...lines, ...shares.map((s) => [span(s, 'dim')])]),
+      aside: wrap([name], ROW.number),
       tone: this.#toneAt(route.key, 'rules', rule.number - 1),
     });
     let top = row.y + ROW.y + 1 + head.h;
     sheet.outs.set(rule.key, this.#right(top + 8));
-    for (const [i, { service: to, percent, failure }] of backends.entries()) {
+    for (const [i, { service: to, percent, failure, isMissing }] of backends.entries()) {
       const y = top + Math.round(targets[i]![0]!.h / 2);
       top += targets[i]!.reduce((h, line) => h + line.h, 0);
       const look = works && !failure && percent > 0 ? 'solid' : 'off';
@@ -293,7 +292,8 @@ export class Band {
       const width = isSplit &&
         look === 'solid' && { width: WIRE.least + (WIRE.more * percent) / 100 };
       const isCut = failure === 'RefNotPermitted';
-      sheet.routed.push({ from: rule.key, to, look, tone, start: this.#right(y), isCut, ...width });
+      const start = this.#right(y);
+      sheet.routed.push({ from: rule.key, to, look, tone, start, isCut, isMissing, ...width });
       const at: Point = [x + w + (isBeside ? 28 : -28), y];
       if (isSplit)
         sheet.signs.push({

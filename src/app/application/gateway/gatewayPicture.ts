@@ -55,12 +55,13 @@ export function gatewayPicture(
       .filter((key) => !used.has(key) && partsOf(key).namespace === ns.name),
   );
   const backends = routes.flatMap((r) => r.rules.flatMap((rule) => rule.backends));
+  const services = [...new Set(backends.map((b) => b.service))];
   return {
     shelf: ns.shelf.filter(({ key }) => !secrets.has(key)),
-    backends: [...new Set(backends.map((b) => b.service))],
+    backends: services,
     beside: isBeside ? x + w + GUTTER : 0,
     draw: (sheet) =>
-      new Band(sheet, { x, w, isBeside, secrets, shelf: ns.shelf }).draw(
+      new Band(sheet, { x, w, isBeside, secrets, services, shelf: ns.shelf }).draw(
         { ...all, routes },
         all.routes.length - routes.length,
       ),

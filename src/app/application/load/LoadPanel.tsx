@@ -16,7 +16,7 @@ function Result({ result }: { result: LoadResult }) {
     <li data-id={`load-result/${status}`}>
       <Mark name={isSuccess(status) ? 'ready' : isFailure(status) ? 'error' : 'notready'} />
       {status < 0 ? <span>{t('noAnswer')}</span> : <code>{status}</code>}
-      <b>{formatNumber(calls)}</b>
+      <b>{t('requests', { count: calls, n: formatNumber(calls) })}</b>
       {slowestUs > 0 && (
         <p>
           {status < 0

@@ -59,6 +59,18 @@ function move(d: Drops, px: number): void {
   while (all.length > 0 && all.at(-1)!.at > route.length) all.pop();
 }
 
+/** Returns the shape that covers the tip of a strand's wire. */
+function tipOf({ wire, tip }: Strand): Path2D {
+  const [[u, v], [x, y]] = [wire.at(-2)!, wire.at(-1)!];
+  const [dx, dy] = [Math.sign(x - u), Math.sign(y - v)];
+  const corner = (back: number, side: number): string =>
+    `${x - dx * back - dy * side} ${y - dy * back + dx * side}`;
+  const half = 0.75 * tip;
+  return new Path2D(
+    `M${corner(0, 1)}L${corner(tip, half)} ${corner(tip, -half)} ${corner(0, -1)}z`,
+  );
+}
+
 /** Draws the streams of the Application view in a worker. */
 export class StreamPainter {
   #ribbons: OffscreenCanvasRenderingContext2D | undefined;
@@ -118,6 +130,8 @@ export class StreamPainter {
     const all = [...this.#drops.values()].map((d) => [new Path2D(pathOf(d.route)), d] as const);
     for (const { wire } of this.#picture!.strands)
       stroke(new Path2D(pathOf(routeThrough('data', wire))), WIRE_PX, 'frame', 1);
+    g.fillStyle = colour('frame');
+    for (const strand of this.#picture!.strands) if (strand.tip > 0) g.fill(tipOf(strand));
     for (const [path, { strand }] of all) stroke(path, strand.width, 'panel', 1);
     for (const [path, { strand }] of all) {
       stroke(path, strand.width - 0.5, 'data', 0.34 * (1 - strand.failing));

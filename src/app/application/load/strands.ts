@@ -14,6 +14,8 @@ const FULL_RATE = 20;
 const CROSS_BEFORE_PX = 16;
 
 const SOCKET_OUT_PX = 4;
+/** The lengths that cover the tip of a wire, and that of the widest wire of a weight. */
+const TIP_PX = { usual: 11, weight: 16 };
 
 /** A ribbon with its drops. */
 export interface Strand {
@@ -21,6 +23,8 @@ export interface Strand {
   readonly points: readonly Point[];
   /** The wire beneath it, which is hidden because the ribbon may run beside it. */
   readonly wire: readonly Point[];
+  /** The length of the wire's tip, which is hidden too; 0 without one. */
+  readonly tip: number;
   /** It ends in the socket of a Pod's tile. */
   readonly isPlugged: boolean;
   readonly width: number;
@@ -158,6 +162,7 @@ class Weaver {
           id: `${side} ${via} ${lane.key}`,
           points,
           wire: gate ? cutAt(lane.points, gate) : lane.points,
+          tip: isOut || gate ? 0 : TIP_PX[flow.split ? 'weight' : 'usual'],
           isPlugged: isOut && lane.failing === 0 && this.#endsAtSocket(lane),
           phase: (i + 0.5) / lanes.length,
           width: Math.max(STRAND_MIN_PX, px * share + 0.5),

@@ -7,7 +7,7 @@ interface Props {
   readonly places: Places;
 }
 
-/** Dims the listeners and rules that did not take a request, and puts the reason on each. */
+/** Shades the listeners and rules that did not take a request, and puts the reason on each. */
 export function LoserTags({ losers, places }: Props) {
   const { t } = useTranslation('request');
   return losers.map(({ at, why, params }) => {

@@ -6,12 +6,23 @@ import { isGood } from './results.ts';
 /** How long the dot waits at a stop at Story pace, ms. */
 const REST_MS = 2500;
 
+/** The titles of the stops that follow the choice of a rule. */
+const TITLES: Partial<Record<Stop['code'], string>> = {
+  'route.split': 'title.weights',
+  'route.redirect': 'title.filter',
+  'route.rewrite': 'title.filter',
+  'route.headers': 'title.filter',
+  'route.BackendNotFound': 'title.backend',
+  'route.RefNotPermitted': 'title.backend',
+  'route.noBackend': 'title.backend',
+};
+
 /** Returns the key of a stop's title in `request.json`. */
 export function titleOf({ code, params }: Stop): string {
   const place = code.slice(0, code.indexOf('.'));
   if (place === 'answer') return params['name'] ? 'title.answerTo' : 'title.answer';
   if (place === 'ingress' && !params['name']) return 'title.controller';
-  return `title.${place}`;
+  return TITLES[code] ?? `title.${place}`;
 }
 
 /** Returns a beat for each stop. `isFault` decides whether a last stop has the mark of a failure. */

@@ -50,7 +50,11 @@ function labelNamespace(name: string, labels: Readonly<Record<string, string>>):
   const edits = Object.entries(labels).map(
     ([key, value]) => ({ op: 'set', path: ['metadata', 'labels', key], value }) as const,
   );
-  const button = { en: `Label Namespace ${name}`, ko: `Namespace ${name}에 레이블 붙이기` };
+  const text = selectorText({ matchLabels: labels });
+  const button = {
+    en: `Label Namespace ${name} with ${text}`,
+    ko: `Namespace ${name}에 ${text} 레이블 붙이기`,
+  };
   return { button, remedy: { do: 'edit', object: `Namespace/${name}`, edits } };
 }
 

@@ -27,6 +27,8 @@ export interface Routed extends Pick<Wire, 'look' | 'tone' | 'width'> {
   readonly start?: Port;
   /** It is refused, and has a cross. */
   readonly isCut: boolean;
+  /** Its Service does not exist. */
+  readonly isMissing?: boolean | undefined;
 }
 
 /** Where the Pods of a card join its calls. */

@@ -28,7 +28,8 @@ function peerSpans(sheet: Sheet, peer: AppPeer): Span[] {
   if (unmatched) return [span(`${text} `, 'code'), span(`${sheet.setting.t('unmatched')} `, 'dim')];
   if (workloads.length === 0 || workloads.length > PEERS_MAX) return [span(`${text} `, 'code')];
   return workloads.flatMap((key) => {
-    const { namespace, name } = partsOf(key);
+    const { kind, namespace, name } = partsOf(key);
+    if (kind === 'Gateway') return [span(`Gateway ${name} `, 'strong')];
     const { letter, hue } = sheet.setting.chip(namespace, name);
     return [{ ...span(letter, 'chip'), hue }, span(`${name} `, 'strong')];
   });

@@ -5,7 +5,7 @@ import { BROWSER, type Places } from '../../Places.ts';
 import type { Sign, Wire } from './Drawing.ts';
 import { partsOf } from './keys.ts';
 import { fromPod } from './links.ts';
-import { between, findWire, joined, straighten } from './router.ts';
+import { between, findWire, intersect, joined, segmentsOf, straighten } from './router.ts';
 import type { Sheet } from './Sheet.ts';
 
 const GATE = /^(?:in|e)gress:/;
@@ -108,6 +108,33 @@ function wayOff(frame: Placed, from: string, to: string): Point[] {
   return wire ? [...shifted(wire, frame.top), ...wayOut(frame, to)] : wayOut(frame, from);
 }
 
+/**
+ * Returns the way of a rule to a Service of another frame through the gutters, if one is free.
+ * The margin has the wires of listeners, so a way along it seems to lead to their routes.
+ */
+function wayAcross(
+  frames: readonly Placed[],
+  [a, b]: readonly [Placed, Placed],
+  from: string,
+  to: string,
+): Point[] | undefined {
+  const drawn = from.startsWith('HTTPRoute/') && a.sheet.ways.get(`${from}>${to}`);
+  const [near, far] = [a.sheet.ins.get(to), b.sheet.ins.get(to)];
+  if (!drawn || !near || !far) return undefined;
+  const start = { stub: shifted(near.stub, a.top), lanes: [drawn.at(-2)![0], ...near.lanes] };
+  const end = { stub: shifted(far.stub, b.top), lanes: far.lanes };
+  const blocks = frames.flatMap(({ sheet, top }) =>
+    [...sheet.blocks, ...sheet.things.flatMap((t) => (t.within ? [] : t.box))].map((box) => ({
+      ...box,
+      y: box.y + top,
+    })),
+  );
+  const streets = frames.flatMap(({ sheet, top }) => [top, ...sheet.streets.map((y) => y + top)]);
+  const line = findWire({ from, to, ...between(start, end) }, { blocks, streets });
+  if (segmentsOf(line).some((s) => blocks.some((block) => intersect(s, block)))) return undefined;
+  return straighten([...shifted(drawn, a.top), ...joined(start, line, end)]);
+}
+
 /** Returns the way to a Pod that passes the first Service which selects it. */
 function wayByService(sheet: Sheet, from: string, pod: string): Point[] | undefined {
   const service = sheet.ns.services.find((s) => sheet.ways.has(`${s.key}>${pod}`));
@@ -154,6 +181,8 @@ export function placesOf(frames: readonly Placed[]): Places {
     if (!b || (!a && from !== BROWSER)) return undefined;
     const inside = (!a || a === b) && (wayIn(b.sheet, from, to) ?? wayByService(b.sheet, from, to));
     if (inside) return straighten([...(a ? [] : leadOf(frames, b)), ...shifted(inside, b.top)]);
+    const across = a && wayAcross(frames, [a, b], from, to);
+    if (across) return across;
     const start = a ? wayOff(a, from, to) : [origin, [marginOf(b), origin[1]] as Point];
     return straighten([...start, ...wayOut(b, to).reverse()]);
   };

@@ -12,15 +12,18 @@ export function drawStandIn(sheet: Sheet, key: string, column: Column, y: number
   const isForeign = namespace !== sheet.ns.name;
   const where = isForeign ? t('inNamespace', { namespace }) : kind;
   const w = Math.min(column.w, WIDTH_MAX);
-  const text = wrap([[span(name, 'label')], [span(where, 'dim')]], w - BESIDE_TEXT);
+  const isMissing = sheet.routed.some((wire) => wire.to === key && wire.isMissing);
+  const notes = isMissing ? [where, t('missing')] : [where];
+  const lines = [[span(name, 'label')], ...notes.map((note) => [span(note, 'dim')])];
+  const text = wrap(lines, w - BESIDE_TEXT);
   const box = { x: column.x, y, w, h: Math.max(50, text.h + 12) };
   sheet.put({
     id: `${key}#standIn`,
     shape: 'item',
-    look: isForeign ? 'stand-in outline' : 'stand-in',
+    look: isMissing ? 'stand-in outline' : 'stand-in',
     ...(kind === 'Service' ? { icon: 'service' } : { chip: chip(namespace, name) }),
     action: { do: isForeign ? 'go' : 'open', target: key },
-    label: isForeign ? `${kind} ${name}, ${where}` : `${kind} ${name}`,
+    label: isForeign ? `${kind} ${name}, ${notes.join(', ')}` : `${kind} ${name}`,
     column: column.index,
     box,
     text,
