@@ -39,7 +39,8 @@ const ACCOUNTS = 'system:serviceaccount:';
 export function isTrusted(user: UserInfo): boolean {
   if (user.groups.includes('system:masters') || user.groups.includes('system:nodes')) return true;
   const { username } = user;
-  if (!username.startsWith('system:') || /^system:(?:anonymous$|bootstrap:)/.test(username)) return false;
+  if (!username.startsWith('system:') || /^system:(?:anonymous$|bootstrap:)/.test(username))
+    return false;
   return !username.startsWith(ACCOUNTS) || username.startsWith(OWN_ACCOUNTS);
 }
 

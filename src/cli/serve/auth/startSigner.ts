@@ -33,11 +33,14 @@ async function issue(
 
 /** Signs approved CertificateSigningRequests while the cluster runs. Models: pkg/controller/certificates/signer */
 export function startSigner(live: LiveCluster, authority: KeyPair): void {
-  live.open({ method: 'GET', path: REQUESTS_PATH, query: { watch: 'true' }, user: USER }, (step) => {
-    if ('reply' in step)
-      void issue(live, authority, step.reply.event.object as CertificateSigningRequest);
-    else if (!('response' in step && step.response.watch)) {
-      setTimeout(() => startSigner(live, authority), RETRY_MS).unref();
-    }
-  });
+  live.open(
+    { method: 'GET', path: REQUESTS_PATH, query: { watch: 'true' }, user: USER },
+    (step) => {
+      if ('reply' in step)
+        void issue(live, authority, step.reply.event.object as CertificateSigningRequest);
+      else if (!('response' in step && step.response.watch)) {
+        setTimeout(() => startSigner(live, authority), RETRY_MS).unref();
+      }
+    },
+  );
 }

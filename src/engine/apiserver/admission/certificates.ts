@@ -55,7 +55,10 @@ export const certificates: AdmissionPlugin = {
     return new Refusal(forbiddenBy(a.kind, a.name, why));
   },
   warnings: (a, env) =>
-    a.subresource === 'approval' && !env.host && hasCondition(a.object!, 'Approved') && !kubeletRequest(a.object!)
+    a.subresource === 'approval' &&
+    !env.host &&
+    hasCondition(a.object!, 'Approved') &&
+    !kubeletRequest(a.object!)
       ? ['not modelled: signing certificates in the browser; "kubarium serve" signs them']
       : [],
 };

@@ -40,7 +40,8 @@ function userOfAccount(namespace: string, { name, uid }: Bound): UserInfo {
 function userOfBootstrapToken(token: string, id: string, env: Lookup): UserInfo | undefined {
   const secret = env.get('secrets', 'kube-system', TOKEN_PREFIX + id) as Secret | undefined;
   const t = secret?.metadata?.deletionTimestamp === undefined ? readToken(secret) : undefined;
-  const isValid = t?.token === token && t.expiresAt > env.now && t.usages.includes('authentication');
+  const isValid =
+    t?.token === token && t.expiresAt > env.now && t.usages.includes('authentication');
   if (!isValid || t.groups.some((g) => !g.startsWith('system:bootstrappers:'))) return undefined;
   const groups = ['system:bootstrappers', ...t.groups, GROUPS_ALL];
   return { username: `system:bootstrap:${id}`, groups };
