@@ -11,6 +11,7 @@ import { learnKinds } from './resources/customKinds.ts';
 import { VERBS } from './verbs/verbs.ts';
 import { loggingTransport } from './client/loggingTransport.ts';
 import { timedTransport } from './client/timedTransport.ts';
+import { INSECURE_HEADER } from '../engine/api/certificates/goVerify.ts';
 
 /** Exit code of a command that was cancelled: 128 + SIGINT. */
 const CANCELLED = 130;
@@ -181,6 +182,7 @@ export async function invocation(
     ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     ...(as === '' ? {} : { 'impersonate-user': as }),
     ...(groups.length === 0 ? {} : { 'impersonate-group': groups.join('\n') }),
+    ...(flags.bool('insecure-skip-tls-verify') && { [INSECURE_HEADER]: 'true' }),
     ...(flags.has('as-uid') && { 'impersonate-uid': flags.text('as-uid') }),
   };
   const warn = (m: string): void => env.err(`Warning: ${m}\n`);

@@ -31,7 +31,7 @@ import { requestInfo } from './requestInfo.ts';
 import { inVersion } from './respond/inVersion.ts';
 import { scaleTable } from './subresources/scale.ts';
 import { render } from './respond/render.ts';
-import { panicked, warned, warnedFirst } from './status.ts';
+import { panicked, unauthorized, warned, warnedFirst } from './status.ts';
 import { prefixOf } from './storage.ts';
 import type { Environment } from './Task.ts';
 import type { Task } from './Task.ts';
@@ -51,6 +51,7 @@ import type { ServerSettings } from './start/ServerSettings.ts';
 import { KUBEADM_SETTINGS } from './start/ServerSettings.ts';
 import type { Members, StoreState } from './StoreConnection.ts';
 import { StoreConnection } from './StoreConnection.ts';
+import { ServerCertificates } from './ServerCertificates.ts';
 
 /** Processing time of a request before the call to etcd. */
 const HANDLING_US = 300;
@@ -148,6 +149,7 @@ export class ApiServer implements Part {
   readonly tokens: TokenFile;
   readonly store: StoreConnection;
   readonly authorizer: Authorizer;
+  readonly certificates: ServerCertificates;
   readonly #actor: Actor;
   readonly #etcd: EtcdClient;
   readonly #env: Environment;
@@ -163,7 +165,8 @@ export class ApiServer implements Part {
     this.#actor = actor;
     this.tokens = tokens;
     this.state.storeAt = actor.machine;
-    this.store = new StoreConnection(actor, this.state, members);
+    this.certificates = new ServerCertificates(actor);
+    this.store = new StoreConnection(actor, this.state, members, this.certificates);
     this.#cache = new WatchCache(this.state);
     const cache = this.#cache;
     const etcd = new EtcdClient(
@@ -193,7 +196,7 @@ export class ApiServer implements Part {
       listed: (call, list) => this.#dispatcher.listed(call, list),
     });
     const pass = (call: ApiCall, r: ApiResponse): void => this.#contain(call, () => reply(call, r));
-    const kubelets = new KubeletClient(actor, pass);
+    const kubelets = new KubeletClient(actor, pass, () => this.certificates.errorOf('kubelets'));
     const health = new HealthChecks({ actor, etcd, state: this.state, reply });
     this.#health = health;
     const later = (us: number, d: Postponed): void => actor.after(us, 'apiserver.again', d);
@@ -344,6 +347,7 @@ export class ApiServer implements Part {
   #onRequest(given: ApiCall): void {
     const info = requestInfo(given.request.path);
     const known =
+      (this.certificates.refuses(given.request) ? unauthorized() : undefined) ??
       this.authorizer.admitClient(given.request) ??
       authenticate(given.request, this.tokens, this.#env);
     const request = 'code' in known ? known : impersonate(known, info, this.#env);

@@ -43,6 +43,7 @@ export class ApiServerActor extends Actor implements ContainedProgram {
     super(sim, machine, 'kube-apiserver');
     this.apiServer = this.addPart('apiserver', new ApiServer(this, members, tokens));
     this.ip = ip ?? '';
+    this.addPart('certificates', this.apiServer.certificates).ip = this.ip;
     const etcd = this.parts.get('etcdClient') as EtcdClient;
     this.compactor = new Compactor(this, etcd);
     this.loopback = new Loopback(this, this.apiServer);
@@ -73,6 +74,21 @@ export class ApiServerActor extends Actor implements ContainedProgram {
     const start = new ServerStart(this, container, API_SERVER_FLAGS);
     const version = /:(v1\.\d+\.\d+)$/.exec(container.image)?.[1];
     this.apiServer.state.settings = { ...readSettings(start, this.ip), version };
+    this.apiServer.certificates.read(container);
+  }
+
+  reload(container: OwnContainer, hostPath: string): void {
+    this.apiServer.certificates.reload(container, hostPath);
+  }
+
+  /** The PEM of its serving certificate. */
+  get certificate(): string | undefined {
+    return this.apiServer.certificates.served;
+  }
+
+  /** Returns why a client that dials a host refuses its certificate now, or undefined. */
+  handshakeError(host: string): string | undefined {
+    return this.apiServer.certificates.errorOf('serving', host);
   }
 
   probe(target: ProbeTarget): number | undefined {

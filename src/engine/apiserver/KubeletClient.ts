@@ -3,10 +3,10 @@ import type { Pod } from '../api/core/pod/fields.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { StepsOf } from '../sim/Steps.ts';
-import { SECOND } from '../sim/time.ts';
+import { MS, SECOND } from '../sim/time.ts';
 import { param } from './query.ts';
 import type { ApiCall, ApiResponse, KubeletCall, KubeletReply } from './Request.ts';
-import { plainError } from './status.ts';
+import { failure, plainError } from './status.ts';
 import { containerOf } from './subresources/podConnect.ts';
 import { uidOnNode } from '../api/core/pod/mirror.ts';
 
@@ -50,9 +50,12 @@ export class KubeletClient implements Part {
     late: (id: number) => this.#late(id),
   };
   readonly #actor: Actor;
+  readonly #certificateError: () => string | undefined;
   readonly #reply: (call: ApiCall, r: ApiResponse) => void;
 
-  constructor(actor: Actor, reply: (call: ApiCall, r: ApiResponse) => void) {
+  /** `certificateError` returns why kubelets refuse the server's client certificate. */
+  constructor(actor: Actor, reply: (call: ApiCall, r: ApiResponse) => void, certificateError: () => string | undefined) {
+    this.#certificateError = certificateError;
     this.#actor = actor;
     this.#reply = reply;
     actor.addPart('kubeletClient', this);
@@ -89,6 +92,13 @@ export class KubeletClient implements Part {
     this.state.waiting.set(id, { call, url, machine: node, incarnation });
     if (!kubelet) {
       this.#actor.after(ARP_US, 'kubeletClient.unreachable', id);
+      return undefined;
+    }
+    const error = this.#certificateError();
+    if (error && kubelet.up && !this.#actor.sim.silent(this.#actor, kubelet)) {
+      this.#actor.send(kubelet, 'certificate.refused', error);
+      const response = refusal(handler, name);
+      this.#actor.after(MS, 'kubeletClient.response', { id, response });
       return undefined;
     }
     const known = statusNamed(pod, container);
@@ -145,6 +155,15 @@ export class KubeletClient implements Part {
     this.state.waiting.delete(id);
     this.#reply(w.call, response);
   }
+}
+
+/** Returns the response to a call that the kubelet answers with 401. */
+function refusal(handler: keyof typeof PATHS, pod = ''): ApiResponse {
+  if (handler === 'stats') return { code: 401, body: 'Unauthorized' };
+  const asked = `the server has asked for the client to provide credentials ( pods/log ${pod})`;
+  return handler === 'logs'
+    ? failure(401, 'Unauthorized', asked)
+    : failure(500, 'InternalError', 'Internal error occurred: unable to upgrade connection: Unauthorized');
 }
 
 function statusNamed(pod: Pod, name: string): ContainerStatus | undefined {

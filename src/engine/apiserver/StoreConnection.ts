@@ -7,6 +7,10 @@ import { ownContainer } from '../startup/OwnContainer.ts';
 import type { FailureCause } from '../startup/ProgramFailure.ts';
 import { commandFailed } from '../startup/ServerStart.ts';
 import type { ServerSettings } from './start/ServerSettings.ts';
+import type { ServerCertificates } from './ServerCertificates.ts';
+import { dateError, isIssuedBy, UNKNOWN_AUTHORITY, UNVERIFIED } from '../api/certificates/goVerify.ts';
+import { ETCD_CA } from '../api/certificates/placeholders.ts';
+import { ETCD_ALERT } from './start/ServerSettings.ts';
 
 /** The time for which a starting server waits for a connection. Models: storagebackend/factory dialTimeout */
 const DIAL_US = 20 * SECOND;
@@ -39,8 +43,10 @@ export class StoreConnection {
   readonly #actor: Actor;
   readonly #state: StoreState;
   readonly #members: Members;
+  readonly #certificates: ServerCertificates;
 
-  constructor(actor: Actor, state: StoreState, members: Members) {
+  constructor(actor: Actor, state: StoreState, members: Members, certificates: ServerCertificates) {
+    this.#certificates = certificates;
     this.#actor = actor;
     this.#state = state;
     this.#members = members;
@@ -81,7 +87,10 @@ export class StoreConnection {
     const found = results.find((result) => typeof result === 'string');
     state.storeAt = found ?? '';
     if (found === undefined) return this.#report(results as readonly Refusal[]);
-    if (state.reportedAt > 0) ownContainer(this.#actor)?.recover();
+    if (state.reportedAt > 0) {
+      ownContainer(this.#actor)?.recover();
+      if (this.#certificates.state.isRecorded) this.#actor.after(0, 'certificates.review', undefined);
+    }
     state.dialUntil = 0;
     state.reportedAt = 0;
     return undefined;
@@ -106,12 +115,26 @@ export class StoreConnection {
     if (this.#actor.sim.silent(this.#actor, member))
       return refusal(`${dialling} ${address}: i/o timeout`, 'dependency');
     if (scheme === 'http') return refusal('error reading server preface: EOF');
-    const { clientError } = member.etcd.state.settings;
+    const clientError = member.clientError;
     if (clientError !== '')
       return refusal(`transport: authentication handshake failed: ${clientError}`, 'dependency');
-    if (!etcdHandshake) return member.machine;
+    if (!etcdHandshake) return this.#ownRefusal(member, address) ?? member.machine;
     const { error, flag, value } = etcdHandshake;
     return { ...refusal(error, 'certificate'), setting: `--${flag}`, value };
+  }
+
+  /** Returns why etcd refuses the server's client certificate, and has it logged there. */
+  #ownRefusal(member: EtcdActor, address: string): Refusal | undefined {
+    const pair = this.#certificates.pair('etcd');
+    if (!pair) return undefined;
+    const { certificate, file } = pair;
+    const expired = dateError(certificate, this.#actor.now);
+    if (!expired && isIssuedBy(certificate, ETCD_CA)) return undefined;
+    if (this.#actor.now >= this.#state.reportedAt + REPORT_US)
+      member.logRejection(UNVERIFIED + (expired ?? UNKNOWN_AUTHORITY));
+    const error = ETCD_ALERT + (expired ? 'expired certificate' : 'unknown certificate authority');
+    const flag = { setting: '--etcd-certfile', value: file };
+    return { kind: 'certificate', address, error, ...flag, ...(expired && { source: { file } }) };
   }
 
   #report(refusals: readonly Refusal[]): void {

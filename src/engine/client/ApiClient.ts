@@ -12,6 +12,8 @@ import { PMap } from '../sim/PMap.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import type { Continuation, DataOf, StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
+import { INSECURE_HEADER, UNVERIFIED } from '../api/certificates/goVerify.ts';
+import { API_SERVICE_IP } from '../api/kubeconfig/clusterEndpoint.ts';
 
 /** Timeout of a request. Models: client-go rest.Config Timeout of components */
 const TIMEOUT_US = 10 * SECOND;
@@ -61,8 +63,19 @@ export interface ApiClientOptions {
   readonly userAgent: string;
   /** The API servers it may dial, ready ones only. The first dial draws one by seed. */
   readonly servers: () => readonly Actor[];
+  /** The host that it dials, or undefined if it accepts any certificate. By default the Service `kubernetes`. */
+  readonly host?: () => string | undefined;
+  /** Each request opens a connection, as each command of kubectl does. */
+  readonly isBrief?: boolean;
+  /** Headers for every request. */
+  readonly headers?: () => Readonly<Record<string, string>> | undefined;
   /** Sees each response, or its absence, before the step that handles it. */
   readonly onAnswer?: (step: string, response: ApiResponse) => void;
+}
+
+/** An API server as a client's handshake sees it. */
+interface TlsServer extends Actor {
+  handshakeError?(host: string): string | undefined;
 }
 
 /** The argument of `request`; `user` is set only to override the process's identity. */
@@ -100,7 +113,7 @@ export class ApiClient implements Part {
     response: (d: ApiReply, e: SimEvent) => this.#onResponse(d, e),
     watch: (d: ApiWatchReply, e: SimEvent) => this.#onWatch(d, e),
     closed: (d: { id: number; reason: string }, e: SimEvent) => this.#onClosed(d, e),
-    refused: (d: Pick<ApiCall, 'id'>, e: SimEvent) => this.#lost(d.id, 'connection refused', e),
+    refused: (d: Pick<ApiCall, 'id'> & { reason?: string }, e: SimEvent) => this.#lost(d.id, d.reason ?? 'connection refused', e),
     sweep: (_: undefined, e: SimEvent) => this.#onSweep(e),
     keepAlive: (_: undefined, e: SimEvent) => this.#onKeepAlive(e),
     pinged: (_: undefined, e: SimEvent) => this.#onPinged(e),
@@ -129,7 +142,9 @@ export class ApiClient implements Part {
   /** Sends a request. The actor's handler `then` receives an `Answer`. */
   request<K extends AnswerStep>(r: ClientRequest, then: K, data: DataOf<K>): number {
     const id = this.state.next++;
+    const connected = this.#options.isBrief ? -1 : this.state.server;
     const server = this.#dial();
+    const reason = server && server.id !== connected ? this.#handshake(server, r) : undefined;
     const { cause, root } = this.#actor.sim;
     const deadline = UNLIMITED.test(r.path)
       ? Infinity
@@ -138,12 +153,14 @@ export class ApiClient implements Part {
     const waiting = { then, data, server: at, incarnation, deadline, cause, root };
     this.state.waiting.set(id, waiting);
     this.#armSweep();
-    if (!server) {
-      this.#actor.after(MS, 'api.refused', { id });
+    if (!server || reason) {
+      this.#actor.after(MS, 'api.refused', { id, ...(reason && { reason }) });
       return id;
     }
-    const request: ApiRequest =
+    const own: ApiRequest =
       r.user || r.headers?.['authorization'] ? r : { ...r, user: this.#options.user };
+    const headers = this.#options.headers?.();
+    const request = headers ? { ...own, headers: { ...own.headers, ...headers } } : own;
     const lease = LEASE.test(r.path);
     this.#actor.send(
       server,
@@ -214,6 +231,17 @@ export class ApiClient implements Part {
     const chosen = ready.length > 1 ? ready[this.#actor.prng.int(ready.length)] : ready[0];
     this.state.server = chosen?.id ?? -1;
     return chosen;
+  }
+
+  /** Verifies the certificate of a server for a new connection, and returns why that fails. Reduced: it takes no time. */
+  #handshake(server: TlsServer, { headers }: ClientRequest): string | undefined {
+    const host = this.#options.host ? this.#options.host() : API_SERVICE_IP;
+    if (host === undefined || headers?.[INSECURE_HEADER] || !server.up) return undefined;
+    const error = server.handshakeError?.(host);
+    if (!error || this.#actor.sim.silent(this.#actor, server)) return undefined;
+    this.state.server = -1;
+    this.#actor.send(server, 'certificates.refused', this.#actor.machine);
+    return UNVERIFIED + error;
   }
 
   #onResponse(d: ApiReply, e: SimEvent): void {

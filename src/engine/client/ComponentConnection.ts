@@ -15,6 +15,9 @@ import type { ApiClientOptions } from './ApiClient.ts';
 import { Informer } from './Informer.ts';
 import { goTypeAt } from './listOf.ts';
 import type { Election } from './start/Election.ts';
+import { isUnverified, presenting, verifyError } from '../api/certificates/goVerify.ts';
+import { CLUSTER_CA, YEAR_US } from '../api/certificates/placeholders.ts';
+import { placeholderCertificate } from '../api/certificates/readPem.ts';
 
 /** An API server as its clients see it. */
 type Server = Actor & {
@@ -74,6 +77,24 @@ export class ComponentConnection implements ApiClientOptions {
     return [this.#serverAt(route.machine)!];
   }
 
+  host(): string | undefined {
+    const { host = this.ip, skipsVerification } = this.#state().kubeconfig ?? {};
+    return skipsVerification ? undefined : host;
+  }
+
+  /** Presents a certificate that the server will refuse. */
+  headers(): Readonly<Record<string, string>> | undefined {
+    const { kubeconfig } = this.#state();
+    const { now, sim } = this.#actor;
+    if (!kubeconfig) {
+      const until = sim.epoch + YEAR_US;
+      return now > until ? presenting({ key: '', issuer: CLUSTER_CA, until }) : undefined;
+    }
+    const { certificate } = kubeconfig;
+    const isRefused = certificate && verifyError(placeholderCertificate(certificate), now);
+    return isRefused ? presenting(certificate) : undefined;
+  }
+
   onAnswer(step: string, response: ApiResponse): void {
     const { code } = response;
     const state = this.#state();
@@ -105,7 +126,9 @@ export class ComponentConnection implements ApiClientOptions {
         const { machine: name = '', ip = '', socket } = this.#serverAt(host) ?? {};
         return socket && { name, ip, apiPort: socket.port };
       };
-      return reachServer(kubeconfig, machine, find, now);
+      // The server judges the certificate; see `headers`.
+      const own = this.headers() ? { ...kubeconfig, certificate: undefined } : kubeconfig;
+      return reachServer(own, machine, find, now);
     }
     const { socket, ip } = this.#own();
     if (listensAt(socket, { host: ip, port: API_PORT }, ip)) return { machine, user: undefined };
@@ -122,10 +145,15 @@ export class ComponentConnection implements ApiClientOptions {
     { code, body }: ApiResponse,
     request: string,
   ): readonly [string, Omit<FailureCause, 'log'>] {
-    if (code === 401) return ['Unauthorized', { kind: 'certificate' }];
+    if (code === 401) {
+      const { path: file, certificateLine: line } = this.#state().kubeconfig ?? {};
+      const isOwn = file && this.headers();
+      return ['Unauthorized', { kind: 'certificate', ...(isOwn && { source: { file, ...(line && { line }) } }) }];
+    }
     if (code === 403) return [(body as { readonly message: string }).message, { kind: 'rights' }];
     const server = this.#state().kubeconfig?.server ?? `https://${this.ip}:${API_PORT}`;
     const call = `${request.replace(' ', ` "${server}`)}": `;
+    if (isUnverified(body)) return [call + body, { kind: 'dependency' }];
     const route = this.#route();
     if (!('error' in route) || route.path === '') {
       const error = body === 'timeout' ? 'context deadline exceeded' : this.#refusal();

@@ -11,6 +11,8 @@ import { DataDirectory } from './startup/DataDirectory.ts';
 import type { EtcdExit } from './startup/etcdLog.ts';
 import { Launch } from './startup/Launch.ts';
 import { readSettings } from './startup/readSettings.ts';
+import { dateCause, ownCertificate, pairPaths, sideDateError } from './startup/certificateDates.ts';
+import { etcdLine } from './startup/etcdLog.ts';
 
 interface Place extends EtcdPlace {
   readonly peers: () => readonly EtcdActor[];
@@ -40,6 +42,34 @@ export class EtcdActor extends Actor implements ContainedProgram {
       settings.peerError === '' ? this.#clusterAt(url) : undefined,
     );
     this.etcd.state.settings = settings;
+    const cause = dateCause(settings, this.now);
+    if (cause) container.cripple(cause);
+  }
+
+  /** Takes the dates of a changed certificate. Open connections to peers outlive one that has expired. */
+  reload(container: OwnContainer, hostPath: string): void {
+    const { state } = this.etcd;
+    for (const side of ['client', 'peer'] as const) {
+      if (!pairPaths(container, side).some((p) => container.hostPath(p) === hostPath)) continue;
+      const read = ownCertificate(container, side);
+      if (!read) continue;
+      const hadCause = dateCause(state.settings, this.now);
+      const until = side === 'peer' ? Math.max(read.until, this.now) : read.until;
+      this.sim.changes(this);
+      state.settings = { ...state.settings, [side]: { ...read, until } };
+      if (hadCause && !dateCause(state.settings, this.now)) container.recover();
+    }
+  }
+
+  /** Why a new client cannot complete the handshake; or ''. */
+  get clientError(): string {
+    const { settings } = this.etcd.state;
+    return settings.clientError || sideDateError(settings, 'client', this.now);
+  }
+
+  /** Logs that it has refused the certificate of a client. */
+  logRejection(error: string): void {
+    ownContainer(this)?.log(etcdLine(this.now, 'client', error));
   }
 
   /** Models: etcdserver/api/etcdhttp/health.go */

@@ -25,10 +25,13 @@ import type { KubeletLog, KubeletMessage } from './kubeletLine.ts';
 import { kubeletLine } from './kubeletLine.ts';
 import type { KubeletSite } from './start/Configuration.ts';
 import { Configuration } from './start/Configuration.ts';
+import { ClientCertificate } from './start/ClientCertificate.ts';
 
 interface KubeletOptions extends Pick<KubeletServerOptions, 'componentLog'>, KubeletSite {
   readonly servers: () => readonly Actor[];
   readonly staticPods: MachineFacts['staticPods'];
+  /** Is called while the kubelet waits for a new certificate. */
+  readonly announceRequest?: () => void;
   /** Writes a line to the machine's journal. */
   readonly journal: (line: string) => void;
 }
@@ -50,13 +53,19 @@ function factsOf(
 }
 
 /** The client uses the server and the identity of the kubeconfig. */
-function clientOptions(facts: MachineFacts, all: KubeletOptions['servers']): ApiClientOptions {
+function clientOptions(facts: MachineFacts, all: KubeletOptions['servers'], certificate: ClientCertificate): ApiClientOptions {
   return {
     userAgent: 'kubelet',
     get user() {
       const { reach } = facts.settings;
-      return ('user' in reach && reach.user) || { username: 'system:anonymous', groups: [] };
+      const user = 'user' in reach && !certificate.isExpired && reach.user;
+      return user || { username: 'system:anonymous', groups: [] };
     },
+    host() {
+      const { server, skipsVerification } = facts.settings;
+      return skipsVerification ? undefined : server.replaceAll(/^https:\/\/|:\d+$/g, '');
+    },
+    onAnswer: () => certificate.check(),
     servers() {
       const { reach } = facts.settings;
       if ('error' in reach) return [];
@@ -85,8 +94,10 @@ export class KubeletActor extends Actor implements UnitProgram {
     const { runtime, componentLog } = options;
     const configuration = (this.#configuration = new Configuration(this, options));
     const facts = (this.facts = factsOf(options, configuration));
-    const api = new ApiClient(this, clientOptions(facts, options.servers));
     const log: KubeletLog = (message) => this.#log(message);
+    const requests = (): TlsBootstrap => this.tlsBootstrap;
+    const certificate = new ClientCertificate(this, { configuration, requests, runtime, log });
+    const api = new ApiClient(this, clientOptions(facts, options.servers, certificate));
     this.#journal = options.journal;
     const pods = new Informer<Pod>(this, 'pods', api, {
       path: '/api/v1/pods',
@@ -142,7 +153,8 @@ export class KubeletActor extends Actor implements UnitProgram {
     });
     this.addPart('configuration', configuration);
     const host = () => runtime().files.host;
-    this.tlsBootstrap = new TlsBootstrap(this, { api, configuration, host, log });
+    const announce = options.announceRequest ?? (() => undefined);
+    this.tlsBootstrap = new TlsBootstrap(this, { api, configuration, host, log, announce });
   }
 
   launch(launch: Launch | undefined): void {

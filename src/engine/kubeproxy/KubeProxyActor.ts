@@ -1,3 +1,4 @@
+import { ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
 import type { Node } from '../api/core/node/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
@@ -78,6 +79,7 @@ export class KubeProxyActor extends Actor implements AddonProgram {
     const api = new ApiClient(this, {
       user,
       userAgent: 'kube-proxy',
+      host: () => ENDPOINT_IP,
       servers: () => this.#configuration.reachable(servers()),
       onAnswer: (step, response) => this.#configuration.onAnswer(step, response),
     });

@@ -25,6 +25,7 @@ import { constructOnDemand } from './onDemand.ts';
 import { API_PORT } from '../api/kubeconfig/clusterEndpoint.ts';
 import type { ServerMachine } from '../api/kubeconfig/reachServer.ts';
 import { Systemd } from './systemd/Systemd.ts';
+import { announceRequest } from '../controllers/certificates/RequestController.ts';
 
 /** A machine with the processes that every node has. */
 export interface Machine {
@@ -99,6 +100,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     },
     version: cluster.version ?? VERSION,
     find: (host) => serverMachine(context, host),
+    announceRequest: () => announceRequest(sim),
     journal: (line) => systemd.log('kubelet', line),
     staticPods: cluster.addons ? installation.pods : [],
     componentLog,

@@ -15,6 +15,7 @@ import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import type { KubectlActor } from './KubectlActor.ts';
+import { ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
 
 declare module '../sim/Steps.ts' {
   interface Steps extends StepsOf<'run', KubeadmActor> {}
@@ -58,7 +59,7 @@ export class KubeadmActor extends Actor implements Part {
     const user = { username: 'system:anonymous', groups: ['system:unauthenticated'] };
     const servers = (): readonly Actor[] =>
       cluster.readyServers().filter((s) => [s.machine, ''].includes(this.state.server));
-    this.#api = new ApiClient(this, { user, userAgent: 'kubeadm', servers });
+    this.#api = new ApiClient(this, { user, userAgent: 'kubeadm', servers, host: () => ENDPOINT_IP, isBrief: true });
     this.addPart('run', this);
   }
 

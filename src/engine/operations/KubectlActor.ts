@@ -16,6 +16,7 @@ import { DOCKER_PATH } from '../api/DockerCall.ts';
 import { ETCD_PATH } from '../api/EtcdCall.ts';
 import { EtcdCalls } from './EtcdCalls.ts';
 import { sendDockerCall } from '../runtime/docker/dockerd.ts';
+import { ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
 
 /** Steps that a request may take at most when it is waited for. */
 const STEPS_MAX = 2_000_000;
@@ -64,7 +65,7 @@ export class KubectlActor extends Actor implements Part {
   constructor(sim: Simulation, servers: () => readonly Actor[], manifests: readonly Manifest[]) {
     super(sim, 'client', 'kubectl');
     const user = { username: 'admin', groups: ['system:masters', 'system:authenticated'] };
-    this.#api = new ApiClient(this, { user, userAgent: 'kubectl', servers });
+    this.#api = new ApiClient(this, { user, userAgent: 'kubectl', servers, host: () => ENDPOINT_IP, isBrief: true });
     this.addPart('kubectl', this);
     this.#etcd = new EtcdCalls(this, (ticket, answer) => this.listener?.answered(ticket, answer));
     this.kubeadm = manifests.length > 0 ? new Kubeadm(this, this.#api, manifests) : undefined;

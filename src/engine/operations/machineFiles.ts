@@ -3,6 +3,7 @@ import type { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { isWithin } from '../shell/paths.ts';
 import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
+import { asContained, ownContainer } from '../startup/OwnContainer.ts';
 
 type FileCommand = Extract<ClusterCommand, { do: 'writeFile' }>;
 
@@ -26,6 +27,11 @@ export function writeFile(sim: Simulation, { machine, path, file }: FileCommand)
   const { containerd } = sim.find(`${machine}/containerd`) as ContainerdActor;
   if (file) containerd.files.host.put(path, file);
   else containerd.files.host.remove(path);
+  for (const program of ['etcd', 'kube-apiserver']) {
+    const process = sim.find(`${machine}/${program}`);
+    const container = process?.up ? ownContainer(process) : undefined;
+    if (container) asContained(process)!.reload!(container, path);
+  }
   const kubelet = sim.find(`${machine}/kubelet`) as KubeletActor;
   const folder = kubelet.facts.settings.staticPodPath;
   if (!kubelet.up || folder === '' || !isWithin(path, folder)) return;

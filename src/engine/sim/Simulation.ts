@@ -43,6 +43,8 @@ export interface Keyframe {
  * that take steps. Same seed and same commands give the same state hash anywhere.
  */
 export class Simulation {
+  /** The time at which the clock has begun. */
+  readonly epoch: SimTime;
   readonly queue = new EventQueue();
   readonly network = new Network(() => this.#now);
   readonly trace = new Trace();
@@ -68,6 +70,7 @@ export class Simulation {
   readonly backlogs = new Backlogs(this.#mailboxes, (message) => this.#handle(message));
 
   constructor(seed: number, epoch: SimTime = EPOCH) {
+    this.epoch = epoch;
     this.prng = new Prng(seed);
     this.#now = epoch;
   }

@@ -19,6 +19,8 @@ export interface OwnContainer {
   notModelled(feature: string): void;
   /** Logs the cause's line and records it as the reason why the running program cannot work. */
   cripple(cause: FailureCause): void;
+  /** Records a cause whose line another program logs. Only the control plane's containers do. */
+  record?(cause: FailureCause): void;
   /** Withdraws the record of `cripple`. */
   recover(): void;
   /** Logs the cause's line and ends the container after the present step. The kubelet restarts it. */
@@ -45,6 +47,8 @@ export interface ContainedProgram {
    * control plane boots without this call, so the initial state holds kubeadm's settings.
    */
   configure(container: OwnContainer): void;
+  /** Is called when a file of the machine has changed while the process runs. */
+  reload?(container: OwnContainer, hostPath: string): void;
   /** Where it serves HTTPS. */
   readonly socket?: ServingSocket;
   /** Returns the HTTP status for a probe, or undefined when nothing listens there. Without it probes pass. */

@@ -1,9 +1,9 @@
 import { KubectlError, quoted } from '../client/errors.ts';
 import { textAt } from '../print/read.ts';
 import { checkServer } from './checkServer.ts';
-import type { Invocation } from './Command.ts';
+import type { Env, Invocation } from './Command.ts';
 import type { FlagTable } from './flags.ts';
-import { configPath, loadConfig } from './kubeconfig.ts';
+import { configPath, loadConfig, ownPath } from './kubeconfig.ts';
 import type { CertificateUser } from '../pki/certificateUser.ts';
 import { certificateUser } from '../pki/certificateUser.ts';
 
@@ -23,6 +23,15 @@ interface Connection {
   readonly user?: CertificateUser;
 }
 
+/** Checks the address and the certificates in `admin.conf`, or in a copy of it. */
+async function checkOwnFile(env: Env, path: string): Promise<void> {
+  const text = env.readFile?.(path) ?? '';
+  const fields = [...text.matchAll(/^ +(client-(?:certificate|key)-data): (\S+)/gm)];
+  if (fields.length !== 2) return;
+  checkServer(path, env.readFile!);
+  await certificateUser(env, Object.fromEntries(fields.map(([, name, data]) => [name!, data])));
+}
+
 /** Resolves context, cluster and user as kubectl does before it dials, with its refusals. */
 export async function checkConfig(
   c: Pick<Invocation, 'verb' | 'flags' | 'env'>,
@@ -37,7 +46,11 @@ export async function checkConfig(
     path ||
     config.added?.current ||
     ['context', 'cluster', 'user', 'server', 'client-certificate'].some(given);
-  if (!chooses || LOCAL.test(verb) || flags.bool('client')) return { namespace: config.namespace };
+  if (LOCAL.test(verb) || flags.bool('client')) return { namespace: config.namespace };
+  if (!chooses) {
+    await checkOwnFile(env, ownPath(c));
+    return { namespace: config.namespace };
+  }
   if (/^[^:]+$/.test(path) && env.readFile?.(path) === undefined)
     throw new KubectlError(`stat ${path}: no such file or directory`);
   const file = await loadConfig(c);
@@ -68,7 +81,7 @@ export async function checkConfig(
   const entry = given('client-certificate')
     ? { 'client-certificate': given('client-certificate'), 'client-key': given('client-key') }
     : file.user.get(user)!;
-  const certified = certificateUser(env, entry);
+  const certified = await certificateUser(env, entry);
   if (certified) return { namespace, user: certified };
   if (user === config.user && !given('client-certificate')) return { namespace };
   const token = given('token') || textAt(file.user.get(user), 'token');

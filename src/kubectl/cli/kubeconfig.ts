@@ -13,6 +13,12 @@ type Caller = Pick<Invocation, 'flags' | 'env'>;
 
 const OWN_FILE = /^(?:(?:~|\$HOME|\/root)\/\.kube\/config|\/etc\/kubernetes\/admin\.conf)$/;
 
+/** Returns the path of the administrator's own kubeconfig when that is in use. */
+export function ownPath({ flags, env }: Caller): string {
+  const path = flags.text('kubeconfig') || env.variables?.['KUBECONFIG'];
+  return path?.startsWith('/etc/') ? path : '/root/.kube/config';
+}
+
 /** Returns the paths in `--kubeconfig` or `$KUBECONFIG`; '' for the administrator's own. */
 export function configPath({ flags, env }: Caller): string {
   const listed = env.variables?.['KUBECONFIG']?.match(/[^:]+/g) ?? [];

@@ -7,6 +7,7 @@ import { missingControllers } from './missingControllers.ts';
 import { onAbort } from './onAbort.ts';
 import type { KubeRequest, KubeResponse, KubeWatchEvent, Transport } from './Transport.ts';
 import { untilAborted } from './untilAborted.ts';
+import { isUnverified } from '../../engine/api/certificates/goVerify.ts';
 
 type Query = Readonly<Record<string, string>>;
 
@@ -181,6 +182,8 @@ function unexpectedFailure(code: number, text: string): readonly [string, string
 /** Converts a failed response into an error. Models: client-go rest transformResponse */
 export function failureOf(answer: KubeResponse): Error {
   if (answer.code === 0) {
+    if (isUnverified(answer.body))
+      return new ConnectionError(`Unable to connect to the server: ${answer.body}`);
     return new ConnectionError(
       `The connection to the server ${SERVER} was refused - did you specify the right host or port?`,
     );

@@ -6,6 +6,8 @@ import type { EtcdProcessView, EtcdView } from '../../protocol/machine.ts';
 import { DEADLINE, ETCD_ERRORS } from './etcdCall.ts';
 import { onNodeDisk } from './NodeFiles.ts';
 import type { NodeRun } from './NodeTool.ts';
+import { dateError, isIssuedBy } from '../../engine/api/certificates/goVerify.ts';
+import { ETCD_CA } from '../../engine/api/certificates/placeholders.ts';
 
 /** An address as it was given, and the process that answers there. */
 interface Endpoint {
@@ -20,7 +22,6 @@ export interface Call extends NodeRun {
   readonly endpoints: readonly Endpoint[];
 }
 
-const AUTHORITY = '/CN=etcd-ca';
 const FILES_HINT = 'the files are in /etc/kubernetes/pki/etcd';
 
 /** Returns the endpoint of an address. Without a scheme it is reached by `scheme`. */
@@ -45,11 +46,12 @@ async function trustError(run: NodeRun, paths: readonly string[]): Promise<strin
   );
   const error = keyPairError(cert, key);
   if (error) throw new ToolError(error, 2);
-  if (!readCertificates(ca).some((c) => c.subject === AUTHORITY))
+  if (!readCertificates(ca).some((c) => c.subject === ETCD_CA))
     return "--cacert is not the authority of etcd's certificate";
-  return readCertificates(cert)[0]!.issuer === AUTHORITY
-    ? undefined
-    : "--cert is not signed by etcd's authority";
+  const own = readCertificates(cert)[0]!;
+  const expired = dateError(own, run.transport.now());
+  if (expired) return `etcd refuses --cert: ${expired}`;
+  return isIssuedBy(own, ETCD_CA) ? undefined : "--cert is not signed by etcd's authority";
 }
 
 /** Returns the endpoints of a command line. Throws when it cannot connect to any. */

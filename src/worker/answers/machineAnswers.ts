@@ -141,9 +141,9 @@ export function etcdView({ cluster }: Run, q: EtcdRange): EtcdView {
   const own = etcds.find((m) => m.machine === q.node)?.etcd;
   const { kvs = [], count = 0 } = own?.store.range(q.key, q.end, q.limit) ?? {};
   return {
-    processes: etcds.map(({ machine, up, etcd: { state, members } }) => ({
+    processes: etcds.map(({ machine, up, clientError, etcd: { state, members } }) => ({
       machine,
-      serves: up && state.settings.clientError === '',
+      serves: up && clientError === '',
       clientUrls: state.settings.clientUrls,
       key: members.own()?.key ?? '',
       members: state.cluster.members.length,

@@ -5,8 +5,14 @@ const MARK = 'A placeholder from Kubarium, without cryptography. ';
 /** The subject of the cluster's certificate authority. */
 export const CLUSTER_CA = '/CN=kubernetes';
 
+/** The subject of etcd's authority. */
+export const ETCD_CA = '/CN=etcd-ca';
+
 /** A day in µs. */
 export const DAY_US = 86_400e6;
+
+/** The time for which kubeadm's certificates are valid. */
+export const YEAR_US = 365 * DAY_US;
 
 /** The content of a placeholder for a key, a request or a certificate. Times are in µs. */
 export interface Placeholder {

@@ -96,7 +96,8 @@ function realCertificate(bytes: string): Certificate | undefined {
   };
 }
 
-function placeholderCertificate(p: Placeholder): Certificate {
+/** Returns the facts of a placeholder. */
+export function placeholderCertificate(p: Placeholder): Certificate {
   const { key, subject = '', issuer = '', from = 0, until = 0, names = [], issuerKey } = p;
   const facts = { key, subject, issuer, from, until, names, isCA: p.isCA ?? subject === issuer };
   return { ...facts, keyId: key, ...(issuerKey && { issuerKeyId: issuerKey }) };

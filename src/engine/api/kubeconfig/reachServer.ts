@@ -1,6 +1,8 @@
 import { CLUSTER_CA, subjectValues } from '../certificates/placeholders.ts';
 import { API_PORT, API_SERVICE_IP, apiServerNames, ENDPOINT_IP } from './clusterEndpoint.ts';
 import type { Kubeconfig, KubeconfigError } from './loadKubeconfig.ts';
+import { UNKNOWN_AUTHORITY, UNVERIFIED, verifyError } from '../certificates/goVerify.ts';
+import { placeholderCertificate } from '../certificates/readPem.ts';
 
 /** A machine as a client of its API server sees it. */
 export interface ServerMachine {
@@ -28,7 +30,6 @@ export interface ServerError extends KubeconfigError {
 }
 
 const ANONYMOUS = { username: 'system:anonymous', groups: ['system:unauthenticated'] };
-const UNVERIFIED = 'tls: failed to verify certificate: x509: ';
 
 const isAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host);
 const isLocal = (host: string): boolean => host === 'localhost' || host.startsWith('127.');
@@ -49,10 +50,10 @@ function verificationError(config: Kubeconfig, target: ServerMachine | undefined
   if (config.skipsVerification) return undefined;
   if (target && isLocal(host)) {
     const valid = apiServerNames(target)[isAddress(host) ? 'addresses' : 'names'].join(', ');
-    return { error: `${UNVERIFIED}certificate is valid for ${valid}, not ${host}`, line };
+    return { error: `${UNVERIFIED}x509: certificate is valid for ${valid}, not ${host}`, line };
   }
   if (authority?.subject === CLUSTER_CA && authority.key === CLUSTER_CA) return undefined;
-  const error = `${UNVERIFIED}certificate signed by unknown authority`;
+  const error = UNVERIFIED + UNKNOWN_AUTHORITY;
   return { error, line: authorityLine ?? line };
 }
 
@@ -78,7 +79,7 @@ export function reachServer(
   if (unverified) return { stage: 'tls', ...unverified, path };
   const machine = target?.name;
   if (!certificate) return { machine, user: config.token === undefined ? ANONYMOUS : undefined };
-  if (certificate.issuer !== CLUSTER_CA || now > (certificate.until ?? Infinity))
+  if (verifyError(placeholderCertificate(certificate), now))
     return { stage: 'response', error: 'Unauthorized', path, line: certificateLine };
   const [username = ''] = subjectValues(certificate, 'CN');
   return { machine, user: { username, groups: subjectValues(certificate, 'O') } };

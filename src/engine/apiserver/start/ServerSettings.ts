@@ -25,6 +25,9 @@ export interface ServerSettings {
   readonly tolerationSeconds: readonly [number, number];
 }
 
+/** Begins the error of a connection that etcd ends because of the client's certificate. */
+export const ETCD_ALERT = 'error reading server preface: remote error: tls: ';
+
 /** The settings in kubeadm's manifest. */
 export const KUBEADM_SETTINGS: ServerSettings = {
   socket: { host: '0.0.0.0', port: 6443 },

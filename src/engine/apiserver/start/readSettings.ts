@@ -1,11 +1,13 @@
 import { goQuote } from '../../../go/goQuote.ts';
 import { keyPairError } from '../../api/certificates/keyPair.ts';
-import { CLUSTER_CA } from '../../api/certificates/placeholders.ts';
+import { CLUSTER_CA, ETCD_CA } from '../../api/certificates/placeholders.ts';
 import { readCertificates } from '../../api/certificates/readPem.ts';
 import { checkCIDR } from '../../api/meta/ip.ts';
 import type { ServerStart } from '../../startup/ServerStart.ts';
 import { parsePortRange } from './flagTable.ts';
 import type { ServerSettings } from './ServerSettings.ts';
+import { UNKNOWN_AUTHORITY, UNVERIFIED } from '../../api/certificates/goVerify.ts';
+import { ETCD_ALERT } from './ServerSettings.ts';
 
 const words = (text: string): readonly string[] => text.split(/\s+/);
 
@@ -25,7 +27,6 @@ const OTHER_PLUGINS =
 
 const PLUGINS = [...USUAL_PLUGINS, ...OTHER_PLUGINS, 'AlwaysAdmit', 'NodeRestriction'];
 const MODES = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
-const ETCD_CA = '/CN=etcd-ca';
 
 /** Flags that kubeadm sets, and whose absence is not simulated. */
 const EXPECTED =
@@ -140,16 +141,13 @@ function etcdHandshake(start: ServerStart): Pick<ServerSettings, 'etcdHandshake'
     etcdHandshake: { flag, value: start.flags.text(flag), error },
   });
   if (!authorities.some(({ subject }) => subject === ETCD_CA)) {
-    const error =
-      'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+    const error = UNVERIFIED + UNKNOWN_AUTHORITY;
     return failing('etcd-cafile', `transport: authentication handshake failed: ${error}`);
   }
-  if (own?.issuer === ETCD_CA) return {};
-  const alert = own ? 'unknown certificate authority' : 'certificate required';
-  return failing('etcd-certfile', `error reading server preface: remote error: tls: ${alert}`);
+  return own ? {} : failing('etcd-certfile', `${ETCD_ALERT}certificate required`);
 }
 
-function unmodelled({ flags }: ServerStart, servedAs: string | undefined): readonly string[] {
+function unmodelled({ flags }: ServerStart, clientName: string | undefined): readonly string[] {
   const modes = flags.list('authorization-mode');
   const plugins = flags.list('enable-admission-plugins').filter((p) => OTHER_PLUGINS.includes(p));
   return [
@@ -159,9 +157,9 @@ function unmodelled({ flags }: ServerStart, servedAs: string | undefined): reado
       ? []
       : ["the loss of the terminal's rights without RBAC"]),
     ...EXPECTED.filter((flag) => !flags.has(flag)).map((flag) => `the absence of --${flag}`),
-    ...(servedAs === undefined || servedAs === '/CN=kube-apiserver'
+    ...(clientName === undefined || clientName.endsWith('/CN=kube-apiserver-kubelet-client')
       ? []
-      : ['the check of another serving certificate by clients']),
+      : ['the rights of another user in --kubelet-client-certificate']),
   ];
 }
 
@@ -177,11 +175,16 @@ export function readSettings(start: ServerStart, ip: string): ServerSettings {
   );
   validate(start);
   const socket = start.listen(ip);
-  const serving = keyPair(start, ['tls-cert-file', 'tls-private-key-file']);
+  keyPair(start, ['tls-cert-file', 'tls-private-key-file']);
   const accepts = acceptsCertificates(start);
   const handshake = etcdHandshake(start);
   for (const [flag, wording] of Object.entries(FILES)) start.file(flag, wording);
-  const features = unmodelled(start, serving?.subject);
+  const client = keyPair(
+    start,
+    ['kubelet-client-certificate', 'kubelet-client-key'],
+    FILES['kubelet-client-key'],
+  );
+  const features = unmodelled(start, client?.subject);
   if (features.length > 0) container.notModelled(features.join(', '));
   const modes = flags.list('authorization-mode');
   const seconds = (taint: string): number => flags.number(`default-${taint}-toleration-seconds`);

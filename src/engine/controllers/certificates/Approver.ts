@@ -20,6 +20,7 @@ function isRenewal(csr: Csr): boolean {
 export class Approver extends RequestController<Approver> {
   override readonly handlers = {
     ...this.runner,
+    watch: () => this.watch(),
     reviewed: (step: Step<Csr>) => this.#reviewed(step),
   };
 
@@ -41,7 +42,9 @@ export class Approver extends RequestController<Approver> {
   }
 
   #reviewed({ key, response, data: csr }: Step<Csr>): void {
-    if (!(response.body as { status: { allowed: boolean } }).status.allowed) return this.fail(key);
+    const { allowed } = (response.body as { status: { allowed: boolean } }).status;
+    const isNode = isRenewal(csr) && csr.spec?.groups?.includes('system:nodes');
+    if (!allowed && !(isNode && this.lacksBindings)) return this.fail(key);
     const message = `Auto approving ${isRenewal(csr) ? 'self ' : ''}kubelet client certificate after SubjectAccessReview.`;
     const conditions = [{ type: 'Approved', status: 'True', reason: 'AutoApproved', message }];
     this.update(key, `${REQUESTS_PATH}/${key}/approval`, { ...csr, status: { conditions } } as Csr);

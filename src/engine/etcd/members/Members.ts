@@ -18,6 +18,7 @@ import type { EtcdCluster, Host, Member } from './EtcdCluster.ts';
 import { editMember, newCluster, votersOf } from './EtcdCluster.ts';
 import type { Contact } from './strictCheck.ts';
 import { strictCheck } from './strictCheck.ts';
+import { arePeersInDate } from '../startup/EtcdSettings.ts';
 
 /** Age from which a connection counts as healthy. Models: etcdserver HealthInterval */
 const HEALTH_US = 5 * SECOND;
@@ -113,8 +114,9 @@ export class Members {
   }
 
   /** Returns whether the settings allow a connection to a process. Either end may open it. */
-  connects({ etcd: { state } }: Peer): boolean {
+  connects({ etcd: { state }, now }: Peer): boolean {
     if (state.settings.peerError !== '' || this.#state.settings.peerError !== '') return false;
+    if (!arePeersInDate(state.settings, this.#state.settings, now)) return false;
     return this.#isListening(state) || this.#isListening(this.#state);
   }
 

@@ -13,6 +13,28 @@ export interface EtcdSettings {
   /** Why TLS fails with every client that has kubeadm's certificates, and with every peer; or ''. */
   readonly clientError: string;
   readonly peerError: string;
+  /** The certificates of the two sides; absent for those of the boot. */
+  readonly client?: OwnCertificate | undefined;
+  readonly peer?: OwnCertificate | undefined;
+  /** When the process has started; absent for the boot. */
+  readonly startedAt?: number;
+}
+
+/** The file and the dates of a certificate. */
+export interface OwnCertificate {
+  readonly file: string;
+  readonly from: number;
+  readonly until: number;
+}
+
+/** Returns whether two members are connected despite their certificates' dates. A connection outlives them. */
+export function arePeersInDate(a: EtcdSettings, b: EtcdSettings, now: number): boolean {
+  const opened = Math.max(a.startedAt ?? 0, b.startedAt ?? 0);
+  return isUsable(a.peer, opened, now) && isUsable(b.peer, opened, now);
+}
+
+function isUsable(certificate: OwnCertificate | undefined, opened: number, now: number): boolean {
+  return !certificate || (now >= certificate.from && opened <= certificate.until);
 }
 
 /** Returns the URLs that lead to a machine's listeners: with addresses and names in place of 0.0.0.0. */

@@ -7,6 +7,8 @@ import { etcdLine } from './etcdLog.ts';
 import type { EtcdSettings } from './EtcdSettings.ts';
 import { reachableUrls } from './EtcdSettings.ts';
 import type { Launch } from './Launch.ts';
+import { ownCertificate } from './certificateDates.ts';
+import { UNKNOWN_AUTHORITY, UNVERIFIED } from '../../api/certificates/goVerify.ts';
 
 /** In the order in which etcd binds them. */
 const LISTENERS = ['listen-peer-urls', 'listen-client-urls', 'listen-metrics-urls'];
@@ -124,7 +126,7 @@ function handshakeError(launch: Launch, side: 'client' | 'peer'): string {
   const isTrusted = !problems.some((p) => /^(?:selfSigned|unknownIssuer|issuerNotCA)/.test(p));
   const isAuthority = readCertificates(authorities).some((c) => c.issuer === c.subject);
   if (isTrusted && isAuthority) return '';
-  const error = 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+  const error = UNVERIFIED + UNKNOWN_AUTHORITY;
   launch.container.cripple(launch.cause(flag, 'certificate', side, error));
   return error;
 }
@@ -139,6 +141,9 @@ export function readSettings(launch: Launch): EtcdSettings {
     name: flags.text('name'),
     peerError: handshakeError(launch, 'peer'),
     clientError: handshakeError(launch, 'client'),
+    client: ownCertificate(launch.container, 'client'),
+    peer: ownCertificate(launch.container, 'peer'),
+    startedAt: launch.now,
     clientUrls: listened('client'),
     peerUrls: listened('peer'),
     metricsUrls: listened('metrics'),

@@ -5,11 +5,12 @@ import type { Containerd } from '../../runtime/Containerd.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import type { Launch } from '../../startup/Unit.ts';
 import { kubeletLine } from '../kubeletLine.ts';
-import type { KubeletSettings } from './KubeletSettings.ts';
+import type { KubeletSettings, OwnCertificate } from './KubeletSettings.ts';
 import { installedSettings } from './KubeletSettings.ts';
 import { runtimeError } from '../../api/runtimeEndpoint.ts';
 import { readSettings } from './readSettings.ts';
 import { kubeletExit, sourceAt, Startup } from './Startup.ts';
+import { isUnverified } from '../../api/certificates/goVerify.ts';
 
 /** The machine of a kubelet. */
 export interface KubeletSite {
@@ -62,11 +63,11 @@ export class Configuration implements Part {
     if ('error' in settings.reach) this.#cripple(start, settings.reach);
   }
 
-  /** Takes the identity of the node, when the TLS bootstrap has ended. */
-  bootstrapped(): void {
+  /** Takes the identity of the node with a new certificate. */
+  certified(certificate: OwnCertificate): void {
     const { bootstrap: _, reach, ...rest } = this.settings;
     const user = { username: `system:node:${this.#actor.machine}`, groups: ['system:nodes'] };
-    this.state.read = { ...rest, reach: { ...reach, user } };
+    this.state.read = { ...rest, certificate, reach: { ...reach, user } };
   }
 
   /** Returns the error of a request to the API server, as Go's client words it. */
@@ -75,7 +76,7 @@ export class Configuration implements Part {
     if (code !== 0) return (body as { readonly message?: string } | undefined)?.message ?? '';
     if ('error' in reach && reach.stage === 'response') return reach.error;
     const refused = `dial tcp ${server.replace('https://', '')}: connect: connection refused`;
-    const usual = body === 'timeout' ? 'context deadline exceeded' : refused;
+    const usual = body === 'timeout' ? 'context deadline exceeded' : isUnverified(body) ? body : refused;
     return `${method} "${server}${path}": ${'error' in reach ? reach.error : usual}`;
   }
 

@@ -9,11 +9,21 @@ import { MINUTE, SECOND } from '../../sim/time.ts';
 
 export type Texts = Readonly<Record<string, string>>;
 
+/** The dates and the file of the kubelet's client certificate. */
+export interface OwnCertificate {
+  readonly from: number;
+  readonly until: number;
+  readonly file: string;
+}
+
 /** Where the kubelet's requests go. */
 export interface ApiAccess {
   /** The URL of its kubeconfig; '' in standalone mode. */
   readonly server: string;
   readonly reach: ServerAccess | ServerError;
+  /** Whether it accepts any certificate of the server. */
+  readonly skipsVerification?: boolean;
+  readonly certificate?: OwnCertificate | undefined;
   /** The identity of its bootstrap kubeconfig and the PEM that it trusts, until it has a certificate. */
   readonly bootstrap?:
     | (Pick<ServerAccess, 'user'> & Readonly<Record<'token' | 'authority', string | undefined>>)

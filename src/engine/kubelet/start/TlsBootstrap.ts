@@ -2,8 +2,8 @@ import { base64Decode, base64Encode } from '../../../go/base64.ts';
 import { hasCondition } from '../../api/certificates/certificatesigningrequest/conditions.ts';
 import type { CertificateSigningRequest as Csr } from '../../api/certificates/certificatesigningrequest/fields.ts';
 import { KUBELET_SIGNER, REQUESTS_PATH } from '../../api/certificates/kubeletRequests.ts';
-import { toPem } from '../../api/certificates/placeholders.ts';
-import { PKI_FOLDER } from '../../api/nodePaths.ts';
+import { fromPem, toPem } from '../../api/certificates/placeholders.ts';
+import { KUBELET_CLIENT_PEM, PKI_FOLDER } from '../../api/nodePaths.ts';
 import { kubeletCredentials } from '../../bootstrap/files/kubeconfigFiles.ts';
 import type { Answer, ApiClient, ClientRequest, WatchStep } from '../../client/ApiClient.ts';
 import type { HostFiles } from '../../runtime/files/HostFiles.ts';
@@ -21,6 +21,8 @@ interface BootstrapParts {
   readonly configuration: Configuration;
   readonly host: () => HostFiles;
   readonly log: KubeletLog;
+  /** Has the controllers of requests begin to watch them. */
+  readonly announce: () => void;
 }
 
 declare module '../../sim/Steps.ts' {
@@ -28,8 +30,8 @@ declare module '../../sim/Steps.ts' {
 }
 
 /**
- * Gets the client certificate of a kubelet that has started with its bootstrap kubeconfig. Until
- * then the kubelet's other requests are anonymous. Reduced: `kubelet.conf` is written at the end.
+ * Gets a kubelet's client certificate: the first one with its bootstrap kubeconfig, while its other
+ * requests are anonymous, and each successor. Reduced: `kubelet.conf` is written at the end.
  * Models: pkg/kubelet/certificate, client-go util/certificate
  */
 export class TlsBootstrap implements Part {
@@ -37,6 +39,8 @@ export class TlsBootstrap implements Part {
     /** The name of its request, and the id of the watch on it. */
     request: '',
     watch: 0,
+    /** Whether it has asked for the successor of its certificate. */
+    isRotating: false,
   };
   readonly handlers = {
     ask: () => this.#ask(),
@@ -55,14 +59,24 @@ export class TlsBootstrap implements Part {
 
   onStart(): void {
     this.state.request = '';
+    this.state.isRotating = false;
     if (this.#in.configuration.settings.bootstrap)
       this.#actor.after(0, 'tlsBootstrap.ask', undefined);
   }
 
-  /** Returns a request with the identity of the bootstrap kubeconfig. */
+  /** Asks for the successor of the present certificate, unless it has done so. */
+  rotate(): void {
+    this.#in.announce();
+    if (this.state.isRotating) return;
+    this.state.isRotating = true;
+    this.#actor.after(0, 'tlsBootstrap.ask', undefined);
+  }
+
+  /** Returns a request with the identity of the bootstrap kubeconfig, if there is one. */
   #signed(request: ClientRequest): ClientRequest {
-    const { token, user } = this.#in.configuration.settings.bootstrap!;
-    const own = !user && { authorization: `Bearer ${token}` };
+    const { bootstrap } = this.#in.configuration.settings;
+    const { token, user } = bootstrap ?? {};
+    const own = bootstrap && !user && { authorization: `Bearer ${token}` };
     return {
       ...request,
       ...(user && { user }),
@@ -132,10 +146,13 @@ export class TlsBootstrap implements Part {
     const { configuration, host } = this.#in;
     const { server: endpoint, bootstrap } = configuration.settings;
     const { machine: name, now: at, sim } = this.#actor;
-    const files = kubeletCredentials({ name, endpoint, at }, bootstrap!.authority, certificate);
+    const files = kubeletCredentials({ name, endpoint, at }, bootstrap?.authority, certificate);
     sim.changes(sim.find(`${name}/containerd`)!);
     for (const [path, file] of Object.entries(files))
-      if (!path.startsWith(PKI_FOLDER)) host().put(path, file);
-    configuration.bootstrapped();
+      if (bootstrap ? !path.startsWith(PKI_FOLDER) : path.includes('kubelet-client-'))
+        host().put(path, file);
+    const { from = 0, until = 0 } = fromPem('CERTIFICATE', certificate) ?? {};
+    configuration.certified({ from, until, file: KUBELET_CLIENT_PEM });
+    this.state.isRotating = false;
   }
 }

@@ -8,6 +8,7 @@ import type { CauseKind } from '../../startup/ProgramFailure.ts';
 import type { ApiAccess } from './KubeletSettings.ts';
 import type { Place, Startup } from './Startup.ts';
 import { sourceAt } from './Startup.ts';
+import { KUBELET_CLIENT_PEM } from '../../api/nodePaths.ts';
 
 /** Why the kubelet's kubeconfig needs a TLS bootstrap. A missing file is not logged. */
 interface Invalid {
@@ -77,5 +78,9 @@ export function readCredentials(start: Startup, node: string, find: FindMachine)
     const err = `failed to run Kubelet: unable to load kubeconfig: ${config.error}`;
     return start.fail('file', err, invalid!.place);
   }
-  return { server: config.server, reach: reachOf(config) };
+  const { server, skipsVerification, certificate: own } = config;
+  const reach = reachOf(config);
+  const file = start.host.text(path)!.includes(KUBELET_CLIENT_PEM) ? KUBELET_CLIENT_PEM : path;
+  const certificate = own && { from: own.from ?? 0, until: own.until ?? 0, file };
+  return { server, reach, skipsVerification, ...('user' in reach && { certificate }) };
 }

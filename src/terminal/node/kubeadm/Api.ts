@@ -12,6 +12,7 @@ import type { Json } from '../../../kubectl/print/read.ts';
 import { listAt, mapAt, textAt } from '../../../kubectl/print/read.ts';
 import { fail } from './KubeadmError.ts';
 import type { KubeadmRun } from './KubeadmRun.ts';
+import { INSECURE_HEADER, isUnverified } from '../../../engine/api/certificates/goVerify.ts';
 
 export const ADMIN_KUBECONFIG = `${KUBERNETES_FOLDER}/admin.conf`;
 export const SYSTEM = '/api/v1/namespaces/kube-system';
@@ -65,6 +66,7 @@ export class Api {
     const type = call.method === 'PATCH' ? 'strategic-merge-patch+json' : 'json';
     const headers = {
       'content-type': `application/${type}`,
+      ...(config.skipsVerification && { [INSECURE_HEADER]: 'true' }),
       ...(!access.user && { authorization: `Bearer ${config.token}` }),
     };
     const user = config.certificate &&
@@ -77,6 +79,7 @@ export class Api {
       node.signal,
     );
     if (response.code !== 0) return response;
+    if (isUnverified(response.body)) fail(`${where}: ${response.body}`);
     const address = `dial tcp ${target?.ip ?? config.host}:${config.port}`;
     if (target?.reachable === false) fail(`${where}: ${address}: connect: no route to host`);
     const refused = `${address}: connect: connection refused`;
