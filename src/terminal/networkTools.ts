@@ -1,7 +1,7 @@
 import type { HttpRequest, TaskRequest } from '../engine/network/client/NetRequest.ts';
 import type { Finding } from '../engine/network/client/NetTask.ts';
 import { authority } from '../engine/network/client/requestLine.ts';
-import { clientHello, judgeHandshake, serverNameOf } from '../engine/network/tls/handshake.ts';
+import { clientHello, isClientHello, judgeHandshake, serverHello, serverNameOf } from '../engine/network/tls/handshake.ts';
 import type { TerminalTask } from '../engine/network/client/TerminalTask.ts';
 import { NETWORK_PATH } from '../engine/network/client/TerminalTask.ts';
 import { NET_TOOLS } from '../engine/network/client/tools/netTools.ts';
@@ -14,6 +14,9 @@ import type { LocalServer } from '../kubectl/client/LocalPorts.ts';
 import { apiServerAt } from '../kubectl/verbs/portForward.ts';
 import { DOCKER_NODE } from '../engine/api/DockerCall.ts';
 import { call, ignoreRefusal } from './docker/DockerRun.ts';
+import { INSECURE_HEADER } from '../engine/api/certificates/goVerify.ts';
+import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
+import { FIRST_NODE } from './node/firstNode.ts';
 
 /** Where Pod and Service addresses and names can be used. */
 export const FROM_A_POD = 'kubectl run -it --rm --restart=Never box --image=busybox --';
@@ -124,8 +127,28 @@ function apiServer({ transport }: Workstation): LocalServer {
     );
     const anonymous = { ...Object.fromEntries(plain), 'impersonate-user': 'system:anonymous' };
     const hasToken = /^Bearer \S/.test(headers['authorization'] ?? '');
-    return transport.request({ ...request, headers: hasToken ? headers : anonymous });
+    const own = { ...(hasToken ? headers : anonymous), [INSECURE_HEADER]: 'true' };
+    return transport.request({ ...request, headers: own });
   });
+}
+
+/** Returns the certificate of the API server on a machine, if it answers. */
+async function servedBy(w: Workstation, request: HttpRequest, host: string) {
+  const hello = { ...request, host, address: '', handshake: 'only' } as const;
+  return (await fetchRemote(w, { request: hello, node: '', hosts: '' })).handshake?.served;
+}
+
+/** Calls the API with the certificate of a node's server, or else of the first one that answers. */
+async function fetchApi(w: Workstation, request: HttpRequest, node: string): Promise<Finding> {
+  let served = await servedBy(w, request, node || FIRST_NODE);
+  const first = !served && !node && (await w.clusters?.order({ ask: 'machine', node: FIRST_NODE }));
+  for (const other of first ? first.otherControlPlanes : [])
+    served ??= await servedBy(w, request, other);
+  if (!served) return { ...NO_TIMES, ip: request.host, outcome: 'refused' };
+  const api = apiServer(w);
+  return fetchLocal(w, request, (line) =>
+    isClientHello(line) ? Promise.resolve(serverHello(served)) : api(line),
+  );
 }
 
 function addressOf(request: Addressed, hosts: string): string {
@@ -142,7 +165,8 @@ function send(c: ToolContext, w: Workstation, request: Addressed): Promise<Findi
   const isApi = LOOPBACK.test(address)
     ? /^(?:cp-|$)/.test(node)
     : `https://${address}:6443` === w.config.server;
-  if (isApi && 'tls' in request && !request.handshake) return fetchLocal(w, request, apiServer(w));
+  if (isApi && 'tls' in request && request.port === API_PORT)
+    return fetchApi(w, request, LOOPBACK.test(address) ? node : '');
   if (node === '' && LOOPBACK.test(address)) return fetchLocal(w, request);
   if (NODE_NAME.test(address)) return fetchRemote(w, { request, node, hosts });
   const isName = !/^[\d.]+$/.test(address);

@@ -54,7 +54,11 @@ export class KubeletClient implements Part {
   readonly #reply: (call: ApiCall, r: ApiResponse) => void;
 
   /** `certificateError` returns why kubelets refuse the server's client certificate. */
-  constructor(actor: Actor, reply: (call: ApiCall, r: ApiResponse) => void, certificateError: () => string | undefined) {
+  constructor(
+    actor: Actor,
+    reply: (call: ApiCall, r: ApiResponse) => void,
+    certificateError: () => string | undefined,
+  ) {
     this.#certificateError = certificateError;
     this.#actor = actor;
     this.#reply = reply;
@@ -163,7 +167,11 @@ function refusal(handler: keyof typeof PATHS, pod = ''): ApiResponse {
   const asked = `the server has asked for the client to provide credentials ( pods/log ${pod})`;
   return handler === 'logs'
     ? failure(401, 'Unauthorized', asked)
-    : failure(500, 'InternalError', 'Internal error occurred: unable to upgrade connection: Unauthorized');
+    : failure(
+        500,
+        'InternalError',
+        'Internal error occurred: unable to upgrade connection: Unauthorized',
+      );
 }
 
 function statusNamed(pod: Pod, name: string): ContainerStatus | undefined {

@@ -72,12 +72,6 @@ export class ServerCertificates implements Part {
   };
   readonly handlers = {
     review: () => this.#review(),
-    refused: (client: string) =>
-      this.#log(
-        'I',
-        'log.go:245',
-        `http: TLS handshake error from ${client}: remote error: tls: bad certificate`,
-      ),
   };
   readonly mayBeAbsent = true;
   /** The address of the machine. */
@@ -141,7 +135,7 @@ export class ServerCertificates implements Part {
     const error = certificate && verifyError(certificate, this.#actor.now);
     if (!error) return false;
     const text = `"Unable to authenticate the request" err=${goQuote(authenticationError(error))}`;
-    this.#log('E', 'authentication.go:75', text);
+    this.#log(text);
     return true;
   }
 
@@ -183,10 +177,10 @@ export class ServerCertificates implements Part {
     this.#actor.after(next - now, 'certificates.review', undefined);
   }
 
-  #log(level: 'I' | 'E', source: string, text: string): void {
+  #log(text: string): void {
     const { now } = this.#actor;
     if (now < this.state.reportedAt + REPORT_US) return;
     this.state.reportedAt = now;
-    ownContainer(this.#actor)?.log(klog(level, now, source, text));
+    ownContainer(this.#actor)?.log(klog('E', now, 'authentication.go:75', text));
   }
 }

@@ -8,7 +8,12 @@ import type { FailureCause } from '../startup/ProgramFailure.ts';
 import { commandFailed } from '../startup/ServerStart.ts';
 import type { ServerSettings } from './start/ServerSettings.ts';
 import type { ServerCertificates } from './ServerCertificates.ts';
-import { dateError, isIssuedBy, UNKNOWN_AUTHORITY, UNVERIFIED } from '../api/certificates/goVerify.ts';
+import {
+  dateError,
+  isIssuedBy,
+  UNKNOWN_AUTHORITY,
+  UNVERIFIED,
+} from '../api/certificates/goVerify.ts';
 import { ETCD_CA } from '../api/certificates/placeholders.ts';
 import { ETCD_ALERT } from './start/ServerSettings.ts';
 
@@ -89,7 +94,8 @@ export class StoreConnection {
     if (found === undefined) return this.#report(results as readonly Refusal[]);
     if (state.reportedAt > 0) {
       ownContainer(this.#actor)?.recover();
-      if (this.#certificates.state.isRecorded) this.#actor.after(0, 'certificates.review', undefined);
+      if (this.#certificates.state.isRecorded)
+        this.#actor.after(0, 'certificates.review', undefined);
     }
     state.dialUntil = 0;
     state.reportedAt = 0;

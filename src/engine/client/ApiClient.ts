@@ -113,7 +113,8 @@ export class ApiClient implements Part {
     response: (d: ApiReply, e: SimEvent) => this.#onResponse(d, e),
     watch: (d: ApiWatchReply, e: SimEvent) => this.#onWatch(d, e),
     closed: (d: { id: number; reason: string }, e: SimEvent) => this.#onClosed(d, e),
-    refused: (d: Pick<ApiCall, 'id'> & { reason?: string }, e: SimEvent) => this.#lost(d.id, d.reason ?? 'connection refused', e),
+    refused: (d: Pick<ApiCall, 'id'> & { reason?: string }, e: SimEvent) =>
+      this.#lost(d.id, d.reason ?? 'connection refused', e),
     sweep: (_: undefined, e: SimEvent) => this.#onSweep(e),
     keepAlive: (_: undefined, e: SimEvent) => this.#onKeepAlive(e),
     pinged: (_: undefined, e: SimEvent) => this.#onPinged(e),
@@ -240,7 +241,6 @@ export class ApiClient implements Part {
     const error = server.handshakeError?.(host);
     if (!error || this.#actor.sim.silent(this.#actor, server)) return undefined;
     this.state.server = -1;
-    this.#actor.send(server, 'certificates.refused', this.#actor.machine);
     return UNVERIFIED + error;
   }
 

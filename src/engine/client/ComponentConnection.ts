@@ -148,7 +148,10 @@ export class ComponentConnection implements ApiClientOptions {
     if (code === 401) {
       const { path: file, certificateLine: line } = this.#state().kubeconfig ?? {};
       const isOwn = file && this.headers();
-      return ['Unauthorized', { kind: 'certificate', ...(isOwn && { source: { file, ...(line && { line }) } }) }];
+      return [
+        'Unauthorized',
+        { kind: 'certificate', ...(isOwn && { source: { file, ...(line && { line }) } }) },
+      ];
     }
     if (code === 403) return [(body as { readonly message: string }).message, { kind: 'rights' }];
     const server = this.#state().kubeconfig?.server ?? `https://${this.ip}:${API_PORT}`;

@@ -53,7 +53,11 @@ function factsOf(
 }
 
 /** The client uses the server and the identity of the kubeconfig. */
-function clientOptions(facts: MachineFacts, all: KubeletOptions['servers'], certificate: ClientCertificate): ApiClientOptions {
+function clientOptions(
+  facts: MachineFacts,
+  all: KubeletOptions['servers'],
+  certificate: ClientCertificate,
+): ApiClientOptions {
   return {
     userAgent: 'kubelet',
     get user() {

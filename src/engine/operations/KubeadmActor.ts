@@ -59,7 +59,13 @@ export class KubeadmActor extends Actor implements Part {
     const user = { username: 'system:anonymous', groups: ['system:unauthenticated'] };
     const servers = (): readonly Actor[] =>
       cluster.readyServers().filter((s) => [s.machine, ''].includes(this.state.server));
-    this.#api = new ApiClient(this, { user, userAgent: 'kubeadm', servers, host: () => ENDPOINT_IP, isBrief: true });
+    this.#api = new ApiClient(this, {
+      user,
+      userAgent: 'kubeadm',
+      servers,
+      host: () => ENDPOINT_IP,
+      isBrief: true,
+    });
     this.addPart('run', this);
   }
 

@@ -65,7 +65,13 @@ export class KubectlActor extends Actor implements Part {
   constructor(sim: Simulation, servers: () => readonly Actor[], manifests: readonly Manifest[]) {
     super(sim, 'client', 'kubectl');
     const user = { username: 'admin', groups: ['system:masters', 'system:authenticated'] };
-    this.#api = new ApiClient(this, { user, userAgent: 'kubectl', servers, host: () => ENDPOINT_IP, isBrief: true });
+    this.#api = new ApiClient(this, {
+      user,
+      userAgent: 'kubectl',
+      servers,
+      host: () => ENDPOINT_IP,
+      isBrief: true,
+    });
     this.addPart('kubectl', this);
     this.#etcd = new EtcdCalls(this, (ticket, answer) => this.listener?.answered(ticket, answer));
     this.kubeadm = manifests.length > 0 ? new Kubeadm(this, this.#api, manifests) : undefined;

@@ -51,6 +51,8 @@ export interface ContainedProgram {
   reload?(container: OwnContainer, hostPath: string): void;
   /** Where it serves HTTPS. */
   readonly socket?: ServingSocket;
+  /** The PEM that it serves there, if that is modelled. */
+  readonly certificate?: string | undefined;
   /** Returns the HTTP status for a probe, or undefined when nothing listens there. Without it probes pass. */
   probe?(target: ProbeTarget): number | undefined;
 }

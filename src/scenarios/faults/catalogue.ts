@@ -1,4 +1,5 @@
 import { API_SERVER_FAULTS } from './apiServer.ts';
+import { CERTIFICATE_FAULTS } from './certificates.ts';
 import { CONTROLLER_MANAGER_FAULTS } from './controllerManager.ts';
 import { COREDNS_FAULTS } from './coreDns.ts';
 import { KUBELET_FAULTS } from './kubelet.ts';
@@ -11,6 +12,7 @@ import type { UsualFault } from './UsualFault.ts';
 export const USUAL_FAULTS: readonly UsualFault[] = [
   // One line for each component's file.
   API_SERVER_FAULTS,
+  CERTIFICATE_FAULTS,
   CONTROLLER_MANAGER_FAULTS,
   COREDNS_FAULTS,
   KUBELET_FAULTS,

@@ -1,3 +1,5 @@
+import { isAddress } from '../certificates/verify.ts';
+
 /** The address of the load balancer in front of the API servers. */
 export const ENDPOINT_IP = '10.0.0.10';
 
@@ -12,13 +14,24 @@ export const API_SERVICE_IP = '10.96.0.1';
 
 /** Returns the names and addresses in the serving certificate of a machine's API server. */
 export function apiServerNames(
-  { name, ip }: { readonly name: string; readonly ip: string },
+  {
+    name,
+    ip,
+    extraNames = [],
+  }: { readonly name: string; readonly ip: string; readonly extraNames?: readonly string[] },
   endpoint = CLUSTER_ENDPOINT,
 ) {
   const named = /\/\/([a-z][^:]*)/i.exec(endpoint)?.slice(1) ?? [];
   const inside = ['', '.default', '.default.svc', '.default.svc.cluster.local'];
   return {
-    names: [...new Set([name, ...named]), ...inside.map((suffix) => `kubernetes${suffix}`)],
-    addresses: [API_SERVICE_IP, ip, ENDPOINT_IP],
+    names: [
+      ...new Set([
+        name,
+        ...named,
+        ...inside.map((suffix) => `kubernetes${suffix}`),
+        ...extraNames.filter((n) => !isAddress(n)),
+      ]),
+    ],
+    addresses: [...new Set([API_SERVICE_IP, ip, ENDPOINT_IP, ...extraNames.filter(isAddress)])],
   };
 }

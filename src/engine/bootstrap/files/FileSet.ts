@@ -11,6 +11,10 @@ export interface NodeSetup {
   readonly endpoint: string;
   /** The time of the files and of their certificates, µs. */
   readonly at: number;
+  /** The end of the certificates; by default a year later. */
+  readonly until?: number;
+  /** Further names and addresses for the API server's certificate. */
+  readonly extraNames?: readonly string[];
 }
 
 /** The mode of keys and kubeconfigs. */

@@ -1,5 +1,5 @@
 import type { Placeholder } from '../../api/certificates/placeholders.ts';
-import { CLUSTER_CA, DAY_US, toPem } from '../../api/certificates/placeholders.ts';
+import { CLUSTER_CA, DAY_US, ETCD_CA, toPem } from '../../api/certificates/placeholders.ts';
 import { apiServerNames } from '../../api/kubeconfig/clusterEndpoint.ts';
 import { PKI_FOLDER } from '../../api/nodePaths.ts';
 import type { FileSet, NodeSetup } from './FileSet.ts';
@@ -8,7 +8,7 @@ import { fileOf, PRIVATE } from './FileSet.ts';
 /** The subjects of kubeadm's authorities. */
 export const AUTHORITIES = {
   ca: CLUSTER_CA,
-  'etcd-ca': '/CN=etcd-ca',
+  'etcd-ca': ETCD_CA,
   'front-proxy-ca': '/CN=front-proxy-ca',
 } as const;
 
@@ -53,9 +53,9 @@ export function keyPair(
   from: number,
   subject: string,
   issuer: string = CLUSTER_CA,
-  { key = subject, names }: Partial<Placeholder> = {},
+  { key = subject, names, until: given }: Partial<Placeholder> = {},
 ): KeyPair {
-  const until = from + (subject === issuer ? 3650 : 365) * DAY_US;
+  const until = given ?? from + (subject === issuer ? 3650 : 365) * DAY_US;
   const crt = toPem('CERTIFICATE', { key, subject, issuer, from, until, ...(names && { names }) });
   return { crt, key: toPem('PRIVATE KEY', { key }) };
 }
@@ -77,11 +77,12 @@ export function authorityFiles(at: number): FileSet {
 }
 
 /** Returns a control-plane node's own certificates of kubeadm's phase `certs`. */
-export function certificateFiles({ name: node, ip, at, endpoint }: NodeSetup): FileSet {
+export function certificateFiles(setup: NodeSetup): FileSet {
+  const { name: node, ip, at, endpoint, until } = setup;
   const files = {};
   const etcd = { names: [node, 'localhost'], addresses: [ip, '127.0.0.1'] };
   const served = new Map([
-    ['apiserver', apiServerNames({ name: node, ip }, endpoint)],
+    ['apiserver', apiServerNames(setup, endpoint)],
     ['etcd-peer', etcd],
     ['etcd-server', etcd],
   ]);
@@ -89,6 +90,7 @@ export function certificateFiles({ name: node, ip, at, endpoint }: NodeSetup): F
     const own = served.get(name);
     const pair = keyPair(at, subject, AUTHORITIES[authority], {
       key: name === 'etcd-peer' ? `${subject} peer` : subject,
+      ...(until && { until }),
       ...(own && {
         names: [...own.names.map((n) => `DNS:${n}`), ...own.addresses.map((a) => `IP:${a}`)],
       }),

@@ -38,7 +38,7 @@ export function kubeconfigText(
  * `super-admin.conf`.
  */
 export function kubeconfigFiles(
-  { ip, endpoint, at }: NodeSetup,
+  { ip, endpoint, at, until }: NodeSetup,
   isFirst: boolean,
   authority = keyPair(at, CLUSTER_CA).crt,
 ): FileSet {
@@ -47,7 +47,7 @@ export function kubeconfigFiles(
   );
   return Object.fromEntries(
     names.map(([name, , subject = '']) => {
-      const { crt, key } = keyPair(at, subject);
+      const { crt, key } = keyPair(at, subject, CLUSTER_CA, { ...(until && { until }) });
       const user = {
         'client-certificate-data': base64Encode(crt),
         'client-key-data': base64Encode(key),

@@ -23,7 +23,11 @@ export interface RequestSource {
 export function requestSource(actor: Actor, api: ApiClient, informers: Informers): RequestSource {
   const options = { path: REQUESTS_PATH, manual: true } as const;
   const requests = new Informer<Csr>(actor, 'certificatesigningrequests', api, options);
-  return { requests, secrets: informers.of('v1', 'secrets'), configMaps: informers.of('v1', 'configmaps') };
+  return {
+    requests,
+    secrets: informers.of('v1', 'secrets'),
+    configMaps: informers.of('v1', 'configmaps'),
+  };
 }
 
 /** Has the leading controller-manager watch requests, which it does not before the first one. */

@@ -76,7 +76,8 @@ export class Configuration implements Part {
     if (code !== 0) return (body as { readonly message?: string } | undefined)?.message ?? '';
     if ('error' in reach && reach.stage === 'response') return reach.error;
     const refused = `dial tcp ${server.replace('https://', '')}: connect: connection refused`;
-    const usual = body === 'timeout' ? 'context deadline exceeded' : isUnverified(body) ? body : refused;
+    const usual =
+      body === 'timeout' ? 'context deadline exceeded' : isUnverified(body) ? body : refused;
     return `${method} "${server}${path}": ${'error' in reach ? reach.error : usual}`;
   }
 

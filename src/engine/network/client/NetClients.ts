@@ -26,6 +26,7 @@ import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.
 import { requestLine } from './requestLine.ts';
 import { arrivedAt, FIRST_PACKETS, tcp, verdictOf } from './taskPackets.ts';
 import type { Then } from './Then.ts';
+import { keysOf } from '../../api/core/serviceaccount/token.ts';
 
 /**
  * Retransmission timeouts of a SYN: the kernel's default gives up after 135 s.
@@ -371,7 +372,12 @@ export class NetClients implements Part {
     const t = this.#current(r);
     if (!t || !r.response) return;
     if (t.request.kind === 'http' && t.request.handshake && !t.handshake) {
-      const handshake = judgeHandshake(t.request, r.response, this.#actor.now);
+      const handshake = judgeHandshake(
+        t.request,
+        r.response,
+        this.#actor.now,
+        keysOf(this.#actor.sim).certificate,
+      );
       return this.#greeted(r.task, { ...t, handshake }, t.request, handshake);
     }
     const outcome = r.response.status === 0 ? 'not http' : 'ok';

@@ -36,9 +36,6 @@ const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|
 export const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
   header= U|user-agent= post-data= post-file= t|tries= no-check-certificate no-verbose no-cache o=`;
 
-/** The Service `kubernetes`. For the API server the handshake is implied. */
-const API_SERVICE = /^(kubernetes(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.96\.0\.1)$/;
-
 const FORM = 'Content-Type: application/x-www-form-urlencoded';
 const TIMEOUT_MAX_SECONDS = 86_400 * 365;
 
@@ -59,14 +56,12 @@ export function parseUrl(tool: string, text: string): Url {
   }
   const [, scheme = 'http', host = '', port, path = '/'] = m;
   const tls = scheme.toLowerCase() === 'https';
-  const isApi = API_SERVICE.test(host) || port === '6443';
   if (!tls && scheme.toLowerCase() !== 'http') throw new NotModelled(`${scheme}://`);
   return {
     host,
     port: Number(port ?? (tls ? 443 : 80)),
     path: path.replace(/^\?/, '/?'),
-    ...(tls && { tls }),
-    ...(tls && !isApi && { handshake: 'first' }),
+    ...(tls && { tls, handshake: 'first' }),
     ...(tool === 'wget' && { namesPort: port === '80' }),
   };
 }
@@ -151,12 +146,6 @@ function curl(args: readonly string[], read: ReadFile): FetchCommand {
     );
     if (url.tls && secure.trust?.authorities === '')
       throw new ToolError(`(77) error setting certificate file: ${o.value('cacert')}`, 77);
-    if (url.tls && !url.handshake && !secure.trust) {
-      throw new ToolError(
-        '(60) SSL certificate problem: unable to get local issuer certificate',
-        60,
-      );
-    }
     return {
       kind: 'http',
       tool: 'curl',

@@ -183,9 +183,11 @@ export class Sockets implements Part {
       const api = a.tls && this.#apiServerAt(a.packet);
       const health = this.#healthPage(a.to, a.packet, a.path);
       if (health) this.#after(SERVE_US, { ...a, response: health });
-      else if (isClientHello(a))
-        this.#after(SERVE_US, { ...a, response: serverHello(UNKNOWN_CERTIFICATE) });
-      else if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
+      else if (isClientHello(a)) {
+        const pem = api ? asContained(api)?.certificate : undefined;
+        const response = serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE);
+        this.#after(SERVE_US, { ...a, response });
+      } else if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
       else this.#after(SERVE_US, { ...a, response: a.tls ? NO_HTTPS : PLAIN_HTTP });
     } else
       this.#back(a, { flag: 'reset', verb: 'RST', what: 'clients.failed' }, { why: 'refused' });

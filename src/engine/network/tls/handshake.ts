@@ -1,11 +1,12 @@
 import type { Certificate, ServedCertificate } from '../../api/certificates/Certificate.ts';
-import { toPem } from '../../api/certificates/placeholders.ts';
+import { CLUSTER_CA, toPem } from '../../api/certificates/placeholders.ts';
 import { readCertificates } from '../../api/certificates/readPem.ts';
 import type { CertificateProblem } from '../../api/certificates/verify.ts';
 import { certificateProblems, isAddress } from '../../api/certificates/verify.ts';
 import type { HttpRequest } from '../client/NetRequest.ts';
 import { urlHost } from '../client/urlHost.ts';
 import type { HttpRequestLine, HttpResponse } from '../sockets/PodServers.ts';
+import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
 
 const CLIENT_HELLO = 'ClientHello';
 
@@ -58,18 +59,31 @@ export function serverHello(certificate: ServedCertificate): HttpResponse {
   return { status: 100, server: '', body: '', certificate };
 }
 
-/** Judges a server's answer to `clientHello`. */
+const CLUSTER_AUTHORITY = toPem('CERTIFICATE', {
+  key: CLUSTER_CA,
+  subject: CLUSTER_CA,
+  issuer: CLUSTER_CA,
+  until: 4e15,
+});
+
+/** Judges a server's answer to `clientHello`. `podAuthority` is the text that stands for the cluster's authority in Pods. */
 export function judgeHandshake(
   request: HttpRequest,
   { certificate: served, body }: HttpResponse,
   now: number,
+  podAuthority = PLACEHOLDER_CERTIFICATE,
 ): Handshake {
   const chain = readCertificates(served?.pem ?? '');
   if (!served || chain.length === 0) {
     const failure = served || body === NO_CERTIFICATE.body ? 'alert' : 'plain';
     return { failure, chain, problems: [] };
   }
-  const problems = certificateProblems(chain, urlHost(request), now, request.trust);
+  const authorities =
+    request.trust?.authorities?.replace(podAuthority.trim(), CLUSTER_AUTHORITY) ?? '';
+  const problems = certificateProblems(chain, urlHost(request), now, {
+    ...request.trust,
+    authorities,
+  });
   const isRefused = problems.length > 0 && !request.trust?.insecure;
   return { ...(isRefused && { failure: 'certificate' }), served, chain, problems };
 }

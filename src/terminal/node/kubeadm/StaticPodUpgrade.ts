@@ -1,10 +1,5 @@
 import { MIRROR } from '../../../engine/api/core/pod/mirror.ts';
 import { KUBERNETES_FOLDER } from '../../../engine/api/nodePaths.ts';
-import {
-  certificateFiles,
-  isKubeconfig,
-  pairPath,
-} from '../../../engine/bootstrap/files/certificateFiles.ts';
 import type { FileSet } from '../../../engine/bootstrap/files/FileSet.ts';
 import { fileOf, PRIVATE } from '../../../engine/bootstrap/files/FileSet.ts';
 import { formatTime } from '../../../engine/shell/text/formatTime.ts';
@@ -15,11 +10,12 @@ import type { Api } from './Api.ts';
 import { SYSTEM } from './Api.ts';
 import type { CommandLine } from './CommandLine.ts';
 import { yamlMap } from './configuration.ts';
-import { kubeconfigsOf, selected, setupOf } from './controlPlanePhases.ts';
+import { selected } from './controlPlanePhases.ts';
 import { EtcdMembers } from './EtcdMembers.ts';
 import { fail, KubeadmError } from './KubeadmError.ts';
 import type { KubeadmRun } from './KubeadmRun.ts';
 import { COMPONENTS, isReady, manifestPath } from './preflight.ts';
+import { renew } from './renewal.ts';
 import { manifestsOf } from './staticPods.ts';
 import { tagOf } from './versions.ts';
 
@@ -124,15 +120,12 @@ export class StaticPodUpgrade {
   async #renew(names: readonly string[], isShown: boolean): Promise<void> {
     const run = this.#run;
     if (!this.#line.isOn('certificate-renewal', true)) return;
-    const isFirst = run.disk.has(`${KUBERNETES_FOLDER}/super-admin.conf`);
-    const files = {
-      ...certificateFiles(setupOf(run, this.#cluster)),
-      ...kubeconfigsOf(run, this.#cluster, isFirst),
-    };
-    if (isShown) run.say(TAG, ...names.map((name) => `Renewing ${name} certificate`));
-    const paths = names.map((name) =>
-      isKubeconfig(name) ? `${KUBERNETES_FOLDER}/${name}` : `${pairPath(name)}.`,
-    );
-    await run.write(selected(files, ...paths));
+    for (const name of names) {
+      const result = await renew(run, name, this.#cluster);
+      if (!isShown) continue;
+      if (result === 'external')
+        run.say(TAG, `External CA detected, ${name} certificate can't be renewed`);
+      else run.say(TAG, `Renewing ${name} certificate`);
+    }
   }
 }

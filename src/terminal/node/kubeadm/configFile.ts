@@ -32,7 +32,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   ClusterConfiguration: `kubernetesVersion controlPlaneEndpoint networking.podSubnet
 networking.serviceSubnet=${SERVICE_CIDR} networking.dnsDomain=cluster.local clusterName=kubernetes
 certificatesDir=${PKI_FOLDER} imageRepository=registry.k8s.io encryptionAlgorithm=RSA-2048
-certificateValidityPeriod=8760h caCertificateValidityPeriod=87600h featureGates! apiServer.certSANs!
+certificateValidityPeriod caCertificateValidityPeriod=87600h featureGates! apiServer.certSANs[]
 ${['apiServer', 'controllerManager', 'scheduler'].map(ofComponent).join(' ')}
 etcd.local.dataDir=/var/lib/etcd etcd.local.extraArgs[] etcd.local.extraEnvs[] etcd.external!
 etcd.local.serverCertSANs! etcd.local.peerCertSANs! etcd.local.imageRepository! etcd.local.imageTag!

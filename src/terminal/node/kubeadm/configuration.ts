@@ -14,6 +14,8 @@ import { SYSTEM } from './Api.ts';
 import { checkFields } from './configFile.ts';
 import { fail, wrapped } from './KubeadmError.ts';
 import type { KubeadmRun } from './KubeadmRun.ts';
+import { YEAR_US } from '../../../engine/api/certificates/placeholders.ts';
+import { goDuration } from '../../../go/duration.ts';
 
 /** The range of the machines' own addresses. */
 const MACHINES = '10.0.0.0/24';
@@ -52,6 +54,13 @@ export function settingsOf(cluster: Json): ClusterSettings {
 export function endpointUrl(cluster: Json, ip: string): string {
   const host = settingsOf(cluster).endpoint || ip;
   return `https://${host}${host.includes(':') ? '' : `:${API_PORT}`}`;
+}
+
+/** Returns the time for which new certificates are valid, µs. */
+export function validityOf(cluster: Json): number {
+  const text = textAt(cluster, 'certificateValidityPeriod');
+  if (text === '') return YEAR_US;
+  return goDuration(text) ?? fail(`error unmarshaling JSON: time: invalid duration "${text}"`);
 }
 
 /** Returns the version for a label or a number. Models: cmd/kubeadm/app/util KubernetesReleaseVersion */

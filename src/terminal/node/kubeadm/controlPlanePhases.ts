@@ -10,10 +10,10 @@ import { kubeconfigFiles } from '../../../engine/bootstrap/files/kubeconfigFiles
 import { MINUTE, MS } from '../../../engine/sim/time.ts';
 import { durationText } from '../../../go/duration.ts';
 import type { Json } from '../../../kubectl/print/read.ts';
-import { listAt, textAt, valueAt } from '../../../kubectl/print/read.ts';
+import { listAt, textAt, textsAt, valueAt } from '../../../kubectl/print/read.ts';
 import type { Api } from './Api.ts';
 import { API_CALL } from './Api.ts';
-import { endpointUrl } from './configuration.ts';
+import { endpointUrl, validityOf } from './configuration.ts';
 import { fail, KubeadmError } from './KubeadmError.ts';
 import type { KubeadmRun } from './KubeadmRun.ts';
 import { COMPONENTS, manifestPath } from './preflight.ts';
@@ -40,7 +40,15 @@ Here is one example how you may list all running Kubernetes containers by using 
 
 /** Returns the values that the machine's certificates and kubeconfigs are made from now. */
 export function setupOf({ machine: { name, ip }, now }: KubeadmRun, cluster: Json): NodeSetup {
-  return { name, ip, endpoint: endpointUrl(cluster, ip), at: now };
+  const extraNames = textsAt(cluster, 'apiServer.certSANs');
+  return {
+    name,
+    ip,
+    endpoint: endpointUrl(cluster, ip),
+    at: now,
+    until: now + validityOf(cluster),
+    extraNames,
+  };
 }
 
 /** Returns the files of a set whose paths begin with one of some texts. */

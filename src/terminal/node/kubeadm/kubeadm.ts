@@ -3,7 +3,8 @@ import { goYaml } from '../../../go/yaml/goYaml.ts';
 import type { AskingRun } from '../askingTool.ts';
 import { isOld, OLD_NUMBERS } from '../../../engine/api/oldNumbers.ts';
 import { minorOf } from '../releases.ts';
-import { CHECK_EXPIRATION } from './checkExpiration.ts';
+import { CERTS_COMMANDS } from './certsCommands.ts';
+import { CREDENTIAL_COMMANDS } from './credentialPhases.ts';
 import type { Command } from './Command.ts';
 import { CommandLine } from './CommandLine.ts';
 import { IMAGE_COMMANDS } from './images.ts';
@@ -45,7 +46,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   ...TOKEN_COMMANDS,
   'upgrade plan': UPGRADE_PLAN,
   ...UPGRADE_COMMANDS,
-  'certs check-expiration': CHECK_EXPIRATION,
+  ...CERTS_COMMANDS,
+  ...CREDENTIAL_COMMANDS,
   ...SHARING_COMMANDS,
   ...IMAGE_COMMANDS,
   ...DEFAULTS_COMMANDS,
