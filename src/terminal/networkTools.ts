@@ -1,7 +1,13 @@
 import type { HttpRequest, TaskRequest } from '../engine/network/client/NetRequest.ts';
 import type { Finding } from '../engine/network/client/NetTask.ts';
 import { authority } from '../engine/network/client/requestLine.ts';
-import { clientHello, isClientHello, judgeHandshake, serverHello, serverNameOf } from '../engine/network/tls/handshake.ts';
+import {
+  clientHello,
+  isClientHello,
+  judgeHandshake,
+  serverHello,
+  serverNameOf,
+} from '../engine/network/tls/handshake.ts';
 import type { TerminalTask } from '../engine/network/client/TerminalTask.ts';
 import { NETWORK_PATH } from '../engine/network/client/TerminalTask.ts';
 import { NET_TOOLS } from '../engine/network/client/tools/netTools.ts';

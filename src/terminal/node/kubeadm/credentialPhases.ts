@@ -88,7 +88,8 @@ async function writePair(run: KubeadmRun, name: string, cluster: Json): Promise<
   const [path, base] = [pairPath(name), name.replace(/^etcd-/, 'etcd/')];
   const exists = run.disk.has(`${path}.crt`) || run.disk.has(`${path}.key`);
   if (name.endsWith('ca')) {
-    if (!exists) throw new NotModelled(`a new authority ${base} for a cluster that has one`);
+    if (!exists)
+      throw new NotModelled(`making the authority ${base} outside of a whole "kubeadm init"`);
     return run.say('certs', `Using existing ${base} certificate authority`);
   }
   if (exists) {
