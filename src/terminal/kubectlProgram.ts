@@ -119,7 +119,7 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
     if (name === 'helm')
       return import('./helm/helm.ts').then(({ helm }) => helm(args, env), unloaded);
     const onNode = w.node && kubectlOnNode(w.node, args, env);
-    if (onNode === false) return Promise.resolve(1);
+    if (typeof onNode === 'number') return Promise.resolve(onNode);
     return withHints(args, { ...env, ...onNode }, keyboard.isAttended());
   };
 }

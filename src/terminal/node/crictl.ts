@@ -156,6 +156,8 @@ const VERBS = new Map(
 
 /** `crictl`: the containers, sandboxes and images of a node. */
 export const crictl: NodeTool = async (run) => {
+  if (!run.machine.files.some(([path]) => path === '/usr/bin/crictl'))
+    throw new ToolError('command not found', 127);
   const o = parseOptions(run.args, '+r|runtime-endpoint=');
   const [name = '', ...args] = o.operands;
   const verb = VERBS.get(name);

@@ -45,8 +45,8 @@ function exitOf(code: number, line: string): Outcome {
 /** Starts a process, with the data that it has or with an empty directory. */
 function start(s: EtcdScene, n: number, edits: readonly string[], hasData: boolean): Outcome {
   const process = s.members[n - 1]!;
-  const setup = { name: `cp-${n}`, ip: ip(n), endpoint: '', at: 0 };
-  const pki = Object.entries({ ...authorityFiles(0), ...certificateFiles(setup) });
+  const setup = { name: `cp-${n}`, ip: ip(n), endpoint: '', at: s.sim.epoch };
+  const pki = Object.entries({ ...authorityFiles(setup.at), ...certificateFiles(setup) });
   const files = Object.fromEntries(pki.map(([path, file]) => [path, file.text]));
   if (hasData) files[`/data${ETCD_DATABASE}`] = DATABASE_IN_USE + process.etcd.state.token;
   try {

@@ -13,6 +13,7 @@ import { ProgramExit } from '../../startup/ProgramExit.ts';
 import { installedSettings } from './KubeletSettings.ts';
 import { readSettings } from './readSettings.ts';
 import { Startup } from './Startup.ts';
+import { YEAR_US } from '../../api/certificates/placeholders.ts';
 
 const [machine, version] = [workerMachine(0), 'v1.36.3'];
 const FILES = installedFiles({ machine, role: 'worker', version, at: 0, pods: [] });
@@ -41,7 +42,15 @@ const exit = (log: string, file: string, line: number) => ({
 
 describe("the kubelet's start", () => {
   it('[KU82] reads from the installed files what a boot assumes', () => {
-    expect(start(KUBELET_CONFIG, '', '')).toEqual(installedSettings(machine, version));
+    expect(start(KUBELET_CONFIG, '', '')).toEqual({
+      ...installedSettings(machine, version),
+      skipsVerification: false,
+      certificate: {
+        file: '/var/lib/kubelet/pki/kubelet-client-current.pem',
+        from: 0,
+        until: YEAR_US,
+      },
+    });
   });
 
   it('[KU82] prefers a flag to the file', () => {
