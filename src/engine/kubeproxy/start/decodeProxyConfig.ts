@@ -90,7 +90,7 @@ function decode(text: string): ProxyValues | DecodeError {
     else if (type) {
       const error = typeError(key, type, value);
       if (error) return { error, key, line: lineOf(key) };
-      const own = isMap(value) ? JSON.stringify(value) : [value].flat().join();
+      const own = isMap(value) ? JSON.stringify(value) : [value].flat().map(String).join();
       if (!UNSET.test(`${key} ${own}`)) values.set(key, own);
     } else if (isMap(value))
       open.push(...Object.entries(value).map(([k, v]): [string, unknown] => [`${key}.${k}`, v]));
