@@ -1,8 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import type { TrafficFrom } from '../../engine/api/ClusterCommand.ts';
 import type { Journey } from '../../protocol/journey.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { LessonWorld } from '../../testing/LessonWorld.ts';
+
+/** The bookshop without its add-ons. */
+const SHOP = new URL('../../scenarios/templates/shop.yaml', import.meta.url);
 
 const world = new LessonWorld();
 let withoutController: Uint8Array;
@@ -68,7 +72,7 @@ const TO_CATALOG = 'service.picks gate.in pod.answers answer.back';
 
 beforeAll(async () => {
   await world.order({ ask: 'start', config: scenarioConfig('default', 5), paused: true });
-  await apply(await world.template('shop'), 60);
+  await apply(readFileSync(SHOP, 'utf8'), 60);
   withoutController = await world.order({ ask: 'snapshot' });
   await run('minikube addons enable ingress');
   await world.advance(70);

@@ -23,6 +23,7 @@ const PLACES: Places = {
   height: 300,
   taken: [],
   box: (key) => BOXES[key],
+  row: () => undefined,
   way: (from, to) => WAYS[`${from} ${to}`],
 };
 
