@@ -54,7 +54,7 @@ describe('the problems of components', () => {
       {
         id: 'component-fails',
         component: 'cp-1/etcd',
-        sentence: 'etcd on cp-1 keeps exiting. It has no setting --datadir.',
+        sentence: 'etcd on cp-1 keeps exiting. --datadir is not a valid setting.',
         source: { file: `${MANIFESTS}/etcd.yaml`, text: '- --datadir=/var/lib/etcd' },
       },
     ]);
