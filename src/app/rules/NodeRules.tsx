@@ -16,7 +16,8 @@ function Head({ rules }: { rules: NonNullable<Answers['rules']> }) {
   const { mode, running, fullSyncs, partialSyncs } = rules;
   return (
     <p>
-      <b>kube-proxy, {mode === '' ? '–' : mode}</b> {mode !== '' && say(`mode.${mode}`)}{' '}
+      <b>{mode === '' ? 'kube-proxy' : `kube-proxy, ${mode}`}</b>{' '}
+      {mode !== '' && say(`mode.${mode}`)}{' '}
       <span className="dim">
         {running ? t('syncs', { full: fullSyncs, partial: partialSyncs }) : t('proxyDown')}
       </span>
