@@ -37,7 +37,7 @@ function Agent({ place, l, binary, box }: AgentProps) {
   const select = useView((s) => s.select);
   if (!drawn) return null;
   const word = state ? t(`state.${state}`) : t('booting');
-  const said = [word, mode, symptom && t(`symptom.${symptom}`)].filter(Boolean).join(', ');
+  const said = [word, mode].filter(Boolean).join(', ');
   const runtime = binary === 'containerd';
   const text = runtime ? t(place.narrow ? 'runtime.short' : 'runtime') : mode || binary;
   const dot = box.w <= DOT_W;
@@ -49,6 +49,7 @@ function Agent({ place, l, binary, box }: AgentProps) {
       data-id={id}
       data-actor={id}
       aria-label={state ? t('componentItem', { binary, machine, state: said }) : binary}
+      title={symptom && t(`symptom.${symptom}`)}
     >
       <button
         type="button"

@@ -39,8 +39,7 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
     lost || symptom ? 'stuck' : '',
     selected ? 'sel' : '',
   ];
-  const said = symptom ? `${word}, ${t(`symptom.${symptom}`)}` : word;
-  const name = state ? t('componentItem', { binary, machine, state: said }) : binary;
+  const name = state ? t('componentItem', { binary, machine, state: word }) : binary;
   return (
     <li
       className={classes.join(' ')}
@@ -48,6 +47,7 @@ export const StationBox = memo(function StationBox({ machine, binary, box, count
       data-id={id}
       data-actor={id}
       aria-label={name}
+      title={symptom && t(`symptom.${symptom}`)}
     >
       <button
         type="button"
