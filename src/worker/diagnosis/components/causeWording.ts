@@ -14,7 +14,10 @@ function aboutSetting({ kind, setting, log }: ProgramFailure): Worded {
   if (!setting) return { en: 'Its configuration is invalid.', ko: '설정이 올바르지 않습니다.' };
   const name = code(setting);
   if (kind === 'flag' && /unknown|not defined/i.test(log))
-    return { en: `${name} is not a valid setting.`, ko: `${name}[은/는] 존재하지 않는 설정입니다.` };
+    return {
+      en: `${name} is not a valid setting.`,
+      ko: `${name}[은/는] 존재하지 않는 설정입니다.`,
+    };
   return { en: `${name} is set wrongly.`, ko: `${name} 설정이 잘못되었습니다.` };
 }
 
