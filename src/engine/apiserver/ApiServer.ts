@@ -213,6 +213,7 @@ export class ApiServer implements Part {
       health,
       reply,
       later,
+      loopback: (request: ApiRequest) => this.loopback?.(request),
       forwardMetrics: (call: ApiCall) => forwardMetrics(actor, call, env),
       isUp: (binary: string) => actor.sim.find(`${actor.machine}/${binary}`)?.up === true,
     };

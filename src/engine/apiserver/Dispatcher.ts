@@ -4,6 +4,7 @@ import { otherResource } from './discovery/otherResources.ts';
 import { DEFINITIONS } from './custom/definitions.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import { MS } from '../sim/time.ts';
+import { isEnabled } from './admission/Admission.ts';
 import { lacksDefaultAccount } from './admission/serviceAccount.ts';
 import type { TokenFile } from './authenticate.ts';
 import type { EtcdAnswer, EtcdClient } from './EtcdClient.ts';
@@ -14,6 +15,7 @@ import type { KubeletClient } from './KubeletClient.ts';
 import type { ProxyClient } from './ProxyClient.ts';
 import { negotiate } from './negotiate.ts';
 import { readListOptions } from './options/listOptions.ts';
+import { isDryRun } from './options/writeOptions.ts';
 import { isStrategic, patchType } from './patch/applyPatch.ts';
 import { beginBind } from './procedures/bind.ts';
 import { beginCreate } from './procedures/create.ts';
@@ -23,7 +25,7 @@ import { beginRemoveCollection, checkRemoveCollection } from './procedures/remov
 import { beginUpdate } from './procedures/update.ts';
 import { param } from './query.ts';
 import type { Reader } from './Reader.ts';
-import type { ApiCall, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiRequest, ApiResponse } from './Request.ts';
 import type { RequestContext } from './RequestContext.ts';
 import { contextOf, infoOf } from './RequestContext.ts';
 import type { RequestInfo } from './requestInfo.ts';
@@ -66,6 +68,8 @@ interface Surroundings {
   readonly isUp: (binary: string) => boolean;
   reply(call: ApiCall, r: ApiResponse): void;
   forwardMetrics(call: ApiCall): ApiResponse | undefined;
+  /** Sends a request of the server to itself. */
+  loopback(request: ApiRequest): void;
   /** Schedules a call of `again` after `us`. */
   later(us: number, d: Postponed): void;
 }
@@ -77,7 +81,7 @@ function collectionMethods(kind: Kind, info: RequestInfo): readonly string[] {
   return kind.kind === 'Namespace' ? ['GET', 'POST'] : all;
 }
 
-/** A Pod creation that waits for its ServiceAccount. */
+/** A creation that waits for its namespace, or a Pod's for its ServiceAccount. */
 export interface Postponed {
   readonly call: ApiCall;
   readonly looks: number;
@@ -85,6 +89,7 @@ export interface Postponed {
 }
 
 const ACCOUNT_LOOKS = 10;
+const PROVISION_US = 100 * MS;
 
 /**
  * Routes a request by its path and starts it. Responds at once when possible, otherwise after
@@ -224,8 +229,17 @@ export class Dispatcher {
     }
     const kv = response.kvs[0];
     const ns = kv && objectOf(kv);
+    if (!ns && isEnabled('NamespaceAutoProvision', env) && !isDryRun(call.request))
+      return this.#provision(call);
     const refusal = this.#admitted(call, ns ? withNamespace(env, ns) : env);
     if (refusal) reply(call, refusal);
+  }
+
+  /** Creates the missing namespace of a creation. Models: plugin/pkg/admission/namespace/autoprovision */
+  #provision(call: ApiCall): void {
+    const body = { metadata: { name: infoOf(call).namespace } };
+    this.#in.loopback({ method: 'POST', path: '/api/v1/namespaces', body });
+    this.#in.later(PROVISION_US, { call, looks: 1, everyUs: PROVISION_US });
   }
 
   /**

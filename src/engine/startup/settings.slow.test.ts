@@ -52,6 +52,31 @@ describe('the settings of kube-apiserver', () => {
     );
   });
 
+  it('[SU5] --enable-admission-plugins turns on plugins that are off by default', async () => {
+    const plugins =
+      'AlwaysPullImages,NamespaceAutoProvision,NamespaceExists,DenyServiceExternalIPs,ExtendedResourceToleration,LimitPodHardAntiAffinityTopology';
+    const lab = await edited(API, `flag enable-admission-plugins ${plugins}`, 40);
+    const pod = (name: string, spec: object, options = ''): Promise<string> =>
+      lab.run(
+        `kubectl run ${name} --image=nginx:1.27 --overrides='${JSON.stringify({ spec })}' ${options}`,
+      );
+    const resources = { limits: { 'example.com/gpu': 1 } };
+    const containers = [{ name: 'a', image: 'nginx:1.27', resources }];
+    const fields = '{.spec.containers[0].imagePullPolicy} {.spec.tolerations[2].key}';
+    expect(await pod('a', { containers }, `-n blue -o jsonpath='${fields}'`)).toBe(
+      'Always example.com/gpu',
+    );
+    expect(await lab.run('kubectl get namespace blue')).toContain('Active');
+    expect(await pod('b', {}, '-n red --dry-run=server')).toContain('namespaces "red" not found');
+    const terms = [{ topologyKey: 'zone' }];
+    const podAntiAffinity = { requiredDuringSchedulingIgnoredDuringExecution: terms };
+    expect(await pod('c', { affinity: { podAntiAffinity } })).toContain('has TopologyKey zone');
+    expect(
+      await lab.run('kubectl -n blue expose pod a --port=80 --external-ip=192.0.2.1'),
+    ).toContain('Use of external IPs is denied');
+    expect(await lab.run('kubectl -n blue expose pod a --port=80')).toContain('exposed');
+  });
+
   it('[SU5] --secure-port moves it away from its clients', async () => {
     const lab = await edited(API, 'flag secure-port 6444');
     expect(await lab.run('kubectl get nodes')).toContain('refused');

@@ -10,6 +10,8 @@ import type { Attributes } from './Attributes.ts';
 export interface AdmissionPlugin {
   /** Upstream's name: `NamespaceLifecycle`. */
   readonly name: string;
+  /** It is off unless `--enable-admission-plugins` names it. */
+  readonly isOptional?: true;
   /** Kinds whose requests it handles; all when absent. */
   readonly kinds?: readonly string[];
   admit?(a: Attributes, env: Environment): KubeObject | undefined | Refusal;
@@ -21,6 +23,11 @@ export interface AdmissionPlugin {
 /** Returns whether `--disable-admission-plugins` names a plugin. */
 export function isDisabled(name: string, env: Environment): boolean {
   return env.settings?.disabledPlugins.includes(name) === true;
+}
+
+/** Returns whether `--enable-admission-plugins` names a plugin. */
+export function isEnabled(name: string, env: Environment): boolean {
+  return env.settings?.enabledPlugins?.includes(name) === true;
 }
 
 /** A request that a plugin refused. */

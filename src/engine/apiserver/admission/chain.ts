@@ -4,7 +4,7 @@ import type { ApiResponse } from '../Request.ts';
 import type { Environment } from '../Task.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import type { Attributes } from './Attributes.ts';
-import { isDisabled, Refusal } from './Admission.ts';
+import { isDisabled, isEnabled, Refusal } from './Admission.ts';
 import { claimResize } from './claimResize.ts';
 import { defaultIngressClass } from './defaultIngressClass.ts';
 import { defaultStorageClass } from './defaultStorageClass.ts';
@@ -14,6 +14,13 @@ import { limitRanger } from './limitRanger.ts';
 import { namespaceLifecycle } from './namespaceLifecycle.ts';
 import { nodeTaint } from './nodeTaint.ts';
 import { nodeDeclaredFeatures } from './nodeDeclaredFeatures.ts';
+import {
+  alwaysPullImages,
+  denyExternalIPs,
+  extendedResourceToleration,
+  limitAntiAffinity,
+  namespaceExists,
+} from './optionalPlugins.ts';
 import { podResizeValidator } from './podResizeValidator.ts';
 import { podSecurity } from './podSecurity.ts';
 import { podTopologyLabels } from './podTopologyLabels.ts';
@@ -33,17 +40,22 @@ import { unservedGateways } from './unservedGateways.ts';
 const CHAIN: readonly AdmissionPlugin[] = [
   definitionLifecycle,
   namespaceLifecycle,
+  namespaceExists,
+  limitAntiAffinity,
   limitRanger,
   serviceAccount,
   nodeTaint,
+  alwaysPullImages,
   podSecurity,
   priority,
   defaultTolerationSeconds,
+  extendedResourceToleration,
   defaultStorageClass,
   storageObjectInUseProtection,
   claimResize,
   runtimeClass,
   defaultIngressClass,
+  denyExternalIPs,
   podTopologyLabels,
   nodeDeclaredFeatures,
   podResizeValidator,
@@ -79,6 +91,10 @@ function chainOf(kind: Kind): Chain {
   return chain;
 }
 
+function isOff({ name, isOptional }: AdmissionPlugin, env: Environment): boolean {
+  return isOptional ? !isEnabled(name, env) : isDisabled(name, env);
+}
+
 /** Runs the mutating plugins; each may change or reject the object. */
 export function admit(
   a: Attributes,
@@ -86,7 +102,7 @@ export function admit(
 ): { readonly object: KubeObject | undefined } | ApiResponse {
   let at = a;
   for (const plugin of chainOf(a.kind).admitting) {
-    if (isDisabled(plugin.name, env)) continue;
+    if (isOff(plugin, env)) continue;
     const result = plugin.admit!(at, env);
     if (result instanceof Refusal) return result.response;
     if (result !== at.object) at = { ...at, object: result };
@@ -97,7 +113,7 @@ export function admit(
 /** Runs the validating plugins; returns the first rejection. */
 export function validateAdmission(a: Attributes, env: Environment): ApiResponse | undefined {
   for (const plugin of chainOf(a.kind).validating) {
-    if (isDisabled(plugin.name, env)) continue;
+    if (isOff(plugin, env)) continue;
     const refusal = plugin.validate!(a, env);
     if (refusal) return refusal.response;
   }
@@ -110,7 +126,7 @@ const NONE: readonly string[] = [];
 export function admissionWarnings(a: Attributes, env: Environment): readonly string[] {
   let all = NONE;
   for (const plugin of chainOf(a.kind).warning) {
-    if (isDisabled(plugin.name, env)) continue;
+    if (isOff(plugin, env)) continue;
     const warnings = plugin.warnings!(a, env);
     if (warnings.length > 0) all = all.concat(warnings);
   }

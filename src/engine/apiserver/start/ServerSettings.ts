@@ -20,6 +20,8 @@ export interface ServerSettings {
   /** `--client-ca-file` holds the cluster's authority. */
   readonly acceptsCertificates: boolean;
   readonly disabledPlugins: readonly string[];
+  /** Those that are off by default and simulated; absent without any. */
+  readonly enabledPlugins?: readonly string[];
   readonly nodePorts: readonly [first: number, last: number];
   /** For the taints not-ready and unreachable. */
   readonly tolerationSeconds: readonly [number, number];

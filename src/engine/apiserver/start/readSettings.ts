@@ -19,13 +19,21 @@ const USUAL_PLUGINS =
   PodGroupWorkloadExists PodResizeValidator PodSecurity PodTopologyLabels Priority ResourceQuota RuntimeClass ServiceAccount
   StorageObjectInUseProtection TaintNodesByCondition ValidatingAdmissionPolicy ValidatingAdmissionWebhook`);
 
-/** Those that are off by default and not simulated. */
+/** Those that are off by default: the simulated ones, and the others. */
+const OPTIONAL_PLUGINS =
+  words(`AlwaysPullImages DenyServiceExternalIPs ExtendedResourceToleration LimitPodHardAntiAffinityTopology
+  NamespaceAutoProvision NamespaceExists`);
 const OTHER_PLUGINS =
-  words(`AlwaysDeny AlwaysPullImages DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
-  ImagePolicyWebhook LimitPodHardAntiAffinityTopology NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement
+  words(`AlwaysDeny EventRateLimit ImagePolicyWebhook OwnerReferencesPermissionEnforcement
   PodNodeSelector PodTolerationRestriction`);
 
-const PLUGINS = [...USUAL_PLUGINS, ...OTHER_PLUGINS, 'AlwaysAdmit', 'NodeRestriction'];
+const PLUGINS = [
+  ...USUAL_PLUGINS,
+  ...OPTIONAL_PLUGINS,
+  ...OTHER_PLUGINS,
+  'AlwaysAdmit',
+  'NodeRestriction',
+];
 const MODES = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
 
 /** Flags that kubeadm sets, and whose absence is not simulated. */
@@ -188,6 +196,8 @@ export function readSettings(start: ServerStart, ip: string): ServerSettings {
   if (features.length > 0) container.notModelled(features.join(', '));
   const modes = flags.list('authorization-mode');
   const seconds = (taint: string): number => flags.number(`default-${taint}-toleration-seconds`);
+  const enabled = flags.list('enable-admission-plugins');
+  const enabledPlugins = OPTIONAL_PLUGINS.filter((name) => enabled.includes(name));
   return {
     socket,
     advertised: flags.text('advertise-address'),
@@ -197,6 +207,7 @@ export function readSettings(start: ServerStart, ip: string): ServerSettings {
     allowsAnonymous: flags.isOn('anonymous-auth') && !modes.includes('AlwaysAllow'),
     acceptsCertificates: accepts,
     disabledPlugins: flags.list('disable-admission-plugins'),
+    ...(enabledPlugins.length > 0 && { enabledPlugins }),
     nodePorts: parsePortRange(flags.text('service-node-port-range')) as readonly [number, number],
     tolerationSeconds: [seconds('not-ready'), seconds('unreachable')],
   };
