@@ -19,8 +19,8 @@ start:
 tasks:
   - id: look
     text:
-      en: '`web` is now a shop. Docker would mount its page with `-v`, but a Pod may run on any node. So the cluster holds the file, in a **ConfigMap**: `page`, right of the Pod. Call the shop: `kubectl exec client -- wget -qO- web`'
-      ko: '`web`은 이제 쇼핑몰입니다. Docker라면 페이지를 `-v`로 넣겠지만 Pod는 어느 노드에서 실행될지 몰라 파일을 클러스터의 **ConfigMap**에 둡니다. Pod 오른쪽의 `page`입니다. 요청을 보내 보세요: `kubectl exec client -- wget -qO- web`'
+      en: '`web` is now a shop. Docker would mount its page with `-v`, but a Pod may run on any node. So the cluster holds the file, in a **ConfigMap**. It is the card `page` beside the Pod. Call the shop: `kubectl exec client -- wget -qO- web`'
+      ko: '`web`은 이제 쇼핑몰입니다. Docker라면 페이지를 `-v`로 넣겠지만 Pod는 어느 노드에서 실행될지 몰라 파일을 클러스터의 **ConfigMap**에 둡니다. Pod 옆의 `page` 카드가 그것입니다. 요청을 보내 보세요: `kubectl exec client -- wget -qO- web`'
     let:
       pod:
         get: pods

@@ -19,8 +19,8 @@ start:
 tasks:
   - id: follow
     text:
-      en: 'A colleague changed something, and customers complain, although all Pods are running. First see it for yourself: press the arrow in the Browser, and read its answer.'
-      ko: 동료가 무언가를 바꾼 뒤로 접속이 안 된다는 문의가 들어옵니다. Pod는 모두 실행 중입니다. 먼저 직접 확인해 봅시다. 브라우저의 화살표를 누르고 결과를 읽어 보세요.
+      en: 'A colleague changed something, and customers complain, although all Pods are running. The diagram hides its details for now. First see it for yourself: press the arrow in the Browser, and read its answer.'
+      ko: 동료가 무언가를 바꾼 뒤로 접속이 안 된다는 문의가 들어옵니다. Pod는 모두 실행 중이고, 구성도의 세부 내용은 잠시 가려 두었습니다. 먼저 직접 확인해 봅시다. 브라우저의 화살표를 누르고 결과를 읽어 보세요.
     let:
       ip:
         get: service/web

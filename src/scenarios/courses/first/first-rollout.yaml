@@ -47,8 +47,9 @@ tasks:
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.28
     after:
-      en: The chart **Rollout** shows that three Pods were ready at all times. An old one left only after a new one had passed its **probe** (`readinessProbe` in line 18), a test like Docker’s `HEALTHCHECK`.
-      ko: '**롤아웃** 차트를 보면 준비된 Pod가 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Docker의 `HEALTHCHECK`와 비슷한 검사입니다.'
+      en: >-
+        In the chart **Rollout**, each column is a moment: grey Pods are old, blue ones new, striped ones starting. Three were always ready: an old one left only after a new one had passed its **probe** (`readinessProbe` in line 18), a test like Docker’s `HEALTHCHECK`.
+      ko: '**롤아웃** 차트의 세로줄은 한 순간이고 회색은 이전 Pod, 파란색은 새 Pod, 빗금은 시작 중인 Pod입니다. 준비된 Pod는 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Docker의 `HEALTHCHECK`와 비슷한 검사입니다.'
 
   - id: back
     text:

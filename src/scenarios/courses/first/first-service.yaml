@@ -41,8 +41,8 @@ tasks:
 
   - id: call
     text:
-      en: 'The Pod `client` is there for trying things. Call `web` from inside it, as with `docker exec`, and follow the dot in the diagram: `kubectl exec client -- wget -qO- web`'
-      ko: 'Pod `client`는 실험용입니다. `docker exec`처럼 그 안에서 `web`에 요청을 보내고, 구성도에서 움직이는 점을 따라가 보세요: `kubectl exec client -- wget -qO- web`'
+      en: 'The Pod `client` is there for trying things. Call the Service `web` from inside it, as with `docker exec`, and follow the dot in the diagram: `kubectl exec client -- wget -qO- web`'
+      ko: 'Pod `client`는 실험용입니다. `docker exec`처럼 그 안에서 Service `web`에 요청을 보내고, 구성도에서 움직이는 점을 따라가 보세요: `kubectl exec client -- wget -qO- web`'
     check:
       - sent: (curl|wget).*[ /]web\b
         label:
@@ -114,8 +114,8 @@ tasks:
     solution:
       - run: kubectl delete pods -l app=web --wait=false
     after:
-      en: The new Pods have the same label, so the wires moved to them. Pods come and go; the name and address of the Service stay.
-      ko: 새 Pod에도 같은 레이블이 있으므로 선이 저절로 옮겨 갔습니다. Pod는 바뀌어도 Service의 이름과 주소는 그대로입니다.
+      en: The new Pods have the same label, so the wires moved to them. Pods come and go; callers keep using the name of the Service.
+      ko: 새 Pod에도 같은 레이블이 있으므로 선이 저절로 옮겨 갔습니다. Pod는 바뀌어도 접속하는 쪽은 Service의 이름을 그대로 쓰면 됩니다.
 files:
   web: |
     apiVersion: apps/v1

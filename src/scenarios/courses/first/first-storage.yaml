@@ -44,8 +44,8 @@ tasks:
     solution:
       - apply: db
     after:
-      en: The diagram has a new card, `db`, with the disk `data` attached. You named only a size; the cluster made the disk.
-      ko: 구성도에 `db`와 거기에 연결된 디스크 `data`가 생겼습니다. 크기만 적었는데 클러스터가 디스크를 만들어 주었습니다.
+      en: The diagram has a new card, `db`, with the disk `data` attached. You named only a size; the cluster made the disk. This one is on one node, so `db` will always run there.
+      ko: 구성도에 `db`와 거기에 연결된 디스크 `data`가 생겼습니다. 크기만 적었는데 클러스터가 디스크를 만들어 주었습니다. 이 디스크는 한 노드에 있으므로 `db`도 늘 그 노드에서 실행됩니다.
 
   - id: write
     text:
@@ -116,8 +116,8 @@ tasks:
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
     after:
-      en: 'Press **Open the newest Pod** to see it: `notes` ended with the container, and `orders` is still on the disk, beside the file that Redis saved. Whatever must last belongs on a claim.'
-      ko: '**가장 새로운 Pod 열기**를 눌러 확인하세요. `notes`는 컨테이너와 함께 사라졌고 `orders`는 Redis가 저장한 파일과 함께 디스크에 남았습니다. 남겨야 할 데이터는 PVC에 저장하세요.'
+      en: 'The old Pod is gone, as it should be. Press **Open the newest Pod**: `notes` ended with the container, and `orders` is still on the disk, beside the file that Redis saved. Whatever must last belongs on a claim.'
+      ko: '이전 Pod는 예상대로 사라졌습니다. **가장 새로운 Pod 열기**를 눌러 확인하세요. `notes`는 컨테이너와 함께 사라졌고 `orders`는 Redis가 저장한 파일과 함께 디스크에 남았습니다. 남겨야 할 데이터는 PVC에 저장하세요.'
 files:
   db: |
     apiVersion: v1
