@@ -24,7 +24,7 @@ export interface AppEntrance extends Named {
   readonly routes: readonly AppRoute[];
   /** The name of the workload that serves it; '' without one. */
   readonly controller: string;
-  /** The Secrets of `spec.tls` by host; '' stands for the controller's default certificate. */
+  /** The Secrets of `spec.tls` by host; '' represents the controller's default certificate. */
   readonly tls?: readonly { readonly host: string; readonly secret: string }[];
 }
 
@@ -90,7 +90,7 @@ export interface AppGauge extends Named {
 
 /** A peer of a policy's rule: the workloads that it matches, and its selector or block as text. */
 export interface AppPeer {
-  /** A Gateway stands for its own Deployment. */
+  /** A Gateway represents its own Deployment. */
   readonly workloads: readonly string[];
   readonly text: string;
   /** Its selector matches no Pod and no template. */

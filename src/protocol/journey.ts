@@ -67,7 +67,7 @@ export interface JourneyAnswer {
 
 /** A TLS handshake. */
 export interface JourneyTls {
-  /** `unchecked`: the client went on despite problems. `plain`: the server does not speak TLS. */
+  /** `unchecked`: the client went on despite problems. `plain`: the server does not use TLS. */
   readonly result: 'trusted' | 'unchecked' | 'refused' | 'plain' | 'noCertificate';
   /** The name that the client asked for; '' for an address. */
   readonly serverName: string;

@@ -1,7 +1,7 @@
 /** What kubeadm has made of a machine. */
 export type MachineRole = 'prepared' | 'worker' | 'control-plane';
 
-/** The runs of kubeadm that have phases. `token` stands for all short ones that use the API. */
+/** The runs of kubeadm that have phases. `token` represents all short ones that use the API. */
 export type KubeadmAction = 'init' | 'join' | 'join-control-plane' | 'upgrade' | 'reset' | 'token';
 
 /** A step of a run of kubeadm on a machine. The program itself runs in the terminal. */

@@ -14,7 +14,7 @@ import type { Environment } from './Task.ts';
 const ACCOUNTS = 'system:serviceaccount:';
 const MEMO_MAX = 2000;
 
-/** What an authorizer needs to know of its server. */
+/** What an authorizer reads from its server. */
 export interface PolicySource {
   /** Whether the watch cache is filled. */
   readonly isReady: () => boolean;

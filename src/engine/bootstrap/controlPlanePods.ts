@@ -18,7 +18,7 @@ export interface ControlPlaneOptions {
 /** The description of one of kubeadm's static Pods. */
 interface Component {
   readonly name: string;
-  /** Words `name=value`, in which `@` stands for the folder of the certificates. */
+  /** Words `name=value`, in which `@` represents the folder of the certificates. */
   readonly flags: string;
   readonly requests: Readonly<Record<string, string>>;
   readonly port: number;

@@ -29,7 +29,7 @@ type Server = Actor & {
 /** The state of a `ComponentConnection`. */
 export interface ConnectionState {
   readonly election: Election;
-  /** Null stands for the one that kubeadm has written. */
+  /** Null represents the one that kubeadm has written. */
   kubeconfig: Kubeconfig | null;
   /** The part whose request has failed last. */
   trouble: { readonly part: string; readonly at: number } | null;

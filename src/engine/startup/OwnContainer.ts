@@ -34,7 +34,7 @@ export interface ProbeTarget {
   readonly path: string;
 }
 
-/** An address and port of a machine; the address 0.0.0.0 stands for all. */
+/** An address and port of a machine; the address 0.0.0.0 matches all. */
 export interface ServingSocket {
   readonly host: string;
   readonly port: number;

@@ -1,6 +1,6 @@
 import type { CauseKind } from '../../engine/startup/ProgramFailure.ts';
 
-/** A way to break a component and to mend it by commands of the terminal. `{node}` stands for a machine's name. */
+/** A way to break a component and to mend it by commands of the terminal. `{node}` represents a machine's name. */
 export interface UsualFault {
   readonly id: string;
   /** The program's name, or `certificates`. */

@@ -31,7 +31,7 @@ export function changesText({ set = [], add = [], remove = [] }: HeaderChanges):
   ].join(' ');
 }
 
-/** `rest` stands for what stays of the path. */
+/** `rest` represents what stays of the path. */
 function targetText({ hostname = '', path }: UrlRewrite, port = '', rest = ''): string {
   const prefix = path?.replacePrefixMatch;
   return hostname + port + (prefix === undefined ? (path?.replaceFullPath ?? '') : prefix + rest);

@@ -12,7 +12,7 @@ import { SlideText } from './SlideText.tsx';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
-/** The planned time of the current step, what to say, what to ask, and the next slide. */
+/** The planned time of the current step, its notes, its question, and the next slide. */
 export function StepNotes({ open }: { open: OpenLecture }) {
   const { t } = useTranslation('lecture');
   const { entry, outline, shown } = open;

@@ -255,7 +255,7 @@ export class Rehearsal {
   };
 }
 
-/** Returns the command that a step's `apply` stands for. */
+/** Returns the command that a step's `apply` represents. */
 export function applyLine(name: string): string {
   return `kubectl apply -f ${name}.yaml`;
 }

@@ -12,12 +12,12 @@ export const UNVERIFIED = 'tls: failed to verify certificate: ';
 export const UNKNOWN_AUTHORITY = 'x509: certificate signed by unknown authority';
 
 /**
- * Requests to the API carry no TLS. This header stands for a client certificate, in base64; it can
+ * Requests to the API carry no TLS. This header represents a client certificate, in base64; it can
  * only get a request refused.
  */
 export const CERTIFICATE_HEADER = 'client-certificate';
 
-/** This header stands for a client that does not verify the server's certificate. */
+/** This header represents a client that does not verify the server's certificate. */
 export const INSECURE_HEADER = 'insecure-skip-tls-verify';
 
 /** Returns the headers of a client that presents a certificate. */

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Placeholder } from './placeholders.ts';
 
-/** Returns what stands for the DER form of a placeholder's public key. */
+/** Returns what represents the DER form of a placeholder's public key. */
 export function publicKeyDer({ key }: Placeholder): string {
   return `public key of ${key}`;
 }

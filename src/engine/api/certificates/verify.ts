@@ -31,7 +31,7 @@ const CHAIN_MAX = 10;
 /** Returns whether a host is written as an IPv4 address. */
 export const isAddress = (host: string): boolean => /^[\d.]+$/.test(host);
 
-/** A wildcard stands for the whole first label, and needs two more. */
+/** A wildcard represents the whole first label, and needs two more. */
 function matches(pattern: string, host: string): boolean {
   const [name, wanted] = [pattern, host].map((text) => text.toLowerCase().replace(/\.$/, ''));
   return name === wanted || (/^\*\..+\./.test(name!) && name === wanted!.replace(/^[^.]+/, '*'));

@@ -11,7 +11,7 @@ function isNewer(a: EtcdActor, b: EtcdActor): boolean {
   return x.cluster.members.length > y.cluster.members.length;
 }
 
-/** Returns the process whose store stands for the cluster's. Of two etcd clusters the larger counts. */
+/** Returns the process whose store represents the cluster's. Of two etcd clusters the larger counts. */
 export function newestProcess(all: readonly EtcdActor[]): EtcdActor {
   let best = all[0]!;
   for (const process of all) if (isNewer(process, best)) best = process;

@@ -8,7 +8,7 @@ import { ETCD_FLAGS } from './etcdFlags.ts';
 import type { EtcdLine } from './etcdLog.ts';
 import { etcdLine } from './etcdLog.ts';
 
-/** Reads the command line, and the variables such as `ETCD_NAME` that stand for flags. */
+/** Reads the command line, and the variables such as `ETCD_NAME` that replace flags. */
 function readFlags({ argv, env }: OwnContainer, now: number): Flags {
   const args = argv.slice(1);
   const given = new Flags(ETCD_FLAGS, args);

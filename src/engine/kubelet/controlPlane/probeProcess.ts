@@ -4,7 +4,7 @@ import { asContained } from '../../startup/OwnContainer.ts';
 import { portOf } from '../ports.ts';
 import { probeOutcome } from '../probeOutcome.ts';
 
-/** Returns the answer of a program. Those with a `socket` speak HTTPS, and etcd's metrics port does not. */
+/** Returns the answer of a program. Those with a `socket` use HTTPS, and etcd's metrics port does not. */
 function answerOf(
   process: Actor,
   c: Container,

@@ -35,7 +35,7 @@ export interface ProxySettings {
   readonly kubeconfig: Kubeconfig | null;
 }
 
-/** What the certificate in the volume of a ServiceAccount stands for. */
+/** What the certificate in the volume of a ServiceAccount represents. */
 const AUTHORITY = toPem('CERTIFICATE', {
   key: CLUSTER_CA,
   subject: CLUSTER_CA,

@@ -28,7 +28,7 @@ import { asContained } from '../../startup/OwnContainer.ts';
 const INGRESS_CONTROLLER = 'nginx-ingress-controller';
 const GATEWAY_PROXY = 'gateway-proxy';
 
-/** Ports of a machine's own programs, by program. All of them speak TLS. */
+/** Ports of a machine's own programs, by program. All of them use TLS. */
 const HOST_PORTS: Readonly<Record<number, string>> = {
   2379: 'etcd',
   10_250: 'kubelet',

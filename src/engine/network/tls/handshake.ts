@@ -12,7 +12,7 @@ const CLIENT_HELLO = 'ClientHello';
 
 /** The result of a handshake for its client. */
 export interface Handshake {
-  /** `plain`: the server does not speak TLS. `alert`: it has no certificate for the name. */
+  /** `plain`: the server does not use TLS. `alert`: it has no certificate for the name. */
   readonly failure?: 'plain' | 'alert' | 'certificate';
   readonly served?: ServedCertificate;
   /** The server's certificate comes first. */
@@ -66,7 +66,7 @@ const CLUSTER_AUTHORITY = toPem('CERTIFICATE', {
   until: 4e15,
 });
 
-/** Judges a server's answer to `clientHello`. `podAuthority` is the text that stands for the cluster's authority in Pods. */
+/** Judges a server's answer to `clientHello`. `podAuthority` is the text that represents the cluster's authority in Pods. */
 export function judgeHandshake(
   request: HttpRequest,
   { certificate: served, body }: HttpResponse,

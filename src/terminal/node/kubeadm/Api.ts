@@ -34,7 +34,7 @@ export class Api {
     this.config = config;
   }
 
-  /** Returns the client of a kubeconfig on the machine, or of a text that stands for it. */
+  /** Returns the client of a kubeconfig on the machine, or of a text that represents it. */
   static of(run: KubeadmRun, path: string, text = run.disk.text(path)): Api {
     if (text === undefined)
       fail(`failed to load admin kubeconfig: open ${path}: no such file or directory`);

@@ -198,7 +198,7 @@ function LitRoutes({ g, hop }: { g: MapGeometry; hop: Hop }) {
   ));
 }
 
-/** The cluster at the size of a lecture: only the parts that a step speaks of have names. */
+/** The cluster at the size of a lecture: only the parts that a step mentions have names. */
 export function LectureMap(props: Props) {
   const { t } = useTranslation('canvas');
   const { cluster, light, hop, width } = props;

@@ -14,7 +14,7 @@ export interface Attachment {
   readonly gateway: string;
   /** Why the route is not accepted; it then has no listeners. */
   readonly failure?: Failure;
-  /** The listeners with the names for which the route answers there; '' stands for all. */
+  /** The listeners with the names for which the route answers there; '' matches all. */
   readonly listeners: readonly { readonly name: string; readonly hostnames: readonly string[] }[];
 }
 

@@ -1,7 +1,7 @@
 /** The longest host name that a listener or a route can have. */
 const NAME_MAX = 253;
 
-/** Returns whether a pattern includes a name or a narrower pattern. '' includes all; `*` stands for one or more labels. */
+/** Returns whether a pattern includes a name or a narrower pattern. '' includes all; `*` represents one or more labels. */
 export function covers(pattern: string, name: string): boolean {
   if (pattern === '' || pattern === name) return true;
   return pattern[0] === '*' && name.length >= pattern.length && name.endsWith(pattern.slice(1));
