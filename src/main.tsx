@@ -1,19 +1,19 @@
 import { createRoot } from 'react-dom/client';
-import './app/kit/fonts.css';
-import './app/kit/tokens.css';
-import './app/kit/base.css';
-import './app/frame/app.css';
-import { repairLocale } from './app/i18n/repairLocale.ts';
-import { startI18n } from './app/i18n/startI18n.ts';
-import { Guard } from './app/kit/Guard.tsx';
-import { stepsOf } from './app/link/address.ts';
-import { readSettings } from './app/link/readSettings.ts';
-import { App } from './app/frame/App.tsx';
-import { installAutomation } from './app/frame/installAutomation.ts';
-import { startCluster } from './app/frame/startCluster.ts';
-import { startLook } from './app/frame/startLook.ts';
-import { session } from './app/session/session.ts';
-import { ignoreSavedFiles } from './app/stores/editorStore.ts';
+import './app/base/kit/fonts.css';
+import './app/base/kit/tokens.css';
+import './app/base/kit/base.css';
+import './app/page/frame/app.css';
+import { repairLocale } from './app/base/i18n/repairLocale.ts';
+import { startI18n } from './app/base/i18n/startI18n.ts';
+import { Guard } from './app/base/kit/Guard.tsx';
+import { stepsOf } from './app/base/link/address.ts';
+import { readSettings } from './app/base/link/readSettings.ts';
+import { App } from './app/page/frame/App.tsx';
+import { installAutomation } from './app/page/frame/installAutomation.ts';
+import { startCluster } from './app/page/frame/startCluster.ts';
+import { startLook } from './app/page/frame/startLook.ts';
+import { session } from './app/base/session/session.ts';
+import { ignoreSavedFiles } from './app/base/stores/editorStore.ts';
 
 repairLocale();
 const settings = readSettings(window.location.search);
@@ -40,7 +40,7 @@ async function render(): Promise<void> {
   await Promise.all([settings.embed === '' && headStart(), startI18n(settings.lang)]);
   const root = createRoot(document.getElementById('root')!);
   const block =
-    settings.embed === '' ? undefined : await import('./app/frame/block/prepareBlock.tsx');
+    settings.embed === '' ? undefined : await import('./app/page/frame/block/prepareBlock.tsx');
   const prepared = block ? await block.prepareBlock(root, settings) : settings;
   root.render(
     <Guard what="page">

@@ -344,14 +344,14 @@ describe('the house', () => {
 
   it('posts between threads in the session and in workers only', () => {
     const allowed =
-      /^(worker|standalone|app\/frame\/block|app\/session|app\/present|app\/canvas\/(flying|tiles)|app\/application\/load|app\/frame\/clock)\/|^app\/editor\/[\w/]*[wW]orker\w*\.ts$/;
+      /^(worker|standalone|app\/base\/session|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/panels\/editor\/[\w/]*[wW]orker\w*\.ts$/;
     const bad = sources.filter((s) => /\.postMessage\(/.test(s.text) && !allowed.test(s.path));
     expect(bad.map((s) => s.path)).toEqual([]);
   });
 
   it("turns a user's file into text only with decodeBytes", () => {
     const reasons: Readonly<Record<string, string>> = {
-      'app/link/shareCode.ts': 'a code that the page has made',
+      'app/base/link/shareCode.ts': 'a code that the page has made',
       'cli/kubarium.ts': 'package.json',
       'cli/serve/auth/credentials.ts': 'keys that it has made',
       'cli/serve/cluster/DataFile.ts': 'its lock',

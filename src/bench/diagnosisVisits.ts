@@ -1,7 +1,7 @@
 import { openPreset } from '../engine/preset/openPreset.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
-import { Diagnosis } from '../worker/diagnosis/Diagnosis.ts';
+import { Diagnosis } from '../worker/answers/diagnosis/Diagnosis.ts';
 import { cpuSeconds, figure, print } from './Figure.ts';
 
 const STEADY_SECONDS = 20;

@@ -1,5 +1,5 @@
 import type { LabClient } from '../lab/labWay.ts';
-import type { ProxyConfig } from '../engine/kubeproxy/rules/model/ProxyConfig.ts';
+import type { ProxyConfig } from '../engine/network/rules/model/ProxyConfig.ts';
 import { LOAD_CONFIG } from '../testing/proxyLoad.ts';
 
 /** A node whose rules are measured, as kubeadm sets it up. */

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { FIRST_TEXTS } from '../app/i18n/firstTexts.ts';
+import { FIRST_TEXTS } from '../app/base/i18n/firstTexts.ts';
 import { figure, print } from './Figure.ts';
 
 /** Ids of the figures of what a first visit fetches. */

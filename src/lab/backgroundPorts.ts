@@ -1,6 +1,6 @@
-import type { EndpointInfo } from '../engine/kubeproxy/rules/model/EndpointInfo.ts';
-import { hostPort } from '../engine/kubeproxy/rules/model/ipFamily.ts';
-import type { ProxiedPort } from '../engine/kubeproxy/rules/model/ProxyTracker.ts';
+import type { EndpointInfo } from '../engine/network/rules/model/EndpointInfo.ts';
+import { hostPort } from '../engine/network/rules/model/ipFamily.ts';
+import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
 import { ipv4Number, ipv4Text } from '../engine/network/netfilter/ranges.ts';
 
 const ENDPOINTS = 3;

@@ -1,5 +1,5 @@
-import { FRESH_KERNEL } from '../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
-import { applyIptables, syncIptables } from '../engine/kubeproxy/rules/iptables/syncIptables.ts';
+import { FRESH_KERNEL } from '../engine/network/rules/iptables/IptablesKernel.ts';
+import { applyIptables, syncIptables } from '../engine/network/rules/iptables/syncIptables.ts';
 import { iptablesNetfilter } from '../engine/network/netfilter/IptablesNetfilter.ts';
 import type { LabInput, LabRules } from './LabRules.ts';
 

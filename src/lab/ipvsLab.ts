@@ -1,4 +1,4 @@
-import { ipvsData, ipvsLookup } from '../engine/kubeproxy/rules/ipvs/IpvsData.ts';
+import { ipvsData, ipvsLookup } from '../engine/network/rules/ipvs/IpvsData.ts';
 import { IpvsBalancer } from '../engine/network/netfilter/IpvsBalancer.ts';
 import { ipvsNetfilter } from '../engine/network/netfilter/IpvsNetfilter.ts';
 import type { LabInput, LabRules } from './LabRules.ts';

@@ -1,4 +1,4 @@
-import type { ProxiedPort } from '../engine/kubeproxy/rules/model/ProxyTracker.ts';
+import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
 import type { Prng } from '../engine/sim/Prng.ts';
 import type { Met } from '../engine/network/latency/firstPacket.ts';
 import type { HookStep } from '../engine/network/netfilter/judgeAtNode.ts';

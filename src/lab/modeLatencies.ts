@@ -1,5 +1,5 @@
-import type { ProxyConfig } from '../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import type { ProxiedPort } from '../engine/kubeproxy/rules/model/ProxyTracker.ts';
+import type { ProxyConfig } from '../engine/network/rules/model/ProxyConfig.ts';
+import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
 import { Prng } from '../engine/sim/Prng.ts';
 import type { AnyMode, Met } from '../engine/network/latency/firstPacket.ts';
 import { fixedUs, rulesUs } from '../engine/network/latency/firstPacket.ts';

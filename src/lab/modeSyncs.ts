@@ -1,7 +1,7 @@
-import type { ProxyConfig } from '../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import type { ProxiedPort } from '../engine/kubeproxy/rules/model/ProxyTracker.ts';
-import type { SyncDone, Written } from '../engine/kubeproxy/rules/written/writtenBySync.ts';
-import { writtenBySync } from '../engine/kubeproxy/rules/written/writtenBySync.ts';
+import type { ProxyConfig } from '../engine/network/rules/model/ProxyConfig.ts';
+import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
+import type { SyncDone, Written } from '../engine/network/rules/written/writtenBySync.ts';
+import { writtenBySync } from '../engine/network/rules/written/writtenBySync.ts';
 import type { ProxyMode } from '../engine/network/kernel/NodeRules.ts';
 import type { Constant, LatencyModel } from '../engine/network/latency/LatencyModel.ts';
 import { MODES_BY_AGE } from '../engine/network/latency/responseTime.ts';

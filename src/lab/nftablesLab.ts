@@ -1,4 +1,4 @@
-import { nftData, nftLookup, nftOwn } from '../engine/kubeproxy/rules/nftables/NftData.ts';
+import { nftData, nftLookup, nftOwn } from '../engine/network/rules/nftables/NftData.ts';
 import { nftablesNetfilter } from '../engine/network/netfilter/NftablesNetfilter.ts';
 import type { LabInput, LabRules } from './LabRules.ts';
 

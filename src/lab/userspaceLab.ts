@@ -1,15 +1,12 @@
-import type {
-  IptablesKernel,
-  RuleEdit,
-} from '../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+import type { IptablesKernel, RuleEdit } from '../engine/network/rules/iptables/IptablesKernel.ts';
 import {
   editRules,
   EMPTY_KERNEL,
   ensureChain,
   ensureJump,
-} from '../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
-import type { ProxiedPort } from '../engine/kubeproxy/rules/model/ProxyTracker.ts';
-import { PORTAL_JUMPS, portalRules } from '../engine/kubeproxy/rules/userspace/portalRules.ts';
+} from '../engine/network/rules/iptables/IptablesKernel.ts';
+import type { ProxiedPort } from '../engine/network/rules/model/ProxyTracker.ts';
+import { PORTAL_JUMPS, portalRules } from '../engine/network/rules/userspace/portalRules.ts';
 import { iptablesNetfilter } from '../engine/network/netfilter/IptablesNetfilter.ts';
 import type { LabInput, LabRules } from './LabRules.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import en from '../app/lessons/lessons.en.json';
+import en from '../app/page/lessons/lessons.en.json';
 import { cp949, savedForms } from '../testing/savedForms.ts';
 import { decodeFolder } from './decodeFolder.ts';
 import { mergeProgress, readProgress, writeProgress } from './Progress.ts';

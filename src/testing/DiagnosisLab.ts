@@ -3,7 +3,7 @@ import { applyText } from '../kubectl/apply/applyText.ts';
 import { bootDriver } from '../library/bootDriver.ts';
 import { createShell } from '../library/createShell.ts';
 import type { Finding } from '../protocol/problems.ts';
-import { Diagnosis } from '../worker/diagnosis/Diagnosis.ts';
+import { Diagnosis } from '../worker/answers/diagnosis/Diagnosis.ts';
 import type { BrokenApp } from './BrokenApp.ts';
 
 /** A small cluster in which applications are broken and diagnosed. */

@@ -3,7 +3,7 @@ import type { Cluster } from '../engine/Cluster.ts';
 import type { Flight } from '../engine/network/path/Flight.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import type { RequestPath } from '../protocol/requestPath.ts';
-import { requestPaths } from '../worker/path/requestPaths.ts';
+import { requestPaths } from '../worker/answers/path/requestPaths.ts';
 import { networked, post } from './networkWorld.ts';
 
 const API = '/api/v1/namespaces/default';

@@ -1,4 +1,4 @@
-import type { ApiRequest } from '../engine/apiserver/Request.ts';
+import type { ApiRequest } from '../engine/api/Request.ts';
 import { ApiServerActor } from '../engine/apiserver/ApiServerActor.ts';
 import { EtcdActor } from '../engine/etcd/EtcdActor.ts';
 import { KubectlActor } from '../engine/operations/KubectlActor.ts';

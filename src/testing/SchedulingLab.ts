@@ -1,6 +1,6 @@
 import type { MachineConfig } from '../engine/api/ClusterConfig.ts';
 import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
-import type { ApiResponse } from '../engine/apiserver/Request.ts';
+import type { ApiResponse } from '../engine/api/Request.ts';
 import type { Decision } from '../engine/scheduler/Decision.ts';
 import { applyText } from '../kubectl/apply/applyText.ts';
 import type { KubeRequest, Transport } from '../kubectl/client/Transport.ts';
@@ -9,7 +9,7 @@ import { runLine } from '../terminal/runLine.ts';
 import { Shell } from '../terminal/Shell.ts';
 import { QUESTIONS } from '../worker/questions.ts';
 import { Run } from '../worker/Run.ts';
-import { schedulerOf } from '../worker/schedulerOf.ts';
+import { schedulerOf } from '../worker/read/schedulerOf.ts';
 import { pass } from './failover.ts';
 
 /** Returns the spec of a Pod with one container. */

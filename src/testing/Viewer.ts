@@ -7,13 +7,13 @@ import type { KubeRequest, KubeResponse, Transport } from '../kubectl/client/Tra
 import type { Reply } from '../protocol/messages.ts';
 import { HostPage } from './HostPage.ts';
 import { josa } from '../protocol/josa.ts';
-import { caption } from '../app/story/caption.ts';
-import type { Hop } from '../app/story/Hop.ts';
-import { useCluster } from '../app/stores/clusterStore.ts';
-import { Director } from '../app/stores/Director.ts';
-import { HandClock } from '../app/stores/HandClock.ts';
-import { captionHop, usePlayback } from '../app/stores/playback.ts';
-import { captionMs } from '../app/stores/useSay.ts';
+import { caption } from '../app/base/story/caption.ts';
+import type { Hop } from '../app/base/story/Hop.ts';
+import { useCluster } from '../app/base/stores/clusterStore.ts';
+import { Director } from '../app/base/stores/Director.ts';
+import { HandClock } from '../app/base/stores/HandClock.ts';
+import { captionHop, usePlayback } from '../app/base/stores/playback.ts';
+import { captionMs } from '../app/base/stores/useSay.ts';
 
 export const TICK_MS = 20;
 export const JSON_BODY = { 'content-type': 'application/json' };
@@ -113,7 +113,9 @@ export class Viewer {
 
 /** Starts i18next with the captions of both languages. */
 export async function loadStoryTexts(): Promise<void> {
-  const texts = (lang: string) => ({ story: read(`../app/story/story.${lang}.json`) as object });
+  const texts = (lang: string) => ({
+    story: read(`../app/base/story/story.${lang}.json`) as object,
+  });
   await i18next.use({ type: 'postProcessor', name: 'josa', process: josa }).init({
     lng: 'en',
     resources: { en: texts('en'), ko: texts('ko') },

@@ -1,17 +1,17 @@
 import { createInstance } from 'i18next';
-import EN from '../app/application/diagram/diagram.en.json' with { type: 'json' };
-import KO from '../app/application/diagram/diagram.ko.json' with { type: 'json' };
-import GATEWAY_EN from '../app/application/gateway/gateway.en.json' with { type: 'json' };
-import GATEWAY_KO from '../app/application/gateway/gateway.ko.json' with { type: 'json' };
-import { gatewayPicture } from '../app/application/gateway/gatewayPicture.ts';
-import type { Setting, Thing } from '../app/application/diagram/layout/Drawing.ts';
-import { drawFrame } from '../app/application/diagram/layout/frames.ts';
-import { drawFolded } from '../app/application/diagram/layout/heads.ts';
-import { nameOf } from '../app/application/diagram/layout/keys.ts';
-import { intersect, segmentsOf } from '../app/application/diagram/layout/router.ts';
-import type { Sheet } from '../app/application/diagram/layout/Sheet.ts';
-import type { Box } from '../app/graph/layout.ts';
-import { workloadNamed } from '../app/stores/workloads.ts';
+import EN from '../app/views/application/diagram/diagram.en.json' with { type: 'json' };
+import KO from '../app/views/application/diagram/diagram.ko.json' with { type: 'json' };
+import GATEWAY_EN from '../app/views/application/gateway/gateway.en.json' with { type: 'json' };
+import GATEWAY_KO from '../app/views/application/gateway/gateway.ko.json' with { type: 'json' };
+import { gatewayPicture } from '../app/views/application/gateway/gatewayPicture.ts';
+import type { Setting, Thing } from '../app/views/application/diagram/layout/Drawing.ts';
+import { drawFrame } from '../app/views/application/diagram/layout/frames.ts';
+import { drawFolded } from '../app/views/application/diagram/layout/heads.ts';
+import { nameOf } from '../app/views/application/diagram/layout/keys.ts';
+import { intersect, segmentsOf } from '../app/views/application/diagram/layout/router.ts';
+import type { Sheet } from '../app/views/application/diagram/layout/Sheet.ts';
+import type { Box } from '../app/base/graph/layout.ts';
+import { workloadNamed } from '../app/base/stores/workloads.ts';
 import type { Application } from '../protocol/application.ts';
 
 /** The room of the diagram at 1440 × 900, at 1366 × 768 with the terminal, at 1280 × 720, and on a phone. */

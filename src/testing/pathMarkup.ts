@@ -3,12 +3,12 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { initReactI18next } from 'react-i18next';
 import { josa } from '../protocol/josa.ts';
-import { FRAME } from '../app/traffic/path/geometry.ts';
-import en from '../app/traffic/path/path.en.json' with { type: 'json' };
-import ko from '../app/traffic/path/path.ko.json' with { type: 'json' };
-import { PathPicture } from '../app/traffic/path/PathPicture.tsx';
-import type { PathProps } from '../app/traffic/path/PathProps.ts';
-import { textWidth } from '../app/traffic/path/textWidth.ts';
+import { FRAME } from '../app/views/traffic/path/geometry.ts';
+import en from '../app/views/traffic/path/path.en.json' with { type: 'json' };
+import ko from '../app/views/traffic/path/path.ko.json' with { type: 'json' };
+import { PathPicture } from '../app/views/traffic/path/PathPicture.tsx';
+import type { PathProps } from '../app/views/traffic/path/PathProps.ts';
+import { textWidth } from '../app/views/traffic/path/textWidth.ts';
 
 /** An element of the picture once its animations have ended. */
 export interface Shape {

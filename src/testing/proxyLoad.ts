@@ -1,6 +1,6 @@
 import type { Service } from '../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../engine/api/discovery/endpointslice/fields.ts';
-import type { ProxyConfig } from '../engine/kubeproxy/rules/model/ProxyConfig.ts';
+import type { ProxyConfig } from '../engine/network/rules/model/ProxyConfig.ts';
 
 /** A node as the recordings have it. */
 export const LOAD_CONFIG: ProxyConfig = {

@@ -3,7 +3,7 @@ import type { ToPage } from '../protocol/messages.ts';
 import type { Pace } from '../protocol/Pace.ts';
 import { isFast } from '../protocol/Pace.ts';
 import { Observer } from './Observer.ts';
-import { isLarge } from './overview/isLarge.ts';
+import { isLarge } from './answers/overview/isLarge.ts';
 import { ReachedPace } from './ReachedPace.ts';
 import type { Run } from './Run.ts';
 

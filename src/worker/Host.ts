@@ -11,7 +11,7 @@ import type { Goal } from './Goals.ts';
 import { Goals } from './Goals.ts';
 import type { Present } from './keep/Keeper.ts';
 import { LEFT, OpenRequests } from './OpenRequests.ts';
-import { isLarge } from './overview/isLarge.ts';
+import { isLarge } from './answers/overview/isLarge.ts';
 import { Pacer } from './Pacer.ts';
 import { checkRoom } from './presetLimits.ts';
 import type { Profiles } from './profiles.ts';

@@ -13,7 +13,7 @@ import type {
   PodRow,
   TraceRowView,
 } from '../protocol/rows.ts';
-import { newestMember } from './newestMember.ts';
+import { newestMember } from './read/newestMember.ts';
 import { controlPlaneRows, otherRows, symptomsOf } from './rows/componentRows.ts';
 import { eventRow } from './rows/eventRow.ts';
 import { nodeRow } from './rows/nodeRow.ts';

@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../engine/apiserver/Request.ts';
+import type { ApiResponse } from '../engine/api/Request.ts';
 import type { StreamStep } from '../engine/operations/KubectlActor.ts';
 import type { Stream, ToPage, ToWorker } from '../protocol/messages.ts';
 import { EventFlow } from './EventFlow.ts';

@@ -3,7 +3,7 @@ import type { ClusterConfig, OnProgress } from '../engine/api/ClusterConfig.ts';
 import type { ClusterKeyframe } from '../engine/Cluster.ts';
 import { Cluster } from '../engine/Cluster.ts';
 import type { PastRow } from '../protocol/rows.ts';
-import { CallLog } from './application/CallLog.ts';
+import { CallLog } from './read/CallLog.ts';
 import { isChange, lastChange } from './lastChange.ts';
 import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
@@ -12,7 +12,7 @@ import { keyframePolicy } from './past/KeyframePolicy.ts';
 import type { Moment, RunRecord } from './past/RunRecord.ts';
 import { branchOf, branchRecord } from './past/RunRecord.ts';
 import { thinSpans } from './past/thinned.ts';
-import { RecentCalls } from './stream/RecentCalls.ts';
+import { RecentCalls } from './read/RecentCalls.ts';
 import { openPreset } from '../engine/preset/openPreset.ts';
 
 /** Branches that are kept beside the present one. */

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { drawAll, ROOMS } from '../testing/diagramFaults.ts';
 import { DiagnosisLab } from '../testing/DiagnosisLab.ts';
-import { applicationAnswer } from './application/applicationAnswer.ts';
+import { applicationAnswer } from './answers/application/applicationAnswer.ts';
 
 /** A loop or an array of this length would not end, or would exceed the heap. */
 const N = 2 ** 31 - 1;

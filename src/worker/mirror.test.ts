@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mirror, readCluster } from '../app/stores/clusterStore.ts';
+import { mirror, readCluster } from '../app/base/stores/clusterStore.ts';
 import type { Frame } from '../protocol/messages.ts';
 import { HostPage, POD, PODS } from '../testing/HostPage.ts';
 

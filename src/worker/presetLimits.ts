@@ -1,7 +1,7 @@
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import type { Cluster } from '../engine/Cluster.ts';
 import { hashHex, hashValue } from '../engine/sim/hash.ts';
-import { newestMember } from './newestMember.ts';
+import { newestMember } from './read/newestMember.ts';
 import { Refusal } from './Refusal.ts';
 
 /** The largest presets, in Pods, for operations that process the whole state at once. */

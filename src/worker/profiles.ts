@@ -1,5 +1,5 @@
 import type { ProfileOrder, ProfileRow } from '../protocol/profiles.ts';
-import { newestMember } from './newestMember.ts';
+import { newestMember } from './read/newestMember.ts';
 import { checkRoom } from './presetLimits.ts';
 import { Run } from './Run.ts';
 

@@ -10,32 +10,32 @@ import type { Choice } from '../protocol/parties.ts';
 import type { ReachPair } from '../protocol/reach.ts';
 import type { PathQuestion } from '../protocol/requestPath.ts';
 import type { RunInput } from '../protocol/RunInput.ts';
-import { applicationAnswer } from './application/applicationAnswer.ts';
+import { applicationAnswer } from './answers/application/applicationAnswer.ts';
 import { controlPlaneView } from './answers/controlPlaneView.ts';
 import { containerView, imageNotes } from './answers/imageAnswers.ts';
 import { puzzleOf } from './answers/puzzle.ts';
-import { Diagnosis } from './diagnosis/Diagnosis.ts';
-import { plainProblem } from './diagnosis/wording.ts';
-import { election } from './failover/election.ts';
-import { losses } from './failover/losses.ts';
-import { takeovers } from './failover/takeovers.ts';
-import { journeyOf } from './journey/journeyOf.ts';
-import { outsideAddresses } from './journey/outside.ts';
-import { typedRequest } from './journey/typedRequest.ts';
+import { Diagnosis } from './answers/diagnosis/Diagnosis.ts';
+import { plainProblem } from './answers/diagnosis/wording.ts';
+import { election } from './answers/failover/election.ts';
+import { losses } from './answers/failover/losses.ts';
+import { takeovers } from './answers/failover/takeovers.ts';
+import { journeyOf } from './answers/journey/journeyOf.ts';
+import { outsideAddresses } from './answers/journey/outside.ts';
+import { typedRequest } from './answers/journey/typedRequest.ts';
 import { lastChange } from './lastChange.ts';
 import { containerLog, etcdView, journal } from './answers/machineAnswers.ts';
 import { machineWithLogs } from './answers/machineWithLogs.ts';
-import { loadAnswer } from './stream/loadAnswer.ts';
-import { rollouts } from './rollout/rollouts.ts';
+import { loadAnswer } from './answers/stream/loadAnswer.ts';
+import { rollouts } from './answers/rollout/rollouts.ts';
 import { kindSummary } from './answers/kindSummary.ts';
 import { loadRows } from './answers/loadRows.ts';
 import { partiesAnswer } from './answers/partiesAnswer.ts';
-import { listPage } from './overview/listPage.ts';
-import { nodeField } from './overview/nodeField.ts';
-import { overview } from './overview/overview.ts';
-import { relatedGroups } from './overview/relatedGroups.ts';
-import { restingPath } from './path/pathSetting.ts';
-import { requestPaths } from './path/requestPaths.ts';
+import { listPage } from './answers/overview/listPage.ts';
+import { nodeField } from './answers/overview/nodeField.ts';
+import { overview } from './answers/overview/overview.ts';
+import { relatedGroups } from './answers/overview/relatedGroups.ts';
+import { restingPath } from './answers/path/pathSetting.ts';
+import { requestPaths } from './answers/path/requestPaths.ts';
 import {
   beginFork,
   endFork,
@@ -43,15 +43,15 @@ import {
   forkReach,
   forkRequest,
   forkRun,
-} from './preview/forks.ts';
-import { reachCases, reachMatrix } from './reach/reachAnswers.ts';
-import { podInside } from './pod/podInside.ts';
+} from './answers/preview/forks.ts';
+import { reachCases, reachMatrix } from './answers/reach/reachAnswers.ts';
+import { podInside } from './answers/pod/podInside.ts';
 import { objectAnswer } from './answers/objectAnswer.ts';
 import { connectionsAnswer, explainedRules, rulesAnswer } from './answers/rulesAnswer.ts';
 import type { Run } from './Run.ts';
 import { sceneAnswer } from './answers/sceneAnswer.ts';
 import { schedulingAnswer } from './answers/scheduling.ts';
-import { schedulerOf } from './schedulerOf.ts';
+import { schedulerOf } from './read/schedulerOf.ts';
 import { encodeSnapshot } from './snapshot.ts';
 import { traceRows } from './answers/traceRows.ts';
 import type { TraceQuestion } from './answers/traceRows.ts';

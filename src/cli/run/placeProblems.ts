@@ -1,6 +1,6 @@
 import { fieldPlace } from '../../kubectl/apply/fieldPlace.ts';
 import type { Finding, Problem } from '../../protocol/problems.ts';
-import { plainProblem } from '../../worker/diagnosis/wording.ts';
+import { plainProblem } from '../../worker/answers/diagnosis/wording.ts';
 import type { ManifestFile } from './readManifests.ts';
 
 /** A problem with the place of its field. Both are null if no file has its object. */

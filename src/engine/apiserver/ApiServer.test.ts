@@ -5,7 +5,7 @@ import { Actor } from '../sim/Actor.ts';
 import { Simulation } from '../sim/Simulation.ts';
 import { SECOND } from '../sim/time.ts';
 import { ApiServerActor } from './ApiServerActor.ts';
-import type { ApiReply, ApiRequest, ApiResponse, ApiWatchReply } from './Request.ts';
+import type { ApiReply, ApiRequest, ApiResponse, ApiWatchReply } from '../api/Request.ts';
 
 const ADMIN = { username: 'admin', groups: ['system:masters'] };
 

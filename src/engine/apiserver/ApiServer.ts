@@ -25,7 +25,7 @@ import type { Reading, Scan } from './Reader.ts';
 import { Reader } from './Reader.ts';
 import type { Handling } from './callOf.ts';
 import { callOf } from './callOf.ts';
-import type { ApiCall, ApiRequest, ApiResponse, MetricsReply } from './Request.ts';
+import type { ApiCall, ApiRequest, ApiResponse, MetricsReply } from '../api/Request.ts';
 import { infoOf } from './RequestContext.ts';
 import { requestInfo } from './requestInfo.ts';
 import { inVersion } from './respond/inVersion.ts';

@@ -5,7 +5,7 @@ import { hasStoredRights } from './rbac/addonRights.ts';
 import { BOOTSTRAP_POLICY, isBootstrapSubject } from './rbac/bootstrapObjects.ts';
 import type { Access } from './rbac/RbacAuthorizer.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
-import type { ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import { requestInfo } from './requestInfo.ts';
 import { unauthorized } from './status.ts';

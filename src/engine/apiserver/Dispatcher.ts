@@ -16,7 +16,7 @@ import type { ProxyClient } from './ProxyClient.ts';
 import { negotiate } from './negotiate.ts';
 import { readListOptions } from './options/listOptions.ts';
 import { isDryRun } from './options/writeOptions.ts';
-import { isStrategic, patchType } from './patch/applyPatch.ts';
+import { isStrategic, patchType } from './body/applyPatch.ts';
 import { beginBind } from './procedures/bind.ts';
 import { beginCreate } from './procedures/create.ts';
 import { beginEvict } from './procedures/evict.ts';
@@ -25,7 +25,7 @@ import { beginRemoveCollection, checkRemoveCollection } from './procedures/remov
 import { beginUpdate } from './procedures/update.ts';
 import { param } from './query.ts';
 import type { Reader } from './Reader.ts';
-import type { ApiCall, ApiRequest, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiRequest, ApiResponse } from '../api/Request.ts';
 import type { RequestContext } from './RequestContext.ts';
 import { contextOf, infoOf } from './RequestContext.ts';
 import type { RequestInfo } from './requestInfo.ts';

@@ -5,7 +5,7 @@ import { SECOND } from '../sim/time.ts';
 import type { EtcdAnswer, EtcdClient } from './EtcdClient.ts';
 import type { Failures, HealthQuestion } from './health.ts';
 import { healthAnswer } from './health.ts';
-import type { ApiCall, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiResponse } from '../api/Request.ts';
 
 /** `DefaultHealthcheckTimeout`, `DefaultReadinessTimeout`. */
 const TIMEOUT_US = 2 * SECOND;

@@ -1,7 +1,7 @@
 import type { ClusterKeys } from '../api/core/serviceaccount/token.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { Attributes } from './admission/Attributes.ts';
-import type { ApiResponse, UserInfo } from './Request.ts';
+import type { ApiResponse, UserInfo } from '../api/Request.ts';
 
 /** The result of the webhooks of one phase: the admitted object, or the response that ends the request. */
 export type WebhookResult = { readonly object: KubeObject | undefined } | ApiResponse;

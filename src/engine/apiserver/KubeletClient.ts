@@ -5,7 +5,7 @@ import { PMap } from '../sim/PMap.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { param } from './query.ts';
-import type { ApiCall, ApiResponse, KubeletCall, KubeletReply } from './Request.ts';
+import type { ApiCall, ApiResponse, KubeletCall, KubeletReply } from '../api/Request.ts';
 import { failure, plainError } from './status.ts';
 import { containerOf } from './subresources/podConnect.ts';
 import { uidOnNode } from '../api/core/pod/mirror.ts';

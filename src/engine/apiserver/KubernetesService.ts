@@ -8,7 +8,7 @@ import type { StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { EtcdAnswer, EtcdClient } from './EtcdClient.ts';
 import type { Loopback } from './Loopback.ts';
-import type { ApiResponse } from './Request.ts';
+import type { ApiResponse } from '../api/Request.ts';
 import { prefixEnd, REGISTRY } from './storage.ts';
 import type { WatchCache } from './WatchCache.ts';
 

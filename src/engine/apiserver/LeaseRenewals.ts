@@ -4,7 +4,7 @@ import { decode } from '../api/fields/decode.ts';
 import { sharing } from '../sim/sharing.ts';
 import { admissionWarnings, admit, validateAdmission } from './admission/chain.ts';
 import { attributes } from './procedures/writing.ts';
-import type { ApiCall } from './Request.ts';
+import type { ApiCall } from '../api/Request.ts';
 import { contextOf } from './RequestContext.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import { keyOf, objectOf } from './storage.ts';

@@ -7,7 +7,7 @@ import { MINUTE, MS, SECOND } from '../sim/time.ts';
 import { bootstrapObjects, reconciled } from './rbac/bootstrapObjects.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import type { Steps, StepsOf, StepTaking } from '../sim/Steps.ts';
-import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import { requestInfo } from './requestInfo.ts';
 import type { WatchCache } from './WatchCache.ts';

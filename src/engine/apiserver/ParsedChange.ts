@@ -1,7 +1,7 @@
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { EtcdWatchReply } from '../etcd/EtcdApi.ts';
 import { sharing } from '../sim/sharing.ts';
-import type { WatchEvent } from './Request.ts';
+import type { WatchEvent } from '../api/Request.ts';
 import { objectOf, readForm, resourceOfKey } from './storage.ts';
 
 /** A change received from etcd's watch. */

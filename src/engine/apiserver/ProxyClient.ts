@@ -1,7 +1,7 @@
 import type { Actor, Part } from '../sim/Actor.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
-import type { ApiCall, ApiResponse, PodRequest } from './Request.ts';
+import type { ApiCall, ApiResponse, PodRequest } from '../api/Request.ts';
 import { failure } from './status.ts';
 import { withProxyLinks } from './subresources/proxyLinks.ts';
 

@@ -9,7 +9,7 @@ import type { EtcdAnswer, EtcdClient } from './EtcdClient.ts';
 import type { ListOptions } from './options/listOptions.ts';
 import { readListOptions } from './options/listOptions.ts';
 import { param, parseVersion } from './query.ts';
-import type { ApiCall, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiResponse } from '../api/Request.ts';
 import type { RequestContext } from './RequestContext.ts';
 import { contextOf } from './RequestContext.ts';
 import type { ObjectList } from './respond/render.ts';

@@ -1,5 +1,5 @@
 import type { Kind } from '../api/Kind.ts';
-import type { ApiCall, ApiRequest, UserInfo } from './Request.ts';
+import type { ApiCall, ApiRequest, UserInfo } from '../api/Request.ts';
 import { customInfo } from './custom/definitions.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import { requestInfo } from './requestInfo.ts';

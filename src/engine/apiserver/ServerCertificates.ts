@@ -18,7 +18,7 @@ import { SECOND } from '../sim/time.ts';
 import { klog } from '../startup/klog.ts';
 import type { OwnContainer } from '../startup/OwnContainer.ts';
 import { flagIn, ownContainer } from '../startup/OwnContainer.ts';
-import type { ApiRequest } from './Request.ts';
+import type { ApiRequest } from '../api/Request.ts';
 
 /** The flags of each pair, and the name of kubeadm's files. */
 const USES = {

@@ -3,7 +3,7 @@ import type { EtcdCompare, EtcdOp } from '../etcd/EtcdApi.ts';
 import type { Prng } from '../sim/Prng.ts';
 import type { SimTime } from '../sim/time.ts';
 import type { HostServices } from './HostServices.ts';
-import type { ApiCall, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiResponse } from '../api/Request.ts';
 import type { ServerSettings } from './start/ServerSettings.ts';
 
 /**

@@ -9,7 +9,7 @@ import { EVICT } from './procedures/evict.ts';
 import { REMOVE } from './procedures/remove.ts';
 import { REMOVE_COLLECTION } from './procedures/removeCollection.ts';
 import { UPDATE } from './procedures/update.ts';
-import type { ApiCall, ApiResponse } from './Request.ts';
+import type { ApiCall, ApiResponse } from '../api/Request.ts';
 import { requestInfo } from './requestInfo.ts';
 import { storeError } from './status.ts';
 import { firstRead, objectOf, readForm, resourceOfKey, storedForm } from './storage.ts';

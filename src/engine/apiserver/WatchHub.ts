@@ -13,7 +13,7 @@ import type { OutputMedia } from './negotiate.ts';
 import type { ListOptions } from './options/listOptions.ts';
 import { param, parseVersion } from './query.ts';
 import { badVersion, inView } from './Reader.ts';
-import type { ApiCall, ApiResponse, WatchEvent } from './Request.ts';
+import type { ApiCall, ApiResponse, WatchEvent } from '../api/Request.ts';
 import type { RequestContext } from './RequestContext.ts';
 import { partialOf } from './respond/partialMetadata.ts';
 import { tableOf } from './respond/table.ts';

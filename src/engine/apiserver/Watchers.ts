@@ -4,7 +4,7 @@ import type { Actor } from '../sim/Actor.ts';
 import type { Audience } from '../sim/Broadcast.ts';
 import type { PMap } from '../sim/PMap.ts';
 import { inView } from './Reader.ts';
-import type { WatchEvent } from './Request.ts';
+import type { WatchEvent } from '../api/Request.ts';
 import { placeOf, REGISTRY } from './storage.ts';
 import type { Change, ParsedChange } from './ParsedChange.ts';
 import { requiredValue } from './ListIndex.ts';

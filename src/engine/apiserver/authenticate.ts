@@ -1,4 +1,4 @@
-import type { ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import { userOfToken } from './reviews/tokens.ts';
 import { unauthorized } from './status.ts';
 import type { Environment } from './Task.ts';

@@ -2,7 +2,7 @@ import { userOf } from './authenticate.ts';
 import { flag, param } from './query.ts';
 import type { Access } from './rbac/RbacAuthorizer.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
-import type { ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import { forbiddenText } from './status.ts';
 import type { Environment } from './Task.ts';

@@ -1,4 +1,4 @@
-import type { ApiCall } from './Request.ts';
+import type { ApiCall } from '../api/Request.ts';
 
 /** The data of a request's steps: the call itself, a read or a task, or a task being written. */
 export type Handling =

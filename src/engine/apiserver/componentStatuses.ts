@@ -1,6 +1,6 @@
 import { column, NAME_COLUMN } from '../api/meta/TablePrinter.ts';
 import { negotiate } from './negotiate.ts';
-import type { ApiRequest, ApiResponse } from './Request.ts';
+import type { ApiRequest, ApiResponse } from '../api/Request.ts';
 import { notFound, warned } from './status.ts';
 
 const COMPONENTS = [

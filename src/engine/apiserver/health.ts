@@ -1,4 +1,4 @@
-import type { ApiRequest, ApiResponse } from './Request.ts';
+import type { ApiRequest, ApiResponse } from '../api/Request.ts';
 
 const TEXT = { 'Content-Type': 'text/plain; charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
 

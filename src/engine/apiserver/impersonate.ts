@@ -2,7 +2,7 @@ import { accessOf, refused } from './authorize.ts';
 import { userOf } from './authenticate.ts';
 import type { Access } from './rbac/RbacAuthorizer.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
-import type { ApiRequest, ApiResponse, UserInfo } from './Request.ts';
+import type { ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import { accountGroups, accountOf } from './serviceAccountNames.ts';
 import { badRequest } from './status.ts';

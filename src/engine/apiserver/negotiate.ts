@@ -1,4 +1,4 @@
-import type { ApiResponse } from './Request.ts';
+import type { ApiResponse } from '../api/Request.ts';
 import { failure } from './status.ts';
 
 /** The format of a response. Models: apiserver pkg/endpoints/handlers/negotiation */

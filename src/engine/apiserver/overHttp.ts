@@ -1,4 +1,4 @@
-import type { ApiRequest, ApiResponse } from './Request.ts';
+import type { ApiRequest, ApiResponse } from '../api/Request.ts';
 
 /** The part of a packet of the simulated network that the API server reads. */
 export interface HttpCall {

@@ -1,4 +1,4 @@
-import type { ApiRequest } from './Request.ts';
+import type { ApiRequest } from '../api/Request.ts';
 
 /** Returns the first value of a query parameter; '' when it is absent. */
 export function param(r: ApiRequest, name: string): string {

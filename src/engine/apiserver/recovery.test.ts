@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
-import type { ApiRequest, ApiResponse } from './Request.ts';
+import type { ApiRequest, ApiResponse } from '../api/Request.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 

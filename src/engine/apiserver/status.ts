@@ -2,7 +2,7 @@ import type { EtcdResponse } from '../etcd/EtcdApi.ts';
 import type { Kind } from '../api/Kind.ts';
 import type { FieldError } from '../api/meta/FieldError.ts';
 import { aggregate, invalid } from '../api/meta/FieldError.ts';
-import type { ApiResponse } from './Request.ts';
+import type { ApiResponse } from '../api/Request.ts';
 
 /** Models: meta/v1 Status */
 export interface Status {

@@ -8,7 +8,7 @@ import { DEFINITIONS } from './custom/definitions.ts';
 import { missingServer } from './discovery/aggregatedApis.ts';
 import { servedResources } from './discovery/resources.ts';
 import { addonRightWrites } from './rbac/addonRights.ts';
-import type { ApiRequest } from './Request.ts';
+import type { ApiRequest } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import type { Environment } from './Task.ts';
 

@@ -1,4 +1,4 @@
-import type { ApiResponse } from './Request.ts';
+import type { ApiResponse } from '../api/Request.ts';
 
 /**
  * Serves `/version`; undefined for other paths. Build details are ours.

@@ -4,7 +4,7 @@ import { apiVersionOf } from '../api/Kind.ts';
 import { kindOfObject } from '../api/kinds.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import { servedResources } from '../apiserver/discovery/resources.ts';
-import type { ApiRequest, ApiResponse } from '../apiserver/Request.ts';
+import type { ApiRequest, ApiResponse } from '../api/Request.ts';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 

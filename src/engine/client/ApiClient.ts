@@ -6,7 +6,7 @@ import type {
   ApiResponse,
   ApiWatchReply,
   UserInfo,
-} from '../apiserver/Request.ts';
+} from '../api/Request.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';

@@ -3,7 +3,7 @@ import { API_PORT } from '../api/kubeconfig/clusterEndpoint.ts';
 import type { Kubeconfig } from '../api/kubeconfig/loadKubeconfig.ts';
 import type { ServerAccess, ServerError } from '../api/kubeconfig/reachServer.ts';
 import { reachServer } from '../api/kubeconfig/reachServer.ts';
-import type { ApiResponse, UserInfo } from '../apiserver/Request.ts';
+import type { ApiResponse, UserInfo } from '../api/Request.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { MINUTE } from '../sim/time.ts';
 import { klog } from '../startup/klog.ts';

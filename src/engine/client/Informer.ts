@@ -1,5 +1,5 @@
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import type { ApiWatchReply } from '../apiserver/Request.ts';
+import type { ApiWatchReply } from '../api/Request.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
 import type { Backlog } from '../sim/Mailbox.ts';
 import { PMap } from '../sim/PMap.ts';

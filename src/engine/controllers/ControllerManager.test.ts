@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import { workerMachine } from '../api/machines.ts';
-import type { ApiRequest } from '../apiserver/Request.ts';
+import type { ApiRequest } from '../api/Request.ts';
 import type { ClusterSize } from '../Cluster.ts';
 import { Cluster } from '../Cluster.ts';
 import { MINUTE, MS, SECOND } from '../sim/time.ts';

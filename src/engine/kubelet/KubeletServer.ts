@@ -1,6 +1,6 @@
 import type { ContainerStatus } from '../api/core/pod/containerFields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import type { ApiResponse, ExecResult, KubeletCall, KubeletReply } from '../apiserver/Request.ts';
+import type { ApiResponse, ExecResult, KubeletCall, KubeletReply } from '../api/Request.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
 import { parseRfc3339, rfc3339Micro } from '../sim/rfc3339.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';

@@ -1,4 +1,4 @@
-import type { ApiResponse, KubeletCall } from '../apiserver/Request.ts';
+import type { ApiResponse, KubeletCall } from '../api/Request.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import { parseCommand } from '../network/client/parseCommand.ts';
 import { resolverConfig } from '../network/dns/ResolverConfig.ts';

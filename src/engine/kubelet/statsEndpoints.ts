@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../apiserver/Request.ts';
+import type { ApiResponse } from '../api/Request.ts';
 import { rfc3339 } from '../sim/rfc3339.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import type { Counters } from '../runtime/usage/Cgroup.ts';

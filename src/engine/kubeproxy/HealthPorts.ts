@@ -1,7 +1,7 @@
-import type { ProxyHealthFacts } from './rules/model/proxyHealth.ts';
-import { isProxyHealthy, proxyHealth } from './rules/model/proxyHealth.ts';
-import type { ProxiedPort } from './rules/model/ProxyTracker.ts';
-import { serviceHealth } from './rules/model/serviceHealth.ts';
+import type { ProxyHealthFacts } from '../network/rules/model/proxyHealth.ts';
+import { isProxyHealthy, proxyHealth } from '../network/rules/model/proxyHealth.ts';
+import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
+import { serviceHealth } from '../network/rules/model/serviceHealth.ts';
 import type { Actor, Part } from '../sim/Actor.ts';
 import type { Kernel } from '../network/kernel/Kernel.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';

@@ -1,5 +1,5 @@
-import type { Dial } from './rules/userspace/dial.ts';
-import type { UserspaceProxier } from './rules/userspace/UserspaceProxier.ts';
+import type { Dial } from '../network/rules/userspace/dial.ts';
+import type { UserspaceProxier } from '../network/rules/userspace/UserspaceProxier.ts';
 import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import type { StepName, Steps, StepsOf } from '../sim/Steps.ts';

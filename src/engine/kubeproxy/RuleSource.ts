@@ -2,7 +2,7 @@ import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { Informer } from '../client/Informer.ts';
-import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
+import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
 import type { ProxyMode } from '../network/kernel/NodeRules.ts';
 
 /**

@@ -1,10 +1,10 @@
-import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
-import type { ProxiedPort } from './rules/model/ProxyTracker.ts';
-import type { ChangedServices } from './rules/userspace/UserspaceProxier.ts';
-import { UserspaceProxier } from './rules/userspace/UserspaceProxier.ts';
-import { userspaceState } from './rules/userspace/userspaceState.ts';
+import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
+import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
+import type { ChangedServices } from '../network/rules/userspace/UserspaceProxier.ts';
+import { UserspaceProxier } from '../network/rules/userspace/UserspaceProxier.ts';
+import { userspaceState } from '../network/rules/userspace/userspaceState.ts';
 import type { Actor } from '../sim/Actor.ts';
-import { EMPTY_KERNEL } from './rules/iptables/IptablesKernel.ts';
+import { EMPTY_KERNEL } from '../network/rules/iptables/IptablesKernel.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
 import type { Transport } from '../network/netfilter/Netfilter.ts';
 import type { Leftover, NodeRules } from '../network/kernel/NodeRules.ts';

@@ -1,4 +1,4 @@
-import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
+import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
 import type { ProxyModel } from './ProxyModel.ts';
 
 /** Returns a key of the settings that affect rules; nodes with equal keys share their rules. */

@@ -1,4 +1,4 @@
-import type { ProxyConfig } from './rules/model/ProxyConfig.ts';
+import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
 import type { Leftover, NodeRules, ProxyMode } from '../network/kernel/NodeRules.ts';
 import { iptablesRules } from './iptablesRules.ts';
 import { ipvsNodeRules } from './ipvsRules.ts';

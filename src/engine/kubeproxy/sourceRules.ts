@@ -1,9 +1,9 @@
 import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
 import { keyOfObject } from '../client/Informer.ts';
-import { serviceOfSlice } from './rules/model/EndpointInfo.ts';
-import type { ProxiedPort } from './rules/model/ProxyTracker.ts';
-import { servicePortsOf } from './rules/model/ServicePortInfo.ts';
+import { serviceOfSlice } from '../network/rules/model/EndpointInfo.ts';
+import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
+import { servicePortsOf } from '../network/rules/model/ServicePortInfo.ts';
 import type { NodeRules } from '../network/kernel/NodeRules.ts';
 import type { IpvsBalancer } from '../network/netfilter/IpvsBalancer.ts';
 import type { HookPacket, HookResult, Netfilter, RuleHit } from '../network/netfilter/Netfilter.ts';

@@ -1,5 +1,5 @@
-import { hostPort } from './rules/model/ipFamily.ts';
-import type { ProxiedPort } from './rules/model/ProxyTracker.ts';
+import { hostPort } from '../network/rules/model/ipFamily.ts';
+import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
 import type { Kernel } from '../network/kernel/Kernel.ts';
 
 /**

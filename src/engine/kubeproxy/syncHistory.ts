@@ -1,4 +1,4 @@
-import type { SyncDone } from './rules/written/writtenBySync.ts';
+import type { SyncDone } from '../network/rules/written/writtenBySync.ts';
 import { sharedResult } from '../sim/sharedResult.ts';
 import { sharing } from '../sim/sharing.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ExecResult } from '../apiserver/Request.ts';
+import type { ExecResult } from '../api/Request.ts';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import { networked, post } from '../../testing/networkWorld.ts';

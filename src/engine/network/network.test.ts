@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
-import type { IptablesKernel } from '../kubeproxy/rules/iptables/IptablesKernel.ts';
+import type { IptablesKernel } from './rules/iptables/IptablesKernel.ts';
 import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import type { Tuple } from './kernel/Conntrack.ts';

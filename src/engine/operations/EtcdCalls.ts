@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../apiserver/Request.ts';
+import type { ApiResponse } from '../api/Request.ts';
 import type { EtcdRequest, EtcdResponse } from '../etcd/EtcdApi.ts';
 import { isMemberChange } from '../etcd/members/changeMembers.ts';
 import type { Actor, Part } from '../sim/Actor.ts';

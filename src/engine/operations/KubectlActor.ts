@@ -1,5 +1,5 @@
 import type { RequestCommand } from '../api/ClusterCommand.ts';
-import type { ApiResponse } from '../apiserver/Request.ts';
+import type { ApiResponse } from '../api/Request.ts';
 import { Kubeadm } from '../bootstrap/Kubeadm.ts';
 import type { Manifest } from '../bootstrap/Manifest.ts';
 import type { Answer, ClientRequest, WatchStep } from '../client/ApiClient.ts';

@@ -35,7 +35,7 @@ import { writtenLines } from './containerLog.ts';
 import type { PodRequest, Resolving } from './Programs.ts';
 import { isSystemImage, Programs } from './Programs.ts';
 import { callDuration, pullError } from './callDuration.ts';
-import type { MetricsCall } from '../apiserver/Request.ts';
+import type { MetricsCall } from '../api/Request.ts';
 import type { Cgroup, UsageTrack } from './usage/Cgroup.ts';
 import type { MachineSize } from './usage/Cgroups.ts';
 import { Cgroups } from './usage/Cgroups.ts';

@@ -1,5 +1,5 @@
 import type { Container } from '../api/core/pod/containerFields.ts';
-import type { SessionInput, SessionOutput } from '../apiserver/Request.ts';
+import type { SessionInput, SessionOutput } from '../api/Request.ts';
 import type { Annotations } from './fakes.ts';
 import type { ContainerResources, PodCgroup } from './RuntimePod.ts';
 import type { User } from '../shell/FileSystem.ts';

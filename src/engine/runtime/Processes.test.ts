@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Pod } from '../api/core/pod/fields.ts';
-import type { ApiRequest, SessionInput, SessionOutput } from '../apiserver/Request.ts';
+import type { ApiRequest, SessionInput, SessionOutput } from '../api/Request.ts';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 

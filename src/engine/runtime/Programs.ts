@@ -1,4 +1,4 @@
-import type { ApiRequest } from '../apiserver/Request.ts';
+import type { ApiRequest } from '../api/Request.ts';
 import type { Answer } from '../client/ApiClient.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import type { Listening } from '../network/client/tools/NetAccess.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { networked, post } from '../../testing/networkWorld.ts';
-import type { ExecResult } from '../apiserver/Request.ts';
+import type { ExecResult } from '../api/Request.ts';
 import { SECOND } from '../sim/time.ts';
 
 const CORE = '/api/v1/namespaces/default';

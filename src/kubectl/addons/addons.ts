@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
+import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
 import { MS, SECOND } from '../../engine/sim/time.ts';
 import GATEWAY from '../../scenarios/gateway/controller.yaml?raw';
 import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';

@@ -1,8 +1,8 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import type { JsonPatchOp } from '../../engine/apiserver/patch/jsonPatch.ts';
-import { jsonPatch } from '../../engine/apiserver/patch/jsonPatch.ts';
-import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
-import { strategicMerge } from '../../engine/apiserver/patch/strategicMerge.ts';
+import type { JsonPatchOp } from '../../engine/api/patch/jsonPatch.ts';
+import { jsonPatch } from '../../engine/api/patch/jsonPatch.ts';
+import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
+import { strategicMerge } from '../../engine/api/patch/strategicMerge.ts';
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import { KubectlError } from '../client/errors.ts';
 import type { Json } from '../print/read.ts';

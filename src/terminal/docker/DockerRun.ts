@@ -1,6 +1,6 @@
 import type { DockerApi, DockerCall } from '../../engine/api/DockerCall.ts';
 import { DOCKER_PATH } from '../../engine/api/DockerCall.ts';
-import type { SessionOutput } from '../../engine/apiserver/Request.ts';
+import type { SessionOutput } from '../../engine/api/Request.ts';
 import type { Files } from '../../engine/shell/Files.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import type { Env } from '../../kubectl/cli/Command.ts';

@@ -1,6 +1,6 @@
 import { apiVersionOf } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { mergePatch } from '../../engine/apiserver/patch/mergePatch.ts';
+import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
 import { goQuote } from '../../go/goQuote.ts';
 import { infoKey } from '../../kubectl/apply/applyObject.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';

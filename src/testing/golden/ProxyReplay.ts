@@ -1,11 +1,11 @@
 import type { Service } from '../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../engine/api/discovery/endpointslice/fields.ts';
 import type { Netfilter } from '../../engine/network/netfilter/Netfilter.ts';
-import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
-import type { ProxyConfig } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import type { ProxiedPort } from '../../engine/kubeproxy/rules/model/ProxyTracker.ts';
-import { ProxyTracker } from '../../engine/kubeproxy/rules/model/ProxyTracker.ts';
-import type { HealthAnswer } from '../../engine/kubeproxy/rules/model/serviceHealth.ts';
+import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
+import type { ProxyConfig } from '../../engine/network/rules/model/ProxyConfig.ts';
+import type { ProxiedPort } from '../../engine/network/rules/model/ProxyTracker.ts';
+import { ProxyTracker } from '../../engine/network/rules/model/ProxyTracker.ts';
+import type { HealthAnswer } from '../../engine/network/rules/model/serviceHealth.ts';
 import { ReplayIpvs } from './proxyIpvs.ts';
 import { ReplayIptables } from './proxyIptables.ts';
 import { ReplayNftables } from './proxyNftables.ts';

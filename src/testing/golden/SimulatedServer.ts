@@ -4,12 +4,7 @@ import type { Kind } from '../../engine/api/Kind.ts';
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { ApiServerActor } from '../../engine/apiserver/ApiServerActor.ts';
-import type {
-  ApiReply,
-  ApiRequest,
-  ApiWatchReply,
-  UserInfo,
-} from '../../engine/apiserver/Request.ts';
+import type { ApiReply, ApiRequest, ApiWatchReply, UserInfo } from '../../engine/api/Request.ts';
 import { keyOf, storedForm } from '../../engine/apiserver/storage.ts';
 import { EtcdActor } from '../../engine/etcd/EtcdActor.ts';
 import type { Handlers, Part } from '../../engine/sim/Actor.ts';

@@ -1,5 +1,5 @@
 import type { KubeEvent } from '../../engine/api/core/event/fields.ts';
-import type { ApiCall, ApiRequest } from '../../engine/apiserver/Request.ts';
+import type { ApiCall, ApiRequest } from '../../engine/api/Request.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Change } from '../../engine/etcd/mvcc/Store.ts';
 import type { SimEvent } from '../../engine/sim/SimEvent.ts';

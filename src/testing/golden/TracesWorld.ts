@@ -2,7 +2,7 @@ import { Cluster } from '../../engine/Cluster.ts';
 import type { MachineConfig } from '../../engine/api/ClusterConfig.ts';
 import type { Actor } from '../../engine/sim/Actor.ts';
 import type { SimEvent } from '../../engine/sim/SimEvent.ts';
-import type { ApiCall } from '../../engine/apiserver/Request.ts';
+import type { ApiCall } from '../../engine/api/Request.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { RecordedNode, RecordedStep, TraceRecording } from './tracesFormat.ts';
 import type { Fault } from '../../engine/api/ClusterCommand.ts';

@@ -6,7 +6,7 @@ import type {
   ApiWatchReply,
   UserInfo,
   WatchEvent,
-} from '../../engine/apiserver/Request.ts';
+} from '../../engine/api/Request.ts';
 import { EtcdActor } from '../../engine/etcd/EtcdActor.ts';
 import type { Handlers, Part } from '../../engine/sim/Actor.ts';
 import { Actor } from '../../engine/sim/Actor.ts';

@@ -1,4 +1,4 @@
-import type { UserInfo } from '../../engine/apiserver/Request.ts';
+import type { UserInfo } from '../../engine/api/Request.ts';
 import type { SimTime } from '../../engine/sim/time.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Env } from '../../kubectl/cli/Command.ts';

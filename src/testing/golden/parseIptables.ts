@@ -1,12 +1,9 @@
-import type {
-  Chains,
-  IptablesKernel,
-} from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+import type { Chains, IptablesKernel } from '../../engine/network/rules/iptables/IptablesKernel.ts';
 import type {
   IptablesMatch,
   IptablesRule,
   IptablesTarget,
-} from '../../engine/kubeproxy/rules/iptables/IptablesRule.ts';
+} from '../../engine/network/rules/iptables/IptablesRule.ts';
 
 /** Words of a line; a quoted one may hold spaces. */
 function words(line: string): string[] {

@@ -8,7 +8,7 @@ import type {
   NftRule,
   NftSetSpec,
   NftSide,
-} from '../../engine/kubeproxy/rules/nftables/NftRule.ts';
+} from '../../engine/network/rules/nftables/NftRule.ts';
 
 type Read = (m: RegExpExecArray) => NftPart;
 

@@ -1,4 +1,4 @@
-import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
+import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
 import { difference } from './difference.ts';
 import type { GoldenKind, GoldenResult } from './GoldenKind.ts';
 import { healthAnswers } from './proxyHealth.ts';

@@ -1,7 +1,7 @@
-import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
-import { nodePortAddresses } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import type { HealthAnswer } from '../../engine/kubeproxy/rules/model/serviceHealth.ts';
-import { serviceHealth } from '../../engine/kubeproxy/rules/model/serviceHealth.ts';
+import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
+import { nodePortAddresses } from '../../engine/network/rules/model/ProxyConfig.ts';
+import type { HealthAnswer } from '../../engine/network/rules/model/serviceHealth.ts';
+import { serviceHealth } from '../../engine/network/rules/model/serviceHealth.ts';
 import type { ProxyCase, ProxyReplay, RecordedAnswer } from './ProxyReplay.ts';
 
 /**

@@ -3,20 +3,20 @@ import type { Netfilter } from '../../engine/network/netfilter/Netfilter.ts';
 import type {
   IptablesKernel,
   TableInput,
-} from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+} from '../../engine/network/rules/iptables/IptablesKernel.ts';
 import {
   FRESH_KERNEL,
   restoreText,
   saveText,
-} from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
-import { BUILT_IN_JUMPS } from '../../engine/kubeproxy/rules/iptables/baseRules.ts';
-import type { IptablesRule } from '../../engine/kubeproxy/rules/iptables/IptablesRule.ts';
-import { writtenBody } from '../../engine/kubeproxy/rules/iptables/ruleText.ts';
-import { applyIptables, syncIptables } from '../../engine/kubeproxy/rules/iptables/syncIptables.ts';
-import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
-import type { ProxyConfig } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import { servesLocalhost } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import type { ProxyTracker } from '../../engine/kubeproxy/rules/model/ProxyTracker.ts';
+} from '../../engine/network/rules/iptables/IptablesKernel.ts';
+import { BUILT_IN_JUMPS } from '../../engine/network/rules/iptables/baseRules.ts';
+import type { IptablesRule } from '../../engine/network/rules/iptables/IptablesRule.ts';
+import { writtenBody } from '../../engine/network/rules/iptables/ruleText.ts';
+import { applyIptables, syncIptables } from '../../engine/network/rules/iptables/syncIptables.ts';
+import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
+import type { ProxyConfig } from '../../engine/network/rules/model/ProxyConfig.ts';
+import { servesLocalhost } from '../../engine/network/rules/model/ProxyConfig.ts';
+import type { ProxyTracker } from '../../engine/network/rules/model/ProxyTracker.ts';
 
 /** Number of endpoints above which a cluster counts as large. */
 const LARGE = 1000;

@@ -1,6 +1,6 @@
 import type { Netfilter } from '../../engine/network/netfilter/Netfilter.ts';
 import { ipvsNetfilter } from '../../engine/network/netfilter/IpvsNetfilter.ts';
-import type { IptablesKernel } from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
+import type { IptablesKernel } from '../../engine/network/rules/iptables/IptablesKernel.ts';
 import {
   EMPTY_KERNEL,
   ensureChain,
@@ -8,25 +8,25 @@ import {
   restoreTable,
   restoreText,
   saveText,
-} from '../../engine/kubeproxy/rules/iptables/IptablesKernel.ts';
-import type { IptablesTable } from '../../engine/kubeproxy/rules/iptables/IptablesRule.ts';
-import { writtenBody } from '../../engine/kubeproxy/rules/iptables/ruleText.ts';
-import type { IpsetName } from '../../engine/kubeproxy/rules/ipvs/ipsets.ts';
-import { IPSET_NAMES, ipsetName, IPSETS } from '../../engine/kubeproxy/rules/ipvs/ipsets.ts';
-import { ipvsData, ipvsLookup } from '../../engine/kubeproxy/rules/ipvs/IpvsData.ts';
+} from '../../engine/network/rules/iptables/IptablesKernel.ts';
+import type { IptablesTable } from '../../engine/network/rules/iptables/IptablesRule.ts';
+import { writtenBody } from '../../engine/network/rules/iptables/ruleText.ts';
+import type { IpsetName } from '../../engine/network/rules/ipvs/ipsets.ts';
+import { IPSET_NAMES, ipsetName, IPSETS } from '../../engine/network/rules/ipvs/ipsets.ts';
+import { ipvsData, ipvsLookup } from '../../engine/network/rules/ipvs/IpvsData.ts';
 import type {
   IpvsData,
   RealServer,
   VirtualServer,
-} from '../../engine/kubeproxy/rules/ipvs/IpvsKernel.ts';
-import { virtualServerKey } from '../../engine/kubeproxy/rules/ipvs/IpvsKernel.ts';
-import type { IpvsCall, IpvsSync } from '../../engine/kubeproxy/rules/ipvs/IpvsProxier.ts';
-import { IpvsProxier } from '../../engine/kubeproxy/rules/ipvs/IpvsProxier.ts';
-import { IPVS_CHAINS, IPVS_JUMPS } from '../../engine/kubeproxy/rules/ipvs/ipvsRules.ts';
-import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
-import { hostPort } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
-import type { ProxyConfig } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import type { ProxiedPort, ProxyTracker } from '../../engine/kubeproxy/rules/model/ProxyTracker.ts';
+} from '../../engine/network/rules/ipvs/IpvsKernel.ts';
+import { virtualServerKey } from '../../engine/network/rules/ipvs/IpvsKernel.ts';
+import type { IpvsCall, IpvsSync } from '../../engine/network/rules/ipvs/IpvsProxier.ts';
+import { IpvsProxier } from '../../engine/network/rules/ipvs/IpvsProxier.ts';
+import { IPVS_CHAINS, IPVS_JUMPS } from '../../engine/network/rules/ipvs/ipvsRules.ts';
+import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
+import { hostPort } from '../../engine/network/rules/model/ipFamily.ts';
+import type { ProxyConfig } from '../../engine/network/rules/model/ProxyConfig.ts';
+import type { ProxiedPort, ProxyTracker } from '../../engine/network/rules/model/ProxyTracker.ts';
 import { givenSysctl } from './proxyIptables.ts';
 
 const PERSISTENT = 0x1;

@@ -1,10 +1,7 @@
-import { chainsOf, endpointChain } from '../../engine/kubeproxy/rules/iptables/chainNames.ts';
-import type { EndpointInfo } from '../../engine/kubeproxy/rules/model/EndpointInfo.ts';
-import { servicePortsOf } from '../../engine/kubeproxy/rules/model/ServicePortInfo.ts';
-import {
-  nftEndpointNames,
-  nftServiceNames,
-} from '../../engine/kubeproxy/rules/nftables/nftNames.ts';
+import { chainsOf, endpointChain } from '../../engine/network/rules/iptables/chainNames.ts';
+import type { EndpointInfo } from '../../engine/network/rules/model/EndpointInfo.ts';
+import { servicePortsOf } from '../../engine/network/rules/model/ServicePortInfo.ts';
+import { nftEndpointNames, nftServiceNames } from '../../engine/network/rules/nftables/nftNames.ts';
 import { difference } from './difference.ts';
 import type { GoldenResult } from './GoldenKind.ts';
 

@@ -1,15 +1,15 @@
 import type { Netfilter } from '../../engine/network/netfilter/Netfilter.ts';
 import { nftablesNetfilter } from '../../engine/network/netfilter/NftablesNetfilter.ts';
-import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
-import type { ProxyConfig } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import type { ProxiedPort, ProxyTracker } from '../../engine/kubeproxy/rules/model/ProxyTracker.ts';
-import { NftablesProxier } from '../../engine/kubeproxy/rules/nftables/NftablesProxier.ts';
-import { listTable } from '../../engine/kubeproxy/rules/nftables/nftList.ts';
-import type { NftOp, NftRule } from '../../engine/kubeproxy/rules/nftables/NftRule.ts';
-import { nftData, nftLookup, nftOwn } from '../../engine/kubeproxy/rules/nftables/NftData.ts';
-import type { NftData } from '../../engine/kubeproxy/rules/nftables/NftTable.ts';
-import { contentsOf } from '../../engine/kubeproxy/rules/nftables/NftTable.ts';
-import { transactionText } from '../../engine/kubeproxy/rules/nftables/nftText.ts';
+import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
+import type { ProxyConfig } from '../../engine/network/rules/model/ProxyConfig.ts';
+import type { ProxiedPort, ProxyTracker } from '../../engine/network/rules/model/ProxyTracker.ts';
+import { NftablesProxier } from '../../engine/network/rules/nftables/NftablesProxier.ts';
+import { listTable } from '../../engine/network/rules/nftables/nftList.ts';
+import type { NftOp, NftRule } from '../../engine/network/rules/nftables/NftRule.ts';
+import { nftData, nftLookup, nftOwn } from '../../engine/network/rules/nftables/NftData.ts';
+import type { NftData } from '../../engine/network/rules/nftables/NftTable.ts';
+import { contentsOf } from '../../engine/network/rules/nftables/NftTable.ts';
+import { transactionText } from '../../engine/network/rules/nftables/nftText.ts';
 
 /** Time between two syncs of a recording: longer than a stale chain is kept. */
 const STEP_MICROS = 2_000_000;

@@ -7,8 +7,8 @@ import type {
   Transport,
 } from '../../engine/network/netfilter/Netfilter.ts';
 import { NO_RECENT } from '../../engine/network/netfilter/RecentList.ts';
-import type { IPFamily } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
-import { hostPort, isLoopback } from '../../engine/kubeproxy/rules/model/ipFamily.ts';
+import type { IPFamily } from '../../engine/network/rules/model/ipFamily.ts';
+import { hostPort, isLoopback } from '../../engine/network/rules/model/ipFamily.ts';
 import type { ProxyCase, ProxyMode } from './ProxyReplay.ts';
 import { ProxyReplay } from './ProxyReplay.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ProxyTracker } from '../../engine/kubeproxy/rules/model/ProxyTracker.ts';
-import { writtenBySync } from '../../engine/kubeproxy/rules/written/writtenBySync.ts';
+import { ProxyTracker } from '../../engine/network/rules/model/ProxyTracker.ts';
+import { writtenBySync } from '../../engine/network/rules/written/writtenBySync.ts';
 import { readGolden } from './goldenFiles.ts';
 import type { ProxyCase } from './ProxyReplay.ts';
 import { applyChange } from './ProxyReplay.ts';

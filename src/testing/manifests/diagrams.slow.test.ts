@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { applyText } from '../../kubectl/apply/applyText.ts';
 import { bootDriver } from '../../library/bootDriver.ts';
-import { applicationAnswer } from '../../worker/application/applicationAnswer.ts';
+import { applicationAnswer } from '../../worker/answers/application/applicationAnswer.ts';
 import { diagramFaults, drawAll, ROOMS } from '../diagramFaults.ts';
 import { FOLDER, IS_CHOSEN } from './folder.ts';
 

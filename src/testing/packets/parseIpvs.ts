@@ -1,10 +1,10 @@
-import type { IpsetName } from '../../engine/kubeproxy/rules/ipvs/ipsets.ts';
+import type { IpsetName } from '../../engine/network/rules/ipvs/ipsets.ts';
 import type {
   IpvsData,
   RealServer,
   VirtualServer,
-} from '../../engine/kubeproxy/rules/ipvs/IpvsKernel.ts';
-import { entryKey, virtualServerKey } from '../../engine/kubeproxy/rules/ipvs/IpvsKernel.ts';
+} from '../../engine/network/rules/ipvs/IpvsKernel.ts';
+import { entryKey, virtualServerKey } from '../../engine/network/rules/ipvs/IpvsKernel.ts';
 
 function hostAndPort(text: string): readonly [address: string, port: number] {
   const at = text.lastIndexOf(':');

@@ -1,7 +1,7 @@
 import type { NodeRules } from '../../engine/network/kernel/NodeRules.ts';
 import { rulesTextOf } from '../../engine/network/kernel/rulesText.ts';
-import { wholeTable } from '../../engine/kubeproxy/rules/nftables/NftData.ts';
-import { NftTable } from '../../engine/kubeproxy/rules/nftables/NftTable.ts';
+import { wholeTable } from '../../engine/network/rules/nftables/NftData.ts';
+import { NftTable } from '../../engine/network/rules/nftables/NftTable.ts';
 import { parseSave } from '../golden/parseIptables.ts';
 import { parseTransaction } from '../golden/parseNft.ts';
 import { stateText } from '../golden/proxyNftables.ts';

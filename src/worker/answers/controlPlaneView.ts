@@ -15,9 +15,9 @@ import type {
   MemberRole,
   MemberView,
 } from '../../protocol/controlPlane.ts';
-import type { PlacedMember } from '../etcdMembers.ts';
-import { etcdMajority, etcdMembers } from '../etcdMembers.ts';
-import { newestMember } from '../newestMember.ts';
+import type { PlacedMember } from '../read/etcdMembers.ts';
+import { etcdMajority, etcdMembers } from '../read/etcdMembers.ts';
+import { newestMember } from '../read/newestMember.ts';
 import { exceeds } from '../presetLimits.ts';
 
 /** Entries that are shown of each log. */

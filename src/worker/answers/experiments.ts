@@ -12,8 +12,8 @@ import { SYNC_FIGURES } from '../../engine/network/latency/syncFigures.ts';
 import { IpvsBalancer } from '../../engine/network/netfilter/IpvsBalancer.ts';
 import { judgeAtNode } from '../../engine/network/netfilter/judgeAtNode.ts';
 import { PMap } from '../../engine/sim/PMap.ts';
-import { newestMember } from '../newestMember.ts';
-import { schedulerOf } from '../schedulerOf.ts';
+import { newestMember } from '../read/newestMember.ts';
+import { schedulerOf } from '../read/schedulerOf.ts';
 
 function stored<T>(c: Cluster, prefix: string): T[] {
   const found: T[] = [];

@@ -10,7 +10,7 @@ import type { StaticPods } from '../../engine/kubelet/StaticPods.ts';
 import { staticContainerId } from '../../engine/runtime/static/StaticContainers.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import type { EtcdRange, EtcdView, MachinePod, MachineView } from '../../protocol/machine.ts';
-import { newestMember } from '../newestMember.ts';
+import { newestMember } from '../read/newestMember.ts';
 import type { Run } from '../Run.ts';
 import type { KubeEvent } from '../../engine/api/core/event/fields.ts';
 import { EPOCH } from '../../engine/sim/time.ts';

@@ -2,9 +2,9 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { KeyValue } from '../../engine/etcd/EtcdApi.ts';
 import type { ObjectAnswer, ObjectVersion } from '../../protocol/answers.ts';
-import { newestMember } from '../newestMember.ts';
-import type { Stored } from '../overview/StoredObjects.ts';
-import { objectKey, StoredObjects } from '../overview/StoredObjects.ts';
+import { newestMember } from '../read/newestMember.ts';
+import type { Stored } from '../read/StoredObjects.ts';
+import { objectKey, StoredObjects } from '../read/StoredObjects.ts';
 
 /** Maximum number of versions returned for an object. */
 const VERSIONS_MAX = 200;

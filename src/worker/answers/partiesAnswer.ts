@@ -6,8 +6,8 @@ import { prefixOf } from '../../engine/apiserver/storage.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Choice, Parties, Target } from '../../protocol/parties.ts';
 import { CASE_LABEL, CASE_OF_LABEL, caseName, OUTSIDE_CLIENT } from '../../protocol/parties.ts';
-import { newestMember } from '../newestMember.ts';
-import { selects, StoredObjects } from '../overview/StoredObjects.ts';
+import { newestMember } from '../read/newestMember.ts';
+import { selects, StoredObjects } from '../read/StoredObjects.ts';
 
 /** Entries of a menu, and Pods that are examined in the Service's namespace and in all. */
 const MENU_MAX = 100;

@@ -3,10 +3,10 @@ import { runsInContainer } from '../../engine/runtime/daemons.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Puzzle } from '../../protocol/problems.ts';
-import { ailmentsOf } from '../diagnosis/components/ailments.ts';
-import { Diagnosis } from '../diagnosis/Diagnosis.ts';
+import { ailmentsOf } from './diagnosis/components/ailments.ts';
+import { Diagnosis } from './diagnosis/Diagnosis.ts';
 import { isChange } from '../lastChange.ts';
-import { newestMember } from '../newestMember.ts';
+import { newestMember } from '../read/newestMember.ts';
 import { statusOf } from '../rows/nodeRow.ts';
 import type { Run } from '../Run.ts';
 

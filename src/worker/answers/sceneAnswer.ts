@@ -1,13 +1,13 @@
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
-import type { SessionInput } from '../../engine/apiserver/Request.ts';
+import type { SessionInput } from '../../engine/api/Request.ts';
 import { NETWORK_PATH, type TerminalTask } from '../../engine/network/client/TerminalTask.ts';
 import type { ComponentRow } from '../../protocol/rows.ts';
-import { newestMember } from '../newestMember.ts';
-import type { Typed } from '../preview/stored.ts';
+import { newestMember } from '../read/newestMember.ts';
+import type { Typed } from './preview/stored.ts';
 import { controlPlaneRows, otherRows } from '../rows/componentRows.ts';
 import type { Run } from '../Run.ts';
-import type { LoadErrors } from '../stream/loadErrors.ts';
-import { loadErrors } from '../stream/loadErrors.ts';
+import type { LoadErrors } from './stream/loadErrors.ts';
+import { loadErrors } from './stream/loadErrors.ts';
 
 /** The state of a cluster at one moment, as the checks of a lesson read it. */
 export interface Scene {

@@ -9,7 +9,7 @@ import type {
 } from '../../protocol/scheduling.ts';
 import { BATCH_US } from '../../protocol/scheduling.ts';
 import type { Run } from '../Run.ts';
-import { schedulerOf } from '../schedulerOf.ts';
+import { schedulerOf } from '../read/schedulerOf.ts';
 import { decisionView } from './decisionView.ts';
 
 /** No other scheduling cycle ends within this time after a decision, µs. */

@@ -1,6 +1,6 @@
 import type { SyncNote } from '../../engine/kubeproxy/syncHistory.ts';
-import type { ProxyConfig } from '../../engine/kubeproxy/rules/model/ProxyConfig.ts';
-import { writtenBySync } from '../../engine/kubeproxy/rules/written/writtenBySync.ts';
+import type { ProxyConfig } from '../../engine/network/rules/model/ProxyConfig.ts';
+import { writtenBySync } from '../../engine/network/rules/written/writtenBySync.ts';
 import type { SyncSummary } from '../../protocol/networkAnswers.ts';
 
 /** Caches what each sync wrote, which is found by running it again. Nodes share their notes. */

@@ -13,7 +13,7 @@ import { nodeStats, staticStats } from '../../engine/runtime/usage/nodeStats.ts'
 import { HISTORY_US, SAMPLE_US } from '../../engine/sim/sampling.ts';
 import { MINUTE, SECOND } from '../../engine/sim/time.ts';
 import type { LoadHistory, Usage, UsageHistory } from '../../protocol/usage.ts';
-import { newestMember } from '../newestMember.ts';
+import { newestMember } from '../read/newestMember.ts';
 import type { Commanded } from './modePeriods.ts';
 import { modePeriods } from './modePeriods.ts';
 

@@ -1,8 +1,8 @@
 import type { PolicyRule, RoleRef, Subject } from '../../engine/api/rbac/policyRule.ts';
 import type { Access } from '../../engine/apiserver/rbac/RbacAuthorizer.ts';
 import { ruleAllows } from '../../engine/apiserver/rbac/RbacAuthorizer.ts';
-import type { Typed } from '../preview/stored.ts';
-import { readStored } from '../preview/stored.ts';
+import type { Typed } from './preview/stored.ts';
+import { readStored } from './preview/stored.ts';
 import type { Run } from '../Run.ts';
 
 /** One way in which RBAC allows an action: subject, binding, role, rule. */

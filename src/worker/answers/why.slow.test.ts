@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import type { WhyAnswer } from '../../protocol/answers.ts';
 import type { Answers } from '../../protocol/questions.ts';
-import { whyCsv, whyText } from '../../app/inspector/why/exportWhy.ts';
-import { whyModel } from '../../app/inspector/why/whyModel.ts';
+import { whyCsv, whyText } from '../../app/views/inspector/why/exportWhy.ts';
+import { whyModel } from '../../app/views/inspector/why/whyModel.ts';
 import { QUESTIONS } from '../questions.ts';
 import { Run } from '../Run.ts';
 

@@ -5,9 +5,9 @@ import type { Counterfactual } from '../../engine/scheduler/why/counterfactuals.
 import type { Moves } from '../../engine/scheduler/why/whoWouldMove.ts';
 import { readConfiguration } from '../../engine/scheduler/config/readConfiguration.ts';
 import type { WhyAnswer, WhySubject } from '../../protocol/answers.ts';
-import { newestMember } from '../newestMember.ts';
+import { newestMember } from '../read/newestMember.ts';
 import { ZONE } from '../rows/nodeRow.ts';
-import { schedulerOf } from '../schedulerOf.ts';
+import { schedulerOf } from '../read/schedulerOf.ts';
 
 function podOf(cluster: Cluster, of: WhySubject): Pod | undefined {
   if ('pod' in of) return of.pod as Pod;

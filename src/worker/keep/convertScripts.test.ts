@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import type { ApiRequest } from '../../engine/apiserver/Request.ts';
+import type { ApiRequest } from '../../engine/api/Request.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import { Run } from '../Run.ts';
 import { decodeSnapshot, encodeSnapshot } from '../snapshot.ts';

@@ -5,9 +5,9 @@ import { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
 import { KubeProxyActor } from '../../engine/kubeproxy/KubeProxyActor.ts';
 import type { Actor } from '../../engine/sim/Actor.ts';
 import type { ComponentRow, Symptom } from '../../protocol/rows.ts';
-import { ailmentsOf } from '../diagnosis/components/ailments.ts';
-import { hasLasted } from '../diagnosis/components/rootCauses.ts';
-import { etcdMajority, etcdMembers } from '../etcdMembers.ts';
+import { ailmentsOf } from '../answers/diagnosis/components/ailments.ts';
+import { hasLasted } from '../answers/diagnosis/components/rootCauses.ts';
+import { etcdMajority, etcdMembers } from '../read/etcdMembers.ts';
 
 function row(a: Actor, state: ComponentRow['state'], detail: string): ComponentRow {
   const binary = a.name.slice(a.machine.length + 1);

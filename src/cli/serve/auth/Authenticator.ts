@@ -10,7 +10,7 @@ import {
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import type { ClusterKeys } from '../../../engine/api/core/serviceaccount/token.ts';
-import type { UserInfo } from '../../../engine/apiserver/Request.ts';
+import type { UserInfo } from '../../../engine/api/Request.ts';
 import { userOfToken } from '../../../engine/apiserver/reviews/tokens.ts';
 import type { Environment } from '../../../engine/apiserver/Task.ts';
 import type { Credentials } from './credentials.ts';

@@ -1,5 +1,5 @@
 import type { ClusterCommand, RequestCommand } from '../../../engine/api/ClusterCommand.ts';
-import type { ApiRequest, ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, ApiResponse } from '../../../engine/api/Request.ts';
 import type { Environment } from '../../../engine/apiserver/Task.ts';
 import type { KubectlListener, StreamStep } from '../../../engine/operations/KubectlActor.ts';
 import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';

@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 import { mediaType } from '../../../engine/apiserver/body/readBody.ts';
 import { DEFINITIONS } from '../../../engine/apiserver/custom/definitions.ts';
 import { flag, param } from '../../../engine/apiserver/query.ts';
-import type { ApiRequest, ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, ApiResponse } from '../../../engine/api/Request.ts';
 import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
 import { openIdDocument } from '../../../engine/apiserver/discovery/openId.ts';
 import {

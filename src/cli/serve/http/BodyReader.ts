@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { BODY_BYTES_MAX } from '../../../engine/apiserver/body/readBody.ts';
-import type { ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { ApiResponse } from '../../../engine/api/Request.ts';
 import { failure } from '../../../engine/apiserver/status.ts';
 
 /** Bytes of all incomplete bodies together. Beyond them the oldest request is refused. */

@@ -1,6 +1,6 @@
 import { KINDS } from '../../../engine/api/kinds.ts';
 import { verbOf } from '../../../engine/apiserver/authorize.ts';
-import type { ApiRequest } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest } from '../../../engine/api/Request.ts';
 import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
 import { qualified } from '../../../engine/apiserver/status.ts';
 import type { Environment } from '../../../engine/apiserver/Task.ts';

@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import type { Writable } from 'node:stream';
-import type { ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { ApiResponse } from '../../../engine/api/Request.ts';
 import { respond } from './respond.ts';
 
 /** The destination of a watch or a log: an HTTP response or a WebSocket. */

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { parse } from 'node:querystring';
-import type { ApiRequest, ApiResponse, UserInfo } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, ApiResponse, UserInfo } from '../../../engine/api/Request.ts';
 import { failure } from '../../../engine/apiserver/status.ts';
 
 /** The engine caches and traces tens of thousands of paths, so their length is limited. */

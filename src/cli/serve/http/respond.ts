@@ -1,7 +1,7 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { gzip } from 'node:zlib';
 import { stringify } from 'yaml';
-import type { ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { ApiResponse } from '../../../engine/api/Request.ts';
 import { failure } from '../../../engine/apiserver/status.ts';
 import { TIMED_OUT } from './BodyReader.ts';
 import { encodeList, goJson } from './encodeJson.ts';

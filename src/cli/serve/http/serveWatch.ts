@@ -1,6 +1,6 @@
 import { flag } from '../../../engine/apiserver/query.ts';
 import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
-import type { ApiRequest, WatchEvent } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, WatchEvent } from '../../../engine/api/Request.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { goJson } from './encodeJson.ts';
 import { STALLED_MS } from './respond.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { flag, param } from '../../../engine/apiserver/query.ts';
-import type { ApiRequest } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest } from '../../../engine/api/Request.ts';
 import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
 import { parseRfc3339, rfc3339Micro } from '../../../engine/sim/rfc3339.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';

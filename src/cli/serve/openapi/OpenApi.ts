@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Definition } from '../../../engine/api/apiextensions/customresourcedefinition/fields.ts';
-import type { ApiRequest, ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, ApiResponse } from '../../../engine/api/Request.ts';
 import { noSuchPath } from '../../../engine/apiserver/status.ts';
 import { buildDocument, publishedKinds, versionPath } from './buildDocument.ts';
 import { encodeVersion2 } from './encodeVersion2.ts';

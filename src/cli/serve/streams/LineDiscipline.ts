@@ -1,4 +1,4 @@
-import type { SessionInput } from '../../../engine/apiserver/Request.ts';
+import type { SessionInput } from '../../../engine/api/Request.ts';
 
 /** Models: linux N_TTY_BUF_SIZE */
 const LINE_MAX = 4095;

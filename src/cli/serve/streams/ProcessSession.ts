@@ -5,7 +5,7 @@ import type {
   ApiResponse,
   SessionInput,
   SessionOutput,
-} from '../../../engine/apiserver/Request.ts';
+} from '../../../engine/api/Request.ts';
 import { fromBytes, toBytes } from '../../../engine/shell/text/bytes.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { withStatus } from '../http/respond.ts';

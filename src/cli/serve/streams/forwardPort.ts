@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { ApiRequest, PodRequest } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, PodRequest } from '../../../engine/api/Request.ts';
 import { parseJson } from '../../../engine/runtime/programs/parseJson.ts';
 import type { RedisReply } from '../../../engine/runtime/programs/redis/commands.ts';
 import type { HttpResponse } from '../../../engine/network/sockets/PodServers.ts';

@@ -5,7 +5,7 @@ import { Writable } from 'node:stream';
 import type { WebSocket } from 'ws';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import { flag, params } from '../../../engine/apiserver/query.ts';
-import type { ApiRequest, ApiResponse } from '../../../engine/apiserver/Request.ts';
+import type { ApiRequest, ApiResponse } from '../../../engine/api/Request.ts';
 import { requestInfo } from '../../../engine/apiserver/requestInfo.ts';
 import { badRequest, notModelled } from '../../../engine/apiserver/status.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';

@@ -16,7 +16,7 @@ import {
 import { isOnLoopback } from '../../../engine/apiserver/admission/webhooks.ts';
 import type { WebhookResult } from '../../../engine/apiserver/HostServices.ts';
 import { SUSPENDED } from '../../../engine/apiserver/HostServices.ts';
-import type { ApiCall } from '../../../engine/apiserver/Request.ts';
+import type { ApiCall } from '../../../engine/api/Request.ts';
 import { failure } from '../../../engine/apiserver/status.ts';
 import type { Environment } from '../../../engine/apiserver/Task.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import type { ExecResult } from '../../apiserver/Request.ts';
+import type { ExecResult } from '../../api/Request.ts';
 import type { Cluster } from '../../Cluster.ts';
 import type { Flight } from '../../network/path/Flight.ts';
 import { SECOND } from '../../sim/time.ts';

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { Environment } from '../Task.ts';
 import type { Attributes } from './Attributes.ts';
 

@@ -1,6 +1,6 @@
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { ApiCall, UserInfo } from '../Request.ts';
+import type { ApiCall, UserInfo } from '../../api/Request.ts';
 
 /** A request as passed to admission plugins. Models: apiserver pkg/admission Attributes */
 export interface Attributes {

@@ -1,6 +1,6 @@
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { Environment } from '../Task.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import type { Attributes } from './Attributes.ts';

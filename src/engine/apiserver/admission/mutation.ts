@@ -2,7 +2,7 @@ import { isMap } from '../../../go/json/jsonValue.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { readAs } from '../body/readAs.ts';
-import { jsonPatch, JsonPatchError } from '../patch/jsonPatch.ts';
+import { jsonPatch, JsonPatchError } from '../../api/patch/jsonPatch.ts';
 
 /** Decodes and defaults the result of a policy or webhook. Returns the error as text. */
 export function decodeMutated(kind: Kind, data: unknown): KubeObject | string {

@@ -3,7 +3,7 @@ import { PROJECTED_VOLUME_SOURCE } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodSpec } from '../../api/core/pod/fields.ts';
 import type { ServiceAccount } from '../../api/core/serviceaccount/fields.ts';
 import { formed } from '../../api/fields/decode.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { forbiddenBy } from '../status.ts';
 import { nameSuffix } from '../strategy/newName.ts';
 import type { Environment } from '../Task.ts';

@@ -8,7 +8,7 @@ import { readAs } from '../body/readAs.ts';
 import { parseYaml } from '../body/yamlBody.ts';
 import { fieldValidation } from '../options/writeOptions.ts';
 import { flag, param } from '../query.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { badRequest, failure, plainError } from '../status.ts';
 import { metaOf } from '../strategy/metaOf.ts';

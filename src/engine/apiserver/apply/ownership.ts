@@ -6,7 +6,7 @@ import { MANAGED_FIELDS_ENTRY, OBJECT_META } from '../../api/meta/ObjectMeta.ts'
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { param } from '../query.ts';
-import type { ApiRequest } from '../Request.ts';
+import type { ApiRequest } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { withMetadata } from '../storage.ts';
 import { metaOf } from '../strategy/metaOf.ts';

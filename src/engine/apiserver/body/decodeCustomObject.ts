@@ -2,7 +2,7 @@ import { apiVersionOf } from '../../api/Kind.ts';
 import { invalid } from '../../api/meta/FieldError.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { FieldValidation } from '../options/writeOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { badRequest, invalidObject, warned } from '../status.ts';
 import type { BodyType, DecodedObject } from './readAs.ts';
 import { readAs, strictText, strictWarnings } from './readAs.ts';

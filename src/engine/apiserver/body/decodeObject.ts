@@ -2,7 +2,7 @@ import { apiVersionOf } from '../../api/Kind.ts';
 import { kindOfObject } from '../../api/kinds.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { FieldValidation } from '../options/writeOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { badRequest } from '../status.ts';
 import { emptyLike } from '../storage.ts';
 import { decodeCustomObject } from './decodeCustomObject.ts';

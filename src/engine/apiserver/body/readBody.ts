@@ -1,6 +1,6 @@
 import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
 import { byteLength } from '../../api/meta/names.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { badRequest, failure } from '../status.ts';
 import { parseYaml } from './yamlBody.ts';
 

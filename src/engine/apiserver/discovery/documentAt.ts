@@ -1,5 +1,5 @@
 import type { Definition } from '../../api/apiextensions/customresourcedefinition/fields.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { noSuchPath, noSuchResource, notModelled } from '../status.ts';
 import type { Environment } from '../Task.ts';
 import { discovery, hasOpenapi, isGroup, openapiIndex, rootIndex, UNSERVED } from './documents.ts';

@@ -3,7 +3,7 @@ import { AGGREGATED } from '../../api/helpers/staleDiscovery.ts';
 import type { Definition } from '../../api/apiextensions/customresourcedefinition/fields.ts';
 import { HEALTH_PATHS } from '../health.ts';
 import { negotiate } from '../negotiate.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { withCustom } from './customResources.ts';
 import type { ApiResource, Catalogue } from './resources.ts';
 import { servedResources } from './resources.ts';

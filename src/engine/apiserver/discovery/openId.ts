@@ -1,6 +1,6 @@
 import { ISSUER } from '../../api/core/serviceaccount/token.ts';
 import type { HostServices } from '../HostServices.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 
 const CONFIGURATION = '/.well-known/openid-configuration';
 const KEYS = '/openid/v1/jwks';

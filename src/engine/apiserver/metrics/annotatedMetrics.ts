@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { canonicalQuantity } from '../../api/quantity.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import { param } from '../query.ts';
-import type { ApiCall, ApiResponse } from '../Request.ts';
+import type { ApiCall, ApiResponse } from '../../api/Request.ts';
 import { infoOf } from '../RequestContext.ts';
 import { parseLabelSelector } from '../../api/helpers/parseLabelSelector.ts';
 import { matches } from '../../api/helpers/Requirement.ts';

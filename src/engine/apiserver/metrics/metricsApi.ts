@@ -4,7 +4,13 @@ import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import type { Catalogue } from '../discovery/resources.ts';
 import { param } from '../query.ts';
-import type { ApiCall, ApiRequest, ApiResponse, MetricsCall, MetricsReply } from '../Request.ts';
+import type {
+  ApiCall,
+  ApiRequest,
+  ApiResponse,
+  MetricsCall,
+  MetricsReply,
+} from '../../api/Request.ts';
 import { infoOf } from '../RequestContext.ts';
 import { parseFieldSelector } from '../selectors/fieldSelector.ts';
 import { parseLabelSelector } from '../../api/helpers/parseLabelSelector.ts';

@@ -7,7 +7,7 @@ import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
 import { mediaType } from '../body/readBody.ts';
 import { parseYaml } from '../body/yamlBody.ts';
 import { flag, param, params, parseInteger } from '../query.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { badRequest, invalidOptions } from '../status.ts';
 import { validateDryRun } from './writeOptions.ts';
 

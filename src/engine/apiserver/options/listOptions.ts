@@ -2,7 +2,7 @@ import type { Kind } from '../../api/Kind.ts';
 import type { FieldError } from '../../api/meta/FieldError.ts';
 import { forbidden, notSupported } from '../../api/meta/FieldError.ts';
 import { flag, param, parseInteger } from '../query.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { requestInfo } from '../requestInfo.ts';
 import { checkFields, parseFieldSelector, renamedFields } from '../selectors/fieldSelector.ts';
 import { parseLabelSelector } from '../../api/helpers/parseLabelSelector.ts';

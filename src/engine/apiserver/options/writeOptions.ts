@@ -2,7 +2,7 @@ import type { FieldError } from '../../api/meta/FieldError.ts';
 import { forbidden, invalid, notSupported, required, tooLong } from '../../api/meta/FieldError.ts';
 import { byteLength } from '../../api/meta/names.ts';
 import { param, params } from '../query.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { invalidOptions } from '../status.ts';
 
 const MANAGER_BYTES_MAX = 128;

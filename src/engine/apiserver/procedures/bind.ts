@@ -12,7 +12,7 @@ import { admit } from '../admission/chain.ts';
 import { decodeObject } from '../body/decodeObject.ts';
 import { readBody, tooLarge } from '../body/readBody.ts';
 import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { badRequest, conflict, conflictNamed, notFound, plainError, warned } from '../status.ts';

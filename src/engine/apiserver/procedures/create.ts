@@ -4,7 +4,7 @@ import { decodeObject } from '../body/decodeObject.ts';
 import { readBody, tooLarge } from '../body/readBody.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { alreadyExists, isResponse, plainError, warned, withMessage } from '../status.ts';

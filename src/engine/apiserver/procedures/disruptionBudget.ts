@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { failure, forbiddenBy } from '../status.ts';
 
 interface Condition {

@@ -10,7 +10,7 @@ import { readBody, tooLarge } from '../body/readBody.ts';
 import type { DeleteOptions } from '../options/deleteOptions.ts';
 import { DELETE_OPTIONS, validateDeleteOptions } from '../options/deleteOptions.ts';
 import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { badRequest, invalidOptions, notFound, plainError } from '../status.ts';

@@ -6,7 +6,7 @@ import { tooLarge } from '../body/readBody.ts';
 import type { DeleteOptions } from '../options/deleteOptions.ts';
 import { readDeleteOptions } from '../options/deleteOptions.ts';
 import { isDryRun } from '../options/writeOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { conflict, deleted, notFound, warned } from '../status.ts';

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { tooLarge } from '../body/readBody.ts';
 import { readDeleteOptions } from '../options/deleteOptions.ts';
 import { isDryRun } from '../options/writeOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import { keyOf } from '../storage.ts';

@@ -10,9 +10,9 @@ import type { BodyType } from '../body/readAs.ts';
 import { decodeObject } from '../body/decodeObject.ts';
 import { readBody, tooLarge } from '../body/readBody.ts';
 import { checkWriteOptions, fieldValidation, isDryRun } from '../options/writeOptions.ts';
-import { applyPatch, isApply, patchType } from '../patch/applyPatch.ts';
+import { applyPatch, isApply, patchType } from '../body/applyPatch.ts';
 import { parseVersion } from '../query.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { contextOf } from '../RequestContext.ts';
 import {

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Attributes } from '../admission/Attributes.ts';
 import type { RequestContext } from '../RequestContext.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { warned } from '../status.ts';
 import type { Outcome } from '../Task.ts';
 

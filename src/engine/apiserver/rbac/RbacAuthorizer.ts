@@ -1,6 +1,6 @@
 import type { PolicyRule, RoleRef, Subject } from '../../api/rbac/policyRule.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { UserInfo } from '../Request.ts';
+import type { UserInfo } from '../../api/Request.ts';
 import type { Environment } from '../Task.ts';
 
 /** An action to authorize. Models: apiserver pkg/authorization/authorizer Attributes */

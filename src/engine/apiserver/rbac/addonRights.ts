@@ -1,5 +1,5 @@
 import { RBAC_GROUP } from '../../api/rbac/subjects.ts';
-import type { ApiRequest, UserInfo } from '../Request.ts';
+import type { ApiRequest, UserInfo } from '../../api/Request.ts';
 import type { RequestInfo } from '../requestInfo.ts';
 import type { Environment } from '../Task.ts';
 

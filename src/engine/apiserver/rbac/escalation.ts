@@ -1,5 +1,5 @@
 import type { PolicyRule } from '../../api/rbac/policyRule.ts';
-import type { UserInfo } from '../Request.ts';
+import type { UserInfo } from '../../api/Request.ts';
 import type { Environment } from '../Task.ts';
 import { rulesOf } from './RbacAuthorizer.ts';
 

@@ -1,6 +1,6 @@
 import type { Alternative } from '../../api/Alternative.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { ObjectList } from './render.ts';
 
 /** Converts a response's objects to the requested version; a Status is unchanged. */

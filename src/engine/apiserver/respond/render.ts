@@ -3,7 +3,7 @@ import { internalPackage } from '../body/decodeObject.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { SimTime } from '../../sim/time.ts';
 import type { OutputMedia } from '../negotiate.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { badRequest, failure } from '../status.ts';
 import { partialOf } from './partialMetadata.ts';
 import { tableOf } from './table.ts';

@@ -4,7 +4,7 @@ import { invalid } from '../../api/meta/FieldError.ts';
 import type { PolicyRule } from '../../api/rbac/policyRule.ts';
 import type { Access } from '../rbac/RbacAuthorizer.ts';
 import { decide, rulesOf } from '../rbac/RbacAuthorizer.ts';
-import type { ApiResponse, UserInfo } from '../Request.ts';
+import type { ApiResponse, UserInfo } from '../../api/Request.ts';
 import { badRequest, invalidObject } from '../status.ts';
 import type { Environment } from '../Task.ts';
 import type { AccessReview, AccessSpec, RulesReview } from './fields.ts';

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { TokenFile } from '../authenticate.ts';
-import type { ApiResponse, UserInfo } from '../Request.ts';
+import type { ApiResponse, UserInfo } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { badRequest, conflictNamed, invalidObject, notFound } from '../status.ts';
 import { accountUser } from '../serviceAccountNames.ts';

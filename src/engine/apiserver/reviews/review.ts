@@ -4,7 +4,7 @@ import { readBody, tooLarge, TYPES } from '../body/readBody.ts';
 import type { TokenFile } from '../authenticate.ts';
 import { userOf } from '../authenticate.ts';
 import { checkWriteOptions, fieldValidation } from '../options/writeOptions.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import type { RequestInfo } from '../requestInfo.ts';
 import { failure, warned } from '../status.ts';

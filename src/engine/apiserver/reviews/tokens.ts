@@ -1,5 +1,5 @@
 import { SECOND } from '../../sim/time.ts';
-import type { UserInfo } from '../Request.ts';
+import type { UserInfo } from '../../api/Request.ts';
 import { accountGroups, accountUser } from '../serviceAccountNames.ts';
 import type { Environment } from '../Task.ts';
 import type { Bound } from '../../api/core/serviceaccount/token.ts';

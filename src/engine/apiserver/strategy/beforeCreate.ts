@@ -9,7 +9,7 @@ import {
 import type { Prng } from '../../sim/Prng.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { invalidObject } from '../status.ts';
 import { emptyLike, withMetadata } from '../storage.ts';
 import { metaOf } from './metaOf.ts';

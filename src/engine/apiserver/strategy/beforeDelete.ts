@@ -4,7 +4,7 @@ import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';
 import { parseRfc3339, rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import type { DeleteOptions } from '../options/deleteOptions.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { conflictNamed } from '../status.ts';
 import { deletionFinalizers, withFinalizers } from './dependents.ts';
 import { metaOf } from './metaOf.ts';

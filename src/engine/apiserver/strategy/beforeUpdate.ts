@@ -9,7 +9,7 @@ import {
   validateObjectMetaUpdate,
 } from '../../api/meta/validateObjectMeta.ts';
 import type { SimTime } from '../../sim/time.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { invalidObject } from '../status.ts';
 import { metaOf } from './metaOf.ts';
 

@@ -2,7 +2,7 @@ import { withFormField } from '../../api/fields/decode.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';
 import { OBJECT_META } from '../../api/meta/ObjectMeta.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { RequestInfo } from '../requestInfo.ts';
 import { badRequest } from '../status.ts';
 import { withMetadata } from '../storage.ts';

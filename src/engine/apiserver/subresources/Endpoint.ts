@@ -2,7 +2,7 @@ import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { SimTime } from '../../sim/time.ts';
 import type { BodyType } from '../body/readAs.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 
 /** The handling of an object's path or of one of its subresources. */
 export interface Endpoint {

@@ -2,7 +2,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { KubeletClient } from '../KubeletClient.ts';
 import type { ProxyClient } from '../ProxyClient.ts';
 import { param, params } from '../query.ts';
-import type { ApiResponse, PodRequest, SessionInput } from '../Request.ts';
+import type { ApiResponse, PodRequest, SessionInput } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { badRequest, notFound } from '../status.ts';
 import type { Environment } from '../Task.ts';

@@ -4,7 +4,7 @@ import type { FieldError } from '../../api/meta/FieldError.ts';
 import { forbidden, invalid } from '../../api/meta/FieldError.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import { param, params, parseInteger } from '../query.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { badRequest, invalidObject } from '../status.ts';
 
 interface Named {

@@ -3,7 +3,7 @@ import type { Service } from '../../api/core/service/fields.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { ProxyClient } from '../ProxyClient.ts';
 import { params } from '../query.ts';
-import type { ApiRequest, ApiResponse } from '../Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import { badRequest, failure, notFound, notModelled } from '../status.ts';
 import type { Environment } from '../Task.ts';

@@ -8,7 +8,7 @@ import type { KubeObject, LabelSelector } from '../../api/meta/ObjectMeta.ts';
 import { kindStruct } from '../../api/meta/ObjectMeta.ts';
 import type { TablePrinter } from '../../api/meta/TablePrinter.ts';
 import { age, AGE_COLUMN, column, NAME_COLUMN } from '../../api/meta/TablePrinter.ts';
-import type { ApiResponse } from '../Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { badRequest, invalidObject, serverError } from '../status.ts';
 import type { Endpoint } from './Endpoint.ts';
 

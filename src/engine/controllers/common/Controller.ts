@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import type { ApiResponse } from '../../apiserver/Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 import { EventRecorder } from '../../client/EventRecorder.ts';
 import { WorkQueue } from '../../client/WorkQueue.ts';

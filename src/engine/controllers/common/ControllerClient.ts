@@ -1,4 +1,4 @@
-import type { UserInfo } from '../../apiserver/Request.ts';
+import type { UserInfo } from '../../api/Request.ts';
 import type { AnswerStep, ApiClient, ClientRequest } from '../../client/ApiClient.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import type { DataOf, PartName, StepsOf } from '../../sim/Steps.ts';

@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../../apiserver/Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 
 interface Refused {
   readonly message?: string;

@@ -4,7 +4,7 @@ import { apiVersionOf } from '../../api/Kind.ts';
 import { kindOfObject } from '../../api/kinds.ts';
 import type { ScalingDecision } from '../../api/metrics/ScalingDecision.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
-import type { ApiResponse } from '../../apiserver/Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';
 import type { Informer } from '../../client/Informer.ts';
 import { keyOfObject } from '../../client/Informer.ts';

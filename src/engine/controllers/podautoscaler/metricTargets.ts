@@ -5,7 +5,7 @@ import type {
 import type { LabelSelector } from '../../api/meta/ObjectMeta.ts';
 import type { MetricCalculation } from '../../api/metrics/ScalingDecision.ts';
 import { canonicalQuantity, milliValue } from '../../api/quantity.ts';
-import type { ApiResponse } from '../../apiserver/Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import { objectSamples, resourceSamples, valueSamples } from './metricsClient.ts';
 import type { Samples } from './podMetrics.ts';
 import type { Proposal, Workload } from './replicaCalculator.ts';

@@ -3,7 +3,7 @@ import { KINDS } from '../../api/kinds.ts';
 import type { MetricValue, PodMetrics } from '../../api/metrics/ResourceMetrics.ts';
 import { RESOURCE_METRICS } from '../../api/metrics/ResourceMetrics.ts';
 import { milliValue } from '../../api/quantity.ts';
-import type { ApiRequest, ApiResponse } from '../../apiserver/Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import { SECOND } from '../../sim/time.ts';
 import { messageOf } from '../common/refusal.ts';

@@ -7,7 +7,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { ScalingDecision } from '../../api/metrics/ScalingDecision.ts';
 import { milliValue } from '../../api/quantity.ts';
-import type { ApiResponse } from '../../apiserver/Request.ts';
+import type { ApiResponse } from '../../api/Request.ts';
 import type { Measured, MetricStatus } from './metricTargets.ts';
 import { measure, metricName } from './metricTargets.ts';
 import type { Past } from './normalize.ts';

@@ -9,7 +9,7 @@ import { SECOND } from '../../sim/time.ts';
 import { klog } from '../../startup/klog.ts';
 import { ownContainer } from '../../startup/OwnContainer.ts';
 import type { FailureCause } from '../../startup/ProgramFailure.ts';
-import type { ProxyConfig } from '../rules/model/ProxyConfig.ts';
+import type { ProxyConfig } from '../../network/rules/model/ProxyConfig.ts';
 import type { ProxySettings } from './readProxySettings.ts';
 
 /** The defaults of `conntrack`. */

@@ -17,7 +17,7 @@ import { commandFailed, missingFile } from '../../startup/ServerStart.ts';
 import { isUnmodelled, settingsOf } from '../../startup/SettingTable.ts';
 import type { ProxyFile } from '../ProxyFile.ts';
 import { IPVS_SCHEDULERS } from '../ProxyFile.ts';
-import type { ProxyConfig } from '../rules/model/ProxyConfig.ts';
+import type { ProxyConfig } from '../../network/rules/model/ProxyConfig.ts';
 import type { ProxyValues } from './decodeProxyConfig.ts';
 import { decodeProxyConfig } from './decodeProxyConfig.ts';
 import { FLAG_OF_KEY, PROXY_FLAGS, PROXY_KEYS } from './proxyTable.ts';

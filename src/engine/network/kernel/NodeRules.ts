@@ -1,8 +1,8 @@
 import type { ClusterProxyMode } from '../../api/ClusterCommand.ts';
-import type { IptablesKernel } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
-import type { IpvsData } from '../../kubeproxy/rules/ipvs/IpvsKernel.ts';
-import type { NftOwn } from '../../kubeproxy/rules/nftables/NftData.ts';
-import type { NftData } from '../../kubeproxy/rules/nftables/NftTable.ts';
+import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
+import type { IpvsData } from '../rules/ipvs/IpvsKernel.ts';
+import type { NftOwn } from '../rules/nftables/NftData.ts';
+import type { NftData } from '../rules/nftables/NftTable.ts';
 
 /** kube-proxy's rules in a node's kernel. Plain data; nodes with equal rules share it. */
 export type NodeRules =

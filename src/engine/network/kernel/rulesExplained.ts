@@ -1,29 +1,29 @@
-import { explainChain, explainIptables } from '../../kubeproxy/rules/explain/explainIptables.ts';
+import { explainChain, explainIptables } from '../rules/explain/explainIptables.ts';
 import {
   explainIpset,
   explainRealServer,
   explainScheduler,
   explainVirtualServer,
-} from '../../kubeproxy/rules/explain/explainIpvs.ts';
+} from '../rules/explain/explainIpvs.ts';
 import {
   explainNft,
   explainNftChain,
   explainNftElement,
   explainNftSet,
-} from '../../kubeproxy/rules/explain/explainNft.ts';
-import type { Explanation } from '../../kubeproxy/rules/explain/Explanation.ts';
-import type { IptablesKernel } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
-import { savedRule } from '../../kubeproxy/rules/iptables/ruleText.ts';
-import { IPSET_NAMES } from '../../kubeproxy/rules/ipvs/ipsets.ts';
-import type { IpvsData } from '../../kubeproxy/rules/ipvs/IpvsKernel.ts';
-import { hostPort } from '../../kubeproxy/rules/model/ipFamily.ts';
-import type { NftOwn } from '../../kubeproxy/rules/nftables/NftData.ts';
-import { wholeTable } from '../../kubeproxy/rules/nftables/NftData.ts';
-import { listedRule } from '../../kubeproxy/rules/nftables/nftList.ts';
-import type { NftElement } from '../../kubeproxy/rules/nftables/NftRule.ts';
-import type { NftData } from '../../kubeproxy/rules/nftables/NftTable.ts';
-import { contentsOf } from '../../kubeproxy/rules/nftables/NftTable.ts';
-import { elementText } from '../../kubeproxy/rules/nftables/nftText.ts';
+} from '../rules/explain/explainNft.ts';
+import type { Explanation } from '../rules/explain/Explanation.ts';
+import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
+import { savedRule } from '../rules/iptables/ruleText.ts';
+import { IPSET_NAMES } from '../rules/ipvs/ipsets.ts';
+import type { IpvsData } from '../rules/ipvs/IpvsKernel.ts';
+import { hostPort } from '../rules/model/ipFamily.ts';
+import type { NftOwn } from '../rules/nftables/NftData.ts';
+import { wholeTable } from '../rules/nftables/NftData.ts';
+import { listedRule } from '../rules/nftables/nftList.ts';
+import type { NftElement } from '../rules/nftables/NftRule.ts';
+import type { NftData } from '../rules/nftables/NftTable.ts';
+import { contentsOf } from '../rules/nftables/NftTable.ts';
+import { elementText } from '../rules/nftables/nftText.ts';
 import { lineId } from './lineId.ts';
 import type { NodeRules } from './NodeRules.ts';
 

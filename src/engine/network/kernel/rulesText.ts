@@ -1,9 +1,9 @@
-import type { IptablesKernel } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
-import { saveText } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
-import type { IpvsData } from '../../kubeproxy/rules/ipvs/IpvsKernel.ts';
-import { ipsetText, ipvsadmText } from '../../kubeproxy/rules/ipvs/ipvsText.ts';
-import { wholeTable } from '../../kubeproxy/rules/nftables/NftData.ts';
-import { listTable } from '../../kubeproxy/rules/nftables/nftList.ts';
+import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
+import { saveText } from '../rules/iptables/IptablesKernel.ts';
+import type { IpvsData } from '../rules/ipvs/IpvsKernel.ts';
+import { ipsetText, ipvsadmText } from '../rules/ipvs/ipvsText.ts';
+import { wholeTable } from '../rules/nftables/NftData.ts';
+import { listTable } from '../rules/nftables/nftList.ts';
 import type { NodeRules } from './NodeRules.ts';
 
 /** One table of a node's kernel as its tool prints it. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
-import { FRESH_KERNEL } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
-import { applyIptables, syncIptables } from '../../kubeproxy/rules/iptables/syncIptables.ts';
-import { ProxyTracker } from '../../kubeproxy/rules/model/ProxyTracker.ts';
+import { FRESH_KERNEL } from '../rules/iptables/IptablesKernel.ts';
+import { applyIptables, syncIptables } from '../rules/iptables/syncIptables.ts';
+import { ProxyTracker } from '../rules/model/ProxyTracker.ts';
 import { iptablesNetfilter } from './IptablesNetfilter.ts';
 import type { HookEnv, HookPacket } from './Netfilter.ts';
 import { NO_RECENT } from './RecentList.ts';

@@ -1,10 +1,6 @@
-import type { Chains, IptablesKernel } from '../../kubeproxy/rules/iptables/IptablesKernel.ts';
-import type {
-  IptablesMatch,
-  IptablesRule,
-  IptablesTable,
-} from '../../kubeproxy/rules/iptables/IptablesRule.ts';
-import { writtenRule } from '../../kubeproxy/rules/iptables/ruleText.ts';
+import type { Chains, IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
+import type { IptablesMatch, IptablesRule, IptablesTable } from '../rules/iptables/IptablesRule.ts';
+import { writtenRule } from '../rules/iptables/ruleText.ts';
 import type { Hook, HookEnv, HookPacket, HookResult, Netfilter, RuleHit } from './Netfilter.ts';
 import { inRange } from './ranges.ts';
 

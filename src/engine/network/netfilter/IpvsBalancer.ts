@@ -1,6 +1,6 @@
 import { PMap } from '../../sim/PMap.ts';
-import type { RealServer, VirtualServer } from '../../kubeproxy/rules/ipvs/IpvsKernel.ts';
-import { hostPort } from '../../kubeproxy/rules/model/ipFamily.ts';
+import type { RealServer, VirtualServer } from '../rules/ipvs/IpvsKernel.ts';
+import { hostPort } from '../rules/model/ipFamily.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { HookPacket } from './Netfilter.ts';
 import { addressHash, hash32, maglevTable } from './ipvsHash.ts';

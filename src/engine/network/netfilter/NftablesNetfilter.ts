@@ -1,12 +1,7 @@
-import type { IPFamily } from '../../kubeproxy/rules/model/ipFamily.ts';
-import type {
-  NftElement,
-  NftPart,
-  NftRule,
-  NftVerdict,
-} from '../../kubeproxy/rules/nftables/NftRule.ts';
-import type { NftLookup } from '../../kubeproxy/rules/nftables/NftData.ts';
-import { nftRuleBody } from '../../kubeproxy/rules/nftables/nftText.ts';
+import type { IPFamily } from '../rules/model/ipFamily.ts';
+import type { NftElement, NftPart, NftRule, NftVerdict } from '../rules/nftables/NftRule.ts';
+import type { NftLookup } from '../rules/nftables/NftData.ts';
+import { nftRuleBody } from '../rules/nftables/nftText.ts';
 import type { Hook, HookEnv, HookPacket, HookResult, Netfilter, RuleHit } from './Netfilter.ts';
 import { inRange } from './ranges.ts';
 

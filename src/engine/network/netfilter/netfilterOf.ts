@@ -1,5 +1,5 @@
-import { ipvsLookup } from '../../kubeproxy/rules/ipvs/IpvsData.ts';
-import { nftLookup } from '../../kubeproxy/rules/nftables/NftData.ts';
+import { ipvsLookup } from '../rules/ipvs/IpvsData.ts';
+import { nftLookup } from '../rules/nftables/NftData.ts';
 import type { NodeRules } from '../kernel/NodeRules.ts';
 import { iptablesNetfilter } from './IptablesNetfilter.ts';
 import type { IpvsBalancer } from './IpvsBalancer.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
-import { ProxyTracker } from '../../kubeproxy/rules/model/ProxyTracker.ts';
-import { UserspaceProxier } from '../../kubeproxy/rules/userspace/UserspaceProxier.ts';
+import { ProxyTracker } from '../rules/model/ProxyTracker.ts';
+import { UserspaceProxier } from '../rules/userspace/UserspaceProxier.ts';
 import { iptablesNetfilter } from './IptablesNetfilter.ts';
 import type { NodeJudgement } from './judgeAtNode.ts';
 import { judgeAtNode } from './judgeAtNode.ts';

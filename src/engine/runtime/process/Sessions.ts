@@ -1,4 +1,4 @@
-import type { SessionOutput } from '../../apiserver/Request.ts';
+import type { SessionOutput } from '../../api/Request.ts';
 import { TEXT_MAX } from '../../shell/limits.ts';
 import type { Stream } from '../../shell/SystemHost.ts';
 import type { Actor } from '../../sim/Actor.ts';

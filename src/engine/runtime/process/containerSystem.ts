@@ -1,4 +1,4 @@
-import type { SessionInput } from '../../apiserver/Request.ts';
+import type { SessionInput } from '../../api/Request.ts';
 import { Files } from '../../shell/Files.ts';
 import { findProgram } from '../../shell/system/findProgram.ts';
 import type { NewSession } from '../../shell/SystemHost.ts';

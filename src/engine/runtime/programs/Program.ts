@@ -1,4 +1,4 @@
-import type { ApiRequest, ApiResponse } from '../../apiserver/Request.ts';
+import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import type { DatagramRequest, HttpRequest } from '../../network/client/NetRequest.ts';
 import type { Finding } from '../../network/client/NetTask.ts';
 import type { Received } from '../../network/client/tools/NetAccess.ts';

@@ -1,6 +1,6 @@
 import type { NodeMetrics, PodMetrics, ResourceUsage } from '../../api/metrics/ResourceMetrics.ts';
 import { canonicalQuantity } from '../../api/quantity.ts';
-import type { MetricsCall, MetricsReply } from '../../apiserver/Request.ts';
+import type { MetricsCall, MetricsReply } from '../../api/Request.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import type { PMap } from '../../sim/PMap.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';

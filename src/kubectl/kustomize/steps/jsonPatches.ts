@@ -1,5 +1,5 @@
-import type { JsonPatchOp } from '../../../engine/apiserver/patch/jsonPatch.ts';
-import { jsonPatch, JsonPatchError } from '../../../engine/apiserver/patch/jsonPatch.ts';
+import type { JsonPatchOp } from '../../../engine/api/patch/jsonPatch.ts';
+import { jsonPatch, JsonPatchError } from '../../../engine/api/patch/jsonPatch.ts';
 import { isMap } from '../../../go/json/jsonValue.ts';
 import { BuildError } from '../BuildError.ts';
 import type { Resource } from '../Resource.ts';

@@ -1,4 +1,4 @@
-import type { ExecResult } from '../../../engine/apiserver/Request.ts';
+import type { ExecResult } from '../../../engine/api/Request.ts';
 import {
   absolutePath,
   baseName,

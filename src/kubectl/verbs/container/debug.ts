@@ -12,7 +12,7 @@ import { changeContainers } from '../set/podSpec.ts';
 import { attaches, attachNew } from './attach.ts';
 import { STREAM_FLAGS } from './session.ts';
 import { namedObject } from './target.ts';
-import { mergePatch } from '../../../engine/apiserver/patch/mergePatch.ts';
+import { mergePatch } from '../../../engine/api/patch/mergePatch.ts';
 import { decodeFile } from '../../manifest/decodeFile.ts';
 import { readManifest } from '../../manifest/readManifest.ts';
 

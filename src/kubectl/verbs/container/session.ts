@@ -1,4 +1,4 @@
-import type { SessionInput, SessionOutput } from '../../../engine/apiserver/Request.ts';
+import type { SessionInput, SessionOutput } from '../../../engine/api/Request.ts';
 import type { Env, Invocation } from '../../cli/Command.ts';
 import type { FlagTable } from '../../cli/flags.ts';
 import { ExitError } from '../../client/errors.ts';

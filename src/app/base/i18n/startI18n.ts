@@ -1,0 +1,58 @@
+import type { BackendModule } from 'i18next';
+import i18next from 'i18next';
+import { initReactI18next } from 'react-i18next';
+import { formatNumber } from '../kit/formatNumber.ts';
+import { FIRST_TEXTS } from './firstTexts.ts';
+import { josa } from '../../../protocol/josa.ts';
+import type { Language } from './languages.ts';
+import { loadTexts } from './loadTexts.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+/** Each `NAME.LANGUAGE.json` of the page is the namespace NAME of i18next. */
+const FILES = Object.entries(
+  import.meta.glob<Texts>(['../../**/*.??.json', '!../../*/*/panel.*.json'], { import: 'default' }),
+);
+
+const backend: BackendModule = {
+  type: 'backend',
+  callbackApi: false,
+  init: () => undefined,
+  read: async (language: string, namespace: string): Promise<Texts> => {
+    const found = FILES.find(([path]) => path.endsWith(`/${namespace}.${language}.json`));
+    if (!found) throw new Error(`no texts ${namespace}.${language}.json`);
+    return found[1]();
+  },
+};
+
+/** Loads the texts of the first picture. Keys are flat: a dot in one means nothing. */
+export async function startI18n(lang: Language): Promise<void> {
+  i18next.use({ type: 'postProcessor', name: 'josa', process: josa });
+  i18next.use(backend).use(initReactI18next);
+  await i18next.init({
+    lng: lang,
+    fallbackLng: false,
+    load: 'currentOnly',
+    ns: FIRST_TEXTS,
+    defaultNS: 'frame',
+    keySeparator: false,
+    postProcess: ['josa'],
+    interpolation: { escapeValue: false },
+    react: { useSuspense: false },
+    parseMissingKeyHandler: (key: string, _: unknown, options?: { ns?: string }) =>
+      i18next.hasLoadedNamespace(options?.ns ?? 'frame') ? key : '',
+  });
+  i18next.services.formatter?.add('grouped', formatNumber);
+  await loadTexts(lang, FIRST_TEXTS);
+  document.documentElement.lang = lang;
+}
+
+/**
+ * Switches the language of the page, with all texts loaded so far; rejects when they fail to load.
+ */
+export async function switchLanguage(lang: Language): Promise<void> {
+  const { data } = i18next.services.resourceStore;
+  await loadTexts(lang, Object.keys(data[i18next.language] ?? {}));
+  await i18next.changeLanguage(lang);
+  document.documentElement.lang = lang;
+}

@@ -1,0 +1,122 @@
+import { suggestions } from '../../../kubectl/cli/suggestions.ts';
+import { ALL_SCENARIOS } from '../../../scenarios/scenarios.ts';
+import { TEMPLATES } from '../../../scenarios/templates.ts';
+import { LANGUAGES } from '../i18n/languages.ts';
+import { durationMs } from '../session/durationMs.ts';
+import { PANELS } from '../stores/panels.ts';
+import { PROXY_MODES } from '../stores/proxyModes.ts';
+import { MATRIX, VIEWS } from '../stores/views.ts';
+import type { Address, LinkStep } from './address.ts';
+import { fragmentParameters, queryParameters, STEP_NAMES, stepsOf } from './address.ts';
+import { BLOCK_PANELS, embedNames, FIGURES } from './blockPanels.ts';
+import type { LinkProblem } from './linkStore.ts';
+import { PACES } from './readSettings.ts';
+
+const STEPS_MAX = 100;
+const WAIT_MAX_MS = 3_600_000;
+
+/** The values of the parameters that have a fixed set of them. */
+export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
+  ['template', TEMPLATES.map((t) => t.id)],
+  ['mode', PROXY_MODES],
+  ['panel', [...PANELS, 'why', 'links']],
+  ['scenario', ALL_SCENARIOS.map((s) => s.id)],
+  ['pace', PACES.map(String)],
+  ['lang', LANGUAGES.map((l) => l.id)],
+  ['theme', ['light', 'dark']],
+  ['paused', ['0', '1']],
+  ['details', ['0', '1']],
+  ['view', VIEWS],
+  ['embed', [...BLOCK_PANELS, ...FIGURES]],
+  ['height', ['auto']],
+  ['figure', ['0', '1']],
+  ['start', ['visible', 'click']],
+]);
+
+/** These start a cluster of their own; the lessons validate them. */
+const LESSON_NAMES = ['lesson', 'course', 'exam', 'lecture'];
+const FRAGMENT_NAMES = [...STEP_NAMES, 'panel', 'select', 'lesson', 'lecture', 'step'];
+const NAMES = [
+  ...new Set([...FRAGMENT_NAMES, ...CHOICES.keys(), ...LESSON_NAMES, 'seed', 'live', 'show']),
+];
+
+/** The valid parts of a link, and its mistakes. */
+export interface Link {
+  readonly steps: readonly LinkStep[];
+  /** Are '' when absent. */
+  readonly panel: string;
+  readonly select: string;
+  readonly problems: readonly LinkProblem[];
+}
+
+function valueProblem(name: string, value: string): LinkProblem | undefined {
+  const choices = CHOICES.get(name);
+  if (choices) {
+    const wrong = (name === 'embed' ? embedNames(value) : [value]).find(
+      (v) => !choices.includes(v),
+    );
+    if (wrong === undefined) return undefined;
+    const [similar] = wrong.length > 3 ? suggestions(wrong.slice(0, 40), choices) : [];
+    return {
+      name,
+      value: wrong,
+      reason: similar ? 'typo' : 'choice',
+      detail: similar ?? choices.join(', '),
+    };
+  }
+  // Browsers put this character in the place of escaped bytes that are not UTF-8.
+  if (value.includes('\uFFFD')) return { name, value, reason: 'encoding' };
+  if (value.trim() === '') return { name, value, reason: 'empty' };
+  if (name === 'show' && value !== MATRIX && !value.startsWith('Pod/'))
+    return { name, value, reason: 'choice', detail: `${MATRIX}, Pod/NAMESPACE/NAME` };
+  if (name === 'wait' && !(durationMs(value) <= WAIT_MAX_MS))
+    return { name, value, reason: 'wait' };
+  if (name === 'seed' && !(Number.isSafeInteger(+value) && +value >= 0))
+    return { name, value, reason: 'seed' };
+  return undefined;
+}
+
+/** Other sites add parameters to a query (`utm_source`), so there only near misses are reported. */
+function parameterProblem(
+  name: string,
+  value: string,
+  inFragment: boolean,
+): LinkProblem | undefined {
+  if ((inFragment ? FRAGMENT_NAMES : NAMES).includes(name)) return valueProblem(name, value);
+  if (NAMES.includes(name)) return { name, value, reason: 'place' };
+  const similar = suggestions(name.slice(0, 40), NAMES).find(
+    (n) => name.length > 3 && n[0] === name[0]!.toLowerCase(),
+  );
+  if (similar) return { name, value, reason: 'typo', detail: `${similar}=` };
+  return inFragment
+    ? { name, value, reason: 'name', detail: FRAGMENT_NAMES.join(', ') }
+    : undefined;
+}
+
+/** Validates an address. A wrong parameter is reported and omitted; the others still apply. */
+export function parseLink(address: Address): Link {
+  const query = [...queryParameters(address.search)];
+  const fragment = [...fragmentParameters(address.hash)];
+  const all = new Map([...query, ...fragment]);
+  const problems = [
+    ...query.flatMap(([name, value]) => parameterProblem(name, value, false) ?? []),
+    ...fragment.flatMap(([name, value]) => parameterProblem(name, value, true) ?? []),
+  ];
+  const steps = stepsOf(address).filter(({ name, value }) => !valueProblem(name, value));
+  const hasOwnCluster =
+    LESSON_NAMES.some((name) => all.has(name)) || address.hash.startsWith('#run=');
+  const [cut] = steps.splice(hasOwnCluster ? 0 : STEPS_MAX);
+  if (cut)
+    problems.push({
+      ...cut,
+      reason: hasOwnCluster ? 'conflict' : 'count',
+      detail: String(STEPS_MAX),
+    });
+  const panel = all.get('panel') ?? '';
+  return {
+    steps,
+    panel: valueProblem('panel', panel) ? '' : panel,
+    select: all.get('select') ?? '',
+    problems,
+  };
+}

@@ -1,0 +1,58 @@
+import type { Pace } from '../../../protocol/Pace.ts';
+import type { Language } from '../i18n/languages.ts';
+import { LANGUAGES } from '../i18n/languages.ts';
+import { storage } from '../kit/storage.ts';
+import { queryParameters, stepsOf } from './address.ts';
+
+/** The values of `pace`. */
+export const PACES: readonly Pace[] = ['story', 0.1, 1, 10, 100, 1000, 'max'];
+
+/** Where the browser keeps the theme that was chosen last. */
+export const THEME_KEY = 'kubarium.theme';
+
+/** The settings in the page's URL. */
+export interface Settings {
+  readonly scenario: string;
+  readonly seed: number;
+  readonly lang: Language;
+  readonly theme: 'light' | 'dark';
+  readonly paused: boolean;
+  readonly pace: Pace;
+  /** The panels of a block in another page, separated by commas; '' for the whole page. */
+  readonly embed: string;
+  /** The token for the cluster of `kubarium serve`; '' for a cluster in this tab. */
+  readonly live: string;
+}
+
+function languageOf(asked: string): Language | undefined {
+  return LANGUAGES.find(({ id }) => id === asked)?.id;
+}
+
+/**
+ * Reads the query; anything it does not understand becomes the default. Without a theme in the address
+ * the one chosen last holds.
+ */
+export function readSettings(search: string): Settings {
+  const q = queryParameters(search);
+  const seed = Number(q.get('seed') ?? 1);
+  const [own = ''] = navigator.language.split('-');
+  const lang = languageOf(q.get('lang') ?? '') ?? languageOf(own) ?? 'en';
+  const dark = window.matchMedia('(prefers-color-scheme: dark)').matches;
+  const chosen = q.has('embed') ? null : storage.read(THEME_KEY);
+  const theme = q.get('theme') ?? chosen ?? (dark ? 'dark' : 'light');
+  return {
+    scenario: q.get('scenario') ?? '',
+    seed: Number.isSafeInteger(seed) && seed >= 0 ? seed : 1,
+    lang,
+    theme: theme === 'dark' ? 'dark' : 'light',
+    paused: q.get('paused') === '1',
+    pace: PACES.find((p) => String(p) === q.get('pace')) ?? 'story',
+    embed: q.has('embed') ? q.get('embed') || 'map' : '',
+    live: q.get('live') ?? '',
+  };
+}
+
+/** Returns the settings with which a new cluster starts: paused, if steps of a link come first. */
+export function forNewCluster(settings: Settings): Settings {
+  return { ...settings, paused: settings.paused || stepsOf(window.location).length > 0 };
+}

@@ -1,0 +1,183 @@
+import type { RunInput } from '../../../protocol/RunInput.ts';
+
+type Stamp = RunInput['until'];
+type RecordedCommand = RunInput['commands'][number];
+
+/** A shareable run: its whole input, the moment, and the expected result. */
+export interface SharedRun {
+  readonly format: 1;
+  /** Revision of the engine that ran it. */
+  readonly engine: string;
+  readonly scenario: string;
+  readonly seed: number;
+  readonly commands: readonly RecordedCommand[];
+  readonly until: Stamp;
+  /** State hash at `until`. */
+  readonly hash: string;
+  /** Address of what was selected, or ''. */
+  readonly selected: string;
+  /** The selected hop: the root of its story and its number there. */
+  readonly hop?: { readonly root: number; readonly n: number };
+  /** The manifest that the editor showed. */
+  readonly file: { readonly name: string; readonly text: string };
+}
+
+/** Why a code could not be read. */
+export type ShareProblem = 'damaged' | 'foreign' | 'format' | 'content' | 'size';
+
+/** A share code that cannot be opened; the message has the details. */
+export class ShareError extends Error {
+  readonly problem: ShareProblem;
+  constructor(problem: ShareProblem, message: string) {
+    super(message);
+    this.problem = problem;
+  }
+}
+
+const PREFIX = '#run=';
+const FORMAT = '1.';
+
+/** Maximum decompressed size, since a small code could expand to gigabytes. */
+const TEXT_MAX = 20_000_000;
+
+const DOES = new Set([
+  'cancel',
+  'configureScheduler',
+  'addWorker',
+  'removeWorker',
+  'proxyMode',
+  'traffic',
+  'load',
+  'stopLoad',
+  'writeFile',
+  'reloadUnits',
+  'kubeadm',
+  'break',
+]);
+
+/**
+ * Extracts the code from a text, which may have a byte order mark, wrapped lines or the whole link.
+ * Ignores anything that programs append to a link.
+ */
+export function codeIn(text: string): string {
+  const bare = text.replace(/[\s\uFEFF]/g, '');
+  const at = bare.indexOf(PREFIX);
+  const code = at < 0 ? bare : bare.slice(at + PREFIX.length);
+  return /^\d+\.[\w-]+/.exec(code)?.[0] ?? code;
+}
+
+/** Returns the code in the page's address, or undefined. */
+export function codeInAddress(hash: string): string | undefined {
+  return hash.startsWith(PREFIX) ? codeIn(hash) : undefined;
+}
+
+/** Returns the address that opens a run. */
+export function addressOf(page: string, code: string): string {
+  return `${page}${PREFIX}${code}`;
+}
+
+function toBase64Url(bytes: Uint8Array): string {
+  let text = '';
+  for (const b of bytes) text += String.fromCodePoint(b);
+  return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+function fromBase64Url(code: string): Uint8Array<ArrayBuffer> {
+  const text = atob(code.replaceAll('-', '+').replaceAll('_', '/'));
+  return Uint8Array.from(text, (c) => c.codePointAt(0)!);
+}
+
+function through(bytes: Uint8Array<ArrayBuffer>, by: CompressionStream | DecompressionStream) {
+  return new Blob([bytes]).stream().pipeThrough(by);
+}
+
+async function readAll(stream: ReadableStream<Uint8Array>): Promise<Uint8Array<ArrayBuffer>> {
+  const parts: Uint8Array[] = [];
+  let size = 0;
+  const reader = stream.getReader();
+  for (let r = await reader.read(); !r.done; r = await reader.read()) {
+    size += r.value.length;
+    if (size > TEXT_MAX) throw new ShareError('size', `more than ${TEXT_MAX} bytes`);
+    parts.push(r.value);
+  }
+  const all = new Uint8Array(size);
+  let at = 0;
+  for (const p of parts) {
+    all.set(p, at);
+    at += p.length;
+  }
+  return all;
+}
+
+/** Encodes a run as URL-safe text. */
+export function encodeShare(run: SharedRun): Promise<string> {
+  return encodeText(JSON.stringify(run));
+}
+
+/** Compresses a text into a code for an address. */
+export async function encodeText(text: string): Promise<string> {
+  const bytes = new TextEncoder().encode(text);
+  const small = await readAll(through(bytes, new CompressionStream('deflate-raw')));
+  return FORMAT + toBase64Url(small);
+}
+
+/** Returns the text of a code; rejects with a `ShareError`. */
+export async function decodeText(code: string): Promise<string> {
+  try {
+    const bytes = fromBase64Url(code.slice(FORMAT.length));
+    const all = await readAll(through(bytes, new DecompressionStream('deflate-raw')));
+    return new TextDecoder('utf-8', { fatal: true }).decode(all);
+  } catch (error) {
+    if (error instanceof ShareError) throw error;
+    throw new ShareError('damaged', error instanceof Error ? error.message : String(error));
+  }
+}
+
+const isCount = (x: unknown): x is number => Number.isSafeInteger(x) && (x as number) >= 0;
+
+function isStamp(x: unknown): x is Stamp {
+  const { at, seq, step } = (x ?? {}) as Partial<Stamp>;
+  return isCount(at) && isCount(seq) && isCount(step);
+}
+
+function isCommand(x: unknown): x is RecordedCommand {
+  const c = (x as Partial<RecordedCommand> | null)?.command as Readonly<Record<string, unknown>>;
+  if (!isStamp(x) || typeof c !== 'object' || c === null) return false;
+  if (c['do'] === 'request') return isRequest(c);
+  if (c['do'] === 'open') return isRequest(c['request']);
+  if (c['do'] === 'fault') return typeof c['fault'] === 'object' && c['fault'] !== null;
+  return DOES.has(String(c['do']));
+}
+
+function isRequest(x: unknown): boolean {
+  const { method, path } = (x ?? {}) as Readonly<Record<string, unknown>>;
+  return typeof method === 'string' && typeof path === 'string';
+}
+
+function problemOf(run: Partial<SharedRun>): string {
+  if (!isStamp(run.until)) return 'until';
+  if (!Array.isArray(run.commands) || !run.commands.every(isCommand)) return 'commands';
+  if (!isCount(run.seed)) return 'seed';
+  if (run.hop && !(isCount(run.hop.root) && isCount(run.hop.n))) return 'hop';
+  if (typeof run.file?.name !== 'string' || typeof run.file.text !== 'string') return 'file';
+  const texts = ['engine', 'scenario', 'hash', 'selected'] as const;
+  return texts.find((k) => typeof run[k] !== 'string') ?? '';
+}
+
+/** Reads a code; rejects with a `ShareError`. Its content is treated only as data. */
+export async function decodeShare(code: string): Promise<SharedRun> {
+  const [format] = /^\d{1,9}\./.exec(code) ?? [];
+  if (format === undefined) throw new ShareError('foreign', '');
+  if (format !== FORMAT) throw new ShareError('format', format.slice(0, -1));
+  let run: unknown;
+  try {
+    run = JSON.parse(await decodeText(code));
+  } catch (error) {
+    if (error instanceof ShareError) throw error;
+    throw new ShareError('damaged', error instanceof Error ? error.message : String(error));
+  }
+  if (typeof run !== 'object' || run === null) throw new ShareError('content', 'no run');
+  const problem = problemOf(run as Partial<SharedRun>);
+  if (problem !== '') throw new ShareError('content', problem);
+  return run as SharedRun;
+}

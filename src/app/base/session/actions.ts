@@ -1,0 +1,131 @@
+import type {
+  ClusterCommand,
+  ClusterProxyMode,
+  Fault,
+} from '../../../engine/api/ClusterCommand.ts';
+import type { ObjectRow } from '../../../protocol/rows.ts';
+import { session } from './session.ts';
+import { readCluster } from '../stores/clusterStore.ts';
+import { proxyModeOrder } from '../stores/proxyModes.ts';
+
+const MERGE = { 'content-type': 'application/merge-patch+json' };
+
+function command(c: ClusterCommand): void {
+  void session.order({ ask: 'command', command: c });
+}
+
+function fault(f: Fault): void {
+  command({ do: 'fault', fault: f });
+}
+
+/** Deletes a Pod through the API server, with the Pod's own grace period. */
+export function deletePod(namespace: string, name: string): void {
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
+  void session.call({ method: 'DELETE', path });
+}
+
+/** Kills the main process of a Pod's container, by default the first, as a crash would. */
+export function killContainer(namespace: string, name: string, container?: string): void {
+  fault({
+    kind: 'kill-container',
+    target: `${namespace}/${name}`,
+    ...(container && { container }),
+  });
+}
+
+/** Sets the replicas of a workload of the group `apps`, like `kubectl scale`. */
+export async function scale(workload: ObjectRow, replicas: number): Promise<void> {
+  const { kind, namespace, name } = workload;
+  const path = `/apis/apps/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}/scale`;
+  await session.call({ method: 'PATCH', path, headers: MERGE, body: { spec: { replicas } } });
+}
+
+/** Pauses or resumes a Deployment (`Deployment/shop/web`), like `kubectl rollout pause`. */
+export async function setPaused(key: string, paused: boolean): Promise<void> {
+  const [, namespace, name] = key.split('/');
+  const path = `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`;
+  const body = { spec: { paused: paused || null } };
+  session.separate();
+  await session.call({ method: 'PATCH', path, headers: MERGE, body, run: true, hurry: true });
+}
+
+/** Cordons or uncordons a node. */
+export async function setSchedulable(node: string, on: boolean): Promise<void> {
+  const body = { spec: { unschedulable: on ? null : true } };
+  await session.call({ method: 'PATCH', path: `/api/v1/nodes/${node}`, headers: MERGE, body });
+}
+
+/**
+ * Returns Pods that a drain evicts: all but those of a DaemonSet, which would come back at once.
+ */
+function evictable(node: string): readonly { namespace: string; name: string }[] {
+  const { podsOn, pods, objects } = readCluster();
+  return (podsOn[node] ?? [])
+    .map((uid) => pods.get(uid))
+    .filter((p) => p !== undefined)
+    .filter((p) => objects[p.owner]?.kind !== 'DaemonSet' && p.class !== 'finished');
+}
+
+/** Cordons a node and evicts its Pods, like `kubectl drain --ignore-daemonsets`. */
+export async function drain(node: string): Promise<void> {
+  await setSchedulable(node, false);
+  await Promise.all(
+    evictable(node).map(({ namespace, name }) =>
+      session.call({
+        method: 'POST',
+        path: `/api/v1/namespaces/${namespace}/pods/${name}/eviction`,
+        body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } },
+      }),
+    ),
+  );
+}
+
+/** Powers a machine off, or kills one of its processes. */
+export function stop(target: string): void {
+  fault({ kind: 'stop', target, how: target.includes('/') ? 'kill' : 'power' });
+}
+
+/** Starts what was stopped. */
+export function start(target: string): void {
+  fault({ kind: 'start', target });
+}
+
+/** Stops and starts at once. */
+export function restart(target: string): void {
+  fault({ kind: 'restart', target });
+}
+
+/** Cuts a machine off from all others. */
+export function cutOff(target: string): void {
+  fault({ kind: 'partition', target });
+}
+
+/** Adds latency to a machine's links in both directions. */
+export function slow(target: string, latencyMs: number): void {
+  fault({ kind: 'link', target, latencyMs });
+}
+
+/** Restores a machine's links. */
+export function heal(target: string): void {
+  fault({ kind: 'heal', target });
+}
+
+/** Starts one node's kube-proxy anew in another mode. */
+export function setProxyMode(machine: string, mode: ClusterProxyMode): void {
+  void session.order(proxyModeOrder(mode, { machine }));
+}
+
+/** Ends the load that the browser outside sends. */
+export function stopLoad(): void {
+  command({ do: 'stopLoad' });
+}
+
+/** Adds a worker configured like the last one. */
+export function addWorker(): void {
+  command({ do: 'addWorker' });
+}
+
+/** Deletes the Node object and takes the machine away for good. */
+export function removeWorker(machine: string): void {
+  command({ do: 'removeWorker', machine });
+}

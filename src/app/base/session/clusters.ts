@@ -1,0 +1,38 @@
+import type { KubeConfig } from '../../../kubectl/cli/Command.ts';
+import type { Clusters } from '../../../terminal/Clusters.ts';
+import { pageConfig } from '../../../terminal/pageConfig.ts';
+import { profileClusters } from '../../../terminal/profileClusters.ts';
+import { chooseNamespace, namespaceOf, useContextOf } from '../stores/contextStore.ts';
+import { useView } from '../stores/viewStore.ts';
+import { session } from './session.ts';
+
+/** The page's profiles: the worker keeps a cluster for each. */
+export const clusters: Clusters = profileClusters({
+  order: (order) => session.order(order),
+  onOpen(profile) {
+    useContextOf.setState({ profile });
+    useView.getState().select('');
+  },
+  onRemove: (name) => chooseNamespace('default', name),
+});
+
+/** The page user's kubeconfig, with one context per profile. */
+export const kubeconfig: KubeConfig = {
+  ...pageConfig(),
+  get context() {
+    return useContextOf.getState().profile;
+  },
+  get cluster() {
+    return useContextOf.getState().profile;
+  },
+  get namespace() {
+    return namespaceOf(useContextOf.getState());
+  },
+  set namespace(namespace) {
+    chooseNamespace(namespace);
+  },
+  others: {
+    names: async () => (await clusters.list()).map((p) => p.name),
+    use: (name) => clusters.open(name),
+  },
+};

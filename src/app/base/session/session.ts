@@ -1,0 +1,336 @@
+import type { Frame, Reply, Stream, ToPage, ToWorker } from '../../../protocol/messages.ts';
+import { isKeepOrder } from '../../../protocol/keeping.ts';
+import type { Pace } from '../../../protocol/Pace.ts';
+import type { Order, Results } from '../../../protocol/orders.ts';
+import { reportUnloaded } from '../kit/fetchLate.ts';
+import { useCluster } from '../stores/clusterStore.ts';
+import { director } from '../stores/Director.ts';
+import { usePlayback } from '../stores/playback.ts';
+import { useTime } from '../stores/timeStore.ts';
+import { useView } from '../stores/viewStore.ts';
+import { Pictures } from './Pictures.ts';
+import { Silence } from './Silence.ts';
+
+type Message<T extends ToWorker['type']> = Extract<ToWorker, { type: T }>;
+
+/** A request to the API without what the session adds. */
+export type Call = Omit<Message<'call'>, 'type' | 'id'>;
+
+/** A stream of the API without what the session adds. */
+export type Open = Omit<Message<'open'>, 'type' | 'id'>;
+
+/** Requests that follow each other faster belong to one action (an Apply of many documents), ms. */
+const PAUSE_MS = 120;
+
+/** Orders that replace the cluster, even during a seek. */
+const ANEW: ReadonlySet<Order['ask']> = new Set(['start', 'restore', 'recover']);
+
+/** The error thrown for a worker's `failed` message. */
+export class SessionError extends Error {
+  readonly code: string;
+  constructor(code: string, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+interface Port {
+  postMessage(m: ToWorker): void;
+  terminate?(): void;
+}
+
+interface Waiting {
+  resolve(value: unknown): void;
+  reject(error: SessionError): void;
+}
+
+/** The one connection of the page to its worker. */
+class Session {
+  #worker: Port | undefined;
+  /** Resolves when the first cluster serves. */
+  readonly started: Promise<void>;
+  #onStarted: () => void = () => undefined;
+  /** Resolves when the worker has its first order, and so works while the page is busy. */
+  readonly ordered: Promise<void>;
+  #onOrdered: () => void = () => undefined;
+  readonly #waiting = new Map<number, Waiting>();
+  readonly #streams = new Map<number, (s: Stream['step']) => void>();
+  #id = 0;
+  #epoch = 0;
+  /** Epochs of earlier workers; each worker counts its own from 1. */
+  #epochsBefore = 0;
+  #version = 0;
+  #starting = 0;
+  /** Requests that wait for their answer, and when the last was answered, ms. */
+  #calls = 0;
+  #answeredAt = 0;
+  /** The present action has sent a write. */
+  #wrote = false;
+  #separated = false;
+  /** Is set during `together`; `begun` after its first request. */
+  #span: { begun: boolean } | undefined;
+  /** Virtual time of the worker's latest message, µs. Its frame may not have arrived yet. */
+  #now = 0;
+  /** Virtual time of the latest frame, µs, and what waits for the next one. */
+  #framedAt = 0;
+  readonly #onFrame: (() => void)[] = [];
+  /** The first cluster has been requested; earlier queries would find none. */
+  #begun = false;
+  /** Messages that wait for the first cluster, or for the end of a seek. */
+  #held: ToWorker[] = [];
+  readonly #silence = new Silence((silent) => useCluster.setState({ silent }));
+  readonly pictures = new Pictures(() => this.send({ type: 'drawn' }));
+
+  get now(): number {
+    return this.#now;
+  }
+
+  /** The number of questions and requests so far. */
+  get asked(): number {
+    return this.#id;
+  }
+
+  /** An action is under way: a request is open, or the next one may follow at once. */
+  get calling(): boolean {
+    return this.#calls > 0 || performance.now() - this.#answeredAt <= PAUSE_MS;
+  }
+
+  constructor() {
+    this.started = new Promise((resolve) => (this.#onStarted = resolve));
+    this.ordered = new Promise((resolve) => (this.#onOrdered = resolve));
+    usePlayback.subscribe(() => this.#release());
+  }
+
+  /** Returns the worker, which the first call starts. A block that is never seen starts none. */
+  startWorker(): Port {
+    if (this.#worker) return this.#worker;
+    const worker = new Worker(new URL('../../../worker/worker.ts', import.meta.url), {
+      type: 'module',
+    });
+    worker.onmessage = ({ data: m }: MessageEvent<ToPage>) => {
+      this.#silence.heard();
+      this.#receive(m.type === 'frame' ? { ...m, epoch: m.epoch + this.#epochsBefore } : m);
+    };
+    // A worker whose script could not be fetched reports a plain Event.
+    worker.onerror = (e) =>
+      e.message ? this.#crashed(e.message) : reportUnloaded('the worker could not be loaded');
+    this.#worker = worker;
+    return worker;
+  }
+
+  /** Ends a worker that hangs. Messages wait until the next worker has been given a cluster. */
+  endWorker(): void {
+    this.#worker?.terminate?.();
+    this.#worker = undefined;
+    this.#begun = false;
+    this.#epochsBefore = this.#epoch;
+    this.#silence.stop();
+    const reason = 'the engine did not answer and was restarted';
+    this.#rejectAll(reason);
+    for (const on of this.#streams.values()) on({ step: 'closed', reason });
+    this.#streams.clear();
+  }
+
+  /** Uses a cluster that runs elsewhere in place of a worker. Returns the receiver of its messages. */
+  connect(port: Port): (m: ToPage) => void {
+    this.#worker = port;
+    this.#begun = true;
+    this.#release();
+    return (m) => {
+      this.#receive(m);
+      this.#onStarted();
+    };
+  }
+
+  /** Sends a message that has no response. */
+  send(m: Exclude<ToWorker, { id: number }> | Message<'taken'>): void {
+    if (this.#begun) this.startWorker().postMessage(m);
+    else this.#held.push(m);
+  }
+
+  pause(): void {
+    this.send({ type: 'pause' });
+    this.pictures.hurry();
+  }
+
+  play(pace?: Pace): void {
+    this.send(pace === undefined ? { type: 'play' } : { type: 'play', pace });
+  }
+
+  /**
+   * Sends a query or order; rejects with a `SessionError`. `leads` means that it is part of moving
+   * to another moment, for which all other messages wait.
+   */
+  order<A extends Order['ask']>(
+    order: Extract<Order, { ask: A }>,
+    leads = ANEW.has(order.ask) || isKeepOrder(order),
+  ): Promise<Results[A]> {
+    if (order.ask === 'command') director.action();
+    const begins = order.ask === 'start' || order.ask === 'arrive';
+    const answer = this.#ask<Results[A]>((id) => {
+      if (begins) this.#starting = id;
+      return { type: 'order', id, order };
+    }, leads);
+    if (leads) this.#onOrdered();
+    if (begins && !this.#begun) {
+      this.#begun = true;
+      this.#release();
+    }
+    return answer;
+  }
+
+  /** Resolves once the frame of the worker's present moment has arrived. Results overtake frames. */
+  async caughtUp(): Promise<void> {
+    const now = await this.order({ ask: 'now' });
+    const epoch = this.#epoch;
+    while (this.#framedAt / 1000 < now && this.#epoch === epoch)
+      await new Promise<void>((resolve) => this.#onFrame.push(resolve));
+  }
+
+  /** Makes the next request begin a change of its own for Undo, however soon it follows. */
+  separate(): void {
+    this.#separated = true;
+  }
+
+  /**
+   * Makes the requests of `work` one change for Undo, however far apart they are. With `joins`,
+   * they belong to the change before them.
+   */
+  async together<T>(work: () => Promise<T>, joins = false): Promise<T> {
+    const span = (this.#span = { begun: joins });
+    try {
+      return await work();
+    } finally {
+      if (this.#span === span) this.#span = undefined;
+    }
+  }
+
+  /** Sends an API request and returns the API server's response. */
+  async call(request: Call): Promise<Reply> {
+    const calling = this.calling || this.#span?.begun === true;
+    const continues = calling && !this.#separated;
+    this.#separated = false;
+    if (this.#span) this.#span.begun = true;
+    if (!calling) {
+      this.#wrote = false;
+      director.action();
+    }
+    this.#wrote ||= request.method !== 'GET';
+    // Reads before an action's first write have no hops, and do not wait for those of another story.
+    const hurry = request.hurry === true || (!this.#wrote && useView.getState().pace === 'story');
+    this.#calls++;
+    try {
+      return await this.#ask<Reply>((id) => ({ type: 'call', id, ...request, hurry, continues }));
+    } finally {
+      this.#calls--;
+      this.#answeredAt = performance.now();
+    }
+  }
+
+  /**
+   * Opens a watch or followed log. An event is acknowledged when `on` returns. Returns a function
+   * that closes the stream.
+   */
+  open(request: Open, on: (s: Stream['step']) => void): () => void {
+    const id = ++this.#id;
+    this.#streams.set(id, on);
+    this.#say({ type: 'open', id, ...request });
+    return () => this.#say({ type: 'cancel', id });
+  }
+
+  #ask<T>(message: (id: number) => ToWorker, leads = false): Promise<T> {
+    const id = ++this.#id;
+    return new Promise<T>((resolve, reject) => {
+      this.#waiting.set(id, { resolve: (v) => resolve(v as T), reject });
+      this.#say(message(id), leads);
+    });
+  }
+
+  /** Sends a question or request now, or once there is a cluster and no seek is under way. */
+  #say(m: ToWorker, leads = false): void {
+    if (this.#open || leads) this.startWorker().postMessage(m);
+    else this.#held.push(m);
+  }
+
+  /** Is true when a cluster exists and no seek is in progress. */
+  get #open(): boolean {
+    return this.#begun && usePlayback.getState().seeking === 0;
+  }
+
+  #release(): void {
+    if (this.#open) for (const m of this.#held.splice(0)) this.startWorker().postMessage(m);
+  }
+
+  #receive(m: ToPage): void {
+    switch (m.type) {
+      case 'ready':
+      case 'alive':
+        return;
+      case 'frame':
+        return this.pictures.draw((taken) => this.#frame(m, taken));
+      case 'progress':
+        return this.pictures.draw((taken) => {
+          usePlayback.setState({ progress: m });
+          taken();
+        });
+      case 'opening':
+        return usePlayback.setState({ opening: m });
+      case 'reply':
+        this.#now = m.at;
+        return this.#settle(m.id, (w) => w.resolve(m));
+      case 'done':
+        if (m.id === this.#starting) this.#onStarted();
+        return this.#settle(m.id, (w) => w.resolve(m.value));
+      case 'failed':
+        if (m.id === this.#starting) usePlayback.setState({ opening: undefined });
+        return this.#settle(m.id, (w) => w.reject(new SessionError(m.code, m.message)));
+      case 'stream':
+        this.#now = m.at;
+        this.#streams.get(m.id)?.(m.step);
+        if (m.step.step === 'closed') this.#streams.delete(m.id);
+        if (m.step.step === 'events') this.send({ type: 'taken', id: m.id });
+        return;
+      case 'survived':
+        useCluster.setState({ survived: m.message });
+        return;
+      case 'crash':
+        this.#crashed(m.message);
+    }
+  }
+
+  /** Handles a frame. Requests a new base after a version gap. */
+  #frame(f: Frame, taken: () => void): void {
+    this.#now = f.now;
+    if (f.base) usePlayback.setState({ opening: undefined, noRoom: false });
+    const next = f.base || (f.epoch === this.#epoch && f.version === this.#version + 1);
+    if (!next) {
+      this.send({ type: 'base' });
+      return taken();
+    }
+    this.#epoch = f.epoch;
+    this.#version = f.version;
+    this.#framedAt = f.now;
+    director.receive(f, taken);
+    for (const resolve of this.#onFrame.splice(0)) resolve();
+  }
+
+  #settle(id: number, f: (w: Waiting) => void): void {
+    const w = this.#waiting.get(id);
+    this.#waiting.delete(id);
+    if (w) f(w);
+  }
+
+  #crashed(crash: string): void {
+    useCluster.setState({ crash });
+    this.#rejectAll(crash);
+  }
+
+  #rejectAll(message: string): void {
+    useTime.setState({ running: false });
+    for (const w of this.#waiting.values()) w.reject(new SessionError('Crashed', message));
+    this.#waiting.clear();
+    this.#held = [];
+  }
+}
+
+export const session = new Session();

@@ -1,0 +1,92 @@
+import type { Stream } from '../../../protocol/messages.ts';
+import type {
+  KubeRequest,
+  KubeResponse,
+  KubeWatchEvent,
+  Transport,
+} from '../../../kubectl/client/Transport.ts';
+import { useTime } from '../stores/timeStore.ts';
+import { session } from './session.ts';
+
+/** How a transport handles a paused clock, and the callback for its commands. */
+interface TransportOptions {
+  /** Advances a paused clock exactly until each response; otherwise requests wait for Play. */
+  readonly run: boolean;
+  /** Runs the clock at full speed to each response, so that bulk requests are not animated. */
+  readonly hurry?: boolean;
+  /** No story shows its requests. */
+  readonly background?: boolean;
+  /**
+   * For interactive use: a watch or a polling delay waits for Play instead of advancing a paused
+   * clock. This callback gets a promise that settles when that wait ends.
+   */
+  readonly onStanding?: (over: Promise<unknown>) => void;
+  readonly onRoot?: (root: number) => void;
+}
+
+/** Waits until the page's clock reaches `until` or the signal aborts. */
+function clockAt(until: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = useTime.subscribe((s) => {
+      if (s.now >= until) end();
+    });
+    function end(): void {
+      stop();
+      signal.removeEventListener('abort', end);
+      resolve();
+    }
+    signal.addEventListener('abort', end);
+    if (signal.aborted || useTime.getState().now >= until) end();
+  });
+}
+
+function watch(
+  r: KubeRequest,
+  onEvent: (e: KubeWatchEvent) => void,
+  signal: AbortSignal,
+  run: boolean,
+): Promise<KubeResponse> {
+  const { path, query, headers } = r;
+  return new Promise((resolve) => {
+    let opened: KubeResponse = { code: 0, body: 'connection refused' };
+    const on = (s: Stream['step']): void => {
+      if (s.step === 'opened') opened = { code: s.code, body: s.body };
+      else if (s.step === 'closed') resolve(opened);
+      else if (s.step === 'events') {
+        for (const { change, object } of s.events) onEvent({ type: change, object });
+      }
+    };
+    const rest = { ...(query ? { query } : {}), ...(headers ? { headers } : {}) };
+    const cancel = session.open({ path, ...rest, run, batch: true }, on);
+    if (signal.aborted) cancel();
+    else signal.addEventListener('abort', cancel, { once: true });
+  });
+}
+
+/** Returns kubectl's transport in the page, which uses the session with the worker. */
+export function sessionTransport(options: TransportOptions): Transport {
+  const { run, onRoot, onStanding, background = false } = options;
+  const runs = run && !onStanding;
+  const stands = (): boolean => !useTime.getState().running;
+  const waits = <T>(over: Promise<T>): Promise<T> => {
+    if (stands()) onStanding?.(over);
+    return over;
+  };
+  return {
+    async request(r: KubeRequest): Promise<KubeResponse> {
+      const hurry = options.hurry === true || r.query?.['continue'] !== undefined;
+      const { code, body, headers, root } = await session.call({ ...r, run, hurry, background });
+      onRoot?.(root);
+      return { code, body, ...(headers ? { headers } : {}) };
+    },
+    watch: (r, onEvent, signal) => waits(watch(r, onEvent, signal, runs)),
+    now: () => session.now,
+    async sleep(us, signal) {
+      if (runs && stands()) await session.order({ ask: 'advance', us });
+      else await waits(clockAt(session.now + us, signal));
+    },
+  };
+}
+
+/** The transport of the page's own panels: while the clock is paused, requests wait for it. */
+export const transport: Transport = sessionTransport({ run: false });

@@ -1,0 +1,493 @@
+import type { Frame } from '../../../protocol/messages.ts';
+import type { Pace } from '../../../protocol/Pace.ts';
+import type { TraceRowView } from '../../../protocol/rows.ts';
+import type { Hop, Story } from '../story/Hop.ts';
+import { changesPicture, happened, ranAhead } from '../story/hopTimes.ts';
+import { longer, Stories } from '../story/Stories.ts';
+import { CaptionTimer } from './CaptionTimer.ts';
+import type { Clock } from './Clock.ts';
+import { Timer } from './Clock.ts';
+import { mirror, readCluster } from './clusterStore.ts';
+import { HopStepper } from './HopStepper.ts';
+import { useReading } from './reading.ts';
+import { recent } from './recent.ts';
+import { captionHop, usePlayback } from './playback.ts';
+import type { PinnedScene } from './Scene.ts';
+import { ScenePlayer } from './ScenePlayer.ts';
+import { useScene } from './sceneStore.ts';
+import type { Seek, Seeker } from './SeekQueue.ts';
+import { SeekQueue } from './SeekQueue.ts';
+import { readTime, useTime } from './timeStore.ts';
+import { traffic } from './traffic.ts';
+import { captionMs } from './useSay.ts';
+import { useView } from './viewStore.ts';
+
+/** How long a hop travels at Story pace, ms of the viewer's time. */
+export const HOP_MS = 450;
+/** Number of queued frames with hops from which they are no longer shown hop by hop. */
+const BEHIND_MIN = 3;
+/** Story refresh interval at paces other than Story, where every frame has hops, ms. */
+const CALM_MS = 400;
+/** How far a rehearsal runs beyond the last known hop, and in the story of a fault, µs. */
+const AHEAD_US = 30e6;
+const FAULT_AHEAD_US = 380e6;
+/** Size of a step back when no story provides a moment, µs. */
+const BACK_US = 1_000_000;
+
+/** The worker operations that the director uses. */
+export interface Worker extends Seeker {
+  play(): void;
+  pause(): void;
+  /** Runs the clock to the next row of a user's chain, then pauses. */
+  stepHop(): Promise<void>;
+  /** Lets the clock run by one entry. */
+  stepEvent(): void;
+  /** Reports that rows up to this running number were shown. */
+  shown(n: number): void;
+  /** Rows of one chain up to the present moment, or of all. */
+  recall(root?: number): Promise<readonly TraceRowView[]>;
+}
+
+/**
+ * Plays the worker's frames as a story. At Story pace one hop is lit at a time, and the next
+ * caption waits for the reading time of the last; a frame is drawn when its hops were shown. At
+ * other paces frames are drawn as they come and the newest hop is lit. Going back to a hop seeks
+ * the worker to its moment; the story's later hops stay readable.
+ */
+export class Director {
+  #worker: Worker | undefined;
+  readonly scenes: ScenePlayer;
+  readonly #stories = new Stories();
+  readonly #seeks = new SeekQueue(
+    () => this.#worker,
+    () => this.#resumes && this.play(),
+  );
+  #queue: Frame[] = [];
+  #current: Frame | undefined;
+  #waiting = 0;
+  /** Timers of the hop that travels and of the caption that is being read. */
+  readonly #timer: Timer;
+  readonly #reading: CaptionTimer;
+  readonly #stepper = new HopStepper(() => this.#worker?.stepHop());
+  /** When the clock was paused; Infinity while it runs. */
+  #pausedAt = Infinity;
+  #branch = 0;
+  /** The clock runs again when the seeks have ended, as after Undo. */
+  #resumes = false;
+  /** The last frame whose rows were drawn. */
+  #drawn: Frame | undefined;
+  /** The rows before a new epoch are being fetched. */
+  #recalling = false;
+  /** Called once the next frame can be taken. */
+  #taken: () => void = () => undefined;
+  /** When the story was last updated, ms, and whether rows were read since. */
+  #publishedAt = -Infinity;
+  #unpublished = false;
+
+  constructor(clock: Clock, readingTime: (hop: Hop) => number) {
+    this.#timer = new Timer(clock);
+    this.#reading = new CaptionTimer(clock, readingTime, () => this.#pump());
+    this.scenes = new ScenePlayer(clock, () => this.#pump());
+  }
+
+  /** Sets the worker; called once by the frame. */
+  connect(worker: Worker): void {
+    this.#worker = worker;
+  }
+
+  /** Handles a worker frame; calls `taken` when ready for the next one. */
+  receive(f: Frame, taken: () => void = () => undefined): void {
+    if (f.epoch !== this.#epoch()) this.#restart(f);
+    this.#queue.push(f);
+    this.#stepper.received();
+    this.#taken = taken;
+    const isShowing = this.#timer.running || this.scenes.holds;
+    if (isShowing && !this.scenes.chosen && this.#behind()) this.#interrupt();
+    this.#pump();
+  }
+
+  play(): void {
+    this.#resumes = false;
+    usePlayback.setState((p) => ({ playing: true, lit: p.shown, travels: false }));
+    this.#stepper.stop();
+    traffic.thaw();
+    this.#worker?.play();
+    this.scenes.resume();
+    this.#pump();
+  }
+
+  pause(): void {
+    this.#resumes = false;
+    this.#worker?.pause();
+    usePlayback.setState({ playing: false });
+    this.#stepper.stop();
+    this.scenes.resume();
+    if (!this.#timer.running) traffic.freeze();
+  }
+
+  /** Steps to the next hop: one seen before going back, a queued one, or the next to happen. */
+  step(): void {
+    const p = usePlayback.getState();
+    const sought = this.#seeks.targetHop;
+    // A press during the seek to a scene must not skip its beats.
+    if (sought > 0)
+      return p.story && this.scenes.has(p.story, sought) ? undefined : this.look(sought + 1);
+    if (p.playing) this.#worker?.pause();
+    usePlayback.setState({ playing: false, grouped: false });
+    if (this.scenes.forward()) return;
+    let lit = p.lit + 1;
+    while (p.story && lit <= p.shown && this.scenes.coveredBy(p.story, lit) > 0) lit++;
+    if (p.story && lit <= p.shown) {
+      usePlayback.setState({ lit, travels: false });
+      return this.scenes.reach(p.story, lit);
+    }
+    if (useView.getState().pace !== 'story') {
+      this.#worker?.stepEvent();
+      return;
+    }
+    this.#clearTimer();
+    this.#stepper.start();
+    this.#pump();
+  }
+
+  /** Marks a user action, whose effects form a separate story. */
+  action(): void {
+    this.#stories.separate();
+    if (usePlayback.getState().undone) usePlayback.setState({ undone: undefined });
+    this.scenes.cancel();
+    this.#reading.end();
+    this.#pump();
+  }
+
+  /** Steps back to the previous hop's moment, or by a second if there is no hop. */
+  stepBack(): void {
+    const { story, lit: shown } = usePlayback.getState();
+    const { scene, beat } = useScene.getState();
+    const own = scene && this.#seeks.targetHop === 0 ? this.scenes.hop : undefined;
+    if (own !== undefined && beat > 0) {
+      this.pause();
+      return own === 0 || own === shown ? this.scenes.goTo(beat - 1) : this.look(own, beat - 1);
+    }
+    if (own === 0) return this.scenes.close();
+    const lit = own ?? (this.#seeks.targetHop || shown);
+    if (story && lit > 1) this.look(this.scenes.coveredBy(story, lit - 1) || lit - 1, -1);
+    else if (!useView.getState().presenting)
+      this.seek(Math.max(readTime().now - BACK_US, readCluster().past?.from ?? 0));
+  }
+
+  /** Seeks to a hop's moment, in the past or the recorded future, and to a beat of its scene. */
+  look(n: number, beat = 0): void {
+    const hop = usePlayback.getState().story?.hops[n - 1];
+    if (!hop) return;
+    this.#request(hop.at, [{ at: hop.at, branch: undefined, lit: n, beat }]);
+  }
+
+  /** Runs ahead unseen, so that the coming hops are known, then goes to hop `n` at the moment `at`. */
+  rehearse(n: number, at: number): void {
+    const hops = usePlayback.getState().story?.hops ?? [];
+    const reach = hops[0]?.kind === 'work' ? FAULT_AHEAD_US : AHEAD_US;
+    const ahead = { at: (hops.at(-1)?.at ?? at) + reach, branch: undefined, lit: n, unseen: true };
+    const back = { at, branch: undefined, lit: n };
+    this.#request(at, ahead.at > (readCluster().past?.until ?? 0) ? [ahead, back] : [back]);
+  }
+
+  /** Selects hop `n` of the story that begins with the command `root`; the moment stays. */
+  async select(root: number, n: number): Promise<void> {
+    const rows = (await this.#worker?.recall()) ?? [];
+    this.#stories.clear();
+    this.#stories.push(rows.filter((r) => r.root >= root));
+    const story = this.#stories.newest;
+    const shown = story?.hops.length ?? 0;
+    usePlayback.setState({ story, shown, lit: Math.min(n, shown), grouped: false });
+    // A request becomes a hop only with its result, which is later than its own moment.
+    if (n > shown) this.rehearse(n, readTime().now);
+  }
+
+  /**
+   * Goes to a moment. While one seek is under way only the newest request is kept, so that dragging
+   * never piles up work.
+   */
+  seek(at: number, { branch, resume = false }: { branch?: number; resume?: boolean } = {}): void {
+    this.#request(at, [{ at, branch, lit: 0 }]);
+    this.#resumes = resume;
+  }
+
+  /** Drops the last change and goes on. Repeated calls queue, each starting from the last result. */
+  undo(): void {
+    const resumes = this.#resumes || usePlayback.getState().playing;
+    const seeking = usePlayback.getState().seeking || readTime().now;
+    this.#request(seeking, [...this.#seeks.waiting, { at: 'undo', branch: undefined, lit: 0 }]);
+    this.#resumes = resumes;
+  }
+
+  /** Handles a change of pace. */
+  paceChanged(pace: Pace): void {
+    if (pace !== 'story') this.#interrupt();
+    if (pace === 'story' ? this.#publishStory() > 0 : this.#waiting > 0) this.#showAll();
+    this.#pump();
+  }
+
+  /** Gives the caption to a view's scene. Until `scenes.unpin`, frames are drawn as they come. */
+  pin(scene: PinnedScene, beat = 0): void {
+    this.scenes.pin(scene, beat);
+    this.#clearTimer();
+    this.#pump();
+  }
+
+  #request(seeking: number, seeks: readonly Seek[]): void {
+    this.#resumes = false;
+    if (this.#seeks.request(seeking, seeks)) this.#stepper.stop();
+  }
+
+  #epoch(): number {
+    return this.#queue.at(-1)?.epoch ?? this.#current?.epoch ?? 0;
+  }
+
+  /** Handles a new epoch: fetches the rows that led to the new moment before showing its story. */
+  #restart(f: Frame): void {
+    this.#clearTimer();
+    this.scenes.reset();
+    this.#stories.rewind();
+    this.#queue = [];
+    this.#waiting = 0;
+    const branch = f.past?.branch ?? 0;
+    const same = this.#seeks.running !== undefined && branch === this.#branch;
+    this.#branch = branch;
+    traffic.clear();
+    const latest = usePlayback.getState().story;
+    if (!same) {
+      this.#stories.clear();
+      usePlayback.setState({ story: undefined, lit: 0, shown: 0 });
+    } else if (latest) this.#stories.remember(latest);
+    // From its first acknowledgement on, the worker waits for the page.
+    this.#worker?.shown(-1);
+    this.#recalling = true;
+    const { epoch, now } = f;
+    const done = (rows: readonly TraceRowView[]): void => {
+      if (epoch === this.#epoch()) this.#recalled(rows, now);
+    };
+    const roots = same && latest ? this.#stories.rootsOf(latest.root) : [];
+    void this.#recall(roots.length === 1 ? roots[0] : undefined).then(done, () => done([]));
+  }
+
+  /** Fetches the rows of the displayed chain, or of all chains if it has not begun. */
+  async #recall(root: number | undefined): Promise<readonly TraceRowView[]> {
+    const rows = root === undefined ? [] : await this.#worker?.recall(root);
+    return rows && rows.length > 0 ? rows : ((await this.#worker?.recall()) ?? []);
+  }
+
+  /** Selects a moment's story: the newest that has begun, or else the first future one. */
+  #recalled(rows: readonly TraceRowView[], now: number): void {
+    const old = usePlayback.getState().story;
+    this.#stories.push(rows);
+    if (this.#seeks.running?.unseen) {
+      const story = this.#stories.whole;
+      if (story && story.root >= (old?.root ?? 0)) usePlayback.setState({ story });
+      this.#current = this.#queue.splice(0).at(-1);
+    } else {
+      const wanted = this.#seeks.running?.lit ?? 0;
+      const story = wanted > 0 ? old : this.#stories.whole;
+      const hops = story?.hops ?? [];
+      const lit = Math.min(wanted, hops.length) || happened(hops, now);
+      const shown = Math.max(lit, this.#hopsRead(story));
+      usePlayback.setState({ story, lit, shown, travels: false, grouped: false });
+      if (story && wanted > 0 && this.#seeks.waiting.length === 0)
+        this.scenes.reach(story, lit, this.#seeks.running?.beat);
+    }
+    this.#recalling = false;
+    this.#pump();
+    void this.#seeks.next();
+  }
+
+  /** Shows frames and hops until a hop must be held, then accepts the next frame. */
+  #pump(): void {
+    this.#show();
+    if (this.#recalling) return;
+    if (this.#waiting === 0 && !this.#timer.running) {
+      this.#stepper.next();
+      if (!this.#reading.running) this.scenes.idle();
+    }
+    const taken = this.#taken;
+    this.#taken = () => undefined;
+    taken();
+  }
+
+  #show(): void {
+    while (!this.#timer.running && !this.#recalling) {
+      if (this.#waiting > 0) {
+        const moved = this.#queue.some((f) => f.trace.length > 0);
+        if (this.scenes.pinned || this.#behind() || (moved && !this.#mayShow())) this.#showAll();
+        else if (!this.#mayShow() || !this.#advance()) return;
+        continue;
+      }
+      const f = this.#queue.shift();
+      if (!f) return;
+      this.#take(f);
+    }
+  }
+
+  /** Shows or passes the next hop. Returns false if it has to wait for a scene or a reader. */
+  #advance(): boolean {
+    const { story, shown, playing } = usePlayback.getState();
+    const hop = story?.hops[shown];
+    if (!story || !hop || this.scenes.holds) return false;
+    const role = playing && shown > 0 && useReading.getState().grouped ? hop.role : 'head';
+    const unread = this.#reading.running && shown > 0;
+    if (this.scenes.coveredBy(story, hop.n) > 0) this.#pass(hop.n);
+    else if (this.scenes.prepare(story, hop.n)) return false;
+    else if (role === 'head' || this.scenes.opensAt(hop.n)) return !unread && this.#showNext(story);
+    else if (role === 'member' && this.scenes.coveredBy(story, hop.head) === 0)
+      this.#showNext(story);
+    else if (role === 'repeat' && unread) return false;
+    else this.#pass(hop.n);
+    return true;
+  }
+
+  /** Passes a hop that a scene has shown, or that the caption does not describe. */
+  #pass(n: number): void {
+    usePlayback.setState({ lit: n, shown: n, travels: false });
+    if (--this.#waiting === 0 && this.#current) this.#draw(this.#current);
+  }
+
+  /** Returns whether the clock ran ahead of the story, as after a hurried request. */
+  #behind(): boolean {
+    return (
+      this.#stories.superseded || this.#queue.filter((f) => f.trace.length > 0).length >= BEHIND_MIN
+    );
+  }
+
+  #mayShow(): boolean {
+    return usePlayback.getState().playing || this.#stepper.active;
+  }
+
+  #take(f: Frame): void {
+    const { pace } = useView.getState();
+    const calm = pace !== 'story' && f.running && performance.now() - this.#publishedAt < CALM_MS;
+    this.#follow(f);
+    const found = calm ? 0 : this.#publishStory();
+    this.#pausedAt = f.running ? Infinity : Math.min(this.#pausedAt, f.now);
+    if (!f.base) traffic.receive(f.trace, pace, f.now > this.#pausedAt);
+    this.#current = f;
+    this.#waiting = found;
+    const hops = this.#stories.newest?.hops.slice(-found) ?? [];
+    if (found === 0) this.#draw(f);
+    else if (pace !== 'story' || !this.#mayShow() || ranAhead(hops, f.now)) this.#showAll();
+    else if (!hops.some(changesPicture)) this.#mirror(f);
+  }
+
+  /**
+   * Shows all received hops at once: at paces other than Story, and when a script or the terminal
+   * moved the paused clock.
+   */
+  #showAll(): void {
+    this.#waiting = 0;
+    if (!this.scenes.chosen) this.scenes.reset();
+    if (this.#current) this.#draw(this.#current);
+    const { story, shown, playing } = usePlayback.getState();
+    const all = Math.max(this.#hopsRead(story), shown);
+    const grouped = useReading.getState().grouped && playing;
+    usePlayback.setState({ lit: all, shown: all, travels: false, grouped });
+  }
+
+  /** Returns how many hops of a story the rows up to the present moment contain. */
+  #hopsRead(story: Story | undefined): number {
+    const read = this.#stories.newest;
+    return read && read.root === story?.root ? read.hops.length : 0;
+  }
+
+  /** Reads a frame's rows into their stories. */
+  #follow(f: Frame): void {
+    if (f.past && f.past.branch !== this.#branch) {
+      this.#branch = f.past.branch;
+      this.#stories.forgetFuture();
+      const story = this.#stories.newest;
+      const shown = story?.hops.length ?? 0;
+      usePlayback.setState({ story, shown, lit: shown });
+    }
+    this.#stories.push(f.trace, f.omitted);
+    this.#unpublished ||= f.trace.length > 0;
+  }
+
+  /** Publishes the newest story so far. Returns the number of hops not yet shown. */
+  #publishStory(): number {
+    const latest = this.#stories.newest;
+    if (!latest || !this.#unpublished) return 0;
+    this.#unpublished = false;
+    this.#publishedAt = performance.now();
+    const { root } = latest;
+    const { story, shown } = usePlayback.getState();
+    if (story?.root !== root) {
+      // At the moment of a story's first hop, the newest one that was read is the story before.
+      if (story && story.root > root && shown > 0) return 0;
+      if (story) this.#stories.remember(story);
+      usePlayback.setState({ story: this.#stories.whole, lit: 0, shown: 0 });
+      return latest.hops.length;
+    }
+    const newer = longer(story, latest);
+    if (newer !== story) usePlayback.setState({ story: newer });
+    return Math.max(0, latest.hops.length - shown);
+  }
+
+  #showNext(story: Story): true {
+    this.#waiting--;
+    this.#stepper.stop();
+    traffic.thaw();
+    const was = usePlayback.getState();
+    const n = was.shown + 1;
+    const grouped = was.playing && useReading.getState().grouped;
+    usePlayback.setState({ lit: n, shown: n, travels: true, grouped });
+    const hop = story.hops[n - 1];
+    // A pull has to end before its image is used.
+    if (hop && hop.at > readTime().now) useTime.setState({ now: hop.at });
+    const head = captionHop(usePlayback.getState());
+    this.#timer.set(() => {
+      this.#landed();
+      this.#pump();
+    }, HOP_MS);
+    this.scenes.reach(story, n);
+    if (head && was.playing && !this.scenes.holds && head.n !== captionHop(was)?.n)
+      this.#reading.begin(head);
+    return true;
+  }
+
+  /** Draws a frame's changes once its last hop has arrived. */
+  #landed(): void {
+    usePlayback.setState({ travels: false });
+    if (!usePlayback.getState().playing) traffic.freeze();
+    if (this.#waiting === 0 && this.#current) this.#draw(this.#current);
+  }
+
+  #mirror(f: Frame): void {
+    if (f === this.#drawn) return;
+    this.#drawn = f;
+    recent.take(f);
+    mirror(f);
+  }
+
+  #draw(f: Frame): void {
+    this.#mirror(f);
+    const n = f.trace.findLast((r) => r.root !== 0)?.n;
+    if (n !== undefined) this.scenes.whenMapShows(() => this.#worker?.shown(n));
+  }
+
+  #interrupt(): void {
+    this.scenes.cancel();
+    this.#clearTimer();
+  }
+
+  #clearTimer(): void {
+    this.#reading.end();
+    if (!this.#timer.running) return;
+    this.#timer.clear();
+    this.#landed();
+  }
+}
+
+/** The one director of the page. */
+export const director = new Director(
+  {
+    set: (f, ms) => window.setTimeout(f, ms),
+    clear: (timer) => window.clearTimeout(timer),
+  },
+  captionMs,
+);

@@ -1,0 +1,249 @@
+import { create } from 'zustand';
+import { storage } from '../kit/storage.ts';
+import NGINX from '../../../scenarios/firstPod.yaml?raw';
+import UBUNTU from '../../../scenarios/templates/ubuntu.yaml?raw';
+import { useLessonOpen } from './lessonStore.ts';
+
+/** A manifest in the editor. */
+export interface EditorFile {
+  readonly id: number;
+  /** `ubuntu.yaml` */
+  readonly name: string;
+  readonly text: string;
+  /** What the terminal reads until the text is edited, if that differs: a mark, UTF-16, mixed line ends. */
+  readonly content?: string | undefined;
+}
+
+/** The result for one document or problem, with its line and original message. */
+export interface Verdict {
+  /** It is the first refusal of a kind that the add-on gateway would define. */
+  readonly needsGateway?: boolean;
+  readonly ok: boolean;
+  readonly line: number;
+  readonly column?: number;
+  readonly message: string;
+  /** The result for its object. Warnings and an object's further problems have none. */
+  readonly verb?: 'created' | 'configured' | 'unchanged' | 'failed';
+  /** The key of an accepted object: `Pod/default/nginx`. */
+  readonly object?: string;
+  /** Set when only a new object can take the change: its key, and the manifest. */
+  readonly recreate?: { readonly object: string; readonly text: string };
+}
+
+interface EditorState {
+  readonly files: readonly EditorFile[];
+  readonly active: number;
+  /** Files that are no text, by name. Only the terminal shows them. */
+  readonly binaries: ReadonlyMap<string, string>;
+  /** The file closed last, for undo. */
+  readonly closed: EditorFile | undefined;
+  /** The results of the last Apply, by file. */
+  readonly verdicts: Readonly<Record<number, readonly Verdict[]>>;
+  /** Key of the last Apply's main object: `Pod/default/ubuntu`, or ''. */
+  readonly applied: string;
+  /** Why the saved files could not be read; '' when they could. */
+  readonly broken: string;
+  /** A line of the active file to scroll to; with `focus` the caret goes there. The text resets it. */
+  readonly reveal: { readonly line: number; readonly focus: boolean } | undefined;
+  /** The active file was opened by a command such as `vi`, and nothing was typed since. */
+  readonly asVi: boolean;
+  /** Lines of the active file that something elsewhere on the page is about. */
+  readonly lit: readonly number[];
+  /** `blue` for lines that are being used, `amber` for lines that block. */
+  readonly litTone: 'blue' | 'amber';
+  /** The files are those of a first visit, and none was edited, opened or put in front. */
+  readonly untouched: boolean;
+}
+
+/** Where the files are kept between visits. */
+const FILES_KEY = 'kubarium.files.1';
+
+/** The file that is in front at a first visit. */
+export const FIRST_FILE: EditorFile = { id: 1, name: 'nginx.yaml', text: NGINX.trimEnd() };
+const UBUNTU_FILE: EditorFile = { id: 2, name: 'ubuntu.yaml', text: UBUNTU };
+const FIRST_FILES = [FIRST_FILE, UBUNTU_FILE];
+
+/** Returns whether a file is one of those of a first visit, unedited. */
+export function isExample(file: EditorFile): boolean {
+  return FIRST_FILES.some((f) => f.text === file.text);
+}
+
+function isUntouched(s: Pick<EditorState, 'files' | 'active'>): boolean {
+  const same = s.files.length === FIRST_FILES.length && s.files.every(isExample);
+  return same && s.active === FIRST_FILE.id;
+}
+
+function isFile(f: unknown): f is EditorFile {
+  const { id, name, text } = (f ?? {}) as Partial<EditorFile>;
+  return typeof id === 'number' && typeof name === 'string' && typeof text === 'string';
+}
+
+function restore(): Pick<EditorState, 'files' | 'active' | 'broken'> {
+  const fresh = { files: FIRST_FILES, active: FIRST_FILE.id, broken: '' };
+  let saved: string | null = null;
+  try {
+    saved = storage.read(FILES_KEY);
+    if (saved === null) return fresh;
+    const { files, active } = JSON.parse(saved) as { files: unknown; active: number };
+    if (!Array.isArray(files) || !files.every(isFile) || files.length === 0) {
+      return { ...fresh, broken: saved.slice(0, 200) };
+    }
+    const known = files.some((f) => f.id === active);
+    return { files, active: known ? active : files[0]!.id, broken: '' };
+  } catch (error) {
+    return { ...fresh, broken: saved === null ? '' : String(error) };
+  }
+}
+
+const restored = restore();
+
+export const useEditor = create<EditorState>(() => ({
+  ...restored,
+  binaries: new Map(),
+  untouched: isUntouched(restored),
+  closed: undefined,
+  verdicts: {},
+  applied: '',
+  reveal: undefined,
+  asVi: false,
+  lit: [],
+  litTone: 'blue',
+}));
+
+let timer = 0;
+useEditor.subscribe((s, old) => {
+  if (s.files === old.files && s.active === old.active) return;
+  if (s.untouched && !isUntouched(s)) useEditor.setState({ untouched: false });
+  window.clearTimeout(timer);
+  timer = window.setTimeout(saveFiles, 300);
+});
+
+/** The visit keeps its files itself; those in `localStorage` are what a new visit begins with. */
+let kept = false;
+
+export function filesAreKept(): void {
+  kept = true;
+}
+
+/** Longer files are not carried over to new visits. */
+const SHARED_MAX = 1_000_000;
+
+let savesFiles = true;
+
+/** Starts with ubuntu.yaml alone and leaves the saved files untouched: for links and blocks. */
+export function ignoreSavedFiles(): void {
+  savesFiles = false;
+  useEditor.setState({ files: [UBUNTU_FILE], active: UBUNTU_FILE.id, broken: '' });
+}
+
+function saveFiles(): void {
+  // A lesson's files are no part of a new visit.
+  if (!savesFiles || useLessonOpen.getState()) return;
+  const { files, active } = useEditor.getState();
+  if (kept && files.reduce((n, f) => n + (f.content ?? f.text).length, 0) > SHARED_MAX) return;
+  storage.write(FILES_KEY, JSON.stringify({ files, active }));
+}
+
+/** The file that is shown. */
+export function activeFile(s: Pick<EditorState, 'files' | 'active'>): EditorFile {
+  return s.files.find((f) => f.id === s.active) ?? s.files[0]!;
+}
+
+const NONE: readonly Verdict[] = [];
+
+/** The results of the active file's last Apply. */
+export function activeVerdicts(s: EditorState): readonly Verdict[] {
+  return s.verdicts[activeFile(s).id] ?? NONE;
+}
+
+/** Stores a file's edited text. */
+export function setText(id: number, text: string): void {
+  useEditor.setState((s) => ({
+    files: s.files.map((f) =>
+      f.id === id && f.text !== text ? { ...f, text, content: undefined } : f,
+    ),
+  }));
+}
+
+/** Returns `web.yaml`, or `web-2.yaml` and so on when a file has that name. */
+export function freeName(files: readonly Pick<EditorFile, 'name'>[], wanted: string): string {
+  const taken = new Set(files.map((f) => f.name));
+  for (let n = 1; ; n++) {
+    const name = n === 1 ? wanted : wanted.replace(/(\.\w+)?$/, `-${n}$1`);
+    if (!taken.has(name)) return name;
+  }
+}
+
+function nextId(s: EditorState): number {
+  return Math.max(s.closed?.id ?? 0, ...s.files.map((f) => f.id)) + 1;
+}
+
+/** Replaces or creates the file with exactly this name; returns its id. */
+export function writeFile(name: string, text: string, content?: string): number {
+  const s = useEditor.getState();
+  const there = s.files.find((f) => f.name === name);
+  const id = there?.id ?? nextId(s);
+  if (there?.text === text && there.content === content) return id;
+  const file = { id, name, text, content };
+  useEditor.setState({
+    files: there ? s.files.map((f) => (f === there ? file : f)) : [...s.files, file],
+  });
+  return id;
+}
+
+/** Counts the requests to bring a folded or hidden editor into view. */
+export const editorShown = create(() => 0);
+
+/** Brings the editor into view. */
+export function showEditor(): void {
+  editorShown.setState((n) => n + 1, true);
+}
+
+/** Opens a manifest in a file of its own; an open one with the same text is shown instead. */
+export function openFile(name: string, text: string): void {
+  useEditor.setState((s) => {
+    const open = s.files.find((f) => f.text === text && (text !== '' || f.name.startsWith(name)));
+    if (open) return { active: open.id };
+    const id = nextId(s);
+    return {
+      files: [...s.files, { id, name: freeName(s.files, `${name}.yaml`), text }],
+      active: id,
+    };
+  });
+}
+
+/** Closes a file; the last one is emptied instead. `reopenFile` takes it back. */
+export function closeFile(id: number): void {
+  useEditor.setState((s) => {
+    const at = s.files.findIndex((f) => f.id === id);
+    const closed = s.files[at];
+    if (!closed) return s;
+    const rest = s.files.filter((f) => f.id !== id);
+    const files = rest.length > 0 ? rest : [{ id: id + 1, name: 'new.yaml', text: '' }];
+    const active = s.active === id ? files[Math.min(at, files.length - 1)]!.id : s.active;
+    const { [id]: _, ...verdicts } = s.verdicts;
+    return { files, active, closed, verdicts };
+  });
+}
+
+/** Undoes the last `closeFile`. */
+export function reopenFile(): void {
+  useEditor.setState((s) =>
+    s.closed ? { files: [...s.files, s.closed], active: s.closed.id, closed: undefined } : s,
+  );
+}
+
+/** Stores a file's Apply results. */
+export function setVerdicts(id: number, verdicts: readonly Verdict[]): void {
+  useEditor.setState((s) => ({ verdicts: { ...s.verdicts, [id]: verdicts } }));
+}
+
+/** Stores the key of the last Apply's main object. */
+export function setApplied(applied: string): void {
+  useEditor.setState({ applied });
+}
+
+/** Moves the caret of the active file to a line. */
+export function revealLine(line: number): void {
+  useEditor.setState({ reveal: { line, focus: true } });
+}

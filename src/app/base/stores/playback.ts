@@ -1,0 +1,58 @@
+import { create } from 'zustand';
+import type { Opening, Progress } from '../../../protocol/messages.ts';
+import { isDescribed } from '../story/groups.ts';
+import type { Hop, Story } from '../story/Hop.ts';
+
+/** The state of story playback. */
+export interface Playback {
+  /** Is true unless the user has paused. */
+  readonly playing: boolean;
+  /** The displayed chain, that of the newest command. In the past it includes future hops. */
+  readonly story: Story | undefined;
+  /** Number of the lit hop, from 1; 0 for none. */
+  readonly lit: number;
+  /** Number of the newest hop that has happened; those after it are known from before a seek. */
+  readonly shown: number;
+  /** Is true while a new hop is animated; a revisited hop is static. */
+  readonly travels: boolean;
+  /** The caption is that of the lit hop's group. False after a step or a jump. */
+  readonly grouped: boolean;
+  /** The caption's reading time has not passed yet. */
+  readonly reading: boolean;
+  /** The target of the seek in progress in µs, or 0. */
+  readonly seeking: number;
+  /** The progress of a seek or of a reload's replay, unless it finishes almost at once. */
+  readonly progress: Progress | undefined;
+  /** After Undo and until the next action: the branch that has the change, and its end in µs. */
+  readonly undone?: { readonly branch: number; readonly until: number } | undefined;
+  /** Is set while a preset cluster is opened. */
+  readonly opening?: Opening | undefined;
+  /** Is true after a preset was refused for lack of memory. */
+  readonly noRoom?: boolean;
+}
+
+export const usePlayback = create<Playback>(() => ({
+  playing: true,
+  story: undefined,
+  lit: 0,
+  shown: 0,
+  travels: false,
+  grouped: false,
+  reading: false,
+  seeking: 0,
+  progress: undefined,
+}));
+
+/** Returns the hop that is lit, if any. While hops are grouped, it is one that the caption describes. */
+export function litHop(p: Playback): Hop | undefined {
+  const hops = p.story?.hops ?? [];
+  let i = p.lit - 1;
+  while (p.grouped && i > 0 && hops[i] && !isDescribed(hops[i]!)) i--;
+  return hops[i];
+}
+
+/** Returns the hop that the caption is about: the lit one, or the first of its group. */
+export function captionHop(p: Playback): Hop | undefined {
+  const hop = litHop(p);
+  return hop && p.grouped ? p.story?.hops[hop.head - 1] : hop;
+}

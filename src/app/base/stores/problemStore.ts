@@ -1,0 +1,19 @@
+import { create } from 'zustand';
+import type { Finding } from '../../../protocol/problems.ts';
+
+/** The problems of the shown moment, for every view. It is empty while causes are hidden. */
+export const useProblems = create<readonly Finding[]>(() => []);
+
+/** A large cluster is `unexamined`, and has no problems in the store, until the user has `requested` them. */
+export const useExamination = create<'unexamined' | 'requested' | 'examined'>(() => 'examined');
+
+/** Identifies a problem while its sentence and its number change. */
+export function problemKey({ id, object, field, other }: Finding): string {
+  return [id, object, field.join('.'), other].join(' ');
+}
+
+/** Returns whether a problem concerns an object, a Pod, a component or its node. */
+export function isAbout({ object, at, pods, component }: Finding, key: string): boolean {
+  if (component && key === `Node/${at.split('/')[0]}`) return true;
+  return object === key || at === key || pods.includes(key);
+}

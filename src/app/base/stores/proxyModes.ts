@@ -1,0 +1,57 @@
+import type {
+  ClusterCommand,
+  ClusterProxyMode,
+  IpvsScheduler,
+} from '../../../engine/api/ClusterCommand.ts';
+import type { ClusterView } from './clusterStore.ts';
+import { readCluster } from './clusterStore.ts';
+
+/** Modes that kube-proxy can be given. */
+export const PROXY_MODES: readonly ClusterProxyMode[] = [
+  'iptables',
+  'ipvs',
+  'nftables',
+  'userspace',
+];
+
+/** Schedulers that the ipvs mode can be given. */
+export const IPVS_SCHEDULERS: readonly IpvsScheduler[] = [
+  'rr',
+  'wrr',
+  'lc',
+  'wlc',
+  'sed',
+  'nq',
+  'sh',
+  'dh',
+  'mh',
+];
+
+/** Returns the modes to choose from. A large cluster has no userspace mode. */
+export function offeredModes(): readonly ClusterProxyMode[] {
+  return PROXY_MODES.filter((m) => m !== 'userspace' || !readCluster().totals);
+}
+
+type Rows = Pick<ClusterView, 'components' | 'componentIds'>;
+
+let known: { readonly of: Rows['components']; readonly modes: string } = { of: {}, modes: '' };
+
+/**
+ * Returns the kube-proxies' modes: one, unless nodes differ; '' while there are none. The result is
+ * cached, because every node of the map reads it.
+ */
+export function proxyModes({ components, componentIds }: Rows): string {
+  if (known.of === components) return known.modes;
+  const all = componentIds.filter((id) => id.endsWith('/kube-proxy'));
+  const modes = [...new Set(all.map((id) => components[id]!.detail))].sort().join(', ');
+  known = { of: components, modes };
+  return modes;
+}
+
+/** Returns the order that switches kube-proxy's mode, on one machine or on all. */
+export function proxyModeOrder(
+  mode: ClusterProxyMode,
+  more: { readonly machine?: string; readonly scheduler?: IpvsScheduler } = {},
+): { readonly ask: 'command'; readonly command: ClusterCommand } {
+  return { ask: 'command', command: { do: 'proxyMode', mode, ...more } };
+}

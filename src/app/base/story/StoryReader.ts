@@ -1,0 +1,412 @@
+import { ALL_MACHINES } from '../../../engine/api/machines.ts';
+import type { TraceRowView } from '../../../protocol/rows.ts';
+import { binaryOf, isClient, machineOf } from './actors.ts';
+import type { NewHop } from './groups.ts';
+import { Groups, RUNNING } from './groups.ts';
+import type { Hop, HopParams, HopPair, Story } from './Hop.ts';
+import type { ObjectRef } from './objectKey.ts';
+import { fullName, kindOf, objectRef } from './objectKey.ts';
+import { RecentMap } from './RecentMap.ts';
+import { refusalStage } from './refusalStage.ts';
+
+/** Status code of a response that became a stream, as for `exec`. */
+const SWITCHED = 101;
+
+/** Beyond these, only the first hop of each kind is shown. */
+const TOLD_MAX = 40;
+const PAIRS_MAX = 8;
+/** Equal siblings within this time are one hop, µs. */
+const TOGETHER_US = 20_000;
+/** Maximum distance back to a sibling, in hops. */
+const REACH = 14;
+/** Resources whose requests are internal noise. */
+const NOISE = new Set(['leases', 'tokenreviews', 'subjectaccessreviews']);
+const READS = new Set(['GET', 'LIST', 'WATCH', 'HEAD', 'OPTIONS']);
+const WRITES = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
+/** States of a container that get an explanation. */
+const STUCK = /BackOff|ErrImage|OOMKilled/;
+const STORES = new Set(['put', 'delete']);
+/** Resources that the API server writes on the way to another object. */
+const CHARGED = new Set(['resourcequotas', 'poddisruptionbudgets']);
+/** Matches the end of a rollout, which is shown however many states preceded it. */
+const ALL_READY = /^([1-9]\d*)\/\1 ready$/;
+/** Maximum rows retained, since a chain may last for days (a container in a crash loop). */
+const ROWS_MAX = 4_000;
+/** How far a cause is followed over rows that are not shown. */
+const CLIMB_MAX = 60;
+
+interface Pending {
+  readonly row: TraceRowView;
+  readonly ref: ObjectRef;
+}
+
+/** A write request that has no answer yet. */
+interface OpenWrite {
+  readonly row: TraceRowView;
+  /** The API server has sent it to etcd. */
+  sent: boolean;
+}
+
+interface Growing {
+  hop: Hop;
+  readonly key: string;
+}
+
+/**
+ * Converts the rows of one root, in order, into hops: the relevant effects of a command. A request
+ * becomes a hop once its result is known, and a watch event when its receiver acts on it. Reads
+ * without effect, heartbeats, leases and Raft noise are left out. The same rules apply to every
+ * chain, whatever its objects.
+ */
+export class StoryReader {
+  readonly root: number;
+  readonly #growing: Growing[] = [];
+  readonly #codes = new Set<string>();
+  readonly #groups = new Groups();
+  /** By the id of the request and of each row exchanged with etcd for it; a client's also by its root. */
+  readonly #requests = new RecentMap<number, OpenWrite>(ROWS_MAX);
+  readonly #puts = new RecentMap<number, TraceRowView>(ROWS_MAX);
+  readonly #watchById = new RecentMap<number, Pending>(ROWS_MAX);
+  readonly #watchByTarget = new RecentMap<string, Pending>(ROWS_MAX);
+  readonly #hopOfRow = new RecentMap<number, Growing>(ROWS_MAX);
+  /** Cause of each row, shown or not. */
+  readonly #causes = new RecentMap<number, number>(ROWS_MAX);
+  #more = 0;
+  #applied = 0;
+  #hops: readonly Hop[] | undefined;
+  #story: Story;
+  /** The trace has the kubelets' CRI calls, which their events would duplicate. */
+  #cri = false;
+  /** The one write whose path through Raft is shown in full. */
+  #write: { put: TraceRowView; index: number; ack?: TraceRowView; done: boolean } | undefined;
+
+  constructor(root: number) {
+    this.root = root;
+    this.#story = { root, hops: [], more: 0 };
+  }
+
+  /** The story so far; it and its hops stay the same objects until something of them changes. */
+  story(): Story {
+    this.#hops ??= this.#growing.map((g) => g.hop);
+    const { hops, more } = this.#story;
+    if (hops !== this.#hops || more !== this.#more) {
+      this.#story = { root: this.root, hops: this.#hops, more: this.#more };
+    }
+    return this.#story;
+  }
+
+  /** Counts rows that were left out: the page was behind. */
+  omit(rows: number): void {
+    this.#more += rows;
+  }
+
+  /** Handles the next row and returns the new hops that it completes. */
+  push(r: TraceRowView): readonly Hop[] {
+    const before = this.#growing.length;
+    if (r.kind !== 'work') this.#causes.set(r.id, r.cause);
+    switch (r.kind) {
+      case 'request':
+        this.#request(r);
+        break;
+      case 'response':
+        this.#response(r);
+        break;
+      case 'raft':
+        this.#raft(r);
+        break;
+      case 'watch':
+        this.#watch(r);
+        break;
+      case 'work':
+        if (this.#isKubeadms(r)) break;
+        this.#effect(r);
+        this.#addRow(
+          r,
+          workCode(r),
+          {},
+          r.verb === 'NoQuorum' || (r.verb === 'Exited' && r.num !== 0),
+        );
+        break;
+      case 'packet':
+        this.#addRow(r, 'packet', {});
+        break;
+      case 'lost':
+        this.#lost(r);
+    }
+    return this.#growing.slice(before).map((g) => g.hop);
+  }
+
+  /** Returns whether a row is a stop or start of the kubelet that a phase of kubeadm includes. */
+  #isKubeadms({ verb, object }: TraceRowView): boolean {
+    const phase = this.#growing.findLast((g) => g.hop.verb === 'KubeadmPhase')?.hop;
+    const isPower = verb === 'Restarted' || verb === 'Stopped';
+    return isPower && phase !== undefined && object === `${machineOf(phase.from)}/kubelet`;
+  }
+
+  #request(r: TraceRowView): void {
+    if (binaryOf(r.to) === 'etcd') {
+      this.#stored(r);
+      return;
+    }
+    if (binaryOf(r.to) !== 'kube-apiserver') {
+      this.#effect(r);
+      this.#cri ||= binaryOf(r.to) === 'containerd';
+      this.#addRow(r, `call.${binaryOf(r.to)}`, { name: fullName(objectRef(r.object)) });
+      return;
+    }
+    if (READS.has(r.verb) || NOISE.has(objectRef(r.object).resource)) return;
+    const open = { row: r, sent: false };
+    this.#requests.set(r.id, open);
+    if (isClient(r.from)) this.#requests.set(r.root, open);
+  }
+
+  /** A request to etcd. Only the write of the object itself shows that every check has passed. */
+  #stored(put: TraceRowView): void {
+    const open = this.#requests.get(put.cause) ?? this.#postponed(put);
+    if (!open) return;
+    this.#requests.set(put.id, open);
+    const request = open.row;
+    const ref = objectRef(request.object);
+    const { resource } = objectRef(put.object);
+    if (!STORES.has(put.verb) || (CHARGED.has(resource) && resource !== ref.resource)) return;
+    this.#puts.set(put.id, request);
+    if (open.sent) return;
+    open.sent = true;
+    if (ref.resource === 'events') {
+      this.#event(request, put);
+      return;
+    }
+    const params = { name: fullName(objectRef(put.object)) };
+    this.#effect(request, put);
+    const failed = ref.subresource === 'status' && STUCK.test(request.note);
+    const words: HopParams = failed ? { note: '', message: request.note } : {};
+    const code = requestCode(request, ref);
+    this.#addRow(request, code, { ...params, ...words, ...this.#further(request) }, failed);
+    if (!this.#write && isClient(request.from)) {
+      this.#write = { put, index: 0, done: false };
+      this.#addRow(
+        { ...put, to: put.from },
+        request.verb === 'DELETE' ? 'checked.DELETE' : 'checked',
+        params,
+      );
+      this.#addRow(put, 'store', params);
+    } else if (ref.subresource !== 'status') {
+      this.#addRow(put, 'storeAgain', params);
+    }
+  }
+
+  /** Marks a client's second and later writes of objects, which share one caption. */
+  #further({ from, verb, object }: TraceRowView): HopParams {
+    const applies = isClient(from) && verb !== 'DELETE' && objectRef(object).subresource === '';
+    return applies && this.#applied++ > 0 ? { further: 1 } : {};
+  }
+
+  /** Returns the client's request that a write belongs to when admission has waited on a timer. */
+  #postponed(put: TraceRowView): OpenWrite | undefined {
+    const open = this.#requests.get(put.root);
+    return open?.sent === false && open.row.to === put.from ? open : undefined;
+  }
+
+  /** Shows a kubelet's events as its actions, and other components' events only if they warn. */
+  #event(request: TraceRowView, put: TraceRowView): void {
+    const [type = '', reason = '', ...words] = request.note.split(' ');
+    const own = binaryOf(request.from) === 'kubelet' && !this.#cri;
+    const evicts = reason === 'Preempted' || request.note.includes('Marking for deletion');
+    const isShown = type === 'Warning' || evicts || own;
+    if (!isShown || request.verb !== 'POST') return;
+    // An event's name is that of its object with a suffix.
+    const object = put.object.replace(/\.\w+$/, '');
+    if (reason === 'FailedScheduling') this.#effect(request, { ...put, object });
+    const params = { event: put.object, reason, message: words.join(' ') };
+    this.#addRow(request, 'event', params, type === 'Warning');
+  }
+
+  #response(r: TraceRowView): void {
+    const open = this.#requests.get(isClient(r.to) ? r.root : r.cause);
+    if (binaryOf(r.from) === 'etcd') {
+      if (open) this.#requests.set(r.id, open);
+      this.#committed(r);
+    } else if (r.num >= 400) this.#refused(r, open);
+    else if (isClient(r.to) && !READS.has(r.verb)) {
+      if (open?.sent === false && r.num !== SWITCHED) this.#asked(open.row);
+      this.#addRow(r, answerCode(r, open), { code: r.num });
+    }
+  }
+
+  #asked(request: TraceRowView): void {
+    this.#effect(request);
+    this.#addRow(request, requestCode(request, objectRef(request.object)), {});
+  }
+
+  #refused(r: TraceRowView, open: OpenWrite | undefined): void {
+    if (!isClient(r.to)) {
+      // Components that act on an old cache get 404 and 409 all the time, and retry.
+      const routine = r.num === 404 || r.num === 409;
+      if (!open || routine || objectRef(r.object).resource === 'events') return;
+    }
+    if (open?.sent === false) this.#asked(open.row);
+    const stage = refusalStage(r.verb, r.num, r.note);
+    const unknown = open?.sent === true && r.num >= 500 && !r.note.includes('too large');
+    this.#addRow(
+      r,
+      `refused.${unknown ? 'unconfirmed' : stage}`,
+      { code: r.num, message: r.note },
+      true,
+    );
+  }
+
+  #raft(r: TraceRowView): void {
+    const w = this.#write;
+    if (!w || w.done) return;
+    if (r.verb === 'MsgProp' && r.object === w.put.object) this.#addRow(r, 'raft.forward', {});
+    if (r.verb === 'MsgApp' && r.object === w.put.object) {
+      w.index = r.num;
+      this.#addRow(r, 'raft.append', { index: r.num });
+    }
+    if (r.verb === 'MsgAppResp' && r.num === w.index && w.index > 0) w.ack ??= r;
+  }
+
+  /** Adds the commit once etcd has confirmed it: one acknowledgement is not always a majority. */
+  #committed(r: TraceRowView): void {
+    const w = this.#write;
+    if (w?.put.id !== r.cause) return;
+    w.done = true;
+    if (w.ack && r.verb === 'txn') this.#addRow(w.ack, 'raft.commit', { index: w.index });
+  }
+
+  #watch(r: TraceRowView): void {
+    if (binaryOf(r.from) === 'etcd') return;
+    const origin = this.#puts.get(r.cause);
+    if (origin?.from === r.to) return;
+    const p: Pending = { row: r, ref: objectRef(r.object) };
+    this.#watchById.set(r.id, p);
+    this.#watchByTarget.set(`${r.to} ${fullName(p.ref)}`, p);
+  }
+
+  #lost(r: TraceRowView): void {
+    if (r.object.includes(' > ')) {
+      this.#addRow(r, r.note === '' ? 'packet.lost' : 'packet.denied', { name: r.object }, true);
+      return;
+    }
+    if (WRITES.has(r.verb)) this.#addRow(r, 'lost', { name: fullName(objectRef(r.object)) }, true);
+  }
+
+  /** Adds the watch event that triggered an action, before the action itself. */
+  #effect(r: TraceRowView, put?: TraceRowView): void {
+    const own = this.#watchById.get(r.cause);
+    const name = fullName(objectRef(put?.object ?? r.object));
+    const p = own ?? this.#watchByTarget.get(`${r.from} ${name}`);
+    if (!p || this.#hopOfRow.has(p.row.id)) return;
+    this.#watchByTarget.delete(`${r.from} ${fullName(p.ref)}`);
+    const kind = kindOf(p.ref.resource);
+    this.#addRow(p.row, watchCode(p.row), { name: fullName(p.ref), kind });
+  }
+
+  #because(r: TraceRowView): number {
+    let id: number | undefined = r.cause;
+    for (let i = 0; id !== undefined && i < CLIMB_MAX; i++) {
+      const cause = this.#hopOfRow.get(id);
+      if (cause) return cause.hop.n;
+      id = this.#causes.get(id);
+    }
+    if (r.kind === 'work' && r.cause === r.root) return Math.min(this.#growing.length, 1);
+    const steps = binaryOf(r.from) === 'kubelet';
+    for (let i = this.#growing.length - 1; i >= 0; i--) {
+      const { hop } = this.#growing[i]!;
+      if (hop.pairs.some((p) => p.to === r.from || (steps && p.from === r.from))) return hop.n;
+    }
+    return 0;
+  }
+
+  /** Merges a row into an equal sibling, adds it as a hop, or only counts it. */
+  #addRow(r: TraceRowView, code: string, params: HopParams, failed = false): void {
+    const ref = objectRef(r.object);
+    const kinds = `${binaryOf(r.from)} ${binaryOf(r.to)} ${r.verb}`;
+    // Each object of a file is a command of its own, whose Pods get their own decision.
+    const cause = code === 'work.Decided' ? r.root : (params['reason'] ?? '');
+    const what = `${ref.resource} ${ref.subresource} ${cause}`;
+    const key = `${code} ${kinds} ${what} ${r.note === RUNNING || ALL_READY.test(r.note)} ${failed}`;
+    const sibling = this.#growing
+      .slice(-REACH)
+      .findLast((g) => g.key === key && r.at - g.hop.at < TOGETHER_US);
+    if (sibling) {
+      this.#hops = undefined;
+      sibling.hop = joined(sibling.hop, r);
+      this.#hopOfRow.set(r.id, sibling);
+      return;
+    }
+    if (this.#growing.length >= TOLD_MAX && this.#codes.has(key)) {
+      this.#more++;
+      return;
+    }
+    this.#codes.add(key);
+    const n = this.#growing.length + 1;
+    const name = fullName(ref) || (r.kind === 'work' ? r.object.replace(/^zone=/, '') : '');
+    const named = { kind: kindOf(ref.resource), name, note: r.note, ...params };
+    const hop = hopOf(r, n, this.#because(r), { code, params: named, failed });
+    const growing: Growing = { key, hop: { ...hop, ...this.#groups.add(hop, key) } };
+    this.#growing.push(growing);
+    this.#hops = undefined;
+    this.#hopOfRow.set(r.id, growing);
+  }
+}
+
+interface HopOfInput {
+  readonly code: string;
+  readonly params: HopParams;
+  readonly failed: boolean;
+}
+
+function hopOf(
+  r: TraceRowView,
+  n: number,
+  because: number,
+  { code, params, failed }: HopOfInput,
+): NewHop {
+  const { id, n: row, root, kind, verb, object, num, from, to, at, until } = r;
+  const pairs = [{ from, to }];
+  const message = { id, row, root, kind, verb, object, num, from, to, at, until };
+  return { n, code, params, pairs, count: 1, because, failed, ...message };
+}
+
+function joined(h: Hop, r: TraceRowView): Hop {
+  const pair: HopPair = { from: r.from, to: r.to };
+  const known = h.pairs.some((p) => p.from === pair.from && p.to === pair.to);
+  const pairs = known || h.pairs.length >= PAIRS_MAX ? h.pairs : [...h.pairs, pair];
+  return { ...h, pairs, count: h.count + 1, until: Math.max(h.until, r.until) };
+}
+
+function answerCode(r: TraceRowView, open: OpenWrite | undefined): string {
+  if (r.num === SWITCHED) return 'answered.stream';
+  if (open?.sent === false) return 'answered.unchanged';
+  return r.num === 201 && objectRef(r.object).subresource === '' ? 'answered' : 'answered.done';
+}
+
+/** Returns the code of a phase of kubeadm. `init` and `join` share those of the phases that both have. */
+function phaseCode(path: string): string {
+  const [action, ...phase] = path.split('/');
+  if (action !== 'upgrade') return `kubeadm.${phase.at(-1)}`;
+  return `kubeadm.${phase[0] === 'control-plane' ? 'upgrade.' : ''}${phase.at(-1)}`;
+}
+
+function workCode(r: TraceRowView): string {
+  if (r.verb === 'KubeadmPhase') return phaseCode(r.object);
+  if (r.object === ALL_MACHINES) return `work.${r.verb}.all`;
+  const power = (r.verb === 'Stopped' || r.verb === 'Started') && r.object.includes('/');
+  return `work.${r.verb}${power ? '.process' : ''}`;
+}
+
+function requestCode(r: TraceRowView, ref: ObjectRef): string {
+  if (ref.resource === 'nodes' && !isClient(r.from)) {
+    if (r.note === 'Ready=Unknown') return 'request.nodeLost';
+    if (r.note.includes('unreachable:NoExecute')) return 'request.nodeTainted';
+  }
+  if (ref.subresource !== '') return `request.${ref.subresource}`;
+  return `request.${r.verb}`;
+}
+
+function watchCode(r: TraceRowView): string {
+  const to = binaryOf(r.to);
+  const newPod = r.verb === 'ADDED' && objectRef(r.object).resource === 'pods';
+  return newPod && (to === 'kube-scheduler' || to === 'kubelet') ? `watch.${to}` : 'watch';
+}

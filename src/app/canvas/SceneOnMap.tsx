@@ -1,8 +1,0 @@
-import type { Layout } from '../graph/layout.ts';
-import { useScene } from '../stores/sceneStore.ts';
-
-/** Renders the open scene on the map, if it plays there. */
-export function SceneOnMap({ l }: { l: Layout }) {
-  const { scene, beat } = useScene();
-  return scene?.OnMap ? <scene.OnMap l={l} beat={beat} /> : null;
-}

@@ -1,6 +1,0 @@
-import { withTexts } from '../i18n/withTexts.ts';
-
-export const load = withTexts(
-  ['controlplane'],
-  async () => (await import('./ControlPlaneLab.tsx')).ControlPlaneLab,
-);

@@ -1,4 +1,0 @@
-import { late } from '../kit/late.tsx';
-
-/** The line on the cluster's present state, loaded with its first use. */
-export const NowText = late(async () => (await import('./NowText.tsx')).NowText);

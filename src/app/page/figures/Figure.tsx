@@ -1,0 +1,51 @@
+import { ExternalLink } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { wholePage } from '../frame/block/wholePage.ts';
+import { Fault } from '../../base/kit/Fault.tsx';
+import { RichText } from '../../base/kit/RichText.tsx';
+import type { FigureName } from '../../base/link/blockPanels.ts';
+import type { ViewId } from '../../base/stores/views.ts';
+import './figures.css';
+
+interface Props {
+  readonly name: FigureName;
+  /** The view in which the whole page opens. */
+  readonly view: ViewId;
+  /** Undefined while the cluster is prepared. */
+  readonly caption: string | undefined;
+  readonly error: unknown;
+  readonly control: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The frame of a small figure: its control, its picture and one sentence. */
+export function Figure({ name, view, caption, error, control, children }: Props) {
+  const { t } = useTranslation('figures');
+  return (
+    <main className={`figure figure-${name}`} aria-label={t(`${name}.label`)}>
+      <fieldset className="figure-control" disabled={caption === undefined}>
+        {control}
+      </fieldset>
+      <div className="figure-picture">{children}</div>
+      {error !== undefined && (
+        <Fault what="panel" error={error} onAgain={() => location.reload()} />
+      )}
+      <footer>
+        <output aria-live="polite" data-id="caption">
+          <RichText text={caption ?? t('preparing')} />
+        </output>
+        <a
+          href={wholePage([], { view, details: '0' })}
+          target="_blank"
+          rel="noopener"
+          data-id="link/open"
+          aria-label={t('block:open')}
+          title={t('block:open')}
+        >
+          <ExternalLink size={16} aria-hidden />
+        </a>
+      </footer>
+    </main>
+  );
+}

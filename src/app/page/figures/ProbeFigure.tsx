@@ -1,0 +1,146 @@
+import { Check, X } from 'lucide-react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { automation } from '../../base/session/automation.ts';
+import { session } from '../../base/session/session.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { Figure } from './Figure.tsx';
+import type { ProbedPod, ProbeFacts } from './probeFacts.ts';
+import { barsOf, probeFacts, SECONDS } from './probeFacts.ts';
+import { NODE_PORT, PROBE, PROBED } from './setups.ts';
+import { useReading } from './useReading.ts';
+import { useTrials } from './useTrials.ts';
+
+const VICTIM = PROBED[1];
+const PER_SECOND = 30;
+const PROBES_SHOWN = 5;
+
+/** Starts the load, and makes the page of one Pod unreadable or readable again. */
+async function setBroken(isBroken: boolean): Promise<true> {
+  const { load, nodes } = readCluster();
+  const command = ['curl', `http://${nodes['worker-1']!.ip}:${NODE_PORT}/`];
+  if (!load)
+    await session.order({
+      ask: 'command',
+      command: { do: 'load', command, perSecond: PER_SECOND },
+    });
+  const places = ['/usr/share/nginx/html/index.html', '/tmp/index.html'];
+  const [from, to] = isBroken ? places : places.toReversed();
+  if (load || isBroken) await automation.kubectl(`exec ${VICTIM} -- mv ${from} ${to}`);
+  return true;
+}
+
+async function read(last: ProbeFacts | undefined): Promise<ProbeFacts> {
+  const [load, ...pods] = await Promise.all([
+    session.order({ ask: 'stream' }),
+    ...PROBED.map((name) => session.order({ ask: 'podInside', key: `Pod/default/${name}` })),
+  ]);
+  return probeFacts(
+    load,
+    pods.filter((p) => p !== undefined),
+    last,
+  );
+}
+
+function Wires({ pods }: { pods: readonly ProbedPod[] }) {
+  return (
+    <svg viewBox="0 0 100 300" preserveAspectRatio="none" aria-hidden>
+      {pods.map(({ name, ready, traffic }, i) => {
+        const d = `M0 150C55 150 45 ${50 + 100 * i} 100 ${50 + 100 * i}`;
+        return (
+          <g key={name}>
+            <path d={d} className={ready ? 'wire' : 'wire unused'} />
+            {traffic !== 'none' && <path d={d} className={`calls ${traffic}`} />}
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+function PodCard({ pod: { name, ready, probes, traffic } }: { pod: ProbedPod }) {
+  const { t } = useTranslation('figures');
+  return (
+    <li className={`${ready ? '' : 'unready'} ${traffic}`} data-id={`figure/${name}`}>
+      <Mark name={ready ? 'ready' : 'notready'} />
+      <b>{name}</b>
+      <span>{t(ready ? 'probe.ready' : 'probe.unready')}</span>
+      <p>
+        {t('probe.probes')}
+        {probes.slice(-PROBES_SHOWN).map((passed, i) => {
+          const Icon = passed ? Check : X;
+          const label = t(passed ? 'probe.passed' : 'probe.failed');
+          return <Icon key={i} size={14} className={String(passed)} aria-label={label} />;
+        })}
+      </p>
+    </li>
+  );
+}
+
+function Chart({ totals }: Pick<ProbeFacts, 'totals'>) {
+  const { t } = useTranslation('figures');
+  const failed = totals.at(-1)?.failed ?? 0;
+  return (
+    <div className="probe-chart">
+      <p>
+        {t('probe.chart', { seconds: SECONDS })}
+        <b className={failed > 0 ? 'failed' : ''} data-id="figure/failed">
+          {t('probe.errors', { n: failed })}
+        </b>
+      </p>
+      <div aria-hidden>
+        {barsOf(totals).map((bar) => (
+          <span key={bar.second} style={{ width: `${100 / SECONDS}%` }}>
+            <i className="failed" style={{ flexGrow: bar.failed }} />
+            <i style={{ flexGrow: bar.good }} />
+          </span>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** A readiness probe under traffic. The reader breaks one of three Pods. */
+export function ProbeFigure() {
+  const { t } = useTranslation('figures');
+  const [isBroken, choose] = useState(false);
+  const { result, error } = useTrials(isBroken, setBroken);
+  const facts = useReading(read, result === true);
+  const pods = facts?.pods ?? [];
+  const state = `${isBroken ? 'broken' : 'works'}.${pods[1]?.ready ? 'in' : 'out'}`;
+  const control = (
+    <span className="seg" role="radiogroup" aria-label={VICTIM}>
+      {[false, true].map((value) => (
+        <label key={String(value)} className={value === isBroken ? 'on' : ''}>
+          <input
+            type="radio"
+            name="pod"
+            checked={value === isBroken}
+            onChange={() => choose(value)}
+          />
+          {t(value ? 'probe.break' : 'probe.mend', { pod: VICTIM })}
+        </label>
+      ))}
+    </span>
+  );
+  const caption = facts && t(`probe.${state}`, { pod: VICTIM, ...PROBE });
+  return (
+    <Figure name="probe" view="application" {...{ caption, error, control }}>
+      <div className="probe-way">
+        <div className="probe-service">
+          <small>Service</small>
+          <b>web</b>
+          <small>{t('probe.rate', { n: PER_SECOND })}</small>
+        </div>
+        <Wires pods={pods} />
+        <ul>
+          {pods.map((pod) => (
+            <PodCard key={pod.name} pod={pod} />
+          ))}
+        </ul>
+      </div>
+      <Chart totals={facts?.totals ?? []} />
+    </Figure>
+  );
+}

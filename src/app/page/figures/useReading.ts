@@ -1,0 +1,26 @@
+import { useEffect, useState } from 'react';
+import { repeatAsking } from '../../views/application/repeatAsking.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { onSeconds } from '../../base/stores/onSeconds.ts';
+
+/** Repeats a question every second of the cluster and when a Pod changes. `read` gets the last result. */
+export function useReading<T>(
+  read: (last: T | undefined) => Promise<T>,
+  on: boolean,
+): T | undefined {
+  const [reading, setReading] = useState<{ value: T }>();
+  useEffect(() => {
+    if (!on) return undefined;
+    let last: T | undefined;
+    const { refresh, stop } = repeatAsking(
+      async () => ({ value: await read(last) }),
+      (next) => {
+        last = next.value;
+        setReading(next);
+      },
+    );
+    const stops = [stop, onSeconds(refresh), useCluster.subscribe(refresh)];
+    return () => stops.forEach((end) => end());
+  }, [read, on]);
+  return reading?.value;
+}

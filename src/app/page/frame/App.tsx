@@ -1,0 +1,148 @@
+import { useEffect, useMemo } from 'react';
+import {
+  awaitLecture,
+  closeLeftLecture,
+  followLectureLink,
+} from '../lessons/lecture/followLectureLink.ts';
+import { followLessonLink } from '../lessons/followLessonLink.ts';
+import { scenarioOf } from '../../../scenarios/scenarios.ts';
+import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import { acceptDrops } from '../../panels/editor/incoming.ts';
+import { Guard } from '../../base/kit/Guard.tsx';
+import { late } from '../../base/kit/late.tsx';
+import { LateNotice } from '../../base/kit/LateNotice.tsx';
+import { Sprite } from '../../base/kit/Sprite.tsx';
+import { StorageNotice } from '../../base/kit/StorageNotice.tsx';
+import type { Settings } from '../../base/link/readSettings.ts';
+import { useLink } from '../../base/link/linkStore.ts';
+import { followApplies } from '../offers/followApplies.ts';
+import { session } from '../../base/session/session.ts';
+import { ShareDialog } from '../../panels/share/ShareButton.tsx';
+import { useShare } from '../../panels/share/shareStore.ts';
+import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { useVisit } from '../../base/stores/visitStore.ts';
+import { Desktop } from './Desktop.tsx';
+import { EngineNotes } from './EngineNotes.tsx';
+import { fetchRest } from './fetchRest.ts';
+import { followApplied } from './followApplied.ts';
+import { openLink } from './link/openLink.ts';
+import { linkSelection } from './linkSelection.ts';
+import { Narrow } from './narrow/Narrow.tsx';
+import { startCluster } from './startCluster.ts';
+import { switchViews } from './switchViews.ts';
+import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
+import { useKeysOpen, useShortcuts } from './useShortcuts.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+
+/** Connects the rendered page to the cluster and to the address. */
+async function begin(settings: Settings): Promise<void> {
+  const { embed } = settings;
+  if (embed === '') acceptDrops();
+  if (embed === '') followApplies();
+  awaitLecture();
+  await startCluster(settings);
+  linkSelection();
+  switchViews();
+  if (embed === '') followApplied();
+  // Without them, the system's own font has the syllables that the first picture does not need.
+  void session.started.then(() => import('../../base/kit/hangul.css')).catch(() => undefined);
+  if (embed === '') void session.started.then(fetchRest);
+  await closeLeftLecture();
+  await followLessonLink();
+  await followLectureLink();
+  await openLink(settings);
+}
+
+const Present = late<{ machines: ExpectedMachines; onClose: () => void }>(
+  withTexts(['notes', 'keys'], async () => (await import('./Present.tsx')).Present),
+);
+
+const LectureView = late(
+  withTexts(
+    ['lecture', 'notes', 'keys'],
+    async () => (await import('../lessons/lecture/LectureView.tsx')).LectureView,
+  ),
+);
+
+function stopPresenting(): void {
+  useView.getState().setPresenting(false);
+}
+
+const KeysDialog = late(
+  withTexts(['keys'], async () => (await import('./keys/KeysDialog.tsx')).KeysDialog),
+);
+
+const LiveNote = late(
+  withTexts(['live'], async () => (await import('../../panels/live/LiveNote.tsx')).LiveNote),
+);
+const OpeningNote = late(
+  withTexts(['opening'], async () => (await import('./opening/OpeningNote.tsx')).OpeningNote),
+);
+const ShareNote = late(
+  withTexts(['share'], async () => (await import('../../panels/share/ShareNote.tsx')).ShareNote),
+);
+const KeepNote = late(
+  withTexts(['keep'], async () => (await import('../../panels/keep/KeepNote.tsx')).KeepNote),
+);
+const Block = late(async () => (await import('./block/BlockOrFigure.tsx')).BlockOrFigure);
+const LinkNote = late(
+  withTexts(['link'], async () => (await import('../../base/link/LinkNote.tsx')).LinkNote),
+);
+
+function LinkOverlays() {
+  const { running, problems, form } = useLink();
+  if (form) return <ShareDialog tab="link" onClose={() => useLink.setState({ form: false })} />;
+  return (running || problems.length > 0) && <LinkNote />;
+}
+
+function Keys() {
+  const open = useKeysOpen();
+  return open && <KeysDialog onClose={() => useKeysOpen.setState(false, true)} />;
+}
+
+/** Renders the layout: all panels, one panel at a time, or the presentation. */
+function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string }) {
+  const narrow = useMedia(NARROW);
+  const presenting = useView((s) => s.presenting);
+  if (presenting) {
+    return <Present machines={machines} onClose={stopPresenting} />;
+  }
+  if (embed !== '') return <Block embed={embed} machines={machines} />;
+  return narrow ? <Narrow machines={machines} /> : <Desktop machines={machines} />;
+}
+
+/** Renders the page and its overlays. */
+export function App({ settings }: { settings: Settings }) {
+  const machines = useMemo(() => {
+    const { controlPlanes, workers, prepared = [] } = scenarioOf(settings.scenario);
+    return { controlPlanes: controlPlanes.length, workers: workers.length + prepared.length };
+  }, [settings]);
+  const { embed } = settings;
+  const opening = usePlayback((p) => p.opening !== undefined || p.noRoom === true);
+  const shared = useShare((s) => s.state.is !== 'none');
+  const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
+  const lecture = useLectureMode();
+  useShortcuts();
+  useEffect(() => {
+    void begin(settings);
+  }, [settings]);
+  return (
+    <>
+      <Sprite />
+      <Guard what="page">
+        {lecture !== 'script' && <Frame machines={machines} embed={embed} />}
+        {lecture !== 'off' && <LectureView />}
+      </Guard>
+      {settings.live === '' ? kept && lecture === 'off' && <KeepNote /> : <LiveNote />}
+      {opening && <OpeningNote />}
+      <EngineNotes settings={settings} />
+      {shared && <ShareNote />}
+      <LinkOverlays />
+      <Keys />
+      <LateNotice />
+      {!embed && <StorageNotice />}
+    </>
+  );
+}

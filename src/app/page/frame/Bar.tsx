@@ -1,0 +1,88 @@
+import { useTranslation } from 'react-i18next';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
+import { ProfilesButton } from '../../panels/profiles/ProfilesButton.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useLive } from '../../base/stores/liveStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import './bar.css';
+import { Brand } from './Brand.tsx';
+import { Clock } from './clock/Clock.tsx';
+import { Reached } from './clock/Reached.tsx';
+import { ClusterMenu } from './ClusterMenu.tsx';
+import { HelpButton } from './help/HelpButton.tsx';
+import { LanguageMenu } from './LanguageMenu.tsx';
+import { PaceChoice } from './PaceChoice.tsx';
+import { PaceMenu } from './PaceMenu.tsx';
+import { PageButtons } from './PageButtons.tsx';
+import { PastNote } from './PastNote.tsx';
+import { ProxyMenu } from './ProxyMenu.tsx';
+import { ScenarioMenu } from './ScenarioMenu.tsx';
+import { Transport } from './Transport.tsx';
+import { useBegun } from './useBegun.ts';
+
+const LiveBadge = late(
+  withTexts(['live'], async () => (await import('../../panels/live/LiveBadge.tsx')).LiveBadge),
+);
+
+/** Names the cluster that is shown: a server's, a past one, or the open profile's. */
+function WhichCluster({ details }: { details: boolean }) {
+  const past = useCluster((s) => s.past?.inPast === true);
+  const live = useLive((s) => s.connection !== 'off');
+  if (live) return <LiveBadge />;
+  if (past) return <PastNote />;
+  if (!details) return <ClusterMenu />;
+  return (
+    <>
+      <ProfilesButton />
+      <ScenarioMenu />
+    </>
+  );
+}
+
+/** Is visible only with the focus. It saves the Tab stops of the bar and the editor. */
+function SkipToApply() {
+  const { t } = useTranslation('frame');
+  return (
+    <a
+      className="skip"
+      href="#apply"
+      onClick={(e) => {
+        e.preventDefault();
+        document.querySelector<HTMLElement>('[data-id="button/apply"]')?.focus();
+      }}
+    >
+      {t('skip')}
+    </a>
+  );
+}
+
+/** The cluster, time, and the page's own buttons. Details adds every pace, the clock and the proxy mode. */
+export function Bar() {
+  const details = useView((s) => s.details);
+  const isTraffic = useView((s) => s.view === 'traffic');
+  const begun = useBegun();
+  return (
+    <header className={details ? 'bar' : 'bar calm'}>
+      {!isTraffic && <SkipToApply />}
+      <div className="bar-start">
+        <Brand name />
+        {details && <span className="sep" />}
+        <WhichCluster details={details} />
+        <span className="grow" />
+        {!details && <PaceMenu />}
+      </div>
+      <Transport steps={begun} />
+      <div className="bar-end">
+        {details && <PaceChoice />}
+        {details ? <Clock /> : <Reached />}
+        <span className="grow" />
+        {details && <ProxyMenu />}
+        <div className="icons">
+          <PageButtons language={<LanguageMenu short={details} />} />
+          <HelpButton />
+        </div>
+      </div>
+    </header>
+  );
+}

@@ -1,0 +1,30 @@
+import { useTranslation } from 'react-i18next';
+import { director } from '../../base/stores/Director.ts';
+import { useScene } from '../../base/stores/sceneStore.ts';
+
+/** The beats of a view's scene: a dash for each, which jumps to it. */
+export function BeatDashes() {
+  const { t } = useTranslation('story');
+  const { scene, beat } = useScene();
+  if (!scene || !('onNext' in scene) || scene.beats.length < 2) return null;
+  const show = (i: number): void => {
+    director.pause();
+    director.scenes.goTo(i);
+  };
+  return (
+    <nav className="beat-dashes" aria-label={t('scene.beats')}>
+      {[...scene.beats.entries()].map(([i, { name, params }]) => (
+        <button
+          key={i}
+          type="button"
+          className={i > beat ? 'later' : undefined}
+          data-id={`beat/${i + 1}`}
+          title={t(name, params)}
+          aria-label={`${i + 1}. ${t(name, params)}`}
+          aria-current={i === beat ? 'step' : undefined}
+          onClick={() => show(i)}
+        />
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,109 @@
+import { useTranslation } from 'react-i18next';
+import { plainText } from '../../../protocol/markup.ts';
+import { LateNextProblem } from '../../views/application/problems/lateProblems.ts';
+import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
+import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+import { useCaptionNote } from '../../base/stores/captionNote.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { useProblems } from '../../base/stores/problemStore.ts';
+import { useScene } from '../../base/stores/sceneStore.ts';
+import { useSay } from '../../base/stores/useSay.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { BeatDashes } from './BeatDashes.tsx';
+import './caption.css';
+import { CaptionText, useCaptionHop } from './CaptionText.tsx';
+import { IdleText } from './IdleText.tsx';
+import { redo } from './undo.ts';
+import { ReadingMenu } from './ReadingMenu.tsx';
+import { StopLoad } from './StopLoad.tsx';
+import { Way } from './Way.tsx';
+
+/** Opens the hops that share the caption, and pauses so that they stay. */
+function Steps({ head }: { head: number }) {
+  const { t } = useTranslation('story');
+  const say = useSay();
+  const all = usePlayback((p) => (p.grouped ? p.story?.hops : undefined));
+  const hops = all?.filter((h) => h.head === head) ?? [];
+  if (hops.length < 2) return null;
+  const name = t('steps', { n: hops.length });
+  const entries = (): readonly MenuEntry[] =>
+    hops.map((h) => ({
+      id: `hop/${h.n}`,
+      label: `${h.n}. ${plainText(say(h))}`,
+      act: () => director.look(h.n),
+    }));
+  return (
+    <span onClickCapture={() => director.pause()}>
+      <LazyMenu name={name} dataId="button/steps" className="btn" entries={entries}>
+        {name}
+      </LazyMenu>
+    </span>
+  );
+}
+
+/** Offers the view Traffic, which draws the newest request, while the story has one. */
+function TrafficLink() {
+  const { t } = useTranslation('story');
+  const hasRequest = usePlayback((p) =>
+    p.story?.hops.some((h) => h.n <= p.lit && h.code.startsWith('packet')),
+  );
+  if (!hasRequest) return null;
+  return (
+    <button
+      type="button"
+      className="link"
+      data-id="button/open-traffic"
+      onClick={() => useView.setState({ view: 'traffic' })}
+    >
+      {t('openInTraffic')}
+    </button>
+  );
+}
+
+/** What just happened, in one sentence, with its steps, its cause and the reading speed. */
+export function Caption() {
+  const { t } = useTranslation('story');
+  const details = useView((s) => s.details);
+  const about = useCaptionHop();
+  const scene = useScene((s) => s.scene);
+  const undone = usePlayback((p) => p.undone);
+  const onProblem = useCaptionNote((note) => note !== undefined);
+  const hop = !details || scene || undone || onProblem || about === 'now' ? undefined : about;
+  const troubled = useProblems((all) => all.length > 0);
+  const inApplication = useView((s) => s.view === 'application');
+  const isStatus = inApplication && about === 'now';
+  const back = useCluster((s) => s.past?.inPast === true);
+  return (
+    <footer className="caption">
+      <CaptionText hop={about} idle={<IdleText />} />
+      <Way />
+      {back && <span className="back">{t('lookingBack')}</span>}
+      {hop && <Steps head={hop.n} />}
+      {hop && hop.because > 0 && (
+        <span className="why hide-s">
+          {t('becauseOf')}{' '}
+          <button type="button" className="link" onClick={() => director.look(hop.because)}>
+            {t('hop', { n: hop.because })}
+          </button>
+        </span>
+      )}
+      {undone && !scene && (
+        <button type="button" className="link" data-id="button/redo" onClick={() => redo(undone)}>
+          {t('undone.redo')}
+        </button>
+      )}
+      {scene?.link && (
+        <button type="button" className="link" data-id="button/scene-link" onClick={scene.link.act}>
+          {t(scene.link.text)}
+        </button>
+      )}
+      {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}
+      <StopLoad />
+      {troubled && inApplication && !scene && <LateNextProblem />}
+      <BeatDashes />
+      <ReadingMenu />
+    </footer>
+  );
+}

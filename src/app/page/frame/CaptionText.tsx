@@ -1,0 +1,94 @@
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { literals } from '../../../protocol/markup.ts';
+import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
+import { RichText } from '../../base/kit/RichText.tsx';
+import { HopText } from '../../panels/sequence/HopText.tsx';
+import { useCaptionNote } from '../../base/stores/captionNote.ts';
+import { useStateCaptions } from '../../base/stores/lessonStore.ts';
+import type { Playback } from '../../base/stores/playback.ts';
+import { captionHop, litHop, usePlayback } from '../../base/stores/playback.ts';
+import { useRestingCaption } from '../../base/stores/restingCaption.ts';
+import { currentBeat, useScene } from '../../base/stores/sceneStore.ts';
+import { useTime } from '../../base/stores/timeStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import type { Hop } from '../../base/story/Hop.ts';
+import { BeatMark } from './BeatMark.tsx';
+import { NowText } from './lateNowText.ts';
+
+/** The view Application has a line on its state, which follows a story sooner, µs. */
+const APPLICATION_US = 4e6;
+
+/** Returns the age at which the lit hop no longer describes the cluster, µs. */
+function outdatedAfter(p: Playback, storyPace: boolean, isApplication: boolean): number {
+  if (!storyPace) return isApplication ? APPLICATION_US : 20e6;
+  if (p.playing ? p.reading : !isApplication) return Infinity;
+  // The end of a long story is only counted.
+  if (p.playing && p.story?.more && p.lit === p.story.hops.length) return 3e6;
+  // After a fault, minutes pass between the hops, and the last one explains the wait.
+  if (p.story?.hops[0]?.kind === 'work') return Infinity;
+  return isApplication ? APPLICATION_US : 60e6;
+}
+
+/** Returns the hop that the caption is about; `now` when the clock has left the last one far behind. */
+export function useCaptionHop(): Hop | 'now' | undefined {
+  const hop = usePlayback(captionHop);
+  const at = usePlayback((p) => (p.lit === p.shown ? litHop(p)?.at : undefined));
+  const story = useView((s) => s.pace === 'story');
+  const isApplication = useView((s) => s.view === 'application');
+  const hasOwn = useRestingCaption((text) => text !== '');
+  const age = usePlayback((p) =>
+    hasOwn && p.playing && !p.reading ? APPLICATION_US : outdatedAfter(p, story, isApplication),
+  );
+  const outdated = useTime((s) => at !== undefined && s.now - at > age);
+  const showsState = useStateCaptions();
+  if (hop && showsState && !story) return 'now';
+  // The view Application explains requests itself.
+  return outdated || (isApplication && hop?.code.startsWith('packet')) ? 'now' : hop;
+}
+
+/** Keeps the sentence as it first appeared; equal hops that join while it is read are only counted. */
+function SteadyText({ hop, grouped }: { hop: Hop; grouped: boolean }) {
+  const [first] = useState(hop);
+  return (
+    <>
+      <HopText hop={first} grouped={grouped} />
+      {hop.count > first.count && !hop.failed && (
+        <span className="joined" aria-hidden data-count={hop.count} />
+      )}
+    </>
+  );
+}
+
+interface CaptionTextProps {
+  readonly hop: Hop | 'now' | undefined;
+  readonly idle: ReactNode;
+}
+
+/** The number and the sentence of the caption, as a polite live region; `idle` before any story. */
+export function CaptionText({ hop: about, idle }: CaptionTextProps) {
+  const { t } = useTranslation('story');
+  const grouped = usePlayback((p) => p.grouped);
+  const beat = useScene(currentBeat);
+  const undone = usePlayback((p) => p.undone !== undefined) && !beat;
+  const note = useCaptionNote((n) => (beat ? undefined : n));
+  const hop = beat || undone || note ? null : about;
+  return (
+    <>
+      {beat && <BeatMark />}
+      {note?.n && note.tone && <ProblemNumber n={note.n} tone={note.tone} />}
+      {hop && hop !== 'now' && <span className={`hop ${hop.failed ? 'fail' : ''}`}>{hop.n}</span>}
+      <output className="grow" aria-live={beat?.silent ? 'off' : 'polite'} data-id="caption">
+        {beat && <RichText text={t(beat.caption, literals(beat.params))} />}
+        {note && <RichText text={note.text} />}
+        {undone && !note && <RichText text={t('undone')} />}
+        {hop === undefined && idle}
+        {hop === 'now' && <NowText />}
+        {hop && hop !== 'now' && (
+          <SteadyText key={`${hop.id} ${hop.code} ${hop.object}`} hop={hop} grouped={grouped} />
+        )}
+      </output>
+    </>
+  );
+}

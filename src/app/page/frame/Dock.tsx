@@ -1,0 +1,54 @@
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { PANELS } from '../../base/stores/panels.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { LateScrubber } from '../../panels/timeline/LateScrubber.ts';
+import { PanelBody } from './PanelBody.tsx';
+import { panelName } from './panels.ts';
+import { StorySoFar } from './StorySoFar.tsx';
+import { TabList } from '../../base/kit/TabList.tsx';
+import { UndoButton } from './UndoButton.tsx';
+import { useBegun } from './useBegun.ts';
+
+/** Lessons, terminal, timeline and labs; folded it has only its tabs. */
+export function Dock() {
+  const { t, i18n } = useTranslation('frame');
+  const tab = useView((s) => s.tab);
+  const open = useView((s) => s.dockOpen);
+  const details = useView((s) => s.details);
+  const openTab = useView((s) => s.openTab);
+  const setOpen = useView((s) => s.setDockOpen);
+  const begun = useBegun();
+  const showsTime = details || (open && tab === 'timeline');
+  const Fold = open ? ChevronDown : ChevronUp;
+  return (
+    <div className={`dock ${open ? 'open' : ''}`}>
+      <div className="tabs">
+        <TabList
+          name={t('panels')}
+          className="list"
+          tabs={PANELS}
+          current={tab}
+          open={open}
+          onChoose={openTab}
+          label={(id) => panelName(id, i18n.language)}
+        />
+        <span className="so-far">{showsTime && <StorySoFar />}</span>
+        {begun && <UndoButton labelled={!showsTime} />}
+        {showsTime && <LateScrubber />}
+        {(open || details) && (
+          <button
+            type="button"
+            className="btn bare"
+            aria-label={open ? t('foldDock') : t('openDock')}
+            aria-expanded={open}
+            onClick={() => setOpen(!open)}
+          >
+            <Fold size={16} strokeWidth={1.75} aria-hidden="true" />
+          </button>
+        )}
+      </div>
+      {open && <PanelBody tab={tab} />}
+    </div>
+  );
+}

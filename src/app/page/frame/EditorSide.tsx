@@ -1,0 +1,89 @@
+import { FileCode2 } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PanelProps } from 'react-resizable-panels';
+import { Panel, Separator, usePanelRef } from 'react-resizable-panels';
+import { Editor } from '../../panels/editor/Editor.tsx';
+import { Guard } from '../../base/kit/Guard.tsx';
+import { editorShown, showEditor } from '../../base/stores/editorStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { besideApplication, firstSizes, rememberResize } from './panelSizes.ts';
+
+/** Returns the editor's first width and its listener. It narrows while the view Application needs the room. */
+function useEditorWidth(panel: ReturnType<typeof usePanelRef>) {
+  const [first] = useState(() => {
+    const own = firstSizes().editor;
+    return { own, set: useView.getState().view === 'application' ? besideApplication(own) : own };
+  });
+  /** The width that the user has chosen, and the one that was set last for a view. */
+  const width = useRef({ ...first });
+  useEffect(() => {
+    const isBeside = (): boolean => useView.getState().view === 'application';
+    const fit = (): void => {
+      if (panel.current?.isCollapsed() !== false) return;
+      const { own } = width.current;
+      width.current.set = isBeside() ? besideApplication(own) : own;
+      panel.current.resize(width.current.set);
+    };
+    let frame = 0;
+    const resized = (): void => {
+      cancelAnimationFrame(frame);
+      // The group converts px with its own width, which it measures after this frame's callbacks.
+      if (isBeside()) frame = requestAnimationFrame(() => (frame = requestAnimationFrame(fit)));
+    };
+    window.addEventListener('resize', resized);
+    const stop = useView.subscribe(({ view }, was) => view !== was.view && fit());
+    return () => {
+      stop();
+      cancelAnimationFrame(frame);
+      window.removeEventListener('resize', resized);
+    };
+  }, [panel]);
+  const onResize: PanelProps['onResize'] = (size, id, before) => {
+    if (Math.abs(size.inPixels - width.current.set) < 1) return;
+    // After Traffic, the group restores the width that the editor had before.
+    if (!before && first.set !== first.own) panel.current?.resize(first.set);
+    if (!before) return;
+    width.current = { own: size.inPixels, set: size.inPixels };
+    rememberResize('editor')?.(size, id, before);
+  };
+  return { width: first.set, onResize };
+}
+
+/** The editor's resizable panel, left of the map. */
+export function EditorSide() {
+  const { t } = useTranslation('frame');
+  const panel = usePanelRef();
+  const { width, onResize } = useEditorWidth(panel);
+  useEffect(() => editorShown.subscribe(() => panel.current?.expand()), [panel]);
+  return (
+    <>
+      <Panel
+        id="editor"
+        panelRef={panel}
+        className="panel"
+        defaultSize={width}
+        minSize={200}
+        collapsible
+        groupResizeBehavior="preserve-pixel-size"
+        onResize={onResize}
+      >
+        <Guard what="panel">
+          <Editor />
+        </Guard>
+      </Panel>
+      <Separator aria-label={t('separator.editor')} />
+    </>
+  );
+}
+
+/** The folded editor. */
+export function EditorRail() {
+  const { t } = useTranslation('frame');
+  return (
+    <button type="button" className="editor-rail" data-id="button/editor" onClick={showEditor}>
+      <FileCode2 size={16} strokeWidth={1.75} aria-hidden />
+      {t('tab.yaml')}
+    </button>
+  );
+}

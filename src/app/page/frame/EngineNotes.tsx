@@ -1,0 +1,68 @@
+import { useTranslation } from 'react-i18next';
+import type { Settings } from '../../base/link/readSettings.ts';
+import { session } from '../../base/session/session.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useVisit } from '../../base/stores/visitStore.ts';
+import { restartCluster } from './startCluster.ts';
+
+/** Goes back to the newest keyframe before the fault; the editor's files are the page's own. */
+async function recover(): Promise<void> {
+  await session.order({ ask: 'recover' });
+  useCluster.setState({ crash: '' });
+}
+
+function CrashNote() {
+  const { t } = useTranslation('frame');
+  const crash = useCluster((s) => s.crash);
+  if (crash === '') return null;
+  return (
+    <div role="alert" className="crash">
+      <p>{t('crash')}</p>
+      <pre>{crash}</pre>
+      <button type="button" className="primary" onClick={() => void recover()}>
+        {t('recover')}
+      </button>
+    </div>
+  );
+}
+
+function SilentNote({ settings }: { readonly settings: Settings }) {
+  const { t } = useTranslation('frame');
+  const isKept = useVisit((s) => s.resume !== undefined);
+  return (
+    <div role="alert" className="crash survived" data-id="notice/silent">
+      <p>
+        <b>{t('silent')}</b> {t(isKept ? 'silent.kept' : 'silent.unkept')}
+      </p>
+      <button type="button" className="primary" onClick={() => void restartCluster(settings)}>
+        {t(isKept ? 'recover' : 'silent.anew')}
+      </button>
+    </div>
+  );
+}
+
+function SurvivedNote() {
+  const { t } = useTranslation('faults');
+  const survived = useCluster((s) => s.survived);
+  if (survived === '') return null;
+  return (
+    <output className="crash survived">
+      <p>{t('survived')}</p>
+      <details>
+        <summary>{t('survivedWhat')}</summary>
+        <pre>{survived}</pre>
+      </details>
+      <button type="button" onClick={() => useCluster.setState({ survived: '' })}>
+        {t('close')}
+      </button>
+    </output>
+  );
+}
+
+/** Faults of the simulation: it hangs, it has stopped, or it has survived one. */
+export function EngineNotes({ settings }: { readonly settings: Settings }) {
+  const crashed = useCluster((s) => s.crash !== '');
+  const silent = useCluster((s) => s.silent);
+  if (silent) return <SilentNote settings={settings} />;
+  return crashed ? <CrashNote /> : <SurvivedNote />;
+}

@@ -1,0 +1,21 @@
+import { useTranslation } from 'react-i18next';
+import { RichText } from '../../base/kit/RichText.tsx';
+import { allNodesRun, useCluster } from '../../base/stores/clusterStore.ts';
+import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { NowText } from './lateNowText.ts';
+
+/** The caption before any story: what to do, or the state of a cluster that is not wholly ready. */
+export function IdleText() {
+  const { t } = useTranslation('story');
+  const lesson = useLessonOpen();
+  const hidden = useCausesHidden();
+  const count = useCluster((s) => s.machines.length);
+  const healthy = useCluster(
+    (s) => !s.large && allNodesRun(s) && Object.values(s.nodes).every((n) => n.joined),
+  );
+  const isApplication = useView((s) => s.view === 'application');
+  if (lesson) return <RichText text={t(hidden ? 'idle.hidden' : 'idle.lesson')} />;
+  if (!healthy || (isApplication && count > 0)) return <NowText />;
+  return <RichText text={count === 0 ? t('idle.starting') : t('idle', { count })} />;
+}

@@ -1,0 +1,24 @@
+import { useTranslation } from 'react-i18next';
+import { LANGUAGES } from '../../base/i18n/languages.ts';
+import { switchLanguage } from '../../base/i18n/startI18n.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
+import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+
+/** The menu of languages. Its button names the other language, in one sign if `short`. */
+export function LanguageMenu({ short }: { short: boolean }) {
+  const { t, i18n } = useTranslation('frame');
+  const other = LANGUAGES.find(({ id }) => id !== i18n.language)!;
+  const entries = (): readonly MenuEntry[] =>
+    LANGUAGES.map(({ id, name: label }) => ({
+      id: `language/${id}`,
+      label,
+      checked: i18n.language === id,
+      act: () => void fetchClicked(() => switchLanguage(id)),
+    }));
+  return (
+    <LazyMenu name={t('language')} dataId="button/language" className="btn bare" entries={entries}>
+      <span lang={other.id}>{short ? <b>{other.sign}</b> : other.name}</span>
+    </LazyMenu>
+  );
+}

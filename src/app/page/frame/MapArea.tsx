@@ -1,0 +1,70 @@
+import { Group, Panel, Separator } from 'react-resizable-panels';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import { Inspector } from '../../views/inspector/Inspector.tsx';
+import { WhyOverlay } from '../../views/inspector/why/WhyOverlay.tsx';
+import { Guard } from '../../base/kit/Guard.tsx';
+import { firstLook } from '../../base/link/firstLook.ts';
+import { useLateSelection } from '../../base/stores/useLateSelection.ts';
+import { domName } from '../../base/stores/views.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { ClusterNotes } from './ClusterNotes.tsx';
+import { MapView } from './MapView.tsx';
+import { firstSizes, rememberResize } from './panelSizes.ts';
+import { ViewBar } from './ViewBar.tsx';
+
+/** An inspector that the visitor has dragged shut stays shut, unless a script or a click needs it. */
+function firstWidth(): number {
+  const needed = useView.getState().selected !== '' || firstLook(window.location).scripted;
+  return firstSizes({ inspectorNeeded: needed }).inspector;
+}
+
+function InspectorPanel() {
+  const { t } = useTranslation('frame');
+  const [width] = useState(firstWidth);
+  const selected = useLateSelection();
+  return (
+    <>
+      <Separator aria-label={t('separator.inspector')} />
+      <Panel
+        id="inspector"
+        className="panel inspector-panel"
+        defaultSize={width}
+        minSize={220}
+        collapsible
+        groupResizeBehavior="preserve-pixel-size"
+        onResize={rememberResize('inspector')}
+      >
+        <Guard what="panel" about={selected}>
+          <Inspector />
+        </Guard>
+      </Panel>
+    </>
+  );
+}
+
+/** The map under its tabs. The inspector is beside it while something is selected, and with Details in the view Cluster. */
+export function MapArea({ machines }: { machines: ExpectedMachines }) {
+  const view = useView((s) => s.view);
+  const inspecting = useView((s) => (s.details && s.view === 'cluster') || s.selected !== '');
+  return (
+    <div className="map-area">
+      <div>
+        <ViewBar hasSlots />
+        <ClusterNotes />
+      </div>
+      <Group orientation="horizontal" id="map-area">
+        <Panel id={`panel-${domName(view)}`} className="panel" minSize={280}>
+          <Guard what="panel">
+            <MapView machines={machines} />
+          </Guard>
+          <Guard what="panel">
+            <WhyOverlay />
+          </Guard>
+        </Panel>
+        {inspecting && <InspectorPanel />}
+      </Group>
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import type { RefObject } from 'react';
+import { useEffect, useRef } from 'react';
+import { Sprite } from '../../base/kit/Sprite.tsx';
+
+const COPY_MS = 500;
+
+/** A reduced, inert copy of an element of the audience's window, renewed twice a second. */
+export function Mirror({ of }: { of: RefObject<HTMLElement | null> }) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const copy = (): void => {
+      const [from, to] = [of.current, box.current];
+      if (!from || !to) return;
+      const { clientWidth: width, clientHeight: height } = from;
+      const scale = Math.min(to.clientWidth / width, to.clientHeight / height);
+      const clone = to.ownerDocument.importNode(from, true);
+      Object.assign(clone.style, { width: `${width}px`, height: `${height}px`, scale });
+      to.replaceChildren(clone);
+    };
+    copy();
+    const timer = window.setInterval(copy, COPY_MS);
+    return () => window.clearInterval(timer);
+  }, [of]);
+  return (
+    <>
+      <Sprite />
+      <div className="mirror" ref={box} inert />
+    </>
+  );
+}

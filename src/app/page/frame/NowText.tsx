@@ -1,0 +1,73 @@
+import { useCallback } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Totals } from '../../../protocol/overview.ts';
+import type { NodeRow } from '../../../protocol/rows.ts';
+import { useApplication } from '../../views/application/applicationStore.ts';
+import { StatusText } from '../../views/application/StatusText.tsx';
+import { formatNumber } from '../../base/kit/formatNumber.ts';
+import { RichText } from '../../base/kit/RichText.tsx';
+import { allNodesRun, readCluster, useCluster } from '../../base/stores/clusterStore.ts';
+import { isSystem } from '../../base/stores/isSystem.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useRestingCaption } from '../../base/stores/restingCaption.ts';
+import { useCalm } from '../../base/stores/useCalm.ts';
+import type { Words } from '../../base/story/caption.ts';
+
+const NAMES_MAX = 4;
+
+function listed(names: readonly string[]): string {
+  return names.slice(0, NAMES_MAX).join(', ') + (names.length > NAMES_MAX ? ' …' : '');
+}
+
+function largeSummary({ nodes, ready, poweredOff }: Totals, t: Words['t']): string {
+  const off = poweredOff > 0 ? t('now.off', { names: formatNumber(poweredOff) }) : '';
+  return `${t('now', { nodes: formatNumber(nodes), ready: formatNumber(ready) })} ${off}`;
+}
+
+function summary(t: Words['t']): string {
+  const { nodes, pods, components, large, totals } = readCluster();
+  if (large && !totals) return '';
+  const machines = Object.values(nodes);
+  if (machines.length > 0 && !machines.some((m) => m.controlPlane || m.joined))
+    return t('now.bare', { name: machines[0]!.name });
+  if (!machines.some((m) => components[`${m.name}/etcd`]?.state === 'leader'))
+    return t('now.stale', {});
+  const serves = (m: NodeRow): boolean => {
+    const server = components[`${m.name}/kube-apiserver`];
+    return server?.state === 'running' && !server.symptom;
+  };
+  if (!machines.some(serves)) return t('now.noServer', {});
+  if (totals) return largeSummary(totals, t);
+  const counts = new Map<string, number>();
+  for (const { namespace, status } of pods.values()) {
+    if (!isSystem(namespace)) counts.set(status, (counts.get(status) ?? 0) + 1);
+  }
+  const states = [...counts].map(([status, n]) => t('now.count', { status, n: formatNumber(n) }));
+  const off = machines.filter((m) => !m.powered).map((m) => m.name);
+  const aside = machines.filter((m) => !m.joined).map((m) => m.name);
+  return [
+    t('now', {
+      nodes: machines.length - aside.length,
+      ready: machines.filter((m) => m.joined && m.status === 'Ready').length,
+    }),
+    aside.length > 0 ? t('now.aside', { names: listed(aside) }) : '',
+    off.length > 0 ? t('now.off', { names: listed(off) }) : '',
+    states.length > 0 ? t('now.pods', { pods: states.join(', ') }) : '',
+  ].join(' ');
+}
+
+/** The present state of nodes and Pods in one line, updated about once a second. */
+function ClusterText() {
+  const { t } = useTranslation('story');
+  return <RichText text={useCalm(useCallback(() => summary(t), [t]))} />;
+}
+
+/** The present state in one line: of the application while it is shown and all nodes run. */
+export function NowText() {
+  const facts = useApplication((s) => s.facts);
+  const healthy = useCluster(allNodesRun);
+  const hidden = useCausesHidden();
+  const resting = useRestingCaption();
+  if (resting !== '' && healthy) return <RichText text={resting} />;
+  return facts && healthy && !hidden ? <StatusText facts={facts} /> : <ClusterText />;
+}

@@ -1,0 +1,58 @@
+import { Presentation, SunMoon } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { storage } from '../../base/kit/storage.ts';
+import { THEME_KEY } from '../../base/link/readSettings.ts';
+import { ShareButton } from '../../panels/share/ShareButton.tsx';
+import { useView } from '../../base/stores/viewStore.ts';
+import { KeysButton } from './keys/KeysButton.tsx';
+import { useBegun } from './useBegun.ts';
+
+const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true, className: 'ic' } as const;
+
+function toggleTheme(): void {
+  const { dataset } = document.documentElement;
+  const theme = dataset['theme'] === 'dark' ? 'light' : 'dark';
+  dataset['theme'] = theme;
+  storage.write(THEME_KEY, theme);
+}
+
+function present(): void {
+  useView.getState().setPresenting(true);
+  void document.documentElement.requestFullscreen?.().catch(() => undefined);
+}
+
+/** Share, Present, the given menu of languages, and the theme. Details trades their words for Keys. */
+export function PageButtons({ language }: { language: ReactNode }) {
+  const details = useView((s) => s.details);
+  const begun = useBegun();
+  const { t } = useTranslation('frame');
+  return (
+    <>
+      {begun && <ShareButton named={!details} />}
+      <button
+        type="button"
+        className="btn bare"
+        data-id="button/present"
+        aria-label={t('present')}
+        title={t('present')}
+        onClick={present}
+      >
+        <Presentation {...ICON} />
+        {!details && t('present')}
+      </button>
+      {details && <KeysButton />}
+      {language}
+      <button
+        type="button"
+        className="btn bare"
+        data-id="button/theme"
+        aria-label={t('theme')}
+        title={t('theme')}
+        onClick={toggleTheme}
+      >
+        <SunMoon {...ICON} />
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,173 @@
+import { NotebookText, X } from 'lucide-react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
+import { BySize } from '../../panels/canvas/BySize.tsx';
+import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
+import type { ExpectedMachines } from '../../panels/canvas/useLayout.ts';
+import { KEYS } from '../../base/kit/keys.ts';
+import { RichText } from '../../base/kit/RichText.tsx';
+import { LessonSlot } from '../lessons/LessonSlot.tsx';
+import { choosePace } from '../../base/session/choosePace.ts';
+import { ShareButton } from '../../panels/share/ShareButton.tsx';
+import { director } from '../../base/stores/Director.ts';
+import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { useScene } from '../../base/stores/sceneStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
+import { BeatDashes } from './BeatDashes.tsx';
+import { CaptionText, useCaptionHop } from './CaptionText.tsx';
+import { Clock } from './clock/Clock.tsx';
+import { HopBar } from './HopBar.tsx';
+import { keyName } from './keys/keyName.ts';
+import './keys/keys.css';
+import { PanelBody } from './PanelBody.tsx';
+import './present.css';
+import type { Toggles } from './presenterKeys.ts';
+import { pressApplies, usePresenterKeys } from './presenterKeys.ts';
+import { prepareStory, usePreparing } from './rehearse.ts';
+import { openWindow, SecondWindow } from './SecondWindow.tsx';
+import { SpeakerNotes } from './SpeakerNotes.tsx';
+import { Transport } from './Transport.tsx';
+
+/** The keys that the footer names; `?` lists all. */
+const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
+
+function leave(): void {
+  useView.getState().setPresenting(false);
+  if (document.fullscreenElement) void document.exitFullscreen();
+}
+
+/** What the presenter switches, and the window of the notes while it is open. */
+function usePresenting() {
+  const { t } = useTranslation('notes');
+  const [blank, setBlank] = useState(false);
+  const [spot, setSpot] = useState(true);
+  const [notes, setNotes] = useState<Window>();
+  const closed = useCallback(() => setNotes(undefined), []);
+  const toggles = useMemo<Toggles>(
+    () => ({
+      blank: () => setBlank((b) => !b),
+      spot: () => setSpot((s) => !s),
+      notes: () => setNotes(notes ? undefined : openWindow('kubarium-notes', t('title'))),
+      leave,
+    }),
+    [t, notes],
+  );
+  usePresenterKeys(window, toggles);
+  usePresenterKeys(notes, toggles);
+  return { blank, spot, notes, closed, toggles };
+}
+
+/** The keys of a clicker, each with its first name. */
+function PresentKeys() {
+  const { t } = useTranslation('keys');
+  return (
+    <span className="keys">
+      {NAMED.map((id) => (
+        <span key={id}>
+          <kbd>{keyName(KEYS.present[id][0])}</kbd> {t(`present.${id}`)}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/** Returns what is presented: a lab that is open, or else the view. */
+function subjectOf({ dockOpen, tab, view }: ReturnType<typeof useView.getState>) {
+  const isLab = dockOpen && (tab === 'controlplane' || tab === 'traffic');
+  return isLab ? ({ lab: tab } as const) : ({ view } as const);
+}
+
+function begin(): void {
+  choosePace('story');
+  const { lab, view } = subjectOf(useView.getState());
+  // A load is measured while the clock runs.
+  if (lab === 'traffic') return;
+  // An application is presented as it runs now, not from the start of its last story.
+  if (view === 'application' && usePlayback.getState().story) return;
+  // A scene that the user has opened is what is to be presented.
+  if (view === 'traffic' || director.scenes.chosen) director.pause();
+  else void prepareStory();
+}
+
+/** Says what the first press does. */
+function Invitation({ preparing }: { preparing: boolean }) {
+  const { t } = useTranslation('notes');
+  const file = useEditor((s) => activeFile(s).name);
+  if (preparing) return t('preparing');
+  return <RichText text={t(pressApplies() ? 'pressToApply' : 'pressToStep', { file })} />;
+}
+
+/** Renders presentation mode: a large caption, a close-up of the current hop, clicker keys. */
+export function Present({ machines }: { machines: ExpectedMachines }) {
+  const { t } = useTranslation('frame');
+  const hop = useCaptionHop();
+  const view = useRef<HTMLDivElement>(null);
+  const { blank, spot, notes, closed, toggles } = usePresenting();
+  const preparing = usePreparing();
+  const subject = useView(useShallow(subjectOf));
+  useEffect(begin, []);
+  const hasScene = useScene((s) => s.scene?.Large !== undefined);
+  return (
+    <main
+      className={`present ${blank ? 'blank' : ''}`}
+      aria-busy={preparing}
+      data-has-scene={hasScene || undefined}
+    >
+      <LessonSlot />
+      <h1>
+        <CaptionText
+          hop={preparing ? undefined : hop}
+          idle={<Invitation preparing={preparing} />}
+        />
+      </h1>
+      <div className="view" ref={view}>
+        {subject.lab && <PanelBody tab={subject.lab} />}
+        {subject.view === 'application' && <LateApplicationView alone />}
+        {subject.view === 'traffic' && <LateTrafficView />}
+        {subject.view === 'cluster' && (
+          <BySize>
+            <PresentMap machines={machines} spot={spot} />
+          </BySize>
+        )}
+      </div>
+      {/* A clicked button must not keep the focus: Space and Enter of a clicker would press it again. */}
+      <footer
+        onMouseDownCapture={(e) => e.currentTarget.contains(e.target as Node) && e.preventDefault()}
+      >
+        <Transport />
+        {subject.view !== 'traffic' && <HopBar />}
+        <BeatDashes />
+        <Clock />
+        <PresentKeys />
+        <ShareButton />
+        <button
+          type="button"
+          className="btn bare"
+          data-id="button/notes"
+          aria-pressed={notes !== undefined}
+          onClick={toggles.notes}
+        >
+          <NotebookText size={18} strokeWidth={1.75} aria-hidden="true" /> {t('presentNotes')}
+        </button>
+        <button
+          type="button"
+          className="btn bare"
+          aria-label={t('presentLeave')}
+          data-id="button/leave"
+          onClick={leave}
+        >
+          <X size={18} aria-hidden="true" />
+        </button>
+      </footer>
+      {notes && (
+        <SecondWindow where={notes} onClosed={closed}>
+          <SpeakerNotes toggles={toggles} view={view} blank={blank} />
+        </SecondWindow>
+      )}
+    </main>
+  );
+}

@@ -1,0 +1,72 @@
+import { ChevronDown } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Scenario } from '../../../scenarios/scenarios.ts';
+import { KUBEADM_SCENARIOS, PRESETS, SCENARIOS, scenarioOf } from '../../../scenarios/scenarios.ts';
+import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
+import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+import { readSettings } from '../../base/link/readSettings.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { startScenario } from './startScenario.ts';
+
+function sizeOf({ controlPlanes, workers, preset, prepared = [] }: Scenario) {
+  return {
+    controlPlanes: controlPlanes.length,
+    workers: preset?.nodes ?? workers.length + prepared.length,
+  };
+}
+
+/** Machines that the open cluster has, or is going to have. */
+function useSize(): { controlPlanes: number; workers: number } {
+  const machines = useCluster((s) => s.machines);
+  const count = useCluster((s) => s.totals?.nodes ?? s.machines.length);
+  const controlPlanes = useCluster(
+    (s) => s.machines.filter((m) => s.nodes[m]?.controlPlane).length,
+  );
+  if (machines.length > 0) return { controlPlanes, workers: count - controlPlanes };
+  return sizeOf(scenarioOf(readSettings(window.location.search).scenario));
+}
+
+/** Returns the open cluster's size, and the sizes to choose from; each begins the open profile anew. */
+export function useScenarios(): { title: string; entries: () => readonly MenuEntry[] } {
+  const { t } = useTranslation('frame');
+  const title = t('scenarioNodes', useSize());
+  const sizes = (): readonly MenuEntry[] =>
+    [...SCENARIOS, ...PRESETS].map((s) => {
+      const label = t('scenarioNodes', sizeOf(s));
+      const act = (): void => void startScenario(s.id);
+      return {
+        id: `scenario/${s.id}`,
+        label,
+        heading: s === SCENARIOS[0] ? t('scenario.heading') : undefined,
+        checked: label === title,
+        act,
+        apart: s === PRESETS[0],
+      };
+    });
+  const forKubeadm = (): readonly MenuEntry[] =>
+    KUBEADM_SCENARIOS.map(({ id }, i) => ({
+      id: `scenario/${id}`,
+      label: t(`scenario.${id}`),
+      heading: i === 0 ? t('scenario.kubeadm') : undefined,
+      act: () => void startScenario(id),
+      apart: i === 0,
+    }));
+  return { title, entries: () => [...sizes(), ...forKubeadm()] };
+}
+
+/** The menu of cluster sizes. */
+export function ScenarioMenu() {
+  const { t } = useTranslation('frame');
+  const { title, entries } = useScenarios();
+  return (
+    <LazyMenu
+      name={`${t('scenario')}: ${title}`}
+      dataId="button/scenario"
+      className="btn bare hide-s"
+      entries={entries}
+    >
+      {title}
+      <ChevronDown size={14} strokeWidth={1.75} aria-hidden className="ic flip" />
+    </LazyMenu>
+  );
+}

@@ -1,0 +1,175 @@
+import { StepBack, StepForward } from 'lucide-react';
+import type { RefObject } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { literals } from '../../../protocol/markup.ts';
+import { RichText } from '../../base/kit/RichText.tsx';
+import { storage } from '../../base/kit/storage.ts';
+import { director } from '../../base/stores/Director.ts';
+import { captionHop, usePlayback } from '../../base/stores/playback.ts';
+import { useScene } from '../../base/stores/sceneStore.ts';
+import { useSay } from '../../base/stores/useSay.ts';
+import type { Hop } from '../../base/story/Hop.ts';
+import { CaptionText } from './CaptionText.tsx';
+import { HopBar } from './HopBar.tsx';
+import { Mirror } from './Mirror.tsx';
+import type { Toggles } from './presenterKeys.ts';
+import { pressForward } from './presenterKeys.ts';
+import { rehearse } from './rehearse.ts';
+
+const OWN_NOTES = 'kubarium.notes.1';
+const NEXT_SHOWN = 3;
+const NONE: readonly Hop[] = [];
+
+function twoDigits(n: number): string {
+  return String(n).padStart(2, '0');
+}
+
+/** The time since the notes were opened, and the time of day. */
+export function Elapsed() {
+  const { t } = useTranslation('notes');
+  const text = useRef<HTMLElement>(null);
+  const day = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const began = performance.now();
+    const write = (): void => {
+      const now = new Date();
+      if (day.current) day.current.textContent = `${now.getHours()}:${twoDigits(now.getMinutes())}`;
+      const s = Math.floor((performance.now() - began) / 1000);
+      if (text.current) text.current.textContent = `${Math.floor(s / 60)}:${twoDigits(s % 60)}`;
+    };
+    write();
+    const timer = window.setInterval(write, 1000);
+    return () => window.clearInterval(timer);
+  }, []);
+  return (
+    <span className="elapsed">
+      {t('elapsed')} <b ref={text} /> {t('time')} <b ref={day} />
+    </span>
+  );
+}
+
+/** Returns the most specific speaker hint for a hop: a question and what to point at. */
+function useHint(hop: Hop | undefined): string {
+  const { t, i18n } = useTranslation('notes');
+  const codes = hop ? [hop.code, hop.code.split('.')[0]!] : ['idle'];
+  const known = codes.find((c) => i18n.exists(`hint.${c}`, { ns: 'notes' }));
+  return known === undefined ? '' : t(`hint.${known}`);
+}
+
+/** A field for the lecturer's own notes, which the browser keeps. */
+export function OwnNotes() {
+  const { t } = useTranslation('notes');
+  const [text, setText] = useState(() => storage.read(OWN_NOTES) ?? '');
+  return (
+    <label className="own">
+      {t('own')}
+      <textarea
+        value={text}
+        placeholder={t('ownHere')}
+        onChange={(e) => {
+          setText(e.currentTarget.value);
+          storage.write(OWN_NOTES, e.currentTarget.value);
+        }}
+      />
+    </label>
+  );
+}
+
+function Next() {
+  const { t } = useTranslation('notes');
+  const lit = usePlayback((p) => p.lit);
+  const hops = usePlayback((p) => p.story?.hops ?? NONE);
+  const say = useSay();
+  const { scene, beat } = useScene();
+  const beats = scene?.beats.slice(beat + 1, beat + 1 + NEXT_SHOWN) ?? [];
+  const story = usePlayback((p) => p.story);
+  const later = hops.slice(lit).filter((h) => story && director.scenes.coveredBy(story, h.n) === 0);
+  const next = later.slice(0, NEXT_SHOWN - beats.length);
+  const atEnd = usePlayback(
+    (p) => lit > 0 && !scene && lit >= hops.length && !p.playing && !p.travels,
+  );
+  useEffect(() => {
+    if (atEnd) void rehearse(lit);
+  }, [atEnd, lit]);
+  return (
+    <>
+      <h2>{t('next')}</h2>
+      <ol>
+        {[...beats.entries()].map(([i, b]) => (
+          <li key={`beat ${i}`}>
+            <span className="hop was">{beat + i + 2}</span>
+            <span>
+              <RichText text={t(b.caption, literals(b.params))} />
+            </span>
+          </li>
+        ))}
+        {next.map((h) => (
+          <li key={h.n}>
+            <span className="hop was">{h.n}</span>
+            <span>
+              <RichText text={say(h)} />
+            </span>
+          </li>
+        ))}
+        {next.length + beats.length === 0 && <li className="dim">{t('nextUnknown')}</li>}
+      </ol>
+    </>
+  );
+}
+
+interface Props {
+  readonly toggles: Toggles;
+  /** The map in the audience's window, and whether that window is black. */
+  readonly view: RefObject<HTMLElement | null>;
+  readonly blank: boolean;
+}
+
+/** What the lecturer sees: the class's sentence, what comes next, what to say, and the time. */
+export function SpeakerNotes({ toggles, view, blank }: Props) {
+  const { t } = useTranslation('notes');
+  const hop = usePlayback(captionHop);
+  const hint = useHint(hop);
+  const icon = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+  return (
+    <main className="notes">
+      <header>
+        <b>Kubarium</b>
+        <HopBar />
+        <Elapsed />
+      </header>
+      <section className="audience">
+        <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
+        <p className="sees">
+          <CaptionText hop={hop} idle={<RichText text={t('nothingYet')} />} />
+        </p>
+        <Mirror of={view} />
+      </section>
+      <section>
+        <Next />
+        <h2>{t('title')}</h2>
+        {hint !== '' && (
+          <p className="hint">
+            <RichText text={hint} />
+          </p>
+        )}
+        <OwnNotes />
+      </section>
+      <footer>
+        <button type="button" className="btn" onClick={() => director.stepBack()}>
+          <StepBack {...icon} /> {t('back')}
+        </button>
+        <button type="button" className="primary" onClick={pressForward}>
+          {t('forward')} <StepForward {...icon} />
+        </button>
+        <span className="grow" />
+        <button type="button" className="btn" onClick={toggles.blank}>
+          {t('blank')} <kbd>B</kbd>
+        </button>
+        <button type="button" className="btn" onClick={toggles.spot}>
+          {t('spot')} <kbd>L</kbd>
+        </button>
+      </footer>
+    </main>
+  );
+}

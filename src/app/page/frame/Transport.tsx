@@ -1,0 +1,81 @@
+import { Pause, Play, StepBack, StepForward } from 'lucide-react';
+import type { MouseEvent, PointerEvent } from 'react';
+import { useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { session } from '../../base/session/session.ts';
+import { director } from '../../base/stores/Director.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { useTime } from '../../base/stores/timeStore.ts';
+
+const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Pauses when the button goes down: at pace x1000 a click lasts over a minute of cluster time. */
+function PlayButton() {
+  const { t } = useTranslation('frame');
+  const playing = usePlayback((p) => p.playing);
+  const pausedByPress = useRef(false);
+  const onPointerDown = (e: PointerEvent): void => {
+    pausedByPress.current = playing && e.button === 0;
+    if (pausedByPress.current) director.pause();
+  };
+  const onClick = (e: MouseEvent): void => {
+    // A click by keyboard has no press before it.
+    const handled = pausedByPress.current && e.detail > 0;
+    pausedByPress.current = false;
+    if (handled) return;
+    if (playing) director.pause();
+    else director.play();
+  };
+  return (
+    <button
+      type="button"
+      className="btn round"
+      data-id="button/play"
+      aria-label={playing ? t('pause') : t('play')}
+      title={playing ? t('pause') : t('play')}
+      onPointerEnter={() => session.pictures.expectInput()}
+      onPointerDown={onPointerDown}
+      onClick={onClick}
+    >
+      {playing ? <Pause {...ICON} /> : <Play {...ICON} />}
+    </button>
+  );
+}
+
+/** Play or pause, between Step back and Step unless `steps` is false. */
+export function Transport({ steps = true }: { steps?: boolean }) {
+  const { t } = useTranslation('frame');
+  const from = useCluster((s) => s.past?.from ?? Infinity);
+  const canBack = useTime((s) => s.now > from);
+  return (
+    <fieldset className="transport" aria-label={t('transport')}>
+      {steps && (
+        <button
+          type="button"
+          className="btn bare"
+          data-id="button/step-back"
+          aria-label={t('stepBack')}
+          title={t('stepBack')}
+          disabled={!canBack}
+          onClick={() => director.stepBack()}
+        >
+          <StepBack {...ICON} />
+        </button>
+      )}
+      <PlayButton />
+      {steps && (
+        <button
+          type="button"
+          className="btn bare"
+          data-id="button/step"
+          aria-label={t('step')}
+          title={t('step')}
+          onClick={() => director.step()}
+        >
+          <StepForward {...ICON} />
+        </button>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,27 @@
+import { Undo2 } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { undo } from './undo.ts';
+
+/** Renders Undo, which drops the last change. */
+export function UndoButton({ labelled = false }: { labelled?: boolean }) {
+  const { t } = useTranslation('frame');
+  const nothing = useCluster((s) => {
+    const { past } = s;
+    return !past || !past.branches.some((b) => b.id === past.branch && b.commands > 0);
+  });
+  return (
+    <button
+      type="button"
+      className="btn bare undo"
+      data-id="button/undo"
+      aria-label={t('undo')}
+      title={`${t('undo')} (Ctrl+Z)`}
+      disabled={nothing}
+      onClick={undo}
+    >
+      <Undo2 size={16} strokeWidth={1.75} aria-hidden="true" />
+      {labelled && <span className="hide-s">{t('undo.short')}</span>}
+    </button>
+  );
+}

@@ -1,0 +1,44 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { setEndSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
+import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
+import { useProblems } from '../../base/stores/problemStore.ts';
+import { domName, VIEWS } from '../../base/stores/views.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { DetailsSwitch } from './DetailsSwitch.tsx';
+import { OldNote } from './OldNote.tsx';
+import { TabList } from '../../base/kit/TabList.tsx';
+import './viewBar.css';
+
+/** The row above the map: its views and the switch Details. `instead` replaces the views where another tab list has them. */
+export function ViewBar({ instead, hasSlots }: { instead?: ReactNode; hasSlots?: boolean }) {
+  const { t } = useTranslation('frame');
+  const view = useView((s) => s.view);
+  const hidden = useCausesHidden();
+  const troubled = useProblems((all) => all.length > 0);
+  return (
+    <div className="view-bar">
+      {hasSlots && <div className="view-bar-slot" ref={setStartSlot} />}
+      {instead || (
+        <TabList
+          name={t('view')}
+          className="seg"
+          tabs={VIEWS}
+          domName={domName}
+          current={view}
+          onChoose={(id) => useView.setState({ view: id })}
+          label={(id) => t(`tab.${id}`)}
+        />
+      )}
+      <div className="view-bar-end">
+        {hasSlots && <div className="view-bar-slot" ref={setEndSlot} />}
+        <OldNote />
+        {hidden && <HiddenNote about="bar" />}
+        {!hidden && (troubled || view === 'application') && <LateProblemCount />}
+        <DetailsSwitch />
+      </div>
+    </div>
+  );
+}

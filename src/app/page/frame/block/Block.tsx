@@ -1,0 +1,172 @@
+import { ExternalLink, RotateCcw, X } from 'lucide-react';
+import { Tabs } from 'radix-ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import { LessonSlot } from '../../lessons/LessonSlot.tsx';
+import type { BlockPanel } from '../../../base/link/blockPanels.ts';
+import { blockPanels, embedNames } from '../../../base/link/blockPanels.ts';
+import { lookParameters } from '../../../base/link/firstLook.ts';
+import { PACES } from '../../../base/link/readSettings.ts';
+import { choosePace } from '../../../base/session/choosePace.ts';
+import { PANELS } from '../../../base/stores/panels.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { closeWhy } from '../../../base/stores/whyStore.ts';
+import { Caption } from '../Caption.tsx';
+import { Clock } from '../clock/Clock.tsx';
+import { DetailsSwitch } from '../DetailsSwitch.tsx';
+import { paceName } from '../paceName.ts';
+import { panelName } from '../panels.ts';
+import { Transport } from '../Transport.tsx';
+import { useMedia } from '../../../base/kit/useMedia.ts';
+import { BlockBody } from './BlockBody.tsx';
+import { FITS_CONTENT, IS_BARE } from './blockForm.ts';
+import { useApplied } from './useApplied.ts';
+import { useRequestedPanel } from './useRequestedPanel.ts';
+import { firstAddress, wholePage } from './wholePage.ts';
+
+const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+function restart(): void {
+  window.history.replaceState(null, '', firstAddress());
+  window.location.reload();
+}
+
+function PaceSelect() {
+  const { t } = useTranslation('frame');
+  const pace = useView((s) => s.pace);
+  return (
+    <select
+      aria-label={t('pace')}
+      value={pace}
+      onChange={(e) => choosePace(PACES[e.target.selectedIndex]!)}
+    >
+      {PACES.map((p) => (
+        <option key={p} value={p}>
+          {paceName(p, t)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function Toolbar({ panels }: { panels: readonly BlockPanel[] }) {
+  const { t } = useTranslation('block');
+  const look = useView(useShallow(lookParameters));
+  return (
+    <header className="block-bar">
+      <Transport />
+      <button
+        type="button"
+        className="btn bare"
+        data-id="button/restart"
+        aria-label={t('restart')}
+        title={t('restart')}
+        onClick={restart}
+      >
+        <RotateCcw {...ICON} />
+      </button>
+      <PaceSelect />
+      <Clock short />
+      {panels.includes('map') && <DetailsSwitch />}
+      <a href={wholePage(panels, look)} target="_blank" rel="noopener" data-id="link/open">
+        <span>{t('open')}</span> <ExternalLink {...ICON} size={14} />
+      </a>
+    </header>
+  );
+}
+
+/** Returns the panels that have an area of their own. The others share one, with tabs. */
+function useOwnAreas(panels: readonly BlockPanel[], isLesson: boolean): readonly BlockPanel[] {
+  const medium = useMedia('(min-width: 640px)');
+  const wide = useMedia('(min-width: 1000px)');
+  const isShort = (p: BlockPanel): boolean =>
+    ['map', 'application', 'editor', 'inspector', 'terminal', 'timeline'].includes(p);
+  // With a height of its own choice, a narrow block has its panels below each other.
+  const sideBySide = medium || FITS_CONTENT;
+  const fits: Partial<Record<BlockPanel, boolean>> = {
+    map: sideBySide && panels.every(isShort) && !panels.includes('application'),
+    application: sideBySide && panels.every(isShort) && !panels.includes('map'),
+    editor: isLesson ? wide : sideBySide,
+    inspector: wide,
+  };
+  return panels.filter((p) => fits[p]);
+}
+
+/** The page as a block in another page: the panels that `embed=` names, the clock and the caption. */
+export function Block({ embed, machines }: { embed: string; machines: ExpectedMachines }) {
+  const { t, i18n } = useTranslation('block');
+  const isLesson = embedNames(embed).includes('lesson');
+  const [panels, setPanels] = useState(() => blockPanels(embed));
+  const own = useOwnAreas(panels, isLesson);
+  const tabs = panels.filter((p) => !own.includes(p));
+  const [chosen, choose] = useState<string>();
+  // A panel that the block does not have opens over the others.
+  const [extra, setExtra] = useState<BlockPanel>();
+  useRequestedPanel((panel) => {
+    // The tasks of a lesson refer to its panel, so that one becomes a tab.
+    const added = isLesson && !panels.includes(panel) && PANELS.some((id) => id === panel);
+    if (added) setPanels([...panels, panel]);
+    setExtra(added || panels.includes(panel) ? undefined : panel);
+    if (added || tabs.includes(panel)) choose(panel);
+  });
+  useApplied(() => choose((was) => tabs.find((p) => p === 'map' || p === 'application') ?? was));
+  const hasSelection = useView((s) => s.selected !== '');
+  const closeExtra = (): void => {
+    setExtra(undefined);
+    useView.getState().select('');
+    if (!panels.includes('why')) closeWhy();
+  };
+  const nameOf = (panel: BlockPanel): string => {
+    const docked = PANELS.find((id) => id === panel);
+    return docked ? panelName(docked, i18n.language) : t(`panel.${panel}`);
+  };
+  const body = (panel: BlockPanel) => <BlockBody panel={panel} machines={machines} />;
+  const tab = tabs.find((p) => p === chosen) ?? tabs[0];
+  return (
+    <main className="block">
+      {!IS_BARE && <Toolbar panels={panels} />}
+      <LessonSlot />
+      <div className="block-panels">
+        {own.includes('editor') && <div className="block-side">{body('editor')}</div>}
+        <div className="block-middle">
+          {own.includes('map') && body('map')}
+          {own.includes('application') && body('application')}
+          {tab && tabs.length === 1 && body(tab)}
+          {tab && tabs.length > 1 && (
+            <Tabs.Root className="block-tabs" value={tab} onValueChange={choose}>
+              <Tabs.List className="tabs" aria-label={t('panels')}>
+                {tabs.map((p) => (
+                  <Tabs.Trigger key={p} value={p} data-id={`tab/${p}`}>
+                    {nameOf(p)}
+                  </Tabs.Trigger>
+                ))}
+              </Tabs.List>
+              <Tabs.Content value={tab}>{body(tab)}</Tabs.Content>
+            </Tabs.Root>
+          )}
+        </div>
+        {own.includes('inspector') && <div className="block-side">{body('inspector')}</div>}
+        {extra && (extra !== 'inspector' || hasSelection) && (
+          <div className="block-extra" data-panel={extra}>
+            <header>
+              <b>{nameOf(extra)}</b>
+              <button
+                type="button"
+                className="btn bare"
+                data-id="button/close-panel"
+                aria-label={t('close')}
+                onClick={closeExtra}
+              >
+                <X {...ICON} />
+              </button>
+            </header>
+            {body(extra)}
+          </div>
+        )}
+      </div>
+      {!IS_BARE && <Caption />}
+    </main>
+  );
+}

@@ -1,0 +1,116 @@
+import type { WheelEvent } from 'react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { LateApplicationView } from '../../../views/application/LateApplicationView.ts';
+import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import { Editor } from '../../../panels/editor/Editor.tsx';
+import { Inspector } from '../../../views/inspector/Inspector.tsx';
+import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
+import { Guard } from '../../../base/kit/Guard.tsx';
+import { stepsOf } from '../../../base/link/address.ts';
+import type { BlockPanel } from '../../../base/link/blockPanels.ts';
+import { useLink } from '../../../base/link/linkStore.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { openWhy, useWhy } from '../../../base/stores/whyStore.ts';
+import { LateTrafficView } from '../../../views/traffic/view/LateTrafficView.ts';
+import { podsToExplain } from '../link/podsToExplain.ts';
+import { MapView } from '../MapView.tsx';
+import { PanelBody } from '../PanelBody.tsx';
+import { panelName } from '../panels.ts';
+
+/** The wheel scrolls the host page; with Ctrl, or as a pinch, it zooms the map. */
+function leaveWheelToHost(event: WheelEvent): void {
+  if (!event.ctrlKey) event.stopPropagation();
+}
+
+function FittingMap({ machines }: { machines: ExpectedMachines }) {
+  return (
+    <div className="body block-map" onWheelCapture={leaveWheelToHost}>
+      <MapView machines={machines} />
+    </div>
+  );
+}
+
+/** While the link's steps run, the editor still has the examples, which a quick reader would apply. */
+function LinkedEditor() {
+  const isEarly = useLink((s) => s.opening) && stepsOf(window.location).length > 0;
+  return !isEarly && <Editor />;
+}
+
+const explain = (key: string): void => openWhy({ key }, key);
+
+/** The scheduler's table with a choice of Pods; it follows the selection. */
+function WhyTable() {
+  const { t } = useTranslation('block');
+  const pods = useCluster(useShallow(podsToExplain));
+  const shown = useWhy((s) => (s.subject ? s.name : ''));
+  const opening = useLink((s) => s.opening);
+  const selected = keyOfSelection(useView((s) => s.selected));
+  const [first] = pods;
+  useEffect(() => {
+    if (shown === '' && !opening && first !== undefined) explain(first);
+  }, [shown, opening, first]);
+  useEffect(() => {
+    const key = /^Pod\/(.*)/.exec(selected)?.[1];
+    if (key !== undefined && key !== useWhy.getState().name) explain(key);
+  }, [selected]);
+  if (shown === '') return <p className="block-empty">{opening ? '' : t('noPods')}</p>;
+  const choices = [...new Set([shown, ...pods])].sort();
+  return (
+    <div className="block-why">
+      {choices.length > 1 && (
+        <select aria-label="Pod" value={shown} onChange={(e) => explain(e.target.value)}>
+          {choices.map((key) => (
+            <option key={key}>{key}</option>
+          ))}
+        </select>
+      )}
+      <div>
+        <WhyOverlay />
+      </div>
+    </div>
+  );
+}
+
+/** The released block `traffic` shows the race, in the lab's region. */
+function LabRace() {
+  const { i18n } = useTranslation('block');
+  return (
+    <section
+      className="body"
+      aria-label={panelName('traffic', i18n.language)}
+      data-id="region/traffic"
+    >
+      <LateTrafficView only="race" />
+    </section>
+  );
+}
+
+interface Props {
+  readonly panel: BlockPanel;
+  readonly machines: ExpectedMachines;
+}
+
+function Content({ panel, machines }: Props) {
+  if (panel === 'map') return <FittingMap machines={machines} />;
+  if (panel === 'application') return <LateApplicationView alone />;
+  if (panel === 'editor') return <LinkedEditor />;
+  if (panel === 'inspector') return <Inspector />;
+  if (panel === 'path' || panel === 'race') return <LateTrafficView only={panel} />;
+  if (panel === 'traffic') return <LabRace />;
+  return panel === 'why' ? <WhyTable /> : <PanelBody tab={panel} />;
+}
+
+/** One panel of a block. */
+export function BlockBody(props: Props) {
+  return (
+    <div className="panel" data-shows={props.panel}>
+      <Guard what="panel" about={props.panel}>
+        <Content {...props} />
+      </Guard>
+    </div>
+  );
+}

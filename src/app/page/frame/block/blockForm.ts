@@ -1,0 +1,17 @@
+import { queryParameters } from '../../../base/link/address.ts';
+
+const query = queryParameters(window.location.search);
+
+/** `height=auto`: the block is as high as its content. */
+export const FITS_CONTENT = query.get('height') === 'auto';
+
+/** `figure=1`: the block has neither bar nor caption. */
+export const IS_BARE = query.get('figure') === '1';
+
+/** Lets the content decide the block's height, and sends each height to the host. */
+export function followHeight(): void {
+  document.documentElement.classList.add('fits-content');
+  new ResizeObserver(([entry]) => {
+    window.parent.postMessage({ kubariumHeight: Math.ceil(entry!.contentRect.height) }, '*');
+  }).observe(document.getElementById('root')!);
+}

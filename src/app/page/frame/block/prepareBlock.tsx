@@ -1,0 +1,130 @@
+import i18next from 'i18next';
+import { Play } from 'lucide-react';
+import type { Root } from 'react-dom/client';
+import { SETUPS } from '../../figures/setups.ts';
+import { loadTexts } from '../../../base/i18n/loadTexts.ts';
+import {
+  encodeParameters,
+  queryParameters,
+  STEP_NAMES,
+  stepsOf,
+} from '../../../base/link/address.ts';
+import type { BlockPanel, FigureName } from '../../../base/link/blockPanels.ts';
+import { blockPanels, embedNames, figureOf } from '../../../base/link/blockPanels.ts';
+import { linkOpened } from '../../../base/link/linkStore.ts';
+import type { Settings } from '../../../base/link/readSettings.ts';
+import { readSettings } from '../../../base/link/readSettings.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
+import { Brand } from '../Brand.tsx';
+import { FITS_CONTENT, followHeight } from './blockForm.ts';
+import { rememberFragment } from './wholePage.ts';
+import './block.css';
+import './fitsContent.css';
+
+const WITH_CLIENT =
+  'template=service&do=kubectl+run+client+--image=nicolaka/netshoot+--+sleep+infinity&wait=30s';
+
+/** Fragments for panels that would be empty in a block without steps. The first match is used. */
+const EXAMPLES = [
+  ['lesson', 'lesson=template'],
+  ['application', 'template=shop&wait=45s'],
+  ['path', WITH_CLIENT],
+  ['race', WITH_CLIENT],
+  ['traffic', 'template=service&wait=20s'],
+  ['why', 'template=nginx&wait=10s'],
+] as const;
+
+/** Follows the system's theme, which a frame inherits from its host, and messages of the host. */
+function followTheme(isFixed: boolean): void {
+  const set = (theme: unknown): void => {
+    if (theme === 'light' || theme === 'dark') document.documentElement.dataset['theme'] = theme;
+  };
+  const dark = window.matchMedia('(prefers-color-scheme: dark)');
+  if (!isFixed) dark.addEventListener('change', () => set(dark.matches ? 'dark' : 'light'));
+  window.addEventListener(
+    'message',
+    ({ source, data }: MessageEvent<{ kubariumTheme?: unknown } | null>) => {
+      if (source === window.parent) set(data?.kubariumTheme);
+    },
+  );
+  window.parent.postMessage({ kubariumListening: true }, '*');
+}
+
+/** Replaces the texts that mention Apply because the editor may be absent or in a tab. */
+async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<void> {
+  const replaced = [
+    ['story', 'idle', panels.join() === 'terminal' ? 'idle.terminal' : 'idle'],
+    ['timeline', 'empty', 'noStory'],
+    ['sequence', 'empty', 'noStory'],
+    ['lab', 'load.noService', 'noService'],
+  ] as const;
+  await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
+  for (const [namespace, key, own] of replaced) {
+    i18next.addResourceBundle(lang, namespace, { [key]: i18next.t(own, { ns: 'block' }) });
+  }
+}
+
+/** Calls back whenever the block enters or leaves the viewport of the host page. */
+function observeVisibility(onChange: (visible: boolean) => void): void {
+  new IntersectionObserver((entries) => onChange(entries.at(-1)!.isIntersecting)).observe(
+    document.body,
+  );
+}
+
+function pauseWhileHidden(): void {
+  let resume = false;
+  observeVisibility((visible) => {
+    if (visible && resume) director.play();
+    resume = !visible && usePlayback.getState().playing;
+    if (resume) director.pause();
+  });
+}
+
+/** Replaces the address's cluster, pace and steps by those of a figure. */
+function setUpFigure(name: FigureName): void {
+  const url = new URL(window.location.href);
+  const { scenario, steps } = SETUPS[name];
+  for (const other of [...STEP_NAMES, 'paused', 'lesson', 'course', 'exam'])
+    url.searchParams.delete(other);
+  url.searchParams.set('scenario', scenario);
+  url.searchParams.set('pace', '1');
+  url.hash = encodeParameters(steps);
+  window.history.replaceState(null, '', url);
+}
+
+/**
+ * Shows a poster, and resolves to the block's settings when it is scrolled into view or clicked.
+ * No worker runs before.
+ */
+export async function prepareBlock(root: Root, { embed, lang }: Settings): Promise<Settings> {
+  const figure = figureOf(embed);
+  if (figure) setUpFigure(figure);
+  if (figure || FITS_CONTENT) followHeight();
+  const { location } = window;
+  const query = queryParameters(location.search);
+  const panels = blockPanels(embed);
+  followTheme(query.has('theme'));
+  await adaptTexts(lang, panels);
+  const example = EXAMPLES.find(([name]) => embedNames(embed).includes(name))?.[1];
+  const isEmpty =
+    location.hash === '' &&
+    !['lesson', 'course', 'exam'].some((name) => query.has(name)) &&
+    stepsOf(location).every((s) => s.name === 'mode');
+  if (example && isEmpty) window.history.replaceState(null, '', `#${example}`);
+  rememberFragment();
+  await new Promise<void>((start) => {
+    if (query.get('start') !== 'click') observeVisibility((visible) => visible && start());
+    root.render(
+      <main className="block-poster">
+        <Brand name />
+        <p>{i18next.t('about', { ns: 'block' })}</p>
+        <button type="button" className="primary" data-id="button/start" onClick={() => start()}>
+          <Play size={16} aria-hidden /> {i18next.t('start', { ns: 'block' })}
+        </button>
+      </main>,
+    );
+  });
+  void linkOpened.then(pauseWhileHidden);
+  return readSettings(location.search);
+}

@@ -1,0 +1,59 @@
+import { useEffect, useEffectEvent } from 'react';
+import type { BlockPanel } from '../../../base/link/blockPanels.ts';
+import { useLink } from '../../../base/link/linkStore.ts';
+import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
+import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useWhy } from '../../../base/stores/whyStore.ts';
+
+/**
+ * Calls back when an action of the reader leads to a panel: a selection to the inspector, a changed
+ * manifest to the editor. So no button of a block points to something that cannot be seen.
+ */
+export function useRequestedPanel(onRequest: (panel: BlockPanel) => void): void {
+  const report = useEffectEvent(onRequest);
+  useEffect(() => {
+    let used = false;
+    const listening = new AbortController();
+    for (const type of ['pointerdown', 'keydown', 'click']) {
+      window.addEventListener(type, () => (used = true), {
+        capture: true,
+        signal: listening.signal,
+      });
+    }
+    // What the link selects or opens by itself does not cover the panels that it names.
+    const request = (panel: BlockPanel): void => void (used && report(panel));
+    useView.getState().setDockOpen(false);
+    const stops = [
+      useView.subscribe((now, was) => {
+        if (now.selected !== was.selected && now.selected !== '') request('inspector');
+        // A block has no tabs of views that would lead back to the map.
+        if (used && now.view === 'application' && was.view === 'cluster') {
+          useView.setState({ view: was.view });
+          report('application');
+        }
+        if (!now.dockOpen) return;
+        now.setDockOpen(false);
+        report(now.tab);
+      }),
+      useWhy.subscribe((now, was) => {
+        if (now.subject && now.subject !== was.subject) request('why');
+        if (!now.cell || now.cell === was.cell) return;
+        useView.getState().select(selectionOfKey(`Pod/${now.name}`));
+        request('inspector');
+      }),
+      useEditor.subscribe((now, was) => {
+        // The link's steps open their files, also after the reader's first key.
+        if (useLink.getState().opening) return;
+        // A line that is lit in passing, as at a request's stop, does not open the editor.
+        if (now.lit !== was.lit && now.reveal?.focus === false) return;
+        const typed = document.activeElement?.closest('.terminal');
+        const changed = now.files !== was.files && !typed;
+        if (changed || now.active !== was.active || now.reveal !== was.reveal) request('editor');
+      }),
+      editorShown.subscribe(() => request('editor')),
+      () => listening.abort(),
+    ];
+    return () => stops.forEach((stop) => stop());
+  }, []);
+}

@@ -1,0 +1,66 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { clockParts } from '../../../base/kit/clock.ts';
+import { writeText } from '../../../base/kit/writeText.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { litHop, usePlayback } from '../../../base/stores/playback.ts';
+import { readTime, useTime } from '../../../base/stores/timeStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { Reached } from './Reached.tsx';
+import './clock.css';
+import { ClockFace } from './ClockFace.ts';
+
+/** Characters shown of the fractional second: all, or milliseconds. */
+const FINE = 8;
+const SHORT = 4;
+
+/** Virtual time that is shown: the lit hop's at Story pace, else the cluster's. */
+function shownTime(): number {
+  const p = usePlayback.getState();
+  const hop = litHop(p);
+  if (hop && (p.travels || p.lit < p.shown) && useView.getState().pace === 'story') return hop.at;
+  return readTime().now;
+}
+
+/**
+ * Renders the virtual clock. It changes every frame, so a worker draws it. The screen reader text
+ * is exact while paused and has whole seconds while running.
+ */
+export function Clock({ short = false }: { short?: boolean }) {
+  const { t } = useTranslation('frame');
+  const past = useCluster((s) => s.past?.inPast === true);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const text = useRef<HTMLSpanElement>(null);
+  const face = useRef<ClockFace>(undefined);
+  useEffect(() => {
+    const digits = short ? SHORT : FINE;
+    const shown = new ClockFace(canvas.current!, digits);
+    face.current = shown;
+    let shownAt = 0;
+    const write = (): void => {
+      const us = shownTime();
+      shown.show(us);
+      if (readTime().running && Math.floor(us / 1e6) === Math.floor(shownAt / 1e6)) return;
+      if (us === shownAt) return;
+      shownAt = us;
+      const [seconds, fraction] = clockParts(us);
+      writeText(text.current!, seconds + fraction.slice(0, digits));
+    };
+    write();
+    const stops = [useTime.subscribe(write), usePlayback.subscribe(write)];
+    return () => {
+      stops.forEach((f) => f());
+      shown.end();
+    };
+  }, [short]);
+  useEffect(() => face.current?.look(past), [past]);
+  return (
+    <time className="clock" aria-label={t('clock')}>
+      <canvas ref={canvas} aria-hidden="true" />
+      <span className="sr" ref={text}>
+        --:--:--
+      </span>
+      <Reached />
+    </time>
+  );
+}

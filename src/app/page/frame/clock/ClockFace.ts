@@ -1,0 +1,58 @@
+import { watchLook } from '../../../panels/canvas/drawOn.ts';
+import { colour } from '../../../base/kit/paintMark.ts';
+import type { ToFace } from './ToFace.ts';
+
+/**
+ * The page's side of the clock's text. A worker draws it, so that passing time causes no layout or
+ * paint in the page.
+ */
+export class ClockFace {
+  readonly #worker = new Worker(new URL('./clockWorker.ts', import.meta.url), { type: 'module' });
+  readonly #el: HTMLCanvasElement;
+  readonly #digits: number;
+  readonly #unwatch: () => void;
+  #past = false;
+  #us = -1;
+
+  /** `digits` is the number of characters shown of the fractional second. */
+  constructor(el: HTMLCanvasElement, digits: number) {
+    this.#el = el;
+    this.#digits = digits;
+    const canvas = el.transferControlToOffscreen();
+    this.#worker.postMessage({ say: 'canvas', canvas } satisfies ToFace, [canvas]);
+    const look = (): void => this.look(this.#past);
+    const unwatch = watchLook(el, look, look);
+    window.addEventListener('resize', look);
+    this.#unwatch = () => {
+      unwatch();
+      window.removeEventListener('resize', look);
+    };
+  }
+
+  end(): void {
+    this.#unwatch();
+    this.#worker.terminate();
+  }
+
+  /** Sends the element's text style to the worker; a past moment has its own colour. */
+  look(past: boolean): void {
+    this.#past = past;
+    const { clientWidth: width, clientHeight: height } = this.#el;
+    const { font, letterSpacing } = getComputedStyle(this.#el);
+    const { devicePixelRatio: ratio } = window;
+    const colours = [colour(past ? 'wait' : 'ink-1'), colour(past ? 'wait' : 'ink-3')] as const;
+    const look = { width, height, ratio, font, letterSpacing, colours, digits: this.#digits };
+    this.#post({ say: 'look', look });
+  }
+
+  /** Shows a virtual time, µs. */
+  show(us: number): void {
+    if (us === this.#us) return;
+    this.#us = us;
+    this.#post({ say: 'time', us });
+  }
+
+  #post(m: ToFace): void {
+    this.#worker.postMessage(m);
+  }
+}

@@ -1,0 +1,69 @@
+import { whenIdle } from '../../base/kit/whenIdle.ts';
+import { session } from '../../base/session/session.ts';
+
+/** How long a busy page puts the next file off at most, ms. */
+const PATIENCE_MS = 5000;
+
+/** Delay while a slow page handles input, ms. */
+const YIELD_MS = 500;
+
+/** Returns a `<link>` that fetches a stylesheet, or a script without running it. */
+function linkTo(file: string): HTMLLinkElement {
+  const link = document.createElement('link');
+  link.rel = file.endsWith('.css') ? 'stylesheet' : 'modulepreload';
+  link.crossOrigin = '';
+  link.href = new URL(file, document.baseURI).href;
+  return link;
+}
+
+/** Puts a file into the browser's cache. */
+async function fillCache(file: string): Promise<boolean> {
+  const answer = await fetch(new URL(file, document.baseURI)).catch(() => undefined);
+  await answer?.blob();
+  return answer?.ok === true;
+}
+
+/** Fetches a part so that its first use needs no server; resolves to whether it loaded. */
+async function fetchPart(file: string): Promise<boolean> {
+  const link = linkTo(file);
+  // Safari before 17 fetches no scripts ahead.
+  if (!link.relList.supports(link.rel)) return fillCache(file);
+  return new Promise((resolve) => {
+    link.addEventListener('load', () => resolve(true));
+    link.addEventListener('error', () => {
+      link.remove();
+      resolve(false);
+    });
+    document.head.append(link);
+  });
+}
+
+/** Returns whether the user enabled data saving; only Chromium exposes this. */
+function savesData(): boolean {
+  return (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
+}
+
+/** Registers the service worker. Browsers refuse it without HTTPS; the page then needs its server. */
+function storeForOffline(): void {
+  navigator.serviceWorker?.register('sw.js').catch(() => undefined);
+}
+
+/**
+ * Fetches what the first load left out, one file after the other whenever the page is idle. A page
+ * that was opened once keeps working fully without its server.
+ */
+export function fetchRest(): void {
+  const list = document.getElementById('late-files')?.textContent;
+  if (!list || savesData()) return;
+  const { parts, workers } = JSON.parse(list) as Record<'parts' | 'workers', string[]>;
+  const jobs = [...parts.map((f) => () => fetchPart(f)), ...workers.map((f) => () => fillCache(f))];
+  const next = (): void => {
+    // A stylesheet restyles the whole page, which would delay input.
+    if (session.pictures.yielding) return void window.setTimeout(next, YIELD_MS);
+    const job = jobs.shift();
+    // The first failure ends it: the rest is fetched with its first use.
+    if (job) whenIdle(() => void job().then((came) => void (came && next())), PATIENCE_MS);
+    else storeForOffline();
+  };
+  next();
+}

@@ -1,0 +1,115 @@
+import {
+  History,
+  MousePointerClick,
+  Play,
+  SquareTerminal,
+  ToggleRight,
+  X,
+  Zap,
+} from 'lucide-react';
+import { Dialog } from 'radix-ui';
+import { useTranslation } from 'react-i18next';
+import '../../../base/kit/dialog.css';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { startFirstSteps } from '../../lessons/startFirstSteps.ts';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useKeysOpen } from '../useShortcuts.ts';
+import './help.css';
+
+const USES = [
+  ['apply', Play],
+  ['click', MousePointerClick],
+  ['break', Zap],
+  ['terminal', SquareTerminal],
+  ['time', History],
+  ['details', ToggleRight],
+] as const;
+
+const WORDS = ['pod', 'node', 'controlPlane', 'etcd', 'lease', 'service'] as const;
+
+function Manual() {
+  const { t } = useTranslation('help');
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a text that scrolls is scrolled by keys
+    <section className="help-text" aria-label={t('uses')} tabIndex={0}>
+      <ul>
+        {USES.map(([id, Icon]) => (
+          <li key={id}>
+            <Icon size={20} strokeWidth={1.75} aria-hidden />
+            <p>
+              <RichText text={t(`use.${id}`)} />
+            </p>
+          </li>
+        ))}
+      </ul>
+      <h3>{t('words')}</h3>
+      <dl>
+        {WORDS.map((id) => (
+          <div key={id}>
+            <dt>{t(`word.${id}`)}</dt>
+            <dd>
+              <RichText text={t(`meaning.${id}`)} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <p className="dim">
+        <RichText text={t('manual')} />
+      </p>
+    </section>
+  );
+}
+
+/** Says what the page is, how it is used and what its words mean; leads to the lessons and the keys. */
+export function HelpDialog({ onClose }: { onClose: () => void }) {
+  const { t } = useTranslation('help');
+  const inLesson = useLessonOpen();
+  const leaveFor = (open: () => void) => (): void => {
+    onClose();
+    open();
+  };
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
+      <Dialog.Portal>
+        <Dialog.Overlay className="dialog-overlay" />
+        <Dialog.Content className="dialog help">
+          <Dialog.Title>{t('title')}</Dialog.Title>
+          <Dialog.Close className="btn bare help-close" aria-label={t('close')}>
+            <X size={16} aria-hidden />
+          </Dialog.Close>
+          <Dialog.Description>{t('about')}</Dialog.Description>
+          <Manual />
+          <footer>
+            <button
+              type="button"
+              className="btn"
+              data-id="help/keys"
+              onClick={leaveFor(() => useKeysOpen.setState(true, true))}
+            >
+              {t('keys', { ns: 'frame' })}
+            </button>
+            <button
+              type="button"
+              className={inLesson ? 'primary' : 'btn'}
+              data-id="help/lessons"
+              onClick={leaveFor(() => useView.getState().openTab('lessons'))}
+            >
+              {t('lessons', { ns: 'frame' })}
+            </button>
+            {!inLesson && (
+              <button
+                type="button"
+                className="primary"
+                data-id="help/first-steps"
+                onClick={leaveFor(() => void startFirstSteps())}
+              >
+                {t('firstSteps')}
+              </button>
+            )}
+          </footer>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}

@@ -1,0 +1,51 @@
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import {
+  encodeParameters,
+  hasParameters,
+  queryParameters,
+  stepsOf,
+} from '../../../base/link/address.ts';
+import { lookParameters } from '../../../base/link/firstLook.ts';
+import { useLink } from '../../../base/link/linkStore.ts';
+import type { Settings } from '../../../base/link/readSettings.ts';
+import { automation } from '../../../base/session/automation.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useVisit } from '../../../base/stores/visitStore.ts';
+
+/** Returns whether the address has only valid settings; the code for links is then not loaded. */
+function isPlain(settings: Settings): boolean {
+  const read: Record<string, string | number> = {
+    ...settings,
+    paused: Number(settings.paused),
+    embed: 'canvas',
+    ...lookParameters(useView.getState()),
+  };
+  const { search, hash } = window.location;
+  return (
+    !hasParameters(hash) &&
+    [...queryParameters(search)].every(([name, value]) => String(read[name]) === value)
+  );
+}
+
+async function run(resumed: boolean): Promise<void> {
+  await (await fetchClicked(() => import('./runLink.ts')))?.runLink(resumed);
+}
+
+/** Other steps in the fragment need a new cluster, and the browser does not load the page for them. */
+async function onHashChange({ oldURL, newURL }: HashChangeEvent): Promise<void> {
+  const [before, now] = [oldURL, newURL].map((url) => encodeParameters(stepsOf(new URL(url))));
+  if (!hasParameters(new URL(newURL).hash)) return;
+  if (now === before || now === '') return run(true);
+  await automation.keep().catch(() => undefined);
+  window.location.reload();
+}
+
+/** Carries out a written link on a cluster that was started paused, and follows the address. Called once. */
+export async function openLink(settings: Settings): Promise<void> {
+  window.addEventListener('hashchange', (event) => void onHashChange(event));
+  const resumed = useVisit.getState().restored > 0;
+  if (!isPlain(settings)) await run(resumed);
+  if (!resumed && stepsOf(window.location).length > 0 && !settings.paused) director.play();
+  useLink.setState({ opening: false });
+}

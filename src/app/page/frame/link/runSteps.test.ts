@@ -1,0 +1,54 @@
+import { expect, it, vi } from 'vitest';
+import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { useLink } from '../../../base/link/linkStore.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
+import { runSteps } from './runSteps.ts';
+
+// The editor stores its files after a delay.
+vi.stubGlobal('window', { setTimeout: () => 0, clearTimeout: () => undefined });
+
+const world = new LessonWorld();
+await world.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
+
+vi.mock('../../../base/session/session.ts', () => ({
+  session: { order: (order: never) => world.order(order), pause: () => undefined },
+}));
+vi.mock('../../../base/session/transport.ts', () => ({
+  sessionTransport: () => world.transport,
+  transport: {},
+}));
+
+const MAPS = '/api/v1/namespaces/default/configmaps';
+const map = (name: string): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
+
+it('reports a refused manifest at its line and runs the later steps', async () => {
+  const before = world.now;
+  const problems = await runSteps([
+    { name: 'apply', value: map('Bad') },
+    { name: 'wait', value: '5s' },
+    { name: 'apply', value: map('good') },
+    { name: 'open', value: map('unapplied') },
+  ]);
+  expect(problems).toMatchObject([{ value: map('Bad'), reason: 'refused', detail: '4' }]);
+  expect(Math.floor((world.now - before) / 1e6)).toBe(5);
+  const list = await world.transport.request({ method: 'GET', path: MAPS });
+  expect(list.body).toMatchObject({
+    items: ['good', 'kube-root-ca.crt'].map((name) => ({ metadata: { name } })),
+  });
+  expect(useEditor.getState().files.map((f) => f.text)).toEqual(
+    ['Bad', 'good', 'unapplied'].map(map),
+  );
+});
+
+it('runs no further step after Stop', async () => {
+  const before = world.now;
+  const done = runSteps([
+    { name: 'wait', value: '1s' },
+    { name: 'wait', value: '1m' },
+  ]);
+  useLink.getState().running!.stop();
+  expect(await done).toEqual([]);
+  expect([world.now - before, useLink.getState().running]).toEqual([1e6, undefined]);
+});

@@ -1,0 +1,99 @@
+import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { appliedOf } from '../../../panels/editor/applyManifest.ts';
+import type { LinkStep } from '../../../base/link/address.ts';
+import type { LinkProblem } from '../../../base/link/linkStore.ts';
+import { useLink } from '../../../base/link/linkStore.ts';
+import { CHOICES } from '../../../base/link/parseLink.ts';
+import { durationMs } from '../../../base/session/durationMs.ts';
+import { session } from '../../../base/session/session.ts';
+import { sessionTransport } from '../../../base/session/transport.ts';
+import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
+import { openFile, setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
+import { PROXY_MODES, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
+import { templateText } from '../../../base/stores/templateText.ts';
+
+type Failure = Pick<LinkProblem, 'reason' | 'detail' | 'output'>;
+
+/** A command is interrupted after this much cluster time, µs, or real time, ms. */
+const COMMAND_MAX_US = 600e6;
+const COMMAND_MAX_MS = 60_000;
+
+/** Opens a template or a manifest in the editor and returns its text. */
+async function open(value: string): Promise<string> {
+  const isTemplate = CHOICES.get('template')!.includes(value);
+  const text = isTemplate ? await templateText(value) : value;
+  openFile(isTemplate ? value : 'manifest', text);
+  return text;
+}
+
+async function apply(text: string, signal: AbortSignal): Promise<readonly Failure[]> {
+  const file = useEditor.getState().active;
+  const namespace = namespaceOf(useContextOf.getState());
+  const { verdicts } = appliedOf(
+    await applyText(text, sessionTransport({ run: true }), { namespace, signal }),
+    text,
+  );
+  setVerdicts(file, verdicts);
+  return verdicts
+    .filter((v) => !v.ok)
+    .map((v) => ({ reason: 'refused', detail: String(v.line), output: v.message }));
+}
+
+async function command(line: string, signal: AbortSignal): Promise<readonly Failure[]> {
+  const { runInTerminal } = await import('../../../panels/terminal/pageShell.ts');
+  const interrupt = new AbortController();
+  // `session.now` is 0 until the first frame.
+  const untilUs = (await session.order({ ask: 'now' })) * 1000 + COMMAND_MAX_US;
+  const untilMs = performance.now() + COMMAND_MAX_MS;
+  const timer = setInterval(() => {
+    if (!signal.aborted && session.now < untilUs && performance.now() < untilMs) return;
+    interrupt.abort();
+    session.pause();
+  }, 50);
+  const { exitCode, stderr } = await runInTerminal(line, interrupt.signal).finally(() =>
+    clearInterval(timer),
+  );
+  if (interrupt.signal.aborted) return [{ reason: 'endless' }];
+  return exitCode === 0 ? [] : [{ reason: 'exit', detail: String(exitCode), output: stderr }];
+}
+
+async function runStep(
+  { name, value }: LinkStep,
+  signal: AbortSignal,
+): Promise<readonly Failure[]> {
+  if (name === 'template' || name === 'apply') return apply(await open(value), signal);
+  if (name === 'do') return command(value, signal);
+  if (name === 'open') await open(value);
+  else if (name === 'mode')
+    await session.order(proxyModeOrder(PROXY_MODES.find((m) => m === value)!));
+  else await session.order({ ask: 'advance', us: Math.round(durationMs(value) * 1000) });
+  return [];
+}
+
+/**
+ * Runs steps in order and returns those that failed. The clock is paused and moves only as far as
+ * each step needs, so a link gives the same state on every machine.
+ */
+export async function runSteps(steps: readonly LinkStep[]): Promise<readonly LinkProblem[]> {
+  const problems: LinkProblem[] = [];
+  const examples = useEditor.getState().files;
+  const stopped = new AbortController();
+  const stop = (): void => {
+    stopped.abort();
+    session.pause();
+  };
+  for (const [i, step] of steps.entries()) {
+    useLink.setState({ running: { step, n: i + 1, of: steps.length, stop } });
+    const failures = await runStep(step, stopped.signal).catch((error: unknown): Failure[] => [
+      { reason: 'failed', output: String(error) },
+    ]);
+    if (stopped.signal.aborted) break;
+    problems.push(...failures.map((failure) => ({ ...step, ...failure })));
+  }
+  // The link's files replace the editor's examples, unless the link used them.
+  useEditor.setState(({ files, active, verdicts }) => ({
+    files: files.filter((f) => !examples.includes(f) || f.id === active || verdicts[f.id]),
+  }));
+  useLink.setState({ running: undefined });
+  return problems;
+}

@@ -1,0 +1,122 @@
+import { Menu, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ProfilesButton } from '../../../panels/profiles/ProfilesButton.tsx';
+import { PANELS } from '../../../base/stores/panels.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
+import { Brand } from '../Brand.tsx';
+import { ClusterMenu } from '../ClusterMenu.tsx';
+import { HelpButton } from '../help/HelpButton.tsx';
+import { LanguageMenu } from '../LanguageMenu.tsx';
+import { PaceChoice } from '../PaceChoice.tsx';
+import { PaceMenu } from '../PaceMenu.tsx';
+import { PageButtons } from '../PageButtons.tsx';
+import { panelName } from '../panels.ts';
+import { PastNote } from '../PastNote.tsx';
+import { ProxyMenu } from '../ProxyMenu.tsx';
+import { ScenarioMenu } from '../ScenarioMenu.tsx';
+import { Transport } from '../Transport.tsx';
+import { UndoButton } from '../UndoButton.tsx';
+import { useBegun } from '../useBegun.ts';
+
+const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+function PanelButtons({ onOpened }: { onOpened: () => void }) {
+  const { t, i18n } = useTranslation('frame');
+  return (
+    <nav aria-label={t('panels')}>
+      {PANELS.map((id) => (
+        <button
+          key={id}
+          type="button"
+          data-id={`tab/${id}`}
+          onClick={() => {
+            useView.getState().openTab(id);
+            onOpened();
+          }}
+        >
+          {panelName(id, i18n.language)}
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+/** Renders what a wide window has in its bar and its dock. `hasTime` means that the bar has Play. */
+function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void }) {
+  const { t } = useTranslation('frame');
+  const details = useView((s) => s.details);
+  useEffect(() => {
+    const press = (e: KeyboardEvent): void => {
+      if (e.key === 'Escape' && !e.defaultPrevented) onClose();
+    };
+    window.addEventListener('keydown', press);
+    return () => window.removeEventListener('keydown', press);
+  }, [onClose]);
+  return (
+    <section className="settings" id="settings" aria-label={t('settings')}>
+      {details ? (
+        <>
+          <PaceChoice />
+          <span className="moment">
+            <UndoButton />
+            <LateScrubber />
+          </span>
+          <ProfilesButton />
+          <ScenarioMenu />
+          <ProxyMenu />
+        </>
+      ) : (
+        <>
+          <PanelButtons onOpened={onClose} />
+          <ClusterMenu />
+          <PaceMenu />
+          {hasTime ? <UndoButton /> : <Transport steps={false} />}
+        </>
+      )}
+      <div className="icons">
+        <PageButtons language={hasTime && <LanguageMenu short={false} />} />
+        {hasTime && <HelpButton />}
+      </div>
+    </section>
+  );
+}
+
+/** The name and the menu. After the first command, the transport replaces language and help. */
+export function Head() {
+  const { t } = useTranslation('frame');
+  const [open, setOpen] = useState(false);
+  const details = useView((s) => s.details);
+  const begun = useBegun();
+  return (
+    <div className="narrow-head">
+      <header className={details ? 'bar' : 'bar quiet'}>
+        <Brand name />
+        <span className="grow" />
+        {begun ? (
+          <Transport />
+        ) : (
+          <>
+            <LanguageMenu short={false} />
+            <HelpButton />
+          </>
+        )}
+        <button
+          type="button"
+          className="btn bare"
+          data-id="button/settings"
+          aria-label={t('settings')}
+          title={t('settings')}
+          aria-expanded={open}
+          aria-controls={open ? 'settings' : undefined}
+          onClick={() => setOpen(!open)}
+        >
+          {open ? <X {...ICON} /> : <Menu {...ICON} />}
+        </button>
+      </header>
+      {open && <Settings hasTime={begun} onClose={() => setOpen(false)} />}
+      <PastNote />
+    </div>
+  );
+}

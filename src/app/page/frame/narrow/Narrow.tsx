@@ -1,0 +1,26 @@
+import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import { Headline } from '../../../panels/editor/Headline.tsx';
+import { LessonSlot } from '../../lessons/LessonSlot.tsx';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { Clock } from '../clock/Clock.tsx';
+import { ClusterNotes } from '../ClusterNotes.tsx';
+import { ViewBar } from '../ViewBar.tsx';
+import { Head } from './Head.tsx';
+import './narrow.css';
+import { Stacked } from './Stacked.tsx';
+import { Tabbed } from './Tabbed.tsx';
+
+/** The frame of a phone, and of any window that is enlarged. */
+export function Narrow({ machines }: { machines: ExpectedMachines }) {
+  const details = useView((s) => s.details);
+  return (
+    <main className="narrow">
+      <Head />
+      <LessonSlot />
+      <Headline />
+      <ViewBar instead={details && <Clock short />} />
+      <ClusterNotes />
+      {details ? <Tabbed machines={machines} /> : <Stacked machines={machines} />}
+    </main>
+  );
+}

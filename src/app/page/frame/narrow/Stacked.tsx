@@ -1,0 +1,119 @@
+import { ChevronDown, X } from 'lucide-react';
+import type { SyntheticEvent } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExpectedMachines } from '../../../panels/canvas/useLayout.ts';
+import { Editor } from '../../../panels/editor/Editor.tsx';
+import { Inspector } from '../../../views/inspector/Inspector.tsx';
+import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
+import { Guard } from '../../../base/kit/Guard.tsx';
+import { editorShown } from '../../../base/stores/editorStore.ts';
+import type { PanelId } from '../../../base/stores/panels.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
+import { domName } from '../../../base/stores/views.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { Caption } from '../Caption.tsx';
+import { MapView } from '../MapView.tsx';
+import { PanelBody } from '../PanelBody.tsx';
+import { panelName } from '../panels.ts';
+import { useBegun } from '../useBegun.ts';
+import { useEditorFolded } from '../useEditorFolded.ts';
+
+/** Panels that fit below the map, which shows their effects. The others take its place too. */
+const SHORT: ReadonlySet<PanelId> = new Set(['terminal', 'timeline']);
+
+function OpenPanel({ panel }: { panel: PanelId }) {
+  const { t, i18n } = useTranslation('frame');
+  const setOpen = useView((s) => s.setDockOpen);
+  return (
+    <div className="sheet">
+      <header>
+        <h2>{panelName(panel, i18n.language)}</h2>
+        <button
+          type="button"
+          className="btn bare"
+          data-id="button/close-panel"
+          aria-label={t('close')}
+          onClick={() => setOpen(false)}
+        >
+          <X size={20} strokeWidth={1.75} aria-hidden />
+        </button>
+      </header>
+      <PanelBody tab={panel} />
+    </div>
+  );
+}
+
+/** Gives the place below the map to what was asked for last: the inspector or the editor. */
+function followRequests(): () => void {
+  const { select, setDockOpen } = useView.getState();
+  const stops = [
+    useView.subscribe((now, was) => {
+      if (now.selected !== was.selected && now.selected !== '') setDockOpen(false);
+    }),
+    editorShown.subscribe(() => {
+      select('');
+      setDockOpen(false);
+    }),
+  ];
+  return () => stops.forEach((stop) => stop());
+}
+
+/** Returns whether the user edits the text. That ends with the next story, which needs the map. */
+function useEditing(): readonly [boolean, (editing: boolean) => void] {
+  const [editing, setEditing] = useState(false);
+  useEffect(
+    () =>
+      usePlayback.subscribe((now, was) => {
+        if (now.story?.root !== was.story?.root) setEditing(false);
+      }),
+    [],
+  );
+  return [editing, setEditing];
+}
+
+/** A narrow page without Details: the map, its caption, and below them the editor or what was opened. */
+export function Stacked({ machines }: { machines: ExpectedMachines }) {
+  const { t } = useTranslation('frame');
+  const view = useView((s) => s.view);
+  const panel = useView((s) => (s.dockOpen ? s.tab : undefined));
+  const selected = useView((s) => s.selected);
+  const begun = useBegun();
+  useEffect(() => followRequests(), []);
+  const [touched, setTouched] = useEditing();
+  const editing = touched && !panel && selected === '';
+  const onTouch = ({ target }: SyntheticEvent): void => {
+    if ((target as Element).closest('.editor-text')) setTouched(true);
+  };
+  const covered = panel !== undefined && !SHORT.has(panel);
+  const folded = useEditorFolded() && !panel && selected === '';
+  const state = covered ? 'covered' : folded ? 'folded' : editing ? 'editing' : '';
+  return (
+    <div className={`stacked ${state}`}>
+      {editing && (
+        <button
+          type="button"
+          className="show-map"
+          data-id="button/show-map"
+          onClick={() => setTouched(false)}
+        >
+          <ChevronDown size={16} aria-hidden /> {t('showMap')}
+        </button>
+      )}
+      <div className="panel stacked-map" id={`panel-${domName(view)}`}>
+        <div className="body">
+          <Guard what="panel">
+            <MapView machines={machines} />
+          </Guard>
+        </div>
+      </div>
+      {(begun || view === 'traffic') && <Caption />}
+      <div className="panel stacked-work" onClickCapture={onTouch}>
+        <Guard what="panel" about={panel ?? selected}>
+          {panel ? <OpenPanel panel={panel} /> : selected === '' ? <Editor /> : <Inspector />}
+        </Guard>
+      </div>
+      <WhyOverlay />
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+import { useTranslation } from 'react-i18next';
+import { usePlayback } from '../../../base/stores/playback.ts';
+import '../../../base/kit/progressBar.css';
+import '../../../panels/share/share.css';
+import './opening.css';
+
+function NoRoom() {
+  const { t } = useTranslation('opening');
+  return (
+    <div role="alert" className="share-tell bad">
+      <p>{t('noRoom')}</p>
+      <button type="button" onClick={() => usePlayback.setState({ noRoom: false })}>
+        {t('close')}
+      </button>
+    </div>
+  );
+}
+
+/** Renders the progress of opening a preset cluster, or its refusal. */
+export function OpeningNote() {
+  const { t } = useTranslation('opening');
+  const opening = usePlayback((p) => p.opening);
+  if (!opening) return <NoRoom />;
+  return (
+    <div className="opening">
+      <section aria-label={t('opening')}>
+        <h2>{t('opening')}</h2>
+        <progress
+          className="progress-bar"
+          aria-label={t('opening')}
+          max={100}
+          value={opening.percent}
+        />
+        <p className="opening-stage">
+          <output>{t(`opening.${opening.stage}`)}</output>
+          <span className="mono">{opening.percent} %</span>
+        </p>
+        <p className="dim">{t('opening.about')}</p>
+      </section>
+    </div>
+  );
+}

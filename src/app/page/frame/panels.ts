@@ -1,0 +1,21 @@
+import type { ComponentType } from 'react';
+import type { PanelId } from '../../base/stores/panels.ts';
+
+type Load = () => Promise<ComponentType>;
+
+const LOADS = import.meta.glob<Load>('../../*/*/panel.ts', { eager: true, import: 'load' });
+const NAMES = import.meta.glob<string>('../../*/*/panel.*.json', { eager: true, import: 'name' });
+
+function fileOf<T>(files: Readonly<Record<string, T>>, end: string): T {
+  return Object.entries(files).find(([path]) => path.endsWith(`/${end}`))![1];
+}
+
+/** Loads the component of a panel with its texts. */
+export function loadPanel(id: PanelId): ReturnType<Load> {
+  return fileOf(LOADS, `${id}/panel.ts`)();
+}
+
+/** Name of a panel, as its tab and its region have it. */
+export function panelName(id: PanelId, language: string): string {
+  return fileOf(NAMES, `${id}/panel.${language}.json`);
+}

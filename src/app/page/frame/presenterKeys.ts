@@ -1,0 +1,86 @@
+import { useEffect } from 'react';
+import { useApplying } from '../../panels/editor/applying.ts';
+import { keyIn } from '../../base/kit/keys.ts';
+import { loadEven } from '../../views/scenes/even/loadEven.ts';
+import { session } from '../../base/session/session.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import type { PROXY_MODES } from '../../base/stores/proxyModes.ts';
+import { useRacing } from '../../base/stores/racing.ts';
+import { useScene } from '../../base/stores/sceneStore.ts';
+import { loadActions } from '../../views/traffic/view/loadActions.ts';
+import { presentFile } from './rehearse.ts';
+
+/** What a presenter switches on and off. */
+export interface Toggles {
+  readonly blank: () => void;
+  readonly spot: () => void;
+  readonly notes: () => void;
+  readonly leave: () => void;
+}
+
+/** Returns whether there is nothing to step through yet, so that a press applies the open file. */
+export function pressApplies(): boolean {
+  const busy = session.calling || useApplying.getState().pending || useLessonOpen.getState();
+  const shown = usePlayback.getState().story ?? useScene.getState().scene;
+  return !busy && !shown && !readCluster().past?.inPast;
+}
+
+/** Shows the next hop or beat. */
+export function pressForward(): void {
+  if (pressApplies()) void presentFile();
+  else director.step();
+}
+
+/** Shows the first or last hop, or that beat of a view's scene. */
+function jump(to: 'first' | 'last'): void {
+  const beats = useScene.getState().scene?.beats.length ?? 1;
+  if (director.scenes.pinned) director.scenes.goTo(to === 'first' ? 0 : beats - 1);
+  else director.look(to === 'first' ? 1 : (usePlayback.getState().story?.hops.length ?? 0));
+}
+
+function switchMode(mode: (typeof PROXY_MODES)[number]): void {
+  if (director.scenes.pinned) void loadActions().then((code) => code?.chooseMode(mode));
+}
+
+const TRAFFIC = {
+  userspace: () => switchMode('userspace'),
+  iptables: () => switchMode('iptables'),
+  ipvs: () => switchMode('ipvs'),
+  nftables: () => switchMode('nftables'),
+  race: () => director.scenes.pinned && useRacing.setState((racing) => !racing, true),
+} as const;
+
+const TIME = {
+  step: pressForward,
+  stepBack: () => director.stepBack(),
+  first: () => jump('first'),
+  last: () => jump('last'),
+  play: () => (usePlayback.getState().playing ? director.pause() : director.play()),
+  even: () => !director.scenes.pinned && director.scenes.open(loadEven),
+} as const;
+
+/** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
+export function meantFor(target: EventTarget | null, key: string): boolean {
+  const el = target as HTMLElement | null;
+  if (el?.closest?.('[role=dialog], [role=menu]')) return true;
+  if (el?.closest?.('textarea')) return key !== 'Escape';
+  return (key === ' ' || key === 'Enter') && el?.closest?.('button') != null;
+}
+
+/** Listens to the presenter's keys in a window: the class's, or that of the notes. */
+export function usePresenterKeys(where: Window | undefined, toggles: Toggles): void {
+  useEffect(() => {
+    const press = (e: KeyboardEvent): void => {
+      const meant = keyIn('present', e);
+      if (!meant || meantFor(e.target, e.key)) return;
+      e.preventDefault();
+      e.stopPropagation();
+      ({ ...TIME, ...TRAFFIC, ...toggles })[meant]();
+    };
+    where?.addEventListener('keydown', press, true);
+    return () => where?.removeEventListener('keydown', press, true);
+  }, [where, toggles]);
+}

@@ -1,0 +1,79 @@
+import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { beginVisit } from '../../panels/keep/beginVisit.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import type { Settings } from '../../base/link/readSettings.ts';
+import { forNewCluster } from '../../base/link/readSettings.ts';
+import { codeInAddress } from '../../base/link/shareCode.ts';
+import { followProblems } from '../../base/session/followProblems.ts';
+import { session } from '../../base/session/session.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { useVisit } from '../../base/stores/visitStore.ts';
+import { connectDirector } from './connectDirector.ts';
+
+/** Replays the share code in the address. Returns false when there is none, or it is damaged. */
+async function openCode(): Promise<boolean> {
+  const code = codeInAddress(window.location.hash);
+  if (code === undefined) return false;
+  const shared = await fetchClicked(() => import('../../panels/share/openShared.ts'));
+  return shared?.openShared(code) ?? false;
+}
+
+/** Shows the cluster of `kubarium serve`; this code is loaded only then. */
+async function connectLive(token: string): Promise<void> {
+  const live = await fetchClicked(() => import('../../base/session/LiveConnection.ts'));
+  if (live) new live.LiveConnection(token).start();
+}
+
+/** Loads the code for large clusters with the first of them. */
+function awaitLargeCluster(): void {
+  const stop = useCluster.subscribe(({ large }) => {
+    if (!large) return;
+    stop();
+    void fetchClicked(() => import('../../base/session/followOverview.ts')).then((m) =>
+      m?.followOverview(),
+    );
+  });
+}
+
+async function start(settings: Settings): Promise<void> {
+  const { scenario, seed, paused, pace, embed, live } = forNewCluster(settings);
+  if (live === '') session.startWorker();
+  connectDirector();
+  awaitLargeCluster();
+  void session.started.then(followProblems);
+  useView.getState().setPace(pace);
+  const shared = codeInAddress(window.location.hash) !== undefined;
+  if (live !== '') await connectLive(live);
+  const begun = live !== '' || (embed === '' && (await beginVisit(settings, shared)));
+  if (!begun && !(await openCode())) {
+    void session.order({ ask: 'start', config: scenarioConfig(scenario, seed), paused, pace });
+    if (paused) usePlayback.setState({ playing: false });
+  }
+  session.send({ type: 'traffic', background: true });
+  for (const type of ['pointerup', 'keydown']) {
+    window.addEventListener(type, () => session.pictures.pressed(), true);
+  }
+  window.addEventListener('hashchange', () => void openCode());
+}
+
+/** Replaces a worker that hangs. It goes on with the stored clusters, or else with a new one. */
+export async function restartCluster(settings: Settings): Promise<void> {
+  const { scenario, seed, pace } = settings;
+  const { resume } = useVisit.getState();
+  session.endWorker();
+  if (resume) await resume();
+  else {
+    await session.order({ ask: 'start', config: scenarioConfig(scenario, seed), pace });
+    usePlayback.setState({ playing: true });
+  }
+  session.send({ type: 'traffic', background: true });
+}
+
+let starting: Promise<void> | undefined;
+
+/** Continues an earlier visit, or starts a shared run or a new cluster. Later calls wait for the first. */
+export function startCluster(settings: Settings): Promise<void> {
+  return (starting ??= start(settings));
+}

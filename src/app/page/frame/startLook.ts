@@ -1,0 +1,54 @@
+import { isReload } from '../../panels/keep/tab.ts';
+import { storage } from '../../base/kit/storage.ts';
+import { firstLook, lookParameters } from '../../base/link/firstLook.ts';
+import { useEditor } from '../../base/stores/editorStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { DOCK_FOLDED, firstSizes } from './panelSizes.ts';
+import { rememberedSizes } from './rememberedSizes.ts';
+import { NARROW } from '../../base/kit/useMedia.ts';
+
+const KEY = 'kubarium.details';
+
+function remember(details: boolean): void {
+  storage.write(KEY, details ? '1' : '0');
+}
+
+/** The first release had no switch. Its visitors have stored panel sizes, and keep that layout. */
+function rememberedDetails(): boolean {
+  const stored = storage.read(KEY);
+  if (stored !== null) return stored === '1';
+  const details = Object.keys(rememberedSizes.read()).length > 0;
+  remember(details);
+  return details;
+}
+
+/** Adds `details`, `view` and `show` to the address when a reload or a copy would look different without. */
+export function keepLookInAddress(): void {
+  const url = new URL(window.location.href);
+  const now = useView.getState();
+  const { details = now.details, view, show } = firstLook(url);
+  const wanted = lookParameters(now);
+  if (details === now.details && view === now.view && show === (wanted['show'] ?? '')) return;
+  url.searchParams.delete('show');
+  for (const [name, value] of Object.entries(wanted)) url.searchParams.set(name, value);
+  window.history.replaceState(null, '', url);
+}
+
+/** Sets Details, the view, the dock and the first file from the address or the last visit. Called once. */
+export function startLook(isBlock: boolean): void {
+  const { details, view, show, scripted } = firstLook(window.location);
+  const remembered = !isBlock && rememberedDetails();
+  useView.setState({ details: details ?? remembered, view, show });
+  const hasDock = !isBlock && !window.matchMedia(NARROW).matches;
+  useView.setState({ dockOpen: hasDock && firstSizes().dock > DOCK_FOLDED });
+  if (scripted && !isReload()) {
+    useEditor.setState(({ files, active }) => ({
+      active: files.find((f) => f.name === 'ubuntu.yaml')?.id ?? active,
+    }));
+  }
+  useView.subscribe((now, was) => {
+    if (now.details !== was.details && !isBlock) remember(now.details);
+    const looks = ['details', 'view', 'show'] as const;
+    if (looks.some((name) => now[name] !== was[name])) keepLookInAddress();
+  });
+}

@@ -1,0 +1,71 @@
+import type { RefObject } from 'react';
+import { useCallback, useEffect, useRef } from 'react';
+import type { PanelImperativeHandle } from 'react-resizable-panels';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { DOCK_FOLDED } from './panelSizes.ts';
+import { rememberedSizes } from './rememberedSizes.ts';
+
+type View = ReturnType<typeof useView.getState>;
+
+/** Minimum dock height for an opened message and for every panel but the timeline. */
+const TALL = 320;
+/** The map with its tabs keeps the first height, or the second with the application, as long as the dock gets the third. */
+const MAP_LEAST = 356;
+const APPLICATION_LEAST = 520;
+const DOCK_LEAST = 190;
+/** Up to this height the dock shows only its tabs. */
+const FOLDED = 40;
+/** The task strip grows by this much when it shows hints. */
+const HINTS = 44;
+
+function tall(): number {
+  const both = document.getElementById('frame')?.clientHeight ?? Infinity;
+  const reserve = useLessonOpen.getState() ? HINTS : 0;
+  const least = useView.getState().view === 'application' ? APPLICATION_LEAST : MAP_LEAST;
+  return Math.max(DOCK_LEAST, Math.min(TALL, both - least - reserve));
+}
+
+function needsTall({ dockOpen, tab, messageOpen }: View): boolean {
+  return dockOpen && (tab !== 'timeline' || messageOpen);
+}
+
+/** Returns the height with which the dock appears, given the stored one. */
+export function firstDockHeight(stored: number): number {
+  const { dockOpen } = useView.getState();
+  if (!dockOpen) return DOCK_FOLDED;
+  return stored > FOLDED ? stored : DOCK_LEAST;
+}
+
+/**
+ * Enlarges a low dock while a panel needs it and restores its height afterwards. Returns a callback
+ * that stores heights chosen by the user, but not the temporary one.
+ */
+export function useDockHeight(
+  dock: RefObject<PanelImperativeHandle | null>,
+): (pixels: number) => void {
+  const own = useRef<number>(undefined);
+  useEffect(
+    () =>
+      useView.subscribe((now, was) => {
+        const height = dock.current?.getSize().inPixels ?? TALL;
+        if (needsTall(now)) {
+          if ((needsTall(was) && now.tab === was.tab) || height >= tall()) return;
+          own.current ??= height;
+          dock.current?.resize(tall());
+        } else if (now.dockOpen && own.current !== undefined) {
+          // A dock that was folded before stays open for the timeline.
+          dock.current?.resize(own.current > FOLDED ? own.current : DOCK_LEAST);
+          own.current = undefined;
+        }
+      }),
+    [dock],
+  );
+  return useCallback((pixels: number): void => {
+    if (own.current !== undefined) {
+      if (Math.abs(pixels - tall()) < 2) return;
+      if (useView.getState().dockOpen) own.current = undefined;
+    }
+    rememberedSizes.write({ dock: pixels });
+  }, []);
+}

@@ -1,0 +1,21 @@
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { Guard } from '../../base/kit/Guard.tsx';
+import { late } from '../../base/kit/late.tsx';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+
+const TaskStrip = late(
+  withTexts(['lessons'], async () => (await import('./strip/TaskStrip.tsx')).TaskStrip),
+);
+
+/** The task strip while a lesson is open, otherwise nothing. */
+export function LessonSlot() {
+  return (
+    useLessonOpen() && (
+      <div className="lesson-slot">
+        <Guard what="strip">
+          <TaskStrip />
+        </Guard>
+      </div>
+    )
+  );
+}

@@ -1,0 +1,38 @@
+import { OctagonX } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Problem } from '../../../lessons/readDocument.ts';
+
+const SHOWN_MAX = 20;
+const DETAIL_MAX = 500;
+
+/** The mistakes of a file, each at its line. With `onLine` the places are buttons. */
+export function Problems({
+  problems,
+  onLine,
+}: {
+  problems: readonly Problem[];
+  onLine?: (line: number) => void;
+}) {
+  const { t } = useTranslation('lessons');
+  if (problems.length === 0) return null;
+  return (
+    <div className="lesson-problems" role="alert">
+      {problems.slice(0, SHOWN_MAX).map(({ file, line, code, detail }, i) => {
+        const place = [file, line > 0 && t('line', { line })].filter(Boolean).join(', ');
+        return (
+          <p key={i}>
+            <OctagonX size={16} className="ic" aria-hidden />
+            {onLine ? (
+              <button type="button" className="link" onClick={() => onLine(line)}>
+                {place}
+              </button>
+            ) : (
+              place && <b>{place}</b>
+            )}
+            <span>{t(`problem.${code}`, { detail: detail.slice(0, DETAIL_MAX) })}</span>
+          </p>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,72 @@
+import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
+import { isInFolder } from '../../../lessons/lessonFolder.ts';
+import { fill } from '../../../lessons/variables.ts';
+import { closePod, openPod } from '../../views/application/pod/openPod.ts';
+import { NARROW } from '../../base/kit/useMedia.ts';
+import { closeFile, openFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useRacing } from '../../base/stores/racing.ts';
+import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { usePlayer, viewOf } from './playerStore.ts';
+
+// Every file that appears during a lesson belongs to it, also those that the terminal writes.
+useEditor.subscribe((now, was) => {
+  if (!useLessonOpen.getState() || now.files.length <= was.files.length) return;
+  const known = new Set([...was.files, was.closed].map((f) => f?.id));
+  const added = now.files.filter((f) => !known.has(f.id));
+  usePlayer.setState((p) => ({ opened: [...p.opened, ...added] }));
+});
+
+/** Closes the files of a lesson, or only the unchanged ones. The last changed one can be reopened. */
+export function closeLessonFiles(which: 'all' | 'unchanged'): void {
+  const { files, closed } = useEditor.getState();
+  const open = usePlayer.getState().opened.filter(({ id }) => files.some((f) => f.id === id));
+  const changed = open.filter(({ id, text }) => files.some((f) => f.id === id && f.text !== text));
+  for (const file of open) if (!changed.includes(file)) closeFile(file.id);
+  useEditor.setState({ closed });
+  if (which === 'all') for (const { id } of changed) closeFile(id);
+  usePlayer.setState({ opened: which === 'all' ? [] : changed });
+}
+
+/** Opens the view that a task or an earlier one names. Without one, a lesson begins on the map. */
+function openView(attempt: Attempt, index: number): void {
+  const named = viewOf(attempt.lesson, index);
+  if (!named && attempt.records.length > 1) return;
+  useRacing.setState(named === 'race', true);
+  useView.setState({ view: named === 'race' ? 'traffic' : (named ?? 'cluster') });
+}
+
+function showFile(name: string): void {
+  const file = useEditor.getState().files.find((f) => f.name === name);
+  if (file) useEditor.setState({ active: file.id });
+}
+
+/** Opens the address that a finished task names in the Browser of the Application view. */
+export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
+  const address = lesson.tasks[index]!.visit;
+  if (!address) return;
+  const { visit } = await import('../../views/application/request/sending.ts');
+  useView.setState({ view: 'application' });
+  await visit(fill(address, vars));
+}
+
+/** Opens the view, the file and the panel of a task and selects its object. A narrow page keeps its tab. */
+export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
+  const { tasks } = attempt.lesson;
+  const { open, select, inside } = tasks[index]!;
+  openView(attempt, index);
+  if (inside) openPod(fill(inside, vars));
+  else if (tasks[index]!.view || attempt.records.length === 1) closePod();
+  if (open && isInFolder(open)) showFile(open);
+  else if (open) openFile(open, await attempt.manifest(open));
+  else if (attempt.records.length === 1) openFile('scratch', '');
+  if (open && useView.getState().view === 'traffic') showEditor();
+  if (window.matchMedia(NARROW).matches) return;
+  const named = tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view);
+  if (named?.panel) useView.getState().openTab(named.panel);
+  else if (tasks[index]!.view) useView.getState().setDockOpen(false);
+  // A new cluster starts without a selection; one that was made while it was prepared stays.
+  const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';
+  if (select && !hasChosen) selectWhenThere(fill(select, vars));
+}

@@ -1,0 +1,152 @@
+import * as v from 'valibot';
+import { create } from 'zustand';
+import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
+import type { Lesson } from '../../../lessons/Lesson.ts';
+import type { Outline } from '../../../lessons/Progress.ts';
+import type { Problem, Read } from '../../../lessons/readDocument.ts';
+import type { Folder, SourcedCourse } from '../../../lessons/readLesson.ts';
+import { readCourse } from '../../../lessons/readLesson.ts';
+import { storage } from '../../base/kit/storage.ts';
+import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+
+const KEY = 'kubarium.courses.1';
+
+/** Prefix of the ids of courses that the visitor opened, so that they replace no built-in one. */
+export const OWN = 'own:';
+
+/** The course id of a lesson that is tried from the editor. It records no progress. */
+export const DRAFT = 'draft';
+
+/** A course of the index. One that the visitor opened has its files, and its address if it was fetched. */
+export type ListedCourse = SourcedCourse & {
+  readonly folder?: Folder;
+  readonly url?: string | undefined;
+};
+
+/** A lesson with its text and the id of its course. */
+export interface Entry {
+  readonly course: string;
+  readonly lesson: Lesson;
+  readonly source: string;
+}
+
+interface Catalogue {
+  readonly courses: readonly ListedCourse[];
+  /** What the index shows: a course's id, `domains`, `exam`, `progress` or `class`. */
+  readonly page: string;
+  /** Why the last file or link could not be opened. */
+  readonly problems: readonly Problem[];
+}
+
+const STORED = v.array(
+  v.object({ folder: v.record(v.string(), v.string()), url: v.optional(v.string()) }),
+);
+
+function readOwn(folder: Folder, url: string | undefined): Read<ListedCourse> {
+  const read = readCourse(folder);
+  return 'value' in read
+    ? { value: { ...read.value, id: OWN + read.value.id, folder, url } }
+    : read;
+}
+
+function storedCourses(): readonly ListedCourse[] {
+  const stored = v.parse(v.fallback(STORED, []), storage.readJson(KEY));
+  return stored.map((c) => readOwn(c.folder, c.url)).flatMap((r) => ('value' in r ? r.value : []));
+}
+
+/** The courses of the index. */
+export const useCatalogue = create<Catalogue>(() => ({
+  courses: [...BUILT_IN_COURSES, ...storedCourses()],
+  page: BUILT_IN_COURSES[0]!.id,
+  problems: [],
+}));
+
+function replaceCourse(id: string, by: readonly ListedCourse[]): void {
+  const courses = [...useCatalogue.getState().courses.filter((c) => c.id !== id), ...by];
+  useCatalogue.setState({ courses, problems: [], page: (by[0] ?? courses[0]!).id });
+  storage.write(
+    KEY,
+    JSON.stringify(courses.flatMap(({ folder, url }) => (folder ? { folder, url } : []))),
+  );
+}
+
+/** Opens the panel of lessons. */
+export function showIndex(page = useCatalogue.getState().page): void {
+  useCatalogue.setState({ page });
+  useView.getState().openTab('lessons');
+}
+
+/** Shows the mistakes of a file or link in the panel. */
+export function showProblems(read: Read<unknown>): void {
+  useCatalogue.setState({ problems: 'problems' in read ? read.problems : [] });
+  showIndex();
+}
+
+/** Adds a course to the index, replacing an earlier version. Shows its mistakes instead, if it has any. */
+export function addCourse(folder: Read<Folder>, url?: string): ListedCourse | undefined {
+  const read = 'value' in folder ? readOwn(folder.value, url) : folder;
+  if ('problems' in read) {
+    showProblems(read);
+    return undefined;
+  }
+  replaceCourse(read.value.id, [read.value]);
+  return read.value;
+}
+
+/** Removes a course from the index. Its progress stays. */
+export function removeCourse(id: string): void {
+  replaceCourse(id, []);
+}
+
+/** Returns the lessons of a course. */
+export function entriesOf({ id, lessons, sources }: SourcedCourse): readonly Entry[] {
+  return lessons.map((lesson, i) => ({ course: id, lesson, source: sources[i]! }));
+}
+
+/** Finds a lesson in one course, or in all. */
+export function findLesson(id: string, course?: string): Entry | undefined {
+  const courses = useCatalogue.getState().courses.filter((c) => !course || c.id === course);
+  return courses.flatMap(entriesOf).find((e) => e.lesson.id === id);
+}
+
+/** Returns the next lesson of the same course. */
+export function lessonAfter({ course, lesson }: Entry): Entry | undefined {
+  const entries = useCatalogue
+    .getState()
+    .courses.filter((c) => c.id === course)
+    .flatMap(entriesOf);
+  return entries[entries.findIndex((e) => e.lesson.id === lesson.id) + 1];
+}
+
+/** Returns the keys under which the progress of a lesson's tasks is stored. */
+export function taskKeys({ course, lesson }: Entry): readonly string[] {
+  const prefix = course.startsWith(OWN) ? `${course.slice(OWN.length)}/` : '';
+  return lesson.tasks.map((task) => `${prefix}${lesson.id}.${task.id}`);
+}
+
+/** Returns the titles of a course and the keys of its tasks. */
+export function outlineOf(course: SourcedCourse): Outline {
+  const lessons = entriesOf(course).map((entry) => {
+    const { id, title } = entry.lesson;
+    return { id, title, tasks: [...taskKeys(entry)] };
+  });
+  return { id: course.id, title: course.title, lessons };
+}
+
+/** Returns the parameters of an address that opens a lesson; none for a lesson from a file. */
+export function parametersOf({ course, lesson }: Entry): Readonly<Record<string, string>> {
+  const listed = useCatalogue.getState().courses.find((c) => c.id === course);
+  if (listed?.url) return { course: listed.url, lesson: lesson.id };
+  return listed && !listed.folder ? { lesson: lesson.id } : {};
+}
+
+/** Returns the page's address with other parameters for lesson, course and exam. */
+export function addressWith(parameters: Readonly<Record<string, string>>): string {
+  const url = new URL(window.location.href);
+  url.search = String(queryParameters(url.search));
+  for (const name of ['course', 'lesson', 'exam', ...STEP_NAMES]) url.searchParams.delete(name);
+  for (const [name, value] of Object.entries(parameters)) url.searchParams.set(name, value);
+  url.hash = '';
+  return url.href;
+}

@@ -1,0 +1,99 @@
+import { Download } from 'lucide-react';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
+import { classTable, hardestTasks, TASKS_MAX } from '../../../../lessons/class/classTable.ts';
+import { findLesson, outlineOf, useCatalogue } from '../catalogue.ts';
+import { FileButton } from '../index/FileButton.tsx';
+import { LessonLink } from '../index/LessonLink.tsx';
+import { openChosen } from '../openFiles.ts';
+import { useClass } from './classStore.ts';
+import { ClassTable, STATES } from './ClassTable.tsx';
+import { downloadClass } from './downloadClass.ts';
+import { plainTitle } from './plainTitle.ts';
+import './class.css';
+
+function HardTask({ column: { course, lesson, n, counts } }: { column: TaskColumn }) {
+  const { t } = useTranslation('class');
+  const entry = findLesson(lesson.id, course.id);
+  const title = `${plainTitle(lesson.title)} · ${t('task', { n })}`;
+  return (
+    <li>
+      <b>{entry ? <LessonLink entry={entry}>{title}</LessonLink> : title}</b>
+      <p>
+        {(['stuck', 'helped'] as const)
+          .filter((state) => counts[state] > 0)
+          .map((state) => (
+            <span key={state}>
+              <i className={`class-mark ${state}`} /> {t(`${state}.count`, { n: counts[state] })}
+            </span>
+          ))}
+      </p>
+    </li>
+  );
+}
+
+function Legend() {
+  const { t } = useTranslation('class');
+  return (
+    <p className="class-legend">
+      {STATES.map((state) => (
+        <span key={state}>
+          <i className={`class-mark ${state}`} /> {t(state)}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+/** The progress files of a class as one table, with the tasks at which it is stuck. */
+export function ClassPage() {
+  const { t } = useTranslation('class');
+  const students = useClass();
+  const courses = useCatalogue((c) => c.courses);
+  const all = useMemo(() => classTable(students, courses.map(outlineOf)), [students, courses]);
+  const columns = all.slice(0, TASKS_MAX);
+  const hardest = hardestTasks(columns);
+  const hasStudents = students.length > 0;
+  return (
+    <div className="class-page">
+      <header>
+        <h3>{t('title')}</h3>
+        <p className="dim">{t('about')}</p>
+        <FileButton dataId="class/add" accept=".json" multiple onFiles={openChosen}>
+          {t('add')}
+        </FileButton>
+        {hasStudents && (
+          <>
+            <button
+              type="button"
+              className="btn"
+              data-id="class/csv"
+              onClick={() => downloadClass(students, columns, t)}
+            >
+              <Download size={14} aria-hidden />
+              {t('csv')}
+            </button>
+            <button type="button" className="btn bare" onClick={() => useClass.setState([], true)}>
+              {t('clear')}
+            </button>
+          </>
+        )}
+      </header>
+      {!hasStudents && <p className="class-empty">{t('empty')}</p>}
+      {hardest.length > 0 && (
+        <section className="class-hardest" aria-label={t('hardest')}>
+          <h4>{t('hardest')}</h4>
+          <ol>
+            {hardest.map((column) => (
+              <HardTask key={column.key} column={column} />
+            ))}
+          </ol>
+        </section>
+      )}
+      {hasStudents && <ClassTable students={students} columns={columns} hardest={hardest} />}
+      {hasStudents && (columns.length > 0 ? <Legend /> : <p className="dim">{t('nothing')}</p>)}
+      {all.length > TASKS_MAX && <p role="alert">{t('cut', { n: TASKS_MAX })}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,118 @@
+import { X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
+import type { Student } from '../../../../lessons/class/Student.ts';
+import { nameOf } from '../../../../lessons/class/Student.ts';
+import { showIndex } from '../catalogue.ts';
+import { useImported } from '../progress.ts';
+import { useClass } from './classStore.ts';
+import { plainTitle } from './plainTitle.ts';
+
+interface Props {
+  readonly students: readonly Student[];
+  readonly columns: readonly TaskColumn[];
+  /** These columns are tinted. */
+  readonly hardest: readonly TaskColumn[];
+}
+
+/** The states of a task, in the order of the legend and of the bars. */
+export const STATES = ['done', 'helped', 'stuck', 'open'] as const;
+
+function classOf(column: TaskColumn, hardest: Props['hardest']): string {
+  return `${column.n === 1 ? 'first' : ''} ${hardest.includes(column) ? 'hard' : ''}`;
+}
+
+function Groups({ columns, by }: Pick<Props, 'columns'> & { by: 'course' | 'lesson' }) {
+  return (
+    <tr className={`class-${by}s`}>
+      <td aria-hidden />
+      {[...new Set(columns.map((c) => c[by]))].map((group, i) => (
+        <th key={i} scope="colgroup" colSpan={columns.filter((c) => c[by] === group).length}>
+          <span title={plainTitle(group.title)}>{plainTitle(group.title)}</span>
+        </th>
+      ))}
+    </tr>
+  );
+}
+
+function Head({ students, columns, hardest }: Props) {
+  const { t } = useTranslation('class');
+  return (
+    <thead>
+      <Groups columns={columns} by="course" />
+      <Groups columns={columns} by="lesson" />
+      <tr>
+        <th scope="col">{t('students', { count: students.length })}</th>
+        {columns.map((column, i) => {
+          const counts = STATES.map((state) => `${t(state)} ${column.counts[state]}`).join(', ');
+          const label = `${t('task', { n: column.n })}: ${counts}`;
+          return (
+            <th key={i} scope="col" className={classOf(column, hardest)} aria-label={label}>
+              <span className="class-bar" title={label}>
+                {STATES.map((state) => (
+                  <i key={state} className={state} style={{ flexGrow: column.counts[state] }} />
+                ))}
+              </span>
+              {column.n}
+            </th>
+          );
+        })}
+      </tr>
+    </thead>
+  );
+}
+
+function Row({ students, columns, hardest, row }: Props & { row: number }) {
+  const { t } = useTranslation('class');
+  const student = students[row]!;
+  const name = nameOf(student);
+  const isShared = students.some((other) => other !== student && nameOf(other) === name);
+  const done = columns.filter((c) => c.states[row] === 'done' || c.states[row] === 'helped');
+  const show = (): void => {
+    useImported.setState(student, true);
+    showIndex('progress');
+  };
+  return (
+    <tr>
+      <th scope="row">
+        <div>
+          <button type="button" className="cut" title={student.file} onClick={show}>
+            {name} {isShared && <small>{student.file}</small>}
+          </button>
+          <small>{`${done.length}/${columns.length}`}</small>
+          <button
+            type="button"
+            className="class-remove"
+            aria-label={t('remove', { name })}
+            title={t('remove', { name })}
+            onClick={() => useClass.setState((all) => all.filter((s) => s !== student), true)}
+          >
+            <X size={14} aria-hidden />
+          </button>
+        </div>
+      </th>
+      {columns.map((column, i) => (
+        <td key={i} className={classOf(column, hardest)}>
+          <i className={`class-mark ${column.states[row]}`} />
+          <span className="sr">{t(column.states[row]!)}</span>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+/** Students by tasks, below a bar for each task. */
+export function ClassTable(props: Props) {
+  return (
+    <div className="class-table">
+      <table data-id="class/table">
+        <Head {...props} />
+        <tbody>
+          {props.students.map((_, row) => (
+            <Row key={row} {...props} row={row} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

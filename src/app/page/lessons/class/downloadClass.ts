@@ -1,0 +1,25 @@
+import type { TFunction } from 'i18next';
+import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
+import type { Student } from '../../../../lessons/class/Student.ts';
+import { nameOf } from '../../../../lessons/class/Student.ts';
+import { writeCsv } from '../../../../lessons/class/writeCsv.ts';
+import { download } from '../../../base/kit/download.ts';
+import { plainTitle } from './plainTitle.ts';
+
+/** Saves the table: a row for each student, a column for each task. */
+export function downloadClass(
+  students: readonly Student[],
+  columns: readonly TaskColumn[],
+  t: TFunction<'class'>,
+): void {
+  const head = [
+    ...['name', 'file', 'done', 'helped', 'open'].map((name) => t(name)),
+    ...columns.map((c) => `${plainTitle(c.course.title)} / ${plainTitle(c.lesson.title)} / ${c.n}`),
+  ];
+  const rows = students.map((student, i) => {
+    const states = columns.map((c) => (c.states[i] === 'stuck' ? 'open' : c.states[i]!));
+    const counts = ['done', 'helped', 'open'].map((s) => states.filter((x) => x === s).length);
+    return [nameOf(student), student.file, ...counts, ...states.map((state) => t(state))];
+  });
+  download('kubarium-class.csv', writeCsv([head, ...rows]));
+}

@@ -1,0 +1,34 @@
+import type { Student } from '../../../../lessons/class/Student.ts';
+import { STUDENTS_MAX, withStudents } from '../../../../lessons/class/Student.ts';
+import { readProgress } from '../../../../lessons/Progress.ts';
+import type { Problem } from '../../../../lessons/readDocument.ts';
+import { showIndex, showProblems, useCatalogue } from '../catalogue.ts';
+import { useImported } from '../progress.ts';
+import { useClass } from './classStore.ts';
+
+/** Shows one progress file by itself, or adds files to the class. A damaged file stops no other. */
+export function openProgress(
+  files: readonly (readonly [name: string, text: string])[],
+  unread: readonly Problem[],
+): void {
+  if (files.length > STUDENTS_MAX) return refuseMore();
+  const problems = [...unread];
+  const students = files.flatMap(([file, text]): readonly Student[] => {
+    const read = readProgress(text);
+    if ('value' in read) return [{ ...read.value, file }];
+    problems.push(...read.problems.map((p) => ({ ...p, file })));
+    return [];
+  });
+  const isAlone = files.length + unread.length === 1 && useCatalogue.getState().page !== 'class';
+  const all = withStudents(useClass.getState(), students);
+  if (!isAlone && all.length > STUDENTS_MAX) return refuseMore();
+  showProblems({ problems });
+  if (students.length === 0) return;
+  if (isAlone) useImported.setState(students[0], true);
+  else useClass.setState(all, true);
+  showIndex(isAlone ? 'progress' : 'class');
+}
+
+function refuseMore(): void {
+  showProblems({ problems: [{ line: 0, code: 'students', detail: String(STUDENTS_MAX) }] });
+}

@@ -1,0 +1,169 @@
+import { Check, Download, Link } from 'lucide-react';
+import { Dialog } from 'radix-ui';
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { RawFile } from '../../../../lessons/decodeFolder.ts';
+import { decodeFolder } from '../../../../lessons/decodeFolder.ts';
+import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import { isLecture, readLecture } from '../../../../lessons/lecture/readLecture.ts';
+import type { Lesson } from '../../../../lessons/Lesson.ts';
+import type { Problem } from '../../../../lessons/readDocument.ts';
+import { isMarkdown, readLesson } from '../../../../lessons/readLesson.ts';
+import { CopyButton } from '../../../base/kit/CopyButton.tsx';
+import { download } from '../../../base/kit/download.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { late } from '../../../base/kit/late.tsx';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { LINK_MAX, pageAddress } from '../../../panels/share/makeShare.ts';
+import { encodeText } from '../../../base/link/shareCode.ts';
+import { DRAFT } from '../catalogue.ts';
+import { FileButton } from '../index/FileButton.tsx';
+import { DRAFT_LECTURE } from '../lecture/lectureList.ts';
+import { openLesson } from '../player.ts';
+import { Problems } from '../Problems.tsx';
+import { editLesson, setDraft, useDraft } from './draft.ts';
+import { LecturePreview } from './LecturePreview.tsx';
+import { LessonPreview } from './LessonPreview.tsx';
+import '../../../base/kit/dialog.css';
+import './lessonEditor.css';
+
+const SourcePane = late(async () => (await import('./SourcePane.tsx')).SourcePane, Loading);
+
+/** The paragraphs of the reference, by the kind of file. */
+const FIELDS = {
+  lesson: ['lesson', 'task', 'step', 'check', 'cel', 'course'],
+  lecture: ['lecture', 'lectureStep', 'kinds', 'step', 'check', 'cel'],
+};
+
+const NONE: readonly Problem[] = [];
+
+/** Esc in the text closes its suggestions or lets Tab leave it. */
+function keepForText(e: KeyboardEvent): void {
+  if (!(e.target as Element).closest('.monaco-editor')) return;
+  // The dialog stays open for a key that is marked as handled.
+  e.preventDefault();
+}
+
+interface PreviewProps {
+  readonly file: Lesson | Lecture;
+  readonly source: string;
+  readonly onClose: () => void;
+}
+
+function Preview({ file, source, onClose }: PreviewProps) {
+  if ('tasks' in file) {
+    const play = (task: number): void => {
+      onClose();
+      void openLesson({ course: DRAFT, lesson: file, source }, task);
+    };
+    return <LessonPreview lesson={file} onTry={play} />;
+  }
+  const present = async (step: number): Promise<void> => {
+    const code = await fetchClicked(() => import('../lecture/lecturePlayer.ts'));
+    // A reload of the lecture reads the stored draft.
+    setDraft(source);
+    onClose();
+    code?.openLecture({ name: DRAFT_LECTURE, lecture: file, source }, { step, slide: 0 });
+  };
+  return <LecturePreview lecture={file} onTry={(step) => void present(step)} />;
+}
+
+function LinkButton({ text, valid, kind }: { text: string; valid: boolean; kind: string }) {
+  const { t } = useTranslation('lessons');
+  const [made, setMade] = useState({ text: '', link: '' });
+  useEffect(() => {
+    let wanted = valid;
+    void encodeText(text).then(
+      (code) => wanted && setMade({ text, link: `${pageAddress()}#${kind}=${code}` }),
+    );
+    return () => void (wanted = false);
+  }, [text, valid, kind]);
+  if (made.link.length > LINK_MAX) return <span className="dim">{t('editor.tooLong')}</span>;
+  return (
+    <CopyButton text={made.text === text ? made.link : ''} className="btn" dataId="editor/link">
+      {(copied) => (
+        <>
+          {copied ? <Check size={14} aria-hidden /> : <Link size={14} aria-hidden />}
+          {t(copied ? 'editor.copied' : 'editor.link')}
+        </>
+      )}
+    </CopyButton>
+  );
+}
+
+/** The text of a lesson or a lecture beside its preview or its mistakes, with the ways to share it. */
+export function LessonEditor({ onClose }: { onClose: () => void }) {
+  const { t } = useTranslation('lessons');
+  const { text, replaced } = useDraft();
+  const kind = isLecture(text) ? 'lecture' : 'lesson';
+  const read = useMemo(() => (isLecture(text) ? readLecture(text) : readLesson(text)), [text]);
+  const [refused, setRefused] = useState(NONE);
+  const [reveal, setReveal] = useState<{ line: number }>();
+  const file = 'value' in read ? read.value : undefined;
+  const problems = 'problems' in read ? read.problems : NONE;
+  const [title, about, fields] =
+    kind === 'lecture'
+      ? ['editor.lectureTitle', 'editor.lectureAbout', 'editor.lectureFields']
+      : ['write', 'editor.about', 'editor.fields'];
+  const open = (chosen: readonly RawFile[]): void => {
+    const files = decodeFolder(chosen);
+    setRefused('problems' in files ? files.problems : []);
+    if ('value' in files) editLesson(Object.values(files.value)[0]);
+  };
+  return (
+    <Dialog.Root open onOpenChange={onClose}>
+      <Dialog.Portal>
+        <Dialog.Overlay className="dialog-overlay" />
+        <Dialog.Content className="dialog lesson-editor" onEscapeKeyDown={keepForText}>
+          <Dialog.Title>{t(title)}</Dialog.Title>
+          <Dialog.Description className="dim">
+            <RichText text={t(about)} /> {t('editor.keys')}
+          </Dialog.Description>
+          <div className="lesson-sides">
+            <div className="lesson-source">
+              <SourcePane {...{ text, problems, reveal }} />
+            </div>
+            <section className="lesson-preview" aria-label={t('editor.preview')}>
+              {file && <Preview file={file} source={text} onClose={onClose} />}
+              <Problems problems={problems} onLine={(line) => setReveal({ line })} />
+              <details>
+                <summary>{t(fields)}</summary>
+                {FIELDS[kind].map((id) => (
+                  <p key={id}>
+                    <RichText text={t(`fields.${id}`)} />
+                  </p>
+                ))}
+              </details>
+            </section>
+          </div>
+          <Problems problems={refused} />
+          <footer className="lesson-row">
+            <FileButton dataId="editor/open" accept=".yaml,.yml,.md" onFiles={open}>
+              {t('open')}
+            </FileButton>
+            {replaced !== undefined && (
+              <button type="button" className="link" onClick={() => editLesson(replaced)}>
+                {t('editor.restore')}
+              </button>
+            )}
+            <span className="grow" />
+            <LinkButton text={text} valid={file !== undefined} kind={kind} />
+            <button
+              type="button"
+              className="btn"
+              data-id="editor/save"
+              onClick={() =>
+                download(`${file?.id ?? kind}.${isMarkdown(text) ? 'md' : 'yaml'}`, text)
+              }
+            >
+              <Download size={14} aria-hidden />
+              {t('editor.save')}
+            </button>
+            <Dialog.Close className="btn">{t('close')}</Dialog.Close>
+          </footer>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}

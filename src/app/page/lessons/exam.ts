@@ -1,0 +1,39 @@
+import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
+import { drawExam, EXAM } from '../../../lessons/drawExam.ts';
+import type { ExamResult } from '../../../lessons/Progress.ts';
+import { findLesson, showIndex } from './catalogue.ts';
+import { leaveLesson, openLesson } from './player.ts';
+import { usePlayer } from './playerStore.ts';
+import { addProgress } from './progress.ts';
+
+/** Returns the real seconds that are left of an exam. */
+export function secondsLeft({ begun }: ExamResult): number {
+  return Math.max(0, EXAM.minutes * 60 - Math.floor((Date.now() - begun) / 1000));
+}
+
+/** Opens the n-th task of an exam on a clean cluster. */
+export async function openExamTask(exam: ExamResult, n: number): Promise<void> {
+  const { lesson, task } = exam.tasks[n]!;
+  const entry = findLesson(lesson);
+  if (entry)
+    await openLesson(
+      entry,
+      entry.lesson.tasks.findIndex((t) => t.id === task),
+      exam,
+    );
+}
+
+/** Draws an exam and starts its clock. */
+export function startExam(seed: number): Promise<void> {
+  const tasks = drawExam(BUILT_IN_COURSES, seed).map((t) => ({ ...t, passed: false }));
+  return openExamTask({ seed, begun: Date.now(), seconds: 0, tasks }, 0);
+}
+
+/** Ends the exam, stores its result and shows it. */
+export async function finishExam(): Promise<void> {
+  const { exam } = usePlayer.getState();
+  if (!exam) return;
+  addProgress({ exams: [{ ...exam, seconds: EXAM.minutes * 60 - secondsLeft(exam) }] });
+  await leaveLesson();
+  showIndex('exam');
+}

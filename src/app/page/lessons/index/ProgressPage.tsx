@@ -1,0 +1,134 @@
+import { Download } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Outline, Progress } from '../../../../lessons/Progress.ts';
+import { writeProgress } from '../../../../lessons/Progress.ts';
+import { download } from '../../../base/kit/download.ts';
+import { entriesOf, outlineOf, taskKeys, useCatalogue } from '../catalogue.ts';
+import { LessonText } from '../LessonText.tsx';
+import { openChosen } from '../openFiles.ts';
+import { addProgress, clearProgress, setProgress, useImported, useProgress } from '../progress.ts';
+import { ExamResults } from './ExamResults.tsx';
+import { FileButton } from './FileButton.tsx';
+
+function CourseTable({ progress: { done, helped } }: { progress: Progress }) {
+  const { t } = useTranslation('lessons');
+  const courses = useCatalogue((c) => c.courses);
+  const known = new Set(courses.flatMap(entriesOf).flatMap(taskKeys));
+  const others = done.filter((key) => !known.has(key)).length;
+  return (
+    <>
+      <table>
+        <thead>
+          <tr>
+            {['course', 'lessons', 'tasks', 'helped'].map((id) => (
+              <th key={id} scope="col">
+                {t(`column.${id}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {courses.map((course) => {
+            const lessons = entriesOf(course).map(taskKeys);
+            const tasks = lessons.flat();
+            const count = tasks.filter((key) => done.includes(key)).length;
+            return (
+              <tr key={course.id}>
+                <th scope="row">
+                  <LessonText text={course.title} />
+                </th>
+                <td>
+                  {t('progress', {
+                    done: lessons.filter((keys) => keys.every((key) => done.includes(key))).length,
+                    all: lessons.length,
+                  })}
+                </td>
+                <td>
+                  <progress value={count} max={tasks.length} aria-hidden />{' '}
+                  {t('progress', { done: count, all: tasks.length })}
+                </td>
+                <td>{tasks.filter((key) => helped.includes(key)).length}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      {others > 0 && <p className="dim">{t('progress.others', { n: others })}</p>}
+    </>
+  );
+}
+
+function ownCourses(): readonly Outline[] {
+  return useCatalogue.getState().courses.flatMap((c) => (c.folder ? [outlineOf(c)] : []));
+}
+
+function closeImported(): void {
+  useImported.setState(undefined, true);
+}
+
+/** The visitor's progress by course, or that of an imported file. */
+export function ProgressPage() {
+  const { t } = useTranslation('lessons');
+  const own = useProgress();
+  const imported = useImported();
+  const fileName = `${['kubarium-progress', own.name.trim()].filter(Boolean).join('-')}.json`;
+  return (
+    <>
+      {imported ? (
+        <header>
+          <h3>{t('progress.of', { name: imported.name || t('progress.unnamed') })}</h3>
+          <p className="dim">{t('progress.apart')}</p>
+          <button
+            type="button"
+            className="btn primary"
+            data-id="progress/add"
+            onClick={() => {
+              addProgress(imported);
+              closeImported();
+            }}
+          >
+            {t('progress.add')}
+          </button>
+          <button type="button" className="btn" onClick={closeImported}>
+            {t('close')}
+          </button>
+        </header>
+      ) : (
+        <header className="fields">
+          <h3>{t('page.progress')}</h3>
+          <p className="dim">{t('progress.about')}</p>
+          <label>
+            {t('progress.name')}{' '}
+            <input
+              maxLength={80}
+              value={own.name}
+              onChange={(e) => setProgress({ name: e.target.value })}
+            />
+          </label>
+          <button
+            type="button"
+            className="btn"
+            data-id="progress/export"
+            onClick={() => download(fileName, writeProgress(own, ownCourses()))}
+          >
+            <Download size={14} aria-hidden />
+            {t('progress.export')}
+          </button>
+          <FileButton dataId="progress/import" accept=".json" multiple onFiles={openChosen}>
+            {t('progress.import')}
+          </FileButton>
+          <button
+            type="button"
+            className="btn bare"
+            data-id="progress/clear"
+            onClick={clearProgress}
+          >
+            {t('progress.clear')}
+          </button>
+        </header>
+      )}
+      <CourseTable progress={imported ?? own} />
+      <ExamResults exams={(imported ?? own).exams} />
+    </>
+  );
+}

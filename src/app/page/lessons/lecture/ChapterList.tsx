@@ -1,0 +1,84 @@
+import { Dialog } from 'radix-ui';
+import { useTranslation } from 'react-i18next';
+import { LessonText } from '../LessonText.tsx';
+import { clockOf } from './clockOf.ts';
+import type { OpenLecture } from './lecturePlayer.ts';
+import { moveLecture } from './lecturePlayer.ts';
+import '../../../base/kit/dialog.css';
+
+/** The keys that move the focus from step to step, so that a clicker can choose one. */
+const MOVES: Readonly<Record<string, number>> = {
+  ArrowDown: 1,
+  PageDown: 1,
+  ArrowUp: -1,
+  PageUp: -1,
+};
+
+function moveFocus(e: React.KeyboardEvent): void {
+  const by = MOVES[e.key];
+  if (!by) return;
+  e.preventDefault();
+  const steps = [...e.currentTarget.querySelectorAll<HTMLElement>('li button')];
+  steps[steps.indexOf(e.target as HTMLElement) + by]?.focus();
+}
+
+function focusCurrent(e: Event): void {
+  e.preventDefault();
+  (e.target as HTMLElement).querySelector<HTMLElement>('[aria-current]')?.focus();
+}
+
+/** All steps by chapter, each with its planned time. Choosing one jumps to it. */
+export function ChapterList({ open, onClose }: { open: OpenLecture; onClose: () => void }) {
+  const { t } = useTranslation('lecture');
+  const { chapters, language } = open.entry.lecture;
+  const jump = (step: number): void => {
+    moveLecture({ step, slide: 0 });
+    onClose();
+  };
+  return (
+    <Dialog.Root open onOpenChange={onClose}>
+      <Dialog.Portal>
+        <Dialog.Overlay className="dialog-overlay" />
+        <Dialog.Content
+          className="dialog chapter-list"
+          aria-describedby={undefined}
+          onKeyDown={moveFocus}
+          onOpenAutoFocus={focusCurrent}
+        >
+          <Dialog.Title>{t('chapters')}</Dialog.Title>
+          <div>
+            {[...chapters.entries()].map(([c, { title }]) => (
+              <section key={c}>
+                <h3>
+                  <LessonText text={title} language={language} />
+                </h3>
+                <ol>
+                  {open.outline.map(
+                    ({ step, chapter, begins }, i) =>
+                      chapter === c && (
+                        <li key={step.id}>
+                          <button
+                            type="button"
+                            aria-current={i === (open.shown?.step ?? 0) ? 'step' : undefined}
+                            data-id={`step/${step.id}`}
+                            onClick={() => jump(i)}
+                          >
+                            <small>{clockOf(begins)}</small>
+                            <small>{t(`kind.${step.kind}`)}</small>
+                            <span className="cut">
+                              <LessonText text={step.text} vars={{}} language={language} />
+                            </span>
+                          </button>
+                        </li>
+                      ),
+                  )}
+                </ol>
+              </section>
+            ))}
+          </div>
+          <Dialog.Close className="btn">{t('close')}</Dialog.Close>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}

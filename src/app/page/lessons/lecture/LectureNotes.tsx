@@ -1,0 +1,91 @@
+import { StepBack, StepForward } from 'lucide-react';
+import type { RefObject } from 'react';
+import { useTranslation } from 'react-i18next';
+import { secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { Mirror } from '../../frame/Mirror.tsx';
+import { Elapsed, OwnNotes } from '../../frame/SpeakerNotes.tsx';
+import { LessonText } from '../LessonText.tsx';
+import { clockOf } from './clockOf.ts';
+import type { OpenLecture } from './lecturePlayer.ts';
+import { moveLecture } from './lecturePlayer.ts';
+import { SlideText } from './SlideText.tsx';
+
+const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** The planned time of the current step, its notes, its question, and the next slide. */
+export function StepNotes({ open }: { open: OpenLecture }) {
+  const { t } = useTranslation('lecture');
+  const { entry, outline, shown } = open;
+  if (!shown) return null;
+  const { language, chapters } = entry.lecture;
+  const { step, begins } = outline[shown.step]!;
+  const { vars } = shown.slides[shown.slide]!;
+  const following = outline[shown.step + 1]?.step;
+  const next =
+    shown.slides[shown.slide + 1] ?? (following && { at: 0, vars, text: following.text });
+  const times = [begins, begins + step.takes, secondsOf(chapters)].map(clockOf);
+  return (
+    <div className="step-notes" data-id="region/notes">
+      <p className="plan">{t('plan', { from: times[0], to: times[1], all: times[2] })}</p>
+      {(['notes', 'ask'] as const).map(
+        (field) =>
+          step[field] && (
+            <section key={field} className={`of-${field}`}>
+              <h2>{t(field)}</h2>
+              <p>
+                <LessonText text={step[field]} vars={vars} language={language} />
+              </p>
+            </section>
+          ),
+      )}
+      <section className="of-next">
+        <h2>{t('next')}</h2>
+        <p>{next ? <SlideText slide={next} language={language} /> : t('end')}</p>
+      </section>
+    </div>
+  );
+}
+
+interface Props {
+  readonly open: OpenLecture;
+  /** The slide in the audience's window, and whether that window is black. */
+  readonly view: RefObject<HTMLElement | null>;
+  readonly blank: boolean;
+  readonly onBlank: () => void;
+}
+
+/** The presenter's window of a lecture. */
+export function LectureNotes({ open, view, blank, onBlank }: Props) {
+  const { t } = useTranslation('notes');
+  const { title, language } = open.entry.lecture;
+  return (
+    <main className="notes lecture-notes">
+      <header>
+        <b className="grow cut">
+          <LessonText text={title} language={language} />
+        </b>
+        <Elapsed />
+      </header>
+      <section className="audience">
+        <h2>{t(blank ? 'classSeesNothing' : 'classSees')}</h2>
+        <Mirror of={view} />
+        <OwnNotes />
+      </section>
+      <section>
+        <StepNotes open={open} />
+      </section>
+      <footer>
+        <button type="button" className="btn" onClick={() => moveLecture(-1)}>
+          <StepBack {...ICON} /> {t('back')}
+        </button>
+        <button type="button" className="primary" onClick={() => moveLecture(1)}>
+          {t('forward')} <StepForward {...ICON} />
+        </button>
+        <span className="grow" />
+        <button type="button" className="btn" onClick={onBlank}>
+          {t('blank')} <kbd>B</kbd>
+        </button>
+      </footer>
+    </main>
+  );
+}

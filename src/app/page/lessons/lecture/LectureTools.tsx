@@ -1,0 +1,78 @@
+import {
+  AppWindow,
+  ChevronLeft,
+  ChevronRight,
+  List,
+  Maximize,
+  NotebookText,
+  SquareTerminal,
+  X,
+} from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { keyName } from '../../frame/keys/keyName.ts';
+import { LanguageMenu } from '../../frame/LanguageMenu.tsx';
+import { KEYS } from '../../../base/kit/keys.ts';
+import type { LectureToggles } from './lectureKeys.ts';
+import { leaveLecture, moveLecture, returnToScript } from './lecturePlayer.ts';
+
+const TOOLS = [
+  ['stepBack', ChevronLeft],
+  ['step', ChevronRight],
+  ['chapters', List],
+  ['notesHere', NotebookText],
+  ['notes', AppWindow],
+  ['live', SquareTerminal],
+  ['fullScreen', Maximize],
+] as const;
+
+function LeaveButton() {
+  const { t } = useTranslation('lecture');
+  return (
+    <button
+      type="button"
+      className="btn bare"
+      data-id="lecture/leave"
+      onClick={() => void leaveLecture()}
+    >
+      <X size={18} aria-hidden /> {t('leave')}
+    </button>
+  );
+}
+
+/** The keys as buttons, for a mouse or a finger. */
+export function LectureTools({ toggles }: { toggles: LectureToggles }) {
+  const { t } = useTranslation('keys');
+  const acts = { ...toggles, step: () => moveLecture(1), stepBack: () => moveLecture(-1) };
+  return (
+    <footer className="lecture-tools">
+      {TOOLS.map(([id, Icon]) => (
+        <button
+          key={id}
+          type="button"
+          className="btn bare"
+          aria-label={t(`lecture.${id}`)}
+          title={`${t(`lecture.${id}`)} (${keyName(KEYS.lecture[id][0])})`}
+          data-id={`lecture/${id}`}
+          onClick={acts[id]}
+        >
+          <Icon size={18} aria-hidden />
+        </button>
+      ))}
+      <LanguageMenu short />
+      <LeaveButton />
+    </footer>
+  );
+}
+
+/** The way back to the script, shown above the page during live use. */
+export function LiveBar() {
+  const { t } = useTranslation('lecture');
+  return (
+    <aside className="lecture-live" aria-label={t('live')}>
+      <button type="button" className="primary" data-id="lecture/return" onClick={returnToScript}>
+        {t('return')} <kbd>{keyName(KEYS.live.back[0])}</kbd>
+      </button>
+      <LeaveButton />
+    </aside>
+  );
+}

@@ -1,0 +1,77 @@
+import { Pencil, Presentation } from 'lucide-react';
+import type { MouseEvent } from 'react';
+import { useTranslation } from 'react-i18next';
+import { outlineOf, secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { editLesson } from '../editor/draft.ts';
+import EXAMPLE from '../editor/exampleLecture.yaml?raw';
+import { LessonText } from '../LessonText.tsx';
+import type { LectureEntry } from './lectureList.ts';
+import { isOwn, replaceLecture, useLectures } from './lectureList.ts';
+import { lectureAddress, openLecture } from './lecturePlayer.ts';
+import './lecturesPage.css';
+
+function Card({ entry }: { entry: LectureEntry }) {
+  const { t } = useTranslation('lecture');
+  const { name, lecture, source } = entry;
+  const { title, about, language, chapters } = lecture;
+  const open = (e: MouseEvent): void => {
+    if (e.ctrlKey || e.metaKey || e.shiftKey) return;
+    e.preventDefault();
+    openLecture(entry);
+  };
+  const minutes = Math.ceil(secondsOf(chapters) / 60);
+  return (
+    <li>
+      <a href={lectureAddress({ lecture: name })} data-id={`lecture/${name}`} onClick={open}>
+        <Presentation size={20} aria-hidden />
+        <b>
+          <LessonText text={title} language={language} />
+        </b>
+        <span>
+          <LessonText text={about} language={language} />
+        </span>
+      </a>
+      <p>
+        <span className="grow dim">
+          {t('index.facts', { minutes, steps: outlineOf(lecture).length })}
+        </span>
+        <button type="button" className="link" onClick={() => editLesson(source)}>
+          {t('index.edit')}
+        </button>
+        {isOwn(entry) && (
+          <button type="button" className="link" onClick={() => replaceLecture(name)}>
+            {t('index.remove')}
+          </button>
+        )}
+      </p>
+    </li>
+  );
+}
+
+/** The built-in lectures and those that the visitor has opened. */
+export function LecturesPage() {
+  const { t } = useTranslation('lecture');
+  return (
+    <>
+      <header>
+        <h3>{t('index.title')}</h3>
+        <p className="dim">{t('index.about')}</p>
+      </header>
+      <ul className="lecture-cards">
+        {useLectures().map((entry) => (
+          <Card key={entry.name} entry={entry} />
+        ))}
+      </ul>
+      <p>
+        <button
+          type="button"
+          className="btn"
+          data-id="lecture/write"
+          onClick={() => editLesson(EXAMPLE)}
+        >
+          <Pencil size={14} aria-hidden /> {t('index.write')}
+        </button>
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,267 @@
+import type { LessonPort } from '../../../../lessons/Attempt.ts';
+import type { CheckResult } from '../../../../lessons/checks.ts';
+import { evaluate, kindsRead } from '../../../../lessons/checks.ts';
+import type {
+  Chapter,
+  HopName,
+  Lecture,
+  LectureStep,
+  StepOf,
+} from '../../../../lessons/lecture/Lecture.ts';
+import type { Check, Step } from '../../../../lessons/Lesson.ts';
+import { runSteps } from '../../../../lessons/steps.ts';
+import type { Variables } from '../../../../lessons/variables.ts';
+import { withTimeLimit } from '../../../../lessons/withTimeLimit.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import type { TraceRowView } from '../../../../protocol/rows.ts';
+import { binaryOf, isClient } from '../../../base/story/actors.ts';
+import type { Hop, Story } from '../../../base/story/Hop.ts';
+import { objectRef } from '../../../base/story/objectKey.ts';
+import { Stories } from '../../../base/story/Stories.ts';
+import { HOP_NAMES } from './hopNames.ts';
+import { loadScene } from './loadScene.tsx';
+import { readMeasure } from './measures.ts';
+import type { Slide } from './Slide.ts';
+
+const SECOND = 1e6;
+/** Time before a step's actions, so that a seek to the slide before does not replay them, µs. */
+const GAP_US = 1000;
+const ROWS_MAX = 20_000;
+/** A step that chooses no hops shows at most this many. */
+const HOPS_MAX = 12;
+
+type ActingStep = Extract<LectureStep, { do: unknown }>;
+
+/** What a step's actions have led to. */
+type Result = Required<Pick<Slide, 'at' | 'output' | 'requests'>>;
+
+/**
+ * Runs a chapter once on a new, paused cluster and returns the slides of its steps. Each slide
+ * names a moment of that run, so a seek restores its cluster.
+ */
+export class Rehearsal {
+  readonly #lecture: Lecture;
+  readonly #port: LessonPort;
+  readonly #signal: AbortSignal;
+  /** The story of each action, by the roots of its commands. */
+  readonly #stories = new Map<number, Stories>();
+  readonly #rows: TraceRowView[] = [];
+  #vars: Variables = {};
+  /** The moment of the last slide, and its hop. */
+  #shownAt = 0;
+  #shownHop: Hop | undefined;
+
+  constructor(lecture: Lecture, port: LessonPort, signal: AbortSignal) {
+    this.#lecture = lecture;
+    this.#port = port;
+    this.#signal = signal;
+  }
+
+  /** After a failure, the step and those after it have one slide with the error. */
+  async run({ start, steps }: Chapter): Promise<readonly (readonly Slide[])[]> {
+    const all: (readonly Slide[])[] = [];
+    try {
+      this.#shownAt = await this.#now();
+      this.#shownAt = (await this.#perform(start.steps)).at;
+      for (const step of steps) {
+        const from = this.#shownAt;
+        const slides = await this.#slidesOf(step);
+        this.#shownAt = slides.at(-1)!.at;
+        if (slides.at(-1)!.at !== from) this.#shownHop = slides.at(-1)!.hop;
+        all.push(slides);
+      }
+      return all;
+    } catch (cause) {
+      this.#signal.throwIfAborted();
+      const failed = { at: this.#shownAt, vars: this.#vars, error: (cause as Error).message };
+      return steps.map((step, i) => all[i] ?? [{ ...failed, text: step.text }]);
+    }
+  }
+
+  async #slidesOf(step: LectureStep): Promise<readonly Slide[]> {
+    if (!('do' in step)) return [{ at: this.#shownAt, vars: {}, text: step.text }];
+    for (const [name, check] of Object.entries(step.let))
+      this.#vars = { ...this.#vars, [name]: await this.#read(check) };
+    const file = 'view' in step && step.file ? await this.#manifest(step.file) : undefined;
+    const opening = { at: this.#shownAt, vars: this.#vars, text: step.text, file };
+    const had = await this.#podsIn(step);
+    const result = await this.#act(step);
+    const has = await this.#podsIn(step);
+    const leaving = had.filter((uid) => !has.includes(uid));
+    const created = has.filter((uid) => !had.includes(uid));
+    const before = { ...opening, isBefore: true, markedPods: leaving };
+    const after = { ...opening, ...result, markedPods: created };
+    switch (step.kind) {
+      case 'question':
+        return [{ ...before, requests: result.requests }, await this.#answer(step, after)];
+      case 'do':
+        return this.#withHops(step, before, after);
+      case 'scene':
+        return this.#beats(step, after);
+      default:
+        return [after];
+    }
+  }
+
+  /** Returns the uids of the Pods, if the step's view marks those that come and go. */
+  async #podsIn(step: ActingStep): Promise<readonly string[]> {
+    if (!('view' in step) || step.view !== 'objects') return [];
+    const { objects } = await this.#order({ ask: 'scene', kinds: ['Pod'] });
+    return objects.flatMap((pod) => pod.metadata?.uid ?? []);
+  }
+
+  /** Returns the moment to draw a hop at. A component's write is drawn with its result. */
+  #momentOf(hop: Hop): number {
+    if (!hop.code.startsWith('request') || isClient(hop.from)) return hop.at;
+    const { resource } = objectRef(hop.object);
+    const stored = this.#rows.filter(
+      (r) =>
+        r.kind === 'watch' &&
+        r.at > hop.at &&
+        binaryOf(r.from) === 'etcd' &&
+        objectRef(r.object).resource === resource,
+    );
+    const firsts = stored.filter((r, i) => stored.findIndex((s) => s.object === r.object) === i);
+    return firsts.slice(0, hop.count).at(-1)?.at ?? hop.at;
+  }
+
+  async #answer(step: StepOf<'question'>, after: Slide & Result): Promise<Slide> {
+    const sources = { order: this.#order, rows: this.#rows, requests: after.requests };
+    const answer = await (step.measure
+      ? readMeasure(step.measure, sources)
+      : this.#read(step.observe!));
+    const hop = step.hop && nextHop(this.#comingHops(), step.hop);
+    const at = hop ? this.#momentOf(hop) : after.at;
+    return { ...after, at, text: step.after ?? step.text, answer, hop };
+  }
+
+  #withHops(step: StepOf<'do'>, before: Slide, after: Slide): readonly Slide[] {
+    let coming = this.#comingHops();
+    const chosen = step.hops?.map(({ hop: name, text }) => {
+      const hop = nextHop(coming, name);
+      coming = coming.slice(coming.indexOf(hop) + 1);
+      return { hop, text };
+    });
+    const heads = step.view === 'cluster' ? coming.filter((h) => h.role === 'head') : [];
+    const hops = chosen ?? heads.slice(0, HOPS_MAX).map((hop) => ({ hop, text: undefined }));
+    if (hops.length === 0 && !step.after) return [after];
+    return [
+      before,
+      ...hops.map(({ hop, text }) => ({ ...after, at: this.#momentOf(hop), hop, text })),
+      ...(step.after ? [{ ...after, text: step.after }] : []),
+    ];
+  }
+
+  async #beats(step: StepOf<'scene'>, after: Slide & Result): Promise<readonly Slide[]> {
+    const scene = await loadScene(step.scene, this.#chains.at(-1), after.requests);
+    if (!scene) throw new Error(`nothing has happened that the scene ${step.scene} shows`);
+    const names = scene.beats.map((beat) => beat.name.replace(/.*[:.]/, ''));
+    const beats = [...names.keys()].filter((i) => step.beats?.includes(names[i]!) ?? true);
+    if (beats.length === 0) throw new Error(`the scene has the beats ${names.join(', ')}`);
+    return beats.map((beat) => ({ ...after, text: undefined, scene: { of: scene, beat } }));
+  }
+
+  /** The stories of the chapter's actions, oldest first. */
+  get #chains(): readonly Story[] {
+    return [...new Set(this.#stories.values())].flatMap((stories) => stories.newest ?? []);
+  }
+
+  /** Returns the hops that no slide has passed. A probe's failure belongs to the Apply of its Pod. */
+  #comingHops(): readonly Hop[] {
+    const shown = this.#shownHop;
+    const from = shown?.at ?? this.#shownAt;
+    const hops = this.#chains.flatMap((story) => story.hops).filter((h) => h.at >= from);
+    const isPassed = (h: Hop): boolean => h.root === shown?.root && h.n <= shown.n;
+    return hops.filter((h) => !isPassed(h)).sort((a, b) => a.at - b.at);
+  }
+
+  async #act({ do: actions, until, within }: ActingStep): Promise<Result> {
+    const result = await this.#perform(actions);
+    if (!until) return result;
+    for (let waited = 0; !(await this.#evaluate(until)).passed; waited++) {
+      if (waited >= within) throw new Error(`until did not pass within ${within} s`);
+      await this.#order({ ask: 'advance', us: SECOND });
+    }
+    await this.#readRows();
+    return { ...result, at: await this.#now() };
+  }
+
+  async #perform(actions: readonly Step[]): Promise<Result> {
+    const outputs: string[] = [];
+    const requests: RequestPath[] = [];
+    if (actions.length === 0) return { at: this.#shownAt, output: '', requests };
+    await this.#order({ ask: 'advance', us: GAP_US });
+    for (const action of actions) {
+      const context = {
+        order: this.#order,
+        transport: this.#port.hurried,
+        manifest: this.#manifest,
+        vars: this.#vars,
+      };
+      const { ok, output } = await withTimeLimit(
+        action.run ?? JSON.stringify(action),
+        this.#signal,
+        (signal) => runSteps([action], { ...context, signal }),
+      );
+      if (!ok) throw new Error(output);
+      outputs.push(action.apply ? `$ ${applyLine(action.apply)}\n${output}` : output);
+      const packets = (await this.#readRows()).filter((r) => r.kind === 'packet');
+      // A path is read against the rules of the present moment.
+      for (const root of new Set(packets.map((r) => r.root)))
+        requests.push(...(await this.#order({ ask: 'requestPaths', root })));
+    }
+    const newest = [...new Map(requests.map((r) => [r.id, r])).values()];
+    return { at: await this.#now(), output: outputs.filter(Boolean).join('\n'), requests: newest };
+  }
+
+  /** Returns the trace rows since the last call. */
+  async #readRows(): Promise<readonly TraceRowView[]> {
+    const since = (this.#rows.at(-1)?.n ?? -1) + 1;
+    const rows = await this.#order({ ask: 'trace', since, limit: ROWS_MAX });
+    this.#rows.push(...rows);
+    const latest = new Stories();
+    for (const row of rows) {
+      if (!this.#stories.has(row.root)) this.#stories.set(row.root, latest);
+      this.#stories.get(row.root)!.push([row]);
+    }
+    return rows;
+  }
+
+  async #evaluate(check: Check): Promise<CheckResult> {
+    const scene = await this.#order({ ask: 'scene', kinds: kindsRead([check]) });
+    const context = { order: this.#order, scene, vars: this.#vars, commandsBefore: 0 };
+    return evaluate(check, { ...context, signal: this.#signal });
+  }
+
+  async #read(check: Check): Promise<string> {
+    const { value, error } = await this.#evaluate(check);
+    if (value === undefined) throw new Error(error);
+    return value;
+  }
+
+  async #now(): Promise<number> {
+    return (await this.#order({ ask: 'scene', kinds: [] })).now;
+  }
+
+  readonly #manifest = async (name: string): Promise<string> => {
+    const { files } = this.#lecture;
+    return Object.hasOwn(files, name) ? files[name]! : this.#port.template(name);
+  };
+
+  readonly #order: SendOrder = async (order) => {
+    this.#signal.throwIfAborted();
+    return this.#port.order(order);
+  };
+}
+
+/** Returns the command that a step's `apply` represents. */
+export function applyLine(name: string): string {
+  return `kubectl apply -f ${name}.yaml`;
+}
+
+function nextHop(hops: readonly Hop[], name: HopName): Hop {
+  const hop = hops.find(HOP_NAMES[name]);
+  if (!hop) throw new Error(`no hop ${name} has followed`);
+  return hop;
+}

@@ -1,0 +1,30 @@
+import type { Text } from '../../../../lessons/Lesson.ts';
+import type { Variables } from '../../../../lessons/variables.ts';
+import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import type { Scene } from '../../../base/stores/Scene.ts';
+import type { Hop } from '../../../base/story/Hop.ts';
+
+/** What one press of the clicker shows. */
+export interface Slide {
+  /** The moment of the chapter's cluster, µs. */
+  readonly at: number;
+  readonly vars: Variables;
+  /** The sentence. Without it, the hop or the scene's beat has one. */
+  readonly text?: Text | undefined;
+  /** The step's actions have not run yet. */
+  readonly isBefore?: boolean;
+  readonly hop?: Hop | undefined;
+  readonly scene?: { readonly of: Scene; readonly beat: number };
+  /** The uids of the Pods that the step is about to delete, or has created. */
+  readonly markedPods?: readonly string[];
+  /** The text of the step's file. */
+  readonly file?: string | undefined;
+  /** The step's commands with what they printed. */
+  readonly output?: string;
+  /** The requests to Services that the step has sent. */
+  readonly requests?: readonly RequestPath[];
+  /** The cluster's answer to a question. */
+  readonly answer?: string;
+  /** Why the step, or one before it in its chapter, could not be run. */
+  readonly error?: string;
+}

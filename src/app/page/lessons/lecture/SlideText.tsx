@@ -1,0 +1,17 @@
+import { useTranslation } from 'react-i18next';
+import { literals } from '../../../../protocol/markup.ts';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { useSay } from '../../../base/stores/useSay.ts';
+import { LessonText } from '../LessonText.tsx';
+import type { Slide } from './Slide.ts';
+
+/** The sentence of a slide: the lecture's own, or that of its beat or hop. */
+export function SlideText({ slide, language }: { slide: Slide; language: string }) {
+  const { text, vars, hop, scene } = slide;
+  const beat = scene?.of.beats[scene.beat];
+  const { t } = useTranslation(beat?.caption.split(':')[0] ?? 'story');
+  const say = useSay();
+  if (beat) return <RichText text={t(beat.caption, literals(beat.params))} />;
+  if (hop && !text) return <RichText text={say(hop)} />;
+  return <LessonText text={text} vars={vars} language={language} />;
+}

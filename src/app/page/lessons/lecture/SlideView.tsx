@@ -1,0 +1,126 @@
+import { useLayoutEffect, useRef } from 'react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { LectureStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { LessonText } from '../LessonText.tsx';
+import type { Moment } from './lectureCluster.ts';
+import type { OpenLecture } from './lecturePlayer.ts';
+import { commandsOf, StepPicture } from './pictures/StepPicture.tsx';
+import type { Slide } from './Slide.ts';
+import { SlideText } from './SlideText.tsx';
+import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
+import type { Shown } from './Walk.ts';
+
+interface Props {
+  readonly slide: Slide;
+  readonly language: string;
+}
+
+/** The factors by which the type of a text shrinks, until it fits. */
+const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
+const COMMANDS_MAX = 2;
+/** The page's own views get more height. */
+const TALL_VIEWS = new Set(['race', 'application', 'controlplane']);
+
+/** Makes the type of its content as much smaller as its box needs. */
+function Fitted({ children }: { children: ReactNode }) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = box.current!;
+    for (const factor of SHRINKING) {
+      element.style.setProperty('--fit', String(factor));
+      if (element.scrollHeight <= element.clientHeight + 1) return;
+    }
+  });
+  return (
+    <div className="slide-words" ref={box}>
+      {children}
+    </div>
+  );
+}
+
+function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }) {
+  const { t } = useTranslation('lecture');
+  const { answer, vars } = slide;
+  const isOther = answer !== undefined && step.options.every((o) => o.value !== answer);
+  const options = isOther ? [...step.options, { value: answer, text: undefined }] : step.options;
+  return (
+    <ol className="slide-choices" data-answered={answer !== undefined || undefined}>
+      {options.map(({ value, text }, i) => (
+        <li key={value} data-id={`choice/${value}`} data-right={value === answer || undefined}>
+          {value === answer ? <Mark name="ready" size={48} /> : <i aria-hidden>{i + 1}</i>}
+          {value === answer && <span className="sr">{t('answer')}</span>}
+          {text ? <LessonText {...{ text, vars, language }} /> : value}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** The line of verbatim text below the sentence: a hop's message, or the commands of the step. */
+function verbatimOf(step: LectureStep, slide: Slide, isOnly: boolean): string {
+  if (slide.hop) return String(slide.hop.params['message'] ?? '');
+  if (step.kind !== 'do' || step.view === 'terminal' || !(isOnly || slide.isBefore)) return '';
+  const commands = commandsOf(step, slide);
+  return commands.length > COMMANDS_MAX ? '' : commands.map((line) => `$ ${line}`).join('\n');
+}
+
+function SceneBox({ scene }: { scene: NonNullable<Slide['scene']> }) {
+  const { Large } = scene.of;
+  return (
+    <div className="slide-scene" data-scene={scene.of.kind}>
+      {Large && <Large beat={scene.beat} />}
+    </div>
+  );
+}
+
+/** Draws a slide: its picture, its sentence and a question's choices. */
+export function SlideView({ open, shown }: { open: OpenLecture; shown: Shown<Moment> }) {
+  const { t } = useTranslation('lecture');
+  const { lecture } = open.entry;
+  const { language } = lecture;
+  const { step, chapter } = open.outline[shown.step]!;
+  const slide = shown.slides[shown.slide]!;
+  if (step.kind === 'title')
+    return <TitleSlide {...{ step, lecture }} isFirst={shown.step === 0} />;
+  if (step.kind === 'recap') return <RecapSlide step={step} language={language} />;
+  const verbatim = verbatimOf(step, slide, shown.slides.length === 1);
+  const isTall = step.kind === 'scene' || (TALL_VIEWS.has(step.view) && step.kind !== 'question');
+  return (
+    <div className={isTall ? 'slide tall' : 'slide'}>
+      <div className="slide-picture">
+        {slide.error !== undefined && (
+          <div className="slide-error" role="alert">
+            <b>{t('failed')}</b>
+            <pre>{slide.error}</pre>
+          </div>
+        )}
+        {slide.scene && <SceneBox key={shown.step} scene={slide.scene} />}
+        {step.kind !== 'scene' && slide.error === undefined && (
+          <StepPicture
+            {...{ step, slide }}
+            chapter={lecture.chapters[chapter]!}
+            moment={shown.view!}
+            isReplaced={open.rehearsing}
+          />
+        )}
+      </div>
+      <Fitted>
+        {slide.scene && (
+          <p className="slide-topic">
+            <LessonText text={step.text} vars={slide.vars} language={language} />
+            <span>
+              {shown.slide + 1}/{shown.slides.length}
+            </span>
+          </p>
+        )}
+        <h1 data-id="caption" aria-live="polite">
+          <SlideText slide={slide} language={language} />
+        </h1>
+        {verbatim !== '' && <pre>{verbatim}</pre>}
+      </Fitted>
+      {step.kind === 'question' && <Choices {...{ step, slide, language }} />}
+    </div>
+  );
+}

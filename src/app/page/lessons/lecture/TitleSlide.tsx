@@ -1,0 +1,89 @@
+import { useTranslation } from 'react-i18next';
+import type { Lecture, StepOf } from '../../../../lessons/lecture/Lecture.ts';
+import { secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { keyName } from '../../frame/keys/keyName.ts';
+import { KEYS } from '../../../base/kit/keys.ts';
+import { LessonText } from '../LessonText.tsx';
+
+/** The keys that the first slide names. */
+const NAMED = ['step', 'stepBack', 'chapters', 'notesHere', 'notes', 'live', 'fullScreen'] as const;
+
+interface TitleProps {
+  readonly step: StepOf<'title'>;
+  readonly lecture: Lecture;
+  /** The lecture's first slide also has its plan and the keys. */
+  readonly isFirst: boolean;
+}
+
+/** The title of a lecture or of a chapter. */
+export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
+  const { t } = useTranslation(['lecture', 'keys']);
+  const { language, chapters } = lecture;
+  return (
+    <div className="slide-title">
+      <div>
+        <h1 data-id="caption" aria-live="polite">
+          <LessonText text={step.text} language={language} />
+        </h1>
+        <svg width="420" height="16" aria-hidden="true">
+          <path d="M3 8H417" />
+          {[70, 210, 350].map((x) => (
+            <circle key={x} cx={x} cy={8} r={7} />
+          ))}
+        </svg>
+        <p>
+          <LessonText text={step.about} language={language} />
+        </p>
+      </div>
+      {isFirst && chapters.length > 1 && (
+        <ol aria-label={t('chapters')}>
+          {[...chapters.entries()].map(([i, chapter]) => (
+            <li key={i}>
+              <LessonText text={chapter.title} language={language} />
+              <small>{t('minutes', { minutes: Math.ceil(secondsOf([chapter]) / 60) })}</small>
+            </li>
+          ))}
+        </ol>
+      )}
+      {isFirst && (
+        <footer>
+          {NAMED.map((id) => (
+            <span key={id}>
+              <kbd>{keyName(KEYS.lecture[id][0])}</kbd> {t(`keys:lecture.${id}`)}
+            </span>
+          ))}
+        </footer>
+      )}
+    </div>
+  );
+}
+
+/** The points to remember, and a link for the class. */
+export function RecapSlide({ step, language }: { step: StepOf<'recap'>; language: string }) {
+  const { t } = useTranslation('lecture');
+  const { origin, pathname } = window.location;
+  const link = step.link && origin + pathname + step.link;
+  return (
+    <div className="slide-recap">
+      <h1 data-id="caption" aria-live="polite">
+        <LessonText text={step.text} language={language} />
+      </h1>
+      <ol>
+        {[...step.points.entries()].map(([i, text]) => (
+          <li key={i}>
+            <i aria-hidden>{i + 1}</i>
+            <LessonText text={text} language={language} />
+          </li>
+        ))}
+      </ol>
+      {link && (
+        <p>
+          {t('forClass')}
+          <a href={link} target="_blank" rel="noreferrer" data-id="lecture/link">
+            {link.replace(/^https?:\/\//, '')}
+          </a>
+        </p>
+      )}
+    </div>
+  );
+}

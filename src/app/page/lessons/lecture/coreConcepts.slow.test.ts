@@ -1,0 +1,112 @@
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { outlineOf, secondsOf } from '../../../../lessons/lecture/outline.ts';
+import { stringsIn } from '../../../../lessons/readLesson.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import EXAMPLE from '../editor/exampleLecture.yaml?raw';
+import type { LectureEntry } from './lectureList.ts';
+import { readEntry, useLectures } from './lectureList.ts';
+import { Rehearsal } from './Rehearsal.ts';
+import type { Slide } from './Slide.ts';
+
+const world = new LessonWorld();
+
+vi.mock('../../../base/session/session.ts', () => ({
+  session: { order: ((order) => world.order(order)) as SendOrder },
+}));
+vi.mock('../../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
+
+/** Runs a lecture and returns the slides of each step by its id. */
+async function rehearse({ lecture }: LectureEntry): Promise<Record<string, readonly Slide[]>> {
+  const all: Record<string, readonly Slide[]> = {};
+  for (const chapter of lecture.chapters) {
+    const config = scenarioConfig(chapter.start.cluster, chapter.start.seed);
+    await world.order({ ask: 'start', config, paused: true });
+    const steps = await new Rehearsal(lecture, world, new AbortController().signal).run(chapter);
+    for (const [i, { id }] of chapter.steps.entries()) all[id] = steps[i]!;
+  }
+  return all;
+}
+
+function entryOf(source: string): LectureEntry {
+  const read = readEntry(source);
+  if ('problems' in read) throw new Error(JSON.stringify(read.problems));
+  return read.value;
+}
+
+describe('the lecture core-concepts', () => {
+  const entry = useLectures.getState()[0]!;
+  const outline = outlineOf(entry.lecture);
+  let slides: Record<string, readonly Slide[]>;
+  beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
+  const beatsOf = (id: string): string[] =>
+    slides[id]!.map(({ scene }) => scene!.of.beats[scene!.beat]!.caption);
+
+  it('takes 45 minutes, has every kind of step, and notes and both languages everywhere', () => {
+    const minutes = entry.lecture.chapters.map((c) => secondsOf([c]) / 60);
+    expect(minutes).toEqual([7, 6, 6, 4, 3, 9, 4, 6]);
+    expect(new Set(outline.map((e) => e.step.kind)).size).toBe(8);
+    expect(outline.filter((e) => !e.step.notes)).toEqual([]);
+    const paths = [...stringsIn(entry.lecture, [])].map(([, path]) => path.join('.'));
+    const inLanguage = (id: string): string[] =>
+      paths.filter((p) => p.endsWith(id)).map((p) => p.slice(0, -id.length));
+    expect(inLanguage('.ko')).toEqual(inLanguage('.en'));
+  });
+
+  it('runs every step', () => {
+    const failed = Object.entries(slides).filter(([, own]) => own[0]!.error !== undefined);
+    expect(failed.map(([id, own]) => `${id}: ${own[0]!.error}`)).toEqual([]);
+  });
+
+  it('gets the answers from the engine that its texts explain', () => {
+    const questions = outline.filter((e) => e.step.kind === 'question').map((e) => e.step.id);
+    expect(Object.fromEntries(questions.map((id) => [id, slides[id]![1]!.answer]))).toEqual({
+      'three-schedulers': '1',
+      'four-members': '1',
+      'whom-it-tells': 'kube-apiserver',
+      'delete-one': 'new',
+      'tries-again': 'userspace',
+      'same-name': '2',
+      'no-command': 'restarts',
+    });
+  });
+
+  it('shows the scenes that its texts describe', () => {
+    expect(beatsOf('lease').at(-1)).toMatch(/^lease:taken/);
+    expect(beatsOf('election').at(-1)).toMatch(/^election:elected/);
+    expect(beatsOf('even').at(-1)).toBe('even:stop');
+    expect(beatsOf('schedule')[1]).toBe('schedule:say.score');
+    expect(beatsOf('pending')).toEqual(['schedule:say.pending']);
+    for (const mode of ['userspace', 'iptables', 'ipvs', 'nftables'])
+      expect(beatsOf(mode)).toContain(`path:find.${mode}`);
+    expect(beatsOf('retry')).toEqual(['path:miss.refused', 'path:bounce', 'path:arrive.retry']);
+    expect(beatsOf('no-retry')).toEqual(['path:miss.refused', 'path:fail.refused']);
+  });
+
+  it('shows the hops and outputs that its texts describe', () => {
+    const created = slides['deployment']!.flatMap(({ hop }) => hop?.params['kind'] ?? []);
+    expect(created).toEqual(['ReplicaSet', 'Pod']);
+    expect(slides['break-probe']![1]!.hop!.params['message']).toMatch(/^Liveness probe failed/);
+    expect(slides['back-off']![0]!.output).toMatch(/CrashLoopBackOff[^]*Exit Code: +0/);
+  });
+});
+
+describe('a lecture of a teacher', () => {
+  it('runs as the editor offers it', async () => {
+    const slides = await rehearse(entryOf(EXAMPLE));
+    expect(slides['create']!.map((s) => s.hop?.verb)).toEqual([
+      undefined,
+      'POST',
+      'POST',
+      undefined,
+    ]);
+    expect(slides['delete']![1]!.answer).toBe('3');
+  });
+
+  it('keeps the steps before one that fails, and shows the error in the others', async () => {
+    const slides = await rehearse(entryOf(EXAMPLE.replace('delete pods --all', 'delete pod none')));
+    expect(slides['create']).toHaveLength(4);
+    expect(slides['delete']!.map((s) => s.error)).toEqual([expect.stringContaining('not found')]);
+  });
+});

@@ -1,0 +1,71 @@
+import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import type { ProfileRow } from '../../../../protocol/profiles.ts';
+import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { storage } from '../../../base/kit/storage.ts';
+import { clusters } from '../../../base/session/clusters.ts';
+import { session } from '../../../base/session/session.ts';
+import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
+import { LECTURE_PROFILE } from '../../../base/stores/lectureMode.ts';
+import { readTime, useTime } from '../../../base/stores/timeStore.ts';
+import { PORT } from '../lessonCluster.ts';
+import type { Home } from '../spareProfile.ts';
+import { leaveProfile, startInProfile } from '../spareProfile.ts';
+import { Rehearsal } from './Rehearsal.ts';
+
+/** The cluster at the moment of a slide. */
+export interface Moment {
+  readonly cluster: ClusterView;
+  readonly profiles: readonly ProfileRow[];
+}
+
+const HOME_KEY = 'kubarium.lectureHome.1';
+
+/** The visitor's cluster, if the lecture began in this page. After a reload it is read from storage. */
+let home: Home | undefined;
+
+/** Starts a chapter's cluster in the lectures' profile and runs the chapter. */
+export async function rehearseChapter(lecture: Lecture, index: number, signal: AbortSignal) {
+  signal.throwIfAborted();
+  const chapter = lecture.chapters[index]!;
+  const config = scenarioConfig(chapter.start.cluster, chapter.start.seed);
+  await startInProfile(LECTURE_PROFILE, config, (left) => {
+    home = left;
+    storage.write(HOME_KEY, JSON.stringify(left));
+  });
+  return new Rehearsal(lecture, PORT, signal).run(chapter);
+}
+
+/** Seeks to a moment, and resolves once the page has its rows. With `branches`, the future is left. */
+export async function seekTo(at: number, signal: AbortSignal, branches = false): Promise<Moment> {
+  signal.throwIfAborted();
+  const { epoch } = readCluster();
+  await session.order({ ask: 'seek', at, undo: branches });
+  await new Promise<void>((resolve) => {
+    const check = (): void => {
+      const { epoch: now, crash } = readCluster();
+      const isThere = now !== epoch && readTime().now === at;
+      if (!isThere && crash === '' && !signal.aborted) return;
+      signal.removeEventListener('abort', check);
+      for (const stop of stops) stop();
+      resolve();
+    };
+    const stops = [useCluster.subscribe(check), useTime.subscribe(check)];
+    signal.addEventListener('abort', check);
+    check();
+  });
+  return { cluster: readCluster(), profiles: await clusters.list() };
+}
+
+/** Deletes the lecture's cluster and returns to the visitor's. */
+export async function leaveLectureCluster(): Promise<void> {
+  const stored = home ?? (storage.readJson(HOME_KEY) as Partial<Home> | null | undefined);
+  const all = await clusters.list();
+  const others = all.filter((p) => p.name !== LECTURE_PROFILE);
+  const { name = 'lab' } = others.find((p) => p.name === stored?.profile) ?? others[0] ?? {};
+  // The lecturer may have opened another profile while the lecture waited.
+  if (all.some((p) => p.name === LECTURE_PROFILE && !p.open))
+    return clusters.remove(LECTURE_PROFILE);
+  const { pace = 'story', playing = true, file = 0 } = stored ?? {};
+  await leaveProfile(LECTURE_PROFILE, { profile: name, pace, playing, file });
+}

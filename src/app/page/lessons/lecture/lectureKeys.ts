@@ -1,0 +1,49 @@
+import { useEffect } from 'react';
+import { meantFor } from '../../frame/presenterKeys.ts';
+import { keyIn } from '../../../base/kit/keys.ts';
+import { useLectureMode } from '../../../base/stores/lectureMode.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
+
+/** What a lecturer switches on and off. */
+export type LectureToggles = Readonly<
+  Record<'blank' | 'chapters' | 'notes' | 'notesHere' | 'live' | 'fullScreen', () => void>
+>;
+
+const MOVES = {
+  step: () => moveLecture(1),
+  stepBack: () => moveLecture(-1),
+  first: () => moveLecture({ step: 0, slide: 0 }),
+  last: () =>
+    moveLecture({ step: (useOpenLecture.getState()?.outline.length ?? 1) - 1, slide: Infinity }),
+};
+
+/** Returns what a key does in the script. The page's own keys would move or change the cluster. */
+function inScript(e: KeyboardEvent, toggles: LectureToggles): (() => void) | undefined {
+  if (meantFor(e.target, e.key)) return undefined;
+  const meant = keyIn('lecture', e);
+  if (meant) return { ...MOVES, ...toggles }[meant];
+  const ofPage = keyIn('page', e);
+  return ofPage && ofPage !== 'keys' ? () => undefined : undefined;
+}
+
+/** Returns what a key does during live use. Present has the clicker's keys. */
+function whileLive(e: KeyboardEvent): (() => void) | undefined {
+  const isPresented = useView.getState().presenting && keyIn('present', e);
+  return keyIn('live', e) && !isPresented ? returnToScript : undefined;
+}
+
+/** Listens to the lecturer's keys in a window: the class's, or that of the notes. */
+export function useLectureKeys(where: Window | undefined, toggles: LectureToggles): void {
+  useEffect(() => {
+    const press = (e: KeyboardEvent): void => {
+      const act = useLectureMode.getState() === 'live' ? whileLive(e) : inScript(e, toggles);
+      if (!act) return;
+      e.preventDefault();
+      e.stopPropagation();
+      act();
+    };
+    where?.addEventListener('keydown', press, true);
+    return () => where?.removeEventListener('keydown', press, true);
+  }, [where, toggles]);
+}

@@ -1,0 +1,50 @@
+import * as v from 'valibot';
+import { create } from 'zustand';
+import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
+import type { Read } from '../../../../lessons/readDocument.ts';
+import CORE_CONCEPTS from '../../../../scenarios/lectures/core-concepts.yaml?raw';
+import { storage } from '../../../base/kit/storage.ts';
+
+const KEY = 'kubarium.lectures.1';
+
+/** Prefix of the names of lectures that the visitor opened, so that they replace no built-in one. */
+const OWN = 'own:';
+
+/** The name of the lecture in the lesson editor. */
+export const DRAFT_LECTURE = 'draft';
+
+/** A lecture with its text. `name` is its value of `?lecture=`. */
+export interface LectureEntry {
+  readonly name: string;
+  readonly lecture: Lecture;
+  readonly source: string;
+}
+
+/** Reads a lecture. Without a name it is one of the visitor's. */
+export function readEntry(source: string, name?: string): Read<LectureEntry> {
+  const read = readLecture(source);
+  if ('problems' in read) return read;
+  return { value: { name: name ?? OWN + read.value.id, lecture: read.value, source } };
+}
+
+function firstEntries(): readonly LectureEntry[] {
+  const stored = v.parse(v.fallback(v.array(v.string()), []), storage.readJson(KEY));
+  const all = [readEntry(CORE_CONCEPTS, 'core-concepts'), ...stored.map((s) => readEntry(s))];
+  return all.flatMap((read) => ('value' in read ? read.value : []));
+}
+
+/** The lectures of the index. */
+export const useLectures = create(firstEntries);
+
+/** Returns whether a lecture came from the visitor's file or link. */
+export function isOwn({ name }: LectureEntry): boolean {
+  return name.startsWith(OWN);
+}
+
+/** Replaces one of the visitor's lectures in the index, or without `by` removes it. */
+export function replaceLecture(name: string, by?: LectureEntry): void {
+  const all = [...useLectures.getState().filter((e) => e.name !== name), ...(by ? [by] : [])];
+  useLectures.setState(all, true);
+  storage.write(KEY, JSON.stringify(all.filter(isOwn).map((e) => e.source)));
+}

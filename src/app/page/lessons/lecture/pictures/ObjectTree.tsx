@@ -1,0 +1,112 @@
+import { MoveRight } from 'lucide-react';
+import { DRAWN_KINDS } from '../../../../../lessons/lecture/Lecture.ts';
+import type { ObjectRow } from '../../../../../protocol/rows.ts';
+import { KindIcon } from '../../../../base/kit/KindIcon.tsx';
+import type { ClusterView } from '../../../../base/stores/clusterStore.ts';
+import { isSystem } from '../../../../base/stores/isSystem.ts';
+import { PodCard } from './PodCard.tsx';
+
+const KINDS: readonly string[] = DRAWN_KINDS;
+const OWNING = KINDS.slice(0, KINDS.indexOf('Pod'));
+const ROWS_MAX = 4;
+const ITEMS_MAX = 3;
+const COLUMN_MAX = 5;
+
+interface Props {
+  readonly cluster: ClusterView;
+  /** The kinds that are lit. */
+  readonly light: readonly string[];
+  /** The uids of the Pods to outline. */
+  readonly marked: readonly string[];
+}
+
+/** Returns whether an object is drawn: it is of a known kind, and did not come with the cluster. */
+function isDrawn({ kind, namespace, name }: ObjectRow): boolean {
+  if (kind === 'Namespace') return name !== 'default' && !isSystem(name);
+  return KINDS.includes(kind) && !isSystem(namespace) && name !== 'kubernetes';
+}
+
+function ObjectCard({ object, light }: { object: ObjectRow; light: Props['light'] }) {
+  const { kind, name } = object;
+  return (
+    <div className={light.includes(kind) ? 'slide-object lit' : 'slide-object'}>
+      <KindIcon kind={kind} size={48} />
+      <b>{kind}</b>
+      <span className="cut">{name}</span>
+    </div>
+  );
+}
+
+interface ChainProps extends Props {
+  readonly top: ObjectRow | undefined;
+  /** It is the only row, and so has room for a column of Pods with their whole names. */
+  readonly isAlone: boolean;
+}
+
+/** A workload, the newest object that it owns, and the Pods at the end of that chain. */
+function Chain({ top, cluster, light, marked, isAlone }: ChainProps) {
+  const { objects } = cluster;
+  const owned = Object.values(objects).filter((o) => o.owner === top?.uid && isDrawn(o));
+  const owners = top ? [top, ...owned].map((o) => o.uid) : [''];
+  const pods = [...cluster.pods.values()]
+    .filter((pod) => owners.includes(pod.owner) && !isSystem(pod.namespace))
+    .sort(
+      (a, b) => +marked.includes(b.uid) - +marked.includes(a.uid) || a.name.localeCompare(b.name),
+    );
+  const between = owned.find((o) => pods.some((pod) => pod.owner === o.uid)) ?? owned.at(-1);
+  const shown = pods.slice(0, isAlone ? COLUMN_MAX : ITEMS_MAX + 1);
+  return (
+    <li>
+      {[top, between].flatMap((object) =>
+        object
+          ? [
+              <ObjectCard key={object.uid} object={object} light={light} />,
+              <span key={`${object.uid} owns`} className="owns">
+                <MoveRight size={28} aria-hidden />
+              </span>,
+            ]
+          : [],
+      )}
+      <div className={light.includes('Pod') ? 'pods lit' : 'pods'}>
+        {shown.map((pod) => (
+          <PodCard
+            key={pod.uid}
+            pod={pod}
+            objects={objects}
+            name={isAlone ? 'whole' : undefined}
+            marked={marked.includes(pod.uid)}
+          />
+        ))}
+        {shown.length < pods.length && <b>+{pods.length - shown.length}</b>}
+      </div>
+    </li>
+  );
+}
+
+/** The user's objects: a row from each workload to its Pods, and a row of the others. */
+export function ObjectTree(props: Props) {
+  const { cluster, light } = props;
+  const all = Object.values(cluster.objects)
+    .filter(isDrawn)
+    .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+  const tops = all.filter((o) => OWNING.includes(o.kind) && !cluster.objects[o.owner]);
+  const others = all.filter((o) => !OWNING.includes(o.kind));
+  const oneOfEach = others.filter((o, i) => others[i - 1]?.kind !== o.kind);
+  const hasBarePods = [...cluster.pods.values()].some((p) => !p.owner && !isSystem(p.namespace));
+  const chains = [...tops, ...(hasBarePods ? [undefined] : [])].slice(0, ROWS_MAX);
+  const isAlone = chains.length === 1 && others.length === 0;
+  return (
+    <ul className={isAlone ? 'slide-objects alone' : 'slide-objects'}>
+      {chains.map((top) => (
+        <Chain key={top?.uid ?? ''} {...props} top={top} isAlone={isAlone} />
+      ))}
+      {others.length > 0 && (
+        <li className="others">
+          {(others.length > ITEMS_MAX ? oneOfEach : others).map((object) => (
+            <ObjectCard key={object.uid} object={object} light={light} />
+          ))}
+        </li>
+      )}
+    </ul>
+  );
+}

@@ -1,0 +1,39 @@
+import type { LessonPort } from '../../../lessons/Attempt.ts';
+import type { Lesson } from '../../../lessons/Lesson.ts';
+import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { session } from '../../base/session/session.ts';
+import { sessionTransport } from '../../base/session/transport.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
+import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
+import { templateText } from '../../base/stores/templateText.ts';
+import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
+import { usePlayer } from './playerStore.ts';
+import { leaveProfile, startInProfile } from './spareProfile.ts';
+
+/** The page's connection to the cluster of a lesson. */
+export const PORT: LessonPort = {
+  order: (order) => session.order(order),
+  transport: sessionTransport({ run: false }),
+  hurried: {
+    ...sessionTransport({ run: true, hurry: true }),
+    sleep: async (us) => void (await session.order({ ask: 'advance', us })),
+  },
+  template: templateText,
+  files: EDITOR_FILES,
+};
+
+/** Returns whether the lessons' profile is the open one. */
+export function inLessonCluster(): boolean {
+  return useContextOf.getState().profile === LESSON_PROFILE;
+}
+
+/** Starts a new, paused cluster in the lessons' profile. The visitor's cluster waits in its own. */
+export function startLessonCluster({ start }: Lesson): Promise<void> {
+  const config = scenarioConfig(start.cluster, start.seed);
+  return startInProfile(LESSON_PROFILE, config, (home) => usePlayer.setState({ home }));
+}
+
+/** Returns to the visitor's cluster as it was left, and deletes the lesson's. */
+export function leaveLessonCluster(): Promise<void> {
+  return leaveProfile(LESSON_PROFILE, usePlayer.getState().home);
+}

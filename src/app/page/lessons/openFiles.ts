@@ -1,0 +1,39 @@
+import type { RawFile } from '../../../lessons/decodeFolder.ts';
+import { decodeFolder } from '../../../lessons/decodeFolder.ts';
+import { isLecture } from '../../../lessons/lecture/readLecture.ts';
+import { isProgressFile } from '../../../lessons/Progress.ts';
+import type { Problem } from '../../../lessons/readDocument.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { addCourse, showIndex, showProblems, useCatalogue } from './catalogue.ts';
+import { openProgress } from './class/openProgress.ts';
+
+/** A file's name with its text. Progress files from different folders may have one name. */
+export type TextFile = readonly [name: string, text: string];
+
+/** Adds lesson files to the index as a course, and shows progress files. `unread`: files without a text. */
+export function openFiles(files: readonly TextFile[], unread: readonly Problem[] = []): void {
+  const lectures = files.filter(([, text]) => isLecture(text));
+  if (lectures.length > 0) {
+    const others = files.filter((file) => !lectures.includes(file));
+    const cameAlone = others.length + unread.length === 0;
+    if (!cameAlone) openFiles(others, unread);
+    return void fetchClicked(() => import('./lecture/openLectureFiles.ts')).then((code) =>
+      code?.openLectureFiles(Object.fromEntries(lectures), cameAlone),
+    );
+  }
+  const progress = files.filter((file) => isProgressFile(...file));
+  const lessons = files.filter((file) => !progress.includes(file));
+  if (progress.length === 0 && unread.length > 0) return showProblems({ problems: unread });
+  const isRefused = lessons.length > 0 && !addCourse({ value: Object.fromEntries(lessons) });
+  if (progress.length === 0) return showIndex();
+  openProgress(progress, [...unread, ...(isRefused ? useCatalogue.getState().problems : [])]);
+}
+
+/** Opens the files of a file dialog. */
+export function openChosen(files: readonly RawFile[]): void {
+  const decoded = files.map((file) => decodeFolder([file]));
+  openFiles(
+    decoded.flatMap((read) => ('value' in read ? Object.entries(read.value) : [])),
+    decoded.flatMap((read) => ('problems' in read ? read.problems : [])),
+  );
+}

@@ -1,0 +1,243 @@
+import type { TaskStatus } from '../../../lessons/Attempt.ts';
+import { Attempt } from '../../../lessons/Attempt.ts';
+import type { ExamResult } from '../../../lessons/Progress.ts';
+import { readLesson } from '../../../lessons/readLesson.ts';
+import type { Pace } from '../../../protocol/Pace.ts';
+import { followLink } from '../../panels/keep/tab.ts';
+import { queryParameters } from '../../base/link/address.ts';
+import { choosePace } from '../../base/session/choosePace.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import { LESSON_PROFILE, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { readTime } from '../../base/stores/timeStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { useTerminals } from '../../panels/terminal/pageShell.ts';
+import { arrangePage, closeLessonFiles, visitAfter } from './arrangePage.ts';
+import type { Entry } from './catalogue.ts';
+import { addressWith, DRAFT, parametersOf, taskKeys } from './catalogue.ts';
+import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
+import { IDLE, readSaved, save, usePlayer, visitId } from './playerStore.ts';
+import { addProgress } from './progress.ts';
+
+/** The pause between two checks is three times as long as a check took, within these bounds, ms. */
+const PAUSE_MS = { least: 250, most: 1500 };
+
+let current: Attempt | undefined;
+
+/** Clusters are started and left one after the other. */
+let switching: Promise<void> = Promise.resolve();
+
+function replaceAttempt(next: Attempt | undefined): void {
+  current?.end();
+  current = next;
+  if (next) next.onEndless = (endless) => next === current && usePlayer.setState({ endless });
+}
+
+function setAddress(parameters: Readonly<Record<string, string>>): void {
+  window.history.replaceState(null, '', addressWith(parameters));
+  if (visitId()) followLink();
+}
+
+function recordDone(entry: Entry, index: number): void {
+  const { exam, helped } = usePlayer.getState();
+  const done = [taskKeys(entry)[index]!];
+  if (exam) {
+    const tasks = exam.tasks.map((t) =>
+      t.lesson === entry.lesson.id ? { ...t, passed: true } : t,
+    );
+    usePlayer.setState({ exam: { ...exam, tasks } });
+  } else if (entry.course !== DRAFT)
+    addProgress({ done, helped: helped.includes(index) ? done : [] });
+}
+
+/**
+ * Returns whether a task is solved by waiting. The clock pauses before such a task until it has been
+ * read and its question answered, so that the learner does not miss what it is about.
+ */
+function isWatched({ lesson }: Attempt, index: number): boolean {
+  return lesson.tasks[index]?.solution.length === 0;
+}
+
+function show(attempt: Attempt, status: TaskStatus): TaskStatus {
+  const { status: was, entry } = usePlayer.getState();
+  if (attempt !== current || !entry || JSON.stringify(status) === JSON.stringify(was))
+    return status;
+  const moved = status.index !== was?.index;
+  usePlayer.setState(moved ? { status, outcome: undefined, solving: false } : { status });
+  if (status.phase === 'done') recordDone(entry, status.index);
+  const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
+  if (justDone && isWatched(attempt, status.index + 1)) director.pause();
+  if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
+  if (moved || status.phase !== was.phase) save(attempt.records);
+  return status;
+}
+
+async function refresh(attempt: Attempt): Promise<void> {
+  show(attempt, await attempt.check(readTime().now));
+}
+
+/** Checks the task whenever the page shows another moment, until the attempt is replaced. */
+function watch(attempt: Attempt): void {
+  let checked = '';
+  const turn = async (): Promise<void> => {
+    if (attempt !== current) return;
+    const moment = `${readCluster().epoch} ${readTime().now}`;
+    const began = performance.now();
+    // A check fails only when the attempt has ended or the worker has crashed, which the page reports.
+    if (moment !== checked) await refresh(attempt).catch(() => undefined);
+    checked = moment;
+    const pause = Math.max(PAUSE_MS.least, 3 * (performance.now() - began));
+    window.setTimeout(() => void turn(), Math.min(pause, PAUSE_MS.most));
+  };
+  void turn();
+}
+
+/** Runs an action of the current attempt and shows its failure, unless the attempt has been replaced. */
+async function act(action: (attempt: Attempt) => Promise<void>): Promise<void> {
+  const attempt = current;
+  try {
+    if (attempt) await action(attempt);
+  } catch (error) {
+    if (attempt === current) usePlayer.setState({ error: (error as Error).message });
+  }
+}
+
+function prepare(entry: Entry, task: number, pace: Pace | undefined): Promise<void> {
+  replaceAttempt(new Attempt(entry.lesson, PORT));
+  usePlayer.setState({ ...IDLE, entry });
+  useLessonOpen.setState(true, true);
+  closeLessonFiles('unchanged');
+  const before = switching;
+  switching = act(async (attempt) => {
+    await before;
+    if (attempt !== current) return;
+    await startLessonCluster(entry.lesson);
+    save([]);
+    await attempt.prepare(task);
+    if (pace) choosePace(pace);
+    director.play();
+    await arrangePage(attempt, show(attempt, await attempt.unchecked()));
+    save(attempt.records);
+    watch(attempt);
+  });
+  return switching;
+}
+
+/** Opens a lesson on a clean cluster, at its first task or at a later one. */
+export function openLesson(entry: Entry, task = 0, exam?: ExamResult): Promise<void> {
+  closeLessonFiles('all');
+  usePlayer.setState({ entry, status: undefined, guesses: {}, helped: [], revealed: [], exam });
+  useView.getState().setDockOpen(false);
+  setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
+  const paceIsChosen = queryParameters(window.location.search).has('pace');
+  return prepare(entry, task, paceIsChosen ? undefined : entry.lesson.start.pace);
+}
+
+/** Rebuilds the cluster as the current task expects it. */
+export async function resetTask(): Promise<void> {
+  const { entry, status } = usePlayer.getState();
+  if (entry && status) await prepare(entry, status.index, undefined);
+}
+
+/** Continues the stored lesson if its cluster is open. Returns whether a lesson is under way. */
+export function resumeLesson(): boolean {
+  if (current || !inLessonCluster()) return current !== undefined;
+  const saved = readSaved();
+  const read = saved && readLesson(saved.source);
+  if (!saved || !read || 'problems' in read) return false;
+  const entry = { course: saved.course, source: saved.source, lesson: read.value };
+  replaceAttempt(new Attempt(entry.lesson, PORT, saved.records));
+  usePlayer.setState({ ...IDLE, ...saved.lasting, entry });
+  useLessonOpen.setState(true, true);
+  void act(async (attempt) => {
+    show(attempt, await attempt.unchecked());
+    watch(attempt);
+  });
+  return true;
+}
+
+function close(): void {
+  replaceAttempt(undefined);
+  usePlayer.setState({ ...IDLE, exam: undefined });
+  useLessonOpen.setState(false, true);
+  setAddress({});
+}
+
+/** Ends the lesson and returns to the visitor's own cluster. */
+export function leaveLesson(): Promise<void> {
+  close();
+  closeLessonFiles('all');
+  save([]);
+  const left = switching.then(leaveLessonCluster);
+  switching = left.catch(() => undefined);
+  return left;
+}
+
+// Opening another profile suspends the lesson: none of its steps may reach that cluster.
+useContextOf.subscribe((now, was) => {
+  if (was.profile === LESSON_PROFILE && now.profile !== LESSON_PROFILE && current) close();
+});
+
+/** Records the visitor's prediction for a task. */
+export function guess(index: number, value: string): void {
+  usePlayer.setState((p) => ({ guesses: { ...p.guesses, [index]: value } }));
+  if (current && isWatched(current, index)) director.play();
+  save(current?.records ?? []);
+}
+
+/** Records that the solution of a task was shown or run. */
+export function markHelped(index: number): void {
+  usePlayer.setState((p) => ({ helped: [...p.helped, index] }));
+  save(current?.records ?? []);
+}
+
+/** Shows the causes for the rest of a task. */
+export function revealCauses(index: number): void {
+  usePlayer.setState((p) => ({ revealed: [...p.revealed, index] }));
+  save(current?.records ?? []);
+}
+
+/** Begins the next task. */
+export function nextTask(): Promise<void> {
+  return act(async (attempt) => {
+    await attempt.next();
+    const status = show(attempt, await attempt.unchecked());
+    const { question } = attempt.lesson.tasks[status.index]!;
+    if (isWatched(attempt, status.index) && !question) director.play();
+    await arrangePage(attempt, status);
+    save(attempt.records);
+    await refresh(attempt);
+  });
+}
+
+/** Runs the solution of the current task at the visitor's pace. */
+export function solveTask(): Promise<void> {
+  return act(async (attempt) => {
+    const index = usePlayer.getState().status?.index ?? 0;
+    markHelped(index);
+    usePlayer.setState({ solving: true, outcome: undefined });
+    // Any request in the past begins a branch. Without one, Play would repeat what was undone.
+    if (readCluster().past?.inPast) await PORT.hurried.request({ method: 'GET', path: '/version' });
+    director.play();
+    const outcome = await attempt.solve();
+    const { dockOpen, tab } = useView.getState();
+    const inTerminal = dockOpen && tab === 'terminal';
+    if (inTerminal && outcome.output) useTerminals.getState().shown.print(`${outcome.output}\n`);
+    if (usePlayer.getState().status?.index === index) {
+      usePlayer.setState({ solving: false, outcome: inTerminal ? undefined : outcome });
+    }
+    await refresh(attempt);
+  });
+}
+
+/** Runs the clock as fast as possible until the current task is done. */
+export function fastForward(): Promise<void> {
+  return act(async (attempt) => {
+    usePlayer.setState({ forwarding: true });
+    // A seek or Undo meanwhile ends it.
+    await attempt.fastForward().catch(() => undefined);
+    await refresh(attempt);
+    usePlayer.setState({ forwarding: false });
+  });
+}

@@ -1,0 +1,124 @@
+import { create } from 'zustand';
+import type { TaskRecord, TaskStatus } from '../../../lessons/Attempt.ts';
+import type { Lesson, Task } from '../../../lessons/Lesson.ts';
+import type { ExamResult } from '../../../lessons/Progress.ts';
+import type { Outcome } from '../../../lessons/runCommand.ts';
+import { readTab } from '../../panels/keep/tab.ts';
+import { storage } from '../../base/kit/storage.ts';
+import { queryParameters } from '../../base/link/address.ts';
+import { hideCauses, useStateCaptions, useTrafficHidden } from '../../base/stores/lessonStore.ts';
+import type { Entry } from './catalogue.ts';
+import type { Home } from './spareProfile.ts';
+
+/** The part of the player's state that survives a reload. */
+interface Lasting {
+  readonly home: Home;
+  /** Files that the lesson added to the editor, with their text at that time. */
+  readonly opened: readonly { readonly id: number; readonly text: string }[];
+  /** The chosen option of each task's question, by the task's index. */
+  readonly guesses: Readonly<Record<number, string>>;
+  /** Indexes of the tasks whose solution was shown or run. */
+  readonly helped: readonly number[];
+  /** Indexes of the tasks whose causes the visitor has asked to see. */
+  readonly revealed: readonly number[];
+  readonly exam: ExamResult | undefined;
+}
+
+interface Player extends Lasting {
+  readonly entry: Entry | undefined;
+  /** Is undefined while the cluster is prepared. */
+  readonly status: TaskStatus | undefined;
+  /** Why the cluster could not be prepared, or ''. */
+  readonly error: string;
+  /** The command of a check that does not end, or ''. */
+  readonly endless: string;
+  readonly solving: boolean;
+  readonly forwarding: boolean;
+  /** What the solution printed, unless the terminal shows it. */
+  readonly outcome: Outcome | undefined;
+}
+
+/** The player's state between two lessons. */
+export const IDLE = {
+  entry: undefined,
+  status: undefined,
+  error: '',
+  endless: '',
+  solving: false,
+  forwarding: false,
+  outcome: undefined,
+} as const;
+
+/** The open lesson. */
+export const usePlayer = create<Player>(() => ({
+  ...IDLE,
+  home: { profile: 'lab', pace: 'story', playing: true, file: 0 },
+  opened: [],
+  guesses: {},
+  helped: [],
+  revealed: [],
+  exam: undefined,
+}));
+
+/** Returns the view that a task or an earlier one names. */
+export function viewOf({ tasks }: Lesson, index: number): Task['view'] {
+  return tasks.slice(0, index + 1).findLast((t) => t.view)?.view;
+}
+
+function hidesCauses({ entry, status, exam, revealed }: Player): boolean {
+  if (!entry || status?.phase === 'done') return false;
+  if (exam) return true;
+  const causes = entry.lesson.tasks[status?.index ?? 0]?.causes ?? entry.lesson.causes;
+  return causes === 'hidden' && !(status && revealed.includes(status.index));
+}
+
+usePlayer.subscribe((player) => {
+  const hidden = hidesCauses(player);
+  const view = player.entry && viewOf(player.entry.lesson, player.status?.index ?? 0);
+  hideCauses('lesson', hidden);
+  useStateCaptions.setState(player.entry?.lesson.captions === 'state', true);
+  useTrafficHidden.setState(hidden && view !== 'traffic' && view !== 'race', true);
+});
+
+/** The lesson of a visit. It includes the lesson's text, to which the records belong. */
+interface Saved {
+  readonly visit: string;
+  readonly course: string;
+  readonly source: string;
+  readonly records: TaskRecord[];
+  readonly lasting: Lasting;
+}
+
+const KEY = 'kubarium.attempts.1';
+const VISITS_MAX = 6;
+
+/** Returns the id of this tab's visit. A block in another page has none. */
+export function visitId(): string | undefined {
+  return queryParameters(window.location.search).has('embed') ? undefined : readTab()?.visit;
+}
+
+function allSaved(): readonly (Saved | null)[] {
+  const saved = storage.readJson(KEY);
+  return Array.isArray(saved) ? saved : [];
+}
+
+/** Returns the lesson that this tab's visit had open. */
+export function readSaved(): Saved | undefined {
+  return allSaved().find(
+    (s): s is Saved =>
+      s?.visit === visitId() && typeof s?.source === 'string' && Array.isArray(s.records),
+  );
+}
+
+/** Stores the open lesson for this tab's visit, or that there is none. */
+export function save(records: TaskRecord[]): void {
+  const visit = visitId();
+  if (!visit) return;
+  const { entry, home, opened, guesses, helped, revealed, exam } = usePlayer.getState();
+  const lasting = { home, opened, guesses, helped, revealed, exam };
+  const own: Saved[] = entry
+    ? [{ visit, course: entry.course, source: entry.source, records, lasting }]
+    : [];
+  const others = allSaved().filter((s) => s?.visit !== visit);
+  storage.write(KEY, JSON.stringify([...own, ...others].slice(0, VISITS_MAX)));
+}

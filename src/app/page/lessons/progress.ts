@@ -1,0 +1,53 @@
+import * as v from 'valibot';
+import { create } from 'zustand';
+import type { Progress } from '../../../lessons/Progress.ts';
+import { mergeProgress, PROGRESS } from '../../../lessons/Progress.ts';
+import { askForPersistence, storage } from '../../base/kit/storage.ts';
+
+/** The tasks that are done, and everything else. */
+const DONE_KEY = 'kubarium.lessons';
+const REST_KEY = 'kubarium.progress.1';
+
+const NONE = v.parse(PROGRESS, {});
+
+function stored(): Progress {
+  const list = storage.readJson(DONE_KEY);
+  const rest = storage.readJson(REST_KEY);
+  const done = Array.isArray(list) ? list.filter((key) => typeof key === 'string') : [];
+  // In the first release this lesson ended one task earlier. It stays finished.
+  if (rest === undefined && done.includes('proxy.nftables')) done.push('proxy.userspace');
+  return { ...v.parse(v.fallback(PROGRESS, NONE), rest), done };
+}
+
+/** The visitor's progress, stored in the browser. */
+export const useProgress = create<Progress>(stored);
+
+/** Progress from a file, shown before it is added to the visitor's own. */
+export const useImported = create<Progress | undefined>(() => undefined);
+
+window.addEventListener('storage', ({ key }) => {
+  if (key === DONE_KEY || key === REST_KEY) useProgress.setState(stored());
+});
+
+/** Replaces parts of the progress. */
+export function setProgress(parts: Partial<Progress>): void {
+  useProgress.setState(parts);
+  const { done, ...rest } = useProgress.getState();
+  storage.write(DONE_KEY, JSON.stringify(done));
+  storage.write(REST_KEY, JSON.stringify(rest));
+}
+
+let askedToPersist = false;
+
+/** Adds tasks or exams to the progress. */
+export function addProgress(added: Partial<Progress>): void {
+  if (!askedToPersist) void askForPersistence();
+  askedToPersist = true;
+  setProgress(mergeProgress(useProgress.getState(), added));
+}
+
+/** Clears the progress. It is shown like an imported file, so that it can be added again. */
+export function clearProgress(): void {
+  useImported.setState(useProgress.getState(), true);
+  setProgress(NONE);
+}

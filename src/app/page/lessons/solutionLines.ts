@@ -1,0 +1,16 @@
+import type { TFunction } from 'i18next';
+import type { Lesson, Step, Task } from '../../../lessons/Lesson.ts';
+
+/** Returns each step of a task's solution as a command for the terminal, or else as a comment. */
+export function solutionLines(task: Task, { files }: Lesson, t: TFunction): readonly string[] {
+  const lineOf = ({ run, apply, fault, mode, load, wait }: Step): string => {
+    if (run) return run;
+    if (apply && apply !== task.open && files[apply])
+      return `kubectl apply -f - <<'EOF'\n${files[apply].trim()}\nEOF`;
+    if (apply) return `# ${t('step.apply', { name: apply })}`;
+    if (fault) return `# ${t(`step.${fault.kind}`)}: ${fault.target}`;
+    if (load) return `# ${t('step.load', { address: load })}`;
+    return `# ${mode ? t('step.mode', { mode }) : t('step.wait', { seconds: wait })}`;
+  };
+  return task.solution.map(lineOf);
+}

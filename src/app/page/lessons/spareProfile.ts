@@ -1,0 +1,65 @@
+import type { Pace } from '../../../protocol/Pace.ts';
+import type { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { choosePace } from '../../base/session/choosePace.ts';
+import { clusters } from '../../base/session/clusters.ts';
+import { session } from '../../base/session/session.ts';
+import { chooseNamespace, useContextOf } from '../../base/stores/contextStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import { useEditor } from '../../base/stores/editorStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { closeWhy } from '../../base/stores/whyStore.ts';
+import { useTerminals } from '../../panels/terminal/pageShell.ts';
+
+/** The visitor's own cluster, pace and file, restored when a lesson or a lecture is left. */
+export interface Home {
+  readonly profile: string;
+  readonly pace: Pace;
+  readonly playing: boolean;
+  readonly file: number;
+}
+
+const isOpen = (name: string): boolean => useContextOf.getState().profile === name;
+
+/** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
+function clearView(name: string): void {
+  for (const terminal of useTerminals.getState().all) {
+    terminal.stop();
+    if (isOpen(name)) terminal.clear();
+  }
+  useView.setState({ selected: '', namespace: '' });
+  useEditor.setState({ verdicts: {} });
+  closeWhy();
+}
+
+/** Starts a new, paused cluster in a profile. `onLeaving` is called if another profile was open. */
+export async function startInProfile(
+  name: string,
+  config: ReturnType<typeof scenarioConfig>,
+  onLeaving: (home: Home) => void,
+): Promise<void> {
+  const { playing } = usePlayback.getState();
+  director.pause();
+  clearView(name);
+  chooseNamespace('default', name);
+  if (isOpen(name)) return void (await session.order({ ask: 'start', config, paused: true }));
+  const { profile } = useContextOf.getState();
+  onLeaving({ profile, playing, pace: useView.getState().pace, file: useEditor.getState().active });
+  if ((await clusters.list()).some((p) => p.name === name)) await clusters.remove(name);
+  await session.order({ ask: 'startProfile', name, config });
+  useContextOf.setState({ profile: name });
+}
+
+/** If the profile is open, deletes it and returns to the visitor's cluster as it was left. */
+export async function leaveProfile(name: string, home: Home): Promise<void> {
+  if (!isOpen(name)) return;
+  const { profile, pace, playing, file } = home;
+  choosePace(pace);
+  director.pause();
+  clearView(name);
+  if ((await clusters.list()).some((p) => p.name === profile)) await clusters.open(profile);
+  else await clusters.start(profile, { controlPlanes: 3, workers: 3 });
+  await clusters.remove(name);
+  useEditor.setState((s) => (s.files.some((f) => f.id === file) ? { active: file } : s));
+  if (playing) director.play();
+}

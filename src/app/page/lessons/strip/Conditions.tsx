@@ -1,0 +1,74 @@
+import { Circle, CircleCheck, CircleDashed, Ellipsis } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { TaskStatus } from '../../../../lessons/Attempt.ts';
+import type { Condition } from '../../../../lessons/conditions.ts';
+import { listedConditions } from '../../../../lessons/conditions.ts';
+import { excerpt } from '../../../../lessons/findings.ts';
+import type { Lesson } from '../../../../lessons/Lesson.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { foundOf, labelOf } from '../conditionTexts.ts';
+import { LessonText } from '../LessonText.tsx';
+
+const MARKS = { met: CircleCheck, unmet: CircleDashed, unknown: Circle };
+
+interface Props {
+  readonly lesson: Lesson;
+  readonly status: TaskStatus;
+}
+
+function Tick({ lesson, status: { vars }, condition }: Props & { condition: Condition }) {
+  const { t } = useTranslation('lessons');
+  const { index, check, result, isMasked } = condition;
+  const state = result ? (result.passed ? 'met' : 'unmet') : 'unknown';
+  const Mark = MARKS[state];
+  const label = isMasked ? t('condition', { n: index + 1 }) : labelOf(check, t);
+  const found = result && !isMasked && foundOf(check, result, t);
+  const languageOf = (isOwn: boolean) => (isOwn ? lesson.language : undefined);
+  return (
+    <li data-id="lesson/condition" data-state={state}>
+      <Mark size={14} strokeWidth={2.25} aria-label={t(`condition.${state}`)} />
+      <p>
+        <LessonText text={label} vars={vars} language={languageOf(label === check.label)} />{' '}
+        {found && (
+          <span className="task-found">
+            <b>{t('condition.now')}</b>{' '}
+            <LessonText
+              text={found}
+              vars={{ ...vars, value: excerpt(result.value ?? '') }}
+              language={languageOf(found === check.found)}
+            />
+          </span>
+        )}
+      </p>
+    </li>
+  );
+}
+
+/** The conditions of an open task as live ticks, and for how long they have held. */
+export function Conditions({ lesson, status }: Props) {
+  const { t } = useTranslation('lessons');
+  const task = lesson.tasks[status.index]!;
+  const listed = listedConditions(task.check, status.results ?? [], useCausesHidden());
+  return (
+    // Findings change too often to be read aloud.
+    <div className="task-conditions" aria-live="off">
+      <ul aria-label={t('conditions')}>
+        {listed.map((condition) => (
+          <Tick key={condition.index} lesson={lesson} status={status} condition={condition} />
+        ))}
+        {listed.length < task.check.length && (
+          <li className="more">
+            <Ellipsis size={14} aria-hidden />
+            {t('condition.more')}
+          </li>
+        )}
+      </ul>
+      {task.for > 0 && (
+        <label className="task-hold" data-id="lesson/hold">
+          {t('holding', { seconds: task.for })}
+          <progress max={task.for} value={status.held ?? 0} />
+        </label>
+      )}
+    </div>
+  );
+}

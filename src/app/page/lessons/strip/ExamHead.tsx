@@ -1,0 +1,42 @@
+import { Check } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExamResult } from '../../../../lessons/Progress.ts';
+import { finishExam, openExamTask, secondsLeft } from '../exam.ts';
+
+/** The exam's clock, which ends it at zero, and a button for each task. */
+export function ExamHead({ exam, lesson }: { exam: ExamResult; lesson: string }) {
+  const { t } = useTranslation('lessons');
+  const [left, setLeft] = useState(() => secondsLeft(exam));
+  useEffect(() => {
+    const timer = window.setInterval(() => setLeft(secondsLeft(exam)), 500);
+    return () => window.clearInterval(timer);
+  }, [exam]);
+  useEffect(() => {
+    if (left === 0) void finishExam();
+  }, [left]);
+  const time = `${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`;
+  return (
+    <header className="exam">
+      <h2>
+        {t('exam.number', { seed: String(exam.seed) })} ·{' '}
+        <span role="timer">{t('exam.left', { time })}</span>
+      </h2>
+      <div className="task-marks">
+        {exam.tasks.map((task, i) => (
+          <button
+            key={task.lesson}
+            type="button"
+            className={task.passed ? 'done' : ''}
+            aria-label={t('task', { n: i + 1 }) + (task.passed ? `, ${t('isDone')}` : '')}
+            aria-current={task.lesson === lesson}
+            disabled={task.passed || task.lesson === lesson}
+            onClick={() => void openExamTask(exam, i)}
+          >
+            {task.passed ? <Check size={12} strokeWidth={3} aria-hidden /> : i + 1}
+          </button>
+        ))}
+      </div>
+    </header>
+  );
+}

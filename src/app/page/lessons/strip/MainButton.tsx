@@ -1,0 +1,53 @@
+import { useTranslation } from 'react-i18next';
+import type { TaskStatus } from '../../../../lessons/Attempt.ts';
+import type { ExamResult } from '../../../../lessons/Progress.ts';
+import type { Entry } from '../catalogue.ts';
+import { DRAFT, lessonAfter, showIndex } from '../catalogue.ts';
+import { editLesson } from '../editor/draft.ts';
+import { finishExam, openExamTask } from '../exam.ts';
+import { fastForward, nextTask, openLesson, resetTask, solveTask } from '../player.ts';
+import { usePlayer } from '../playerStore.ts';
+
+type Action = readonly [id: string, run: () => unknown];
+
+function examAction(exam: ExamResult, { lesson }: Entry, { phase }: TaskStatus): Action {
+  const at = exam.tasks.findIndex((t) => t.lesson === lesson.id);
+  if (phase === 'stuck') return ['reset', () => openExamTask(exam, at)];
+  const next = exam.tasks.findIndex((t, i) => i > at && !t.passed);
+  if (next < 0) return ['submit', finishExam];
+  return [phase === 'done' ? 'continue' : 'skip', () => openExamTask(exam, next)];
+}
+
+function lessonAction(entry: Entry, { phase, index }: TaskStatus): Action {
+  const { tasks } = entry.lesson;
+  if (phase === 'stuck') return ['reset', resetTask];
+  if (phase === 'open') return ['help', solveTask];
+  if (phase !== 'done') return ['forward', fastForward];
+  if (tasks[index + 1]) return ['continue', nextTask];
+  if (entry.course === DRAFT) return ['back', () => editLesson()];
+  const next = lessonAfter(entry);
+  return next ? ['next', () => openLesson(next)] : ['all', () => showIndex(entry.course)];
+}
+
+/** The button that leads on from any state. It stays the same element, so that it keeps the focus. */
+export function MainButton({ entry, status }: { entry: Entry; status: TaskStatus }) {
+  const { t } = useTranslation('lessons');
+  const { exam, solving, forwarding } = usePlayer();
+  const [id, run] = exam ? examAction(exam, entry, status) : lessonAction(entry, status);
+  const busy = (id === 'help' && solving) || (id === 'forward' && forwarding);
+  const primary = status.phase === 'done' || status.phase === 'stuck';
+  return (
+    <button
+      type="button"
+      className={primary ? 'btn primary' : 'btn'}
+      data-id={`lesson/${id}`}
+      aria-disabled={busy}
+      onClick={(e) => {
+        // The second click of a double click would hit the next action.
+        if (!busy && e.detail < 2) run();
+      }}
+    >
+      {t(`do.${id}`)}
+    </button>
+  );
+}

@@ -1,0 +1,25 @@
+import { useTranslation } from 'react-i18next';
+import type { TaskStatus } from '../../../../lessons/Attempt.ts';
+import type { Lesson } from '../../../../lessons/Lesson.ts';
+import { fill } from '../../../../lessons/variables.ts';
+import { solutionLines } from '../solutionLines.ts';
+import { TaskCommand } from './TaskCode.tsx';
+
+/** The steps of a task's solution. Each command can be run or copied. */
+export function Solution({ lesson, status }: { lesson: Lesson; status: TaskStatus }) {
+  const { t } = useTranslation('lessons');
+  const lines = solutionLines(lesson.tasks[status.index]!, lesson, t);
+  return (
+    <ol className="task-solution" data-id="lesson/solution" aria-label={t('solution')}>
+      {lines.map((line, i) => (
+        <li key={i}>
+          {/^# .*$/.test(line) ? (
+            fill(line.slice(2), status.vars)
+          ) : (
+            <TaskCommand text={fill(line, status.vars)} use="run" />
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}

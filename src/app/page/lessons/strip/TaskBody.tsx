@@ -1,0 +1,143 @@
+import { Eye } from 'lucide-react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { TaskStatus } from '../../../../lessons/Attempt.ts';
+import type { Text } from '../../../../lessons/Lesson.ts';
+import { Verbatim } from '../../../base/kit/Verbatim.tsx';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
+import type { Entry } from '../catalogue.ts';
+import { LessonText } from '../LessonText.tsx';
+import { fastForward, markHelped, revealCauses } from '../player.ts';
+import { usePlayer } from '../playerStore.ts';
+import { Conditions } from './Conditions.tsx';
+import { MainButton } from './MainButton.tsx';
+import { Prediction } from './Prediction.tsx';
+import { Solution } from './Solution.tsx';
+import { TaskCode } from './TaskCode.tsx';
+
+interface Props {
+  readonly entry: Entry;
+  readonly status: TaskStatus;
+}
+
+/** Why an open task does not count yet, beyond its conditions. */
+function Note({ entry: { lesson }, status }: Props) {
+  const { t } = useTranslation('lessons');
+  const playing = usePlayback((p) => p.playing);
+  const inExam = usePlayer((p) => p.exam !== undefined);
+  const endless = usePlayer((p) => p.endless);
+  const { phase, warning, vars } = status;
+  const task = lesson.tasks[status.index]!;
+  if (endless !== '') {
+    return (
+      <p className="task-warning cut" data-id="lesson/endless">
+        {t('endless')} <code>{endless}</code>
+      </p>
+    );
+  }
+  if (warning !== undefined && !inExam) {
+    return (
+      <p className="task-warning">
+        <LessonText
+          text={task.warnings[warning]!.text}
+          vars={vars}
+          language={lesson.language}
+          AsCode={TaskCode}
+        />
+      </p>
+    );
+  }
+  if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
+  return !playing && <p className="task-paused dim">{t('paused')}</p>;
+}
+
+function RevealButton({ index }: { index: number }) {
+  const { t } = useTranslation('lessons');
+  if (!useCausesHidden()) return null;
+  return (
+    <button
+      type="button"
+      className="btn bare"
+      data-id="lesson/causes"
+      onClick={() => revealCauses(index)}
+    >
+      <Eye size={14} aria-hidden />
+      {t('causes.show')}
+    </button>
+  );
+}
+
+/** The text and the buttons of the current task. Hints come one by one; the last one is the solution. */
+export function TaskBody({ entry, status }: Props) {
+  const { t } = useTranslation('lessons');
+  const { exam, outcome, forwarding } = usePlayer();
+  const [revealed, setRevealed] = useState<Readonly<Record<number, number>>>({});
+  const { lesson } = entry;
+  const { index, vars } = status;
+  const task = lesson.tasks[index]!;
+  const done = status.phase === 'done';
+  const hints = done ? 0 : (revealed[index] ?? 0);
+  const hasSolution = task.solution.length > 0;
+  const printed = outcome?.output;
+  const say = (text: Text | undefined) => (
+    <LessonText text={text} vars={vars} language={lesson.language} AsCode={TaskCode} />
+  );
+  const reveal = (): void => {
+    if (hints === task.hints.length) markHelped(index);
+    setRevealed({ ...revealed, [index]: hints + 1 });
+  };
+  return (
+    <>
+      <div className="task-text">
+        <div aria-live="polite">
+          <div className="task-main">
+            <div>
+              <p className="task-goal">
+                {done && (
+                  <b className="task-done">
+                    {t(exam || lesson.tasks[index + 1] ? 'done' : 'finished')}{' '}
+                  </b>
+                )}
+                {say(done && !exam ? task.after : task.text)}
+              </p>
+              {!exam && <Prediction lesson={lesson} status={status} />}
+            </div>
+            {!done && <Conditions lesson={lesson} status={status} />}
+          </div>
+          {task.hints.slice(0, hints).map((hint, i) => (
+            <p key={i} data-id="lesson/hint-text">
+              <b>{t('hint.label', { n: i + 1 })}</b> {say(hint)}
+            </p>
+          ))}
+          {!done && <Note entry={entry} status={status} />}
+        </div>
+        {printed && <Verbatim data-id="lesson/output">{printed}</Verbatim>}
+        {!printed && hints > task.hints.length && <Solution lesson={lesson} status={status} />}
+      </div>
+      <div className="task-actions">
+        {!done && !exam && hints < task.hints.length + Number(hasSolution) && (
+          <button type="button" className="btn bare" data-id="lesson/hint" onClick={reveal}>
+            {hints < task.hints.length
+              ? t('hint', { n: hints + 1, all: task.hints.length })
+              : t('solution')}
+          </button>
+        )}
+        {!exam && <RevealButton index={index} />}
+        {(exam ? !done : status.phase === 'open') && (
+          <button
+            type="button"
+            className="btn bare"
+            data-id="lesson/forward"
+            title={t('forward.about')}
+            disabled={forwarding}
+            onClick={() => void fastForward()}
+          >
+            {t('do.forward')}
+          </button>
+        )}
+        <MainButton entry={entry} status={status} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,43 @@
+import { Check, Copy, Play } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { CopyButton } from '../../../base/kit/CopyButton.tsx';
+import { Code } from '../../../base/kit/RichText.tsx';
+import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
+import { commandUse } from './commandUse.ts';
+
+/** Code in a task. A command can be copied, and a click runs a complete one in the terminal. */
+export function TaskCode({ text }: { text: string }) {
+  const use = commandUse(text);
+  return use ? <TaskCommand text={text} use={use} /> : <Code text={text} />;
+}
+
+/** A command with its button to copy it, and with `run` also as a button that runs it. */
+export function TaskCommand({ text, use }: { text: string; use: 'run' | 'copy' }) {
+  const { t } = useTranslation('lessons');
+  return (
+    <span className="task-command">
+      {use === 'run' ? (
+        <button
+          type="button"
+          data-id="lesson/run"
+          title={t('command.run')}
+          onClick={() => typeInTerminal(text)}
+        >
+          <Play size={10} fill="currentColor" className="ic" aria-hidden />
+          <Code text={text} />
+        </button>
+      ) : (
+        <Code text={text} />
+      )}
+      <CopyButton text={text} dataId="lesson/copy">
+        {(copied) =>
+          copied ? (
+            <Check size={13} aria-label={t('command.copied')} />
+          ) : (
+            <Copy size={13} aria-label={t('command.copy')} />
+          )
+        }
+      </CopyButton>
+    </span>
+  );
+}

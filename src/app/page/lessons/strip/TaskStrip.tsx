@@ -1,0 +1,120 @@
+import { Check, Ellipsis, X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
+import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
+import { Verbatim } from '../../../base/kit/Verbatim.tsx';
+import type { Entry } from '../catalogue.ts';
+import { DRAFT, showIndex } from '../catalogue.ts';
+import { editLesson } from '../editor/draft.ts';
+import { finishExam } from '../exam.ts';
+import { LessonText } from '../LessonText.tsx';
+import { leaveLesson, openLesson, resetTask } from '../player.ts';
+import { usePlayer } from '../playerStore.ts';
+import { ExamHead } from './ExamHead.tsx';
+import { TaskBody } from './TaskBody.tsx';
+import '../lessons.css';
+import './strip.css';
+
+function LessonHead({ entry: { lesson } }: { entry: Entry }) {
+  const { t } = useTranslation('lessons');
+  const status = usePlayer((p) => p.status);
+  const done = (status?.index ?? 0) + Number(status?.phase === 'done');
+  return (
+    <header>
+      <h2>
+        <LessonText text={lesson.title} language={lesson.language} />
+      </h2>
+      <ol className="task-marks" aria-label={t('progress', { done, all: lesson.tasks.length })}>
+        {lesson.tasks.map(({ id }, i) => (
+          <li
+            key={id}
+            data-id={`task/${lesson.id}.${id}`}
+            className={i < done ? 'done' : ''}
+            aria-current={i === status?.index}
+          >
+            {i < done ? <Check size={12} strokeWidth={3} aria-label={t('isDone')} /> : i + 1}
+          </li>
+        ))}
+      </ol>
+    </header>
+  );
+}
+
+function StripMenu({ entry }: { entry: Entry }) {
+  const { t } = useTranslation('lessons');
+  const inExam = usePlayer((p) => p.exam !== undefined);
+  const item = (id: string, act: () => unknown): MenuEntry => ({
+    id: `lesson/${id}`,
+    label: t(`menu.${id}`),
+    act,
+  });
+  const entries = (): readonly MenuEntry[] =>
+    inExam
+      ? [item('rebuild', resetTask), item('finish', finishExam)]
+      : [
+          item('rebuild', resetTask),
+          item('restart', () => openLesson(entry)),
+          item('index', () => showIndex(entry.course)),
+          item('edit', () => editLesson(entry.course === DRAFT ? undefined : entry.source)),
+        ];
+  return (
+    <div className="task-menu">
+      <LazyMenu name={t('menu')} dataId="lesson/menu" className="btn bare" entries={entries}>
+        <Ellipsis size={16} aria-hidden />
+      </LazyMenu>
+      {!inExam && (
+        <button
+          type="button"
+          className="btn bare"
+          data-id="lesson/leave"
+          aria-label={t('leave')}
+          title={t('leave')}
+          onClick={() => void leaveLesson()}
+        >
+          <X size={16} aria-hidden />
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Publishes the strip's height, so that panels that cover the page begin below it. */
+function trackHeight(strip: HTMLElement): () => void {
+  const { style } = document.documentElement;
+  const observer = new ResizeObserver(() =>
+    style.setProperty('--task-height', `${strip.offsetHeight + 1}px`),
+  );
+  observer.observe(strip);
+  return () => {
+    observer.disconnect();
+    style.removeProperty('--task-height');
+  };
+}
+
+/** The current task with its help and progress, above whatever panel is open. */
+export function TaskStrip() {
+  const { t } = useTranslation('lessons');
+  const { entry, status, error, exam } = usePlayer();
+  if (!entry) return null;
+  const phase = error ? 'failed' : (status?.phase ?? 'preparing');
+  return (
+    <section
+      ref={trackHeight}
+      className="task-strip"
+      aria-label={t('strip')}
+      data-id="region/task"
+      data-phase={phase}
+    >
+      {exam ? <ExamHead exam={exam} lesson={entry.lesson.id} /> : <LessonHead entry={entry} />}
+      {phase === 'preparing' && <output className="task-text dim">{t('preparing')}</output>}
+      {error && (
+        <div className="task-text" role="alert">
+          <p className="task-warning">{t('failed')}</p>
+          <Verbatim>{error}</Verbatim>
+        </div>
+      )}
+      {!error && status && <TaskBody entry={entry} status={status} />}
+      <StripMenu entry={entry} />
+    </section>
+  );
+}

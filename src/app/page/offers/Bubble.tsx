@@ -1,0 +1,98 @@
+import { X } from 'lucide-react';
+import type { ReactNode, SyntheticEvent } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
+import { AFTER_APPLY } from '../../panels/editor/Outcome.tsx';
+import type { Box } from '../../base/graph/layout.ts';
+import './offers.css';
+import { placeBubble } from './placeBubble.ts';
+
+/** Interval at which the bubble follows a map that was moved or resized, ms. */
+const FOLLOW_MS = 200;
+
+function boxOf(element: Element): Box {
+  const { x, y, width: w, height: h } = element.getBoundingClientRect();
+  return { x, y, w, h };
+}
+
+/** Returns the room between a phone's file tabs and Apply. */
+function spareBox(): Box | undefined {
+  const [text, apply] = ['.editor-text', '.apply-row'].map((part) =>
+    document.querySelector(`.narrow ${part}`),
+  );
+  if (!text || !apply) return undefined;
+  const box = boxOf(text);
+  return { ...box, h: boxOf(apply).y - box.y };
+}
+
+function place(bubble: HTMLElement, pods: readonly PodRow[]): void {
+  const map = document.querySelector('[data-id="region/cluster"]') ?? document.body;
+  const boxesOf = (id: (pod: PodRow) => string): readonly Box[] =>
+    pods.flatMap((pod) => map.querySelector(`[data-id="${id(pod)}"]`) ?? []).map(boxOf);
+  const cards = boxesOf((pod) => `Pod/${pod.namespace}/${pod.name}`);
+  const ceiling = Math.min(...boxesOf((pod) => `Node/${pod.node}`).map((node) => node.y));
+  const room = boxOf(map);
+  bubble.style.setProperty('--room', `${room.w}px`);
+  const size = { w: bubble.offsetWidth, h: bubble.offsetHeight };
+  const { x, y, side, tip } = placeBubble(size, cards, room, { ceiling, spare: spareBox() });
+  Object.assign(bubble.style, { left: `${x}px`, top: `${y}px` });
+  bubble.style.setProperty('--tip', `${tip}px`);
+  bubble.setAttribute('data-side', side);
+}
+
+/** On a phone the editor comes and goes. */
+function findSlot(): HTMLElement {
+  return document.getElementById(AFTER_APPLY) ?? document.body;
+}
+
+/** Gives the focus back to Apply before a key closes the bubble. */
+function returnFocus(): void {
+  document.querySelector<HTMLElement>('[data-id="button/apply"]')?.focus();
+}
+
+/** React passes a portal's events to the map, which would take them for its own. */
+function keepFromMap(e: SyntheticEvent): void {
+  e.stopPropagation();
+}
+
+interface Props {
+  readonly name: string;
+  /** The Pods that it points to and must not cover. */
+  readonly pods: readonly PodRow[];
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+/** Renders buttons beside Pods on the map. In the document they follow Apply, as in the Tab order. */
+export function Bubble({ name, pods, onClose, children }: Props) {
+  const { t } = useTranslation('offers');
+  const bubble = useRef<HTMLFieldSetElement>(null);
+  const [slot, setSlot] = useState(findSlot);
+  useLayoutEffect(() => {
+    const follow = (): void => {
+      if (findSlot() !== slot) setSlot(findSlot());
+      else place(bubble.current!, pods);
+    };
+    follow();
+    const timer = window.setInterval(follow, FOLLOW_MS);
+    return () => window.clearInterval(timer);
+  }, [pods, slot]);
+  return createPortal(
+    <fieldset
+      ref={bubble}
+      className="offer-bubble"
+      aria-label={name}
+      onClickCapture={(e) => e.detail === 0 && returnFocus()}
+      onKeyDownCapture={(e) => e.key === 'Escape' && returnFocus()}
+      onPointerDown={keepFromMap}
+    >
+      {children}
+      <button type="button" className="offer-close" aria-label={t('close')} onClick={onClose}>
+        <X size={12} aria-hidden />
+      </button>
+    </fieldset>,
+    slot,
+  );
+}

@@ -1,0 +1,72 @@
+import { MoveRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { startFirstSteps } from '../lessons/startFirstSteps.ts';
+import { Bubble } from './Bubble.tsx';
+import type { Offer } from './offers.ts';
+
+function PodTile({ mark = 'ready' }: { mark?: 'ready' | 'error' }) {
+  return (
+    <span className="offer-pod" data-mark={mark}>
+      <Mark name={mark} />
+    </span>
+  );
+}
+
+const PICTURES: Readonly<Record<Offer, ReactNode>> = {
+  three: [1, 2, 3].map((n) => <PodTile key={n} />),
+  request: (
+    <>
+      <PodTile />
+      <span className="offer-packet" />
+      <PodTile />
+    </>
+  ),
+  break: (
+    <>
+      <PodTile mark="error" />
+      <MoveRight size={26} strokeWidth={1.75} />
+      <PodTile />
+    </>
+  ),
+};
+
+interface Props {
+  readonly pods: readonly PodRow[];
+  readonly left: readonly Offer[];
+  readonly onTake: (offer: Offer) => void;
+  readonly onClose: () => void;
+}
+
+/** Renders the offers that are left, each with a picture of what it does, and a link to the first course. */
+export function OfferCards({ pods, left, onTake, onClose }: Props) {
+  const { t } = useTranslation('offers');
+  return (
+    <Bubble name={t('name')} pods={pods} onClose={onClose}>
+      {left.map((offer) => (
+        <button
+          key={offer}
+          type="button"
+          className="offer"
+          data-id={`offer/${offer}`}
+          onClick={() => onTake(offer)}
+        >
+          <span className="offer-picture" aria-hidden>
+            {PICTURES[offer]}
+          </span>
+          <b>{t(offer)}</b> {t(`${offer}.how`)}
+        </button>
+      ))}
+      <button
+        type="button"
+        className="link offer-course"
+        data-id="button/first-steps"
+        onClick={() => void startFirstSteps()}
+      >
+        {t('course.invite')}
+      </button>
+    </Bubble>
+  );
+}

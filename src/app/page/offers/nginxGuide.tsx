@@ -1,0 +1,99 @@
+import type { PodRow } from '../../../protocol/rows.ts';
+import { startFirstSteps } from '../lessons/startFirstSteps.ts';
+import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+import { FIRST_FILE } from '../../base/stores/editorStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import type { Scene } from '../../base/stores/Scene.ts';
+import type { Hop } from '../../base/story/Hop.ts';
+import type { Guide } from './Guide.ts';
+import { OfferCards } from './OfferCards.tsx';
+import type { Offer } from './offers.ts';
+import { isOffered, OFFERS } from './offers.ts';
+import { quiet } from './onQuiet.ts';
+
+/** The caption's link after the last offer. */
+const COURSE = { text: 'offers:course', act: () => void startFirstSteps() };
+
+function ownPods({ pods }: ClusterView): readonly PodRow[] {
+  const namespace = namespaceOf(useContextOf.getState());
+  return [...pods.values()].filter((p) => p.namespace === namespace);
+}
+
+function nginxPods(cluster: ClusterView): readonly PodRow[] {
+  return ownPods(cluster).filter((p) => p.labels['app'] === 'nginx');
+}
+
+function watchAgain(): void {
+  director.look(1);
+  const stop = usePlayback.subscribe(({ seeking }) => {
+    if (seeking !== 0) return;
+    stop();
+    director.play();
+  });
+}
+
+/** The three offers for the first nginx. Those not yet taken come back after each. */
+class NginxGuide implements Guide {
+  busy = false;
+  #left = Object.keys(OFFERS) as Offer[];
+  /** What the caption reports: the offer that was taken last, if it worked. */
+  #done: Offer | 'first' | 'failed' = 'first';
+
+  wrote({ text }: EditorFile): boolean {
+    return this.busy && isOffered(text);
+  }
+
+  opensAt({ code, params }: Hop): boolean {
+    const isReady = code === 'request.status' && params['note'] === 'Running, ready';
+    return isReady && this.#done === 'first' && !this.busy && params['kind'] === 'Pod';
+  }
+
+  isDue(): boolean {
+    const pods = nginxPods(readCluster());
+    if (this.#done === 'break' && pods.every((p) => p.restarts === 0)) return false;
+    return this.#done !== 'failed' && pods.length > 0 && pods.every((p) => p.class === 'good');
+  }
+
+  scene(dismiss: () => void): Scene {
+    const pods = nginxPods(readCluster());
+    const left = this.#left;
+    const cards = { pods: ownPods(readCluster()), left };
+    // After other offers, the newest story is not the one that the caption reports.
+    const replays = this.#done === 'first' || this.#done === 'break';
+    const caption = `offers:${left.length > 0 ? 'next' : 'end'}.${this.#done}`;
+    const params = { node: pods[0]?.node ?? '', pods: pods.length };
+    const onTake = (offer: Offer): void => void this.#take(offer);
+    return {
+      kind: 'offers',
+      beats: [{ name: 'offers:name', caption, params, ms: 0, result: 'good' }],
+      OnMap: () => left.length > 0 && <OfferCards {...cards} onTake={onTake} onClose={dismiss} />,
+      staysWhile: (cluster) => pods.some((p) => cluster.pods.get(p.uid)),
+      ...(replays && { link: { text: 'offers:again', act: watchAgain } }),
+      ...(left.length === 0 && { link: COURSE }),
+    };
+  }
+
+  async #take(offer: Offer): Promise<void> {
+    const [pod] = nginxPods(readCluster());
+    if (!pod) return;
+    this.busy = true;
+    this.#left = this.#left.filter((o) => o !== offer);
+    director.scenes.close();
+    director.play();
+    this.#done = (await OFFERS[offer](pod).catch(() => false)) ? offer : 'failed';
+    await quiet();
+    this.busy = false;
+  }
+}
+
+/** Returns the guide for the first file, unless a workload runs nginx already. */
+export function nginxGuide(file: EditorFile): Guide | undefined {
+  const isFirst = file.text.trim() === FIRST_FILE.text;
+  return isFirst && nginxPods(readCluster()).every((p) => p.owner === '')
+    ? new NginxGuide()
+    : undefined;
+}

@@ -1,0 +1,53 @@
+import type { Puzzle } from '../../../protocol/problems.ts';
+import { USUAL_FAULTS } from '../../../scenarios/faults/catalogue.ts';
+import type { UsualFault } from '../../../scenarios/faults/UsualFault.ts';
+import { forNode } from '../../../scenarios/faults/UsualFault.ts';
+import { Shell } from '../../../terminal/Shell.ts';
+import { clusters, kubeconfig } from '../../base/session/clusters.ts';
+import { followPuzzle } from '../../base/session/followPuzzle.ts';
+import { session } from '../../base/session/session.ts';
+import { sessionTransport } from '../../base/session/transport.ts';
+
+/** Returns the faults of a machine and of the add-ons. A control-plane node also has those of a worker. */
+export function faultsOn(isControlPlane: boolean): readonly UsualFault[] {
+  return USUAL_FAULTS.filter(
+    ({ on, breaks }) => isControlPlane || on === 'worker' || !breaks.join().includes('{node}'),
+  );
+}
+
+/** Runs lines until one fails, and returns its errors. */
+async function runAll(lines: readonly string[], background: boolean): Promise<string | undefined> {
+  const transport = sessionTransport({ run: true, hurry: true, background });
+  const shell = new Shell(transport, { config: kubeconfig, clusters });
+  let errors = '';
+  const err = (text: string): void => void (errors += text);
+  const io = { out: () => undefined, err, clear: () => undefined };
+  for (const line of lines) {
+    if ((await shell.run(`${line}\n`, io, new AbortController().signal)) !== 0) return errors;
+  }
+  return undefined;
+}
+
+function mark(step: 'begin' | 'puzzle' | 'end' | 'reveal', fault: string, machine: string) {
+  return session.order({ ask: 'command', command: { do: 'break', step, fault, machine } });
+}
+
+/** Shows the cause of a puzzle from now on. */
+export async function reveal({ fault, machine }: Pick<Puzzle, 'fault' | 'machine'>): Promise<void> {
+  await mark('reveal', fault, machine);
+  await followPuzzle();
+}
+
+/** Causes a fault as one step of Undo. Resolves to the errors of a command that has failed. */
+export async function breakIt(
+  { id, breaks }: UsualFault,
+  machine: string,
+  isPuzzle: boolean,
+): Promise<string | undefined> {
+  await mark(isPuzzle ? 'puzzle' : 'begin', id, machine);
+  await followPuzzle();
+  const lines = breaks.map((line) => forNode(line, machine));
+  const errors = await runAll(lines, isPuzzle).finally(() => mark('end', id, machine));
+  if (errors !== undefined && isPuzzle) await reveal({ fault: id, machine });
+  return errors;
+}

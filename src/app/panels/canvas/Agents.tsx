@@ -1,0 +1,89 @@
+import { useTranslation } from 'react-i18next';
+import type { Box, Layout, Place } from '../../base/graph/layout.ts';
+import type { Interior } from '../../base/graph/stations.ts';
+import { isFolded } from '../../base/graph/stations.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { proxyMark } from '../../base/kit/proxyMark.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { proxyModes } from '../../base/stores/proxyModes.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { boxStyle } from './boxStyle.ts';
+import { isAgentDrawn } from './isAgentDrawn.ts';
+
+const BINARIES = ['kubelet', 'kube-proxy', 'containerd'];
+/** A station of this width has no text. */
+const DOT_W = 10;
+
+interface AgentProps {
+  readonly place: Place;
+  readonly l: Layout;
+  readonly binary: string;
+  readonly box: Box;
+}
+
+function Agent({ place, l, binary, box }: AgentProps) {
+  const { t } = useTranslation('canvas');
+  const machine = place.name;
+  const id = `${machine}/${binary}`;
+  const folded = isFolded(l, id);
+  const drawn = useCluster((s) => isAgentDrawn(s, id, folded));
+  const state = useCluster((s) => s.components[id]?.state);
+  const symptom = useCluster((s) => s.components[id]?.symptom?.kind);
+  // The mode is written only while the nodes have different ones.
+  const mode = useCluster((s) =>
+    binary === 'kube-proxy' && proxyModes(s).includes(',') ? (s.components[id]?.detail ?? '') : '',
+  );
+  const selected = useView((s) => s.selected === id);
+  const select = useView((s) => s.select);
+  if (!drawn) return null;
+  const word = state ? t(`state.${state}`) : t('booting');
+  const said = [word, mode].filter(Boolean).join(', ');
+  const runtime = binary === 'containerd';
+  const text = runtime ? t(place.narrow ? 'runtime.short' : 'runtime') : mode || binary;
+  const dot = box.w <= DOT_W;
+  const classes = [runtime ? 'runtime' : 'port', dot ? 'spot-only' : '', `b-${binary}`, state];
+  return (
+    <li
+      className={`${classes.join(' ')} ${selected ? 'sel' : ''} ${symptom ? 'stuck' : ''}`}
+      style={boxStyle(box)}
+      data-id={id}
+      data-actor={id}
+      aria-label={state ? t('componentItem', { binary, machine, state: said }) : binary}
+      title={symptom && t(`symptom.${symptom}`)}
+    >
+      <button
+        type="button"
+        className="nopan"
+        data-part={binary}
+        tabIndex={-1}
+        title={dot ? text : t('menu.hint')}
+        onClick={() => select(id)}
+      >
+        {!dot && state === 'down' && <Mark name="c-down" size={12} />}
+        {!dot && state !== 'down' && mode !== '' && <Mark name={proxyMark(mode)} size={10} />}
+        {!dot && text}
+      </button>
+    </li>
+  );
+}
+
+/** A machine's kubelet, kube-proxy and container runtime. */
+export function Agents({
+  place,
+  l,
+  stations,
+}: {
+  place: Place;
+  l: Layout;
+  stations: Interior['stations'];
+}) {
+  const { t } = useTranslation('canvas');
+  return (
+    <ul className="ports" aria-label={t('agentsOf', { node: place.name })}>
+      {BINARIES.map((binary) => {
+        const box = stations[binary];
+        return box && <Agent key={binary} place={place} l={l} binary={binary} box={box} />;
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,115 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { roomIn } from '../../base/graph/focus.ts';
+import type { Layout, Level, Room } from '../../base/graph/layout.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { isSystem } from '../../base/stores/isSystem.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { isPlain, useMotion } from '../../base/stores/motion.ts';
+import { useProblems } from '../../base/stores/problemStore.ts';
+import { useScene } from '../../base/stores/sceneStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { ApplyLine } from './ApplyLine.tsx';
+import { DotMap } from './DotMap.tsx';
+import { Explainer } from './explain/Explainer.tsx';
+import { Legend } from './Legend.tsx';
+import { LevelChoice } from './LevelChoice.tsx';
+import { MapTools } from './MapTools.tsx';
+import { Stage } from './Stage.tsx';
+import { useCamera } from './useCamera.ts';
+import type { ExpectedMachines } from './useLayout.ts';
+import { useLayout } from './useLayout.ts';
+import { useLevel } from './useLevel.ts';
+import { useProbeTicks } from './useProbeTicks.ts';
+import { useSize } from '../../base/kit/useSize.ts';
+import { useSpatialKeys } from './useSpatialKeys.ts';
+import { useThingMenu } from './useThingMenu.tsx';
+
+const UsageLines = late(async () => (await import('./UsageLines.tsx')).UsageLines);
+const MapProblems = late(
+  withTexts(
+    ['problems'],
+    async () => (await import('../../views/application/problems/MapProblems.tsx')).MapProblems,
+  ),
+);
+
+/** A smaller map has no legend. */
+const LEGEND_FROM = { width: 620, height: 400 };
+/** Height of the strip below the map, for the legend and the choice of level. */
+const STRIP_PX = 32;
+/** In a larger panel the whole picture grows. */
+const PLENTY = { width: 1100, height: 720 };
+
+/** A phone's map that is this little smaller needs no zoom tools, which would cover its foot. */
+const NARROW_SHRINK = 1.12;
+
+/** Hundreds of tiles are laid out anew only in steps of this size while the panel is resized. */
+const TILE_STEP = 32;
+
+function roomFor(level: Level, width: number, height: number): Room {
+  const step = level === 'card' ? 1 : TILE_STEP;
+  return roomIn({ width: width - (width % step), height: height - (height % step) }, PLENTY);
+}
+
+/** Returns the zoom below which the map is not fitted; the rest is then reached by dragging. */
+function leastZoom(l: Layout, width: number, lesson: boolean): number | undefined {
+  if (l.narrow && l.rows.length > 1) return width / l.width;
+  return lesson && l.level === 'card' && l.width <= width ? 1 : undefined;
+}
+
+/** Renders the live cluster: a map of machines, components, Pods and their messages. */
+export function Canvas({ machines }: { machines: ExpectedMachines }) {
+  const { t } = useTranslation('canvas');
+  const { level, chosen, choose, look, forget, large } = useLevel();
+  const [section, setSection] = useState<HTMLElement | null>(null);
+  const { width, height } = useSize(section);
+  const details = useView((s) => s.details);
+  const legend = details && width >= LEGEND_FROM.width && height >= LEGEND_FROM.height;
+  const levels = large || chosen !== undefined;
+  const strip = legend || levels;
+  const room = roomFor(level, width, height - (strip ? STRIP_PX : 0));
+  const l = useLayout(machines, level, room);
+  const camera = useCamera(l, look, forget, leastZoom(l, width, useLessonOpen()));
+  const { setBox } = camera;
+  const keys = useSpatialKeys();
+  const menu = useThingMenu(section);
+  const plain = useMotion(isPlain);
+  const showsUsage = useCluster(
+    (s) => details && level === 'card' && [...s.pods.values()].some((p) => !isSystem(p.namespace)),
+  );
+  const isFailing = useProblems((all) => all.some((p) => p.component));
+  const inScene = useScene((s) => s.scene !== undefined);
+  useProbeTicks(section);
+  const diagram = level !== 'dot' && width > 0;
+  const isShrunk = Math.max(l.width / width, l.height / height) > (l.narrow ? NARROW_SHRINK : 1);
+  const tools = camera.moved || isShrunk || (details && !l.narrow);
+  return (
+    <section
+      className={strip ? 'canvas with-strip' : 'canvas'}
+      aria-label={t('cluster')}
+      data-id="region/cluster"
+      data-level={level}
+      data-narrow={l.narrow}
+      data-motion={plain ? 'plain' : 'full'}
+      ref={setSection}
+      {...keys}
+    >
+      {level === 'dot' && width > 0 && <DotMap width={width} height={height} />}
+      {diagram && (
+        <div className="stage" ref={setBox}>
+          <Stage l={l} camera={camera} />
+        </div>
+      )}
+      {diagram && legend && <Legend usage={showsUsage} />}
+      {diagram && tools && <MapTools camera={camera} />}
+      {levels && <LevelChoice chosen={chosen} choose={choose} />}
+      {diagram && section && !camera.moved && !l.narrow && <ApplyLine map={section} l={l} />}
+      {section && <Explainer map={section} l={l} />}
+      {showsUsage && section && <UsageLines map={section} />}
+      {diagram && section && isFailing && !inScene && <MapProblems map={section} l={l} />}
+      {menu}
+    </section>
+  );
+}

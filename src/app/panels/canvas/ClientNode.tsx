@@ -1,0 +1,38 @@
+import { Globe, SquareTerminal } from 'lucide-react';
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useView } from '../../base/stores/viewStore.ts';
+
+const ICON = { className: 'ic', size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Renders the browser client, which leads to the docked browser of the view Application. */
+function Browser() {
+  const { t } = useTranslation('canvas');
+  return (
+    <li className="who browser" data-actor="client/browser">
+      <button
+        type="button"
+        className="nopan"
+        data-id="button/visit"
+        title={t('visit.hint')}
+        onClick={() => useView.setState({ view: 'application' })}
+      >
+        <Globe {...ICON} />
+        {t('browser')}
+      </button>
+    </li>
+  );
+}
+
+/** A client outside the cluster: kubectl at the API line, a browser at the Pod network. */
+export const ClientNode = memo(function ClientNode({ data }: { data: { which: string } }) {
+  if (data.which === 'browser') return <Browser />;
+  return (
+    <li className="who" data-id="client/kubectl" data-actor="client/kubectl">
+      <button type="button" className="nopan" data-part="kubectl" tabIndex={-1}>
+        <SquareTerminal {...ICON} />
+        kubectl
+      </button>
+    </li>
+  );
+});

@@ -1,0 +1,162 @@
+import { useStore } from '@xyflow/react';
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import type { KinLine } from '../../base/graph/kin.ts';
+import { kinOf } from '../../base/graph/kin.ts';
+import type { Layout } from '../../base/graph/layout.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useLateSelection } from '../../base/stores/useLateSelection.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+
+interface Drawn {
+  readonly line: KinLine;
+  readonly d: string;
+  /** Where the path leaves the API line. Is undefined when the path runs elsewhere. */
+  readonly label: readonly [x: number, y: number] | undefined;
+}
+
+const NONE: readonly Drawn[] = [];
+const FOLLOW_MS = 500;
+
+function elementOf(root: Element, uid: string): Element | null {
+  const id = CSS.escape(uid);
+  return root.querySelector(`[data-kin="${id}"], [data-uid="${id}"]`);
+}
+
+function scrolledAway(row: Element): boolean {
+  const list = row.closest('.shelf > ul')?.getBoundingClientRect();
+  const { top, bottom } = row.getBoundingClientRect();
+  return list !== undefined && (top + 4 > list.bottom || bottom - 4 < list.top);
+}
+
+/** Offsets of a path: below the API line, and to the left of a card. */
+const BELOW = 10;
+const BESIDE = 5;
+
+/**
+ * Returns a line's path: within the shelf, down its left edge; to a Pod, along the API line and
+ * down the gap beside its card.
+ */
+function wayOf(l: Layout, a: DOMRect, b: DOMRect, card: string): Pick<Drawn, 'd' | 'label'> {
+  const ay = a.y + a.height / 2;
+  const by = b.y + b.height / 2;
+  const place = l.places.get(card);
+  if (!place) return { d: `M${a.left} ${ay}h-2V${by}H${b.left}`, label: undefined };
+  const x = place.x - BESIDE;
+  if (x - a.right < 2 * BESIDE + 6 && !place.controlPlane) {
+    return { d: `M${a.right} ${ay}H${x}V${by}H${b.left}`, label: undefined };
+  }
+  const bus = place.row > 0 ? l.rows[place.row]!.apiY + BELOW : l.bands.workers.y - 4;
+  const out = l.bands.workers.x + l.gutter - BESIDE;
+  return { d: `M${a.right} ${ay}H${out}V${bus}H${x}V${by}H${b.left}`, label: [x, bus] };
+}
+
+/** Rectangles in the diagram's own pixels. */
+function measure(l: Layout, root: Element, lines: readonly KinLine[]): readonly Drawn[] {
+  const view = root.querySelector('.react-flow__viewport');
+  const origin = view?.getBoundingClientRect();
+  if (!view || !origin) return [];
+  const zoom = new DOMMatrix(getComputedStyle(view).transform).a || 1;
+  const rect = (el: Element): DOMRect => {
+    const r = el.getBoundingClientRect();
+    const x = (r.x - origin.x) / zoom;
+    return new DOMRect(x, (r.y - origin.y) / zoom, r.width / zoom, r.height / zoom);
+  };
+  const drawn: Drawn[] = [];
+  for (const line of lines) {
+    const from = elementOf(root, line.from);
+    const to = elementOf(root, line.to);
+    if (!from || !to || scrolledAway(from) || scrolledAway(to)) continue;
+    const a = rect(from);
+    const card = to.closest<HTMLElement>('.host')?.dataset['id']?.slice('Node/'.length) ?? '';
+    drawn.push({ line, ...wayOf(l, a, rect(to), card) });
+  }
+  return lines.length === 0 ? NONE : drawn;
+}
+
+/** Returns a line's string key, so that equal lines are not redrawn. */
+function keyOf({ why, from, to }: KinLine): string {
+  return `${why} ${from} ${to}`;
+}
+
+function lineOf(key: string): KinLine {
+  const [why, from = '', to = ''] = key.split(' ');
+  return { why: why === 'owns' ? why : 'selects', from, to };
+}
+
+function useLines(l: Layout): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
+  const selected = useLateSelection();
+  const uid = useView((s) => s.hovered) || selected;
+  const hidden = useCausesHidden();
+  const isShown = (line: KinLine): boolean => !hidden || line.why === 'owns';
+  const keys = useCluster(
+    useShallow((s) => kinOf(uid, s.objects, s.pods).filter(isShown).map(keyOf)),
+  );
+  const lines = useMemo(() => keys.map(lineOf), [keys]);
+  const root = useStore((s) => s.domNode);
+  const [drawn, setDrawn] = useState<readonly Drawn[]>(NONE);
+  useEffect(() => {
+    if (!root || lines.length === 0) return;
+    let kin: readonly Element[] = [];
+    const update = (): void => {
+      const next = measure(l, root, lines);
+      setDrawn((old) =>
+        old.length === next.length &&
+        old.every((x, i) => x.d === next[i]!.d && x.line === next[i]!.line)
+          ? old
+          : next,
+      );
+    };
+    // Rows move when other Pods come, go or change their height.
+    const timer = window.setInterval(update, FOLLOW_MS);
+    const asked = requestAnimationFrame(() => {
+      update();
+      kin = lines.flatMap((x) => elementOf(root, x.to) ?? []);
+      for (const el of kin) el.classList.add('kin');
+    });
+    return () => {
+      cancelAnimationFrame(asked);
+      window.clearInterval(timer);
+      for (const el of kin) el.classList.remove('kin');
+    };
+  }, [root, lines, l]);
+  return { lines, drawn: drawn.filter((x) => lines.includes(x.line)) };
+}
+
+/** Renders dotted owner and selector lines while something is selected or hovered. */
+export function KinLines({ l }: { l: Layout }) {
+  const { t } = useTranslation('canvas');
+  const { lines, drawn } = useLines(l);
+  if (drawn.length === 0) return null;
+  const counts = new Map<string, { n: number; at: Drawn['label']; why: KinLine['why'] }>();
+  const labels = new Map(drawn.map((x) => [x.line, x.label]));
+  for (const line of lines) {
+    const key = `${line.from} ${line.why}`;
+    const known = counts.get(key);
+    counts.set(key, { n: (known?.n ?? 0) + 1, at: known?.at ?? labels.get(line), why: line.why });
+  }
+  return (
+    <>
+      <svg className="wires kinlines" width={l.width} height={l.height} aria-hidden="true">
+        {drawn.map((x) => (
+          <path key={`${x.line.from}${x.line.to}`} className={x.line.why} d={x.d} />
+        ))}
+      </svg>
+      {[...counts].map(
+        ([key, { n, at, why }]) =>
+          at && (
+            <span
+              key={key}
+              className="kinlabel"
+              style={{ left: at[0], top: at[1] }}
+              aria-hidden="true"
+            >
+              {t(why)} {n}
+            </span>
+          ),
+      )}
+    </>
+  );
+}

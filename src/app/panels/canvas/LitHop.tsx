@@ -1,0 +1,52 @@
+import { useEffect, useEffectEvent } from 'react';
+import type { Layout } from '../../base/graph/layout.ts';
+import { pathOf } from '../../base/graph/route.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { traffic } from '../../base/stores/traffic.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { boxStyle } from './boxStyle.ts';
+import { useEndedProcess } from './useEndedProcess.ts';
+import { useLitEnds } from './useLitEnds.ts';
+import { useLitWays } from './useLitWays.ts';
+
+/** Renders the highlighted hop: its line with a halo, its ends and its flag. */
+export function LitHop({ l }: { l: Layout }) {
+  const { hop, pairs, routes, flag } = useLitWays(l);
+  const travels = usePlayback((p) => p.travels);
+  const openMessage = useView((s) => s.openMessage);
+  useLitEnds(hop);
+  useEndedProcess(hop);
+  // A new layout does not send the mark again.
+  const currentPairs = useEffectEvent(() => pairs);
+  useEffect(() => {
+    if (hop && travels) traffic.send(currentPairs(), hop);
+    else traffic.clearLit();
+  }, [hop, travels]);
+  const [first] = routes;
+  if (!hop || !first) return null;
+  const hue = hop.failed ? 'fail' : first.kind;
+  return (
+    <>
+      <svg className="wires lit" width={l.width} height={l.height} aria-hidden="true">
+        {[...new Set(routes.map(pathOf))].map((d) => (
+          <g key={d} className={`w-${hue}`}>
+            <path className="halo" d={d} />
+            <path className="core" d={d} />
+          </g>
+        ))}
+      </svg>
+      {flag && (
+        <button
+          type="button"
+          tabIndex={-1}
+          className={`flag nopan ${hue}`}
+          style={boxStyle(flag.box)}
+          aria-hidden="true"
+          onClick={() => openMessage(undefined)}
+        >
+          {flag.text}
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+import { useTranslation } from 'react-i18next';
+import type { NodeRow } from '../../../protocol/rows.ts';
+import type { Box } from '../../base/graph/layout.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { boxStyle } from './boxStyle.ts';
+import { nodeMark } from './nodeStatus.ts';
+import { Version } from './Version.tsx';
+
+/** Renders what is wrong with a node in one word, or else with Details its address. */
+function Note({ node }: { node: NodeRow }) {
+  const { t } = useTranslation('canvas');
+  const details = useView((s) => s.details);
+  if (!node.powered) return <span className="note-word fail">{t('poweredOff')}</span>;
+  if (node.prepared) return details && <span className="ip">{node.ip}</span>;
+  if (node.status === 'NotReady' || node.status === 'Unknown') {
+    return <span className="note-word fail">NotReady</span>;
+  }
+  if (!node.schedulable) return <span className="note-word">{t('cordoned')}</span>;
+  if (node.pressure.length > 0) return <span className="note-word wait">{node.pressure[0]}</span>;
+  return details && <span className="ip">{node.ip}</span>;
+}
+
+/** Name and state of a machine. Choosing it opens the Node in the inspector. */
+export function MachineHead({ name, box, part }: { name: string; box: Box; part: string }) {
+  const { t } = useTranslation('canvas');
+  const node = useCluster((s) => s.nodes[name]);
+  const select = useView((s) => s.select);
+  const present = node && node.status !== 'Absent' && !node.prepared;
+  return (
+    <button
+      type="button"
+      className="hh nopan"
+      style={boxStyle(box)}
+      data-part={part}
+      tabIndex={-1}
+      title={t('menu.hint')}
+      onClick={() => select(`Node/${name}`)}
+    >
+      <Mark name={present ? nodeMark(node) : 'c-stand'} size={15} />
+      <b className="cut">{name}</b>
+      {present && <Version of={node.version} />}
+      {node && node.pressure.length > 0 && (
+        <span className="pressure" title={node.pressure.join(', ')}>
+          <Mark name="n-pressure" />
+        </span>
+      )}
+      {node && <Note node={node} />}
+    </button>
+  );
+}

@@ -1,0 +1,33 @@
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { unwired } from '../../base/graph/joining.ts';
+import { namePlates } from '../../base/graph/labels.ts';
+import type { Layout } from '../../base/graph/layout.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { boxStyle } from './boxStyle.ts';
+
+/** Renders the names of the three lines. */
+export const Plates = memo(function Plates({ l }: { l: Layout }) {
+  const { t } = useTranslation('canvas');
+  const hasRaft = useCluster((s) => {
+    const members = Object.values(s.nodes).filter((n) => n.controlPlane);
+    return members.length !== 2 || !members.some((n) => unwired(s).includes(`${n.name}/etcd`));
+  });
+  const plates = Object.entries(namePlates(l)).filter(([line]) => line !== 'raft' || hasRaft);
+  const names: Readonly<Record<string, string>> = {
+    raft: 'Raft',
+    api: 'API',
+    data: t('podNetwork'),
+  };
+  return (
+    <div className="plates">
+      {plates.map(([line, box]) => (
+        <span key={line} className={`plate ${line}`} style={boxStyle(box)} data-id={`part/${line}`}>
+          <button type="button" className="nopan" data-part={line} tabIndex={-1}>
+            {names[line]}
+          </button>
+        </span>
+      ))}
+    </div>
+  );
+});

@@ -1,0 +1,194 @@
+import type { TFunction } from 'i18next';
+import { memo, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
+import type { PodSlot } from '../../base/graph/arrangePods.ts';
+import { podLabel } from '../../base/graph/podLabel.ts';
+import { podMark } from '../../base/graph/podMark.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { WorkloadChip } from '../../base/kit/WorkloadChip.tsx';
+import { showScheduling } from '../../base/session/showScheduling.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
+import { isSystem } from '../../base/stores/isSystem.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { podVersion } from '../../base/stores/podVersion.ts';
+import { useTime } from '../../base/stores/timeStore.ts';
+import { usePod } from '../../base/stores/usePod.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { workloadName, workloadNamed } from '../../base/stores/workloads.ts';
+import { useChangePulse } from './useChangePulse.ts';
+import { usePodName } from './usePodName.ts';
+import { WaitMark } from './WaitMark.tsx';
+import { WaitText } from './WaitText.tsx';
+
+/** For each size: the width that chip, mark and gaps take, and that of an average character, px. */
+const PRINT = {
+  card: { taken: 76, character: 7.7 },
+  row: { taken: 58, character: 6.9 },
+  slim: { taken: 48, character: 6.4 },
+  half: { taken: 42, character: 6.2 },
+} as const;
+/** From this height on a Pod has a second line, and from this width on room for a note in it. */
+const TWO_LINES_H = 36;
+const NOTE_W = 200;
+const WORD_W = 140;
+/** In one line a status is written only in full, after the chip and the start of the name. */
+const WORD_CHARACTER = 6.3;
+const NAME_LEAST_W = 84;
+/** A slimmer system Pod has no chip. */
+const SYSTEM_CHIP_W = 130;
+/** In a slimmer row the second line takes the whole width, below the chip and the mark. */
+const BESIDE_W = 180;
+/** The width of the tag `old` or `new`. */
+const VERSION_W = 34;
+/** The characters that the end of a name (`…x2k4q`) and the frame of a namespace take. */
+const AROUND_TAG = 8;
+
+function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: TFunction<'canvas'>): string {
+  const { status, ready, containers, note } = pod;
+  if (lost) return t('nodeLost', { status });
+  if (pod.wait?.what === 'pull') return t('pulling');
+  if (note === 'volume') return t('awaitsVolume');
+  if (pod.class === 'waiting' && status === 'Running') {
+    return t('notReady', { status, ready, containers });
+  }
+  if (pod.class === 'good' && pod.restarts > 0) {
+    const restarts = t('restarts', { count: pod.restarts });
+    return roomy ? `${status} · ${restarts}` : restarts;
+  }
+  const fits = roomy && !pod.wait && status.length + note.length <= 20;
+  return note !== '' && fits ? `${status} · ${note}` : status;
+}
+
+interface TextProps extends Omit<PodSlot, 'uid' | 'size'> {
+  readonly pod: PodRow;
+  readonly size: keyof typeof PRINT;
+  readonly workload: string;
+  readonly lost: boolean;
+  readonly wait: PodRow['wait'];
+}
+
+/** Renders a Pod's name and, as far as there is room, its namespace and its status. */
+function PodText({ pod, size, w, h, workload, lost, wait }: TextProps) {
+  const { t } = useTranslation('canvas');
+  const foreign = useContextOf((context) => namespaceOf(context) !== pod.namespace);
+  const two = h >= TWO_LINES_H;
+  const quiet = pod.class === 'good' && !lost;
+  const roomy = size !== 'half' && w >= WORD_W;
+  const characters = Math.floor((w - PRINT[size].taken) / PRINT[size].character);
+  const tagFits = workload.length + AROUND_TAG + pod.namespace.length <= characters;
+  const tagged = foreign && (two ? quiet || tagFits : roomy && quiet && !isSystem(pod.namespace));
+  const word = wordOf(pod, lost, two && w >= NOTE_W && !(tagged && quiet), t);
+  const worded = two || (!quiet && roomy && word.length * WORD_CHARACTER + NAME_LEAST_W <= w);
+  const tagBelow = tagged && two && quiet;
+  const beside =
+    (tagged && !tagBelow ? pod.namespace.length + 1 : 0) + (worded && !two ? word.length : 0);
+  const most = characters - beside;
+  const [stem, end] = podLabel(pod.name, workload, Math.max(most, 8));
+  const tag = <span className="ns cut">{pod.namespace}</span>;
+  return (
+    <span className={two ? 'text two' : 'text'}>
+      <span className="line">
+        <span className="fitting">
+          <b className="cut">{stem}</b>
+          {end !== '' && <span className="end">{end}</span>}
+        </span>
+        {tagged && !tagBelow && tag}
+      </span>
+      {worded && (
+        <span className="line status">
+          <span className="fitting w">
+            <span className="cut">{word}</span>
+            {wait && two && <WaitText wait={wait} />}
+          </span>
+          {tagBelow && tag}
+        </span>
+      )}
+    </span>
+  );
+}
+
+/** A Pod: its workload's chip, its name and the mark of its state. */
+export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: boolean }) {
+  const { uid, size, w, h, lost } = props;
+  const { t } = useTranslation('canvas');
+  const row = usePod(uid);
+  const pod = useCausesHidden() && row ? { ...row, note: '' } : row;
+  const workload = useCluster((s) => (pod ? workloadName(pod, s.objects) : ''));
+  const version = useCluster((s) => (pod ? podVersion(pod, s.objects) : ''));
+  const selected = useView((s) => s.selected === uid);
+  const select = useView((s) => s.select);
+  const until = pod?.wait?.until ?? 0;
+  const over = useTime((s) => until <= s.now);
+  const podName = usePodName();
+  const hover = useView((s) => s.hover);
+  const item = useRef<HTMLLIElement>(null);
+  useChangePulse(item, `${pod?.class} ${pod?.status}`);
+  if (!pod) return null;
+  const { namespace, name, status, note } = pod;
+  const mark = lost ? 'unknown' : podMark(pod);
+  const wait = lost || over || pod.class === 'good' ? null : pod.wait;
+  const system = isSystem(namespace);
+  const isTagged = version !== '' && size !== 'chip' && w >= WORD_W;
+  // The cluster's own Pods take none of the workloads' hues.
+  const chip = system
+    ? { letter: name.charAt(0).toUpperCase(), hue: 0 }
+    : workloadNamed(namespace, workload);
+  const classes = [
+    'pod',
+    lost ? 'unknown' : pod.class,
+    system ? 'sys' : '',
+    size === 'row' && w < BESIDE_W ? 'tight' : '',
+    selected ? 'sel' : '',
+  ];
+  return (
+    <li
+      ref={item}
+      className={classes.join(' ')}
+      style={{ width: w, height: h }}
+      data-id={`Pod/${namespace}/${name}`}
+      data-uid={uid}
+      data-size={size}
+      data-version={version || undefined}
+      data-probe={t('probe')}
+      aria-label={podName(pod)}
+      onPointerEnter={() => hover(uid)}
+      onPointerLeave={() => hover('')}
+    >
+      <button
+        type="button"
+        className="nopan"
+        data-usage={uid}
+        data-part="Pod"
+        tabIndex={-1}
+        title={[
+          `${namespace}/${name}`,
+          status,
+          note,
+          version && t(`version.${version}.name`),
+          t('menu.hint'),
+        ]
+          .filter(Boolean)
+          .join('\n')}
+        onClick={() => {
+          select(uid);
+          if (pod.node === '') showScheduling(pod);
+        }}
+      >
+        {(!system || size === 'chip' || w >= SYSTEM_CHIP_W) && (
+          <WorkloadChip letter={chip.letter} hue={chip.hue} />
+        )}
+        {size !== 'chip' && (
+          <PodText {...{ pod, size, h, workload, lost, wait }} w={isTagged ? w - VERSION_W : w} />
+        )}
+        {isTagged && <span className="version">{t(`version.${version}`)}</span>}
+        {wait ? (
+          <WaitMark wait={wait} mark={mark} calm={pod.class === 'finished'} />
+        ) : (
+          <Mark key={mark} name={mark} />
+        )}
+      </button>
+    </li>
+  );
+});

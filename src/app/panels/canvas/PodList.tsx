@@ -1,0 +1,102 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
+import type { Arrangement, Tank } from '../../base/graph/arrangePods.ts';
+import { arrangePods } from '../../base/graph/arrangePods.ts';
+import type { Box } from '../../base/graph/layout.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { isSystem } from '../../base/stores/isSystem.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { boxStyle } from './boxStyle.ts';
+import { PodItem } from './PodItem.tsx';
+import { isAlwaysShown, isGuest } from './shownPods.ts';
+import { useGone } from './useGone.ts';
+import { usePods } from './usePods.ts';
+import { wavesIn } from './Water.tsx';
+
+const FOLDED_PX = 22;
+const MARGINS_FROM_W = 130;
+
+/** Returns whether every Pod has a row of its own. */
+function isRoomy({ slots }: Arrangement): boolean {
+  return slots.length > 0 && slots.every(({ size }) => size !== 'half' && size !== 'chip');
+}
+
+/** Arranges all Pods, or folds the healthy system Pods where they would crowd the user's. */
+function withSystemPods(pods: readonly PodRow[], tank: Tank) {
+  const all = arrangePods(pods, tank);
+  const own = pods.filter((p) => isAlwaysShown(p) || p.uid === tank.selected);
+  if (isRoomy(all) || own.length === pods.length) return { ...all, folded: 0 };
+  const rest = arrangePods(own, { ...tank, h: tank.h - FOLDED_PX });
+  const fits = own.length === 0 || isRoomy(rest);
+  return fits
+    ? { ...rest, folded: pods.length - own.length }
+    : { ...arrangePods(own, tank), folded: 0 };
+}
+
+interface Props {
+  readonly node: string;
+  readonly water: Box;
+  /** Leaves out the cluster's own Pods with Details too. */
+  readonly guestsOnly: boolean;
+}
+
+/** Renders a node's Pods in its water: one floats in the middle, more stack from the top. */
+export function PodList({ node, water, guestsOnly }: Props) {
+  const { t } = useTranslation('canvas');
+  const all = usePods(node);
+  const lost = useCluster((s) => s.nodes[node]?.status === 'Unknown');
+  const selected = useView((s) => (all.some((p) => p.uid === s.selected) ? s.selected : ''));
+  const details = useView((s) => s.details);
+  const system = useView((s) => s.system);
+  const setSystem = useView((s) => s.setSystem);
+  const namespace = useView((s) => s.namespace);
+  const pods = useMemo(() => {
+    const isShown = (p: PodRow): boolean =>
+      guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
+    return all.filter((p) => isShown(p) && (namespace === '' || p.namespace === namespace));
+  }, [all, guestsOnly, details, selected, namespace]);
+  const waves = wavesIn(water);
+  const margin = waves > 0 && water.w >= MARGINS_FROM_W ? 6 : 1;
+  const [w, h] = [water.w - 2 * margin, water.h - waves - 2 * margin];
+  const { slots, more, folded } = useMemo(() => {
+    const tank = { w, h, selected, lost, isSystem };
+    const folds = !system && namespace === '';
+    return folds ? withSystemPods(pods, tank) : { ...arrangePods(pods, tank), folded: 0 };
+  }, [pods, w, h, selected, lost, system, namespace]);
+  const gone = useGone(slots);
+  const single = slots.length + gone.length === 1 && folded === 0;
+  return (
+    <ul
+      className={single ? 'pods single' : 'pods'}
+      style={{ ...boxStyle(water), padding: margin, paddingTop: waves + margin }}
+      aria-label={t('podsOf', { node })}
+    >
+      {slots.map((slot) => (
+        <PodItem key={slot.uid} {...slot} lost={lost} />
+      ))}
+      {more > 0 && (
+        <li className="more" title={t('morePods', { count: more })}>
+          +{more}
+        </li>
+      )}
+      {folded > 0 && (
+        <li className="folded">
+          <button type="button" className="nopan" tabIndex={-1} onClick={() => setSystem(true)}>
+            <Mark name={lost ? 'unknown' : 'ready'} size={13} />
+            {t('systemPods', { count: folded })}
+          </button>
+        </li>
+      )}
+      {gone.map((slot) => (
+        <li
+          key={`gone ${slot.uid}`}
+          className="pod leaving gone"
+          style={{ width: slot.w, height: slot.h }}
+          aria-hidden="true"
+        />
+      ))}
+    </ul>
+  );
+}

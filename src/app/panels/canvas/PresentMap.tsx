@@ -1,0 +1,83 @@
+import type { ReactFlowInstance } from '@xyflow/react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { focusOn, roomIn } from '../../base/graph/focus.ts';
+import { litHop, usePlayback } from '../../base/stores/playback.ts';
+import type { Hop } from '../../base/story/Hop.ts';
+import { faultOf, isFaultOn } from './faultSubject.ts';
+import { Stage } from './Stage.tsx';
+import type { ExpectedMachines } from './useLayout.ts';
+import { useLayout } from './useLayout.ts';
+import { useSize } from '../../base/kit/useSize.ts';
+
+const NONE: readonly never[] = [];
+const FLIGHT_MS = 450;
+/** The map is laid out this small and then enlarged, so that its print is large on a projector. */
+const PLENTY = { width: 840, height: 370 };
+
+function ignore(): void {
+  // The presenter's camera follows the story alone.
+}
+
+/** Outlines the process or the Pod of a fault. React would overwrite a class when its state changes. */
+function useSubjectOutline(box: HTMLElement | null, hop: Hop | undefined): void {
+  const object = usePlayback((p) => faultOf(p)?.object);
+  useEffect(() => {
+    if (object === undefined || !hop) return;
+    const id = CSS.escape(object);
+    const subject = box?.querySelector(`[data-actor="${id}"], [data-id="Pod/${id}"]`);
+    subject?.toggleAttribute('data-subject', true);
+    return () => subject?.removeAttribute('data-subject');
+  }, [box, object, hop]);
+}
+
+/** Renders the presentation map, zoomed to the highlighted hop. All but it and a fault is dimmed. */
+export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spot: boolean }) {
+  const { t } = useTranslation('canvas');
+
+  const [box, setBox] = useState<HTMLElement | null>(null);
+  const { width, height } = useSize(box);
+  const hop = usePlayback(litHop);
+  const l = useLayout(machines, 'card', roomIn({ width, height }, PLENTY));
+  const flow = useRef<ReactFlowInstance>(undefined);
+  const setFlow = useCallback((f: ReactFlowInstance): void => {
+    flow.current = f;
+  }, []);
+  const whole = usePlayback(useShallow((p) => [...l.places.keys()].filter((m) => isFaultOn(p, m))));
+  useSubjectOutline(box, hop);
+  const focus = useMemo(
+    () => focusOn(l, (spot && hop?.pairs) || NONE, { width, height }, whole),
+    [l, hop, spot, width, height, whole],
+  );
+  useEffect(() => {
+    if (width === 0) return;
+    const still = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+    void flow.current?.setViewport(focus, { duration: still ? 0 : FLIGHT_MS });
+  }, [focus, width]);
+  const camera = useMemo(
+    () => ({
+      setBox: ignore,
+      setFlow,
+      moved: false,
+      start: width > 0 ? focus : undefined,
+      fit: ignore,
+      onMove: ignore,
+      onMoveEnd: ignore,
+      zoomBy: ignore,
+    }),
+    [setFlow, focus, width],
+  );
+  return (
+    <section
+      className={`canvas ${spot && hop ? 'spot' : ''}`}
+      aria-label={t('cluster')}
+      data-id="region/cluster"
+      ref={setBox}
+    >
+      <div className="stage">
+        <Stage l={l} camera={camera} bare />
+      </div>
+    </section>
+  );
+}

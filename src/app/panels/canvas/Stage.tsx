@@ -1,0 +1,139 @@
+import type { Node } from '@xyflow/react';
+import { ReactFlow, ViewportPortal } from '@xyflow/react';
+import '@xyflow/react/dist/base.css';
+import type { MouseEvent } from 'react';
+import { memo, useMemo } from 'react';
+import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
+import type { Box, Layout } from '../../base/graph/layout.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
+import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useFirstScreen } from '../../base/stores/firstScreen.ts';
+import { Bands } from './Bands.tsx';
+import './canvas.css';
+import { ClientNode } from './ClientNode.tsx';
+import { FateLayer } from './FateLayer.tsx';
+import { TrafficLayer } from './flying/TrafficLayer.tsx';
+import { KinLines } from './KinLines.tsx';
+import { LitHop } from './LitHop.tsx';
+import { MachineNode } from './MachineNode.tsx';
+import { Plates } from './Plates.tsx';
+import { SceneOnMap } from './SceneOnMap.tsx';
+import { Shelf } from './Shelf.tsx';
+import { TileMarks } from './tiles/TileMarks.tsx';
+import type { Camera } from './useCamera.ts';
+import { WaitingPods } from './WaitingPods.tsx';
+import { WireLayer } from './WireLayer.tsx';
+
+const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
+
+const NODE_TYPES = { machine: MachineNode, client: ClientNode };
+/** In the narrow form, lit routes pass under kubectl. */
+const ABOVE_LIT = 5;
+const FIXED = {
+  draggable: false,
+  selectable: false,
+  focusable: false,
+  style: { pointerEvents: 'all' as const },
+  domAttributes: { 'aria-roledescription': undefined, 'aria-describedby': undefined } as object,
+};
+
+function placed(id: string, type: string, b: Box, data: Record<string, unknown>): Node {
+  const { x, y, w, h } = b;
+  return {
+    id,
+    type,
+    position: { x, y },
+    width: w,
+    height: h,
+    measured: { width: w, height: h },
+    data,
+    ...FIXED,
+    ariaRole: 'list',
+  };
+}
+
+/** One node of the diagram for each machine and client; positions change only with the layout. */
+function useNodes(l: Layout): Node[] {
+  const vacant = useFirstScreen();
+  return useMemo(
+    () => [
+      ...[...l.places.values()].map((place, n) =>
+        placed(place.name, 'machine', place, { place, l, n, vacant }),
+      ),
+      { ...placed('client/kubectl', 'client', l.kubectl, { which: 'kubectl' }), zIndex: ABOVE_LIT },
+      ...(l.details ? [placed('client/browser', 'client', l.browser, { which: 'browser' })] : []),
+    ],
+    [l, vacant],
+  );
+}
+
+/** A click on a card's ground counts as one on its name. */
+function chooseMachine({ target, currentTarget }: MouseEvent): void {
+  if ((target as Element).closest('button')) return;
+  currentTarget.querySelector<HTMLElement>('.hh')?.click();
+}
+
+function hasTags(s: ClusterView): boolean {
+  return (
+    Object.values(s.nodes).some((n) => isUnfinished(n) || n.kubeadm?.state === 'running') ||
+    s.componentIds.some((id) => s.components[id]!.symptom) ||
+    newestOfMixed(s) !== ''
+  );
+}
+
+interface Props {
+  readonly l: Layout;
+  readonly camera: Camera;
+  /** Omits the shelf, for presentations. */
+  readonly bare?: boolean;
+}
+
+/** Renders the diagram: cards, lines, highlights and moving messages. */
+export const Stage = memo(function Stage({ l, camera, bare = false }: Props) {
+  const nodes = useNodes(l);
+  const { start, onMove, onMoveEnd, setFlow } = camera;
+  const isTagged = useCluster(hasTags);
+  if (!start) return null;
+  return (
+    <ReactFlow
+      nodes={nodes}
+      nodeTypes={NODE_TYPES}
+      defaultViewport={start}
+      minZoom={0.05}
+      maxZoom={3}
+      nodesDraggable={false}
+      nodesConnectable={false}
+      nodesFocusable={false}
+      elementsSelectable={false}
+      disableKeyboardA11y
+      zoomOnDoubleClick={false}
+      deleteKeyCode={null}
+      selectionKeyCode={null}
+      multiSelectionKeyCode={null}
+      panActivationKeyCode={null}
+      onlyRenderVisibleElements={nodes.length > 40}
+      proOptions={{ hideAttribution: true }}
+      onNodeClick={chooseMachine}
+      onInit={setFlow}
+      onMove={onMove}
+      onMoveEnd={onMoveEnd}
+    >
+      <ViewportPortal>
+        <Bands l={l} />
+        <WireLayer l={l} />
+        <LitHop l={l} />
+        <Plates l={l} />
+        {!bare && <Shelf l={l} />}
+        <KinLines l={l} />
+        <WaitingPods l={l} />
+        {isTagged && <Tags l={l} />}
+        <FateLayer l={l} />
+        <SceneOnMap l={l} />
+      </ViewportPortal>
+      {l.level === 'tile' && <TileMarks l={l} />}
+      <TrafficLayer l={l} />
+    </ReactFlow>
+  );
+});

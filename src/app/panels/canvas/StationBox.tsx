@@ -1,0 +1,71 @@
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts';
+import type { Box } from '../../base/graph/layout.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { boxStyle } from './boxStyle.ts';
+import { Detail } from './Detail.tsx';
+
+interface Props {
+  readonly machine: string;
+  readonly binary: string;
+  readonly box: Box;
+  /** Its role and counters are written out. */
+  readonly counters: boolean;
+}
+
+/** A component of the control plane. */
+export const StationBox = memo(function StationBox({ machine, binary, box, counters }: Props) {
+  const { t } = useTranslation('canvas');
+  const id = `${machine}/${binary}`;
+  const state = useCluster((s) => s.components[id]?.state);
+  const symptom = useCluster((s) => s.components[id]?.symptom?.kind);
+  const selected = useView((s) => s.selected === id);
+  const select = useView((s) => s.select);
+  const stuck = useCluster((s) => binary === 'etcd' && withoutQuorum(s.components));
+  const lost = stuck && state !== 'down';
+  const word = lost ? t('state.noQuorum') : state ? t(`state.${state}`) : '';
+  const usual = state ? componentMark(binary, state) : 'c-stand';
+  const mark = symptom === 'crashing' ? 'crashloop' : lost ? 'e-noq' : usual;
+  const wide = binary === 'etcd' || binary === 'kube-apiserver';
+  const classes = [
+    'comp',
+    `b-${binary}`,
+    wide ? 'wide' : 'half',
+    wide && counters ? 'counters' : '',
+    state ?? 'booting',
+    lost || symptom ? 'stuck' : '',
+    selected ? 'sel' : '',
+  ];
+  const name = state ? t('componentItem', { binary, machine, state: word }) : binary;
+  return (
+    <li
+      className={classes.join(' ')}
+      style={boxStyle(box)}
+      data-id={id}
+      data-actor={id}
+      aria-label={name}
+      title={symptom && t(`symptom.${symptom}`)}
+    >
+      <button
+        type="button"
+        className="nopan"
+        data-part={binary}
+        tabIndex={-1}
+        title={`${word}\n${t('menu.hint')}`}
+        onClick={() => select(id)}
+      >
+        <span className="t">
+          <Mark name={mark} size={15} />
+          <span className="name">{wide ? binary : t(`short.${binary}`)}</span>
+          {binary === 'etcd' && (counters || (state === 'leader' && !lost)) && (
+            <span className="role">{word}</span>
+          )}
+        </span>
+        {counters && wide && <Detail id={id} />}
+      </button>
+    </li>
+  );
+});

@@ -1,0 +1,31 @@
+import type { CSSProperties } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Layout } from '../../base/graph/layout.ts';
+import { queueOf } from '../../base/graph/queue.ts';
+import { boxStyle } from './boxStyle.ts';
+import { PodItem } from './PodItem.tsx';
+import { usePods } from './usePods.ts';
+
+/** Renders the Pods without a node on the API line, until they are bound. */
+export function WaitingPods({ l }: { l: Layout }) {
+  const { t } = useTranslation('canvas');
+  const pods = usePods('');
+  if (pods.length === 0) return null;
+  const queue = queueOf(l, pods.length);
+  const { shown, podWidth, h } = queue;
+  const size = h > 40 ? 'card' : 'slim';
+  const more = pods.length - shown;
+  const style = { ...boxStyle(queue), '--gap': `${queue.gap}px` } as CSSProperties;
+  return (
+    <ul className="unplaced" style={style} aria-label={t('waitingPods')}>
+      {pods.slice(0, shown).map(({ uid }) => (
+        <PodItem key={uid} uid={uid} size={size} w={podWidth} h={h} lost={false} />
+      ))}
+      {more > 0 && (
+        <li className="more" title={t('morePods', { count: more })}>
+          +{more}
+        </li>
+      )}
+    </ul>
+  );
+}

@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'react';
+import type { Layout } from '../../../base/graph/layout.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { late } from '../../../base/kit/late.tsx';
+import { useScene } from '../../../base/stores/sceneStore.ts';
+
+const Callout = late(withTexts(['kinds'], async () => (await import('./Callout.tsx')).Callout));
+
+/** Returns whether the inspector opens for a part, with its sentence. */
+function isInspected(button: HTMLElement): boolean {
+  return button.closest('.host, .pod') !== null && button.dataset['part'] !== 'cni';
+}
+
+/** Returns the button of the part that was last clicked, until the next press of any other kind. */
+function useClickedPart(map: HTMLElement): HTMLElement | undefined {
+  const [clicked, setClicked] = useState<HTMLElement>();
+  useEffect(() => {
+    const open = (e: MouseEvent): void => {
+      const button = (e.target as Element).closest<HTMLElement>('[data-part]');
+      if (button && !isInspected(button)) setClicked(button);
+    };
+    const close = (): void => setClicked(undefined);
+    const listening = new AbortController();
+    const options = { signal: listening.signal, capture: true, passive: true };
+    map.addEventListener('click', open, options);
+    map.addEventListener('wheel', close, options);
+    window.addEventListener('pointerdown', close, options);
+    window.addEventListener('keydown', close, options);
+    return () => listening.abort();
+  }, [map]);
+  return clicked;
+}
+
+/** Says in one sentence, beside the part that was clicked, what it does, unless the inspector does. */
+export function Explainer({ map, l }: { map: HTMLElement; l: Layout }) {
+  const button = useClickedPart(map);
+  const covered = useScene((s) => s.scene !== undefined && !s.scene.OnMap);
+  return (
+    <div aria-live="polite">
+      {button && !covered && <Callout button={button} map={map} l={l} />}
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+import type { KeyboardEvent } from 'react';
+import { useDeferredValue } from 'react';
+import { useTranslation } from 'react-i18next';
+import '../../../base/kit/fields.css';
+import { LARGE_VIEWS, useLargeView } from '../../../base/stores/largeView.ts';
+import { useWhy } from '../../../base/stores/whyStore.ts';
+import { ControlPlaneChips } from './ControlPlaneChips.tsx';
+import './large.css';
+import { ObjectTable } from './ObjectTable.tsx';
+import { ZoneMap } from './ZoneMap.tsx';
+
+const SEARCH_MAX = 200;
+
+/** Moves the focus from the search field to its results. */
+function enterResults(e: KeyboardEvent<HTMLElement>): void {
+  if (e.key !== 'ArrowDown' && e.key !== 'Enter') return;
+  e.preventDefault();
+  e.currentTarget.closest('section')?.querySelector('table')?.focus();
+}
+
+/** Renders a large cluster: its workers by zone, or a list of its objects that can be searched. */
+export function LargeMap() {
+  const { t } = useTranslation('overview');
+  const { view: chosen, search } = useLargeView();
+  const walking = useWhy((s) => s.view === 'map');
+  // A search from the map looks through all kinds.
+  const view = walking ? 'zones' : chosen === 'zones' && search !== '' ? 'all' : chosen;
+  const shown = useDeferredValue(view);
+  const searched = useDeferredValue(search);
+  return (
+    <section className="canvas large-map" aria-label={t('canvas:cluster')} data-id="region/cluster">
+      <div className="large-tools">
+        <div className="seg" role="radiogroup" aria-label={t('view')}>
+          {LARGE_VIEWS.map((v) => (
+            <label key={v} className={v === view ? 'on' : ''} data-id={`view/${v}`}>
+              <input
+                type="radio"
+                name="large-view"
+                checked={v === view}
+                onChange={() =>
+                  useLargeView.setState({ view: v, search: v === 'zones' ? '' : search })
+                }
+              />
+              {t(`view.${v}`)}
+            </label>
+          ))}
+        </div>
+        <span className="fields">
+          <input
+            type="search"
+            data-id="search/objects"
+            aria-label={t('search')}
+            placeholder={t('search.hint')}
+            spellCheck={false}
+            maxLength={SEARCH_MAX}
+            value={search}
+            onChange={(e) => useLargeView.setState({ search: e.currentTarget.value })}
+            onKeyDown={enterResults}
+          />
+        </span>
+      </div>
+      <ControlPlaneChips />
+      {shown === 'zones' ? <ZoneMap /> : <ObjectTable key={shown} of={shown} search={searched} />}
+    </section>
+  );
+}

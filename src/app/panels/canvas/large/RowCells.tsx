@@ -1,0 +1,55 @@
+import { useTranslation } from 'react-i18next';
+import type { ListRow } from '../../../../protocol/overview.ts';
+import type { ObjectRow, PodRow } from '../../../../protocol/rows.ts';
+import { podMark } from '../../../base/graph/podMark.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { nodeMark, nodeStatus, percentOf } from '../nodeStatus.ts';
+
+function PodStatus({ pod }: { pod: PodRow }) {
+  const { t } = useTranslation('canvas');
+  const { status, ready, containers } = pod;
+  if (pod.class === 'good' || status !== 'Running') return status;
+  return t(pod.class === 'unknown' ? 'nodeLost' : 'notReady', { status, ready, containers });
+}
+
+function Readiness({ object: { ready, wanted } }: { object: ObjectRow }) {
+  return (
+    <>
+      <span className={ready < wanted ? 'readiness short' : 'readiness'}>
+        <i style={{ width: `${Math.min(percentOf(ready, wanted), 100)}%` }} />
+      </span>
+      {formatNumber(ready)}/{formatNumber(wanted)}
+    </>
+  );
+}
+
+/** Renders the cells of a list's row: name, kind, status and place. */
+export function RowCells({ row, withZones }: { row: ListRow; withZones: boolean }) {
+  const { kind, namespace, name, pod, node, object, byZone } = row;
+  const mark = (pod && podMark(pod)) ?? (node && nodeMark(node));
+  return (
+    <>
+      <td className="name" title={name}>
+        {namespace !== '' && <span className="dim">{namespace}/</span>}
+        {name}
+      </td>
+      <td className="kind dim">{kind}</td>
+      <td className="status">
+        {mark && <Mark name={mark} size={14} />}
+        {pod && <PodStatus pod={pod} />}
+        {node && nodeStatus(node)}
+        {object && (object.wanted > 0 ? <Readiness object={object} /> : object.detail)}
+      </td>
+      {withZones ? (
+        byZone?.map((n, i) => (
+          <td key={i} className="number">
+            {formatNumber(n)}
+          </td>
+        ))
+      ) : (
+        <td className="place">{pod?.node ?? node?.zone}</td>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,21 @@
+import type { NodeRow } from '../../../protocol/rows.ts';
+import type { MarkName } from '../../base/kit/marks.ts';
+
+/** The mark of a node's state. */
+export function nodeMark(n: NodeRow): MarkName {
+  if (n.status === 'NotReady' || n.status === 'Unknown') return 'n-notready';
+  // The API still reports Ready, but that is no longer known.
+  if (!n.powered) return 'unknown';
+  return n.schedulable ? 'n-ready' : 'n-cordon';
+}
+
+/** Returns the percentage of a node's allocatable that its Pods request, as in `CPU 26 %`. */
+export function percentOf(requested: number, allocatable: number): number {
+  return allocatable === 0 ? 0 : Math.round((requested / allocatable) * 100);
+}
+
+/** Returns a node's status as `kubectl get nodes` prints it. */
+export function nodeStatus(n: NodeRow): string {
+  const ready = n.status === 'Ready' ? 'Ready' : 'NotReady';
+  return n.schedulable ? ready : `${ready},SchedulingDisabled`;
+}

@@ -1,0 +1,131 @@
+import { useTranslation } from 'react-i18next';
+import type { ComponentRow, NodeRow } from '../../../../protocol/rows.ts';
+import { isAside } from '../../../base/graph/joining.ts';
+import type { Layout, Place } from '../../../base/graph/layout.ts';
+import { bodyOf, interiorOf, stationOf } from '../../../base/graph/stations.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { boxStyle } from '../boxStyle.ts';
+import { Version } from '../Version.tsx';
+import { SymptomText } from './SymptomText.tsx';
+import './tags.css';
+import { useRun } from './useRun.ts';
+
+/** The phases of a join that a card lists. The last one ends when the machine has its Node. */
+const JOIN_STEPS = ['preflight', 'discovery', 'kubelet-start', 'kubelet-wait-bootstrap'];
+/** A lower card lists only the present one. */
+const STEPS_FROM_H = 92;
+const ROW_TAGS_FROM_W = 170;
+const OCTAGON_W = 22;
+
+/** Renders a station's symptom, or else its version, on its upper edge. */
+function StationTag({ row, l }: { row: ComponentRow; l: Layout }) {
+  const s = stationOf(l, row.id);
+  if (s?.id !== row.id) return null;
+  const { symptom, version } = row;
+  const { narrow: isStop, x, w } = l.places.get(row.machine)!;
+  // The stops of a narrow card have their tag in their own row, if that has room.
+  const isInRow = isStop && w >= ROW_TAGS_FROM_W;
+  const end = isStop ? x + w - (symptom ? OCTAGON_W : 4) : s.x + s.w - 2;
+  const left = symptom && !isStop ? s.x + s.w / 2 : end;
+  return (
+    <span
+      className={`station-tag ${symptom ? 'symptom' : ''} ${symptom && !isStop ? 'centred' : ''}`}
+      style={{ left, top: isInRow ? s.y + s.h / 2 + 1 : s.y }}
+      data-id={`tag/${row.id}`}
+    >
+      {symptom ? <SymptomText symptom={symptom} /> : <Version of={version} />}
+    </span>
+  );
+}
+
+function JoinSteps({
+  phases,
+  state,
+  isWhole,
+}: NonNullable<NodeRow['kubeadm']> & { isWhole: boolean }) {
+  const { t } = useTranslation('tags');
+  const at = JOIN_STEPS.findLastIndex((phase) => phases.includes(phase));
+  const present = state === 'failed' ? 'error' : 'creating';
+  return (
+    <ol>
+      {JOIN_STEPS.map((phase, i) => (
+        <li key={phase} className={i > at ? 'dim' : ''} hidden={!isWhole && i !== at}>
+          <Mark name={i < at ? 'ready' : i === at ? present : 'c-stand'} size={14} />
+          {t(phase)}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Renders what a machine outside of the cluster has, or how far it has joined. */
+function Aside({ node, place, l }: { node: NodeRow; place: Place; l: Layout }) {
+  const { t } = useTranslation('tags');
+  const water = bodyOf(place, l);
+  const meters = interiorOf(place, l).meters?.h ?? 0;
+  const box = { ...water, y: water.y - meters, h: water.h + meters };
+  const kubeadm = useRun(node);
+  const isJoining = kubeadm?.action.startsWith('join') && kubeadm.state !== 'done';
+  const isRoomy = box.h >= STEPS_FROM_H;
+  const word = kubeadm?.state === 'running' ? `kubeadm ${kubeadm.action.split('-')[0]}` : '';
+  return (
+    <div className="aside-body" style={boxStyle(box)} data-id={`aside/${node.name}`}>
+      <b>{word || t(isJoining ? 'failed' : 'aside')}</b>
+      {isJoining && <JoinSteps {...kubeadm!} isWhole={isRoomy} />}
+      {!isJoining && isRoomy && <p>{t('aside.has')}</p>}
+    </div>
+  );
+}
+
+function MachineTag({ node, l }: { node: NodeRow; l: Layout }) {
+  const place = l.places.get(node.name);
+  const run = useRun(node);
+  if (!place) return null;
+  if (isAside(node)) return <Aside node={node} place={place} l={l} />;
+  const phase = run?.state === 'running' && run.phases.at(-1);
+  if (!phase) return null;
+  const top = place.controlPlane ? place.y + 2 : bodyOf(place, l).y + 12;
+  return (
+    <span className="station-tag phase centred" style={{ left: place.x + place.w / 2, top }}>
+      kubeadm: {phase.split('/').at(-1)}
+    </span>
+  );
+}
+
+function NoControlPlane({ l }: { l: Layout }) {
+  const { t } = useTranslation('tags');
+  const { x, y, w, h } = l.bands.controlPlane;
+  const top = l.narrow ? 28 : 10;
+  const width = Math.min(300, w - l.gutter - 16);
+  const left = x + l.gutter + (w - l.gutter - 8 - width) / 2;
+  return (
+    <div
+      className="aside-body vacant"
+      style={boxStyle({ x: left, y: y + top, w: width, h: h - top - 10 })}
+    >
+      <b>{t('vacant')}</b>
+      <p>
+        <RichText text={t('vacant.how')} />
+      </p>
+    </div>
+  );
+}
+
+/** Renders symptoms, versions of the control plane, and the progress of kubeadm over the cards. */
+export function Tags({ l }: { l: Layout }) {
+  const nodes = Object.values(useCluster((s) => s.nodes));
+  const rows = Object.values(useCluster((s) => s.components));
+  return (
+    <div className="map-tags">
+      {!nodes.some((n) => n.controlPlane) && <NoControlPlane l={l} />}
+      {nodes.map((node) => (
+        <MachineTag key={node.name} node={node} l={l} />
+      ))}
+      {rows.map(
+        (row) => (row.symptom ?? row.version) && <StationTag key={row.id} row={row} l={l} />,
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+import { useMemo } from 'react';
+import type { NodeRow } from '../../../protocol/rows.ts';
+import { isAside } from '../../base/graph/joining.ts';
+import type { Layout, Level, MachineInput, Room } from '../../base/graph/layout.ts';
+import { layout } from '../../base/graph/layout.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { hasGuests } from './shownPods.ts';
+
+/** The expected machines, used to draw the cluster's outline before the worker responds. */
+export interface ExpectedMachines {
+  readonly controlPlanes: number;
+  readonly workers: number;
+}
+
+/** `worker-2` before `worker-10`. */
+const byNumber = new Intl.Collator('en', { numeric: true });
+
+function expected(e: ExpectedMachines): string {
+  const masters = Array.from({ length: e.controlPlanes }, (_, i) => `*cp-${i + 1}`);
+  const workers = Array.from({ length: e.workers }, (_, i) => `worker-${i + 1}`);
+  return [...masters, ...workers].join(' ');
+}
+
+/** Numbered workers come before others, and machines that have not joined last. */
+function rankOf(n: NodeRow): number {
+  return n.controlPlane ? 0 : (isAside(n) ? 3 : 1) + (/\d$/.test(n.name) ? 0 : 1);
+}
+
+function present(nodes: readonly NodeRow[]): string {
+  return nodes
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || byNumber.compare(a.name, b.name))
+    .map((n) => `${n.controlPlane ? '*' : isAside(n) ? '?' : ''}${n.name}`)
+    .join(' ');
+}
+
+function inputOf(word: string): MachineInput {
+  const name = word.replace(/^[*?]/, '');
+  return { name, controlPlane: word.startsWith('*'), aside: word.startsWith('?') };
+}
+
+/** The geometry; a new one only when machines come, go or change their role, or the level, the room or its layers change. */
+export function useLayout(e: ExpectedMachines, level: Level, { width, height }: Room): Layout {
+  const nodes = useCluster((s) => s.nodes);
+  const guests = useCluster(hasGuests);
+  const details = useView((s) => s.details);
+  const key = useMemo(() => present(Object.values(nodes)) || expected(e), [nodes, e]);
+  return useMemo(() => {
+    const room = width > 0 && height > 0 ? { width, height, details, guests } : undefined;
+    return layout(key.split(' ').map(inputOf), level, room);
+  }, [key, level, width, height, details, guests]);
+}

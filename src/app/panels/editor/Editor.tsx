@@ -1,0 +1,58 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { keyIn } from '../../base/kit/keys.ts';
+import { late } from '../../base/kit/late.tsx';
+import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import { applyActive } from './applying.ts';
+import './editor.css';
+import { FileTabs } from './FileTabs.tsx';
+import { Headline } from './Headline.tsx';
+import { limitPaste } from './incoming.ts';
+import { Outcome } from './Outcome.tsx';
+import { RefusedList } from './RefusedList.tsx';
+import { Text } from './Text.tsx';
+
+const Gallery = late(withTexts(['templates'], async () => (await import('./Gallery.tsx')).Gallery));
+const Preview = late(
+  withTexts(['preview'], async () => (await import('./preview/Preview.tsx')).Preview),
+);
+
+/** Applies on Ctrl+Enter wherever the focus is, before Monaco or the terminal can take the key. */
+function applyOnKey(e: KeyboardEvent): void {
+  if (keyIn('page', e) !== 'apply' || (e.target as Element).closest?.('[role=dialog]')) return;
+  e.preventDefault();
+  e.stopPropagation();
+  if (!e.repeat) void applyActive();
+}
+
+/** Renders the manifest editor: files, YAML, Apply and the API server's results. */
+export function Editor() {
+  const { t } = useTranslation('editor');
+  const broken = useEditor((s) => s.broken);
+  const [dialog, setDialog] = useState<'gallery' | 'preview' | undefined>();
+  const previewed = useEditor((s) => (dialog === 'preview' ? activeFile(s).text : ''));
+  const close = (): void => setDialog(undefined);
+  useEffect(() => {
+    window.addEventListener('keydown', applyOnKey, true);
+    return () => window.removeEventListener('keydown', applyOnKey, true);
+  }, []);
+  return (
+    <section className="editor" aria-label={t('editor')} onPasteCapture={limitPaste}>
+      <Headline />
+      <FileTabs onDialog={setDialog} />
+      {broken !== '' && (
+        <p role="alert" className="editor-broken">
+          {t('broken')} <code>{broken}</code>
+        </p>
+      )}
+      <RefusedList />
+      <Text />
+      <Outcome />
+      {dialog === 'gallery' && <Gallery onClose={close} />}
+      {dialog === 'preview' && (
+        <Preview text={previewed} onApply={() => void applyActive()} onClose={close} />
+      )}
+    </section>
+  );
+}

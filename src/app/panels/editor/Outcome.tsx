@@ -1,0 +1,166 @@
+import { ChevronDown, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
+import { RichText } from '../../base/kit/RichText.tsx';
+import type { Verdict } from '../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  activeVerdicts,
+  FIRST_FILE,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
+import { useFirstScreen } from '../../base/stores/firstScreen.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useProblems } from '../../base/stores/problemStore.ts';
+import type { Progress } from './applying.ts';
+import { applyActive, stopApplying, useApplying } from './applying.ts';
+import { useCommandNote } from './commandNote.ts';
+import { StandingClock } from './StandingClock.tsx';
+import { tally } from './tally.ts';
+import { Verdicts } from './Verdicts.tsx';
+
+const Notes = late(async () => (await import('./notes/Notes.tsx')).Notes);
+const FileProblems = late(
+  withTexts(
+    ['problems'],
+    async () => (await import('../../views/application/problems/FileProblems.tsx')).FileProblems,
+  ),
+);
+
+/** The id of an empty element after Apply, for buttons that follow it in the Tab order. */
+export const AFTER_APPLY = 'after-apply';
+
+function ApplyButton({ first }: { first: boolean }) {
+  const { t } = useTranslation('editor');
+  const sent = useApplying((s) => s.sent);
+  const due = useEditor((s) => {
+    const { id, text } = activeFile(s);
+    return !s.verdicts[id] || (sent[id] ?? text) !== text;
+  });
+  return (
+    <button
+      type="button"
+      className={`apply-button ${due ? 'due' : ''} ${first ? 'first' : ''}`}
+      data-id="button/apply"
+      title="Ctrl+Enter"
+      aria-keyshortcuts="Control+Enter Meta+Enter"
+      onClick={() => void applyActive()}
+    >
+      <Play size={14} fill="currentColor" aria-hidden />
+      {t('apply')}
+    </button>
+  );
+}
+
+function ProgressText({ stopped, done, documents }: Progress) {
+  const { t } = useTranslation('editor');
+  return (
+    <p>
+      {t(stopped ? 'stopped' : 'applying', { done, documents })}{' '}
+      {!stopped && (
+        <button type="button" className="link" onClick={stopApplying}>
+          {t('stop')}
+        </button>
+      )}
+    </p>
+  );
+}
+
+/** Renders what Apply will do: an invitation on the first screen, and later its command. */
+function Prompt({ first }: { first: boolean }) {
+  const { t } = useTranslation('editor');
+  const name = useEditor((s) => activeFile(s).name);
+  if (!first) return <code className="dim">kubectl apply -f {name}</code>;
+  return (
+    <p className="invitation">
+      <b>{t('invite.press')}</b> {t('invite.watch')}
+    </p>
+  );
+}
+
+function CommandNote({ command, why }: { command: string; why: string }) {
+  const { t } = useTranslation('editor');
+  return (
+    <p className="command-note" data-id="editor/command">
+      <RichText text={t(why)} /> <code>{command}</code>
+    </p>
+  );
+}
+
+interface SummaryProps {
+  readonly verdicts: readonly Verdict[];
+  readonly open: boolean;
+  readonly onToggle: () => void;
+}
+
+/** Renders many results in one line: a button that unfolds the accepted ones, if there are any. */
+function Summary({ verdicts, open, onToggle }: SummaryProps) {
+  const { t } = useTranslation('editor');
+  const counts = tally(verdicts);
+  const parts = counts.map(({ verb, count, only }, i) => (
+    <span key={verb} className={verb}>
+      {i > 0 && ' · '}
+      {only ? <code>{only}</code> : t(`${i === 0 ? 'objects' : 'more'}.${verb}`, { count })}
+    </span>
+  ));
+  if (counts.every((c) => c.verb === 'failed')) return <p className="answer-tally">{parts}</p>;
+  return (
+    <button
+      type="button"
+      className="answer-tally"
+      data-id="button/answers"
+      aria-expanded={open}
+      onClick={onToggle}
+    >
+      <span>{parts}</span>
+      <ChevronDown size={14} aria-hidden />
+    </button>
+  );
+}
+
+/** Renders Apply with its result in one line, and below them what needs attention. */
+export function Outcome() {
+  const first = useFirstScreen();
+  const verdicts = useEditor(activeVerdicts);
+  const { pending, progress } = useApplying();
+  const [unfolded, setUnfolded] = useState<readonly Verdict[]>();
+  const open = unfolded === verdicts;
+  const active = useEditor((s) => s.active);
+  const note = useCommandNote((n) => (n?.file === active ? n : undefined));
+  // The first file has no notes before its Apply, so the first screen needs no YAML parser.
+  const noted = useEditor((s) => activeFile(s).text !== FIRST_FILE.text) || verdicts.length > 0;
+  const hidden = useCausesHidden();
+  const troubled = useProblems((all) => all.length > 0);
+  const single = verdicts.length === 1 && verdicts[0]!.ok && !progress;
+  const result = (): ReactNode => {
+    if (progress) return <ProgressText {...progress} />;
+    if (verdicts.length === 0) return !note && <Prompt first={first} />;
+    if (single) return <Verdicts verdicts={verdicts} open />;
+    const toggle = (): void => setUnfolded(open ? undefined : verdicts);
+    return <Summary verdicts={verdicts} open={open} onToggle={toggle} />;
+  };
+  return (
+    <>
+      <div className="apply-row">
+        <div>
+          <div aria-live={verdicts.length > 0 || pending ? 'polite' : 'off'}>{result()}</div>
+          {troubled && <FileProblems />}
+        </div>
+        <ApplyButton first={first} />
+      </div>
+      <div id={AFTER_APPLY} />
+      <div className={open ? 'editor-notes unfolded' : 'editor-notes'}>
+        {pending && <StandingClock />}
+        <div aria-live="polite">
+          {note && <CommandNote {...note} />}
+          {!single && <Verdicts verdicts={verdicts} open={open} />}
+        </div>
+        {hidden ? <HiddenNote about="editor" /> : noted && <Notes />}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,157 @@
+import type { CSSProperties, PointerEvent } from 'react';
+import { memo, useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+import { setText, useEditor } from '../../base/stores/editorStore.ts';
+import { lineParts } from './lineParts.ts';
+import { scrollsToLit } from './scrollsToLit.ts';
+import type { Underline } from './underlines.ts';
+import { useUnderlines } from './underlines.ts';
+
+/** Where text and caret were when Monaco took over. */
+export interface Handover {
+  readonly focused: boolean;
+  /** The fixed and the moving end of the selection, as offsets in a text without `\r`. */
+  readonly anchor: number;
+  readonly caret: number;
+  readonly scrollTop: number;
+}
+
+/** A longer text is shown without numbers and colours. */
+const COLOURED_MAX = 50_000;
+
+/** Start of a line, counted from 1, in a text. */
+function offsetOf(text: string, line: number): number {
+  let at = 0;
+  for (let i = 1; i < line; i++) {
+    const next = text.indexOf('\n', at);
+    if (next < 0) return at;
+    at = next + 1;
+  }
+  return at;
+}
+
+function scrollToLine(lines: Element | null, line: number): void {
+  const row = lines?.children[line - 1] as HTMLElement | undefined;
+  const box = row?.closest('.plain-text');
+  if (row && box) box.scrollTop = row.offsetTop - box.clientHeight / 2;
+}
+
+/** Renders the part of a line that begins at the offset `at`, underlined where the field is. */
+function Part({ text, at, field }: { text: string; at: number; field: Underline | undefined }) {
+  if (!field) return text;
+  const [start, end] = [field.column, field.endColumn].map((c) => Math.max(c - 1 - at, 0));
+  const marked = text.slice(start, end);
+  return (
+    <>
+      {text.slice(0, start)}
+      {marked !== '' && <u>{marked}</u>}
+      {text.slice(end)}
+    </>
+  );
+}
+
+interface LineProps {
+  readonly text: string;
+  readonly lit: string;
+  readonly field: Underline | undefined;
+}
+
+const Line = memo(function Line({ text, lit, field }: LineProps) {
+  const { lead, key, rest, comment } = lineParts(text);
+  const indent = { '--indent': text.length - text.trimStart().length } as CSSProperties;
+  const look = field ? `problem-line ${field.tone} ${lit}` : lit;
+  return (
+    <div className={look || undefined} style={indent} title={field?.sentence}>
+      {field && (
+        <span className="problem-gutter">
+          <ProblemNumber n={field.n} tone={field.tone} />
+        </span>
+      )}
+      {lead}
+      <b>
+        <Part text={key} at={lead.length} field={field} />
+      </b>
+      <Part text={rest} at={lead.length + key.length} field={field} />
+      <i>{comment}</i>
+    </div>
+  );
+});
+
+/** Gives the field the title of the line below the pointer, which it covers. */
+function takeTitle({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>): void {
+  if (useUnderlines.getState().length === 0 && currentTarget.title === '') return;
+  const line = document.elementsFromPoint(clientX, clientY).find((e) => e.matches('.problem-line'));
+  currentTarget.title = line?.getAttribute('title') ?? '';
+}
+
+/** Renders the coloured lines, over which the field's own text is transparent. */
+function Lines({ text }: { text: string }) {
+  const lit = useEditor((s) => s.lit);
+  const tone = useEditor((s) => s.litTone);
+  const underlines = useUnderlines();
+  const list = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (scrollsToLit()) scrollToLine(list.current, lit[0] ?? 0);
+  }, [lit]);
+  return (
+    <div ref={list} className="plain-lines" aria-hidden>
+      {text.split(/\r?\n/).map((line, i) => (
+        <Line
+          key={i}
+          text={line}
+          lit={lit.includes(i + 1) ? `lit-line ${tone}` : ''}
+          field={underlines.find((u) => u.line === i + 1)}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** The manifest in a plain field that looks like Monaco: works from the first paint on. */
+export function PlainText({ file }: { file: EditorFile }) {
+  const { t } = useTranslation('editor');
+  const field = useRef<HTMLTextAreaElement>(null);
+  const reveal = useEditor((s) => s.reveal);
+  useEffect(() => {
+    const el = field.current;
+    if (!el || !reveal) return;
+    if (reveal.focus) {
+      const at = offsetOf(el.value, reveal.line);
+      el.setSelectionRange(at, at);
+      el.focus();
+    }
+    scrollToLine(el.previousElementSibling, reveal.line);
+    useEditor.setState({ reveal: undefined });
+  }, [reveal]);
+  const coloured = file.text.length <= COLOURED_MAX;
+  return (
+    <div className={coloured ? 'plain-text coloured' : 'plain-text'}>
+      <div>
+        {coloured && <Lines text={file.text} />}
+        <textarea
+          ref={field}
+          aria-label={t('yamlEditor')}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoCorrect="off"
+          value={file.text}
+          onPointerMove={takeTitle}
+          onChange={(e) => setText(file.id, e.target.value)}
+        />
+      </div>
+    </div>
+  );
+}
+
+/** Reads the field's state just before it is replaced. */
+export function handover(): Handover | undefined {
+  const box = document.querySelector('.plain-text');
+  const el = box?.querySelector('textarea');
+  if (!box || !el) return undefined;
+  const { selectionStart: start, selectionEnd: end } = el;
+  const [anchor, caret] = el.selectionDirection === 'backward' ? [end, start] : [start, end];
+  const focused = document.activeElement === el;
+  return { focused, anchor, caret, scrollTop: box.scrollTop + el.scrollTop };
+}

@@ -1,0 +1,29 @@
+import { useTranslation } from 'react-i18next';
+import { reveal } from '../../base/kit/reveal.ts';
+import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import { applyActive } from './applying.ts';
+import { deleteToReplace } from './deleteAtOnce.ts';
+
+interface Props {
+  /** Key of the object whose change was refused, and the manifest that was applied. */
+  readonly object: string;
+  readonly text: string;
+}
+
+/** Offers to delete an object and apply its manifest again, as long as the manifest is unchanged. */
+export function Recreate({ object, text }: Props) {
+  const { t } = useTranslation('editor');
+  if (!useEditor((s) => activeFile(s).text === text)) return null;
+  return (
+    <button
+      type="button"
+      className="primary fix"
+      data-id="button/recreate"
+      title="kubectl replace --force --grace-period=0"
+      ref={reveal}
+      onClick={() => void applyActive((signal) => deleteToReplace(text, [object], signal))}
+    >
+      {t('recreate')}
+    </button>
+  );
+}

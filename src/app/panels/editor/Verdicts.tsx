@@ -1,0 +1,44 @@
+import { useTranslation } from 'react-i18next';
+import { Explained } from '../../base/kit/Explained.tsx';
+import { late } from '../../base/kit/late.tsx';
+import { Mark } from '../../base/kit/Mark.tsx';
+import type { Verdict } from '../../base/stores/editorStore.ts';
+import { revealLine } from '../../base/stores/editorStore.ts';
+
+const Recreate = late(async () => (await import('./Recreate.tsx')).Recreate);
+const EnableGateway = late(async () => (await import('./EnableGateway.tsx')).EnableGateway);
+
+function Refusal({ line, message, recreate, needsGateway }: Verdict) {
+  const { t } = useTranslation('editor');
+  return (
+    <li className="editor-note fail">
+      <Mark name="error" />
+      <div>
+        <button type="button" className="link" onClick={() => revealLine(line)}>
+          {t('line', { line })}
+        </button>{' '}
+        <Explained message={message} />
+        {recreate && <Recreate {...recreate} />}
+        {needsGateway && <EnableGateway />}
+      </div>
+    </li>
+  );
+}
+
+/** Lists the results of Apply. Refusals come first; of the others only warnings show unless `open`. */
+export function Verdicts({ verdicts, open }: { verdicts: readonly Verdict[]; open: boolean }) {
+  const { t } = useTranslation('editor');
+  return (
+    <ul className="verdicts" aria-label={t('answers')}>
+      {verdicts.map((v, i) => !v.ok && <Refusal key={i} {...v} />)}
+      {verdicts.map(
+        (v, i) =>
+          v.ok && (
+            <li key={i} className={v.verb ?? 'warning'} hidden={!open && v.verb !== undefined}>
+              {v.message}
+            </li>
+          ),
+      )}
+    </ul>
+  );
+}

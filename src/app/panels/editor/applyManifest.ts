@@ -1,0 +1,105 @@
+import { ENABLE_GATEWAY } from '../../../engine/api/gateway/unmodelled.ts';
+import { isImmutable } from '../../base/kit/reasons.ts';
+import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
+import type { AppliedObject } from '../../../kubectl/apply/applyText.ts';
+import { applyText } from '../../../kubectl/apply/applyText.ts';
+import { sessionTransport, transport } from '../../base/session/transport.ts';
+import type { Verdict } from '../../base/stores/editorStore.ts';
+import { subjectOf } from './subjectOf.ts';
+
+function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
+  const warnings = r.warnings.map((w) => ({
+    ok: true,
+    line: r.line,
+    message: `Warning: ${w}`,
+  }));
+  const { verb, key } = r;
+  if (verb !== 'failed')
+    return [...warnings, { ok: true, line: r.line, message: r.message, verb, object: key }];
+  const [first, ...more] = r.problems;
+  const place = first ?? { line: r.line, column: 1, message: r.message };
+  // kubectl lists several causes below its message; here each is shown at its own line.
+  const [sentence, ...causes] = r.message.split('\n* ');
+  const message = causes.length > 1 && more.length > 0 ? `${sentence}${place.message}` : r.message;
+  const whole = { ok: false, line: place.line, column: place.column, message, verb };
+  const others = more.map(({ line, column, message }) => ({ ok: false, line, column, message }));
+  // With any other mistake the new object would be refused too, and the old one lost.
+  const fixed = r.code === 422 && [place, ...more].every((p) => isImmutable(p.message));
+  return [...warnings, fixed ? { ...whole, recreate: { object: key, text } } : whole, ...others];
+}
+
+/** kubectl's message for a text without a document. */
+const NOTHING: Verdict = {
+  ok: false,
+  line: 1,
+  verb: 'failed',
+  message: 'error: no objects passed to apply',
+};
+
+/** More documents are not shown hop by hop at Story pace. */
+const TOLD_MAX = 30;
+
+function countDocuments(text: string): number {
+  return text.split(/^---/m).filter((part) => part.trim() !== '').length;
+}
+
+/** Interval between result updates in ms, so that a long list is not redrawn for each. */
+const SHOWN_APART_MS = 100;
+
+/** The progress of an Apply: the results so far and the number of documents. */
+export interface ApplyProgress {
+  readonly verdicts: readonly Verdict[];
+  readonly done: number;
+  readonly documents: number;
+}
+
+/** The result of applying a whole manifest. */
+interface Applied {
+  readonly verdicts: readonly Verdict[];
+  /** Key of the manifest's main object; '' when none was accepted. */
+  readonly subject: string;
+}
+
+/**
+ * Runs `kubectl apply` on the text and reports each result with its line as it arrives. The signal
+ * stops it; objects already applied remain. With `only`, the object with this key is applied alone.
+ */
+export async function applyManifest(
+  text: string,
+  onProgress: (p: ApplyProgress) => void,
+  signal: AbortSignal,
+  only?: string,
+): Promise<Applied> {
+  const documents = only === undefined ? countDocuments(text) : 1;
+  const hurried = sessionTransport({ run: false, hurry: true });
+  const way = documents > TOLD_MAX ? hurried : transport;
+  const verdicts: Verdict[] = [];
+  let done = 0;
+  let shownAt = -SHOWN_APART_MS;
+  const onResult = (r: AppliedObject): void => {
+    verdicts.push(...verdictsOf(r, text));
+    done++;
+    if (performance.now() - shownAt < SHOWN_APART_MS) return;
+    shownAt = performance.now();
+    onProgress({ verdicts: [...verdicts], done, documents });
+  };
+  const results = await applyText(text, way, {
+    namespace: namespaceOf(useContextOf.getState()),
+    only,
+    addonTransport: hurried,
+    onResult,
+    signal,
+  });
+  return appliedOf(results, text);
+}
+
+/** Converts the results of an apply to what the editor shows. */
+export function appliedOf(results: readonly AppliedObject[], text: string): Applied {
+  const taken = results.filter((r) => r.verb !== 'failed').map((r) => r.key);
+  const verdicts = results.length === 0 ? [NOTHING] : results.flatMap((r) => verdictsOf(r, text));
+  const unknown = verdicts.find((v) => !v.ok && v.message.endsWith(ENABLE_GATEWAY));
+  return {
+    verdicts: verdicts.map((v) => (v === unknown ? { ...v, needsGateway: true } : v)),
+    subject: subjectOf(taken),
+  };
+}

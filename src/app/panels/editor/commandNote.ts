@@ -1,0 +1,19 @@
+import { create } from 'zustand';
+import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+
+/** A command other than `kubectl apply` that a button has run. */
+interface CommandNote {
+  /** The id of the file below which it is shown. */
+  readonly file: number;
+  readonly command: string;
+  /** The key of its explanation, with the namespace. */
+  readonly why: string;
+}
+
+/** Holds the note until the next Apply or Undo. */
+export const useCommandNote = create<CommandNote | undefined>(() => undefined);
+
+/** Shows a command and its explanation below the active file. */
+export function noteCommand(command: string, why: string): void {
+  useCommandNote.setState({ file: activeFile(useEditor.getState()).id, command, why }, true);
+}

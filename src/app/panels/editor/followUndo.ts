@@ -1,0 +1,58 @@
+import { session } from '../../base/session/session.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import type { Verdict } from '../../base/stores/editorStore.ts';
+import { setText, setVerdicts, useEditor } from '../../base/stores/editorStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { useApplying } from './applying.ts';
+
+/** A fix that was written into a file. */
+interface Fix {
+  readonly id: number;
+  /** When it began, µs of the cluster's time. */
+  readonly at: number;
+  readonly before: string;
+  readonly after: string;
+  readonly verdicts: readonly Verdict[];
+  /** After Undo: the branch that has the fix. */
+  branch?: number | undefined;
+}
+
+const fixes: Fix[] = [];
+
+/** Replaces a file's text and results, unless the user has edited it since. */
+function swap(id: number, from: string, to: string, verdicts: readonly Verdict[]): void {
+  if (!useEditor.getState().files.some((f) => f.id === id && f.text === from)) return;
+  setText(id, to);
+  setVerdicts(id, verdicts);
+  useApplying.setState(({ sent }) => ({ sent: { ...sent, [id]: to } }));
+}
+
+async function takeBack(branch: number): Promise<void> {
+  const changedAt = await session.order({ ask: 'lastChange' });
+  for (const fix of fixes.toReversed()) {
+    if (fix.branch !== undefined || fix.at < changedAt) continue;
+    fix.branch = branch;
+    swap(fix.id, fix.after, fix.before, fix.verdicts);
+  }
+}
+
+usePlayback.subscribe(({ undone }, was) => {
+  if (undone && !was.undone) takeBack(undone.branch).catch(() => undefined);
+});
+
+useCluster.subscribe(({ past }, was) => {
+  if (!past || past.branch === was.past?.branch) return;
+  for (const fix of fixes.filter((f) => f.branch === past.branch)) {
+    fix.branch = undefined;
+    swap(fix.id, fix.before, fix.after, []);
+  }
+});
+
+/** Lets Undo and Redo of the fix that is about to be written change the file too. */
+export function followUndo(name: string, after: string): void {
+  const { files, verdicts } = useEditor.getState();
+  const file = files.find((f) => f.name === name);
+  if (!file) return;
+  const { id, text: before } = file;
+  fixes.push({ id, at: session.now, before, after, verdicts: verdicts[id] ?? [] });
+}

@@ -1,0 +1,72 @@
+import { Lightbulb } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { isValidStandIn } from '../../../../engine/api/core/pod/standIn.ts';
+import type { ImageNote } from '../../../../protocol/imageAnswers.ts';
+import { literals } from '../../../../protocol/markup.ts';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { StandInForm } from '../../../base/kit/StandInForm.tsx';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import { revealLine } from '../../../base/stores/editorStore.ts';
+import { takeFix } from '../notes/takeFix.ts';
+import type { ImageField } from './imageFields.ts';
+import { readStandIn, writeStandIn } from './standInEdit.ts';
+
+function Hint({ file, at, note }: { file: EditorFile; at: number; note: ImageNote }) {
+  const { t } = useTranslation('images');
+  const { text } = file;
+  const { image, kind, meant } = note;
+  const line = text.slice(0, at).split('\n').length;
+  const correct = (): void => {
+    const repository = image.replace(/[:@][^/]*$/, '');
+    takeFix(file, text.slice(0, at) + meant + text.slice(at + repository.length));
+  };
+  const save = (value: string): string | undefined => {
+    const edited = writeStandIn(text, at, value);
+    if (edited !== undefined) takeFix(file, edited);
+    return edited === undefined ? t('noContainer') : undefined;
+  };
+  return (
+    <li className="editor-note">
+      <Lightbulb size={16} aria-hidden />
+      <div className="image-hint">
+        <button type="button" className="link" onClick={() => revealLine(line)}>
+          {t('line', { ns: 'editor', line })}
+        </button>{' '}
+        <RichText text={t(`note.${kind}`, literals({ image, meant }))} />{' '}
+        {meant !== undefined && (
+          <button type="button" className="fix" onClick={correct}>
+            {t('correct', { meant })}
+          </button>
+        )}
+        {(kind === 'standIn' || kind === 'private') && (
+          <StandInForm
+            read={() => readStandIn(text, at)}
+            isValid={isValidStandIn}
+            effect={t('effect.manifest')}
+            onSave={save}
+          />
+        )}
+      </div>
+    </li>
+  );
+}
+
+interface Props {
+  readonly file: EditorFile;
+  readonly fields: readonly ImageField[];
+  readonly notes: readonly ImageNote[];
+}
+
+/** Explains the images of a manifest that run as stand-ins or cannot be pulled. */
+export function ImageHints({ file, fields, notes }: Props) {
+  const { t } = useTranslation('images');
+  return (
+    <ul aria-label={t('hints')}>
+      {fields.map(({ image, at }, i) => {
+        const note = notes.find((n) => n.image === image);
+        const key = `${i} ${image}`;
+        return note && <Hint key={key} file={file} at={at} note={note} />;
+      })}
+    </ul>
+  );
+}

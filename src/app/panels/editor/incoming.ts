@@ -1,0 +1,47 @@
+import type { ClipboardEvent } from 'react';
+import { create } from 'zustand';
+import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { session } from '../../base/session/session.ts';
+import { showEditor } from '../../base/stores/editorStore.ts';
+import type { Refused } from './openDropped.ts';
+
+/** The files and texts of the last drop or paste that were refused. */
+export const useRefused = create<readonly Refused[]>(() => []);
+
+/** Cancels the paste of a text that is longer than a manifest may be. */
+export function limitPaste(e: ClipboardEvent): void {
+  const fits = e.clipboardData.getData('text/plain').length <= MANIFEST_MAX;
+  useRefused.setState(fits ? [] : [{ code: 'pasteTooLarge', params: {} }], true);
+  if (fits) return;
+  e.preventDefault();
+  e.stopPropagation();
+}
+
+async function open(data: DataTransfer): Promise<void> {
+  // The items are readable only during the event.
+  const dropped = [...data.items].flatMap((item) => {
+    const entry = item.webkitGetAsEntry();
+    return entry?.isDirectory ? entry : (item.getAsFile() ?? []);
+  });
+  const code = await fetchClicked(() => import('./openDropped.ts'));
+  if (!code) return;
+  // Until then, the files of an earlier visit may still replace those of the editor.
+  await session.started;
+  useRefused.setState(await code.openDropped(dropped), true);
+  showEditor();
+}
+
+function onDrag(e: DragEvent): void {
+  if (!e.dataTransfer?.types.includes('Files')) return;
+  if ((e.target as Element).closest('[data-drop], input[type=file]')) return;
+  e.preventDefault();
+  e.stopPropagation();
+  if (e.type === 'drop') void open(e.dataTransfer);
+}
+
+/** Opens files that are dropped anywhere on the page, except on elements with `data-drop`. */
+export function acceptDrops(): void {
+  document.body.addEventListener('dragover', onDrag, true);
+  document.body.addEventListener('drop', onDrag, true);
+}

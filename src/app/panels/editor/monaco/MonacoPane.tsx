@@ -1,0 +1,241 @@
+import * as monaco from 'monaco-editor/editor';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
+import { activeVerdicts, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import type { Handover } from '../PlainText.tsx';
+import { scrollsToLit } from '../scrollsToLit.ts';
+import { actAsField } from './actAsField.ts';
+import { letTabLeave } from './letTabLeave.ts';
+import { ProblemMarks } from './ProblemMarks.tsx';
+import { startMonaco } from './startMonaco.ts';
+
+interface Props {
+  readonly file: EditorFile;
+  /** The plain field's state when Monaco took over. */
+  readonly from: Handover | undefined;
+}
+
+type Instance = monaco.editor.IStandaloneCodeEditor;
+
+/** Returns the line end of a text. For a single line Monaco would take the platform's. */
+function lineEndOf({ text }: EditorFile): monaco.editor.EndOfLineSequence {
+  return monaco.editor.EndOfLineSequence[text.includes('\r\n') ? 'CRLF' : 'LF'];
+}
+
+/** Returns one model per file, so that undo and caret are kept while another file is shown. */
+function modelOf(file: EditorFile): monaco.editor.ITextModel {
+  const language = /\.(?:ya?ml|json)$/i.test(file.name) ? 'yaml' : 'plaintext';
+  const uri = monaco.Uri.parse(`file:///manifests/${file.id}.${language}`);
+  const known = monaco.editor.getModel(uri);
+  if (known) return known;
+  const model = monaco.editor.createModel(file.text, language, uri);
+  model.setEOL(lineEndOf(file));
+  // The plain field has no colours for brackets either.
+  const bracketColorizationOptions = { enabled: false, independentColorPoolPerBracketType: false };
+  model.updateOptions({ bracketColorizationOptions });
+  return model;
+}
+
+/** The height of a shorter text, in lines, and the padding above and below it, px. */
+const LINES_MIN = 8;
+const PADDING = { top: 10, bottom: 6 };
+
+/** Returns the metrics that the stylesheet gives the plain field, which depend on the window. */
+function metricsOf(host: HTMLElement) {
+  const style = getComputedStyle(host);
+  return {
+    fontFamily: style.fontFamily,
+    fontSize: Number.parseFloat(style.fontSize),
+    lineHeight: Number.parseFloat(style.lineHeight),
+    lineNumbersMinChars: Number(style.getPropertyValue('--code-digits')),
+  };
+}
+
+/** Makes the pane as high as its text. The stylesheet shrinks it where there is less room. */
+function fitHeight(editor: Instance): void {
+  const least = LINES_MIN * editor.getOption(monaco.editor.EditorOption.lineHeight);
+  const height = Math.max(editor.getContentHeight(), least + PADDING.top + PADDING.bottom);
+  editor.getContainerDomNode().parentElement!.style.height = `${height}px`;
+  editor.layout();
+}
+
+function create(host: HTMLElement, label: string): Instance {
+  return monaco.editor.create(host, {
+    model: null,
+    ariaLabel: label,
+    automaticLayout: true,
+    // Scripts can fill only a real field.
+    editContext: false,
+    ...metricsOf(host),
+    wordWrap: 'on',
+    wrappingIndent: 'indent',
+    wordBreak: 'keepAll',
+    fontLigatures: false,
+    minimap: { enabled: false },
+    scrollBeyondLastLine: false,
+    lineDecorationsWidth: 0,
+    guides: { indentation: false },
+    glyphMargin: false,
+    folding: true,
+    tabSize: 2,
+    insertSpaces: true,
+    renderLineHighlight: 'line',
+    renderLineHighlightOnlyWhenFocus: true,
+    quickSuggestions: { other: true, comments: false, strings: true },
+    fixedOverflowWidgets: true,
+    overviewRulerLanes: 0,
+    overviewRulerBorder: false,
+    padding: PADDING,
+    scrollbar: { verticalScrollbarSize: 8, horizontal: 'hidden', useShadows: false },
+  });
+}
+
+/** Returns whether the editor was focused by keyboard; mouse users need no exit hint. */
+function useFocusByKey(editor: React.RefObject<Instance | undefined>): boolean {
+  const [byKey, setByKey] = useState(false);
+  useEffect(() => {
+    let key = false;
+    const onInput = (e: Event): void => void (key = e.type === 'keydown');
+    const kinds = ['keydown', 'pointerdown'];
+    for (const kind of kinds) document.addEventListener(kind, onInput, true);
+    const focus = editor.current?.onDidFocusEditorText(() => setByKey(key));
+    const blur = editor.current?.onDidBlurEditorText(() => setByKey(false));
+    return () => {
+      for (const kind of kinds) document.removeEventListener(kind, onInput, true);
+      focus?.dispose();
+      blur?.dispose();
+    };
+  }, [editor]);
+  return byKey;
+}
+
+function takeOver(editor: Instance, from: Handover | undefined): void {
+  const model = editor.getModel();
+  if (!from || !model) return;
+  const text = model.getValue(monaco.editor.EndOfLinePreference.LF);
+  const [anchor, caret] = [from.anchor, from.caret].map((at) => {
+    const lines = text.slice(0, at).split('\n');
+    return { lineNumber: lines.length, column: lines.at(-1)!.length + 1 };
+  });
+  editor.setSelection(monaco.Selection.fromPositions(anchor!, caret));
+  editor.setScrollTop(from.scrollTop);
+  if (from.focused) editor.focus();
+}
+
+function markers(verdicts: readonly Verdict[], model: monaco.editor.ITextModel): void {
+  const last = model.getLineCount();
+  const found = verdicts
+    .filter((v) => !v.ok)
+    .map((v) => {
+      const line = Math.min(v.line, last);
+      return {
+        severity: monaco.MarkerSeverity.Error,
+        message: v.message,
+        source: 'kube-apiserver',
+        startLineNumber: line,
+        endLineNumber: line,
+        startColumn: v.column ?? model.getLineFirstNonWhitespaceColumn(line),
+        endColumn: model.getLineMaxColumn(line),
+      };
+    });
+  monaco.editor.setModelMarkers(model, 'kube-apiserver', found);
+}
+
+/** Highlights the lines that another panel refers to. */
+function useLitLines(editor: React.RefObject<Instance | undefined>): void {
+  const lit = useEditor((s) => s.lit);
+  const look = useEditor((s) => `lit-line ${s.litTone}`);
+  useEffect(() => {
+    const made = editor.current;
+    if (!made || lit.length === 0) return undefined;
+    const marks = made.createDecorationsCollection(
+      lit.map((line) => ({
+        range: new monaco.Range(line, 1, line, 1),
+        options: { isWholeLine: true, className: look, marginClassName: `${look} margin-part` },
+      })),
+    );
+    if (scrollsToLit()) made.revealLineInCenterIfOutsideViewport(lit[0]!);
+    return () => marks.clear();
+  }, [editor, lit, look]);
+}
+
+/** The manifest in Monaco: completion, hover and problems of the served kinds. */
+export function MonacoPane({ file, from }: Props) {
+  const { t } = useTranslation('editor');
+  const host = useRef<HTMLDivElement>(null);
+  const editor = useRef<Instance>(undefined);
+  const verdicts = useEditor(activeVerdicts);
+  const reveal = useEditor((s) => s.reveal);
+
+  useLayoutEffect(() => {
+    startMonaco();
+    const made = create(host.current!, t('yamlEditor'));
+    editor.current = made;
+    letTabLeave(made);
+    actAsField(made);
+    made.setModel(modelOf(file));
+    fitHeight(made);
+    made.onDidContentSizeChange((e) => e.contentHeightChanged && fitHeight(made));
+    made.onDidChangeModel(() => fitHeight(made));
+    takeOver(made, from);
+    // Notes that appear below must not hide the caret.
+    made.onDidLayoutChange(() => made.hasTextFocus() && made.revealPosition(made.getPosition()!));
+    const resize = (): void => made.updateOptions(metricsOf(made.getContainerDomNode()));
+    window.addEventListener('resize', resize);
+    return () => {
+      window.removeEventListener('resize', resize);
+      made.dispose();
+    };
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- made once; files change below
+  }, []);
+
+  useEffect(() => {
+    editor.current?.updateOptions({ ariaLabel: t('yamlEditor') });
+    const field = editor.current?.getDomNode()?.querySelector('[role="textbox"], textarea');
+    field?.setAttribute('aria-description', t('leave'));
+  }, [t]);
+
+  useEffect(() => {
+    const model = modelOf(file);
+    if (editor.current?.getModel() !== model) editor.current?.setModel(model);
+    const sub = model.onDidChangeContent(() => setText(file.id, model.getValue()));
+    return () => sub.dispose();
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text is compared below
+  }, [file.id]);
+
+  useEffect(() => {
+    const model = modelOf(file);
+    if (model.getValue() === file.text) return;
+    model.pushEOL(lineEndOf(file));
+    const range = model.getFullModelRange();
+    model.pushEditOperations([], [{ range, text: file.text }], () => null);
+  }, [file]);
+
+  useEffect(() => markers(verdicts, modelOf(file)), [file, verdicts]);
+
+  useEffect(() => {
+    if (!reveal) return;
+    editor.current?.revealLineInCenterIfOutsideViewport(reveal.line);
+    if (reveal.focus) {
+      editor.current?.setPosition({ lineNumber: reveal.line, column: 1 });
+      editor.current?.focus();
+    }
+    useEditor.setState({ reveal: undefined });
+  }, [reveal]);
+
+  useLitLines(editor);
+  const byKey = useFocusByKey(editor);
+
+  return (
+    <div className="monaco-pane">
+      <div ref={host} className="monaco-host" />
+      <ProblemMarks editor={editor} />
+      {byKey && (
+        <p className="leave-hint" aria-hidden>
+          {t('leave')}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+import { Lightbulb } from 'lucide-react';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import { activeVerdicts, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
+import { workloadName } from '../../../base/stores/workloads.ts';
+import { applyFix } from '../applyFix.ts';
+import type { Advice } from './advice.ts';
+import { adviceFor } from './advice.ts';
+import { hasEnded, podsOf } from './podsOf.ts';
+import { takeFix } from './takeFix.ts';
+
+function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
+  const { t } = useTranslation('editor');
+  const { code, line, params, fixed, about } = advice;
+  const verdicts = useEditor(activeVerdicts);
+  const loops = useCluster(
+    (cluster) =>
+      about !== undefined &&
+      podsOf(verdicts, cluster).some(
+        (pod) => hasEnded(pod) && workloadName(pod, cluster.objects) === about,
+      ),
+  );
+  const fix = (text: string): void =>
+    code === 'shell' ? void applyFix(file.name, text) : takeFix(file, text);
+  return (
+    <li className={loops ? 'editor-note fail' : 'editor-note'}>
+      {loops ? <Mark name="crashloop" /> : <Lightbulb size={16} aria-hidden />}
+      <div>
+        {loops && <b>{t('loops', { name: about })} </b>}
+        <button type="button" className="link" onClick={() => revealLine(line)}>
+          {t('line', { line })}
+        </button>{' '}
+        {t(`advice.${code}`, params)}{' '}
+        {fixed !== undefined && (
+          <button
+            type="button"
+            className={loops ? 'fix primary' : 'fix'}
+            data-id={`fix/${code}`}
+            onClick={() => fix(fixed)}
+          >
+            {t(`fix.${code}`)}
+          </button>
+        )}
+      </div>
+    </li>
+  );
+}
+
+/** Short notes about the manifest, with a fix in one press where there is one. */
+export function AdviceList({ file }: { file: EditorFile }) {
+  const { t } = useTranslation('editor');
+  const advice = useMemo(() => adviceFor(file.text).slice(0, 3), [file.text]);
+  if (advice.length === 0 || !/\.(?:ya?ml|json)$/i.test(file.name)) return null;
+  return (
+    <ul aria-label={t('notes')}>
+      {advice.map((a, i) => (
+        <Note key={`${a.code} ${i}`} file={file} advice={a} />
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,57 @@
+import { createHash } from 'node:crypto';
+import { expect, it, vi } from 'vitest';
+import { bootDriver } from '../../../library/bootDriver.ts';
+import { createShell } from '../../../library/createShell.ts';
+import { runLine } from '../../../terminal/runLine.ts';
+import { cp949, savedForms } from '../../../testing/savedForms.ts';
+import { activeFile, setText, useEditor } from '../../base/stores/editorStore.ts';
+import { EDITOR_FILES } from '../terminal/editorFiles.ts';
+import { openDropped } from './openDropped.ts';
+
+vi.stubGlobal('window', { setTimeout: () => 0, clearTimeout: () => undefined });
+
+const MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: 한}\n';
+const shell = createShell(bootDriver({ nodes: 1, controlPlanes: 1 }), EDITOR_FILES);
+
+const drop = (name: string, bytes: Buffer) =>
+  openDropped([new File([Uint8Array.from(bytes)], name)]);
+const shown = () => activeFile(useEditor.getState());
+
+async function run(line: string): Promise<string> {
+  const { stdout, stderr } = await runLine(`k version >/dev/null; ${line}`, shell);
+  return stdout + stderr;
+}
+
+it('shows the text of a file, and gives the terminal its bytes until it is edited', async () => {
+  const forms = [...savedForms(MAP), Buffer.from(MAP.replace('\n', '\r\n'))];
+  for (const [i, bytes] of forms.entries()) {
+    expect(await drop(`${i}.yaml`, bytes)).toEqual([]);
+    expect([MAP, MAP.replaceAll('\n', '\r\n')]).toContain(shown().text);
+    expect(await run(`cp ${i}.yaml copy; cat copy > b; sha256sum < b; yq -r .data.k b`)).toBe(
+      `${createHash('sha256').update(bytes).digest('hex')}  -\n한\n`,
+    );
+  }
+  expect(shown().text).toBe(MAP);
+  setText(shown().id, 'edited');
+  expect(await run(`cat ${shown().name}`)).toBe('edited');
+});
+
+it('gives other files to the terminal only, which refuses them as text', async () => {
+  const bytes = Buffer.from([0xfe, 0xed, 0, 1]);
+  expect(await drop('ks.jks', bytes)).toEqual([
+    { code: 'binary', params: { name: 'ks.jks', line: 1 } },
+  ]);
+  expect(await drop('old.yaml', cp949(MAP))).toEqual([
+    { code: 'encoding', params: { name: 'old.yaml', line: 4 } },
+  ]);
+  const secret =
+    'k create secret generic s --from-file=ks.jks --dry-run=client -o jsonpath={.data}';
+  expect(await run(`tar cf a.tar ks.jks; rm ks.jks; tar xf a.tar; ${secret}`)).toBe(
+    '{"ks.jks":"/u0AAQ=="}',
+  );
+  for (const line of ['k apply -f old.yaml', 'vi old.yaml'])
+    expect(await run(line)).toContain('old.yaml:4: not a text in UTF-8 or UTF-16');
+  expect([...useEditor.getState().binaries.keys()].sort()).toEqual(['a.tar', 'ks.jks', 'old.yaml']);
+  await run('echo a > old.yaml');
+  expect(shown()).toMatchObject({ name: 'old.yaml', text: 'a\n' });
+});

@@ -1,0 +1,60 @@
+import type { Address } from '../../base/link/address.ts';
+import { encodeParameters, queryParameters, stepsOf } from '../../base/link/address.ts';
+
+const KEY = 'kubarium.visit';
+
+/** A tab's state that survives a reload. */
+export interface Tab {
+  /** Its visit. */
+  readonly visit: string;
+  /** The cluster that its URL named; a different one begins a new visit. */
+  readonly link: string;
+  /** A visit that it left and can go back to. */
+  readonly other?: string;
+}
+
+/** URL parameters that select a specific cluster. */
+const NAMES = ['scenario', 'seed', 'lesson', 'course', 'exam'];
+
+/** Returns the part of a URL that selects a cluster, or ''. */
+export function linkOf(address: Address): string {
+  const q = queryParameters(address.search);
+  return (
+    NAMES.flatMap((n) => (q.has(n) ? [`${n}=${q.get(n)}`] : [])).join('&') +
+    encodeParameters(stepsOf(address))
+  );
+}
+
+/** Returns a random id. Pages without HTTPS have no `crypto.randomUUID`. */
+export function newId(): string {
+  return crypto.getRandomValues(new Uint32Array(4)).join('-');
+}
+
+export function readTab(): Tab | undefined {
+  try {
+    return JSON.parse(window.sessionStorage.getItem(KEY) ?? 'null') ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Stores the tab's state. Without `sessionStorage`, each load begins a new visit. */
+export function writeTab(tab: Tab): void {
+  try {
+    window.sessionStorage.setItem(KEY, JSON.stringify(tab));
+  } catch {
+    return;
+  }
+}
+
+/** Records a URL that the page itself changed, so that the visit continues. */
+export function followLink(): void {
+  const tab = readTab();
+  if (tab) writeTab({ ...tab, link: linkOf(window.location) });
+}
+
+/** Returns whether the page was reloaded, rather than opened by a link or a typed URL. */
+export function isReload(): boolean {
+  const [entry] = performance.getEntriesByType('navigation');
+  return (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';
+}

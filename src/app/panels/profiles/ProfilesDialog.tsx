@@ -1,0 +1,60 @@
+import { Dialog } from 'radix-ui';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ProfileRow } from '../../../protocol/profiles.ts';
+import { clusters } from '../../base/session/clusters.ts';
+import { NewProfile } from './NewProfile.tsx';
+import { ProfileItem } from './ProfileItem.tsx';
+import '../../base/kit/dialog.css';
+import '../../base/kit/fields.css';
+import './profiles.css';
+
+/** The tree of profiles, each a cluster, and their namespaces. */
+export function ProfilesDialog({ onClose }: { onClose: () => void }) {
+  const { t } = useTranslation('profiles');
+  const [rows, setRows] = useState<readonly ProfileRow[]>([]);
+  const [failed, setFailed] = useState('');
+  useEffect(() => {
+    void clusters.list().then(setRows);
+  }, []);
+  const refresh = async (): Promise<void> => setRows(await clusters.list());
+  /** Does something that may be refused; the reason is shown. */
+  const attempt = async (act: Promise<void>, then: () => unknown): Promise<void> => {
+    setFailed('');
+    try {
+      await act;
+      await then();
+    } catch (e) {
+      setFailed(e instanceof Error ? e.message : String(e));
+    }
+  };
+  return (
+    <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
+      <Dialog.Portal>
+        <Dialog.Overlay className="dialog-overlay" />
+        <Dialog.Content className="dialog profiles" aria-describedby={undefined}>
+          <Dialog.Title>{t('title')}</Dialog.Title>
+          <p>{t('about')}</p>
+          <ul className="tree">
+            {rows.map((p) => (
+              <ProfileItem
+                key={p.name}
+                profile={p}
+                onOpen={() => void attempt(clusters.open(p.name), onClose)}
+                onDelete={() => void attempt(clusters.remove(p.name), refresh)}
+              />
+            ))}
+          </ul>
+          <NewProfile onCreate={(name, size) => attempt(clusters.start(name, size), onClose)} />
+          {failed !== '' && <p role="alert">{failed}</p>}
+          <footer>
+            <small>{t('kept')}</small>
+            <Dialog.Close asChild>
+              <button type="button">{t('close')}</button>
+            </Dialog.Close>
+          </footer>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}

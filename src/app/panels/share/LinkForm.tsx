@@ -1,0 +1,198 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { create } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
+import { CopyButton } from '../../base/kit/CopyButton.tsx';
+import { queryParameters, stepsOf } from '../../base/link/address.ts';
+import { BLOCK_PANELS, figureOf, FIGURES } from '../../base/link/blockPanels.ts';
+import { lookParameters } from '../../base/link/firstLook.ts';
+import { LinkProblems } from '../../base/link/LinkProblems.tsx';
+import { CHOICES, parseLink } from '../../base/link/parseLink.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import './linkForm.css';
+import { LINK_MAX, pageAddress } from './makeShare.ts';
+import type { LinkDraft } from './snippets.ts';
+import { linkText, SNIPPET_FORMS, snippets } from './snippets.ts';
+import { newStep, StepList } from './StepList.tsx';
+
+const SETTINGS = [
+  'scenario',
+  'seed',
+  'panel',
+  'select',
+  'lesson',
+  'pace',
+  'lang',
+  'view',
+  'show',
+  'details',
+];
+const BLOCK_SETTINGS = ['height', 'figure'];
+const EXAMPLES: Readonly<Record<string, string>> = {
+  seed: '1',
+  select: 'Pod/default/web',
+  lesson: 'raft',
+  show: 'matrix',
+};
+
+/** What the user has changed in the form; it outlasts the dialog. */
+const useEdits = create<Partial<LinkDraft> & { readonly panels?: readonly string[] }>(() => ({}));
+
+/** Returns the page's own link, or one that applies the manifest in the editor. */
+function firstDraft(): LinkDraft {
+  const own = queryParameters(window.location.search);
+  const steps = stepsOf(window.location);
+  return {
+    page: pageAddress(),
+    query: {
+      ...Object.fromEntries(
+        ['scenario', 'seed', 'lesson'].map((name) => [name, own.get(name) ?? '']),
+      ),
+      ...lookParameters(useView.getState()),
+    },
+    steps: steps.length > 0 || own.has('lesson') ? steps : [newStep('apply')],
+  };
+}
+
+function Setting({ name, query }: { name: string; query: LinkDraft['query'] }) {
+  const { t } = useTranslation('link');
+  const choices = CHOICES.get(name);
+  const field = {
+    value: query[name] ?? '',
+    onChange: (e: { target: { value: string } }) =>
+      useEdits.setState({ query: { ...query, [name]: e.target.value } }),
+  };
+  return (
+    <label className="link-field">
+      <span>
+        <code>{name}=</code> {t(`about.${name}`)}
+      </span>
+      {choices ? (
+        <select {...field}>
+          <option value="">–</option>
+          {choices.map((c) => (
+            <option key={c}>{c}</option>
+          ))}
+        </select>
+      ) : (
+        <input {...field} placeholder={EXAMPLES[name]} spellCheck={false} autoCapitalize="off" />
+      )}
+    </label>
+  );
+}
+
+function PanelChoice({ panels }: { panels: readonly string[] }) {
+  const { t } = useTranslation('link');
+  const toggle = (name: string): void => {
+    const isAlone = figureOf(name) && !panels.includes(name);
+    const others = BLOCK_PANELS.filter((p) => panels.includes(p) !== (p === name));
+    useEdits.setState({ panels: isAlone ? [name] : others });
+  };
+  return (
+    <fieldset className="link-choices">
+      <legend>{t('panels')}</legend>
+      {[...BLOCK_PANELS.filter((name) => name !== 'lessons'), ...FIGURES].map((name) => (
+        <label key={name}>
+          <input type="checkbox" checked={panels.includes(name)} onChange={() => toggle(name)} />
+          <code>{name}</code>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** `panels` is undefined for a link to the whole page. */
+function Result({ draft, panels }: { draft: LinkDraft; panels: string | undefined }) {
+  const { t } = useTranslation('link');
+  const [form, setForm] = useState<(typeof SNIPPET_FORMS)[number]>('iframe');
+  const block = panels === undefined ? undefined : snippets(draft, panels, t('badge'));
+  const link = block?.link ?? linkText(draft);
+  const text = block?.[form] ?? link;
+  return (
+    <div className="link-result">
+      <div aria-live="polite">
+        <LinkProblems problems={parseLink(new URL(link)).problems} />
+        {link.length > LINK_MAX && (
+          <p className="share-note">{t('long', { length: link.length })}</p>
+        )}
+      </div>
+      <textarea
+        readOnly
+        rows={4}
+        aria-label={t('result')}
+        value={text}
+        onFocus={(e) => e.currentTarget.select()}
+      />
+      <div className="share-row">
+        {block && (
+          <span className="seg" role="radiogroup" aria-label={t('form')}>
+            {SNIPPET_FORMS.map((f) => (
+              <label key={f} className={f === form ? 'on' : ''}>
+                <input
+                  type="radio"
+                  className="sr"
+                  name="form"
+                  checked={f === form}
+                  onChange={() => setForm(f)}
+                />
+                {t(`form.${f}`)}
+              </label>
+            ))}
+          </span>
+        )}
+        <span className="grow" />
+        <a className="btn" href={link} target="_blank" rel="noopener">
+          {t('try')}
+        </a>
+        <CopyButton text={text} className="primary" dataId="button/copy">
+          {(copied) => (
+            <span aria-live="polite">{t(copied ? 'copied' : 'copy', { ns: 'share' })}</span>
+          )}
+        </CopyButton>
+      </div>
+    </div>
+  );
+}
+
+/** Builds a written link or a block, and explains each parameter. `code` is this moment's share code. */
+export function LinkForm({ isBlock, code }: { isBlock: boolean; code: string | undefined }) {
+  const { t } = useTranslation('link');
+  const [first] = useState(firstDraft);
+  const look = useView(useShallow(lookParameters));
+  const [recorded, setRecorded] = useState(false);
+  const { panels = [first.query['lesson'] ? 'lesson' : 'map'], ...edits } = useEdits();
+  const isFigure = isBlock && figureOf(panels.join()) !== undefined;
+  const written = isFigure ? { ...first, query: {}, steps: [] } : { ...first, ...edits };
+  const draft = recorded && !isFigure ? { ...first, query: look, code } : written;
+  const hasFields = !recorded && !isFigure;
+  return (
+    <>
+      <div className="link-form">
+        <p>{t(isBlock ? 'intro.block' : 'intro.link')}</p>
+        {isBlock && <PanelChoice panels={panels} />}
+        {isBlock && !isFigure && code !== undefined && (
+          <label className="link-choices">
+            <input
+              type="checkbox"
+              checked={recorded}
+              onChange={(e) => setRecorded(e.target.checked)}
+            />
+            {t('recorded')}
+          </label>
+        )}
+        {hasFields && (
+          <StepList steps={draft.steps} onChange={(steps) => useEdits.setState({ steps })} />
+        )}
+        {hasFields && (
+          <fieldset className="link-settings">
+            <legend>{t('settings')}</legend>
+            {[...SETTINGS, ...(isBlock ? BLOCK_SETTINGS : [])].map((name) => (
+              <Setting key={name} name={name} query={draft.query} />
+            ))}
+          </fieldset>
+        )}
+      </div>
+      <Result draft={draft} panels={isBlock ? panels.join(',') || 'map' : undefined} />
+    </>
+  );
+}

@@ -1,0 +1,72 @@
+import { useTranslation } from 'react-i18next';
+import { clockParts } from '../../base/kit/clock.ts';
+import { session } from '../../base/session/session.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useTime } from '../../base/stores/timeStore.ts';
+import type { ShareState } from './shareStore.ts';
+import { setShareState, useShare } from './shareStore.ts';
+import '../../base/kit/progressBar.css';
+import './share.css';
+
+/** Formats a virtual time in µs as a time of day. */
+const time = (us: number): string => clockParts(us)[0];
+
+function Repeating({ until }: { until: number }) {
+  const { t } = useTranslation('share');
+  const now = useTime((s) => Math.floor(s.now / 1e6));
+  const from = useCluster((s) => s.past?.from ?? 0);
+  const text = t('repeating', { now: time(now * 1e6), until: time(until) });
+  return (
+    <output className="share-tell">
+      <div>
+        <p>{text}</p>
+        <progress
+          className="progress-bar"
+          aria-label={text}
+          max={until - from}
+          value={now * 1e6 - from}
+        />
+      </div>
+      <button type="button" onClick={() => session.pause()}>
+        {t('stop')}
+      </button>
+    </output>
+  );
+}
+
+function useSentence(state: ShareState): string {
+  const { t } = useTranslation('share');
+  switch (state.is) {
+    case 'broken':
+      return `${t(state.stays ? 'broken.stays' : 'broken')} ${t(`broken.${state.problem}`, { detail: state.detail })}`;
+    case 'same':
+      return t('same', { at: time(state.at) });
+    case 'stopped':
+      return t('stopped', { at: time(state.at), until: time(state.until) });
+    case 'differs':
+      if (state.theirs === state.ours) return t('differsSame');
+      return state.from < 0
+        ? t('differs', { theirs: state.theirs, ours: state.ours })
+        : t('differsFrom', { ...state, from: time(state.from) });
+    default:
+      return '';
+  }
+}
+
+/** Renders the progress and result of opening a shared run. */
+export function ShareNote() {
+  const { t } = useTranslation('share');
+  const state = useShare((s) => s.state);
+  const sentence = useSentence(state);
+  if (state.is === 'none') return null;
+  if (state.is === 'repeating') return <Repeating until={state.until} />;
+  const bad = state.is === 'broken' || state.is === 'differs';
+  return (
+    <div role={bad ? 'alert' : 'status'} className={bad ? 'share-tell bad' : 'share-tell'}>
+      <p>{sentence}</p>
+      <button type="button" onClick={() => setShareState({ is: 'none' })}>
+        {t('close')}
+      </button>
+    </div>
+  );
+}

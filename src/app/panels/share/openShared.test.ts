@@ -1,0 +1,75 @@
+import revision from 'virtual:engine-revision';
+import { beforeEach, expect, it, vi } from 'vitest';
+import type { SharedRun } from '../../base/link/shareCode.ts';
+import { encodeShare } from '../../base/link/shareCode.ts';
+import { openShared } from './openShared.ts';
+import type { ShareState } from './shareStore.ts';
+import { useShare } from './shareStore.ts';
+
+const worker = vi.hoisted(() => ({
+  answers: {} as Record<string, unknown>,
+  orders: [] as object[],
+}));
+vi.mock('../../base/session/session.ts', () => ({
+  session: {
+    now: 1,
+    order: async (order: { ask: string }) => {
+      worker.orders.push(order);
+      return worker.answers[order.ask];
+    },
+  },
+}));
+vi.mock('../../base/session/reportNoRoom.ts', () => ({ reportNoRoom: () => false }));
+vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
+vi.mock('../../base/stores/editorStore.ts', () => ({ openFile: () => undefined }));
+vi.mock('../../base/link/selection.ts', () => ({ writeSelection: () => undefined }));
+
+const RUN: SharedRun = {
+  format: 1,
+  engine: revision,
+  scenario: 'small',
+  seed: 3,
+  commands: [],
+  until: { at: 9e6, seq: 1, step: 1 },
+  hash: 'aa',
+  selected: '',
+  file: { name: 'a.yaml', text: '' },
+};
+
+beforeEach(() => {
+  worker.orders = [];
+  worker.answers = { start: { divergedAt: 4e6 }, hash: 'aa', now: 9000 };
+});
+
+/** Opens a run and returns the status after its replay. */
+async function open(changes: Partial<SharedRun>): Promise<ShareState> {
+  const ended = new Promise<ShareState>((resolve) => {
+    useShare.subscribe(({ state }) => state.is !== 'repeating' && resolve(state));
+  });
+  await openShared(await encodeShare({ ...RUN, ...changes }));
+  return ended;
+}
+
+it('says that a replay with the same hash is the shared moment', async () => {
+  expect(await open({})).toEqual({ is: 'same', at: 9e6 });
+  expect(worker.orders[0]).toMatchObject({ ask: 'start', config: { seed: 3 }, byTime: false });
+});
+
+it("replays another engine's run by time, and says from when it differs", async () => {
+  const state = await open({ engine: 'old', hash: 'bb' });
+  expect(state).toEqual({ is: 'differs', from: 4e6, theirs: 'old', ours: revision });
+  expect(worker.orders[0]).toMatchObject({ byTime: true });
+});
+
+it('says where a replay was stopped', async () => {
+  worker.answers['now'] = 5000;
+  expect(await open({})).toEqual({ is: 'stopped', at: 5e6, until: 9e6 });
+});
+
+it('leaves the cluster alone for an unknown scenario or a damaged code', async () => {
+  const state = await open({ scenario: 'none' });
+  expect(state).toEqual({ is: 'broken', problem: 'scenario', detail: 'none', stays: true });
+  expect(await openShared('1.abcdefg')).toBe(false);
+  expect(useShare.getState().state).toMatchObject({ is: 'broken', problem: 'damaged' });
+  expect(worker.orders).toEqual([]);
+});

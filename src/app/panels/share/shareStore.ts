@@ -1,0 +1,32 @@
+import { create } from 'zustand';
+import type { ShareProblem } from '../../base/link/shareCode.ts';
+
+/** The status of a shared run: unreadable, replaying, or the replay's result. */
+export type ShareState =
+  | { readonly is: 'none' }
+  | {
+      readonly is: 'broken';
+      readonly problem: ShareProblem | 'scenario';
+      readonly detail: string;
+      /** A cluster already existed and keeps running. */
+      readonly stays: boolean;
+    }
+  /** Virtual times, µs. */
+  | { readonly is: 'repeating'; readonly until: number }
+  /** The same state hash as where it was shared. */
+  | { readonly is: 'same'; readonly at: number }
+  | { readonly is: 'stopped'; readonly at: number; readonly until: number }
+  /** The replay diverged. `from` is the first divergence, or -1 if only the end state differs. */
+  | {
+      readonly is: 'differs';
+      readonly from: number;
+      readonly theirs: string;
+      readonly ours: string;
+    };
+
+export const useShare = create<{ readonly state: ShareState }>(() => ({ state: { is: 'none' } }));
+
+/** Sets the shared run's status. */
+export function setShareState(state: ShareState): void {
+  useShare.setState({ state });
+}

@@ -1,0 +1,108 @@
+import type { FormEvent, KeyboardEvent } from 'react';
+import { memo, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useTranslation } from 'react-i18next';
+import { isOpen } from '../../../terminal/isOpen.ts';
+import { lastLines } from './lastLines.ts';
+import type { Entry, TerminalSession } from './TerminalSession.ts';
+
+// oxlint-disable-next-line no-control-regex -- colours and cursor movements
+const ESCAPES = /\x1b\[[\d;?]*[A-Za-z]/g;
+
+/** Joins the entries that share a line. */
+function wholeLines(entries: readonly Entry[]): readonly Entry[] {
+  const joined: Entry[] = [];
+  for (const entry of entries) {
+    const open = joined.at(-1)?.text.endsWith('\n') === false && joined.pop();
+    joined.push(open ? { ...open, text: open.text + entry.text } : entry);
+  }
+  return joined;
+}
+
+/** Returns the last lines of a session, and renders again at most once a frame. */
+function useLines(session: TerminalSession): readonly Entry[] {
+  const [lines, setLines] = useState<readonly Entry[]>([]);
+  useLayoutEffect(() => {
+    let frame: number | undefined;
+    const draw = (): void => {
+      frame = undefined;
+      setLines(wholeLines(lastLines(session.entries)));
+    };
+    draw();
+    const unsubscribe = session.subscribe(() => (frame ??= requestAnimationFrame(draw)));
+    return () => {
+      unsubscribe();
+      if (frame !== undefined) cancelAnimationFrame(frame);
+    };
+  }, [session]);
+  return lines;
+}
+
+const Log = memo(function Log({ session }: { session: TerminalSession }) {
+  const { t } = useTranslation('terminal');
+  const lines = useLines(session);
+  const log = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // In an embedded page, scrollIntoView would scroll the host page too.
+    if (window.top === window) log.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    log.current?.scrollTo(0, log.current.scrollHeight);
+  });
+  return (
+    <div className="log" role="log" ref={log} aria-label={t('output')} data-id="terminal/log">
+      {lines.map((entry) => (
+        <pre key={entry.id} className={entry.by}>
+          {entry.prompt + entry.text.replace(ESCAPES, '')}
+        </pre>
+      ))}
+    </div>
+  );
+});
+
+/** The same terminal as a log and a text field: for screen readers, touch, and composed input. */
+export function PlainTerminal({ session }: { session: TerminalSession }) {
+  const { t } = useTranslation('terminal');
+  const isRunning = useSyncExternalStore(session.subscribe, () => session.isRunning);
+  const prompt = useSyncExternalStore(session.subscribe, () => session.prompt);
+  const [line, setLine] = useState('');
+  const submit = (e: FormEvent): void => {
+    e.preventDefault();
+    if (!isRunning && isOpen(line)) return setLine(`${line}\n`);
+    setLine('');
+    session.enter(line);
+  };
+  const onKeyDown = (e: KeyboardEvent<HTMLTextAreaElement>): void => {
+    if (e.nativeEvent.isComposing) return;
+    if (e.key === 'Enter' && !e.shiftKey) submit(e);
+    if (!isRunning || !e.ctrlKey) return;
+    if (e.key === 'c') session.interrupt();
+    if (e.key !== 'd') return;
+    e.preventDefault();
+    session.endInput();
+  };
+  return (
+    <div className="plain">
+      <Log session={session} />
+      <form onSubmit={submit}>
+        {isRunning && prompt && <code>{prompt}</code>}
+        <textarea
+          aria-label={t('input')}
+          rows={Math.min(8, line.split('\n').length)}
+          value={line}
+          spellCheck={false}
+          autoCapitalize="off"
+          onChange={(e) => setLine(e.target.value)}
+          onKeyDown={onKeyDown}
+        />
+        {isRunning && (
+          <button type="button" className="btn" onClick={() => session.stop()}>
+            {t('stop')}
+          </button>
+        )}
+        {prompt !== undefined && (
+          <button type="submit" className="btn">
+            {t('run')}
+          </button>
+        )}
+      </form>
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+import '@xterm/xterm/css/xterm.css';
+import { FitAddon } from '@xterm/addon-fit';
+import { Terminal as Xterm } from '@xterm/xterm';
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { UNICODE_WIDTHS } from '../../../terminal/textWidth.ts';
+import { KEPT } from './lastLines.ts';
+import { passAppleHangul } from './passAppleHangul.ts';
+import { ScreenView } from './ScreenView.ts';
+import type { TerminalSession } from './TerminalSession.ts';
+import { xtermTheme } from './xtermTheme.ts';
+
+const FONT_SIZE = 13;
+
+function fontFamily(): string {
+  return getComputedStyle(document.documentElement).getPropertyValue('--mono').trim();
+}
+
+/** Leaves Ctrl+V, Ctrl+C with a selection, and Tab after Escape to the browser. */
+function passBrowserKeys(term: Xterm): void {
+  let escaped = false;
+  term.attachCustomKeyEventHandler((e) => {
+    if (e.type !== 'keydown') return true;
+    const leaves = escaped && e.key === 'Tab';
+    escaped = e.key === 'Escape' || (escaped && e.key === 'Shift');
+    const usesClipboard =
+      e.ctrlKey && (e.code === 'KeyV' || (e.code === 'KeyC' && term.hasSelection()));
+    return !leaves && !usesClipboard;
+  });
+}
+
+/** The terminal as a grid of characters. */
+export function ScreenTerminal({ session }: { session: TerminalSession }) {
+  const { t } = useTranslation('terminal');
+  const host = useRef<HTMLDivElement>(null);
+  const label = t('input');
+  useEffect(() => {
+    const element = host.current!;
+    const term = new Xterm({
+      fontFamily: fontFamily(),
+      fontSize: FONT_SIZE,
+      lineHeight: 1.25,
+      scrollback: KEPT.lines,
+      theme: xtermTheme(),
+      minimumContrastRatio: 4.5,
+      allowProposedApi: true,
+    });
+    term.unicode.register(UNICODE_WIDTHS);
+    term.unicode.activeVersion = UNICODE_WIDTHS.version;
+    const fit = new FitAddon();
+    term.loadAddon(fit);
+    term.open(element);
+    term.textarea?.setAttribute('aria-label', label);
+    const sizes = new ResizeObserver(() => fit.fit());
+    sizes.observe(element);
+    const themes = new MutationObserver(() => (term.options.theme = xtermTheme()));
+    themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+    passBrowserKeys(term);
+    term.element?.addEventListener('copy', () => term.clearSelection());
+    fit.fit();
+    const view = new ScreenView(session, term);
+    term.onData((data) => void view.type(data));
+    passAppleHangul(term.element!, (data) => term.input(data));
+    // In an embedded page, taking the focus would scroll the host page.
+    if (window.top === window || document.hasFocus()) term.focus();
+    return () => {
+      view.close();
+      sizes.disconnect();
+      themes.disconnect();
+      term.dispose();
+    };
+  }, [session, label]);
+  return <div className="screen" ref={host} data-id="terminal/screen" />;
+}

@@ -1,0 +1,174 @@
+import { keysOf, LineEditor } from '../../../terminal/LineEditor.ts';
+import { textWidth } from '../../../terminal/textWidth.ts';
+import type { Change, TerminalSession } from './TerminalSession.ts';
+
+/** Where a view writes: xterm, or a recorder in tests. */
+export interface Screen {
+  readonly cols: number;
+  write(data: string, onDrawn: () => void): void;
+}
+
+const RED = '\x1b[31m';
+const YELLOW = '\x1b[33m';
+const DIM = '\x1b[2m';
+const RESET = '\x1b[0m';
+const CLEAR = '\x1b[H\x1b[2J\x1b[3J';
+
+/** When output comes faster than the screen draws it, its oldest part is dropped. In characters. */
+const UNDRAWN_MAX = 20_000;
+const BACKLOG_MAX = 200_000;
+
+const COMPLETIONS_SHOWN = 150;
+
+const move = (count: number, direction: 'A' | 'C'): string =>
+  count > 0 ? `\x1b[${count}${direction}` : '';
+
+function commonPrefix(words: readonly string[]): string {
+  let prefix = words[0] ?? '';
+  for (const w of words) while (!w.startsWith(prefix)) prefix = prefix.slice(0, -1);
+  return prefix;
+}
+
+/** Shows a session on a grid of characters and edits its next line. */
+export class ScreenView {
+  readonly #unsubscribe: () => void;
+  readonly #session: TerminalSession;
+  readonly #screen: Screen;
+  #editor: LineEditor;
+  /** The cursor's row within the drawn line; undefined while no line is drawn. */
+  #row: number | undefined;
+  #undrawn = 0;
+  #backlog = '';
+  /** Keys wait for the completion before them. */
+  #typing = Promise.resolve();
+
+  constructor(session: TerminalSession, screen: Screen) {
+    this.#session = session;
+    this.#screen = screen;
+    this.#editor = new LineEditor(session.history);
+    for (const entry of session.entries) this.#show(entry);
+    this.#draw();
+    this.#unsubscribe = session.subscribe((change) => {
+      this.#show(change);
+      if (change === 'prompt' && this.#editor.text === '') this.#take();
+      this.#draw();
+    });
+  }
+
+  /** Detaches the view; the session continues. */
+  close(): void {
+    this.#unsubscribe();
+    this.#backlog = '';
+  }
+
+  /** Takes a key or a pasted text. */
+  type(data: string): Promise<void> {
+    return (this.#typing = this.#typing.then(async () => {
+      const keys = keysOf(data);
+      if (keys.length > 1 && keys.every((k) => (k >= ' ' && k !== '\x7f') || /^\s/.test(k)))
+        this.#paste(data);
+      else for (const key of keys) await this.#key(key);
+      this.#draw();
+    }));
+  }
+
+  /** Tabs in a pasted text do not complete. Its last line waits for Enter. */
+  #paste(text: string): void {
+    const lines = text.split(/\r\n?|\n/);
+    const last = lines.pop()!;
+    this.#editor.insert(lines[0] ?? '');
+    if (lines.length > 0) this.#session.enter([this.#take(), ...lines.slice(1)].join('\n'));
+    this.#editor.insert(last);
+  }
+
+  async #key(key: string): Promise<void> {
+    const session = this.#session;
+    const { did } = this.#editor.key(key);
+    if (did === 'enter') session.enter(this.#take());
+    else if (did === 'cancel') session.interrupt(this.#take());
+    else if (did === 'end') session.endInput();
+    else if (did === 'clear') session.clear();
+    else if (did === 'complete' && session.prompt === '> ') this.#editor.insert('  ');
+    else if (
+      did === 'complete' &&
+      (!session.isRunning || session.prompt === undefined || session.shell.isRemote)
+    )
+      await this.#complete();
+  }
+
+  /** Returns the line and begins a new one. */
+  #take(): string {
+    const { text } = this.#editor;
+    this.#editor = new LineEditor(this.#session.history);
+    return text;
+  }
+
+  /** Inserts what all completions have in common, or lists them. */
+  async #complete(): Promise<void> {
+    const { typed, words } = await this.#session.shell.complete(this.#editor.before);
+    const more = commonPrefix(words).slice(typed.length);
+    this.#editor.insert(words.length === 1 && !/[=/]$/.test(words[0]!) ? `${more} ` : more);
+    if (more !== '' || words.length < 2) return;
+    const omitted = words.length - COMPLETIONS_SHOWN;
+    const shown = omitted > 0 ? [...words.slice(0, COMPLETIONS_SHOWN), `… +${omitted}`] : words;
+    const width = Math.max(...shown.map(textWidth)) + 2;
+    const perRow = Math.max(1, Math.floor(this.#screen.cols / width));
+    const cells = shown.map((w, i) => ((i + 1) % perRow === 0 ? `${w}\n` : w.padEnd(width)));
+    this.#write(`${DIM}${cells.join('').trimEnd()}${RESET}\n`);
+  }
+
+  #show(change: Change): void {
+    if (change === 'clear') this.#write(CLEAR);
+    if (typeof change === 'string') return;
+    const { by, text, prompt } = change;
+    this.#write(
+      by === 'err'
+        ? (text.startsWith('hint: ') ? YELLOW : RED) + text + RESET
+        : (prompt && `\r${DIM}${prompt}${RESET}`) + text,
+    );
+  }
+
+  /** Writes text in place of the drawn line. */
+  #write(text: string): void {
+    const erase = this.#row === undefined ? '' : `${move(this.#row, 'A')}\r\x1b[J`;
+    this.#row = undefined;
+    this.#backlog += erase + text.replaceAll('\n', '\r\n');
+    if (this.#backlog.length > 2 * BACKLOG_MAX) this.#backlog = this.#backlog.slice(-BACKLOG_MAX);
+    this.#flush();
+  }
+
+  #flush(): void {
+    const data = this.#backlog;
+    if (data === '' || this.#undrawn > UNDRAWN_MAX) return;
+    this.#backlog = '';
+    this.#undrawn += data.length;
+    this.#screen.write(data, () => {
+      this.#undrawn -= data.length;
+      this.#flush();
+    });
+  }
+
+  /** Returns the position of the cursor after a text. */
+  #endOf(text: string): { row: number; column: number } {
+    const { cols } = this.#screen;
+    const widths = text.split('\n').map(textWidth);
+    const last = widths.pop()!;
+    const above = widths.reduce((rows, width) => rows + Math.max(1, Math.ceil(width / cols)), 0);
+    return { row: above + Math.floor(last / cols), column: last % cols };
+  }
+
+  #draw(): void {
+    const { search } = this.#editor;
+    if (this.#session.prompt === undefined) return this.#write('');
+    const prompt = search === undefined ? this.#session.prompt : `(search)'${search}': `;
+    const [text = '', before = ''] = [this.#editor.text, this.#editor.before].map((t) =>
+      t.replaceAll('\t', '  '),
+    );
+    const [end, cursor] = [this.#endOf(prompt + text), this.#endOf(prompt + before)];
+    const wrap = end.row > 0 && end.column === 0 && !text.endsWith('\n') ? '\n' : '';
+    this.#write(
+      `\r${DIM}${prompt}${RESET}${text}${wrap}${move(end.row - cursor.row, 'A')}\r${move(cursor.column, 'C')}`,
+    );
+    this.#row = cursor.row;
+  }
+}

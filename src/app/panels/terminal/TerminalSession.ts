@@ -1,0 +1,225 @@
+import { isOpen } from '../../../terminal/isOpen.ts';
+import type { Shell } from '../../../terminal/Shell.ts';
+import type { ShellIo } from '../../../terminal/Workstation.ts';
+import { KEPT, lastLines } from './lastLines.ts';
+
+/** A piece of the transcript. */
+export interface Entry {
+  readonly id: number;
+  readonly by: 'input' | 'out' | 'err';
+  readonly text: string;
+  /** Precedes the text of an input. */
+  readonly prompt: string;
+}
+
+/** A change of a session: a new entry, an emptied transcript, or only another prompt. */
+export type Change = Entry | 'clear' | 'prompt';
+
+/** A running command waits for a line. */
+interface Question {
+  readonly prompt: string;
+  readonly answer: (line?: string) => void;
+}
+
+/** Entries without a line end, such as the dots of a progress bar, are bounded by their number. */
+const ENTRIES_MAX = 2 * KEPT.lines;
+/** Characters of the errors of a scripted command that its caller gets. */
+const STDERR_MAX = 10_000;
+const EDITING = 'Press Enter to continue: ';
+const ENDS_WITH_EDITOR = /\b(?:vim?|nano|edit)\b[^;&|\n]*$/;
+
+/** One terminal: its shell, its transcript and the lines that wait. It outlives its views. */
+export class TerminalSession {
+  readonly shell: Shell;
+  entries: Entry[] = [];
+  /** Grows with every change. */
+  version = 0;
+  readonly #listeners = new Set<(change: Change) => void>();
+  readonly #queue: string[] = [];
+  /** Lines that were typed into programs. */
+  readonly #answers: string[] = [];
+  /** The lines of an incomplete command. */
+  #begun = '';
+  #running: AbortController | undefined;
+  #question: Question | undefined;
+  #interrupted = false;
+  /** Characters since the transcript was last trimmed. */
+  #added = 0;
+
+  constructor(shell: Shell) {
+    this.shell = shell;
+  }
+
+  /** Is undefined while no line is expected. */
+  get prompt(): string | undefined {
+    if (this.#running) return this.#question?.prompt;
+    return this.#begun === '' ? this.shell.prompt : '> ';
+  }
+
+  get isRunning(): boolean {
+    return this.#running !== undefined;
+  }
+
+  /** Further commands are held back while a file is edited. */
+  get isEditing(): boolean {
+    return this.#question?.prompt === EDITING;
+  }
+
+  /** The lines that Up recalls. */
+  get history(): readonly string[] {
+    return this.#question ? this.#answers : this.shell.history;
+  }
+
+  /** Adds a listener; returns the function that removes it. */
+  readonly subscribe = (listener: (change: Change) => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  };
+
+  /** Takes typed or pasted lines. They wait while a command runs. */
+  enter(text: string): void {
+    if (!this.isEditing || text !== '') for (const line of text.split('\n')) this.#queue.push(line);
+    if (this.isEditing) this.#question!.answer();
+    this.#work();
+  }
+
+  /** Handles Ctrl-D. */
+  endInput(): void {
+    if (this.#question?.prompt) this.#add('input', '\n', this.#question.prompt);
+    this.#question?.answer();
+  }
+
+  /** Handles Ctrl-C. A second one ends a command that has ignored the first. */
+  interrupt(typed = ''): void {
+    this.#queue.length = 0;
+    this.#add('input', `${typed}^C\n`, this.prompt);
+    this.#begun = '';
+    if (this.#interrupted) this.#running?.abort();
+    else if (this.#running) {
+      this.#interrupted = true;
+      this.shell.interrupt();
+    }
+    this.#changed('prompt');
+  }
+
+  /** Ends the running command and drops the lines that wait. */
+  stop(): void {
+    this.#queue.length = 0;
+    this.#running?.abort();
+  }
+
+  clear(): void {
+    this.entries.length = 0;
+    this.#changed('clear');
+  }
+
+  /** Adds the output of commands that ran in another shell to the transcript. */
+  print(text: string): void {
+    this.#add('out', text);
+  }
+
+  /** Runs a command that was not typed, with its prompt and output in the transcript. It gets no input. */
+  async runScripted(
+    input: string,
+    signal: AbortSignal,
+  ): Promise<{ exitCode: number; stderr: string }> {
+    let stderr = '';
+    const err = (text: string): void => {
+      stderr = (stderr + text).slice(0, STDERR_MAX);
+      this.#add('err', text);
+    };
+    const stop = (): void => this.stop();
+    this.#add('input', `${input}\n`, this.shell.prompt);
+    signal.addEventListener('abort', stop);
+    const exitCode = await this.#run(input, { err });
+    signal.removeEventListener('abort', stop);
+    return { exitCode, stderr };
+  }
+
+  #changed(change: Change): void {
+    this.version++;
+    for (const listener of this.#listeners) listener(change);
+  }
+
+  #add(by: Entry['by'], given: string, prompt = ''): void {
+    const end = this.prompt === undefined || given.endsWith('\n') ? '' : '\n';
+    const entry = { id: this.version, by, text: given.slice(-KEPT.characters) + end, prompt };
+    this.#added += entry.text.length;
+    if (this.entries.push(entry) > 2 * ENTRIES_MAX || this.#added > KEPT.characters) this.#trim();
+    this.#changed(entry);
+  }
+
+  #trim(): void {
+    this.entries = lastLines(this.entries).slice(-ENTRIES_MAX);
+    this.#added = 0;
+  }
+
+  #work(): void {
+    while (this.prompt !== undefined && !this.isEditing && this.#queue.length > 0) {
+      const line = this.#queue.shift()!;
+      this.#add('input', `${line}\n`, this.prompt);
+      if (this.#question) this.#question.answer(line);
+      else this.#command(this.#begun + line);
+    }
+    this.#changed('prompt');
+  }
+
+  #command(input: string): void {
+    this.#begun = isOpen(input) ? `${input}\n` : '';
+    if (this.#begun !== '') return;
+    const pause = async (always = false): Promise<void> => {
+      const isLast =
+        ENDS_WITH_EDITOR.test(input) && this.#queue.every((l) => /^\s*(?:#|$)/.test(l));
+      if (always || !isLast) await this.#prompt(EDITING);
+    };
+    void this.#run(input, { ask: (prompt, signal) => this.#prompt(prompt, signal), pause });
+  }
+
+  async #run(input: string, more: Partial<ShellIo>): Promise<number> {
+    const io: ShellIo = {
+      out: (text) => this.#add('out', text),
+      err: (text) => this.#add('err', text),
+      clear: () => this.clear(),
+      ...more,
+    };
+    this.#running = new AbortController();
+    this.#changed('prompt');
+    const code = await this.shell.run(input, io, this.#running.signal);
+    this.#question?.answer();
+    if (this.entries.at(-1)?.text.endsWith('\n') === false) this.#add('out', '\n');
+    if (this.shell.exited && code !== 0) {
+      this.#queue.length = 0;
+      this.#add('err', `The shell ended with code ${code}; this is a new one.\n`);
+    }
+    this.#running = undefined;
+    this.#interrupted = false;
+    this.#work();
+    return code;
+  }
+
+  /** Removes the unfinished last line from the transcript and returns it. */
+  #takeLastLine(): string {
+    const last = this.entries.at(-1);
+    if (!last || last.text.endsWith('\n')) return '';
+    const at = last.text.lastIndexOf('\n') + 1;
+    this.entries.splice(-1, 1, ...(at > 0 ? [{ ...last, text: last.text.slice(0, at) }] : []));
+    return this.#takeLastLine() + last.text.slice(at);
+  }
+
+  #prompt(prompt: string, signal?: AbortSignal): Promise<string | undefined> {
+    return new Promise((resolve) => {
+      const withdraw = (): void => answer();
+      const answer = (line?: string): void => {
+        signal?.removeEventListener('abort', withdraw);
+        this.#question = undefined;
+        if (line?.trim()) this.#answers.push(line);
+        this.#changed('prompt');
+        resolve(line);
+      };
+      signal?.addEventListener('abort', withdraw);
+      this.#question = { prompt: this.#takeLastLine() + prompt, answer };
+      this.#interrupted = false;
+      this.#work();
+    });
+  }
+}

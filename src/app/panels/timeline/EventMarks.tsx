@@ -1,0 +1,77 @@
+import { memo, useLayoutEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { readEvents } from '../../base/stores/clusterStore.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { recent } from '../../base/stores/recent.ts';
+import { keyOfSelection } from '../../base/stores/selectedKey.ts';
+import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
+import { readTime } from '../../base/stores/timeStore.ts';
+import { useCalm } from '../../base/stores/useCalm.ts';
+import { useLateSelection } from '../../base/stores/useLateSelection.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { laneOf, laneOfBinary } from './lanes.ts';
+import { moveOn } from './moveOn.ts';
+import type { MarksProps } from './Strokes.tsx';
+
+/** Events on the track at most: the newest. */
+const EVENTS_MAX = 60;
+
+const readLeaders = () => recent.leaders;
+
+/** Renders cluster events and leader changes on their lanes. */
+export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps) {
+  const { t } = useTranslation('timeline');
+  const events = useCalm(readEvents);
+  const leading = useCalm(readLeaders);
+  const own = keyOfSelection(useLateSelection());
+  const select = useView((s) => s.select);
+  const causesHidden = useCausesHidden();
+  const box = useRef<HTMLDivElement>(null);
+  const since = readTime().now;
+  useLayoutEffect(() => moveOn(box.current!, track, since), [track, since]);
+  const list = [...events.rows.values()]
+    .slice(-2 * EVENTS_MAX)
+    .map((e) => ({
+      e,
+      x: track.place(Date.parse(e.last) * 1000, since),
+      lane: laneOfBinary(e.source),
+    }))
+    .filter(({ x, lane }) => x !== undefined && !hidden.has(lane))
+    .slice(-EVENTS_MAX);
+  const leaders = leading
+    .map((l) => ({ ...l, x: track.place(l.at, since), lane: laneOf(l.id) }))
+    .filter(({ x, lane }) => x !== undefined && !hidden.has(lane));
+  return (
+    <div className="moving">
+      <div ref={box}>
+        {list.map(({ e, x, lane }) => (
+          <button
+            key={e.key}
+            type="button"
+            tabIndex={-1}
+            className={`event ${e.type} ${e.about === own ? 'own' : ''}`}
+            style={{ left: x, top: track.laneY(lane) }}
+            title={`${e.reason} · ${e.about}${causesHidden ? '' : `\n${e.message}`}`}
+            aria-label={`${e.reason}, ${e.about}`}
+            onClick={() => selectWhenThere(e.about)}
+          />
+        ))}
+        {leaders.map((l) => (
+          <button
+            key={`${l.id}${l.at}`}
+            type="button"
+            tabIndex={-1}
+            className="leads"
+            style={{ left: l.x, top: track.laneY(l.lane) }}
+            title={t('leads', { id: l.id })}
+            aria-label={t('leads', { id: l.id })}
+            onClick={() => select(l.id)}
+          >
+            <Mark name={l.id.endsWith('/etcd') ? 'e-lead' : 'c-lead'} size={13} />
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+});

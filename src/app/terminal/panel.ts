@@ -1,3 +1,0 @@
-import { withTexts } from '../i18n/withTexts.ts';
-
-export const load = withTexts(['terminal'], async () => (await import('./Terminal.tsx')).Terminal);

@@ -1,7 +1,0 @@
-import { withTexts } from '../i18n/withTexts.ts';
-import { late } from '../kit/late.tsx';
-
-/** The time slider, loaded with its first use. */
-export const LateScrubber = late(
-  withTexts(['timeline'], async () => (await import('./Scrubber.tsx')).Scrubber),
-);

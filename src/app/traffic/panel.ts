@@ -1,6 +1,0 @@
-import { withTexts } from '../i18n/withTexts.ts';
-
-export const load = withTexts(
-  ['lab', 'race'],
-  async () => (await import('./TrafficLab.tsx')).TrafficLab,
-);

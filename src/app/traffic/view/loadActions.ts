@@ -1,6 +1,0 @@
-import { withTexts } from '../../i18n/withTexts.ts';
-import { fetchClicked } from '../../kit/fetchLate.ts';
-
-/** Loads the actions of the view Traffic for code outside of it. Resolves to undefined on failure. */
-export const loadActions = () =>
-  fetchClicked(withTexts(['trafficView', 'path'], () => import('./actions.ts')));

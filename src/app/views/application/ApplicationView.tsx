@@ -1,0 +1,111 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
+import { useSize } from '../../base/kit/useSize.ts';
+import { TabList } from '../../base/kit/TabList.tsx';
+import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { ownNamespaces } from './applicationStatus.ts';
+import { useApplication } from './applicationStore.ts';
+import { Diagram } from './diagram/Diagram.tsx';
+import { Find } from './diagram/Find.tsx';
+import { followFacts } from './followFacts.ts';
+import { followShown } from './followShown.ts';
+import { InViewBar } from './InViewBar.tsx';
+import { followLoad } from './load/followLoad.ts';
+import { LoadPanel } from './load/LoadPanel.tsx';
+import { NothingApplied } from './NothingApplied.tsx';
+import { PodInside } from './pod/PodInside.tsx';
+import { ProblemCount } from './problems/ProblemCount.tsx';
+import { SpareCallouts } from './problems/SpareCallouts.tsx';
+import { Reach } from './reach/Reach.tsx';
+import { Browser } from './request/Browser.tsx';
+import { RequestPanel } from './request/RequestPanel.tsx';
+import { followRollouts } from './rollout/followRollouts.ts';
+import { RolloutPanel } from './rollout/RolloutPanel.tsx';
+import { Strip, StripButton } from './strip/Strip.tsx';
+import './application.css';
+
+const TABS = ['diagram', 'reach'] as const;
+
+/** Below this width the parts are stacked, as in `application.css`; below this height the strip is one mark, px. */
+const STACKED_BELOW = 700;
+const STRIP_FROM = 690;
+
+/** Returns the chosen tab. The matrix would show causes. */
+function useShows(): (typeof TABS)[number] {
+  const hidden = useCausesHidden();
+  return useApplication((s) => (hidden ? 'diagram' : s.shows));
+}
+
+function Tabs() {
+  const { t } = useTranslation('application');
+  return (
+    <TabList
+      name={t('tabs')}
+      className="seg application-tabs"
+      tabs={TABS}
+      current={useShows()}
+      onChoose={(shows) => useApplication.setState({ shows, pod: '' })}
+      label={(id) => t(`tab.${id}`)}
+    />
+  );
+}
+
+function Body({ isStacked }: { isStacked: boolean }) {
+  const shows = useShows();
+  const pod = useApplication((s) => s.pod);
+  if (pod) return <PodInside pod={pod} />;
+  if (shows === 'reach') return <Reach />;
+  return (
+    <>
+      <div className="application-side">
+        <Browser />
+        <Find />
+        <RolloutPanel />
+        <LoadPanel />
+        <RequestPanel />
+        {!isStacked && <SpareCallouts />}
+      </div>
+      <Diagram stacked={isStacked} />
+    </>
+  );
+}
+
+/** The user's application: its diagram, an opened Pod, or who may talk. `alone`: no row above it has the number of problems. */
+export function ApplicationView({ alone = false }: { alone?: boolean }) {
+  useEffect(followFacts, []);
+  useEffect(followLoad, []);
+  useEffect(followRollouts, []);
+  useEffect(followShown, []);
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  const { width, height } = useSize(element);
+  const shows = useShows();
+  const hidden = useCausesHidden();
+  const inLesson = useLessonOpen();
+  const content = useApplication(({ facts, pod }) => {
+    if (!facts) return 'unknown';
+    return pod === '' && ownNamespaces(facts).length === 0 ? 'nothing' : 'some';
+  });
+  const hasPod = useApplication((s) => s.pod !== '');
+  const isStacked = width < STACKED_BELOW;
+  const isShort = height < STRIP_FROM || inLesson;
+  const strip = hidden || width === 0 ? 'none' : isStacked ? 'button' : isShort ? 'mark' : 'row';
+  return (
+    <div className="application" ref={setElement}>
+      <div className="application-page">
+        <div className="application-head">
+          <InViewBar slot="start">{!hidden && content === 'some' && !hasPod && <Tabs />}</InViewBar>
+          <InViewBar slot="end">{strip === 'mark' && <StripButton />}</InViewBar>
+          {alone && !hidden && content === 'some' && <ProblemCount />}
+        </div>
+        <div className="application-body" id={`panel-${shows}`}>
+          {content === 'nothing' && <NothingApplied />}
+          {content === 'some' && <Body isStacked={isStacked} />}
+        </div>
+        {strip === 'row' && <Strip width={width} />}
+        {strip === 'button' && <StripButton worded />}
+      </div>
+      <SceneCover always />
+    </div>
+  );
+}

@@ -1,0 +1,21 @@
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
+import { Loading } from '../../base/kit/Loading.tsx';
+
+export const LateApplicationView = late(
+  withTexts(
+    [
+      'application',
+      'pod',
+      'diagram',
+      'problems',
+      'request',
+      'security',
+      'reach',
+      'stream',
+      'rollout',
+    ],
+    async () => (await import('./ApplicationView.tsx')).ApplicationView,
+  ),
+  Loading,
+);

@@ -1,0 +1,30 @@
+import type { Box } from '../../base/graph/layout.ts';
+import type { Point } from '../../base/graph/route.ts';
+
+/** The key of the point where the browser's wire enters the drawing. */
+export const BROWSER = 'browser';
+
+/** Returns the key of a gate in a workload's fence. */
+export function gateKey(workload: string, direction: 'ingress' | 'egress'): string {
+  return `${direction}:${workload}`;
+}
+
+/** Where the diagram has drawn what, in the pixels of its scrolled content. */
+export interface Places {
+  readonly width: number;
+  readonly height: number;
+  /**
+   * Returns the box of an object, a Pod, a gate or the browser. What is not drawn by itself has the
+   * box of what contains it: a small card, or a folded Namespace.
+   */
+  box(key: string): Box | undefined;
+  /** Returns the box of a listener or a rule, if it is drawn. */
+  row(key: string): Box | undefined;
+  /**
+   * Returns the corners of the way along the wires: from the browser to an entrance or a Service, from
+   * an entrance or a Pod to a Service, from a Service to a Pod. Other pairs get a way through the gutters.
+   */
+  way(from: string, to: string): readonly Point[] | undefined;
+  /** Everything that a callout must not cover. */
+  readonly taken: readonly Box[];
+}

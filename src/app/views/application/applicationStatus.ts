@@ -1,0 +1,50 @@
+import type { Application, AppNamespace } from '../../../protocol/application.ts';
+
+/** Returns the Namespaces that have objects of the user. */
+export function ownNamespaces(facts: Application): readonly AppNamespace[] {
+  return facts.namespaces.filter((n) => !n.system);
+}
+
+/** The application in a few numbers. */
+export interface ApplicationStatus {
+  readonly state: 'empty' | 'idle' | 'changing' | 'up';
+  /** The name of its only Namespace, or '' for `default` and for several. */
+  readonly name: string;
+  readonly ready: number;
+  readonly wanted: number;
+  /** Services that have a ready endpoint, and the Pods behind them. */
+  readonly services: number;
+  readonly served: number;
+  /** A browser outside the cluster has an address to open. */
+  readonly isExposed: boolean;
+}
+
+function podCounts({ complete, totals, workloads }: AppNamespace) {
+  if (!complete) return [{ ready: totals.ready, wanted: totals.pods }];
+  return workloads.map(({ kind, pods, wanted }) => {
+    const active = pods.filter((p) => p.class !== 'finished' && p.class !== 'leaving');
+    const ready = active.filter((p) => p.class === 'good').length;
+    return { ready, wanted: Math.max(active.length, kind === 'Job' ? 0 : wanted) };
+  });
+}
+
+export function applicationStatus(facts: Application): ApplicationStatus {
+  const own = ownNamespaces(facts);
+  const counts = own.flatMap(podCounts);
+  const ready = counts.reduce((sum, c) => sum + c.ready, 0);
+  const wanted = counts.reduce((sum, c) => sum + c.wanted, 0);
+  const all = own.flatMap((n) => n.services);
+  const behind = all.map((s) => s.endpoints.filter((e) => e.ready).map((e) => e.pod));
+  const running = ready < wanted ? 'changing' : 'up';
+  return {
+    state: own.length === 0 ? 'empty' : wanted === 0 ? 'idle' : running,
+    name: own.length === 1 && own[0]!.name !== 'default' ? own[0]!.name : '',
+    ready,
+    wanted,
+    services: behind.filter((pods) => pods.length > 0).length,
+    served: new Set(behind.flat()).size,
+    isExposed:
+      own.some((n) => n.entrances[0] ?? n.gatewayApi?.gateways[0]) ||
+      all.some((s) => s.outside.length > 0),
+  };
+}

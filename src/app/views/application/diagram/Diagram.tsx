@@ -1,0 +1,187 @@
+import { memo, type MouseEvent, useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AppCall, Application } from '../../../../protocol/application.ts';
+import { useSize } from '../../../base/kit/useSize.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useApplication } from '../applicationStore.ts';
+import { LoadLayer } from '../load/LoadLayer.tsx';
+import type { Places } from '../Places.ts';
+import { Callouts } from '../problems/Callouts.tsx';
+import { RequestLayer } from '../request/RequestLayer.tsx';
+import { awaitsCall, useRequest } from '../request/requestStore.ts';
+import { useDiagram } from './diagramStore.ts';
+import { FrameView } from './FrameView.tsx';
+import { SignView, WireView } from './figures.tsx';
+import { partsOf } from './layout/keys.ts';
+import { bridgesOf, leadOf, type Placed, placesOf } from './layout/places.ts';
+import { matchesOf } from './matches.ts';
+import { type Spot, thingAt } from './moves.ts';
+import { elementAt, press, pressKey, spotOf } from './presses.ts';
+import { type Room, useFrames, useHeld } from './useFrames.ts';
+import './diagram.css';
+import './ink.css';
+
+/** Gives the focus to the sought thing once it is drawn, or to what contains it. */
+function useSought(root: HTMLElement | null, frames: readonly Placed[]): void {
+  const sought = useDiagram((s) => s.sought);
+  useEffect(() => {
+    const sheet = frames.find((f) => f.sheet.ns.name === partsOf(sought).namespace)?.sheet;
+    if (!root || !sheet || sheet.form === 'folded') return;
+    const box = sheet.boxes.get(sought);
+    const thing = sheet.things.find((t) => t.key === sought || t.box === box) ?? sheet.things[0]!;
+    elementAt(root, { frame: sheet.ns.name, id: thing.id })?.focus();
+    useDiagram.setState({ sought: '' });
+  }, [root, frames, sought]);
+}
+
+/** Leaves an opened card when a request begins that passes things outside of it. */
+function useRoomForRequests(frames: readonly Placed[]): void {
+  useEffect(() => {
+    const isLeftOut = (key: string): boolean => {
+      const sheet = frames.find((f) => f.sheet.ns.name === partsOf(key).namespace)?.sheet;
+      if (sheet?.things[0]?.action?.do !== 'close' || key.startsWith('NetworkPolicy/'))
+        return false;
+      return !sheet.boxes.has(key) && !sheet.things.some((thing) => thing.key === key);
+    };
+    return useApplication.subscribe(({ needed }, was) => {
+      const added = needed.filter((key) => !was.needed.includes(key));
+      if (added.some(isLeftOut)) useDiagram.setState({ opened: '' });
+    });
+  }, [frames]);
+}
+
+/** The most that is scrolled away above the first things: a frame's head and its margin, px. */
+const HEAD_MAX = 40;
+
+/** When the panel gets too low for the first frame's cards, scrolls that frame's head out of view. */
+function useCardsInView(root: HTMLElement | null, first: Placed | undefined, height: number): void {
+  const hidden = first && !first.sheet.ns.system ? first.top + first.sheet.cardsEnd - height : 0;
+  const by = Math.min(Math.max(0, hidden), HEAD_MAX);
+  useEffect(() => {
+    const panel = root?.closest('.dg');
+    if (panel && panel.scrollTop < by) panel.scrollTop = by;
+  }, [root, by]);
+}
+
+/** The browser's wire up to each frame that it enters, and the wires between frames. */
+function Leads({ frames, places }: { frames: readonly Placed[]; places: Places }) {
+  const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
+  return (
+    <svg className="dg-ink" data-form={frames[0]?.sheet.form} aria-hidden="true">
+      {frames.map((frame) => {
+        const { door, wires, ns } = frame.sheet;
+        const works = wires.some((w) => w.id.startsWith('browser>') && w.look === 'solid');
+        const wire = {
+          id: ns.name,
+          points: leadOf(frames, frame),
+          look: works ? 'solid' : 'off',
+        } as const;
+        return door && <WireView key={ns.name} wire={wire} />;
+      })}
+      {bridges.wires.map((wire) => (
+        <WireView key={wire.id} wire={wire} />
+      ))}
+      {bridges.signs.map((sign) => (
+        <SignView key={sign.id} sign={sign} />
+      ))}
+    </svg>
+  );
+}
+
+const same = (next: Spot | undefined) => (old: Spot | undefined) =>
+  old?.id === next?.id && old?.frame === next?.frame ? old : next;
+
+/** Returns the facts without the time of each call's last connection, which under load always changes. */
+function useSteadyFacts(): Application | undefined {
+  const namespaces = useApplication((s) => s.facts?.namespaces);
+  const text = useApplication((s) =>
+    JSON.stringify(s.facts?.calls.map((call) => ({ ...call, last: 0 })) ?? []),
+  );
+  const calls = useMemo(() => JSON.parse(text) as AppCall[], [text]);
+  return useMemo(() => namespaces && { namespaces, calls }, [namespaces, calls]);
+}
+
+/** Returns the facts without the calls that a request has made and its dot has not shown yet. */
+function useShownFacts(): Application | undefined {
+  const facts = useSteadyFacts();
+  const namespaces = facts?.namespaces;
+  const calls = useHeld(facts?.calls, useRequest(awaitsCall)) ?? facts?.calls;
+  return useMemo(() => namespaces && calls && { namespaces, calls }, [namespaces, calls]);
+}
+
+const Drawing = memo(function Drawing({ facts, ...room }: { facts: Application } & Room) {
+  const { t } = useTranslation('diagram');
+  const [root, setRoot] = useState<HTMLElement | null>(null);
+  const [hovered, setHovered] = useState<Spot>();
+  const [current, setCurrent] = useState<Spot>();
+  const [hasFocus, setHasFocus] = useState(false);
+  const selected = useView((s) => s.selected);
+  const query = useDiagram((s) => s.query.trim());
+  const found = useMemo(() => matchesOf(facts, query), [facts, query]);
+  const frames = useFrames(facts, room, hovered !== undefined, found);
+  const places = useMemo(() => placesOf(frames), [frames]);
+  useSought(root, frames);
+  useRoomForRequests(frames);
+  useCardsInView(root, frames[0], room.height);
+  const attention = {
+    hovered: thingAt(frames, hovered),
+    focused: hasFocus ? thingAt(frames, current) : undefined,
+    current: thingAt(frames, current) ?? frames[0]?.sheet.things[0],
+    selected,
+    found: query === '' ? undefined : found,
+  };
+  const click = (e: MouseEvent): void => {
+    const thing = thingAt(frames, spotOf(e.target));
+    if (thing && !(e.target as Element).closest('button, fieldset')) press(thing);
+  };
+  return (
+    <div className="dg-content" style={{ width: places.width, height: places.height }}>
+      <div
+        ref={setRoot}
+        role="tree"
+        tabIndex={-1}
+        aria-label={t('name')}
+        onClick={click}
+        onKeyDown={(e) => pressKey(e, frames)}
+        onPointerOver={(e) =>
+          setHovered(same(e.pointerType === 'touch' ? undefined : spotOf(e.target)))
+        }
+        onPointerLeave={() => setHovered(undefined)}
+        onFocus={(e) => {
+          setCurrent(same(spotOf(e.target)));
+          setHasFocus(true);
+        }}
+        onBlur={(e) => setHasFocus(e.currentTarget.contains(e.relatedTarget))}
+      >
+        {frames.map((frame) => (
+          <FrameView key={frame.sheet.ns.name} frame={frame} attention={attention} />
+        ))}
+      </div>
+      <Leads frames={frames} places={places} />
+      <LoadLayer places={places} />
+      <RequestLayer places={places} />
+      <Callouts places={places} height={room.stacked ? 0 : room.height} />
+    </div>
+  );
+});
+
+/** The application as one would sketch it. It scrolls when folding does not suffice. */
+export function Diagram({ stacked }: { stacked: boolean }) {
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  const size = useSize(element);
+  const facts = useShownFacts();
+  // The inspector opens with a selection, and what was clicked must not move away.
+  const hasSelection = useView((s) => s.selected !== '');
+  const before = useHeld(size.width, hasSelection);
+  const width = stacked ? size.width : Math.max(before, size.width);
+  useEffect(() => {
+    const selected = element?.querySelector('[role="treeitem"][aria-selected="true"]');
+    if (size.width < width) selected?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [element, size.width, width]);
+  const room = { width, height: stacked ? Infinity : size.height, stacked };
+  return (
+    <div className="dg" data-id="diagram" data-stacked={stacked || undefined} ref={setElement}>
+      {facts && width > 0 && <Drawing facts={facts} {...room} />}
+    </div>
+  );
+}

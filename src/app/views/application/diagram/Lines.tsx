@@ -1,0 +1,47 @@
+import { Lock } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import type { MarkName } from '../../../base/kit/marks.ts';
+import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
+import { useTime } from '../../../base/stores/timeStore.ts';
+import { useApplication } from '../applicationStore.ts';
+import type { Span, Text } from './layout/text.ts';
+
+function Age({ service }: { service: string }) {
+  const since = useApplication(({ facts }) =>
+    Math.max(0, ...(facts?.calls ?? []).map((call) => (call.service === service ? call.last : 0))),
+  );
+  const { t } = useTranslation('diagram');
+  const seconds = useTime((s) => Math.max(0, Math.floor((s.now - since) / 1e6)));
+  if (seconds < 2) return t('ago.now');
+  if (seconds < 60) return t('ago.seconds', { n: seconds });
+  if (seconds < 3600) return t('ago.minutes', { n: Math.floor(seconds / 60) });
+  return t('ago.hours', { n: Math.floor(seconds / 3600) });
+}
+
+function Run({ text, style, tone, hue = 1, ageOf }: Span) {
+  if (style === 'chip') return <WorkloadChip letter={text} hue={hue} />;
+  if (style === 'mark') return <Mark name={text as MarkName} size={13} />;
+  if (style === 'lock') return <Lock className="dg-lock" size={13} strokeWidth={2.25} />;
+  if (style === 'disk') return <i className={`dg-disk dg-${text}`} data-tone={tone} />;
+  return (
+    <span className={`dg-${style}`} data-tone={tone}>
+      {ageOf ? <Age service={ageOf} /> : text}
+    </span>
+  );
+}
+
+/** Text as the layout has broken it. The thing around it has the accessible name. */
+export function Lines({ text, className }: { text: Text; className: string }) {
+  return (
+    <div className={className} aria-hidden="true">
+      {[...text.lines.entries()].map(([row, line]) => (
+        <p key={row} style={{ height: line.h }}>
+          {[...line.spans.entries()].map(([i, s]) => (
+            <Run key={i} {...s} />
+          ))}
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,145 @@
+import {
+  ChevronDown,
+  Database,
+  DoorOpen,
+  FileText,
+  Globe,
+  Handshake,
+  KeyRound,
+  Layers,
+  LogIn,
+  Route,
+  Split,
+} from 'lucide-react';
+import { type CSSProperties, memo } from 'react';
+import type { AppWorkload } from '../../../../protocol/application.ts';
+import { Replicas } from '../../inspector/Replicas.tsx';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { CallRate } from '../load/CallRate.tsx';
+import { PodShare } from '../load/PodShare.tsx';
+import { SendButton } from '../request/SendButton.tsx';
+import { RolloutBar } from '../rollout/RolloutBar.tsx';
+import type { Thing } from './layout/Drawing.ts';
+import { nameOf } from './layout/keys.ts';
+import { Lines } from './Lines.tsx';
+
+/** The end of the id of the note above a Service. */
+const CALLS = '#calls';
+
+const ICONS = {
+  entrance: LogIn,
+  gateway: DoorOpen,
+  route: Route,
+  class: Layers,
+  grant: Handshake,
+  service: Split,
+  outside: Globe,
+  ConfigMap: FileText,
+  Secret: KeyRound,
+  disk: Database,
+  fold: ChevronDown,
+};
+
+function Scaler({ workload }: { workload: AppWorkload }) {
+  const row = useCluster((s) => s.objects[workload.uid]);
+  return row && !workload.gauge ? <Replicas row={row} /> : null;
+}
+
+/** The diagram is one Tab stop; `S` presses the button. */
+function skipInTabOrder(holder: HTMLElement | null): void {
+  holder?.querySelector('button')?.setAttribute('tabindex', '-1');
+}
+
+interface Props {
+  readonly thing: Thing;
+  /** It is the diagram's Tab stop. */
+  readonly isCurrent: boolean;
+  readonly isSelected: boolean;
+  /** It or one of its Pods is under the pointer, focused or selected. */
+  readonly isActive: boolean;
+  /** It does not match what the user looks for. */
+  readonly isDimmed: boolean;
+}
+
+function treeProps({ thing, isCurrent, isSelected }: Props) {
+  if (!thing.label) return { 'aria-hidden': true };
+  const isFrame = thing.level === 1;
+  return {
+    role: 'treeitem',
+    tabIndex: isCurrent ? 0 : -1,
+    title: thing.key && !isFrame ? nameOf(thing.key) : undefined,
+    'aria-label': thing.label,
+    'aria-description': thing.description,
+    'aria-level': thing.level ?? 2,
+    'aria-selected': isSelected,
+    'aria-expanded': isFrame ? thing.shape === 'namespace' : undefined,
+  };
+}
+
+export const ThingView = memo(function ThingView(props: Props) {
+  const {
+    id,
+    key,
+    shape,
+    box,
+    look = '',
+    icon,
+    chip,
+    text,
+    aside,
+    workload,
+    ...thing
+  } = props.thing;
+  const lines = text && <Lines text={text} className="dg-text" />;
+  const Icon = icon && ICONS[icon];
+  const style = { left: box.x, top: box.y, width: box.w, height: box.h };
+  const card = workload && {
+    '--hue': `var(--w${chip?.hue})`,
+    '--head': `${(text?.h ?? 0) + 11}px`,
+  };
+  return (
+    <div
+      className={`dg-thing dg-${shape}`}
+      style={{ ...style, ...card } as CSSProperties}
+      data-thing={id}
+      data-id={key}
+      data-look={look}
+      data-tone={thing.tone}
+      data-dimmed={props.isDimmed || undefined}
+      {...treeProps(props)}
+    >
+      {Icon && (
+        <span className="dg-icon" data-icon={icon}>
+          <Icon aria-hidden />
+        </span>
+      )}
+      {chip && !workload && <WorkloadChip letter={chip.letter} hue={chip.hue} />}
+      {id.endsWith(CALLS) ? (
+        <CallRate service={id.slice(0, -CALLS.length)}>{lines}</CallRate>
+      ) : (
+        lines
+      )}
+      {thing.fill !== undefined && (
+        <span className="dg-meter">
+          <i style={{ width: `${thing.fill * 100}%` }} />
+        </span>
+      )}
+      {shape === 'tile' && <PodShare pod={id} />}
+      {thing.mark && <Mark name={thing.mark} />}
+      {aside && <Lines text={aside} className="dg-aside" />}
+      {thing.sends && (
+        <span className="dg-send" ref={skipInTabOrder}>
+          <SendButton target={id} />
+        </span>
+      )}
+      {workload && (
+        <div className="dg-above">
+          {props.isActive && <Scaler workload={workload} />}
+          <RolloutBar workload={workload} />
+        </div>
+      )}
+    </div>
+  );
+});

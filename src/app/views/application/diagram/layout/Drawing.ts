@@ -1,0 +1,159 @@
+import type {
+  AppCall,
+  AppNamespace,
+  AppShelfItem,
+  AppWorkload,
+} from '../../../../../protocol/application.ts';
+import type { Finding } from '../../../../../protocol/problems.ts';
+import type { Box } from '../../../../base/graph/layout.ts';
+import type { Point } from '../../../../base/graph/route.ts';
+import type { MarkName } from '../../../../base/kit/marks.ts';
+import type { Workload } from '../../../../base/stores/workloads.ts';
+import type { Text, Tone } from './text.ts';
+
+export type Icon =
+  | 'entrance'
+  | 'gateway'
+  | 'route'
+  | 'class'
+  | 'grant'
+  | 'service'
+  | 'outside'
+  | 'ConfigMap'
+  | 'Secret'
+  | 'disk'
+  | 'fold';
+
+/** What a press on a thing does. The target is a key, or the name of a Namespace. */
+export interface Action {
+  readonly do: 'pod' | 'open' | 'close' | 'fold' | 'unfold' | 'shelf' | 'go';
+  readonly target: string;
+}
+
+/** A box of the diagram. */
+export interface Thing {
+  /** Unique in its frame. It is the key of the object, if there is one and it is drawn once. */
+  readonly id: string;
+  readonly shape:
+    | 'namespace'
+    | 'folded'
+    | 'entrance'
+    | 'table'
+    | 'row'
+    | 'pill'
+    | 'disc'
+    | 'card'
+    | 'small'
+    | 'tile'
+    | 'mark'
+    | 'slot'
+    | 'gauge'
+    | 'gate'
+    | 'item'
+    | 'note';
+  readonly box: Box;
+  /** The column in which the arrow keys find it. */
+  readonly column: number;
+  readonly key?: string;
+  /** What a press selects. */
+  readonly uid?: string | undefined;
+  readonly action?: Action | undefined;
+  /** The id of the thing that it lies in or on. */
+  readonly within?: string | undefined;
+  readonly text?: Text;
+  /** Text at its right edge. */
+  readonly aside?: Text;
+  /** Its accessible name. A thing without one is not in the tree. */
+  readonly label?: string;
+  readonly description?: string;
+  readonly level?: number;
+  /** Class names. */
+  readonly look?: string;
+  readonly tone?: Tone | undefined;
+  readonly icon?: Icon;
+  readonly chip?: Workload | undefined;
+  readonly mark?: MarkName;
+  /** It has a button that sends a request. */
+  readonly sends?: boolean;
+  readonly workload?: AppWorkload;
+  /** How full a gauge is, from 0 to 1. Its target is at the half. */
+  readonly fill?: number;
+}
+
+export interface Wire {
+  readonly id: string;
+  readonly points: readonly Point[];
+  readonly look: 'solid' | 'dotted' | 'off' | 'tether';
+  readonly tone?: Tone | undefined;
+  /** Set for a backend's share of a rule. */
+  readonly width?: number | undefined;
+}
+
+/** A small figure on a wire or an edge. */
+export interface Sign {
+  readonly id: string;
+  readonly shape:
+    | 'tip'
+    | 'share'
+    | 'pin'
+    | 'plug'
+    | 'unplugged'
+    | 'misfit'
+    | 'dangling'
+    | 'socket'
+    | 'cross'
+    | 'ask'
+    | 'probes'
+    | 'gate';
+  readonly at: Point;
+  /** Degrees. */
+  readonly turn?: number;
+  readonly text?: string;
+  /** The width of a gate or of a tip's wire, or the number of failed probes. */
+  readonly size?: number;
+  readonly tone?: Tone | 'pale' | undefined;
+}
+
+/** How a frame is drawn: in full, with small cards, or as one row. */
+export type Form = 'full' | 'small' | 'folded';
+
+/** The part of a frame that has its Gateways and routes. It draws on a `Sheet`. */
+export interface GatewayPart<Sheet = unknown> {
+  /** What is left for the shelf. */
+  readonly shelf: readonly AppShelfItem[];
+  /** The keys of the Services that rules name, in their order. */
+  readonly backends: readonly string[];
+  /** The x from which the rest of the frame is at its right; 0 if that is below it. */
+  readonly beside: number;
+  /** Returns its lower edge. */
+  draw(sheet: Sheet): number;
+  /** Draws what lies outside of the frame. */
+  finish(sheet: Sheet): void;
+}
+
+/** What the layout reads besides the Namespaces. */
+export interface Setting {
+  readonly width: number;
+  readonly height: number;
+  /** The browser is above the diagram, not at its left. */
+  readonly stacked: boolean;
+  readonly t: (key: string, values?: Readonly<Record<string, unknown>>) => string;
+  readonly language: 'en' | 'ko';
+  readonly chip: (namespace: string, name: string) => Workload;
+  readonly calls: readonly AppCall[];
+  /** The calls that decide the columns. They lag behind `calls` while nothing may move. */
+  readonly settled: readonly AppCall[];
+  readonly findings: readonly Finding[];
+  /** Set while causes are hidden: what the user's requests have reached. */
+  readonly reached: ReadonlySet<string> | undefined;
+  /** Returns the keys of a workload's Pods by slot, with '' for a gap. */
+  readonly slots: (workload: AppWorkload) => readonly string[];
+  /** The key of the small card that is shown at full size, or ''. */
+  readonly opened: string;
+  /** The Namespaces whose shelf is shown below their small cards. */
+  readonly shelves: readonly string[];
+  /** Is undefined until its code is loaded. */
+  readonly gatewayPicture?:
+    | ((ns: AppNamespace, setting: Setting, left: number) => GatewayPart)
+    | undefined;
+}

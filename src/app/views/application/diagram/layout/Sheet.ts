@@ -1,0 +1,172 @@
+import type { AppNamespace } from '../../../../../protocol/application.ts';
+import { plainText } from '../../../../../protocol/markup.ts';
+import type { Finding } from '../../../../../protocol/problems.ts';
+import type { Box } from '../../../../base/graph/layout.ts';
+import type { Point } from '../../../../base/graph/route.ts';
+import type { Form, Setting, Sign, Thing, Wire } from './Drawing.ts';
+import type { Port } from './router.ts';
+import type { Text, Tone } from './text.ts';
+
+/** The y of a frame's upper edge. Its name lies across it. */
+export const FRAME_TOP = 16;
+
+/** A tether that is still to be routed. */
+export interface Tether {
+  readonly from: string;
+  readonly to: string;
+  readonly ports: readonly [Port, Port];
+  readonly look: Wire['look'];
+  readonly tone: Tone | undefined;
+}
+
+/** A wire from a listener to a route, or from a rule to a Service. Its start may be in another frame. */
+export interface Routed extends Pick<Wire, 'look' | 'tone' | 'width'> {
+  readonly from: string;
+  readonly to: string;
+  /** Its own port, in place of that of `from`. */
+  readonly start?: Port;
+  /** It is refused, and has a cross. */
+  readonly isCut: boolean;
+  /** Its Service does not exist. */
+  readonly isMissing?: boolean | undefined;
+}
+
+/** Where the Pods of a card join its calls. */
+interface Callers {
+  readonly pods: readonly (readonly [key: string, at: Point])[];
+  /** The x of the line that collects them. */
+  readonly bus: number;
+}
+
+/** The drawing of one Namespace, in coordinates that begin at the top of its frame. */
+export class Sheet {
+  readonly ns: AppNamespace;
+  readonly setting: Setting;
+  readonly form: Form;
+  readonly things: Thing[] = [];
+  readonly wires: Wire[] = [];
+  readonly signs: Sign[] = [];
+  readonly fences: Box[] = [];
+  /** What wires must avoid. It includes the room that is kept for Pods. */
+  readonly blocks: Box[] = [];
+  readonly streets: number[] = [];
+  /** Ports by key: for calls that arrive, for routes that arrive from above, and for both that leave. */
+  readonly ins = new Map<string, Port>();
+  readonly tops = new Map<string, Port>();
+  readonly outs = new Map<string, Port>();
+  readonly callers = new Map<string, Callers>();
+  readonly tethers: Tether[] = [];
+  readonly routed: Routed[] = [];
+  /** The Gateways, to which the browser has a wire. */
+  readonly entries: { readonly key: string; readonly works: boolean }[] = [];
+  /** Boxes of gates, and of objects that are drawn as a part of something else. */
+  readonly boxes = new Map<string, Box>();
+  /** The lines between two keys, by `from>to`. */
+  readonly ways = new Map<string, readonly Point[]>();
+  /** The pairs of keys that a wire joins. */
+  readonly links: (readonly [from: string, to: string])[] = [];
+  /** Where the browser's wire enters, if there is one. */
+  door: Point | undefined;
+  width: number;
+  height = 0;
+  /** The height of what lies above the frame. */
+  above = 0;
+  /** Where Services, cards and the shelf begin: beside or below the Gateways and routes. */
+  indent = 0;
+  drop = 0;
+  /** The lower edge of the cards, above the shelf. */
+  cardsEnd = 0;
+  /** The full form for a low panel: entrances, pills and tiles are flatter. */
+  isFlat = false;
+
+  constructor(ns: AppNamespace, setting: Setting, form: Form) {
+    this.ns = ns;
+    this.setting = setting;
+    this.form = form;
+    this.width = setting.width;
+  }
+
+  /** The x of the frame's left edge. The browser's wire runs in the margin before it. */
+  get left(): number {
+    return this.setting.stacked ? 8 : 20;
+  }
+
+  /** The column in which the arrow keys find Gateways and routes. */
+  get bandColumn(): number {
+    return this.indent > 0 ? -2 : 0;
+  }
+
+  findingsAt(key: string): Finding[] {
+    return this.setting.findings.filter((f) => f.at === key);
+  }
+
+  /** Adds a thing. The problems at its key are its description. */
+  put(thing: Thing): Box {
+    const { language } = this.setting;
+    const says = this.findingsAt(thing.key ?? '').map((f) => f.says[language]);
+    const description = plainText(says.join(' '));
+    this.things.push(description ? { ...thing, description } : thing);
+    return thing.box;
+  }
+
+  /** Adds text without a box around it. */
+  note(id: string, text: Text, [x, y]: Point): Box {
+    const box = { x, y, w: text.w, h: text.h };
+    if (text.h > 0) this.put({ id, shape: 'note', box, text, column: -1 });
+    return box;
+  }
+
+  /** Adds the lanes of a gap between two rows, and returns the gap's lower edge. */
+  gap(y: number, lanes: number): number {
+    for (let i = 0; i < lanes; i++) this.streets.push(y + 6 + 6 * i);
+    return y + 6 + 6 * lanes;
+  }
+}
+
+/** Returns the worst tone of some problems. */
+export function toneOf(findings: readonly Finding[]): Tone | undefined {
+  return findings.some((f) => f.tone === 'red') ? 'red' : findings[0]?.tone;
+}
+
+/** A column of a frame. */
+export interface Column {
+  readonly index: number;
+  readonly x: number;
+  readonly w: number;
+  /** The lanes of the gutters at its left and right. */
+  readonly before: readonly number[];
+  readonly after: readonly number[];
+}
+
+/** Returns the port of a box that opens to the gutter at its left. */
+export function leftPort(column: Column, x: number, y: number): Port {
+  const free = Math.max(...column.before);
+  return {
+    stub: [
+      [x, y],
+      [free, y],
+    ],
+    lanes: column.before,
+  };
+}
+
+export function rightPort(column: Column, x: number, y: number): Port {
+  return {
+    stub: [
+      [x, y],
+      [column.x + column.w + 2, y],
+    ],
+    lanes: column.after,
+  };
+}
+
+/** Returns a port that leads up or down from a point to `free`. */
+export function verticalPort([x, y]: Point, free: number, lanes: readonly number[]): Port {
+  return {
+    stub: [
+      [x, y],
+      [x, free],
+    ],
+    lanes: [x, ...lanes],
+  };
+}

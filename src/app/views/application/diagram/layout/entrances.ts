@@ -1,0 +1,121 @@
+import type { AppEntrance, AppRoute } from '../../../../../protocol/application.ts';
+import type { Box } from '../../../../base/graph/layout.ts';
+import type { Thing } from './Drawing.ts';
+import { nameOf } from './keys.ts';
+import { type Column, leftPort, type Sheet, toneOf, verticalPort } from './Sheet.ts';
+import { spokenEntrance } from './spoken.ts';
+import { type Span, span, widthOf, wrap } from './text.ts';
+
+/** The disc, the button and the paddings of an entrance or a pill. */
+export const BESIDE_TEXT = 94;
+/** The x of a disc's centre in its entrance or pill. */
+export const DISC_X = 26;
+
+function routeLine({ setting }: Sheet, { path, service, port }: AppRoute): Span[] {
+  const backend = nameOf(service) ? ` → ${nameOf(service)}:${port}` : '';
+  // A slash alone would read as the end of the host above it.
+  const word = span(path === '/' ? `${setting.t('path')} ` : '', 'dim');
+  return [word, span(path || '*', 'id'), span(backend, 'address')];
+}
+
+/** A host with TLS has a lock, and the name of its certificate's Secret. */
+function hostLine(sheet: Sheet, { key, tls }: AppEntrance, host: string): Span[] {
+  const { t, reached } = sheet.setting;
+  const name = host ? span(host, 'address') : span(t('anyHost'), 'dim');
+  const secret = tls?.find((entry) => entry.host === host)?.secret;
+  if (secret === undefined) return [name];
+  const tone = toneOf(sheet.findingsAt(key).filter((f) => f.other === secret));
+  const source = secret && !reached ? `  Secret ${nameOf(secret)}` : '';
+  return [span('lock', 'lock'), name, span(source, 'dim', tone)];
+}
+
+function routeLines(sheet: Sheet, e: AppEntrance): Span[][] {
+  const { routes } = e;
+  const hosts = [...new Set(routes.map((r) => r.host))];
+  return hosts.flatMap((host) => [
+    hostLine(sheet, e, host),
+    ...(sheet.setting.reached
+      ? []
+      : routes.filter((r) => r.host === host).map((r) => routeLine(sheet, r))),
+  ]);
+}
+
+/** Returns what an entrance has in common at every size. */
+export function entranceThing(sheet: Sheet, e: AppEntrance): Omit<Thing, 'box' | 'column'> {
+  const isOff = !e.controller && !sheet.setting.reached;
+  return {
+    id: e.key,
+    key: e.key,
+    uid: e.uid,
+    shape: 'entrance',
+    icon: 'entrance',
+    look: isOff ? 'off' : '',
+    tone: isOff ? undefined : toneOf(sheet.findingsAt(e.key)),
+    label: spokenEntrance(e, sheet.setting),
+  };
+}
+
+/** Returns the lines of an entrance. A flat one has its host beside its name, and all paths in one line. */
+function linesOf(sheet: Sheet, e: AppEntrance, width: number): Span[][] {
+  const head = [span(`${e.name} `, 'name'), span('Ingress', 'dim')];
+  const lines = routeLines(sheet, e);
+  const [host = [], ...paths] = lines;
+  const apart = span('   ', 'dim');
+  const flat = [
+    [...head, apart, ...host],
+    paths.flatMap((path, i) => (i > 0 ? [apart, ...path] : path)),
+  ];
+  const hasOneHost = e.routes.every((route) => route.host === e.routes[0]!.host);
+  const fits = flat.every((spans) => widthOf(...spans) <= width);
+  return sheet.isFlat && hasOneHost && fits ? flat : [head, ...lines];
+}
+
+function drawEntrance(
+  sheet: Sheet,
+  e: AppEntrance,
+  column: Column,
+  at: { y: number; w: number },
+): Box {
+  const [{ x }, { y }] = [column, at];
+  const text = wrap(linesOf(sheet, e, at.w - BESIDE_TEXT), at.w - BESIDE_TEXT);
+  const least = sheet.isFlat ? 44 : 64;
+  const w = Math.max(Math.min(204, at.w), text.w + BESIDE_TEXT);
+  const box = { x, y, w, h: Math.max(least, text.h + (sheet.isFlat ? 9 : 12)) };
+  sheet.put({ ...entranceThing(sheet, e), box, text, column: column.index, sends: true });
+  sheet.blocks.push(box);
+  const bottom = y + box.h;
+  sheet.ins.set(e.key, leftPort(column, x, y + least / 2));
+  if (sheet.setting.stacked) sheet.tops.set(e.key, verticalPort([x + DISC_X, y], y - 4, []));
+  sheet.outs.set(e.key, verticalPort([x + DISC_X, bottom], bottom + 6, column.before));
+  return box;
+}
+
+function drawController(sheet: Sheet, e: AppEntrance, box: Box): void {
+  const { t, reached, findings } = sheet.setting;
+  const room = sheet.width - box.x - box.w - 50;
+  // Callouts need the room of the note.
+  if (!e.controller || reached || findings.length > 0 || room < 136) return;
+  const note = wrap([[span(t('servedBy', { name: e.controller }), 'dim')]], room);
+  const y = box.y + (Math.min(box.h, 64) - note.h) / 2;
+  sheet.blocks.push(sheet.note(`${e.key}#by`, note, [box.x + box.w + 14, y]));
+}
+
+/** Draws the entrances from `top`, in a flat frame side by side, and returns their lower edge. */
+export function drawEntrances(sheet: Sheet, columns: readonly Column[], top: number): number {
+  const { entrances } = sheet.ns;
+  const fitsRow = entrances.every((_, i) => (columns[i]?.w ?? 0) >= 190);
+  if (sheet.isFlat && entrances.length > 1 && fitsRow) {
+    const boxes = entrances.map((e, i) =>
+      drawEntrance(sheet, e, columns[i]!, { y: top, w: columns[i]!.w }),
+    );
+    return sheet.gap(top + Math.max(...boxes.map((box) => box.h)), 1);
+  }
+  const w = Math.min(sheet.width - columns[0]!.x - 36, 460);
+  let y = top;
+  for (const e of entrances) {
+    const box = drawEntrance(sheet, e, columns[0]!, { y, w });
+    drawController(sheet, e, box);
+    y = sheet.gap(y + box.h, e !== entrances.at(-1) ? 3 : sheet.isFlat ? 1 : 2);
+  }
+  return y;
+}

@@ -1,0 +1,185 @@
+import type { AppWorkload } from '../../../../../protocol/application.ts';
+import type { Point } from '../../../../base/graph/route.ts';
+import { type Card, drawCard } from './cards.ts';
+import { drawEntrances } from './entrances.ts';
+import { drawFence, FENCE_GAP, platesHeight, platesOf, plateX } from './fences.ts';
+import { type Cell, rowsOf } from './grid.ts';
+import { cardOffset, drawPills, noteOf, type Trunk } from './pills.ts';
+import { drawStraightShelf } from './straightShelf.ts';
+import { drawElsewhere, drawSockets, drawTrunk } from './plugs.ts';
+import { type Column, rightPort, type Sheet, verticalPort } from './Sheet.ts';
+import { drawOwnShelf, drawShelf, itemsOf, TETHER_X, type User } from './shelf.ts';
+import { drawStandIn } from './standIns.ts';
+import type { Unit } from './units.ts';
+
+/** The room above a card for its − and +, or the bar of its rollout. */
+const ABOVE_CARD = 40;
+const TOP = 40;
+export const GUTTER = 30;
+
+/** How the cells of a frame are drawn at full size. */
+export interface FullPlan {
+  readonly cells: readonly Cell[];
+  readonly columns: readonly Column[];
+  /** The tiles that each card keeps room for. */
+  readonly kept: number;
+  /** There is one column: calls arrive from above, and each card has its own shelf. */
+  readonly isSingle: boolean;
+  /** All units of the Namespace are drawn. */
+  readonly isWhole: boolean;
+  readonly isFlat: boolean;
+  /** A unit whose two cards are side by side, in a column of twice the width. */
+  readonly pair?: Unit | undefined;
+}
+
+interface Started {
+  readonly unit: Unit;
+  readonly column: Column;
+  readonly trunks: readonly Trunk[];
+  /** The lower edge of the pills. */
+  readonly end: number;
+}
+
+function platesIn(sheet: Sheet, { column, trunks }: Started, w: AppWorkload) {
+  return platesOf(sheet, w, column.x + column.w - plateX(column, trunks));
+}
+
+function headroom(sheet: Sheet, cell: Started, w: AppWorkload): number {
+  const plates = platesHeight(platesIn(sheet, cell, w));
+  if (plates > 0) return plates + 6;
+  return w.kind === 'Pod' ? 14 : ABOVE_CARD - (sheet.isFlat ? 6 : 0);
+}
+
+function addCallers(sheet: Sheet, { workload, box, seats, first }: Card, column: Column): void {
+  const right = box.x + box.w;
+  const pods = seats.map((seat) => [seat.pod.key, [right, seat.y] as Point] as const);
+  sheet.outs.set(workload.key, rightPort(column, right, first));
+  sheet.callers.set(workload.key, { pods, bus: workload.egress ? right + 5 : column.after[0]! });
+}
+
+function userOf(card: Card, column: Column, free: number, isLast: boolean): User {
+  const { box, workload } = card;
+  const port = (n: number) => {
+    const x = column.x + cardOffset(column) + TETHER_X;
+    const start: Point = [
+      Math.max(x, box.x + 16) + ((n * 12) % (box.w - 2 * TETHER_X)),
+      box.y + box.h,
+    ];
+    const down = verticalPort(start, free + 6, column.after);
+    if (isLast) return down;
+    return {
+      stub: [...down.stub, [column.x + column.w + 2, free + 6] as Point],
+      lanes: column.after,
+    };
+  };
+  return { workload, column: column.index, port, box, free: free + 6 };
+}
+
+/** Draws the cards of a unit, the first at `top`. Returns their lower edge. */
+function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
+  const { unit, column, trunks } = cell;
+  const x = column.x + cardOffset(column, unit);
+  const w = column.x + column.w - 10 - x;
+  const users: User[] = [];
+  let end = cell.end;
+  const cards = unit.workloads.map((workload, i) => {
+    const plates = platesIn(sheet, cell, workload);
+    const y = i === 0 ? top : end + 8 + headroom(sheet, cell, workload);
+    // The labels of a fence have the place of a rollout's bar, so the card gives up one tile for it.
+    const yields = plates.length > 0 && workload.pods.some((pod) => pod.version);
+    const at = { x, y: yields ? y + ABOVE_CARD : y, w, column: column.index };
+    const kept = unit.workloads.length > 1 ? Math.min(plan.kept, 3) : plan.kept;
+    const card = drawCard(sheet, workload, at, yields ? kept - 1 : kept);
+    drawFence(sheet, card, plates, { column, trunks, top: y - platesHeight(plates) });
+    drawSockets(sheet, card, trunks);
+    addCallers(sheet, card, column);
+    end = card.end + (plates.length > 0 ? FENCE_GAP + 2 : 0);
+    if (plan.isSingle) end = drawOwnShelf(sheet, card, end);
+    users.push(userOf(card, column, end, i === unit.workloads.length - 1));
+    return card;
+  });
+  for (const trunk of trunks) {
+    drawTrunk(sheet, trunk, cards, cell.end);
+    if (cards.length > 0) continue;
+    const isOutside = trunk.service.elsewhere.length > 0;
+    end = isOutside ? drawElsewhere(sheet, trunk, { x, y: end + 14, w }) : end + 32;
+  }
+  return { end, users };
+}
+
+/** Returns the half of a pair's column. */
+function halfOf(column: Column, i: number): Column {
+  const w = (column.w - GUTTER) / 2;
+  return { ...column, x: column.x + i * (w + GUTTER), w };
+}
+
+/** Draws the two cards of a unit side by side. The wire to the second leaves the pill's right end. */
+function drawPair(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
+  const halves = cell.unit.workloads.map((workload, i) => {
+    const column = halfOf(cell.column, i);
+    const trunks = cell.trunks.map((t) =>
+      i === 0 ? t : { ...t, x: t.x + column.x - cell.column.x, y: t.side[1], isSideways: true },
+    );
+    const unit = { ...cell.unit, workloads: [workload] };
+    return drawCards(sheet, { unit, column, trunks, end: cell.end }, top, plan);
+  });
+  return { end: Math.max(...halves.map((h) => h.end)), users: halves.flatMap((h) => h.users) };
+}
+
+function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan) {
+  const columnOf = (cell: Cell): Column => plan.columns[cell.column]!;
+  const notes = row.flatMap((cell) => {
+    const [service] = cell.unit.services;
+    return service ? [Math.max(16, noteOf(sheet, service, columnOf(cell).w).h) + 4] : [];
+  });
+  const y = top + Math.max(0, ...notes);
+  const started = row.map((cell): Started => {
+    const column = columnOf(cell);
+    const own = cell.unit === plan.pair ? halfOf(column, 0) : column;
+    return { unit: cell.unit, column, ...drawPills(sheet, cell.unit, own, { top, y }) };
+  });
+  const tops = started.map((cell) => {
+    const [first] = cell.unit.workloads;
+    return first ? cell.end + headroom(sheet, cell, first) : 0;
+  });
+  const drawn = started.map((cell, i) => {
+    // Cards line up unless that takes much room, as beside a unit with several Services.
+    const level = Math.max(...tops.filter((other) => other - tops[i]! <= 110));
+    const draw = cell.unit === plan.pair ? drawPair : drawCards;
+    const { end, users } = draw(sheet, cell, level, plan);
+    const last = cell.unit.standIns.reduce(
+      (at, key) => drawStandIn(sheet, key, cell.column, at) + 12,
+      end,
+    );
+    sheet.blocks.push({ x: cell.column.x, y: top, w: cell.column.w, h: last - top });
+    return { end: last, users };
+  });
+  return { end: Math.max(...drawn.map((d) => d.end)), users: drawn.flatMap((d) => d.users) };
+}
+
+/** Draws a Namespace at full size: entrances, then rows of Services with their cards, then the shelf. */
+export function drawFull(sheet: Sheet, plan: FullPlan): void {
+  const { columns, isSingle } = plan;
+  sheet.streets.push(TOP - 6);
+  let y = drawEntrances(sheet, columns, Math.max(TOP, sheet.drop));
+  const users: User[] = [];
+  for (const [i, row] of rowsOf(plan.cells).entries()) {
+    const drawn = drawRow(sheet, row, i === 0 ? y : sheet.gap(y + 2, 3), plan);
+    users.push(...drawn.users);
+    y = drawn.end;
+  }
+  sheet.cardsEnd = y;
+  if (isSingle)
+    sheet.tops.forEach((port, key) => key.startsWith('Service/') && sheet.ins.set(key, port));
+  const drawn = new Set(sheet.things.map((thing) => thing.key));
+  const workloads = users.map((user) => user.workload);
+  const items = itemsOf(sheet, workloads, plan.isWhole).filter((item) => !drawn.has(item.key));
+  const wide = columns.filter((column) => column.w === Math.max(...columns.map((c) => c.w)));
+  const placed = users.map((u) => ({ ...u, column: wide.findIndex((c) => c.index === u.column) }));
+  const indent = users.length > 0 && !isSingle ? cardOffset(wide[0]!) : 0;
+  y =
+    drawStraightShelf(sheet, items, users, y) ??
+    drawShelf(sheet, items, placed, { columns: wide, top: y, indent });
+  sheet.streets.push(y + 7);
+  sheet.height = y + 15;
+}

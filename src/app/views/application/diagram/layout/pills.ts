@@ -1,0 +1,171 @@
+import type { AppCall, AppService } from '../../../../../protocol/application.ts';
+import type { Box } from '../../../../base/graph/layout.ts';
+import type { Point } from '../../../../base/graph/route.ts';
+import type { Thing } from './Drawing.ts';
+import { BESIDE_TEXT, DISC_X } from './entrances.ts';
+import { nameOf } from './keys.ts';
+import { type Column, leftPort, type Sheet, toneOf, verticalPort } from './Sheet.ts';
+import { dropNote, shownCalls, spokenService } from './spoken.ts';
+import { rich, type Span, span, type Text, widthOf, wrap } from './text.ts';
+import type { Unit } from './units.ts';
+
+/** Each further pill of a unit is indented, so that the wires of those above pass at its left. */
+const INDENT = 24;
+const NOTE_X = 38;
+const NAMES_MAX = 2;
+
+/** The wire that leaves a pill downwards. */
+export interface Trunk {
+  readonly service: AppService;
+  readonly x: number;
+  readonly y: number;
+  /** The right end of the pill. */
+  readonly side: Point;
+  /** It leaves the pill at `side`, for a card beside the first. */
+  readonly isSideways?: boolean;
+}
+
+/** Returns the width that a unit needs for the wires of more than two Services. */
+export function indentOf(unit: Unit): number {
+  return Math.max(0, unit.services.length - 2) * INDENT;
+}
+
+/** Returns how far a card is from the left edge of its column. */
+export function cardOffset(column: Column, unit?: Unit): number {
+  if (unit && unit.services.length > 1) return 58 + indentOf(unit);
+  return column.w < 230 ? 50 : 58;
+}
+
+function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width: number): Span[] {
+  const { t, reached } = sheet.setting;
+  const own = shownCalls({ calls, reached }).filter((c) => c.service === s.key);
+  const seen = own.filter((c) => c.first > 0);
+  const [named] = own;
+  if (!named) return [];
+  const dropped = dropNote(own, sheet.setting);
+  if (dropped) return [span(dropped, 'plain')];
+  if (seen.length === 0) {
+    const values = { name: nameOf(named.from), where: nameOf(named.namedIn) };
+    const usual = rich(t('namedIn', values), 'dim');
+    const long = [...usual, span(`, ${t('noCall')}`, 'dim')];
+    const short = rich(t('namedInShort', values), 'dim');
+    return [long, usual].find((spans) => widthOf(...spans) <= width) ?? short;
+  }
+  const names =
+    seen.length > NAMES_MAX
+      ? t('workloads', { count: seen.length })
+      : seen.map((c) => nameOf(c.from)).join(', ');
+
+  const age = { ...span(t('ago.minutes', { n: 59 }), 'dim'), ageOf: s.key };
+  return [span(`${t('calledBy', { names })}, `, 'dim'), age];
+}
+
+const isCalled = ({ setting }: Sheet, s: AppService): boolean =>
+  setting.calls.some((c) => c.service === s.key && c.first > 0);
+
+/** Returns the note above a pill. A new call changes it only if that moves nothing. */
+export function noteOf(sheet: Sheet, s: AppService, width: number): Text {
+  const [now, settled] = [sheet.setting.calls, sheet.setting.settled].map((calls) =>
+    wrap([callNote(sheet, s, calls, width - NOTE_X)], width - NOTE_X),
+  ) as [Text, Text];
+  return now.lines.length <= Math.max(1, settled.lines.length) ? now : settled;
+}
+
+function portLines(sheet: Sheet, s: AppService): Span[][] {
+  const wrong = sheet.findingsAt(s.key).filter((f) => f.field.includes('targetPort'));
+  return s.ports.map((p, i) => {
+    const protocol = p.protocol === 'TCP' ? '' : ` ${p.protocol}`;
+    const tone = toneOf(wrong.filter((f) => f.field.includes(i)));
+    const target = s.type === 'ExternalName' ? '' : p.targetPort;
+    return [
+      span(target ? `${p.port} → ` : `${p.port}`, 'address'),
+      span(target, tone ? 'id' : 'address', tone),
+      span(protocol, 'dim'),
+    ];
+  });
+}
+
+function typeLine(sheet: Sheet, s: AppService): Span[] {
+  const { t } = sheet.setting;
+  if (!s.uid) return [span(t('missing'), 'dim')];
+  if (s.type === 'ClusterIP') return [];
+  if (s.type === 'Headless') return [span(t('headless'), 'dim')];
+  const nodePorts = s.ports.map((p) => `:${p.nodePort}`).join(' ');
+  const address = s.type === 'NodePort' ? nodePorts : (s.outside[0] ?? '<pending>');
+  return [span(`${s.type} `, 'dim'), span(s.type === 'ExternalName' ? '' : address, 'code')];
+}
+
+function selectorLine(sheet: Sheet, s: AppService): Span[] {
+  const { t, reached } = sheet.setting;
+  if (reached || !s.uid || s.type === 'ExternalName') return [];
+  if (s.selector.length === 0) return [span(t('noSelector'), 'dim')];
+  const tone = s.workloads.length === 0 ? toneOf(sheet.findingsAt(s.key)) : undefined;
+  const tags = s.selector.flatMap((label) => [span(' ', 'dim'), span(label, 'tag', tone)]);
+  return [span(t('selects'), 'dim'), ...tags];
+}
+
+/** Returns what a Service has in common at every size. */
+export function serviceThing(sheet: Sheet, s: AppService): Omit<Thing, 'box' | 'column'> {
+  const named = sheet.setting.findings.filter((f) => !s.uid && f.other === s.key);
+
+  return {
+    id: s.key,
+    key: s.key,
+    uid: s.uid,
+    shape: 'pill',
+    icon: 'service',
+    look: s.uid ? (s.type === 'Headless' ? 'hollow' : '') : 'outline',
+    tone: toneOf([...sheet.findingsAt(s.key), ...named]),
+    label: spokenService(s, sheet.setting),
+  };
+}
+
+const radiusOf = (sheet: Sheet): number => (sheet.isFlat ? 22 : 26);
+
+function drawPill(
+  sheet: Sheet,
+  s: AppService,
+  column: Column,
+  [x, y]: readonly [number, number],
+): Box {
+  const room = column.x + column.w - x;
+  const head = [span(`${s.name} `, 'name'), span('Service', 'dim')];
+  const text = wrap([head, ...portLines(sheet, s), typeLine(sheet, s)], room - BESIDE_TEXT);
+  const w = Math.min(room, Math.max(204, text.w + BESIDE_TEXT));
+  const box = { x, y, w, h: Math.max(2 * radiusOf(sheet), text.h + (sheet.isFlat ? 9 : 14)) };
+  sheet.ins.set(s.key, leftPort(column, x, y + radiusOf(sheet)));
+  return sheet.put({ ...serviceThing(sheet, s), box, text, column: column.index, sends: !!s.uid });
+}
+
+/** Draws the pills of a unit, the first at `y`. `top` is the upper edge of the cell. */
+export function drawPills(
+  sheet: Sheet,
+  { services }: Unit,
+  column: Column,
+  { top, y }: { top: number; y: number },
+): { trunks: Trunk[]; end: number } {
+  let end = y;
+  const trunks = services.map((s, i) => {
+    const x = column.x + i * INDENT;
+    const room = column.w - i * INDENT;
+    const note = noteOf(sheet, s, room);
+    if (i > 0) end += Math.max(16, note.h) + 8;
+    // A callout needs the room above a Service that has a problem.
+    if (sheet.findingsAt(s.key).length === 0 || isCalled(sheet, s))
+      sheet.note(`${s.key}#calls`, note, [x + NOTE_X, end - note.h - 4]);
+    const box = drawPill(sheet, s, column, [x, end]);
+    if (i === 0) sheet.tops.set(s.key, verticalPort([x + DISC_X, y], top - 2, column.before));
+    const selector = wrap([selectorLine(sheet, s)], room - NOTE_X);
+    end += box.h + (sheet.isFlat ? 2 : 5);
+    end += sheet.note(`${s.key}#selector`, selector, [x + NOTE_X, end]).h;
+    const isAlone = services.length === 1;
+    const side: Point = [x + box.w, box.y + box.h / 2];
+    return {
+      service: s,
+      x: x + (isAlone ? DISC_X : 14),
+      y: box.y + box.h - (isAlone ? 0 : 4),
+      side,
+    };
+  });
+  return { trunks, end };
+}

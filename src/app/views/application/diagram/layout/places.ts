@@ -1,0 +1,208 @@
+import { objectOf } from '../../../../../protocol/gateways.ts';
+import type { Box } from '../../../../base/graph/layout.ts';
+import { boxAround, type Point } from '../../../../base/graph/route.ts';
+import { BROWSER, type Places } from '../../Places.ts';
+import type { Sign, Wire } from './Drawing.ts';
+import { partsOf } from './keys.ts';
+import { fromPod } from './links.ts';
+import { between, findWire, intersect, joined, segmentsOf, straighten } from './router.ts';
+import type { Sheet } from './Sheet.ts';
+
+const GATE = /^(?:in|e)gress:/;
+
+/** A frame with its place in the diagram. */
+export interface Placed {
+  readonly sheet: Sheet;
+  readonly top: number;
+}
+
+/** Puts frames one below the other. */
+export function stack(sheets: readonly Sheet[]): Placed[] {
+  let next = 0;
+  return sheets.map((sheet) => {
+    const top = next + sheet.above;
+    next = top + sheet.height + (sheet.form === 'folded' ? 0 : 6);
+    return { sheet, top };
+  });
+}
+
+const shifted = (points: readonly Point[], top: number): Point[] =>
+  points.map(([x, y]) => [x, y + top]);
+const centre = ({ x, y, w, h }: Box): Point => [x + w / 2, y + h / 2];
+
+/** Returns the x of the lane that runs beside all frames. */
+const marginOf = ({ sheet }: Placed): number => sheet.left / 2;
+
+function originOf(frames: readonly Placed[]): Point {
+  const first = frames[0]?.sheet;
+  if (first?.setting.stacked) return [first.left + 44, 0];
+  return [0, (first?.door?.[1] ?? 72) + (frames[0]?.top ?? 0)];
+}
+
+/** Returns the way from the browser to the point where its wire enters a frame. */
+export function leadOf(frames: readonly Placed[], frame: Placed): Point[] {
+  const { door, setting } = frame.sheet;
+  if (!door) return [];
+  const origin = originOf(frames);
+  const isBelow = setting.stacked && frame === frames[0];
+  const [x, y, end] = [
+    isBelow ? door[0] : marginOf(frame),
+    setting.stacked ? 4 : origin[1],
+    door[1] + frame.top,
+  ];
+  return straighten([origin, [origin[0], y], [x, y], [x, end], [door[0], end]]);
+}
+
+function boxIn({ sheet, top }: Placed, key: string): Box {
+  const own = sheet.boxes.get(key) ?? sheet.things.find((thing) => thing.key === key)?.box;
+  const workload = GATE.test(key) && sheet.things.find((t) => t.key === key.replace(GATE, ''))?.box;
+  if (!own && objectOf(key) !== key) return boxIn({ sheet, top }, objectOf(key));
+  const box = own ?? (workload || sheet.things[0]!.box);
+  return { ...box, y: box.y + top };
+}
+
+function ownerIn({ ns }: Sheet, key: string): string {
+  const bare = key.replace(GATE, '');
+  return ns.workloads.find((w) => w.pods.some((pod) => pod.key === bare))?.key ?? bare;
+}
+
+/** Returns the way between two keys of one frame: along its wire, or else through the gutters. */
+function wayIn(sheet: Sheet, from: string, to: string): readonly Point[] | undefined {
+  const drawn = sheet.ways.get(`${from}>${to}`);
+  if (drawn) return drawn;
+  const owner = ownerIn(sheet, from);
+  const [start, end] = [sheet.outs.get(owner), sheet.ins.get(to)];
+  if (!start || !end) return sheet.ways.get(`${from}>${ownerIn(sheet, to)}`);
+  const way =
+    sheet.ways.get(`${owner}>${to}`) ??
+    joined(start, findWire({ from, to, ...between(start, end) }, sheet), end);
+  const { pods = [], bus = 0 } = sheet.callers.get(owner) ?? {};
+  const edge = pods.find(([key]) => key === from)?.[1];
+  return edge ? fromPod(edge, bus, way) : way;
+}
+
+/** Returns the way from a thing to the lane beside the frames. */
+function wayOut(frame: Placed, key: string): Point[] {
+  const { sheet, top } = frame;
+  const port = sheet.ins.get(key) ?? sheet.outs.get(ownerIn(sheet, key));
+  const [x, y] = centre(boxIn(frame, key));
+  // A way ends before a folded row, not across its text.
+  if (!port)
+    return [
+      [sheet.form === 'folded' ? sheet.left : x, y],
+      [marginOf(frame), y],
+    ];
+  const margin = {
+    stub: [[marginOf(frame), port.stub.at(-1)![1]] as Point],
+    lanes: [marginOf(frame)],
+  };
+  return shifted(
+    joined(port, findWire({ from: key, to: '', ...between(port, margin) }, sheet), margin),
+    top,
+  );
+}
+
+/** Returns the way out of a frame. That of a rule follows its wire to the stand-in of its Service. */
+function wayOff(frame: Placed, from: string, to: string): Point[] {
+  const wire = from.startsWith('HTTPRoute/') && frame.sheet.ways.get(`${from}>${to}`);
+  return wire ? [...shifted(wire, frame.top), ...wayOut(frame, to)] : wayOut(frame, from);
+}
+
+/**
+ * Returns the way of a rule to a Service of another frame through the gutters, if one is free.
+ * The margin has the wires of listeners, so a way along it seems to lead to their routes.
+ */
+function wayAcross(
+  frames: readonly Placed[],
+  [a, b]: readonly [Placed, Placed],
+  from: string,
+  to: string,
+): Point[] | undefined {
+  const drawn = from.startsWith('HTTPRoute/') && a.sheet.ways.get(`${from}>${to}`);
+  const [near, far] = [a.sheet.ins.get(to), b.sheet.ins.get(to)];
+  if (!drawn || !near || !far) return undefined;
+  const start = { stub: shifted(near.stub, a.top), lanes: [drawn.at(-2)![0], ...near.lanes] };
+  const end = { stub: shifted(far.stub, b.top), lanes: far.lanes };
+  const blocks = frames.flatMap(({ sheet, top }) =>
+    [...sheet.blocks, ...sheet.things.flatMap((t) => (t.within ? [] : t.box))].map((box) => ({
+      ...box,
+      y: box.y + top,
+    })),
+  );
+  const streets = frames.flatMap(({ sheet, top }) => [top, ...sheet.streets.map((y) => y + top)]);
+  const line = findWire({ from, to, ...between(start, end) }, { blocks, streets });
+  if (segmentsOf(line).some((s) => blocks.some((block) => intersect(s, block)))) return undefined;
+  return straighten([...shifted(drawn, a.top), ...joined(start, line, end)]);
+}
+
+/** Returns the way to a Pod that passes the first Service which selects it. */
+function wayByService(sheet: Sheet, from: string, pod: string): Point[] | undefined {
+  const service = sheet.ns.services.find((s) => sheet.ways.has(`${s.key}>${pod}`));
+  const first = service && wayIn(sheet, from, service.key);
+  if (!first) return undefined;
+  const second = sheet.ways.get(`${service.key}>${pod}`)!;
+  return straighten([...first, [second[0]![0], first.at(-1)![1]], ...second]);
+}
+
+/** Returns boxes around the signs and the wires of a frame, except its tethers. */
+function inkOf({ wires, signs }: Sheet): Box[] {
+  const segments = wires
+    .filter((wire) => wire.look !== 'tether')
+    .flatMap(({ points }) => points.slice(1).map((end, i) => boxAround(points[i]!, end)));
+  return [...segments, ...signs.map(({ at: [x, y] }) => ({ x: x - 12, y: y - 12, w: 24, h: 24 }))];
+}
+
+/** Returns the wires from listeners to the routes of other frames, and the signs at their ends. */
+export function bridgesOf(frames: readonly Placed[], places: Places) {
+  const wires: Wire[] = [];
+  const signs: Sign[] = [];
+  for (const { from, to, look, tone, isCut } of frames.flatMap((f) => f.sheet.routed)) {
+    const isBridge =
+      from.startsWith('Gateway/') && partsOf(from).namespace !== partsOf(to).namespace;
+    const points = isBridge ? places.way(from, to) : undefined;
+    if (!points) continue;
+    const [id, [x, y]] = [`${from}>${to}`, points.at(-1)!];
+    // Where they share the margin, a working wire lies on top.
+    wires[look === 'off' ? 'unshift' : 'push']({ id, points, look, tone });
+    if (isCut) signs.push({ id, shape: 'cross', at: [x - 12, y], tone });
+    else signs.push({ id, shape: 'tip', at: [x, y], tone: look === 'off' ? 'pale' : tone });
+  }
+  return { wires, signs };
+}
+
+/** Returns where everything is, for the layers above the diagram. */
+export function placesOf(frames: readonly Placed[]): Places {
+  const byName = new Map(frames.map((frame) => [frame.sheet.ns.name, frame]));
+  const frameOf = (key: string) => byName.get(partsOf(key).namespace);
+  const origin = originOf(frames);
+  const way = (from: string, row: string): readonly Point[] | undefined => {
+    const to = objectOf(row);
+    const [a, b] = [frameOf(from), frameOf(to)];
+    if (!b || (!a && from !== BROWSER)) return undefined;
+    const inside = (!a || a === b) && (wayIn(b.sheet, from, to) ?? wayByService(b.sheet, from, to));
+    if (inside) return straighten([...(a ? [] : leadOf(frames, b)), ...shifted(inside, b.top)]);
+    const across = a && wayAcross(frames, [a, b], from, to);
+    if (across) return across;
+    const start = a ? wayOff(a, from, to) : [origin, [marginOf(b), origin[1]] as Point];
+    return straighten([...start, ...wayOut(b, to).reverse()]);
+  };
+  const last = frames.at(-1);
+  return {
+    width: Math.max(0, ...frames.map((frame) => frame.sheet.width)),
+    height: last ? last.top + last.sheet.height : 0,
+    box(key) {
+      if (key === BROWSER) return { x: origin[0], y: origin[1], w: 0, h: 0 };
+      const frame = frameOf(key);
+      return frame && boxIn(frame, key);
+    },
+    row: (key) => (frameOf(key)?.sheet.boxes.has(key) ? boxIn(frameOf(key)!, key) : undefined),
+    way,
+    taken: frames.flatMap(({ sheet, top }) =>
+      [
+        ...sheet.things.filter((t) => !t.within || t.shape === 'disc').map((t) => t.box),
+        ...sheet.fences,
+        ...inkOf(sheet),
+      ].map((box) => ({ ...box, y: box.y + top })),
+    ),
+  };
+}

@@ -1,0 +1,192 @@
+import type { AppEntrance, AppService, AppWorkload } from '../../../../../protocol/application.ts';
+import type { Box } from '../../../../base/graph/layout.ts';
+import { podMark } from '../../../../base/graph/podMark.ts';
+import type { Point } from '../../../../base/graph/route.ts';
+import { gateKey } from '../../Places.ts';
+import { workloadThing } from './cards.ts';
+import { entranceThing } from './entrances.ts';
+import { type Cell, rowsOf } from './grid.ts';
+import { serviceThing } from './pills.ts';
+import { type Column, leftPort, rightPort, type Sheet, toneOf } from './Sheet.ts';
+import { drawShelf, itemsOf, kindName } from './shelf.ts';
+import { drawStandIn } from './standIns.ts';
+import { type Span, span, widthOf, wrap } from './text.ts';
+import { isTroubled } from './tiles.ts';
+import type { Unit } from './units.ts';
+
+const TOP = 47;
+const HEIGHT = 50;
+const DISC = 22;
+/** The chip and the paddings of a small card. */
+export const BESIDE_NAME = 48;
+const MARKS_MAX = 5;
+
+/** Returns the marks of a workload's Pods, troubled ones first if not all fit. */
+function podLine(sheet: Sheet, w: AppWorkload, width: number): Span[] {
+  const count = span(` × ${w.pods.length}`, 'dim');
+  const fit = (beside: Span): number =>
+    Math.min(MARKS_MAX, Math.floor((width - widthOf(beside)) / 15));
+  const marks = (pods: AppWorkload['pods']): Span[] =>
+    pods.map((pod) => span(podMark(pod), 'mark'));
+  if (w.pods.length === 0)
+    return [span(w.kind === 'CronJob' ? w.kind : sheet.setting.t('noPods'), 'dim')];
+  const kind = span(w.kind === 'Deployment' ? '' : ` ${w.kind}`, 'dim');
+  if (w.pods.length <= fit(kind)) return [...marks(w.pods), kind];
+  if (w.pods.length <= fit(span('', 'dim'))) return marks(w.pods);
+  const weight = (pod: AppWorkload['pods'][number]): number =>
+    isTroubled(pod) ? 0 : pod.class === 'good' ? 2 : 1;
+  return [...marks(w.pods.toSorted((a, b) => weight(a) - weight(b)).slice(0, fit(count))), count];
+}
+
+function drawSmallCard(
+  sheet: Sheet,
+  w: AppWorkload,
+  column: Column,
+  at: { y: number; services: readonly AppService[] },
+): Box {
+  const others = at.services.filter((s) => s.name !== w.name);
+  const named = others.map((s) => [span('Service ', 'dim'), span(s.name, 'plain')]);
+  const text = wrap([[span(w.name, 'label')], ...named], column.w - BESIDE_NAME);
+  const aside = wrap([podLine(sheet, w, column.w - 22)], column.w - 22);
+  const h = Math.max(HEIGHT, text.h + 33, at.services.length * (DISC + 2) + 18);
+  const box = { x: column.x, y: at.y, w: column.w, h };
+  sheet.put({
+    ...workloadThing(sheet, w),
+    shape: 'small',
+    look: w.ingress || w.egress ? 'fenced' : '',
+    tone: toneOf(sheet.findingsAt(w.key)),
+    action: { do: 'open', target: w.key },
+    column: column.index,
+    box,
+    text,
+    aside,
+  });
+  const inside = [...w.pods.map((pod) => pod.key), gateKey(w.key, 'egress'), w.gauge?.key ?? ''];
+  for (const key of inside) sheet.boxes.set(key, box);
+  sheet.boxes.set(gateKey(w.key, 'ingress'), { x: box.x - 11, y: box.y + 14, w: DISC, h: DISC });
+  sheet.outs.set(w.key, rightPort(column, box.x + box.w, box.y + 25));
+  return box;
+}
+
+/** Draws a Service as a disc on the edge of its first card, with a wire to its other cards. */
+function drawDisc(
+  sheet: Sheet,
+  s: AppService,
+  column: Column,
+  on: { y: number; cards: Map<AppWorkload, Box> },
+) {
+  const box = { x: column.x - DISC / 2, y: on.y - DISC / 2, w: DISC, h: DISC };
+  const [[first] = []] = on.cards;
+  const action = { do: 'open', target: s.key } as const;
+  sheet.put({
+    ...serviceThing(sheet, s),
+    shape: 'disc',
+    box,
+    action,
+    column: column.index,
+    within: first?.key,
+  });
+  sheet.ins.set(s.key, leftPort(column, box.x, on.y));
+  for (const [w, card] of on.cards) {
+    if (!s.workloads.includes(w.key) && !sheet.setting.reached) continue;
+    const [x, y] = [column.x - 7, w === first ? on.y : card.y + 25];
+    const points: Point[] = [
+      [x, on.y],
+      [x, y],
+      [column.x, y],
+    ];
+    if (w !== first && s.workloads.includes(w.key))
+      sheet.wires.push({ id: `${s.key}>${w.key}`, points, look: 'solid' });
+    for (const { key } of [w, ...w.pods])
+      sheet.ways.set(`${s.key}>${key}`, [...points, [column.x + 24, y]]);
+    sheet.links.push([s.key, w.key]);
+  }
+}
+
+function drawLone(sheet: Sheet, o: AppService | AppEntrance, column: Column, y: number): number {
+  const isEntrance = 'routes' in o;
+  const thing = isEntrance ? entranceThing(sheet, o) : serviceThing(sheet, o);
+  const kind = isEntrance ? 'Ingress' : o.uid ? 'Service' : sheet.setting.t('missing');
+  const text = wrap([[span(o.name, 'label')], [span(kind, 'dim')]], column.w - BESIDE_NAME - 2);
+  const box = { x: column.x, y, w: column.w, h: Math.max(HEIGHT, text.h + 14) };
+  const action = { do: 'open', target: o.key } as const;
+  sheet.put({ ...thing, look: `${thing.look} little`, box, text, action, column: column.index });
+  sheet.ins.set(o.key, leftPort(column, box.x, y + 25));
+  sheet.outs.set(o.key, rightPort(column, box.x + box.w, y + 25));
+  return y + box.h;
+}
+
+function drawUnit(sheet: Sheet, unit: Unit, column: Column, top: number): number {
+  const [key] = unit.standIns;
+  const entrance = sheet.ns.entrances.find((e) => e.key === key);
+  if (entrance) return drawLone(sheet, entrance, column, top);
+  if (key) return drawStandIn(sheet, key, column, top);
+  if (unit.workloads.length === 0) return drawLone(sheet, unit.services[0]!, column, top);
+  const cards = new Map<AppWorkload, Box>();
+  let y = top;
+  for (const w of unit.workloads) {
+    const box = drawSmallCard(sheet, w, column, {
+      y,
+      services: cards.size === 0 ? unit.services : [],
+    });
+    cards.set(w, box);
+    y += box.h + 6;
+  }
+  unit.services.forEach((s, i) =>
+    drawDisc(sheet, s, column, { y: top + 25 + i * (DISC + 2), cards }),
+  );
+  return y - 6;
+}
+
+/** Draws the count of the shelf's items, and below it the items if they are shown. */
+function drawCount(sheet: Sheet, top: number): number {
+  const { t, shelves } = sheet.setting;
+  const items = itemsOf(sheet, sheet.ns.workloads, true);
+  if (items.length === 0) return top;
+  const existing = sheet.ns.shelf.filter(({ key }) => items.some((item) => item.key === key));
+  const counts = [...new Set(existing.map((item) => item.kind))].map(
+    (kind) => `${kindName(kind)} ${existing.filter((i) => i.kind === kind).length}`,
+  );
+  const missing = items.length - existing.length;
+  if (missing > 0) counts.push(t('shelf.missing', { n: missing }));
+  const isShown = shelves.includes(sheet.ns.name);
+  const verb = t(isShown ? 'shelf.hide' : 'shelf.show');
+  const x = sheet.indent || sheet.left + 18;
+  const width = Math.min(sheet.width, sheet.setting.width) - x - 18;
+  const text = wrap([[span(`${counts.join(' · ')}  `, 'dim'), span(verb, 'link')]], width);
+  const box = { x: x + width - text.w, y: top + 18, w: text.w, h: text.h + 8 };
+  const action = { do: 'shelf', target: sheet.ns.name } as const;
+  const label = `${counts.join(', ')}, ${verb}`;
+  sheet.put({ id: `${sheet.ns.name}#shelf`, shape: 'note', box, text, action, label, column: 0 });
+  sheet.blocks.push(box);
+  const across = Math.max(1, Math.floor((width + 12) / 230));
+  const pitch = Math.floor((width + 12) / across);
+  const columns = Array.from({ length: across }, (_, index) => ({
+    index,
+    x: x + index * pitch,
+    w: pitch - 12,
+    before: [],
+    after: [],
+  }));
+  if (isShown) return drawShelf(sheet, items, [], { columns, top: box.y + box.h - 8, indent: 0 });
+  for (const item of items) sheet.boxes.set(item.key, box);
+  return box.y + box.h - 10;
+}
+
+/** Draws a Namespace with small cards. An entrance is a unit with its key as the only stand-in. */
+export function drawSmall(sheet: Sheet, cells: readonly Cell[], columns: readonly Column[]): void {
+  sheet.streets.push(TOP - 8);
+  let y = Math.max(TOP, sheet.drop) - 20;
+  for (const row of rowsOf(cells)) {
+    const top = y + 20;
+    for (const { unit, column: index } of row) {
+      const column = columns[index]!;
+      const end = drawUnit(sheet, unit, column, top);
+      sheet.blocks.push({ x: column.x - DISC / 2, y: top, w: column.w + DISC / 2, h: end - top });
+      y = Math.max(y, end);
+    }
+    sheet.streets.push(y + 10, y + 5, y + 15);
+  }
+  sheet.cardsEnd = y;
+  sheet.height = drawCount(sheet, y) + 20;
+}

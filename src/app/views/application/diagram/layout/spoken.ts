@@ -1,0 +1,109 @@
+import type {
+  AppCall,
+  AppEntrance,
+  AppPod,
+  AppService,
+  AppWorkload,
+} from '../../../../../protocol/application.ts';
+import type { Setting } from './Drawing.ts';
+import { nameOf } from './keys.ts';
+import { isOpenToOutside } from './units.ts';
+
+const list = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(', ');
+
+/** Returns the calls that are drawn. While causes are hidden, these are the ones that got through. */
+export function shownCalls({ calls, reached }: Pick<Setting, 'calls' | 'reached'>) {
+  if (!reached) return calls;
+  return calls
+    .filter((c) => c.first > 0 && reached.has(c.service))
+    .map(({ dropped: _, ...c }): AppCall => ({ ...c, namedIn: '' }));
+}
+
+/** Returns the sentence about those of a Service's calls that a policy would drop, or ''. */
+export function dropNote(calls: readonly AppCall[], { t }: Setting): string {
+  const [first, ...more] = calls.filter((c) => c.dropped);
+  if (!first) return '';
+  return more[0]
+    ? t('dropsMany', { n: more.length + 1 })
+    : t('drops', { name: nameOf(first.from) });
+}
+
+/** Returns `2 of 3 ready`, or what takes its place for a kind. */
+export function countOf(w: AppWorkload, { t }: Setting): string {
+  if (w.kind === 'CronJob') return '';
+  const ready = w.ready > w.wanted ? 'count.surplus' : 'count.ready';
+  return t(w.kind === 'Job' ? 'count.done' : ready, { ready: w.ready, wanted: w.wanted });
+}
+
+/** Returns the end of a Pod's name, which differs between the Pods of a workload. */
+export function endOf(pod: AppPod, w: AppWorkload): string {
+  if (w.kind === 'Pod' || w.kind === 'StatefulSet') return pod.name;
+  const end = pod.name.slice(pod.name.lastIndexOf('-') + 1);
+  return end.length > 8 ? end.slice(-5) : end;
+}
+
+/** Returns what is wrong with a Pod or what it is doing; '' for a ready one. */
+export function reasonOf(pod: AppPod, { t }: Setting): string {
+  if (pod.class === 'good') return '';
+  if (pod.status === 'ContainerCreating') return t('pod.starting');
+  if (pod.status !== 'Running') return pod.status;
+  return t(pod.class === 'unknown' ? 'pod.unknown' : 'pod.notReady');
+}
+
+export function spokenPod(pod: AppPod, setting: Setting): string {
+  const { t } = setting;
+  const ports = pod.sockets.map((s) => (s.loopback ? `127.0.0.1:${s.port}` : s.port)).join(' ');
+  return list(
+    `Pod ${pod.name}`,
+    reasonOf(pod, setting) || t('pod.ready'),
+    pod.node && t('say.on', { node: pod.node }),
+    pod.version,
+    ports && t('say.listens', { ports }),
+    ...pod.claims.map((key) => `PVC ${nameOf(key)}`),
+  );
+}
+
+export function spokenWorkload(w: AppWorkload, setting: Setting): string {
+  const called = shownCalls(setting).filter((c) => c.from === w.key && c.first > 0);
+  const names = called.map((c) => nameOf(c.service)).join(', ');
+  const uses = [...new Set(w.uses.map((use) => nameOf(use.object)))].join(', ');
+  return list(
+    `${w.kind} ${w.name}`,
+    countOf(w, setting),
+    w.schedule,
+    names && setting.t('say.calls', { names }),
+    uses && setting.t('say.uses', { names: uses }),
+  );
+}
+
+export function spokenService(s: AppService, setting: Setting): string {
+  const { t, reached } = setting;
+  if (!s.uid) return list(`Service ${s.name}`, t('missing'));
+  const calls = shownCalls(setting).filter((c) => c.service === s.key);
+  const names = (seen: boolean): string =>
+    calls.flatMap((c) => (c.first > 0 === seen ? [nameOf(c.from)] : [])).join(', ');
+  const ready = s.endpoints.filter((e) => e.ready).length;
+  return list(
+    `Service ${s.name}`,
+    s.type !== 'ClusterIP' && s.type,
+    ...s.ports.map((p) => t(p.targetPort ? 'say.ports' : 'say.port', { ...p })),
+    s.selector.length > 0 && t('say.selects', { selector: s.selector.join(' ') }),
+    s.selector.length > 0 && t('say.endpoints', { ready, all: s.endpoints.length }),
+    ...s.elsewhere,
+    isOpenToOutside(s) && (s.outside[0] ?? t('noAddress')),
+    reached && !reached.has(s.key) && t('say.untried'),
+    names(true) && t('calledBy', { names: names(true) }),
+    names(false) && t('say.namedBy', { names: names(false) }),
+    dropNote(calls, setting),
+  );
+}
+
+export function spokenEntrance(e: AppEntrance, { t, reached }: Setting): string {
+  if (reached) return list(`Ingress ${e.name}`, ...new Set(e.routes.map((r) => r.host || '*')));
+  return list(
+    `Ingress ${e.name}`,
+    ...e.routes.map((r) => t('say.route', { from: r.host + r.path || '*', to: nameOf(r.service) })),
+    ...(e.tls ?? []).map(({ host, secret }) => `HTTPS ${host} ${nameOf(secret)}`.trim()),
+    e.controller ? t('servedBy', { name: e.controller }) : t('noController'),
+  );
+}

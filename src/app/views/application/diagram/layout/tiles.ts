@@ -1,0 +1,263 @@
+import type { AppPod, AppWorkload } from '../../../../../protocol/application.ts';
+import type { Box } from '../../../../base/graph/layout.ts';
+import { podMark } from '../../../../base/graph/podMark.ts';
+import { shortName } from '../../../../base/kit/shortName.ts';
+import type { Thing } from './Drawing.ts';
+import { nameOf } from './keys.ts';
+import { type Sheet, toneOf } from './Sheet.ts';
+import { ordinalOf } from './Slots.ts';
+import { endOf, reasonOf, spokenPod } from './spoken.ts';
+import { type Span, span, type Text, type Tone, widthOf, wrap } from './text.ts';
+
+const TILE = { h: 42, gap: 6 };
+const FLAT_TILE = { h: 28, gap: 4 };
+const CROSSES_MAX = 6;
+/** More slots of missing Pods than any card has room for. The rest is only counted. */
+const EMPTY_SLOTS_MAX = 1_000;
+const MARK = 22;
+const MARK_PITCH = 24;
+/** What the socket, the chip and the mark take of a tile's width. */
+const SOCKET_W = 19;
+const CHIP_W = 27;
+const MARK_W = 18;
+const PADDING = 17;
+const TONES: Partial<Record<AppPod['class'], Tone>> = {
+  failed: 'red',
+  waiting: 'amber',
+  progress: 'blue',
+};
+/** The kinds that should have `wanted` Pods at all times. */
+const COUNTED = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']);
+
+/** A Pod with the row of the card in which it is drawn. */
+export interface Seat {
+  readonly pod: AppPod;
+  readonly box: Box;
+  /** The y at which wires meet it. */
+  readonly y: number;
+  readonly isTile: boolean;
+}
+
+export const isTroubled = (pod: AppPod): boolean =>
+  pod.class === 'failed' || pod.class === 'waiting' || pod.class === 'unknown';
+
+/** Returns the claims on the shelf that a StatefulSet made for the Pods that it should have. */
+export function ownClaims(sheet: Sheet, w: AppWorkload): string[] {
+  if (w.kind !== 'StatefulSet') return [];
+  const isOwn = (name: string): boolean =>
+    ordinalOf(name) < w.wanted && name.endsWith(`-${w.name}-${ordinalOf(name)}`);
+  const made = sheet.ns.shelf.filter((i) => i.kind === 'PersistentVolumeClaim' && isOwn(i.name));
+  return [...new Set([...made.map((item) => item.key), ...w.pods.flatMap((pod) => pod.claims)])];
+}
+
+function claimLine(sheet: Sheet, key: string): Span[] {
+  const isBound = sheet.ns.shelf.find((item) => item.key === key)?.phase === 'Bound';
+  const tone = toneOf(sheet.findingsAt(key));
+  return [span(isBound ? 'bound' : 'unbound', 'disk', tone), span(nameOf(key), 'code', tone)];
+}
+
+function nameLine(pod: AppPod, w: AppWorkload, width: number): Span[] {
+  const name = span(endOf(pod, w), 'id');
+  const version = span(shortName(pod.version, 14), pod.updated ? 'updated' : 'version');
+  if (pod.version) return [name, span(' ', 'dim'), version];
+  const kind = span('Pod ', 'dim');
+  return widthOf(kind, name) <= width ? [kind, name] : [name];
+}
+
+/** Returns the height of a tile's first row, and the gap below the tile. */
+export function tileOf(sheet: Sheet, w: AppWorkload): typeof TILE {
+  return sheet.isFlat && w.kind !== 'Pod' && w.kind !== 'StatefulSet' ? FLAT_TILE : TILE;
+}
+
+/** Returns the text of a flat tile, which has no node: one line if that fits, else two dense ones. */
+function flatText(name: readonly Span[], reason: Span, inner: number) {
+  const line = reason.text ? [...name, span(' ', 'dim'), reason] : name;
+  const width = inner - MARK_W;
+  if (widthOf(...line) <= width)
+    return { text: wrap([line], width), isWide: widthOf(...line) > width - CHIP_W };
+  const choices = [[name, [reason]], [[name[0]!], [reason]], [[reason]]];
+  const texts = choices.map((lines) => wrap(lines, reason.text ? inner + 4 : width));
+  return {
+    text: texts.find((text) => text.lines.length <= 2) ?? wrap([name], width),
+    isWide: true,
+  };
+}
+
+/** Returns a tile's text. A long text takes the place of the chip. */
+function tileText(sheet: Sheet, pod: AppPod, w: AppWorkload, width: number) {
+  // The longest status would take two lines.
+  const reason = reasonOf(pod, sheet.setting).replace(/CreateContainer(?=Config)/, '…');
+  const state = [span(reason || pod.node, reason ? 'plain' : 'dim', TONES[pod.class])];
+  const claims = pod.claims.map((key) => claimLine(sheet, key));
+  const inner = width - PADDING - (pod.sockets.length > 0 ? SOCKET_W : 0);
+  const narrow = inner - CHIP_W - MARK_W;
+  if (tileOf(sheet, w) === FLAT_TILE)
+    return flatText(nameLine(pod, w, reason ? 0 : narrow), { ...state[0]!, text: reason }, inner);
+  const text = wrap([nameLine(pod, w, narrow), state, ...claims], narrow);
+  if (text.lines.length <= 2 + claims.length) return { text, isWide: false };
+  const head = wrap([nameLine(pod, w, inner - MARK_W)], inner - MARK_W);
+  const rest = wrap([state, ...claims], inner + 4);
+  const lines = [...head.lines, ...rest.lines];
+  return { text: { lines, w: Math.max(head.w, rest.w), h: head.h + rest.h }, isWide: true };
+}
+
+/** Returns the distance between a workload's tiles. It does not depend on the state of its Pods. */
+export function pitchOf(sheet: Sheet, w: AppWorkload, width: number): number {
+  const { h, gap } = tileOf(sheet, w);
+  if (w.kind !== 'Pod' && w.kind !== 'StatefulSet') return h + gap;
+  const inner = width - PADDING - SOCKET_W;
+  const last = Math.max(0, w.wanted - 1);
+  const name = span(w.kind === 'Pod' ? w.name : `${w.name}-${last}`, 'id');
+  const claims = ownClaims(sheet, w).filter((key) => ordinalOf(key) === 0);
+  const disks = wrap(
+    claims.map((key) => claimLine(sheet, key)),
+    inner,
+  );
+  return wrap([[name]], inner - MARK_W).h + disks.h + h - 16 + gap;
+}
+
+function podThing(sheet: Sheet, pod: AppPod, w: AppWorkload) {
+  const findings = sheet.setting.findings.filter((f) => f.pods.includes(pod.key) && f.at === w.key);
+  return {
+    id: pod.key,
+    key: pod.key,
+    uid: pod.uid,
+    action: { do: 'pod', target: pod.key },
+    within: w.kind === 'Pod' ? undefined : w.key,
+    level: w.kind === 'Pod' ? 2 : 3,
+    mark: podMark(pod),
+    label: spokenPod(pod, sheet.setting),
+    tone: pod.class === 'failed' ? 'red' : isTroubled(pod) ? toneOf(findings) : undefined,
+  } satisfies Partial<Thing>;
+}
+
+function tileLook(pod: AppPod, text: Text, box: Box): string[] {
+  return [
+    pod.sockets.length > 0 ? 'socketed' : '',
+    pod.class === 'progress' ? 'busy' : '',
+    !pod.node || pod.class === 'leaving' || pod.class === 'unknown' ? 'dashed' : '',
+    pod.version && pod.updated ? 'fresh' : '',
+    text.h > box.h - 4 ? 'dense' : '',
+  ];
+}
+
+/** Splits the slots into tiles and marks. Troubled Pods get the tiles first. */
+function divide(slots: readonly (AppPod | undefined)[], rows: number, perRow: number) {
+  if (slots.length <= rows) return { tiles: slots, marks: [] };
+  const troubled = slots.filter((pod) => pod && isTroubled(pod)).length;
+  let count = rows - 1;
+  while (count > troubled && slots.length - count > (rows - count) * perRow) count--;
+  const [tiles, marks] = [slots.slice(0, count), slots.slice(count)];
+  for (const [i, pod] of marks.entries()) {
+    const free = pod && isTroubled(pod) ? tiles.findLastIndex((p) => !p || !isTroubled(p)) : -1;
+    if (free >= 0) [tiles[free], marks[i]] = [pod, tiles[free]];
+  }
+  return { tiles, marks };
+}
+
+/** Returns how many slots a workload uses, with those of its missing Pods. */
+export function slotCount(sheet: Sheet, w: AppWorkload): number {
+  return Math.max(1, sheet.setting.slots(w).length, COUNTED.has(w.kind) ? w.wanted : 0);
+}
+
+interface Room extends Box {
+  readonly column: number;
+  readonly pitch: number;
+}
+
+function drawSlot(sheet: Sheet, w: AppWorkload, box: Box, i: number): void {
+  const { t } = sheet.setting;
+  const isMissing = COUNTED.has(w.kind) && w.pods.length < w.wanted;
+  const isEmpty = i === 0 && w.pods.length === 0 && !isMissing;
+  if (!isMissing && !isEmpty) return;
+  const says = isEmpty ? t(w.kind === 'CronJob' ? 'noRun' : 'noPods') : '';
+  const tone = toneOf(sheet.findingsAt(w.key).filter((f) => f.pods.length === 0 && !f.other));
+  const text = wrap([[span(says, 'dim')]], box.w - PADDING);
+  sheet.put({ id: `${w.key}#slot${i}`, shape: 'slot', box, text, tone, column: -1, within: w.key });
+}
+
+/** Draws a cross on a tile's upper edge for each failed probe that led to its restart. */
+function drawProbeCrosses(sheet: Sheet, { key }: AppPod, box: Box): void {
+  const finding = sheet.setting.findings.find((f) => f.failedProbes && f.pods.includes(key));
+  if (!finding) return;
+  const size = Math.min(finding.failedProbes!, CROSSES_MAX);
+  const at = [box.x + box.w - 4, box.y] as const;
+  sheet.signs.push({ id: `${key}#probes`, shape: 'probes', at, size, tone: finding.tone });
+}
+
+function drawMarks(
+  sheet: Sheet,
+  w: AppWorkload,
+  { pods, count }: { readonly pods: readonly (AppPod | undefined)[]; readonly count: number },
+  room: Room,
+) {
+  const across = Math.floor(room.w / MARK_PITCH);
+  const places = across * Math.floor(room.h / MARK_PITCH);
+  const shown = pods.length > places ? places - 2 : pods.length;
+  const boxAt = (i: number): Box => ({
+    x: room.x + 2 + (i % across) * MARK_PITCH,
+    y: room.y + Math.floor(i / across) * MARK_PITCH,
+    w: MARK,
+    h: MARK,
+  });
+  const more = { ...boxAt(shown), w: MARK + MARK_PITCH };
+  if (shown < pods.length) {
+    const text = wrap([[span(`+${count - shown}`, 'strong')]], more.w);
+    sheet.put({ id: `${w.key}#more`, shape: 'note', box: more, text, column: -1, within: w.key });
+  }
+  const seats = pods.flatMap((pod, i): Seat[] => {
+    const box = i < shown ? boxAt(i) : more;
+    const look = pod?.version && pod.updated ? 'fresh' : '';
+    if (i >= shown && pod) sheet.boxes.set(pod.key, box);
+    else if (pod)
+      sheet.put({ ...podThing(sheet, pod, w), shape: 'mark', box, look, column: room.column });
+    else if (w.pods.length < w.wanted && i < shown) drawSlot(sheet, w, box, -1 - i);
+    return pod ? [{ pod, box, y: box.y + MARK / 2, isTile: false }] : [];
+  });
+  return { seats, h: Math.ceil(Math.min(pods.length, places) / across) * MARK_PITCH };
+}
+
+/** Draws the Pods of a workload into the room kept for them, and returns the height that they use. */
+export function drawPods(sheet: Sheet, w: AppWorkload, room: Room): { seats: Seat[]; h: number } {
+  const byKey = new Map(w.pods.map((pod) => [pod.key, pod]));
+  const keys = sheet.setting.slots(w);
+  const tile = tileOf(sheet, w);
+  const all = slotCount(sheet, w);
+  const slots = Array.from({ length: Math.min(all, keys.length + EMPTY_SLOTS_MAX) }, (_, i) =>
+    byKey.get(keys[i] ?? ''),
+  );
+  const perRow = Math.floor(room.w / MARK_PITCH) * Math.floor(room.pitch / MARK_PITCH);
+  const { tiles, marks } = divide(slots, Math.round(room.h / room.pitch), perRow);
+  const seats = tiles.flatMap((pod, i): Seat[] => {
+    const box = { x: room.x, y: room.y + i * room.pitch, w: room.w, h: room.pitch - tile.gap };
+    if (!pod) drawSlot(sheet, w, box, i);
+    if (!pod) return [];
+    const { text, isWide } = tileText(sheet, pod, w, room.w);
+    const chip = isWide ? undefined : sheet.setting.chip(sheet.ns.name, w.name);
+    const look = [...tileLook(pod, text, box), isWide && 'wide', w.kind === 'Pod' && 'bare']
+      .filter(Boolean)
+      .join(' ');
+    sheet.put({
+      ...podThing(sheet, pod, w),
+      shape: 'tile',
+      box,
+      text,
+      chip,
+      look,
+      column: room.column,
+    });
+    drawProbeCrosses(sheet, pod, box);
+    return [{ pod, box, y: box.y + tile.h / 2, isTile: true }];
+  });
+  const used = tiles.length * room.pitch;
+  const rest = drawMarks(
+    sheet,
+    w,
+    { pods: marks, count: all - tiles.length },
+    { ...room, y: room.y + used, h: room.h - used },
+  );
+  for (const { pod, box } of [...seats, ...rest.seats]) {
+    for (const claim of pod.claims) sheet.boxes.set(claim, box);
+  }
+  return { seats: [...seats, ...rest.seats], h: used + rest.h };
+}

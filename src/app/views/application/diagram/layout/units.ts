@@ -1,0 +1,103 @@
+import type {
+  AppCall,
+  AppNamespace,
+  AppService,
+  AppWorkload,
+} from '../../../../../protocol/application.ts';
+import { nameOf, partsOf } from './keys.ts';
+
+/** What is drawn in one cell: Services with the workloads that they select, or stand-ins. */
+export interface Unit {
+  readonly services: readonly AppService[];
+  readonly workloads: readonly AppWorkload[];
+  /** The keys of callers and Services that are drawn elsewhere. */
+  readonly standIns: readonly string[];
+  /** The rules of routes lead to it from the left, so it is in the first column that calls allow. */
+  readonly isRouted?: boolean;
+}
+
+export function keysOf(unit: Unit): string[] {
+  return [...unit.services, ...unit.workloads].map((o) => o.key).concat(unit.standIns);
+}
+
+export const standIns = (keys: readonly string[]): Unit => ({
+  services: [],
+  workloads: [],
+  standIns: keys,
+});
+
+/** A Service without a uid does not exist: an Ingress or a route only names it. */
+function outline(key: string): AppService {
+  const lists = { ports: [], selector: [], workloads: [], endpoints: [], elsewhere: [] };
+  return { key, uid: '', name: nameOf(key), type: 'ClusterIP', outside: [], ...lists };
+}
+
+export const isOpenToOutside = (s: AppService): boolean =>
+  s.type === 'NodePort' || s.type === 'LoadBalancer';
+
+/** Returns the keys of the Services that the entrances lead to. */
+export function routedIn(ns: AppNamespace): Set<string> {
+  return new Set(ns.entrances.flatMap((e) => e.routes.map((r) => r.service)).filter(nameOf));
+}
+
+/** Groups Services and workloads. A Service that selects nothing joins the workload of its name. Those of `named` that do not exist get an outline. */
+export function unitsOf(ns: AppNamespace, named: Iterable<string>): Unit[] {
+  const known = new Set(ns.services.map((s) => s.key));
+  const missing = [...named].filter((key) => !known.has(key));
+  const services = [...ns.services, ...missing.map(outline)];
+  const parents = new Map<string, string>();
+  const root = (key: string): string => (parents.has(key) ? root(parents.get(key)!) : key);
+  for (const s of services) {
+    const isAlone = s.workloads.length === 0 && s.elsewhere.length === 0;
+    const namesake = isAlone ? ns.workloads.find((w) => w.name === s.name) : undefined;
+    for (const key of namesake ? [namesake.key] : s.workloads) {
+      if (root(key) !== root(s.key)) parents.set(root(s.key), root(key));
+    }
+  }
+  const units = new Map<string, { services: AppService[]; workloads: AppWorkload[] }>();
+  const unitOf = (key: string) => {
+    const unit = units.get(root(key)) ?? { services: [], workloads: [] };
+    units.set(root(key), unit);
+    return unit;
+  };
+  for (const w of ns.workloads) unitOf(w.key).workloads.push(w);
+  for (const s of services) unitOf(s.key).services.push(s);
+  return [...units.values()].map((unit) => ({ ...unit, standIns: [] }));
+}
+
+/** Puts the units that rules lead to first, in the order of the rules, with a stand-in for each Service elsewhere. */
+export function withBackends(
+  ns: string,
+  units: readonly Unit[],
+  backends: readonly string[],
+): Unit[] {
+  const unitOf = (key: string): Unit[] => {
+    const unit = units.find((u) => keysOf(u).includes(key));
+    return unit ? [unit] : partsOf(key).namespace === ns ? [] : [standIns([key])];
+  };
+  const routed = new Set(backends.flatMap(unitOf));
+  const others = units.filter((unit) => !routed.has(unit));
+  return [...[...routed].map((unit) => ({ ...unit, isRouted: true })), ...others];
+}
+
+/** Returns the far ends of the calls that enter and leave some units. */
+export function neighboursOf(units: readonly Unit[], calls: readonly AppCall[]) {
+  const own = new Set(units.flatMap(keysOf));
+  const entering = calls.filter((c) => own.has(c.service) && !own.has(c.from));
+  const leaving = calls.filter((c) => own.has(c.from) && !own.has(c.service));
+  return {
+    callers: [...new Set(entering.map((c) => c.from))],
+    called: [...new Set(leaving.map((c) => c.service))],
+  };
+}
+
+/** Returns a stand-in for each end of a call that lies in another Namespace. */
+export function foreignUnits(
+  ns: string,
+  units: readonly Unit[],
+  calls: readonly AppCall[],
+): Unit[] {
+  const { callers, called } = neighboursOf(units, calls);
+  const foreign = [...callers, ...called].filter((key) => partsOf(key).namespace !== ns);
+  return foreign.map((key) => standIns([key]));
+}

@@ -1,0 +1,98 @@
+import type { KeyboardEvent } from 'react';
+import { keyIn } from '../../../base/kit/keys.ts';
+import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useApplication } from '../applicationStore.ts';
+import { nextProblem } from '../problems/currentProblem.ts';
+import { useDiagram } from './diagramStore.ts';
+import type { Action, Thing } from './layout/Drawing.ts';
+import { partsOf } from './layout/keys.ts';
+import type { Placed } from './layout/places.ts';
+import { isTroubled } from './layout/tiles.ts';
+import { move, type Spot, thingAt } from './moves.ts';
+
+function setUnfolded(name: string, open: boolean): void {
+  useApplication.setState((s) => ({ unfolded: { ...s.unfolded, [name]: open } }));
+}
+
+/** Opens the Namespace of a key, and gives the focus to what is drawn for it. */
+export function goTo(key: string): void {
+  setUnfolded(partsOf(key).namespace, true);
+  useDiagram.setState({ opened: '', sought: key });
+}
+
+const ACTIONS: Readonly<Record<Action['do'], (target: string) => void>> = {
+  pod: (pod) => useApplication.setState({ pod }),
+  open: (key) => useDiagram.setState({ opened: key, sought: key }),
+  close: () => useDiagram.setState((s) => ({ opened: '', sought: s.opened })),
+  fold: (name) => setUnfolded(name, false),
+  unfold: (name) => setUnfolded(name, true),
+  go: goTo,
+  shelf: (name) =>
+    useDiagram.setState(({ shelves }) => ({
+      shelves: shelves.includes(name) ? shelves.filter((n) => n !== name) : [...shelves, name],
+    })),
+};
+
+/** Does what a click or Enter does: the thing's own action, or else it is selected. */
+export function press({ action, uid }: Thing): void {
+  if (action) ACTIONS[action.do](action.target);
+  else if (uid) useView.getState().select(uid);
+}
+
+/** Returns the thing that an event's target lies in. */
+export function spotOf(target: EventTarget): Spot | undefined {
+  const element = (target as Element).closest<HTMLElement>('[data-thing]');
+  const frame = element?.closest<HTMLElement>('[data-frame]')?.dataset['frame'];
+  return element && frame ? { frame, id: element.dataset['thing']! } : undefined;
+}
+
+export function elementAt(root: Element, { frame, id }: Spot): HTMLElement | null {
+  return root.querySelector(
+    `[data-frame="${CSS.escape(frame)}"] > [data-thing="${CSS.escape(id)}"]`,
+  );
+}
+
+/** Shows the logs of a Pod, or of a workload's Pod: a troubled one if there is one. */
+function showLogs(frames: readonly Placed[], { key }: Thing): void {
+  const pods = frames
+    .flatMap((f) => f.sheet.ns.workloads)
+    .flatMap((w) => w.pods.filter((pod) => w.key === key || pod.key === key));
+  const pod = pods.find(isTroubled) ?? pods[0];
+  if (pod) typeInTerminal(`kubectl logs -n ${partsOf(pod.key).namespace} ${pod.name}`);
+}
+
+/** Presses the send button of a thing, or of the Service that leads to it. */
+function send(root: Element, frames: readonly Placed[], thing: Thing): void {
+  const key = thing.within ?? thing.id;
+  const id = thing.sends
+    ? thing.id
+    : frames.flatMap((f) => f.sheet.links).find(([, to]) => to === key)?.[0];
+  const button = root.querySelector<HTMLElement>(
+    `[data-thing="${CSS.escape(id ?? '')}"] .dg-send button`,
+  );
+  if (button) button.click();
+  else if (thing.action?.do === 'open') press(thing);
+}
+
+/** Handles a key that was pressed on a thing. */
+export function pressKey(e: KeyboardEvent<HTMLElement>, frames: readonly Placed[]): void {
+  const meant = keyIn('application', e);
+  const spot = (e.target as Element).matches('[data-thing]') ? spotOf(e.target) : undefined;
+  const thing = thingAt(frames, spot);
+  if (!meant || !spot || !thing) return;
+  const root = e.currentTarget;
+  if (meant === 'open') press(thing);
+  else if (meant === 'logs') showLogs(frames, thing);
+  else if (meant === 'problem') nextProblem();
+  else if (meant === 'send') send(root, frames, thing);
+  else if (meant === 'address')
+    document.querySelector<HTMLElement>('[data-id="browser/address"]')?.focus();
+  else if (meant === 'back') {
+    if (useView.getState().selected) useView.getState().select('');
+    else if (useDiagram.getState().opened) ACTIONS.close('');
+  } else if (meant === 'left' || meant === 'right' || meant === 'up' || meant === 'down') {
+    elementAt(root, move(frames, spot, meant))?.focus();
+  } else return;
+  e.preventDefault();
+}

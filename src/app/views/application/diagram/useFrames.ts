@@ -1,0 +1,137 @@
+import { useEffect, useMemo, useReducer, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Application } from '../../../../protocol/application.ts';
+import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { workloadNamed } from '../../../base/stores/workloads.ts';
+import { useApplication } from '../applicationStore.ts';
+import { hasGatewayApi, usePicture } from '../gateway/usePicture.ts';
+import { useDiagram } from './diagramStore.ts';
+import { openByThemselves } from './folding.ts';
+import type { Setting } from './layout/Drawing.ts';
+import { partsOf } from './layout/keys.ts';
+import { type Placed, stack } from './layout/places.ts';
+import { Sheets } from './layout/Sheets.ts';
+import { Slots } from './layout/Slots.ts';
+
+export type Room = Pick<Setting, 'width' | 'height' | 'stacked'>;
+
+const WITH_GATEWAYS = ['diagram', 'gateway'];
+
+/** Returns `value`, but while `held` the value from before. */
+export function useHeld<T>(value: T, held: boolean): T {
+  const [kept, keep] = useState(value);
+  if (!held && kept !== value) keep(value);
+  return held ? kept : value;
+}
+
+/** Returns the slots of all Pods. Gaps stay open while `held`. */
+function useSlots(facts: Application, held: boolean): Setting['slots'] {
+  const [slots] = useState(() => new Slots(() => performance.now()));
+  const [closed, close] = useReducer(() => performance.now(), 0);
+  const read = useMemo((): Setting['slots'] => {
+    slots.update(facts.namespaces.flatMap((ns) => ns.workloads));
+    slots.closeGaps(closed);
+    return (workload) => slots.of(workload);
+  }, [slots, facts.namespaces, closed]);
+  const { due } = slots;
+  useEffect(() => {
+    if (held || due === Infinity) return;
+    const timer = setTimeout(close, due - performance.now() + 10);
+    return () => clearTimeout(timer);
+  }, [due, held]);
+  return read;
+}
+
+/** Returns the names of the open Namespaces. One that has opened by itself stays open. */
+function useOpen({ namespaces }: Application, found: readonly string[]): ReadonlySet<string> {
+  const [earlier] = useState(() => new Set<string>());
+  const unfolded = useApplication((s) => s.unfolded);
+  const needed = useApplication((s) => s.needed);
+  const findings = useProblems();
+  const verdicts = useEditor(activeVerdicts);
+  return useMemo(() => {
+    const troubled = findings.map((f) => f.at);
+    const keys = [...troubled, ...needed, ...verdicts.map((v) => v.object ?? '')];
+    for (const name of openByThemselves(namespaces, keys)) earlier.add(name);
+    const wanted = new Set([...troubled, ...found].map((key) => partsOf(key).namespace));
+    const isOpen = (name: string) => unfolded[name] ?? (earlier.has(name) || wanted.has(name));
+    return new Set(namespaces.flatMap((ns) => (ns.complete && isOpen(ns.name) ? ns.name : [])));
+  }, [namespaces, earlier, unfolded, needed, findings, verdicts, found]);
+}
+
+/** Lays the application out. Nothing changes its column while `pointed` or while a request is drawn. */
+export function useFrames(
+  facts: Application,
+  { width, height, stacked }: Room,
+  pointed: boolean,
+  found: readonly string[],
+): readonly Placed[] {
+  const hasGateways = hasGatewayApi(facts);
+  const { t, i18n, ready } = useTranslation(hasGateways ? WITH_GATEWAYS : 'diagram');
+  const picture = usePicture(hasGateways);
+  const gatewayPicture = ready ? picture : undefined;
+  const held = useApplication((s) => s.holding) || pointed;
+  const settled = useHeld(facts.calls, held);
+  const slots = useSlots(facts, held);
+  const open = useOpen(facts, found);
+  const findings = useProblems();
+  const hidden = useCausesHidden();
+  const reached = useApplication((s) => (hidden ? s.reached : undefined));
+  const opened = useDiagram((s) => s.opened);
+  const shelves = useDiagram((s) => s.shelves);
+  const language = i18n.language === 'ko' ? 'ko' : 'en';
+  const say = useMemo(() => remembered((key, values) => t(key, { ...values })), [t]);
+  const { calls, namespaces } = facts;
+  const sheets = useMemo(
+    () =>
+      new Sheets({
+        width,
+        height,
+        stacked,
+        language,
+        calls,
+        settled,
+        findings,
+        opened,
+        shelves,
+        gatewayPicture,
+        t: say,
+        chip: workloadNamed,
+        reached: reached && new Set(reached),
+      }),
+    [
+      width,
+      height,
+      stacked,
+      language,
+      calls,
+      settled,
+      findings,
+      opened,
+      shelves,
+      say,
+      reached,
+      gatewayPicture,
+    ],
+  );
+  return useMemo(() => {
+    if (width === 0) return [];
+    const all = namespaces.toSorted((a, b) => Number(a.system) - Number(b.system));
+    return stack(all.map((ns) => sheets.of(ns, open.has(ns.name), slots)));
+  }, [namespaces, width, sheets, slots, open]);
+}
+
+const TEXTS_MAX = 5_000;
+
+/** Caches a translation, which would otherwise take most of a layout's time. */
+function remembered(t: Setting['t']): Setting['t'] {
+  const texts = new Map<string, string>();
+  return (key, values) => {
+    const id = values ? key + Object.values(values).join('\n') : key;
+    if (texts.size >= TEXTS_MAX) texts.clear();
+    if (!texts.has(id)) texts.set(id, t(key, values));
+    return texts.get(id)!;
+  };
+}

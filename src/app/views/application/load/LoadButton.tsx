@@ -1,0 +1,53 @@
+import { Square, Waves } from 'lucide-react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { stopLoad } from '../../../base/session/actions.ts';
+import { session } from '../../../base/session/session.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { parseAddress, urlOf } from '../request/address.ts';
+import { player } from '../request/JourneyPlayer.ts';
+import { useBrowserCover, useRequest } from '../request/requestStore.ts';
+import { curlArguments, visit } from '../request/sending.ts';
+import { LoadMeter, LoadStatus } from './LoadMeter.tsx';
+import { PER_SECOND, useLoad } from './loadStore.ts';
+import './load.css';
+
+const COVER = { Page: LoadMeter, Status: LoadStatus };
+
+/** An address that cannot be opened is visited once, so that the browser says why. */
+async function startLoad(typed: string): Promise<void> {
+  const address = parseAddress(typed);
+  if (typeof address === 'string' || !(await curlArguments(address))) return visit(typed);
+  player.clear();
+  const curl = ['curl', urlOf(address)];
+  const command = { do: 'load', command: curl, perSecond: PER_SECOND } as const;
+  await session.order({ ask: 'command', command });
+  director.play();
+}
+
+/** Starts and stops the browser's load, and shows it in the browser while it runs. */
+export function LoadButton({ address }: { readonly address: string }) {
+  const { t } = useTranslation('stream');
+  const runs = useCluster((s) => s.load);
+  const repeated = useLoad((s) => (s.browser?.stoppedAt === 0 ? s.browser.address : undefined));
+  useEffect(() => {
+    useBrowserCover.setState({ cover: runs ? COVER : undefined });
+  }, [runs]);
+  useEffect(() => {
+    if (repeated !== undefined) useRequest.setState({ typed: repeated });
+  }, [repeated]);
+  const Icon = runs ? Square : Waves;
+  return (
+    <button
+      type="button"
+      className="btn load-button"
+      data-id="browser/load"
+      title={runs ? t('stopHint') : t('loadHint', { rate: PER_SECOND })}
+      onClick={() => (runs ? stopLoad() : void startLoad(address))}
+    >
+      <Icon className="ic" size={14} strokeWidth={1.75} aria-hidden="true" />
+      {t(runs ? 'stop' : 'load')}
+    </button>
+  );
+}

@@ -1,0 +1,80 @@
+import { useEffect, useMemo, useReducer, useRef } from 'react';
+import { watchLook } from '../../../panels/canvas/drawOn.ts';
+import { useMedia } from '../../../base/kit/useMedia.ts';
+import type { Box } from '../../../base/graph/layout.ts';
+import { allColours } from '../../../base/kit/paintMark.ts';
+import { useMotion } from '../../../base/stores/motion.ts';
+import { useTime } from '../../../base/stores/timeStore.ts';
+import { useApplication } from '../applicationStore.ts';
+import type { Places } from '../Places.ts';
+import { useLoad } from './loadStore.ts';
+import type { Strand } from './strands.ts';
+import { strandsOf } from './strands.ts';
+import type { ToStreamPainter } from './StreamPainter.ts';
+import './load.css';
+
+/** The canvases end on this grid, so that their size rarely changes. */
+const GRID_PX = 32;
+
+function boxAround(strands: readonly Strand[], { width, height }: Places): Box {
+  const points = strands.flatMap((s) => s.points);
+  const range = (axis: 0 | 1, most: number): readonly [number, number] => {
+    const cells = points.map((p) => p[axis] / GRID_PX);
+    const from = Math.max(0, Math.floor(Math.min(...cells) - 0.5) * GRID_PX);
+    return [from, Math.min(most, Math.ceil(Math.max(...cells) + 0.5) * GRID_PX) - from];
+  };
+  const [[x, w], [y, h]] = [range(0, width), range(1, height)];
+  return { x, y, w, h };
+}
+
+function Stream({ strands, places }: { strands: readonly Strand[]; places: Places }) {
+  const element = useRef<HTMLDivElement>(null);
+  const worker = useRef<Worker>(undefined);
+  const [look, renew] = useReducer((n: number) => n + 1, 0);
+  const isReduced = useMedia('(prefers-reduced-motion: reduce)');
+  const running = useTime((s) => s.running);
+  const isSlow = useMotion((m) => m.slowPage);
+  const motion = isReduced || !running ? 'still' : isSlow ? 'slow' : 'full';
+  const box = useMemo(() => boxAround(strands, places), [strands, places]);
+  useEffect(() => {
+    const el = element.current!;
+    const painter = new Worker(new URL('./streamWorker.ts', import.meta.url), { type: 'module' });
+    const add = () => el.appendChild(document.createElement('canvas')).transferControlToOffscreen();
+    const canvases = { ribbons: add(), drops: add() } satisfies ToStreamPainter;
+    painter.postMessage(canvases, Object.values(canvases));
+    worker.current = painter;
+    const unwatch = watchLook(el, renew, renew);
+    return () => {
+      unwatch();
+      painter.terminate();
+      el.replaceChildren();
+    };
+  }, []);
+  useEffect(() => {
+    const colours = { ...allColours(), frame: getComputedStyle(element.current!).color };
+    const picture = { strands, box, ratio: window.devicePixelRatio, colours };
+    worker.current?.postMessage({ ...picture, motion } satisfies ToStreamPainter);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new theme or zoom needs a new picture
+  }, [strands, box, motion, look]);
+  return (
+    <div
+      ref={element}
+      className="load-stream"
+      data-id="stream"
+      data-motion={motion}
+      aria-hidden="true"
+      style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+    />
+  );
+}
+
+/** The streams of calls over the diagram's wires. A worker draws them. */
+export function LoadLayer({ places }: { readonly places: Places }) {
+  const flows = useLoad((s) => s.flows);
+  const namespaces = useApplication((s) => s.facts?.namespaces);
+  const strands = useMemo(
+    () => (namespaces && flows.length > 0 ? strandsOf(flows, places, { namespaces }) : []),
+    [flows, places, namespaces],
+  );
+  return strands.length > 0 ? <Stream strands={strands} places={places} /> : null;
+}

@@ -1,0 +1,41 @@
+import { useTranslation } from 'react-i18next';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { roundRate } from './flows.ts';
+import { isFailure, isSuccess, percentOf } from './loadBeat.ts';
+import { useLoad } from './loadStore.ts';
+import './load.css';
+
+/** The browser's page under load: the rate, and a bar of the last ten seconds' answers. */
+export function LoadMeter() {
+  const { t } = useTranslation('stream');
+  const { browser, now } = useLoad();
+  if (!browser || browser.stoppedAt > 0) return <p className="load-meter">{t('starting')}</p>;
+  const seconds = Math.floor((now - browser.startedAt) / 1e6);
+  const time =
+    seconds < 120 ? t('seconds', { seconds }) : t('minutes', { n: Math.floor(seconds / 60) });
+  return (
+    <div className="load-meter" data-id="load-meter">
+      <b>{t('rate', { rate: roundRate(browser.rate) })}</b>
+      <p>{t('clients', { n: browser.clients, time })}</p>
+      <div aria-hidden="true">
+        <i style={{ width: `${percentOf(browser, isSuccess)}%` }} />
+        <i className="failing" style={{ width: `${percentOf(browser, isFailure)}%` }} />
+      </div>
+    </div>
+  );
+}
+
+/** The browser's status under load: the part of the last ten seconds' answers that were 2xx. */
+export function LoadStatus() {
+  const browser = useLoad((s) => s.browser);
+  if (!browser?.results.length || browser.stoppedAt > 0) return null;
+  const percent = percentOf(browser, isSuccess);
+  return (
+    <span className="load-status" data-id="load-status">
+      <Mark
+        name={percent === 100 ? 'ready' : percentOf(browser, isFailure) ? 'error' : 'notready'}
+      />
+      <b>{percent}&#x202f;%</b> <span className="dim">2xx</span>
+    </span>
+  );
+}

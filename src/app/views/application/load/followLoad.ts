@@ -1,0 +1,119 @@
+import type { LoadAnswer } from '../../../../protocol/stream.ts';
+import { fileWith, lightField } from '../../../panels/editor/showField.ts';
+import { session } from '../../../base/session/session.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { onSeconds } from '../../../base/stores/onSeconds.ts';
+import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
+import { useApplication } from '../applicationStore.ts';
+import { keepUnchanged } from '../keepUnchanged.ts';
+import { repeatAsking } from '../repeatAsking.ts';
+import { ViewCaption } from '../ViewCaption.ts';
+import type { Flow } from './flows.ts';
+import { flowsOf, sharesOf } from './flows.ts';
+import type { Rescale } from './loadBeat.ts';
+import { gaugesOf, loadBeat } from './loadBeat.ts';
+import { NO_LOAD, useLoad } from './loadStore.ts';
+
+/** A caption stays this long, and at least this long before one of another kind, ms. */
+const CAPTION_MS = 10_000;
+const CAPTION_MIN_MS = 3_000;
+/** How long the results of a stopped load and the news of a rescale stay, µs. */
+const RESULTS_US = 60e6;
+const RESCALE_US = 120e6;
+/** A press of Step advances the clock by this much, µs. */
+const STEP_US = 1e6;
+
+interface Reading extends Pick<LoadAnswer, 'now' | 'browser'> {
+  readonly flows: readonly Flow[];
+  readonly rescale: Rescale | undefined;
+}
+
+async function newestRescale(flows: readonly Flow[], now: number): Promise<Rescale | undefined> {
+  const { facts } = useApplication.getState();
+  const all = await Promise.all(
+    (facts ? gaugesOf(flows, facts) : []).map(async (g) => {
+      const key = g.gauge.key.slice(g.gauge.key.indexOf('/') + 1);
+      const decisions = await session.order({ ask: 'scaling', key });
+      const decision = decisions.find((d) => d.desired !== d.current && now - d.at < RESCALE_US);
+      return decision ? [{ ...g, decision }] : [];
+    }),
+  );
+  return all.flat().sort((a, b) => b.decision.at - a.decision.at)[0];
+}
+
+async function read(): Promise<Reading> {
+  const answer = await session.order({ ask: 'stream' });
+  const { now, browser } = answer;
+  const { facts } = useApplication.getState();
+  const flows = facts && !useCausesHidden.getState() ? flowsOf(answer, facts) : [];
+  const isOld = browser && browser.stoppedAt > 0 && now - browser.stoppedAt > RESULTS_US;
+  return {
+    now,
+    browser: isOld ? undefined : browser,
+    flows,
+    rescale: await newestRescale(flows, now),
+  };
+}
+
+function showArithmetic({ key }: Rescale['gauge']): void {
+  const file = fileWith(key);
+  if (file) lightField(file, key, ['spec', 'metrics']);
+  selectWhenThere(key);
+}
+
+/** Writes a caption about the load every ten seconds. */
+class LoadCaptions {
+  readonly #caption = new ViewCaption([]);
+  #last = { at: -Infinity, key: '', text: '' };
+
+  update({ browser, flows, rescale }: Reading): void {
+    const beat = loadBeat(browser, flows, rescale);
+    if (!beat) return this.end();
+    const [key, text] = [`${beat.caption} ${beat.params['count']}`, JSON.stringify(beat)];
+    const isNews = key !== this.#last.key;
+    const waitMs = !readTime().running ? 0 : isNews ? CAPTION_MIN_MS : CAPTION_MS;
+    const at = performance.now();
+    const isDue = text !== this.#last.text && at - this.#last.at >= waitMs;
+    if (this.#caption.isShown && !isDue) return;
+    const link = rescale &&
+      'metric' in beat.params && {
+        link: { text: 'stream:arithmetic', act: () => showArithmetic(rescale.gauge) },
+      };
+    const onNext = (): void => void session.order({ ask: 'advance', us: STEP_US });
+    const scene = { kind: 'load', beats: [beat], onNext, ...link };
+    if (this.#caption.show(scene)) this.#last = { at, key, text };
+  }
+
+  end(): void {
+    this.#caption.release();
+    this.#last = { at: -Infinity, key: '', text: '' };
+  }
+}
+
+/** Keeps `useLoad` and the load's caption current. Returns how to stop. */
+export function followLoad(): () => void {
+  const captions = new LoadCaptions();
+  const { refresh, stop } = repeatAsking(read, (reading) => {
+    const { now, browser, flows } = reading;
+    const isIdle = !browser && flows.length === 0;
+    const next = isIdle ? NO_LOAD : { now, browser, flows, shares: sharesOf(flows) };
+    useLoad.setState((old) => keepUnchanged(old, next), true);
+    captions.update(reading);
+  });
+  const subscriptions = [
+    onSeconds(refresh),
+    useCausesHidden.subscribe(refresh),
+    useCluster.subscribe(({ load }, was) => load !== was.load && refresh()),
+    useApplication.subscribe(({ facts }, was) => {
+      if (facts !== was.facts && !readTime().running) refresh();
+    }),
+  ];
+  return () => {
+    stop();
+    for (const unsubscribe of subscriptions) unsubscribe();
+    captions.end();
+    useLoad.setState(NO_LOAD, true);
+  };
+}

@@ -1,0 +1,209 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { bootDriver } from '../../../../library/bootDriver.ts';
+import { createShell } from '../../../../library/createShell.ts';
+import { Driver } from '../../../../library/Driver.ts';
+import SHOP from '../../../../scenarios/templates/shop.yaml?raw';
+import { scalingDecisions } from '../../../../worker/answers/usageAnswers.ts';
+import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
+import { lastChange } from '../../../../worker/lastChange.ts';
+import type { Origin } from '../../../../worker/Run.ts';
+import { Run } from '../../../../worker/Run.ts';
+import { decodeSnapshot, encodeSnapshot } from '../../../../worker/snapshot.ts';
+import { loadAnswer } from '../../../../worker/answers/stream/loadAnswer.ts';
+import { templateText } from '../../../base/stores/templateText.ts';
+import type { Places } from '../Places.ts';
+import { flowsOf, roundRate, sharesOf } from './flows.ts';
+import { gaugesOf, loadBeat } from './loadBeat.ts';
+import { PER_SECOND } from './loadStore.ts';
+import { strandsOf } from './strands.ts';
+
+const [WEB, CATALOG] = ['Service/bookshop/web', 'Service/bookshop/catalog'];
+const HOST = 'books.example.com';
+const KUBECTL = 'kubectl -n bookshop';
+
+function world(driver: Driver) {
+  const { run } = driver;
+  const shell = createShell(driver);
+  const facts = () => applicationAnswer(run, { open: [] }).facts!;
+  const answer = () => loadAnswer(run.cluster);
+  const flows = () => flowsOf(answer(), facts());
+  return {
+    run,
+    facts,
+    answer,
+    flows,
+    flow: (via: string) => flows().find((f) => f.via === via)!,
+    caption: () => loadBeat(answer().browser, flows(), undefined),
+    wait: (seconds: number) => driver.sleep(seconds * 1e6),
+    async sh(line: string) {
+      let text = '';
+      const write = (s: string): void => void (text += s);
+      const io = { out: write, err: write, clear: () => undefined };
+      await shell.run(line, io, new AbortController().signal);
+      return text;
+    },
+    async load(path: string, seconds: number) {
+      const command = ['curl', `http://${HOST}${path}`];
+      run.command({ do: 'load', command, perSecond: PER_SECOND });
+      await this.wait(seconds);
+    },
+  };
+}
+
+let booted: Run;
+let origin: Origin;
+const shop = (from = origin) => world(new Driver(new Run(booted.cluster.config, from)));
+
+beforeAll(async () => {
+  const driver = bootDriver({ nodes: 2, controlPlanes: 1 });
+  const w = world(driver);
+  await w.sh('minikube addons enable ingress; minikube addons enable metrics-server');
+  await applyText(SHOP, driver, { namespace: 'default' });
+  await w.wait(90);
+  booted = w.run;
+  origin = { cluster: booted.cluster.save(), commands: [] };
+});
+
+describe('a load from the browser', () => {
+  it('has the shares that the Pods have logged, and begins no story', async () => {
+    const w = shop();
+    await w.load('/books/', 8.04);
+    const turns = w.run.cluster.sim.queue.sorted().filter((e) => e.what === 'loads.turn');
+    expect(new Set(turns.map((e) => e.root))).toEqual(new Set([0]));
+    const flows = w.flows();
+    w.run.command({ do: 'stopLoad' });
+    expect(w.flows()).toEqual([]);
+    expect(flows.map((f) => f.via)).toEqual(['Ingress/bookshop/bookshop', CATALOG, WEB]);
+    expect(flows.map((f) => roundRate(f.rate))).toEqual(flows.map(() => PER_SECOND));
+    expect(loadBeat(undefined, flows, undefined)?.params).toMatchObject({ name: 'catalog' });
+    const [result] = w.answer().browser!.results;
+    expect(result).toMatchObject({ status: 200, calls: 8 * PER_SECOND + 1 });
+    const shares = Object.entries(sharesOf(flows));
+    expect(shares).toHaveLength(4);
+    for (const [pod, share] of shares) {
+      const log = await w.sh(
+        `${KUBECTL} logs ${pod.split('/')[2]} | grep -v kube-probe | grep -c GET`,
+      );
+      expect(share).toBe(Math.round((100 * Number(log)) / result!.calls));
+    }
+  });
+
+  it('[LD7] follows its host to a new address', async () => {
+    const driver = bootDriver({ nodes: 2, controlPlanes: 1 });
+    const w = world(driver);
+    await applyText(SHOP, driver, { namespace: 'default' });
+    await w.load('/', 1);
+    expect(w.answer().browser!.results).toMatchObject([{ status: -1 }]);
+    const first = w.run.cluster.outside.loads.endless!.ip;
+    await applyText(await templateText('shop'), driver, { namespace: 'default' });
+    await w.wait(35);
+    expect(w.run.cluster.outside.loads.endless!.ip).not.toBe(first);
+    expect(w.answer().browser!.results.filter((r) => r.recent > 0)).toMatchObject([
+      { status: 200 },
+    ]);
+  });
+
+  it('leaves a Pod whose probe fails', async () => {
+    const w = shop();
+    await w.load('/books/', 3);
+    const [sick, sound] = w.flow(WEB).pods.map((p) => p.key);
+    await w.sh(`${KUBECTL} exec ${sick!.split('/')[2]} -- rm /usr/share/nginx/html/index.html`);
+    await w.wait(18);
+    expect(w.flow(WEB).pods.map((p) => p.key)).toEqual([sound]);
+    await w.wait(10);
+    expect(sharesOf(w.flows())[sound!]).toBe(100);
+  });
+
+  it('makes the autoscaler add one Pod, which gets its share', async () => {
+    const w = shop();
+    await w.load('/books/', 75);
+    expect(w.flow(CATALOG).pods).toHaveLength(3);
+    const pods = w.flow(CATALOG).pods.map((p) => ({ ...p, calls: 1 }));
+    expect(Object.values(sharesOf([{ ...w.flow(CATALOG), pods }]))).toEqual([34, 33, 33]);
+    const decision = scalingDecisions(w.run.cluster, 'bookshop/catalog').find(
+      (d) => d.current === 2,
+    );
+    const rescale = { ...gaugesOf(w.flows(), w.facts())[0]!, decision: decision! };
+    expect(loadBeat(w.answer().browser, w.flows(), rescale)).toMatchObject({
+      caption: 'stream:scaledUp',
+      params: { name: 'catalog', rate: PER_SECOND, count: 3, from: 2, to: 3 },
+    });
+  });
+
+  it('ends at the gate of a policy that drops it', async () => {
+    const w = shop();
+    await w.sh(`${KUBECTL} patch netpol only-web --type merge -p '{"spec":{"ingress":[]}}'`);
+    await w.wait(1);
+    await w.load('/books/', 7);
+    expect(w.answer().browser!.results).toMatchObject([{ status: -1, outcome: 'timeout' }]);
+    expect(w.caption()).toMatchObject({ caption: 'stream:fails.gate', params: { percent: 100 } });
+    const places = {
+      box: () => ({ x: -5, y: 35, w: 10, h: 10 }),
+      way: () => [
+        [0, 0],
+        [0, 100],
+        [50, 100],
+      ],
+    } as unknown as Places;
+    const strands = strandsOf(w.flows(), places, w.facts());
+    expect(strands.map((s) => s.failing)).toEqual(strands.map(() => 1));
+    expect(strands.filter((s) => s.cross)).toMatchObject([
+      {
+        points: [
+          [0, 0],
+          [0, 40],
+        ],
+      },
+    ]);
+  });
+
+  it('ends at a Service without Pods, and the browser gets 502', async () => {
+    const w = shop();
+    await w.sh(`${KUBECTL} set selector service catalog app=none`);
+    await w.wait(3);
+    await w.load('/books/', 6);
+    expect(w.flows().flatMap((f) => f.endsAt)).toEqual([CATALOG]);
+    expect(w.answer().browser!.results[0]!.status).toBe(502);
+    expect(w.caption()?.caption).toBe('stream:fails.empty');
+  });
+
+  it('[LD7] continues from a snapshot and in a replay, and Undo ends it', async () => {
+    const w = shop();
+    await w.load('/', 2);
+    const { cluster, commands } = w.run;
+    const bytes = encodeSnapshot({ config: cluster.config, commands, cluster: cluster.save() });
+    const [restored, replayed] = [shop(decodeSnapshot(bytes)), shop()];
+    await Promise.all([w.wait(2), restored.wait(2)]);
+    replayed.run.repeat(commands, w.run.stamp());
+    while (replayed.run.step(cluster.sim.now));
+    replayed.run.idleUntil(cluster.sim.now);
+    for (const other of [restored, replayed])
+      expect(other.run.cluster.sim.hash()).toBe(cluster.sim.hash());
+    w.run.seek(lastChange(w.run) - 1, undefined);
+    expect(w.answer()).toMatchObject({ browser: undefined, legs: [] });
+  });
+
+  it('is refused without an HTTP request or with an absurd rate', () => {
+    const refusal = (command: string[], perSecond: number) =>
+      booted.cluster.refusal({ do: 'load', command, perSecond });
+    expect(refusal(['nslookup', 'web'], 1)).toBe('a load repeats an HTTP request');
+    expect(refusal(['curl', '10.0.0.1'], 1e9)).toMatch('1 to 1000');
+  });
+});
+
+describe('a load from a Pod', () => {
+  it('[WO70] counts the requests of a kept connection', async () => {
+    const w = shop();
+    const fortio = 'load -qps 10 -c 1 -t 1m http://web/';
+    await w.sh(`${KUBECTL} run fortio --image=fortio/fortio -- ${fortio}`);
+    await w.wait(25);
+    expect(w.flows()).toMatchObject([
+      { via: WEB, calls: 100, callers: [{ key: 'Pod/bookshop/fortio' }], pods: [{ calls: 100 }] },
+    ]);
+    expect(w.caption()).toMatchObject({
+      caption: 'stream:spreads',
+      params: { rate: 10, count: 1 },
+    });
+  });
+});

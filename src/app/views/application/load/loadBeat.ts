@@ -1,0 +1,96 @@
+import type { ScalingDecision } from '../../../../engine/api/metrics/ScalingDecision.ts';
+import type { AppGauge, Application } from '../../../../protocol/application.ts';
+import { objectOf } from '../../../../protocol/gateways.ts';
+import type { BrowserLoad } from '../../../../protocol/stream.ts';
+import type { Beat } from '../../../base/stores/Scene.ts';
+import { nameOf } from '../diagram/layout/keys.ts';
+import type { Flow } from './flows.ts';
+import { roundRate } from './flows.ts';
+
+/** Slower calls from inside the cluster leave the caption to the story. */
+const RATE_MIN = 2;
+
+/** An autoscaler behind a stream, with its newest rescale. */
+export interface Rescale {
+  readonly via: string;
+  readonly gauge: AppGauge;
+  readonly decision: ScalingDecision;
+}
+
+function beat(key: string, result: NonNullable<Beat['result']>, params: Beat['params']): Beat {
+  return { name: 'stream:load', caption: `stream:${key}`, params, ms: 0, result };
+}
+
+/** Returns the part of the last ten seconds' requests that pass a test, in per cent. */
+export function percentOf({ results }: BrowserLoad, test: (status: number) => boolean): number {
+  const all = results.reduce((n, r) => n + r.recent, 0);
+  const part = results.reduce((n, r) => n + (test(r.status) ? r.recent : 0), 0);
+  if (part === 0 || part === all) return part === 0 ? 0 : 100;
+  return Math.min(99, Math.max(1, Math.round((100 * part) / all)));
+}
+
+export const isSuccess = (status: number): boolean => status >= 200 && status < 300;
+export const isFailure = (status: number): boolean => status < 0 || status >= 400;
+
+/** Returns the autoscalers of the workloads that streams reach, by Service. */
+export function gaugesOf(flows: readonly Flow[], facts: Application) {
+  return facts.namespaces.flatMap(({ services, workloads }) =>
+    services
+      .filter((s) => flows.some((f) => f.via === s.key))
+      .flatMap((s) =>
+        workloads.flatMap(({ key, gauge }) =>
+          gauge && s.workloads.includes(key) ? { via: s.key, gauge } : [],
+        ),
+      ),
+  );
+}
+
+function failureBeat({ via, callers, pods, endsAt, calls }: Flow): Beat {
+  const failing = callers.reduce((n, c) => n + c.failing * c.calls, 0) / calls;
+  const params = { percent: Math.max(1, Math.round(100 * failing)), name: nameOf(via) };
+  if ([...callers, ...pods].some((b) => b.gate !== '')) return beat('fails.gate', 'failed', params);
+  if (via.startsWith('Ingress/')) return beat('fails.entrance', 'failed', params);
+  if (via.startsWith('Gateway/')) return beat('fails.gateway', 'failed', params);
+  if (via.startsWith('HTTPRoute/')) return beat('fails.route', 'failed', params);
+  const ends = pods.filter((p) => endsAt.includes(p.key));
+  if (ends.length === 0)
+    return beat(pods.length > 0 ? 'fails.gone' : 'fails.empty', 'failed', params);
+  return beat('fails.pods', 'failed', { ...params, count: ends.length, pod: nameOf(ends[0]!.key) });
+}
+
+function browserBeat(browser: BrowserLoad): Beat {
+  const [rate, failing] = [roundRate(browser.rate), percentOf(browser, isFailure)];
+  if (browser.results.length === 0) return beat('begins', 'waiting', { address: browser.address });
+  if (failing > 0) return beat('fails.browser', 'failed', { percent: failing });
+  return beat('sends', 'good', { rate, percent: percentOf(browser, isSuccess) });
+}
+
+function splitBeat(rule: string, flows: readonly Flow[]): Beat {
+  const shares = flows.flatMap(({ via, split }) =>
+    split?.rule === rule ? `${nameOf(via)} ${Math.round(100 * split.part)} %` : [],
+  );
+  return beat('splits', 'good', { name: nameOf(objectOf(rule)), shares: shares.join(', ') });
+}
+
+/** Returns the caption of the present load: a failure, a rescale, or how it spreads. */
+export function loadBeat(
+  browser: BrowserLoad | undefined,
+  flows: readonly Flow[],
+  rescale: Rescale | undefined,
+): Beat | undefined {
+  const own = browser?.stoppedAt === 0 ? browser : undefined;
+  const fast = flows.filter((f) => own ?? f.rate >= RATE_MIN);
+  const failing = fast.findLast((f) => f.endsAt.length > 0);
+  if (failing) return failureBeat(failing);
+  const services = fast.filter((f) => f.pods.length > 0);
+  const callers = new Set(services.flatMap((f) => f.callers.map((c) => c.key)));
+  const isLast = (f: Flow): boolean => !f.pods.some((p) => callers.has(p.key));
+  const flow = services.find((f) => f.via === rescale?.via) ?? services.find(isLast) ?? services[0];
+  if (!flow || (own && percentOf(own, isFailure) > 0)) return own && browserBeat(own);
+  const params = { name: nameOf(flow.via), rate: roundRate(flow.rate), count: flow.pods.length };
+  if (flow.split && flow.via !== rescale?.via) return splitBeat(flow.split.rule, services);
+  if (flow.via !== rescale?.via) return beat('spreads', 'good', params);
+  const { current: from, desired: to } = rescale.decision;
+  const more = { ...params, from, to, metric: rescale.gauge.metric };
+  return beat(to > from ? 'scaledUp' : 'scaledDown', 'good', more);
+}

@@ -1,0 +1,21 @@
+import { create } from 'zustand';
+import type { BrowserLoad } from '../../../../protocol/stream.ts';
+import type { Flow } from './flows.ts';
+
+interface LoadState {
+  /** The moment of the numbers, µs. */
+  readonly now: number;
+  /** The browser's load, while it runs and for a while afterwards. */
+  readonly browser: BrowserLoad | undefined;
+  /** Both are empty while causes are hidden. */
+  readonly flows: readonly Flow[];
+  /** Per cent, by Pod. */
+  readonly shares: Readonly<Record<string, number>>;
+}
+
+export const NO_LOAD: LoadState = { now: 0, browser: undefined, flows: [], shares: {} };
+
+export const useLoad = create<LoadState>(() => NO_LOAD);
+
+/** The rate of the browser's load: enough for steady shares, and the engine keeps up at pace x10. */
+export const PER_SECOND = 20;

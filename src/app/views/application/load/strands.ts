@@ -1,0 +1,199 @@
+import type { Application } from '../../../../protocol/application.ts';
+import type { Point } from '../../../base/graph/route.ts';
+import type { Places } from '../Places.ts';
+import { BROWSER, gateKey } from '../Places.ts';
+import type { Branch, Flow } from './flows.ts';
+
+/** The width of a whole stream, and the least width of a part of it. */
+const STREAM_PX = 15;
+const STRAND_MIN_PX = 1.5;
+/** Drops are this far apart at the highest rate, or at `FULL_RATE` if all rates are lower. */
+const DROPS_APART_PX = 11;
+const FULL_RATE = 20;
+/** A cross stands this far before the end of its wire, clear of the socket. */
+const CROSS_BEFORE_PX = 16;
+
+const SOCKET_OUT_PX = 4;
+/** The lengths that cover the tip of a wire, and that of the widest wire of a weight. */
+const TIP_PX = { usual: 11, weight: 16 };
+
+/** A ribbon with its drops. */
+export interface Strand {
+  readonly id: string;
+  readonly points: readonly Point[];
+  /** The wire beneath it, which is hidden because the ribbon may run beside it. */
+  readonly wire: readonly Point[];
+  /** The length of the wire's tip, which is hidden too; 0 without one. */
+  readonly tip: number;
+  /** It ends in the socket of a Pod's tile. */
+  readonly isPlugged: boolean;
+  readonly width: number;
+  /** The distance between two drops, px. */
+  readonly apart: number;
+  /** Shifts its drops against those of the strands beside it, 0 to 1. */
+  readonly phase: number;
+  /** The failing part, 0 to 1. */
+  readonly failing: number;
+  /** Where its failing calls end. */
+  readonly cross: Point | undefined;
+}
+
+interface Lane extends Branch {
+  readonly points: readonly Point[];
+}
+
+const ways = new WeakMap<Places, Map<string, readonly Point[] | undefined>>();
+
+/** Returns a way. It is searched once for each layout, since the streams change every second. */
+function wayOf(places: Places, from: string, to: string): readonly Point[] | undefined {
+  const known = ways.get(places) ?? new Map<string, readonly Point[] | undefined>();
+  const id = `${from} ${to}`;
+  ways.set(places, known);
+  if (!known.has(id)) known.set(id, places.way(from, to));
+  return known.get(id);
+}
+
+function direction([ax, ay]: Point, [bx, by]: Point): Point {
+  const length = Math.hypot(bx - ax, by - ay) || 1;
+  return [(bx - ax) / length, (by - ay) / length];
+}
+
+/** Removes the sideways steps that are narrower than a stream, in which its strands would cross. */
+function withoutJogs(points: readonly Point[]): readonly Point[] {
+  const i = points.findIndex(([x, y], n) => {
+    const next = n > 1 && n < points.length - 2 ? points[n + 1] : undefined;
+    return next !== undefined && Math.hypot(next[0] - x, next[1] - y) < STREAM_PX;
+  });
+  if (i < 0) return points;
+  const [[x, y], [ax, ay], [bx, by]] = points.slice(i - 1) as [Point, Point, Point];
+  return withoutJogs(points.toSpliced(i - 1, 3, [x + bx - ax, y + by - ay]));
+}
+
+/** Moves a right-angled way to its left, except for the segment that touches the Pod. */
+function shifted(points: readonly Point[], px: number, fixed: number): readonly Point[] {
+  const shifts = points.slice(1).map((p, i): Point => {
+    const [dx, dy] = direction(points[i]!, p);
+    return i === fixed ? [0, 0] : [dy * px, -dx * px];
+  });
+  return points.map(([x, y], i) => {
+    const [a, b] = [shifts[i - 1] ?? [0, 0], shifts[i] ?? [0, 0]];
+    return [x + (a[0] || b[0]), y + (a[1] || b[1])];
+  });
+}
+
+/** Returns a way up to its point nearest to `to`. */
+function cutAt(points: readonly Point[], [x, y]: Point): readonly Point[] {
+  const between = (v: number, a: number, b: number): number =>
+    Math.min(Math.max(v, Math.min(a, b)), Math.max(a, b));
+  const nearest = points
+    .slice(1)
+    .map(([bx, by], i): Point => [between(x, points[i]![0], bx), between(y, points[i]![1], by)]);
+  const distances = nearest.map(([px, py]) => Math.hypot(px - x, py - y));
+  const i = distances.indexOf(Math.min(...distances));
+  return [...points.slice(0, i + 1), nearest[i]!];
+}
+
+/** In a small card the Service is a disc on its edge, and a ribbon from there would cover the chip. */
+function liesOnCard(points: readonly Point[]): boolean {
+  return points.length === 2 && Math.abs(points[1]![0] - points[0]![0]) < 3 * STREAM_PX;
+}
+
+function beforeEnd(points: readonly Point[]): Point {
+  const end = points.at(-1)!;
+  const [dx, dy] = direction(points.at(-2)!, end);
+  return [end[0] - dx * CROSS_BEFORE_PX, end[1] - dy * CROSS_BEFORE_PX];
+}
+
+/** Joins the branches that have the same way, as the Pods of a small card do. */
+function lanesOf(
+  branches: readonly Branch[],
+  wayTo: (key: string) => readonly Point[] | undefined,
+): Lane[] {
+  const lanes = new Map<string, Lane>();
+  for (const b of branches) {
+    const points = wayTo(b.key);
+    if (!points || points.length < 2) continue;
+    const id = points.join();
+    const other = lanes.get(id) ?? { ...b, points, calls: 0 };
+    const calls = other.calls + b.calls;
+    const failing = (other.failing * other.calls + b.failing * b.calls) / calls;
+    lanes.set(id, { ...(b.failing > other.failing ? { ...b, points } : other), calls, failing });
+  }
+  return [...lanes.values()];
+}
+
+/** Lays the streams along the wires of the diagram. */
+class Weaver {
+  readonly #places: Places;
+  readonly #workloads: ReadonlyMap<string, string>;
+  readonly #fullRate: number;
+
+  constructor(places: Places, facts: Pick<Application, 'namespaces'>, flows: readonly Flow[]) {
+    const workloads = facts.namespaces.flatMap((n) => n.workloads);
+    this.#places = places;
+    this.#workloads = new Map(workloads.flatMap((w) => w.pods.map((p) => [p.key, w.key])));
+    this.#fullRate = Math.max(FULL_RATE, ...flows.map((f) => f.rate));
+  }
+
+  /** Returns the strands from the callers to a Service, or from the Service to its Pods. */
+  strands(flow: Flow, side: 'callers' | 'pods'): readonly Strand[] {
+    const { via } = flow;
+    const isOut = side === 'pods';
+    const lanes = lanesOf(flow[side], (key) =>
+      isOut ? wayOf(this.#places, via, key) : wayOf(this.#places, key || BROWSER, via),
+    );
+    const height = (l: Lane): number => l.points.at(isOut ? -1 : 0)![1];
+    const total = lanes.reduce((n, l) => n + l.calls, 0);
+    const px = STREAM_PX * (flow.split?.part ?? 1);
+    let left = px / 2;
+    return lanes
+      .filter((lane) => !isOut || lane.failing > 0 || !liesOnCard(lane.points))
+      .sort((a, b) => height(a) - height(b))
+      .map((lane, i) => {
+        const share = lane.calls / total;
+        const shift = left - (px * share) / 2;
+        left -= px * share;
+        const way = withoutJogs(lane.points);
+        const whole = shifted(way, shift, isOut ? way.length - 2 : 0);
+        const gate = this.#gate(lane, isOut ? 'ingress' : 'egress');
+        const points = gate ? cutAt(whole, gate) : whole;
+        const ends = lane.failing > 0 && flow.endsAt.includes(isOut ? lane.key : via);
+        return {
+          id: `${side} ${via} ${lane.key}`,
+          points,
+          wire: gate ? cutAt(lane.points, gate) : lane.points,
+          tip: isOut || gate ? 0 : TIP_PX[flow.split ? 'weight' : 'usual'],
+          isPlugged: isOut && lane.failing === 0 && this.#endsAtSocket(lane),
+          phase: (i + 0.5) / lanes.length,
+          width: Math.max(STRAND_MIN_PX, px * share + 0.5),
+          apart: (DROPS_APART_PX * this.#fullRate) / (flow.rate * share),
+          failing: lane.failing,
+          cross: gate ?? (ends ? beforeEnd(lane.points) : undefined),
+        };
+      });
+  }
+
+  /** A socket sticks out of its card; other ways end on an edge. */
+  #endsAtSocket({ key, points }: Lane): boolean {
+    const box = this.#places.box(this.#workloads.get(key) ?? '');
+    const [x, y] = points.at(-1)!;
+    return box !== undefined && box.x - x > SOCKET_OUT_PX && points.at(-2)![1] === y;
+  }
+
+  /** Returns the centre of the gate that drops a lane's calls. */
+  #gate(lane: Lane, side: 'ingress' | 'egress'): Point | undefined {
+    if (lane.gate !== side) return undefined;
+    const box = this.#places.box(gateKey(this.#workloads.get(lane.key) ?? '', side));
+    return box && [box.x + box.w / 2, box.y + box.h / 2];
+  }
+}
+
+/** Returns the ribbons of all streams. */
+export function strandsOf(
+  flows: readonly Flow[],
+  places: Places,
+  facts: Pick<Application, 'namespaces'>,
+): readonly Strand[] {
+  const weaver = new Weaver(places, facts, flows);
+  return flows.flatMap((f) => [...weaver.strands(f, 'callers'), ...weaver.strands(f, 'pods')]);
+}

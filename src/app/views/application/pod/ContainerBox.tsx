@@ -1,0 +1,177 @@
+import type { TFunction } from 'i18next';
+import { ScrollText, SquareTerminal } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { InsideContainer, InsideProbe, PodInside } from '../../../../protocol/podInside.ts';
+import { podMark } from '../../../base/graph/podMark.ts';
+import { wholeSeconds } from '../../../base/kit/clock.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { killContainer } from '../../../base/session/actions.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
+import { usePodCommands } from '../../../base/stores/usePodCommands.ts';
+import { Files } from './Files.tsx';
+
+interface Props {
+  readonly pod: PodInside;
+  readonly container: InsideContainer;
+}
+
+function ProbeLine({ probe: { type, action, results } }: { probe: InsideProbe }) {
+  const { t } = useTranslation('pod');
+  const failed = results.filter((passed) => !passed).length;
+  const last = t(results.at(-1) ? 'probe.passed' : 'probe.failed');
+  const summary = t('probe.results', { n: results.length, failed, last });
+  return (
+    <li data-id={`probe/${type}`}>
+      <b>{type}</b>
+      <span className="mono cut" title={action}>
+        {action}
+      </span>
+      {results.length === 0 ? (
+        <span className="dim nowrap">{t('probe.none')}</span>
+      ) : (
+        <span className="inside-beats" title={summary}>
+          <span className="sr">{summary}</span>
+          {[...results.entries()].map(([i, passed]) =>
+            passed ? <i key={i} /> : <Mark key={i} name="m-lost" size={12} />,
+          )}
+        </span>
+      )}
+    </li>
+  );
+}
+
+function Contents({ container: c }: Pick<Props, 'container'>) {
+  const { t } = useTranslation('pod');
+  const ended = c.role === 'init' || (c.class === 'finished' && c.restarts === 0);
+  return (
+    <>
+      {c.probes.length > 0 && (
+        <ul className="inside-probes" aria-label={t('probes')}>
+          {c.probes.map((probe) => (
+            <ProbeLine key={probe.type} probe={probe} />
+          ))}
+        </ul>
+      )}
+      {c.lastLine !== '' && c.probes.length === 0 && (
+        <p className="inside-log">
+          <span className="dim">{t('lastLine')}</span>
+          <span className="mono cut" title={c.lastLine}>
+            {c.lastLine}
+          </span>
+        </p>
+      )}
+      {c.lost.count > 0 && (
+        <div className="inside-own" data-id="files/lost">
+          <Files files={c.lost} lost />
+          <b>{t(ended ? 'own.ended' : 'own.lost')}</b>
+        </div>
+      )}
+      {c.files.count > 0 && (
+        <div className="inside-own" data-id="files/own">
+          <Files files={c.files} />
+          <span>{t('own.live')}</span>
+        </div>
+      )}
+      {c.running && c.files.count + c.lost.count === 0 && (
+        <p className="dim inside-lacks">{t('own.none')}</p>
+      )}
+      {c.running && c.probes.length === 0 && c.role !== 'init' && (
+        <p className="dim inside-lacks">{t(c.sockets.length > 0 ? 'noProbe' : 'noPortNoProbe')}</p>
+      )}
+    </>
+  );
+}
+
+function Buttons({ pod, container: c }: Props) {
+  const { t } = useTranslation('pod');
+  const { logs, shell } = usePodCommands(pod, pod.containers.length > 1 ? c.name : undefined);
+  const runs = (id: string, line: string) => ({
+    className: 'btn',
+    'data-id': `container/${id}`,
+    title: line,
+    onClick: () => typeInTerminal(line),
+  });
+  return (
+    <div className="inside-buttons">
+      <button type="button" {...runs('logs', logs)} disabled={!c.hasRun}>
+        <ScrollText size={14} aria-hidden />
+        {t('logs')}
+      </button>
+      {c.running && (
+        <>
+          <button type="button" {...runs('shell', shell)}>
+            <SquareTerminal size={14} aria-hidden />
+            {t('shell')}
+          </button>
+          <button
+            type="button"
+            className="btn bare"
+            data-id="container/kill"
+            title={t('kill.about')}
+            onClick={() => killContainer(pod.namespace, pod.name, c.name)}
+          >
+            {t('kill')}
+          </button>
+        </>
+      )}
+    </div>
+  );
+}
+
+function stateDetails(c: InsideContainer, hidden: boolean, t: TFunction<'pod'>): string {
+  const seconds = Math.floor(c.ranUs / 1e6);
+  const isRunning = c.status === 'Running';
+  return [
+    isRunning && c.class === 'waiting' && t('notReady'),
+    c.exitCode !== undefined && !hidden && `exit ${c.exitCode}`,
+    seconds > 0 && wholeSeconds(seconds < 60 ? seconds : seconds - (seconds % 60)),
+    c.restarts > 0 ? t('restarts', { count: c.restarts }) : isRunning && t('noRestart'),
+  ]
+    .filter(Boolean)
+    .map((part) => ` · ${part}`)
+    .join('');
+}
+
+/** A container: its state, sockets, probes and own files, and the buttons for its log and a shell. */
+export function ContainerBox({ pod, container: c }: Props) {
+  const { t } = useTranslation('pod');
+  const hidden = useCausesHidden();
+  return (
+    <section
+      className={`inside-container ${c.class} ${c.role}`}
+      aria-label={t('container', { name: c.name })}
+      data-id={`container/${c.name}`}
+    >
+      <header>
+        <div className="grow">
+          <p className="inside-title">
+            <b>{c.name}</b> <span className="mono">{c.image}</span>
+          </p>
+          <p className="inside-state">
+            <Mark name={podMark(c)} />
+            <span>
+              {c.status}
+              <span className="dim">{stateDetails(c, hidden, t)}</span>
+            </span>
+          </p>
+        </div>
+        {!hidden && c.sockets.length > 0 && (
+          <ul className="inside-sockets" aria-label={t('sockets')}>
+            {c.sockets.map(({ port, loopback }) => (
+              <li
+                key={port}
+                className={loopback ? 'inside-socket loopback' : 'inside-socket'}
+                title={t(loopback ? 'socket.loopback' : 'socket', { port })}
+              >
+                {loopback ? `127.0.0.1:${port}` : port}
+              </li>
+            ))}
+          </ul>
+        )}
+      </header>
+      <div className="inside-contents">{!hidden && <Contents container={c} />}</div>
+      <Buttons pod={pod} container={c} />
+    </section>
+  );
+}

@@ -1,0 +1,158 @@
+import type { CSSProperties } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { InsideContainer, InsideVolume, PodInside } from '../../../../protocol/podInside.ts';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import type { Workload } from '../../../base/stores/workloads.ts';
+import { useApplication } from '../applicationStore.ts';
+import { ContainerBox } from './ContainerBox.tsx';
+import type { Plug } from './Plugs.tsx';
+import { Plugs, plugsOf } from './Plugs.tsx';
+import { PodHead } from './PodHead.tsx';
+import { VolumeBox } from './VolumeBox.tsx';
+import type { Wiring } from './wiring.ts';
+import { PATH_MAX, wire } from './wiring.ts';
+
+/** The width of the Services beside the Pod, px. */
+const PLUGS_W = 112;
+/** Below this height the volumes stand beside the containers, if each column gets its width. */
+const SHORT_H = 460;
+const COLUMN_W = 260;
+
+interface Parts {
+  readonly pod: PodInside;
+  readonly letter: string;
+  readonly volumes: readonly InsideVolume[];
+  readonly plugs: readonly Plug[];
+}
+
+/** Returns the key of the words on when a container starts. */
+function orderOf({ role }: InsideContainer, i: number, all: readonly InsideContainer[]): string {
+  if (role === 'init' || role === 'sidecar') return `order.${role}.${i === 0 ? 'first' : 'next'}`;
+  if (role === 'ephemeral') return 'order.ephemeral';
+  if (all.filter((c) => c.role === 'main').length > 1) return 'order.together';
+  return i === 0 ? 'order.alone' : 'order.last';
+}
+
+function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
+  const { t } = useTranslation('pod');
+  const all = pod.containers;
+  const firstMain = all.findIndex((c) => c.role === 'main');
+  return (
+    <ol className="inside-containers" style={style} aria-label={t('containers')}>
+      {all.map((c, i) => (
+        <li key={c.name} className={i > 0 && i <= firstMain ? 'follows' : undefined}>
+          <p className="inside-role">
+            <b>
+              {firstMain > 0 && c.role !== 'ephemeral' && `${Math.min(i, firstMain) + 1} `}
+              {t(all.length === 1 ? 'role.only' : `role.${c.role}`)}
+            </b>{' '}
+            · {t(orderOf(c, i, all))}
+          </p>
+          <ContainerBox pod={pod} container={c} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function OutsideLabel({ style }: { style?: CSSProperties }) {
+  const { t } = useTranslation('pod');
+  return (
+    <p className="inside-outside-label" style={style}>
+      <span>
+        <RichText text={t('outside')} />
+      </span>
+    </p>
+  );
+}
+
+/** The grid's rows are the head, the containers, the paths, the inner volumes, the edge, a label, the outer volumes. */
+function Wired({ pod, letter, volumes, plugs, wiring }: Parts & { wiring: Wiring }) {
+  const { width, containers, tethers, boxes, innerRows, rows } = wiring;
+  const edge = 4 + innerRows;
+  const rowOf = (volume: string): number => {
+    const { row } = boxes.get(volume)!;
+    return row < innerRows ? 4 + row : 6 + row;
+  };
+  const columns = containers.map((w) => `${w}px`).join(' ');
+  return (
+    <div className="inside-wired" style={{ gridTemplateColumns: `${width}px auto` }}>
+      <div className="inside-frame" style={{ gridRow: `1 / ${edge + 1}` }} />
+      <PodHead pod={pod} letter={letter} />
+      <Containers pod={pod} style={{ gridTemplateColumns: columns }} />
+      <Plugs pod={pod} plugs={plugs} />
+      <div className="inside-edge" style={{ gridRow: edge }} />
+      {tethers.length > 0 && <div className="inside-paths" />}
+      {rows > innerRows && <OutsideLabel style={{ gridRow: edge + 1 }} />}
+      {tethers.map(({ x, path, volume }) => (
+        <div
+          key={x}
+          className="inside-tether"
+          style={{ marginLeft: x, gridRow: `3 / ${rowOf(volume)}` }}
+          aria-hidden
+        >
+          <span className="inside-path" title={path}>
+            {path.length > PATH_MAX ? `…${path.slice(1 - PATH_MAX)}` : path}
+          </span>
+        </div>
+      ))}
+      {volumes.map((v) => {
+        const { x, w } = boxes.get(v.name)!;
+        const place = { marginLeft: x, width: w, gridRow: rowOf(v.name) };
+        return <VolumeBox key={v.name} volume={v} place={place} named />;
+      })}
+    </div>
+  );
+}
+
+function Listed({ pod, letter, volumes, plugs, beside }: Parts & { beside: boolean }) {
+  const list = (outside: boolean) => {
+    const own = volumes.filter((v) => v.outlivesPod === outside);
+    return (
+      own.length > 0 && (
+        <div className={outside ? 'inside-volumes outside' : 'inside-volumes'}>
+          {outside && <OutsideLabel />}
+          {own.map((v) => (
+            <VolumeBox key={v.name} volume={v} named={pod.containers.length > 1} />
+          ))}
+        </div>
+      )
+    );
+  };
+  return (
+    <div className={beside ? 'inside-listed beside' : 'inside-listed'}>
+      <div className="inside-frame">
+        <PodHead pod={pod} letter={letter} />
+        <Containers pod={pod} />
+        {list(false)}
+      </div>
+      <Plugs pod={pod} plugs={plugs} />
+      {list(true)}
+    </div>
+  );
+}
+
+interface Props {
+  readonly pod: PodInside;
+  readonly workload: Workload;
+  readonly size: { readonly width: number; readonly height: number };
+}
+
+/** Draws a Pod with tethers from its containers to its volumes where there is room, else as nested lists. */
+export function Drawing({ pod, workload, size }: Props) {
+  const hidden = useCausesHidden();
+  const facts = useApplication((s) => s.facts);
+  const plugs = hidden ? [] : plugsOf(facts, pod);
+  const volumes = hidden ? [] : pod.volumes;
+  const parts = { pod, letter: workload.letter, volumes, plugs };
+  const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;
+  const beside = size.height < SHORT_H && volumes.length > 0 && columns * COLUMN_W <= size.width;
+  const room = size.width - (plugs.length > 0 ? PLUGS_W : 0);
+  const wiring = beside ? undefined : wire(pod.containers, volumes, room);
+  return (
+    <div className="inside-drawing" style={{ '--hue': `var(--w${workload.hue})` } as CSSProperties}>
+      {wiring ? <Wired {...parts} wiring={wiring} /> : <Listed {...parts} beside={beside} />}
+    </div>
+  );
+}

@@ -1,0 +1,25 @@
+import { File } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { FileList } from '../../../../protocol/podInside.ts';
+import { formatMemory } from '../../../base/kit/formatUsage.ts';
+
+const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} B` : formatMemory(bytes));
+
+/** The names and sizes of files. Lost ones are struck out. */
+export function Files({ files, lost = false }: { files: FileList; lost?: boolean }) {
+  const { t } = useTranslation('pod');
+  const more = files.count - files.first.length;
+  return (
+    <ul className="inside-files">
+      {files.first.map(({ path, bytes }) => (
+        <li key={path} title={path}>
+          <File size={14} className="ic" aria-hidden />
+          {lost ? <s className="mono cut">{path}</s> : <span className="mono cut">{path}</span>}
+          {!lost && bytes !== undefined && <span className="dim nowrap">{sizeText(bytes)}</span>}
+        </li>
+      ))}
+      {more > 0 && <li className="dim">{t('files.more', { count: more })}</li>}
+      {files.count === 0 && <li className="dim">{t('files.none')}</li>}
+    </ul>
+  );
+}

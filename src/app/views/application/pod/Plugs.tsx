@@ -1,0 +1,59 @@
+import { Split } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Application } from '../../../../protocol/application.ts';
+import type { PodInside } from '../../../../protocol/podInside.ts';
+import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
+import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+
+/** A Service that selects the Pod. */
+export interface Plug {
+  readonly key: string;
+  readonly name: string;
+  readonly ready: boolean;
+  readonly ports: readonly number[];
+}
+
+export function plugsOf(facts: Application | undefined, pod: PodInside): readonly Plug[] {
+  const services = facts?.namespaces.find((n) => n.name === pod.namespace)?.services ?? [];
+  return services.flatMap(({ key, name, endpoints }) => {
+    const endpoint = endpoints.find((e) => e.pod === keyOfRow('Pod', pod));
+    return endpoint ? [{ key, name, ready: endpoint.ready, ports: endpoint.ports }] : [];
+  });
+}
+
+/** The Services that send to the Pod, each with a wire to its edge. */
+export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }) {
+  const { t } = useTranslation('pod');
+  const open = pod.containers.flatMap((c) => c.sockets.filter((s) => !s.loopback));
+  const last = pod.containers.at(-1)?.sockets.filter((s) => !s.loopback)[0]?.port;
+  if (plugs.length === 0) return null;
+  return (
+    <ul className="inside-plugs" aria-label={t('services')}>
+      {plugs.map(({ key, name, ready, ports }, i) => {
+        const closed = ports.length > 0 && !ports.some((p) => open.some((s) => s.port === p));
+        const state = !ready ? 'unready' : closed ? 'closed' : 'in';
+        const direct = i === 0 && state === 'in' && ports.length === 1 && ports[0] === last;
+        return (
+          <li key={key} className={direct ? 'in direct' : state}>
+            <span className="inside-wire">
+              <span className="mono">{ports.join(', ')}</span>
+            </span>
+            <button
+              type="button"
+              data-id={key}
+              aria-label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
+              title={t(`plug.${state}`, { name, ports: ports.join(', ') })}
+              onClick={() => selectWhenThere(key)}
+            >
+              <span className="inside-disc">
+                <Split size={18} aria-hidden />
+              </span>
+              <b>{name}</b>
+              <span className="dim">Service</span>
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

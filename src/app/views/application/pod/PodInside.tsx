@@ -1,0 +1,144 @@
+import { ArrowLeft } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { literals } from '../../../../protocol/markup.ts';
+import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
+import { useSize } from '../../../base/kit/useSize.ts';
+import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { useAsked } from '../../../base/session/useAsked.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useRestingCaption } from '../../../base/stores/restingCaption.ts';
+import { readNow } from '../../../base/stores/timeStore.ts';
+import { useCalm } from '../../../base/stores/useCalm.ts';
+import { workloadNamed } from '../../../base/stores/workloads.ts';
+import { useApplication } from '../applicationStore.ts';
+import { InViewBar } from '../InViewBar.tsx';
+import { Drawing } from './Drawing.tsx';
+import { leavePod } from './leavePod.ts';
+import { openPod } from './openPod.ts';
+import { podSentence } from './podSentence.ts';
+import './pod.css';
+import './podParts.css';
+
+const OWN_KEYS = '.inside, .view-bar';
+
+const nameIn = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
+
+/** Offers the newest other Pod of a workload. */
+function Successor({ workload, of }: { workload: string; of: string }) {
+  const { t } = useTranslation('pod');
+  const next = useApplication((s) =>
+    s.facts?.namespaces
+      .flatMap((n) => n.workloads)
+      .find((w) => w.key === workload)
+      ?.pods.findLast((p) => p.key !== of && p.class !== 'leaving'),
+  );
+  if (!next) return null;
+  return (
+    <button
+      type="button"
+      className="btn"
+      data-id="inside/successor"
+      onClick={() => openPod(next.key)}
+    >
+      {t('successor', { name: next.name })}
+    </button>
+  );
+}
+
+function Crumbs({ pod, workload }: { pod: string; workload: string }) {
+  const { t } = useTranslation('pod');
+  const name = nameIn(pod);
+  const owner = workload === pod ? '' : nameIn(workload);
+  return (
+    <button
+      type="button"
+      className="btn inside-crumbs"
+      data-id="inside/back"
+      title={t('back')}
+      onClick={leavePod}
+    >
+      <ArrowLeft size={16} className="ic" aria-hidden />
+      <span className="sr">{t('back')}</span>
+      <span className="cut">{[pod.split('/')[1], owner].filter(Boolean).join(' / ')} /</span>
+      <b className="cut">{owner === '' ? name : name.slice(name.lastIndexOf('-') + 1)}</b>
+    </button>
+  );
+}
+
+function useCaption(pod: Inside | undefined): void {
+  const { t } = useTranslation('pod');
+  const hidden = useCausesHidden();
+  const sentence = pod && !hidden ? podSentence(pod) : undefined;
+  const text = sentence?.keys.map((key) => t(key, literals(sentence.params))).join(' ') ?? '';
+  useEffect(() => {
+    useRestingCaption.setState(text, true);
+    return () => useRestingCaption.setState('', true);
+  }, [text]);
+}
+
+/** Focuses the opened Pod, and closes it on Escape unless the key is meant for another panel. */
+function takeKeys(root: HTMLElement): () => void {
+  const onKey = ({ key, target }: KeyboardEvent): void => {
+    const isOwn = target === document.body || (target as Element).closest?.(OWN_KEYS);
+    if (key === 'Escape' && isOwn) leavePod();
+  };
+  if (!document.activeElement?.closest('.xterm, .monaco-editor'))
+    root.focus({ preventScroll: true });
+  window.addEventListener('keydown', onKey);
+  return () => window.removeEventListener('keydown', onKey);
+}
+
+function Opened({ id }: { id: string }) {
+  const { t } = useTranslation('pod');
+  const { value: pod, asking } = useAsked({ ask: 'podInside', key: id }, useCalm(readNow));
+  const [workload, setWorkload] = useState(id);
+  if (pod && pod.workload !== workload) setWorkload(pod.workload);
+  const [room, setRoom] = useState<HTMLElement | null>(null);
+  const size = useSize(room);
+  const hidden = useCausesHidden();
+  useCaption(pod);
+  const gone = !asking && !pod;
+  return (
+    <section
+      ref={takeKeys}
+      className="inside"
+      tabIndex={-1}
+      aria-label={t('name', { name: nameIn(id) })}
+      data-id="region/pod"
+    >
+      <InViewBar slot="start">
+        <Crumbs pod={id} workload={workload} />
+      </InViewBar>
+      <div ref={setRoom} className="inside-room">
+        {asking && <Loading />}
+        {pod?.class === 'leaving' && (
+          <div className="inside-leaving">
+            <Successor workload={workload} of={id} />
+          </div>
+        )}
+        {pod && size.width > 0 && (
+          <Drawing
+            pod={pod}
+            size={size}
+            workload={workloadNamed(pod.namespace, nameIn(workload))}
+          />
+        )}
+        {pod && hidden && <HiddenNote about="details" />}
+        {gone && (
+          <div className="inside-gone" data-id="inside/gone">
+            <h2>{t('gone', { name: nameIn(id) })}</h2>
+            <p>{t('gone.text')}</p>
+            <Successor workload={workload} of={id} />
+          </div>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** An opened Pod. What lies in a box ends with that box. */
+export function PodInside({ pod }: { readonly pod: string }) {
+  return <Opened key={pod} id={pod} />;
+}

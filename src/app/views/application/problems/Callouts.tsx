@@ -1,0 +1,203 @@
+import { X } from 'lucide-react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { rowKey } from '../../../../protocol/gateways.ts';
+import { plainText } from '../../../../protocol/markup.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
+import type { Box } from '../../../base/graph/layout.ts';
+import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
+import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { useApplication } from '../applicationStore.ts';
+import { gateKey, type Places } from '../Places.ts';
+import { goToProblem, leaveProblem, useCurrentProblem } from './currentProblem.ts';
+import type { Size, Spot } from './placeCallouts.ts';
+import { placeCallouts } from './placeCallouts.ts';
+import { ProblemText } from './ProblemText.tsx';
+import { useSpare } from './SpareCallouts.tsx';
+import { useWorded } from './useWorded.ts';
+
+const OPEN_MAX = 4;
+
+/** The forms of a callout, which `problems.css` lays out. */
+const FORMS = ['usual', 'wide', 'slim'];
+
+/** The distance between octagons on one thing, px. */
+const OCTAGON_STEP = 26;
+
+/** What callouts need of a drawing. */
+export type Drawn = Omit<Places, 'way'>;
+
+interface Anchored {
+  readonly key: string;
+  readonly n: number;
+  readonly problem: Finding;
+  /** Its octagon sits on the first. */
+  readonly anchors: readonly Box[];
+}
+
+/** Returns the drawn things that a problem's callout may point to. */
+function anchorsOf({ at, object, field, other }: Finding, places: Drawn): readonly Box[] {
+  const gate = gateKey(at, field[1] === 'egress' ? 'egress' : 'ingress');
+  const services = useApplication.getState().facts?.namespaces.flatMap((n) => n.services);
+  const cards = services?.find((s) => s.key === at)?.workloads ?? [];
+  const keys = object.startsWith('NetworkPolicy/') ? [gate, at] : [at, ...cards.slice(0, 2)];
+  const rule = field[1] === 'rules' ? places.row(rowKey(at, field[2] ?? '')) : undefined;
+  const isOwnSecret = other.startsWith(`Secret/${at.split('/')[1]}/`);
+  const all = at.startsWith('Gateway/') && isOwnSecret ? [other, ...keys] : keys;
+  return [...(rule ? [rule] : []), ...all.flatMap((key) => places.box(key) ?? [])];
+}
+
+function sizesOf(callout: HTMLElement): readonly Size[] {
+  const shown = callout.dataset['form']!;
+  const sizes = FORMS.map((form) => {
+    callout.dataset['form'] = form;
+    return { w: callout.offsetWidth, h: callout.offsetHeight };
+  });
+  callout.dataset['form'] = shown;
+  return sizes;
+}
+
+/** Renders a callout's beak, and the line from it to a more distant anchor. */
+function Pointer({ spot: { line }, tone }: { spot: Spot; tone: string }) {
+  const [[x, y], [u, v]] = [line[0]!, line[1]!];
+  const turn = (Math.atan2(v - y, u - x) * 180) / Math.PI;
+  return (
+    <g className={tone}>
+      <path d={`M${line.join('L')}`} />
+      <path
+        className="problem-beak"
+        d="M-1.5 -8L7 0L-1.5 8"
+        transform={`translate(${x} ${y}) rotate(${turn})`}
+      />
+    </g>
+  );
+}
+
+function Octagon({ item, before }: { item: Anchored; before: number }) {
+  const { t } = useTranslation('problems');
+  const { problem, n } = item;
+  const anchor = item.anchors[0]!;
+  const name = `${t('numbered', { n })} ${plainText(useWorded()(problem.says))}`;
+  return (
+    <button
+      type="button"
+      className="problem-octagon"
+      style={{ left: anchor.x + anchor.w - 6 - before * OCTAGON_STEP, top: anchor.y }}
+      data-id={`problem/${n}`}
+      aria-label={name}
+      title={name}
+      onClick={() => goToProblem(problem)}
+    >
+      <ProblemNumber n={n} tone={problem.tone} />
+    </button>
+  );
+}
+
+/** Scrolls to the faulty thing and to what is drawn below it, such as a selector and the labels it misses. */
+function Evidence({ box }: { box: Box }) {
+  const element = useRef<HTMLSpanElement>(null);
+  const current = useCurrentProblem();
+  useEffect(() => {
+    if (current.key && !current.isUnasked)
+      element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [current]);
+  const style = { left: box.x, top: box.y, width: box.w, height: box.h };
+  return <span ref={element} className="problem-evidence" style={style} />;
+}
+
+interface CalloutsProps {
+  readonly places: Drawn;
+  /** The height of the diagram's panel. What a short drawing leaves of it is free room. */
+  readonly height: number;
+}
+
+/** Renders the problems over the diagram: the first as callouts in free room, the rest as octagons. */
+export function Callouts({ places, height }: CalloutsProps) {
+  const { t } = useTranslation('problems');
+  const worded = useWorded();
+  const problems = useProblems();
+  const current = useCurrentProblem();
+  const layer = useRef<HTMLDivElement>(null);
+  const [spots, setSpots] = useState<ReadonlyMap<string, Spot | undefined>>(new Map());
+  const all = useMemo(
+    () =>
+      problems.flatMap((problem, i): readonly Anchored[] => {
+        const anchors = anchorsOf(problem, places);
+        return anchors.length > 0 ? [{ key: problemKey(problem), n: i + 1, problem, anchors }] : [];
+      }),
+    [problems, places],
+  );
+  const open = useMemo(() => {
+    const late = all.slice(OPEN_MAX).filter((item) => item.key === current.key);
+    return [...all.slice(0, OPEN_MAX - late.length), ...late];
+  }, [all, current.key]);
+  useLayoutEffect(() => {
+    const callouts = layer.current!.querySelectorAll<HTMLElement>('.problem-callout');
+    const wishes = open.map(({ key, anchors }, i) => ({
+      anchors,
+      sizes: sizesOf(callouts[i]!),
+      insists: key === current.key,
+    }));
+    const area = { w: places.width, h: Math.max(places.height, height) };
+    const placed = placeCallouts(wishes, places.taken, area);
+    setSpots(new Map(open.map(({ key }, i) => [key, placed[i]])));
+    useSpare.setState(
+      open.flatMap(({ key }, i) => (placed[i] ? [] : key)),
+      true,
+    );
+    return () => useSpare.setState([], true);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the language changes the sizes
+  }, [open, places, height, current.key, worded]);
+  const isCurrentPlaced = spots.get(current.key) !== undefined;
+  useEffect(() => {
+    const callout = layer.current!.querySelector('.problem-callout.current');
+    if (current.key === '' || current.isUnasked || !isCurrentPlaced || !callout) return;
+    callout.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    // The octagon that had the focus is gone.
+    if (document.activeElement === document.body) callout.querySelector('button')?.focus();
+  }, [current, isCurrentPlaced]);
+  const evidence = all.find(({ key }) => key === current.key)?.anchors[0];
+  const closed = all.filter(({ key }) => !spots.get(key));
+  return (
+    <div ref={layer} className="problem-layer">
+      {evidence && <Evidence box={evidence} />}
+      {closed.map((item, i) => {
+        const { x, y } = item.anchors[0]!;
+        const same = ({ anchors: [a] }: Anchored): boolean => a!.x === x && a!.y === y;
+        return (
+          <Octagon key={item.key} item={item} before={closed.slice(i + 1).filter(same).length} />
+        );
+      })}
+      {open.map(({ key, n, problem }) => {
+        const spot = spots.get(key);
+        return (
+          <div
+            key={key}
+            className={`problem framed problem-callout ${problem.tone} ${key === current.key ? 'current' : ''}`}
+            style={spot ? { left: spot.box.x, top: spot.box.y } : { visibility: 'hidden' }}
+            data-form={FORMS[spot?.form ?? 0]}
+            data-id={spot && `problem/${n}`}
+          >
+            <ProblemText problem={problem} onTake={leaveProblem} />
+            {spot?.covers && (
+              <button
+                type="button"
+                className="problem-close"
+                aria-label={t('close')}
+                onClick={leaveProblem}
+              >
+                <X size={14} aria-hidden />
+              </button>
+            )}
+          </div>
+        );
+      })}
+      <svg className="problem-pointers" aria-hidden>
+        {open.map(({ key, problem }) => {
+          const spot = spots.get(key);
+          return spot && <Pointer key={key} spot={spot} tone={problem.tone} />;
+        })}
+      </svg>
+    </div>
+  );
+}

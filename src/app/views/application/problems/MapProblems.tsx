@@ -1,0 +1,74 @@
+import { useEffect, useLayoutEffect, useState } from 'react';
+import type { Finding } from '../../../../protocol/problems.ts';
+import { watchPlace } from '../../../panels/canvas/watchPlace.ts';
+import type { Box, Layout } from '../../../base/graph/layout.ts';
+import { isAbout, problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import type { Drawn } from './Callouts.tsx';
+import { Callouts } from './Callouts.tsx';
+import { leaveProblem, useCurrentProblem } from './currentProblem.ts';
+
+/** What a callout must not cover. It may lie on the water of a node. */
+const TAKEN =
+  '.host.master, .comp, .hh, .port, .pod, .who, .plate, .band-title > *, .shelf > *, .station-tag';
+
+/** Returns the station of a problem, or else its Pod or its node. */
+function anchorOf(map: HTMLElement, { at, pods }: Finding): Element | undefined {
+  const find = (id: string) => map.querySelector(`[data-id="${CSS.escape(id)}"]`) ?? [];
+  return [at, ...pods, `Node/${at.split('/')[0]}`].flatMap(find)[0];
+}
+
+function measure(map: HTMLElement, problems: readonly Finding[]): Drawn {
+  const frame = map.getBoundingClientRect();
+  const boxOf = (el: Element): Box => {
+    const { x, y, width, height } = el.getBoundingClientRect();
+    return { x: x - frame.x, y: y - frame.y, w: width, h: height };
+  };
+  const boxes = new Map<string, Box>();
+  for (const problem of problems) {
+    const anchor = problem.component && anchorOf(map, problem);
+    if (!anchor) continue;
+    const box = boxOf(anchor);
+    // A callout below a station of the control plane leaves the other stations in sight.
+    const card = anchor.matches('.comp') && boxOf(anchor.closest('.host')!);
+    boxes.set(problem.at, card ? { ...box, h: card.y + card.h - box.y } : box);
+  }
+  const taken = [...map.querySelectorAll(TAKEN)].map(boxOf);
+  // The pointer of a callout has to cross the card of its station.
+  const isAround = (b: Box): boolean =>
+    b.h > 60 && [...boxes.values()].some((a) => a.x >= b.x && a.x < b.x + b.w && a.y < b.y + b.h);
+  const { width, height } = frame;
+  const box = (key: string) => boxes.get(key);
+  return { width, height, box, row: box, taken: taken.filter((b) => !isAround(b)) };
+}
+
+/** Renders the problems of the cluster's own programs as callouts on the Cluster map. */
+export function MapProblems({ map, l }: { map: HTMLElement; l: Layout }) {
+  const problems = useProblems();
+  const [drawn, setDrawn] = useState<Drawn>();
+  useLayoutEffect(() => {
+    let stop: (() => void) | undefined;
+    const follow = (): void => {
+      stop?.();
+      setDrawn(measure(map, problems));
+      const card = map.querySelector('.host');
+      stop = card ? watchPlace(card, follow) : undefined;
+    };
+    const frame = requestAnimationFrame(follow);
+    return () => {
+      cancelAnimationFrame(frame);
+      stop?.();
+    };
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new layout moves the stations
+  }, [map, l, problems]);
+  const [first] = problems;
+  const isInspected = useView((s) => first !== undefined && isAbout(first, s.selected));
+  const key = first?.component && !l.narrow && !isInspected ? problemKey(first) : '';
+  // The root cause is open even where it has to cover a part of the map.
+  useEffect(() => {
+    if (key !== '' && useCurrentProblem.getState().key === '')
+      useCurrentProblem.setState({ key, isUnasked: true });
+    return () => void (useCurrentProblem.getState().isUnasked && leaveProblem());
+  }, [key]);
+  return drawn && <Callouts places={drawn} height={drawn.height} />;
+}

@@ -1,0 +1,31 @@
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useCaptionNote } from '../../../base/stores/captionNote.ts';
+import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { nextProblem, useCurrentProblem } from './currentProblem.ts';
+import { useWorded } from './useWorded.ts';
+
+/** Renders the caption's button, and gives the caption the current problem. */
+export function NextProblem() {
+  const { t } = useTranslation('problems');
+  const worded = useWorded();
+  const problems = useProblems();
+  const { key } = useCurrentProblem();
+  const at = problems.findIndex((p) => problemKey(p) === key);
+  const current = problems[at];
+  useEffect(() => {
+    if (!current) return undefined;
+    useCaptionNote.setState({ n: at + 1, tone: current.tone, text: worded(current.says) }, true);
+    return () => useCaptionNote.setState(undefined, true);
+  }, [current, at, worded]);
+  return (
+    <button
+      type="button"
+      className="btn problem-next"
+      data-id="button/next-problem"
+      onClick={nextProblem}
+    >
+      {t('next')}
+    </button>
+  );
+}

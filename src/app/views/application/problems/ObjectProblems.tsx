@@ -1,0 +1,18 @@
+import { useTranslation } from 'react-i18next';
+import { isAbout, problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { ProblemText } from './ProblemText.tsx';
+
+/** Renders the problems of an object or a Pod for the inspector. */
+export function ObjectProblems({ of }: { readonly of: string }) {
+  const { t } = useTranslation('problems');
+  const own = useProblems().filter((p) => isAbout(p, of));
+  return (
+    <ul className="problem-stack" aria-label={t('name')}>
+      {own.map((problem) => (
+        <li key={problemKey(problem)} className={`problem framed ${problem.tone}`}>
+          <ProblemText problem={problem} />
+        </li>
+      ))}
+    </ul>
+  );
+}

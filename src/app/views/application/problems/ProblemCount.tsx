@@ -1,0 +1,52 @@
+import { ChevronDown, Search } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { useApplying } from '../../../panels/editor/applying.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { useExamination, useProblems } from '../../../base/stores/problemStore.ts';
+import { ProblemList } from './ProblemList.tsx';
+
+function ExamineButton({ isBusy }: { isBusy: boolean }) {
+  const { t } = useTranslation('problems');
+  const text = t(isBusy ? 'examining' : 'examine');
+  return (
+    <button
+      type="button"
+      className="btn problem-count"
+      data-id="problems/examine"
+      title={t('examine.why')}
+      aria-label={text}
+      aria-disabled={isBusy}
+      onClick={() => useExamination.setState('requested', true)}
+    >
+      <Search size={14} aria-hidden />
+      <span className="problem-words">{text}</span>
+    </button>
+  );
+}
+
+/** Renders the number of problems in the view bar. It opens their list. */
+export function ProblemCount() {
+  const { t } = useTranslation('problems');
+  const problems = useProblems();
+  const count = problems.length;
+  const isApplying = useApplying((s) => s.pending);
+  const examination = useExamination();
+  if (examination !== 'examined') return <ExamineButton isBusy={examination === 'requested'} />;
+  if (count === 0) {
+    if (isApplying) return null;
+    return (
+      <p className="problem-count" data-id="problems/none" title={t('none')}>
+        <Mark name="ready" />
+        <span className="problem-words">{t('none')}</span>
+      </p>
+    );
+  }
+  return (
+    <ProblemList problems={problems} className="btn problem-count" dataId="button/problems">
+      <Mark name={problems.some((p) => p.tone === 'red') ? 'error' : 'n-pressure'} />
+      <span className="problem-words">{t('count', { count })}</span>
+      <span className="problem-digits" data-count={count} />
+      <ChevronDown size={14} aria-hidden />
+    </ProblemList>
+  );
+}

@@ -1,0 +1,77 @@
+import type { ReactNode } from 'react';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Finding } from '../../../../protocol/problems.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { useWorded } from './useWorded.ts';
+import './problems.css';
+
+interface Props {
+  readonly problem: Finding;
+  /** Is called when the button is pressed. */
+  readonly onTake?: () => void;
+  /** Is placed after the button. */
+  readonly children?: ReactNode;
+}
+
+/** Renders the wrong line under its file, and the line of the log. */
+function Quote({ source, log }: NonNullable<Finding['component']>) {
+  return (
+    <>
+      {source && (
+        <figure className="problem-quote">
+          <figcaption>
+            {source.file}
+            {source.line && `:${source.line}`}
+          </figcaption>
+          {source.text && <code>{source.text}</code>}
+        </figure>
+      )}
+      {log && <samp className="problem-log">{log}</samp>}
+    </>
+  );
+}
+
+/** Renders a problem's number, sentence and button, as the cells of a `.problem`. */
+export function ProblemText({ problem, onTake, children }: Props) {
+  const { t } = useTranslation('problems');
+  const worded = useWorded();
+  const n = useProblems((all) => all.indexOf(problem) + 1);
+  const [busy, setBusy] = useState(false);
+  const sentence = useId();
+  const take = (): void => {
+    if (busy) return;
+    setBusy(true);
+    onTake?.();
+    const done = (): void => setBusy(false);
+    fetchClicked(() => import('./takeRemedy.ts'))
+      .then((code) => code?.takeRemedy(problem))
+      .then(done, done);
+  };
+  return (
+    <>
+      <ProblemNumber n={n} tone={problem.tone} />
+      <p id={sentence}>
+        <span className="sr">{t('numbered', { n })} </span>
+        <RichText text={worded(problem.says)} />
+      </p>
+      {problem.component && <Quote {...problem.component} />}
+      <div className="problem-buttons">
+        <button
+          type="button"
+          className="primary"
+          data-id={`remedy/${problem.id}`}
+          aria-describedby={sentence}
+          aria-disabled={busy}
+          onClick={take}
+        >
+          <RichText text={worded(problem.button)} />
+        </button>
+        {children}
+      </div>
+    </>
+  );
+}

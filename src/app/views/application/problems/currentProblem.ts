@@ -1,0 +1,43 @@
+import { create } from 'zustand';
+import type { Finding } from '../../../../protocol/problems.ts';
+import { fileWith, lightField } from '../../../panels/editor/showField.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
+import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useApplication } from '../applicationStore.ts';
+
+/** The key of the problem that the user went to, or ''. Each visit makes a new state. One that `isUnasked` takes no focus. */
+export const useCurrentProblem = create<{ readonly key: string; readonly isUnasked?: boolean }>(
+  () => ({ key: '' }),
+);
+
+export function leaveProblem(): void {
+  if (useCurrentProblem.getState().key !== '') useCurrentProblem.setState({ key: '' }, true);
+}
+
+function currentIndex(): number {
+  const { key } = useCurrentProblem.getState();
+  return useProblems.getState().findIndex((p) => problemKey(p) === key);
+}
+
+useProblems.subscribe(() => currentIndex() < 0 && leaveProblem());
+usePlayback.subscribe((now, was) => {
+  const isAsked = !useCurrentProblem.getState().isUnasked;
+  if (isAsked && now.story?.root !== was.story?.root) leaveProblem();
+});
+
+/** Goes to a problem in the diagram or on the Cluster map, and scrolls to its line if an open file has it. */
+export function goToProblem(problem: Finding): void {
+  useView.setState({ view: problem.component ? 'cluster' : 'application' });
+  useApplication.setState({ shows: 'diagram', pod: '' });
+  useCurrentProblem.setState({ key: problemKey(problem) }, true);
+  const file = fileWith(problem.object);
+  if (file) lightField(file, problem.object, problem.field);
+}
+
+/** Goes to the problem after the current one, and from the last to the first. */
+export function nextProblem(): void {
+  const problems = useProblems.getState();
+  const next = problems[(currentIndex() + 1) % problems.length];
+  if (next) goToProblem(next);
+}

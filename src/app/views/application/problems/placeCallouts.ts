@@ -1,0 +1,185 @@
+import type { Box } from '../../../base/graph/layout.ts';
+import type { Point } from '../../../base/graph/route.ts';
+import { segmentsOf } from '../diagram/layout/router.ts';
+
+export type Size = Pick<Box, 'w' | 'h'>;
+
+/** A callout that is to be placed. */
+export interface Wish {
+  /** The things that show the fault, the preferred one first. */
+  readonly anchors: readonly Box[];
+  /** The sizes of its forms, the preferred one first. */
+  readonly sizes: readonly Size[];
+  /** Without free room it may cover the drawing. */
+  readonly insists: boolean;
+}
+
+export interface Spot {
+  readonly box: Box;
+  /** An index of `sizes`. */
+  readonly form: number;
+  /** The corners of its pointer, from its own edge to the anchor's. */
+  readonly line: readonly Point[];
+  readonly covers: boolean;
+}
+
+/** The room around a callout and beside its line, and the distance between the lines that are tried, px. */
+const GAP = 10;
+const CLEARANCE = 4;
+const STEP = 12;
+/** A line keeps this far from corners, which are round. */
+const CORNER = 20;
+/** A bent line leaves its callout at least this far from a corner. */
+const BEAK = 16;
+/** Costs in px of a line's length: each later form and anchor, a bend, and each wire that the line crosses. */
+const COST = { form: 12, anchor: 60, bend: 40, crossing: 60 };
+
+/** A long line is worse than an octagon. */
+const COST_MAX = 280;
+
+export function overlaps(a: Box, b: Box, gap = 0): boolean {
+  return (
+    a.x < b.x + b.w + gap && b.x < a.x + a.w + gap && a.y < b.y + b.h + gap && b.y < a.y + a.h + gap
+  );
+}
+
+const clamp = (n: number, least: number, most: number): number =>
+  Math.min(Math.max(n, least), most);
+
+/** Returns places along an edge, clear of its corners, from its middle outwards. */
+function along(start: number, length: number, inset: number): number[] {
+  const steps = Math.max(0, Math.floor((length / 2 - inset) / STEP));
+  const offsets = Array.from({ length: steps }, (_, i) => [-(i + 1) * STEP, (i + 1) * STEP]);
+  return [0, ...offsets.flat()].map((offset) => Math.round(start + length / 2 + offset));
+}
+
+const turned = ({ x, y, w, h }: Box): Box => ({ x: y, y: x, w: h, h: w });
+
+/** Returns the lines that end on the anchor's upper or lower edge: straight ones, or with one bend. */
+function verticalLines(box: Box, anchor: Box): Point[][] {
+  const isAbove = box.y + box.h / 2 < anchor.y;
+  const [edge, end] = isAbove ? [box.y + box.h, anchor.y] : [box.y, anchor.y + anchor.h];
+  const y = isAbove ? Math.min(edge, end) - BEAK : Math.max(edge, end) + BEAK;
+  const mayBend = y >= box.y + BEAK && y <= box.y + box.h - BEAK;
+  return along(anchor.x, anchor.w, CORNER).flatMap((x): Point[][] => {
+    const faces = x >= box.x + CORNER && x <= box.x + box.w - CORNER;
+    if (faces && (isAbove ? edge < end : edge > end))
+      return [
+        [
+          [x, edge],
+          [x, end],
+        ],
+      ];
+    if (!mayBend || (x > box.x - CORNER && x < box.x + box.w + CORNER)) return [];
+    return [
+      [
+        [x < box.x ? box.x : box.x + box.w, y],
+        [x, y],
+        [x, end],
+      ],
+    ];
+  });
+}
+
+function linesBetween(box: Box, anchor: Box): Point[][] {
+  const sideways = verticalLines(turned(box), turned(anchor));
+  return [
+    ...verticalLines(box, anchor),
+    ...sideways.map((line) => line.map(([x, y]): Point => [y, x])),
+  ];
+}
+
+const isWire = (box: Box): boolean => box.w === 0 || box.h === 0;
+
+/** Returns what a line costs. It may cross wires, and nothing else. */
+function costOf(line: readonly Point[], others: readonly Box[]): number {
+  const parts = segmentsOf(line);
+  const crossed = others.filter((b) => parts.some((part) => overlaps(part, b, CLEARANCE)));
+  if (!crossed.every(isWire)) return Infinity;
+  const length = parts.reduce((sum, part) => sum + part.w + part.h, 0);
+  return length + (parts.length - 1) * COST.bend + crossed.length * COST.crossing;
+}
+
+/** Returns the boxes of a size that touch the gap around a neighbour, or line up with the anchor. */
+function candidates(anchor: Box, size: Size, near: readonly Box[], area: Size): readonly Box[] {
+  const starts = (at: 'x' | 'y', length: 'w' | 'h'): readonly number[] => {
+    const own = size[length];
+    const beside = [anchor, ...near].flatMap((b) => [b[at] - GAP - own, b[at] + b[length] + GAP]);
+    const all = [anchor[at] + (anchor[length] - own) / 2, ...beside];
+    return [...new Set(all.map((n) => Math.round(clamp(n, 2, area[length] - own - 2))))];
+  };
+  const ys = starts('y', 'h');
+  return starts('x', 'w').flatMap((x) => ys.map((y) => ({ x, y, ...size })));
+}
+
+/** Returns the distance between two boxes, along right angles. */
+function distance(a: Box, b: Box): number {
+  const dx = Math.max(0, a.x - b.x - b.w, b.x - a.x - a.w);
+  return dx + Math.max(0, a.y - b.y - b.h, b.y - a.y - a.h);
+}
+
+const contains = (outer: Box, { x, y, w, h }: Box): boolean =>
+  x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
+
+/** Returns the cheapest spot of one size beside one anchor. */
+function bestBeside(anchor: Box, size: Size, taken: readonly Box[], area: Size) {
+  const near = taken.filter((b) => overlaps(b, anchor, COST_MAX + Math.max(size.w, size.h)));
+  // A line has to enter the fence or the card around its anchor.
+  const others = near.filter((b) => !contains(b, anchor));
+  const [u, v] = [anchor.x + anchor.w / 2, anchor.y + anchor.h / 2];
+  let best: (Pick<Spot, 'box' | 'line'> & { readonly cost: number }) | undefined;
+  for (const box of candidates(anchor, size, near, area)) {
+    const offset = Math.hypot(box.x + box.w / 2 - u, box.y + box.h / 2 - v) / 20;
+    if (distance(box, anchor) + offset >= (best?.cost ?? COST_MAX)) continue;
+    if (overlaps(box, anchor, GAP - 1) || near.some((b) => overlaps(box, b, GAP / 2 - 1))) continue;
+    for (const line of linesBetween(box, anchor)) {
+      const cost = costOf(line, others) + offset;
+      if (cost < (best?.cost ?? COST_MAX)) best = { box, line, cost };
+    }
+  }
+  return best;
+}
+
+function bestSpot({ anchors, sizes }: Wish, taken: readonly Box[], area: Size): Spot | undefined {
+  const spots = anchors.flatMap((anchor, i) =>
+    sizes.flatMap((size, form) => {
+      const spot = size.w < area.w && size.h < area.h && bestBeside(anchor, size, taken, area);
+      const extra = i * COST.anchor + form * COST.form;
+      return spot ? { ...spot, form, covers: false, cost: spot.cost + extra } : [];
+    }),
+  );
+  return spots.sort((a, b) => a.cost - b.cost)[0];
+}
+
+function placeInTurn(wishes: readonly Wish[], taken: readonly Box[], area: Size): Map<Wish, Spot> {
+  const used = [...taken];
+  const spots = new Map<Wish, Spot>();
+  for (const wish of wishes) {
+    const spot = bestSpot(wish, used, area);
+    if (!spot) continue;
+    spots.set(wish, spot);
+    // With a width, a line is no wire that later lines may cross.
+    const parts = segmentsOf(spot.line).map((part) => ({ ...part, w: part.w + 1, h: part.h + 1 }));
+    used.push(spot.box, ...parts);
+  }
+  return spots;
+}
+
+/** Places callouts into the free room of an area, each near an anchor. Is undefined for one that finds none. */
+export function placeCallouts(
+  wishes: readonly Wish[],
+  taken: readonly Box[],
+  area: Size,
+): readonly (Spot | undefined)[] {
+  const first = placeInTurn(wishes, taken, area);
+  // An earlier callout may have taken the only room of a later one.
+  const order = wishes.toSorted((a, b) => Number(first.has(a)) - Number(first.has(b)));
+  const second = first.size < wishes.length ? placeInTurn(order, taken, area) : first;
+  const spots = second.size > first.size ? second : first;
+  const callouts = [...spots.values()].map((spot) => spot.box);
+  return wishes.map((wish) => {
+    if (spots.has(wish) || !wish.insists) return spots.get(wish);
+    const spot = bestSpot(wish, callouts, area) ?? bestSpot(wish, [], area);
+    return spot && { ...spot, covers: true };
+  });
+}

@@ -1,0 +1,178 @@
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import type { ToPage } from '../../../../protocol/messages.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
+import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import type { BrokenApp } from '../../../../testing/BrokenApp.ts';
+import { BROKEN_APPS } from '../../../../testing/brokenApps.ts';
+import { edited, HEALTHY_APP } from '../../../../testing/smallApp.ts';
+import { Host } from '../../../../worker/Host.ts';
+
+vi.stubGlobal('window', { setTimeout: () => 0, clearTimeout: () => undefined });
+const { useCommandNote } = await import('../../../panels/editor/commandNote.ts');
+const { automation } = await import('../../../base/session/automation.ts');
+const { session } = await import('../../../base/session/session.ts');
+const { activeFile, setText, useEditor } = await import('../../../base/stores/editorStore.ts');
+const { usePlayback } = await import('../../../base/stores/playback.ts');
+const { useTerminalLines } = await import('../../../base/stores/terminalLines.ts');
+const { useTime } = await import('../../../base/stores/timeStore.ts');
+const { useWanted } = await import('../../../base/stores/wanted.ts');
+const { useWhy } = await import('../../../base/stores/whyStore.ts');
+const { takeRemedy } = await import('./takeRemedy.ts');
+
+// The page's session with the real worker. Its clock runs for each request, and no frame is drawn.
+let ms = 0;
+const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
+const host = new Host(answer, () => ms++);
+const receive = session.connect({
+  postMessage(m) {
+    host.receive(m.type === 'call' ? { ...m, run: true } : m);
+    while (host.busy) host.slice();
+  },
+});
+
+const problems = (): Promise<readonly Finding[]> => session.order({ ask: 'problems' });
+const shownText = (): string => activeFile(useEditor.getState()).text;
+
+async function advance(seconds: number): Promise<void> {
+  useTime.setState({ now: 1000 * (await automation.advance(seconds * 1000)) });
+}
+
+async function run(line: string): Promise<string> {
+  const { stdout, stderr, exitCode } = await automation.kubectl(line);
+  expect([line, exitCode, exitCode && stderr]).toEqual([line, 0, 0]);
+  return stdout;
+}
+
+/** Requests a host and path from outside, at the address of the Ingress add-on. */
+async function request(address: string): Promise<void> {
+  const ip = (await run('minikube ip')).trim();
+  const command = ['curl', '--resolve', `${address.split('/')[0]}:80:${ip}`, `http://${address}`];
+  await session.order({
+    ask: 'command',
+    command: { do: 'traffic', from: { at: 'outside' }, command },
+  });
+}
+
+const clusters = new Map<BrokenApp['addon'], Uint8Array>();
+
+beforeAll(async () => {
+  await session.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
+  clusters.set(undefined, await automation.snapshot());
+  for (const addon of ['gateway', 'ingress', 'metrics-server'] as const) {
+    await automation.restore(clusters.get(undefined)!);
+    await run(`minikube addons enable ${addon}`);
+    await advance(20);
+    clusters.set(addon, await automation.snapshot());
+  }
+}, 120_000);
+
+/** Brings a broken application into the cluster and the editor. Returns its only problem. */
+async function open(app: BrokenApp, text = app.manifest): Promise<Finding> {
+  await automation.restore(clusters.get(app.addon)!);
+  useEditor.setState({ files: [{ id: 1, name: 'app.yaml', text }], active: 1, verdicts: {} });
+  useTerminalLines.setState([], true);
+  if (app.before) await automation.apply(app.before).then(() => advance(10));
+  await automation.apply(app.manifest);
+  if (app.kubectl ?? app.request) await advance(10);
+  if (app.kubectl) await automation.kubectl(app.kubectl);
+  if (app.request) await request(app.request);
+  await advance(app.seconds);
+  const found = await problems();
+  expect(found.map((p) => [p.id, p.object, p.remedy.do])).toEqual([[app.id, app.object, app.does]]);
+  return found[0]!;
+}
+
+/** Presses a button while the clock runs, and runs what it types. Returns the terminal's output. */
+async function press(problem: Finding): Promise<string> {
+  const pressed = takeRemedy(problem).then(() => true);
+  const tick = () => new Promise<false>((resolve) => setImmediate(resolve, false));
+  while (!(await Promise.race([pressed, tick()]))) await advance(0.01);
+  const [line] = useTerminalLines.getState();
+  return line === undefined ? '' : run(line);
+}
+
+/** The longer a container has crashed, the longer it waits for its next start. */
+async function expectFixed({ seconds }: BrokenApp): Promise<void> {
+  await advance(3 * seconds + 10);
+  expect(await problems()).toEqual([]);
+  const pods = (await run('get pods --no-headers')).trim().split('\n');
+  expect(pods.filter((row) => !/1\/1 +Running|Terminating/.test(row))).toEqual([]);
+}
+
+const appOf = (id: BrokenApp['id']): BrokenApp => BROKEN_APPS.find((app) => app.id === id)!;
+
+it.each(BROKEN_APPS.map((app) => [app.id, app.variant ?? '', app] as const))(
+  'the button of %s %s',
+  async (_, __, app) => {
+    const problem = await open(app);
+    const { remedy, object, field } = problem;
+    await press(problem);
+    if (remedy.do === 'line') {
+      const place = fieldPlace(app.manifest, object, field)!;
+      expect([place.exact, useEditor.getState().reveal?.line]).toEqual([true, place.line]);
+    } else if (remedy.do === 'logs') {
+      const line = `kubectl logs ${remedy.object.split('/')[2]} -c ${remedy.container}`;
+      expect(useTerminalLines.getState()).toEqual([line]);
+    } else if (remedy.do === 'why') {
+      expect(problem.pods).toContain(`Pod/${useWhy.getState().name}`);
+    } else if (remedy.do === 'inspect') {
+      expect(Object.values(useWanted.getState())).toContain(remedy.object);
+    } else {
+      await expectFixed(app);
+      expect(useEditor.getState().files).toHaveLength(1);
+      expect(shownText() === app.manifest).toBe(['install', 'restart'].includes(remedy.do));
+      if (remedy.do === 'rollBack') expect(shownText()).toBe(app.before);
+    }
+  },
+);
+
+describe('a fix', () => {
+  const app = appOf('selector-matches-nothing');
+
+  it('does not apply other edits of its file', async () => {
+    const problem = await open(app, edited('replicas: 2', 'replicas: 3', app.manifest));
+    await press(problem);
+    await expectFixed(app);
+    expect(shownText()).toBe(edited('replicas: 2', 'replicas: 3'));
+    expect(await run('get deploy web -o jsonpath={.spec.replicas}')).toBe('2');
+  });
+
+  it('leaves the Apply to the user if its object has other edits', async () => {
+    const problem = await open(app);
+    setText(1, edited('- port: 5678', '- port: 81', app.manifest));
+    await press(problem);
+    expect(shownText()).toBe(edited('- port: 5678', '- port: 81', HEALTHY_APP));
+    expect(useCommandNote.getState()?.why).toBe('problems:notApplied');
+    expect(await problems()).toEqual([problem]);
+  });
+
+  it.each([app, appOf('claim-cannot-bind')])(
+    'opens the object of $id if no file has it',
+    async (app) => {
+      await press(await open(app, ''));
+      await expectFixed(app);
+      expect(fieldPlace(shownText(), app.object, [])).toBeDefined();
+      expect(shownText()).not.toMatch(/status:|uid:/);
+    },
+  );
+
+  const restarts = BROKEN_APPS.find((a) => a.variant === 'nginx exits')!;
+  it.each([appOf('claim-cannot-bind'), restarts])(
+    'of $id with several requests is taken back by one Undo, with its text',
+    async (app) => {
+      usePlayback.setState({ undone: undefined });
+      const problem = await open(app);
+      await press(problem);
+      await expectFixed(app);
+      await session.order({
+        ask: 'seek',
+        at: (await session.order({ ask: 'lastChange' })) - 1,
+        undo: true,
+      });
+      usePlayback.setState({ undone: { branch: 0, until: session.now } });
+      expect(await problems()).toEqual([problem]);
+      expect(shownText()).toBe(app.manifest);
+    },
+  );
+});

@@ -1,0 +1,91 @@
+import { editsBetween } from '../../../../kubectl/apply/editManifest.ts';
+import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
+import { maybeMap } from '../../../../kubectl/print/read.ts';
+import { withoutHash } from '../../../../kubectl/resources/revisions.ts';
+import type { FieldEdit, Finding, Remedy } from '../../../../protocol/problems.ts';
+import { runLine } from '../../../../terminal/runLine.ts';
+import { Shell } from '../../../../terminal/Shell.ts';
+import { noteCommand } from '../../../panels/editor/commandNote.ts';
+import { fileWith, showField } from '../../../panels/editor/showField.ts';
+import { automation } from '../../../base/session/automation.ts';
+import { clusters, kubeconfig } from '../../../base/session/clusters.ts';
+import { session } from '../../../base/session/session.ts';
+import { transport } from '../../../base/session/transport.ts';
+import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { lightLines } from '../../../base/stores/lightLines.ts';
+import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { openWhy } from '../../../base/stores/whyStore.ts';
+import { createInFile, editInFile } from './fixInFile.ts';
+
+/** Returns an object as kubectl's arguments: `deployment/api -n shop`, or a Pod's name. */
+function target(key: string): string {
+  const [kind, namespace, name] = key.split('/');
+  const object = kind === 'Pod' ? name! : `${kind!.toLowerCase()}/${name}`;
+  return namespace === namespaceOf(useContextOf.getState()) ? object : `${object} -n ${namespace}`;
+}
+
+/** Returns the edits that give a workload the Pod template of its previous revision. */
+async function rollBackEdits(key: string): Promise<readonly FieldEdit[]> {
+  const { stdout } = await automation.kubectl(`rollout history ${target(key)} -o json`);
+  const [previous, newest] = readManifest(stdout)
+    .slice(-2)
+    .map(({ value }) => maybeMap(value, 'spec.template') ?? maybeMap(value, 'data.spec.template'))
+    .map(withoutHash);
+  return newest ? editsBetween(newest, previous, ['spec', 'template']) : [];
+}
+
+/** Rolls back in the file that has the workload, so that its next Apply does not undo that. */
+export async function rollBack(key: string): Promise<void> {
+  const edits = fileWith(key) ? await rollBackEdits(key) : [];
+  if (edits.length > 0) await editInFile({ object: key }, edits);
+  else typeInTerminal(`kubectl rollout undo ${target(key)}`);
+}
+
+/** Edits an object. The restart of a workload that read the old value is part of the same Undo. */
+async function edit(remedy: Extract<Remedy, { do: 'edit' }>): Promise<void> {
+  if (!(await editInFile(remedy, remedy.edits)) || remedy.restart === undefined) return;
+  const line = `kubectl rollout restart ${target(remedy.restart)}`;
+  noteCommand(line, 'problems:restarted');
+  const shell = new Shell(transport, { config: kubeconfig, clusters });
+  await session.together(() => runLine(line, shell), true);
+}
+
+/** Moves the caret to a line within a field that holds a whole file. */
+function revealText(text: string | undefined): void {
+  const file = activeFile(useEditor.getState());
+  const at = file.text.split('\n').findIndex((line) => line.trim() === text);
+  if (at >= 0) lightLines(file, [at + 1], true);
+}
+
+/** Does what a problem's button says. */
+export async function takeRemedy({ remedy, object, field, component }: Finding): Promise<void> {
+  switch (remedy.do) {
+    case 'edit':
+      return edit(remedy);
+    case 'create':
+      return void (await createInFile(remedy.manifest, object));
+    case 'install':
+      return typeInTerminal(`minikube addons enable ${remedy.addon}`);
+    case 'restart':
+      return typeInTerminal(`kubectl rollout restart ${target(remedy.object)}`);
+    case 'rollBack':
+      return rollBack(remedy.object);
+    case 'logs':
+      return typeInTerminal(`kubectl logs ${target(remedy.object)} -c ${remedy.container}`);
+    case 'inspect':
+      return selectWhenThere(remedy.object);
+    case 'why': {
+      const key = remedy.object.replace(/^Pod\//, '');
+      return openWhy({ key }, key);
+    }
+    case 'type':
+      return typeInTerminal(remedy.line);
+    case 'members':
+      return useView.getState().openTab('controlplane');
+    case 'line':
+      if (await showField(object, field)) revealText(component?.source?.text);
+  }
+}

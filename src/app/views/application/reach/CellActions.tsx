@@ -1,0 +1,55 @@
+import { Send } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
+import { createInFile, editInFile } from '../problems/fixInFile.ts';
+import { sendFrom } from '../request/sending.ts';
+import { nameOf } from './wording.ts';
+
+function writeRule({ remedy, egress, ingress }: ReachCase): void {
+  const dropping = egress.passage === 'dropped' ? egress : ingress;
+  if (remedy?.do === 'edit') void editInFile(remedy, remedy.edits);
+  if (remedy?.do === 'create') void createInFile(remedy.manifest, dropping.lines!.policy);
+}
+
+interface Props {
+  readonly from: ReachParty;
+  readonly to: ReachParty;
+  readonly shown: ReachCase;
+  /** Takes the focus from the button, which disappears once the rule applies. */
+  readonly onWrite: () => void;
+}
+
+/** Sends a real request along a case of a cell, or adds the rule that it lacks. */
+export function CellActions({ from, to, shown, onWrite }: Props) {
+  const { t } = useTranslation('reach');
+  const { pod, address, port, protocol } = shown.example;
+  // A request is HTTP, and there is no server outside.
+  const canTry =
+    pod.startsWith('Pod/') && from.role !== 'others' && to.role !== 'outside' && protocol === 'tcp';
+  return (
+    <div className="reach-actions">
+      {canTry && (
+        <button
+          type="button"
+          className="btn primary"
+          onClick={() => void sendFrom(pod, `${address}:${port}`)}
+        >
+          <Send size={14} className="ic" aria-hidden />
+          {t('try', { name: nameOf(t, from) })}
+        </button>
+      )}
+      {shown.remedy && (
+        <button
+          type="button"
+          className="btn"
+          onClick={() => {
+            onWrite();
+            writeRule(shown);
+          }}
+        >
+          {t('allow')}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+import { ArrowRight, X } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { useCaptionNote } from '../../../base/stores/captionNote.ts';
+import { CellActions } from './CellActions.tsx';
+import { GatePicture } from './GatePicture.tsx';
+import { PartyName } from './PartyName.tsx';
+import { PassageIcon } from './PassageIcon.tsx';
+import { PolicyLines } from './PolicyLines.tsx';
+import { useFollowed } from './useFollowed.ts';
+import { captionText, caseText, nameOf, portsText, reasonText } from './wording.ts';
+
+interface QuestionProps {
+  readonly shown: ReachCase;
+  readonly direction: 'egress' | 'ingress';
+  readonly party: ReachParty;
+}
+
+function Question({ shown, direction, party }: QuestionProps) {
+  const { t } = useTranslation('reach');
+  const gate = shown[direction];
+  const name = nameOf(t, party);
+  const isDropped = gate.passage === 'dropped';
+  const outside = direction === 'egress' ? 'fromOutside' : 'outside';
+  const deciding =
+    shown.egress.passage === 'dropped' || !shown.ingress.lines ? 'egress' : 'ingress';
+  return (
+    <>
+      <div className="reach-question">
+        <PassageIcon passage={isDropped ? 'dropped' : 'allowed'} />
+        <b>
+          {t(`question.${party.role === 'outside' ? outside : direction}`, { name })}{' '}
+          {t(isDropped ? 'question.no' : 'question.yes')}
+        </b>
+        <p>
+          <RichText text={reasonText(t, gate, direction, name)} />
+        </p>
+      </div>
+      {gate.lines && <PolicyLines lines={gate.lines} decides={deciding === direction} />}
+    </>
+  );
+}
+
+/** Shows a sentence in the caption, which also announces it, while the panel is open. */
+function useCaption(text: string | undefined): void {
+  useEffect(() => {
+    if (text === undefined) return undefined;
+    const note = { text };
+    useCaptionNote.setState(note, true);
+    return () => useCaptionNote.setState((now) => (now === note ? undefined : now), true);
+  }, [text]);
+}
+
+interface Props {
+  readonly namespace: string;
+  readonly from: ReachParty;
+  readonly to: ReachParty;
+  readonly onClose: () => void;
+}
+
+/** Explains a cell: how far its connections get, and which lines decide that. */
+export function CellPanel({ namespace, from, to, onClose }: Props) {
+  const { t } = useTranslation('reach');
+  const cases = useFollowed({ ask: 'reachCases', namespace, from: from.key, to: to.key }) ?? [];
+  const [chosen, choose] = useState<number>();
+  const shown = cases[chosen ?? -1] ?? cases.find((c) => c.passage === 'dropped') ?? cases[0];
+  const names = { from: nameOf(t, from), to: nameOf(t, to) };
+  useCaption(cases.length > 0 ? captionText(t, cases, names) : undefined);
+  const panel = useRef<HTMLElement>(null);
+  const isFilled = shown !== undefined;
+  useEffect(() => {
+    if (isFilled) panel.current?.scrollIntoView({ block: 'nearest' });
+  }, [isFilled]);
+  return (
+    <section ref={panel} tabIndex={-1} className="reach-panel" aria-label={t('panel', names)}>
+      <header>
+        <h2>
+          <PartyName party={from} />
+          <ArrowRight size={16} className="ic" aria-hidden />
+          <PartyName party={to} />
+          {cases.length === 1 && to.ports.length > 0 && <code>{portsText(t, to.ports)}</code>}
+        </h2>
+        <button type="button" className="btn bare" aria-label={t('close')} onClick={onClose}>
+          <X size={16} aria-hidden />
+        </button>
+      </header>
+      {cases.length > 1 && (
+        <fieldset className="reach-cases" aria-label={t('case.choose')}>
+          {[...cases.entries()].map(([i, each]) => (
+            <button key={i} type="button" aria-pressed={each === shown} onClick={() => choose(i)}>
+              <PassageIcon passage={each.passage} />
+              {caseText(t, each, cases)}
+              <span className="sr">{t(`passage.${each.passage}`)}</span>
+            </button>
+          ))}
+        </fieldset>
+      )}
+      {shown && (
+        <>
+          <GatePicture from={from} to={to} shown={shown} />
+          <Question shown={shown} direction="egress" party={from} />
+          <Question shown={shown} direction="ingress" party={to} />
+          <CellActions
+            from={from}
+            to={to}
+            shown={shown}
+            onWrite={() => panel.current?.focus({ preventScroll: true })}
+          />
+        </>
+      )}
+    </section>
+  );
+}

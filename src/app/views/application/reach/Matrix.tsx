@@ -1,0 +1,145 @@
+import type { CSSProperties, KeyboardEvent } from 'react';
+import { memo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ReachCell, ReachMatrix, ReachParty } from '../../../../protocol/reach.ts';
+import { PartyName } from './PartyName.tsx';
+import { PassageIcon } from './PassageIcon.tsx';
+import type { CellKeys } from './reachStore.ts';
+import { useReach } from './reachStore.ts';
+import { cellText, nameOf, portsText } from './wording.ts';
+
+/** With more columns, cells are small and the columns' names stand upright. */
+const WIDE_CELLS_MAX = 7;
+
+const MOVES: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
+  PageUp: [-Infinity, 0],
+  PageDown: [Infinity, 0],
+};
+
+function move(e: KeyboardEvent<HTMLTableElement>): void {
+  const step = MOVES[e.key];
+  const cell = (e.target as Element).closest('td');
+  if (!step || !cell || e.altKey || e.metaKey) return;
+  e.preventDefault();
+  e.stopPropagation();
+  // The first row and column are headers.
+  const clamp = (at: number, length: number): number => Math.max(1, Math.min(length - 1, at));
+  const { rows } = e.currentTarget;
+  const { cells } = rows[clamp(cell.closest('tr')!.rowIndex + step[0], rows.length)]!;
+  cells[clamp(cell.cellIndex + step[1], cells.length)]!.querySelector('button')?.focus();
+}
+
+interface RowProps {
+  readonly from: ReachParty;
+  readonly namespace: string;
+  readonly columns: readonly ReachParty[];
+  readonly cells: readonly ReachCell[];
+  /** The keys of the columns of its chosen cell and of its Tab stop, or ''. */
+  readonly chosen: string;
+  readonly stop: string;
+  readonly onFocus: (cell: CellKeys) => void;
+}
+
+const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProps) {
+  const { t } = useTranslation('reach');
+  const isPlain = from.role === 'workload';
+  return (
+    <tr>
+      <th scope="row" title={[from.name, ...from.labels].join('\n')}>
+        <PartyName party={from} />
+        <span className="reach-sub">
+          {!isPlain && t(`role.${from.role}`)}
+          {isPlain && from.namespace !== namespace && t('role.foreign', { ...from })}
+          {isPlain && from.namespace === namespace && <code>{from.labels[0]}</code>}
+        </span>
+      </th>
+      {columns.map((to, i) => {
+        if (from.role === 'outside' && to.role === 'outside')
+          return <td key={to.key} aria-hidden />;
+        const cell = cells[i]!;
+        const keys = { from: from.key, to: to.key };
+        const result = cellText(t, cell, true);
+        const label = t('cell', { from: nameOf(t, from), to: nameOf(t, to), result });
+        return (
+          <td key={to.key} aria-selected={p.chosen === to.key}>
+            <button
+              type="button"
+              className={`reach-cell ${cell.passage}`}
+              tabIndex={p.stop === to.key ? 0 : -1}
+              aria-label={label}
+              title={label}
+              onClick={() => useReach.setState({ namespace, cell: keys })}
+              onFocus={() => p.onFocus(keys)}
+            >
+              <PassageIcon passage={cell.passage} />
+              <span>{cellText(t, cell)}</span>
+            </button>
+          </td>
+        );
+      })}
+    </tr>
+  );
+});
+
+interface Props {
+  readonly matrix: ReachMatrix;
+  readonly namespace: string;
+  readonly chosen: CellKeys | undefined;
+}
+
+/** The grid of senders and receivers. It is one Tab stop, and the arrow keys move within it. */
+export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen }: Props) {
+  const { t } = useTranslation('reach');
+  const [focused, setFocused] = useState(chosen);
+  const stopRow = rows.find((row) => row.key === focused?.from) ?? rows[0]!;
+  const stopColumn = columns.find((column) => column.key === focused?.to) ?? columns[0];
+  return (
+    <div className="reach-scroll">
+      <table
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- ARIA's pattern for a grid
+        role="grid"
+        className={columns.length > WIDE_CELLS_MAX ? 'reach-matrix dense' : 'reach-matrix'}
+        style={{ '--columns': columns.length } as CSSProperties}
+        aria-label={t('title')}
+        onKeyDown={move}
+      >
+        <thead>
+          <tr>
+            <th scope="col" className="reach-corner">
+              {t('corner')}
+            </th>
+            {columns.map((to) => (
+              <th key={to.key} scope="col" title={`${nameOf(t, to)} ${portsText(t, to.ports)}`}>
+                <PartyName party={to} />
+                {to.role === 'workload' && to.namespace !== namespace && (
+                  <span className="reach-sub">{t('role.foreign', { ...to })}</span>
+                )}
+                <span className={to.role === 'outside' ? 'reach-sub' : 'reach-sub mono'}>
+                  {portsText(t, to.ports)}
+                </span>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((from, i) => (
+            <Row
+              key={from.key}
+              {...{ from, namespace, columns }}
+              cells={cells[i]!}
+              chosen={chosen?.from === from.key ? chosen.to : ''}
+              stop={(from === stopRow && stopColumn?.key) || ''}
+              onFocus={setFocused}
+            />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,68 @@
+import { useEffect, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
+import { editableText } from '../../../../kubectl/resources/editableText.ts';
+import type { ReachGate } from '../../../../protocol/reach.ts';
+import { lineParts } from '../../../panels/editor/lineParts.ts';
+import { fileWith, lightFields, showField } from '../../../panels/editor/showField.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
+import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
+import { excerptOf } from './excerptOf.ts';
+
+interface Props {
+  readonly lines: NonNullable<ReachGate['lines']>;
+  /** They are lit in the editor too. */
+  readonly decides: boolean;
+}
+
+/** The deciding lines of a policy, from an open file that has them or else from the cluster. */
+export function PolicyLines({ lines, decides }: Props) {
+  const { t } = useTranslation('reach');
+  const namespace = useContextOf(namespaceOf);
+  const files = useEditor((s) => s.files);
+  const inFile = useMemo(() => {
+    const file = files.length > 0 ? fileWith(lines.policy) : undefined;
+    const excerpt = file && excerptOf(file.text, lines, namespace);
+    return excerpt && { file, excerpt };
+  }, [files, lines, namespace]);
+  const stored = useAsked(inFile ? undefined : { ask: 'object', key: lines.policy }, lines).value
+    ?.object as KubeObject | undefined;
+  const excerpt = useMemo(
+    () => inFile?.excerpt ?? (stored && excerptOf(editableText(stored), lines, namespace)),
+    [inFile, stored, lines, namespace],
+  );
+  useEffect(() => {
+    const file = decides ? fileWith(lines.policy) : undefined;
+    if (!file) return undefined;
+    // The editor scrolls to the first field: the rule, not the selector.
+    lightFields(file, lines.policy, lines.lit.toReversed());
+    const { lit } = useEditor.getState();
+    return () => useEditor.setState((now) => (now.lit === lit ? { lit: [] } : now));
+  }, [decides, lines]);
+  if (!excerpt) return null;
+  return (
+    <button
+      type="button"
+      className="reach-lines"
+      title={t('showInEditor')}
+      onClick={() => void showField(lines.policy, lines.lit.at(-1)!)}
+    >
+      <span className="sr">{t('showInEditor')}</span>
+      {excerpt.map(({ number, text, lit }, i) => {
+        const { lead, key, rest, comment } = lineParts(text);
+        const isAfterGap = i > 0 && excerpt[i - 1]!.number < number - 1;
+        return (
+          <span key={number} data-lit={lit} data-gap={isAfterGap} data-line={inFile && number}>
+            <span>
+              {lead}
+              <b>{key}</b>
+              {rest}
+              {comment}
+            </span>
+          </span>
+        );
+      })}
+    </button>
+  );
+}

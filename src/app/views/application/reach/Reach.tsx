@@ -1,0 +1,120 @@
+import { Table2 } from 'lucide-react';
+import { useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import type { AppNamespace } from '../../../../protocol/application.ts';
+import type { ReachMatrix } from '../../../../protocol/reach.ts';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { ownNamespaces } from '../applicationStatus.ts';
+import { useApplication } from '../applicationStore.ts';
+import { CellPanel } from './CellPanel.tsx';
+import { Matrix } from './Matrix.tsx';
+import { PassageIcon } from './PassageIcon.tsx';
+import { useReach } from './reachStore.ts';
+import { useFollowed } from './useFollowed.ts';
+import './reach.css';
+
+function Empty({ namespace }: { namespace: string }) {
+  const { t } = useTranslation('reach');
+  return (
+    <div className="reach-empty">
+      <Table2 size={32} aria-hidden />
+      <p>
+        <RichText text={t('empty', { namespace })} />
+      </p>
+    </div>
+  );
+}
+
+function Legend({ matrix: { cells, omitted } }: { matrix: ReachMatrix }) {
+  const { t } = useTranslation('reach');
+  const hasPartly = cells.some((row) => row.some((cell) => cell.passage === 'partly'));
+  const passages = ['open', 'allowed', 'dropped', 'partly'] as const;
+  return (
+    <ul className="reach-legend">
+      {passages.slice(0, hasPartly ? 4 : 3).map((passage) => (
+        <li key={passage}>
+          <PassageIcon passage={passage} />
+          <span>
+            <RichText text={t(`legend.${passage}`)} />
+          </span>
+        </li>
+      ))}
+      {omitted > 0 && <li>{t('omitted', { count: omitted })}</li>}
+    </ul>
+  );
+}
+
+function NamespaceReach({ namespace }: { namespace: string }) {
+  const { t } = useTranslation('reach');
+  const matrix = useFollowed({ ask: 'reach', namespace });
+  const chosen = useReach((s) => s.cell);
+  const box = useRef<HTMLDivElement>(null);
+  if (!matrix) return <Loading />;
+  if (matrix.rows.length === 0) return <Empty namespace={namespace} />;
+  const from = matrix.rows.find((row) => row.key === chosen?.from);
+  const to = matrix.columns.find((column) => column.key === chosen?.to);
+  const close = (): void => {
+    box.current?.querySelector<HTMLElement>('[aria-selected=true] button')?.focus();
+    useReach.setState({ cell: undefined });
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- Escape from the controls inside
+    <div
+      className="reach-body"
+      ref={box}
+      onKeyDown={(e) => {
+        if (e.key !== 'Escape' || !from || !to) return;
+        e.stopPropagation();
+        close();
+      }}
+    >
+      <div className="reach-main">
+        <Matrix matrix={matrix} namespace={namespace} chosen={chosen} />
+        <Legend matrix={matrix} />
+      </div>
+      {from && to ? (
+        <CellPanel key={`${from.key} ${to.key}`} {...{ namespace, from, to }} onClose={close} />
+      ) : (
+        <p className="reach-hint">{t('hint')}</p>
+      )}
+    </div>
+  );
+}
+
+function hasPolicies({ workloads }: AppNamespace): boolean {
+  return workloads.some((w) => w.ingress ?? w.egress);
+}
+
+/** Who may talk: a matrix of the connections that NetworkPolicies allow, for one Namespace. */
+export function Reach() {
+  const { t } = useTranslation('reach');
+  const own = useApplication(useShallow(({ facts }) => (facts ? ownNamespaces(facts) : [])));
+  const chosen = useReach((s) => s.namespace);
+  const name = (
+    own.find((n) => n.name === chosen) ??
+    own.find(hasPolicies) ??
+    own.find((n) => n.totals.pods > 0) ??
+    own[0]
+  )?.name;
+  if (name === undefined) return null;
+  const choose = (namespace: string): void => useReach.setState({ namespace, cell: undefined });
+  return (
+    <section className="reach" aria-label={t('title')}>
+      <label className="reach-namespace">
+        Namespace
+        {own.length === 1 ? (
+          <b>{name}</b>
+        ) : (
+          <select value={name} onChange={(e) => choose(e.target.value)}>
+            {own.map((n) => (
+              <option key={n.name}>{n.name}</option>
+            ))}
+          </select>
+        )}
+      </label>
+      <NamespaceReach key={name} namespace={name} />
+    </section>
+  );
+}

@@ -1,0 +1,163 @@
+import { ArrowRight, Globe } from 'lucide-react';
+import { useEffect, useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Journey } from '../../../../protocol/journey.ts';
+import { duration } from '../../../base/kit/clock.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { LoadButton } from '../load/LoadButton.tsx';
+import { BrowserPage } from './BrowserPage.tsx';
+import { followTerminal } from './followTerminal.ts';
+import { player } from './JourneyPlayer.ts';
+import type { Visited } from './requestStore.ts';
+import { addressIn, isUnderWay, useBrowserCover, useRequest, whyPast } from './requestStore.ts';
+import { markOf } from './results.ts';
+import { SecurityButton, SecurityDetails } from './Security.tsx';
+import { visit } from './sending.ts';
+import { useAddresses } from './useAddresses.ts';
+import './browser.css';
+
+const ICON = { className: 'ic', size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+function AddressBar({ journey }: { journey: Journey | undefined }) {
+  const { t } = useTranslation('request');
+  const list = useId();
+  const address = useRequest(addressIn);
+  const addresses = useRequest((s) => s.addresses);
+  return (
+    <form
+      className="browser-address"
+      onSubmit={(e) => {
+        e.preventDefault();
+        // The keyboard of a phone would cover the dot, and a clicker's keys would go to the input.
+        if (window.matchMedia('(pointer: coarse)').matches || useView.getState().presenting)
+          e.currentTarget.querySelector('input')?.blur();
+        void visit(address);
+      }}
+    >
+      {journey && <SecurityButton journey={journey} />}
+      <input
+        data-id="browser/address"
+        aria-label={t('address')}
+        placeholder={t('address')}
+        title={address}
+        list={list}
+        value={address}
+        inputMode="url"
+        enterKeyHint="go"
+        autoCapitalize="none"
+        autoComplete="off"
+        spellCheck={false}
+        onChange={(e) => useRequest.setState({ typed: e.currentTarget.value })}
+      />
+      <datalist id={list}>
+        {[...new Map(addresses.map((a) => [a.address, a.object]))].map(([value, object]) => (
+          <option key={value} value={value}>
+            {object.replace(/\/.*\//, ' ')}
+          </option>
+        ))}
+      </datalist>
+      <button type="submit" data-id="visit/open" aria-label={t('open')} title={t('open')}>
+        <ArrowRight {...ICON} size={14} />
+      </button>
+    </form>
+  );
+}
+
+function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean }) {
+  const { t } = useTranslation('request');
+  const hasAddress = useRequest((s) => s.addresses.length > 0);
+  const past = useRequest(whyPast);
+  const inLesson = useLessonOpen();
+  if (waits) return <div className="browser-skeleton" />;
+  if (past && visited && 'journey' in visited) {
+    const { answer, outcome } = visited.journey;
+    return (
+      <>
+        <p className="dim">
+          {t(`past.${past}`, { result: answer?.status ?? t(`result.${outcome}`) })}
+        </p>
+        {past === 'changed' && (
+          <button
+            type="button"
+            className="btn"
+            data-id="visit/again"
+            onClick={() => void visit(visited.address)}
+          >
+            {t('again')}
+          </button>
+        )}
+      </>
+    );
+  }
+  if (visited) return <BrowserPage visited={visited} />;
+  if (hasAddress) return <p className="dim">{t('page.start')}</p>;
+  return (
+    <p className="dim">
+      {t('page.nothing')} {!inLesson && t('page.add')}
+    </p>
+  );
+}
+
+function Status({ visited, waits }: { visited: Visited | undefined; waits: boolean }) {
+  const { t } = useTranslation('request');
+  const past = useRequest(whyPast);
+  if (waits) {
+    return (
+      <>
+        <Mark name="creating" />
+        {t('result.pending')}
+      </>
+    );
+  }
+  if (past || !visited || !('journey' in visited)) return null;
+  const { answer, us } = visited.journey;
+  const time = us < 10e6 ? duration(us) : t('seconds', { n: Math.round(us / 1e6) });
+  const mark = markOf(visited.journey);
+  return (
+    <>
+      <Mark name={mark} />
+      <b className={mark}>{answer?.status ?? t('failed')}</b>
+      {answer && <span className="dim cut">{time}</span>}
+    </>
+  );
+}
+
+/** A browser outside of the cluster. It shows an answer when the dot has brought it back. */
+export function Browser() {
+  const { t } = useTranslation('request');
+  const { cover } = useBrowserCover();
+  const address = useRequest(addressIn);
+  const visited = useRequest((s) => s.visited);
+  const own = visited && 'journey' in visited ? visited.journey : undefined;
+  const waits = useRequest((s) => s.sending === 'browser' || (s.journey === own && isUnderWay(s)));
+  const isCurrent = !useRequest(whyPast) && !waits && !cover;
+  const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
+  useAddresses();
+  useEffect(() => player.attach(), []);
+  useEffect(followTerminal, []);
+  return (
+    <section className="browser-window" data-id="browser" aria-label={t('browser.name')}>
+      <header>
+        <p>
+          <Globe {...ICON} />
+          <b>{t('browser')}</b>
+          <span className="dim">{t('browser.outside')}</span>
+        </p>
+        <AddressBar journey={shown?.address === address ? shown.journey : undefined} />
+      </header>
+      {shown?.address === address && <SecurityDetails {...shown} />}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
+      <div className="browser-page" aria-busy={waits} tabIndex={visited ? 0 : undefined}>
+        {cover ? <cover.Page /> : <Page visited={visited} waits={waits} />}
+      </div>
+      <footer>
+        <p data-id="browser/status">
+          {cover ? <cover.Status /> : <Status visited={visited} waits={waits} />}
+        </p>
+        <LoadButton address={address} />
+      </footer>
+    </section>
+  );
+}

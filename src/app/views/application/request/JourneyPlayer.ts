@@ -1,0 +1,224 @@
+import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import { fileWith, lightField } from '../../../panels/editor/showField.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useContextOf } from '../../../base/stores/contextStore.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
+import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import type { Beat, PinnedScene } from '../../../base/stores/Scene.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import type { Story } from '../../../base/story/Hop.ts';
+import { useApplication } from '../applicationStore.ts';
+import { isUnderWay, useRequest } from './requestStore.ts';
+import { callerOf, isGood, isOnPurpose } from './results.ts';
+import { showPackets } from './showPackets.ts';
+import { note, stopBeats, symptomBeat } from './stopBeats.ts';
+import { workloadOf } from './workloadOf.ts';
+
+const TRIED_MAX = 6;
+
+const WRITES: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
+
+const forgetAddress = (): void => useRequest.setState({ typed: undefined });
+
+/** Moves the dot through the stops of a request, and has the caption until the user's next change. */
+class JourneyPlayer {
+  /** The root of the newest request. */
+  root = 0;
+  #isVisible = false;
+  #scene: PinnedScene | undefined;
+  /** The beats of `#scene` are the stops of the drawn request. */
+  #hasStops = false;
+  /** The root of the story when the caption was taken. */
+  #story = 0;
+  #again: (() => Promise<void>) | undefined;
+  #needed: readonly string[] = [];
+  #lit: readonly number[] | undefined;
+
+  constructor() {
+    useScene.subscribe(({ scene, beat }) => {
+      if (!this.#scene) return;
+      if (scene === this.#scene) return this.#hasStops && this.#reach(beat);
+      // A load or a rollout has taken the caption.
+      if (!scene || 'onNext' in scene) this.#finish();
+    });
+    usePlayback.subscribe(({ story }, was) => {
+      if (!story || story === was.story || !this.#isLater(story)) return;
+      if (story.hops.some((hop) => WRITES.has(hop.verb))) this.#outdate(story.root);
+      else if (this.#scene && story.root !== was.story?.root) this.#finish();
+    });
+    useView.subscribe(({ pace }, was) => pace !== was.pace && this.#scene && this.#resume());
+    useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && this.#forget());
+    useLessonOpen.subscribe(forgetAddress);
+    useContextOf.subscribe(({ profile }, was) => profile !== was.profile && forgetAddress());
+    useCausesHidden.subscribe(() => this.clear());
+  }
+
+  /** Lets requests have the caption until the returned function is called. One that is under way goes on. */
+  attach(): () => void {
+    this.#isVisible = true;
+    this.#resume();
+    return () => {
+      this.#isVisible = false;
+      this.#unpin();
+    };
+  }
+
+  /** Takes the caption for a request that has no result yet. */
+  expect(root: number): void {
+    if (root === this.root) return;
+    this.root = root;
+    this.#draw(undefined, 0);
+    this.#pin([{ ...note('underWay', 'waiting'), silent: true }]);
+  }
+
+  /** Returns the caption to the story if it waits for a command that has sent no request after all. */
+  withdraw(root: number): void {
+    if (root === this.root) this.clear();
+  }
+
+  /** Says why a request could not be sent. */
+  explain(message: string): void {
+    this.#draw(undefined, 0);
+    this.#pin([note('notSent', 'failed', { message })]);
+  }
+
+  /** Adds a request to the list of the last ones. */
+  record(journey: Journey): void {
+    const others = useRequest.getState().tried.filter((j) => j.root !== journey.root);
+    useRequest.setState({ tried: [journey, ...others].slice(0, TRIED_MAX) });
+    if (!isGood(journey)) return;
+    const keys = journey.stops.filter((s) => s.at !== '').map((s) => workloadOf(s.at));
+    useApplication.setState((s) => ({ reached: [...new Set([...s.reached, ...keys])] }));
+  }
+
+  /** Draws a request. A newer result of the same request goes on at its stop. `again` repeats it. */
+  play(journey: Journey, again?: () => Promise<void>): void {
+    const { journey: shown, stop } = useRequest.getState();
+    const isUpdate = shown?.root === journey.root;
+    const last = journey.stops.length - 1;
+    this.#again = again;
+    this.record(journey);
+    this.#draw(journey, useCausesHidden.getState() ? last : isUpdate ? Math.min(stop, last) : 0);
+    if (!isUpdate || this.#scene) this.#narrate(journey);
+  }
+
+  /** Shows a stop that the user chose, and waits there. */
+  goTo(stop: number): void {
+    const { journey } = useRequest.getState();
+    if (!journey) return;
+    director.pause();
+    if (!this.#scene) this.#narrate(journey);
+    director.scenes.goTo(stop);
+  }
+
+  /** Removes the trail, and leaves the caption to the story. */
+  clear(): void {
+    this.#unpin();
+    this.#draw(undefined, 0);
+  }
+
+  #forget(): void {
+    this.clear();
+    this.root = 0;
+    this.#story = 0;
+    useRequest.setState({ tried: [], visited: undefined, changed: 0 });
+    useApplication.setState({ reached: [] });
+    // Each lesson has a new cluster under the same name.
+    if (useLessonOpen.getState()) forgetAddress();
+  }
+
+  /** Removes the trail after a change, since the request might now go another way. */
+  #outdate(changed: number): void {
+    if (changed <= useRequest.getState().changed) return;
+    useRequest.setState({ changed });
+    this.clear();
+  }
+
+  /** Two stories belong to a request: `exec` waits for output, and `kubectl run --rm` deletes its Pod. */
+  #isLater({ root, hops: [first] }: Story): boolean {
+    if (root <= Math.max(this.root, this.#story)) return false;
+    const { journey, sending } = useRequest.getState();
+    const client = journey?.from.split('/')[2];
+    const isRemoval = first?.verb === 'DELETE' && first.object.endsWith(`/${client}`);
+    return !sending && !isRemoval && !first?.to.endsWith('/kubelet');
+  }
+
+  /** Leaves the whole trail on the diagram, and the caption to the story. */
+  #finish(): void {
+    const { journey } = useRequest.getState();
+    this.#unpin();
+    if (journey) this.#draw(journey, journey.stops.length - 1);
+  }
+
+  #resume(): void {
+    const state = useRequest.getState();
+    if (state.journey && (this.#scene || isUnderWay(state))) this.#narrate(state.journey);
+  }
+
+  #narrate(journey: Journey): void {
+    if (useCausesHidden.getState() || journey.stops.length === 0)
+      return this.#pin([symptomBeat(journey)]);
+    const isFault = (i: number): boolean =>
+      !isOnPurpose(journey.stops[i]!, workloadOf(callerOf(journey, i)), useProblems.getState());
+    this.#pin(stopBeats(journey, useView.getState().pace === 'story', isFault), journey);
+  }
+
+  #pin(beats: readonly Beat[], journey?: Journey): void {
+    if (!this.#isVisible) return;
+    const act = (): void => void showPackets(journey!, useRequest.getState().stop);
+    const link = journey?.stops.some((s) => s.sender) && { link: { text: 'request:packets', act } };
+    this.#scene = { kind: 'path', beats, onNext: () => void this.#next(), ...link };
+    this.#hasStops = journey !== undefined;
+    this.#story = usePlayback.getState().story?.root ?? 0;
+    director.pin(this.#scene, journey ? useRequest.getState().stop : 0);
+  }
+
+  #unpin(): void {
+    if (!this.#scene) return;
+    const { scene } = useScene.getState();
+    const isOwn = scene === this.#scene || (scene && !('onNext' in scene));
+    this.#scene = undefined;
+    this.#light(undefined);
+    useApplication.setState({ holding: false });
+    if (isOwn) director.scenes.unpin();
+  }
+
+  /** Handles a press after the last stop. A repeated request waits at its first stop. */
+  async #next(): Promise<void> {
+    const { journey, sending } = useRequest.getState();
+    if (sending) return;
+    if (!this.#again || !journey) return this.#finish();
+    await this.#again();
+    if (this.#scene) director.scenes.goTo(0);
+  }
+
+  #draw(journey: Journey | undefined, stop: number): void {
+    useRequest.setState({ journey, stop });
+    const isHidden = useCausesHidden.getState();
+    const others = useApplication.getState().needed.filter((key) => !this.#needed.includes(key));
+    this.#needed = isHidden ? [] : (journey?.stops.map((s) => s.at).filter(Boolean) ?? []);
+    const holding = isUnderWay(useRequest.getState());
+    useApplication.setState({ needed: [...others, ...this.#needed], holding });
+  }
+
+  #reach(stop: number): void {
+    useRequest.setState({ stop });
+    const state = useRequest.getState();
+    useApplication.setState({ holding: isUnderWay(state) });
+    this.#light(state.journey?.stops[stop]?.field);
+  }
+
+  /** Lights the deciding field if an open file has it. */
+  #light(field: Stop['field']): void {
+    if (useEditor.getState().lit === this.#lit) useEditor.setState({ lit: [] });
+    const file = field && fileWith(field.object);
+    if (file) lightField(file, field.object, field.path);
+    this.#lit = file && useEditor.getState().lit;
+  }
+}
+
+export const player = new JourneyPlayer();

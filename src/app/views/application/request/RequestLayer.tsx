@@ -1,0 +1,205 @@
+import { useEffect, useMemo, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import type { Point } from '../../../base/graph/route.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import type { Places } from '../Places.ts';
+import { LoserTags } from './LoserTags.tsx';
+import { useRequest } from './requestStore.ts';
+import { isGood } from './results.ts';
+import type { Leg } from './trail.ts';
+import { legsOf, looseEnd, outlineOf, pathOf, symptomWay } from './trail.ts';
+import { useEnding } from './useEnding.ts';
+import { isGone, workloadOf } from './workloadOf.ts';
+import './request.css';
+
+interface Drawn {
+  readonly journey: Journey;
+  readonly places: Places;
+}
+
+const at = ([left, top]: Point) => ({ left, top });
+
+const isAnswer = ({ code }: Stop): boolean => code.startsWith('answer.');
+
+/** The diagram would put a deleted Pod at the head of its Namespace. */
+function withoutGone(places: Places): Places {
+  return {
+    ...places,
+    box: (key) => (isGone(key) ? undefined : places.box(key)),
+    way: (from, to) => (isGone(from) || isGone(to) ? undefined : places.way(from, to)),
+  };
+}
+
+function Cross({ point, tone }: { point: Point; tone: string }) {
+  return (
+    <svg
+      className={`request-cross ${tone}`}
+      data-id="request/cross"
+      style={at(point)}
+      viewBox="0 0 24 24"
+    >
+      <circle cx="12" cy="12" r="11" />
+      <path d="M7.5 7.5l9 9M16.5 7.5l-9 9" />
+    </svg>
+  );
+}
+
+/** The number of a stop that the dot has reached. */
+function Reached({ leg: { number, points, dot }, n }: { leg: Leg; n: number }) {
+  const point = number ?? (dot ?? points).at(-1);
+  if (!point) return null;
+  return (
+    <i className="request-number" style={at(point)}>
+      {n}
+    </i>
+  );
+}
+
+/** Keeps the end of the dot's way on the screen. */
+function InView({ point }: { point: Point }) {
+  const anchor = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    const isCalm = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const behavior = isCalm ? 'instant' : 'smooth';
+    anchor.current?.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior });
+  }, []);
+  return <span ref={anchor} className="request-anchor" style={at(point)} />;
+}
+
+/** The lit wire to a stop, and the outline of what it leads to. */
+function Wire({ leg: { points, dot, box }, stop, tone }: { leg: Leg; stop: Stop; tone: string }) {
+  const hasTip = dot && !stop.at.startsWith('Pod/');
+  return (
+    <>
+      <path className="halo" d={pathOf(points)} pathLength={1} />
+      <path d={pathOf(hasTip ? dot : points)} pathLength={1} />
+      {hasTip && <path className="tip" d={pathOf(points)} markerEnd="url(#request-tip)" />}
+      {box && <path className={`outline ${tone}`} d={outlineOf(box, stop.at)} />}
+    </>
+  );
+}
+
+/** The dot on its way to stop `index`. An answer is hollow, and a failure vanishes in its cross. */
+function Dot({ journey, index, leg }: { journey: Journey; index: number; leg: Leg }) {
+  const { answer, client, stops } = journey;
+  const points = leg.dot ?? leg.points;
+  const end = points.at(-1);
+  if (!end) return null;
+  const isBack = isAnswer(stops[index]!);
+  const look = isBack ? `hollow ${isGood(journey) ? '' : 'failed'}` : '';
+  return (
+    <>
+      <i
+        className={`request-dot ${stops[index]!.last ? 'ends' : look}`}
+        data-id="request/dot"
+        style={{ offsetPath: `path('${pathOf(points)}')` }}
+      >
+        {index + 1}
+        {isBack && (
+          <span className={client ? undefined : 'fades'}>
+            {answer?.status} {answer?.reason}
+          </span>
+        )}
+      </i>
+      <InView point={end} />
+    </>
+  );
+}
+
+/** A name or an address that leads nowhere. It hangs on the caller's card, and points at no other. */
+function LooseEnd({ caller, name, places }: { caller: string; name: string; places: Places }) {
+  const box = isGone(caller) ? undefined : places.box(workloadOf(caller));
+  if (!box) return null;
+  const { points, label } = looseEnd(box, name, places);
+  return (
+    <>
+      <svg className="request-trail failed" width={places.width} height={places.height}>
+        <path className="outline" d={pathOf(points)} />
+      </svg>
+      <p
+        className="request-unknown"
+        data-id="request/unknown"
+        style={{ left: label.x, top: label.y, width: label.w }}
+      >
+        <b>?</b>
+        <code className="cut">{name}</code>
+      </p>
+      <InView point={points.at(-1)!} />
+    </>
+  );
+}
+
+function Trail({ journey, places }: Drawn) {
+  const current = useRequest((s) => s.stop);
+  const ending = useEnding(journey);
+  const legs = useMemo(() => legsOf(journey, withoutGone(places), workloadOf), [journey, places]);
+  const passed = journey.stops.flatMap((stop, i) =>
+    i > current || isAnswer(stop) ? [] : { stop, i, leg: legs[i]!, tone: stop.last ? ending : '' },
+  );
+  const dead = passed.find((p) => p.stop.last);
+  const loose = dead?.stop.code.startsWith('caller.') ? dead.stop : undefined;
+  const cross = loose ? undefined : (dead?.leg.dot ?? dead?.leg.points)?.at(-1);
+  const numbered = passed.filter(({ stop, i, leg }) =>
+    stop.last ? leg.box && (loose ?? leg.points.length > 0) : i !== current,
+  );
+  return (
+    <>
+      <LoserTags losers={passed.flatMap(({ stop }) => stop.losers ?? [])} places={places} />
+      <svg className="request-trail" width={places.width} height={places.height}>
+        <marker id="request-tip" orient="auto" markerUnits="userSpaceOnUse" overflow="visible">
+          <polygon points="1,0 -14,-7 -14,7" />
+        </marker>
+        {passed.map(({ i, ...wire }) => (
+          <g key={i} className={i === current ? 'now' : undefined}>
+            <Wire {...wire} />
+          </g>
+        ))}
+      </svg>
+      {numbered.map(({ i, leg }) => (
+        <Reached key={i} leg={leg} n={i + 1} />
+      ))}
+      {cross && <Cross point={cross} tone={ending} />}
+      {loose && <LooseEnd caller={loose.at} name={`${loose.params['target']}`} places={places} />}
+      {legs[current] && <Dot key={current} journey={journey} index={current} leg={legs[current]} />}
+    </>
+  );
+}
+
+/** A failure without its cause: what the client saw, on the whole way and at no place of it. */
+function Symptom({ journey, places }: Drawn) {
+  const { t } = useTranslation('request');
+  const { client, from, host, outcome, answer } = journey;
+  if (outcome === 'unresolved' && from)
+    return <LooseEnd caller={from} name={host} places={places} />;
+  const way = symptomWay(journey, withoutGone(places));
+  if (!way || isGood(journey) || outcome === 'pending') return null;
+  const [x] = way.middle;
+  const translate = `clamp(${-x}px, -50%, ${places.width - x}px - 100%) -50%`;
+  return (
+    <>
+      <svg className="request-trail" width={places.width} height={places.height}>
+        <path className="cut-off" d={pathOf(way.points)} />
+      </svg>
+      {client === '' ? (
+        <Cross point={way.middle} tone="failed" />
+      ) : (
+        <b className="request-symptom" style={{ ...at(way.middle), translate }}>
+          {answer?.status ?? t('somewhere', { result: t(`result.${outcome}`) })}
+        </b>
+      )}
+    </>
+  );
+}
+
+/** Draws a request over the diagram. The caption and the list of stops say the same in words. */
+export function RequestLayer({ places }: { readonly places: Places }) {
+  const journey = useRequest((s) => s.journey);
+  const Drawing = useCausesHidden() ? Symptom : Trail;
+  if (!journey) return null;
+  return (
+    <div className="request-layer" aria-hidden="true">
+      <Drawing key={journey.root} journey={journey} places={places} />
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
+
+/** Returns whether a client got what it asked for. */
+export function isGood({ outcome, answer }: Journey): boolean {
+  return outcome === 'connected' || (answer !== undefined && answer.status < 400);
+}
+
+/** Returns the status mark of a request's result. */
+export function markOf(journey: Journey): 'ready' | 'creating' | 'error' {
+  if (journey.outcome === 'pending') return 'creating';
+  return isGood(journey) ? 'ready' : 'error';
+}
+
+/** Returns whether policies dropped a request on purpose: no problem names them and its caller. */
+export function isOnPurpose(
+  { gate, last }: Stop,
+  caller: string,
+  problems: readonly Finding[],
+): boolean {
+  if (!gate || !last) return false;
+  return !problems.some(
+    (p) => gate.policies.includes(p.object) && (p.at === caller || p.other === caller),
+  );
+}
+
+/** Returns the key of the Pod, Ingress or rule that sent the request on to stop `index`; '' for the browser. */
+export function callerOf({ stops }: Journey, index: number): string {
+  const before = stops.slice(0, index);
+  return before.findLast((s) => /^(?:caller|pod|ingress|route)\./.test(s.code))?.at ?? '';
+}

@@ -1,0 +1,122 @@
+import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
+import type { Trust } from '../../../../engine/api/certificates/verify.ts';
+import type { Journey } from '../../../../protocol/journey.ts';
+import { session, SessionError } from '../../../base/session/session.ts';
+import { useApplication } from '../applicationStore.ts';
+import type { Address, AddressProblem } from './address.ts';
+import { addressText, isIP, parseAddress, redirected, urlOf } from './address.ts';
+import { exceptionOf, useCertificates } from './certificateStore.ts';
+import { player } from './JourneyPlayer.ts';
+import type { Visited } from './requestStore.ts';
+import { useRequest } from './requestStore.ts';
+
+/** How long a client waits, s. The Ingress controller gives up after three tries of 60 s. */
+const BROWSER_SECONDS = 200;
+const POD_SECONDS = 70;
+
+/** A client gives up this soon on a connection that is not accepted, s. */
+const CONNECT_SECONDS = 5;
+
+/** The first and the longest step of the clock while a request is open, µs. */
+const FIRST_STEP_US = 20_000;
+const STEP_MAX_US = 5e6;
+
+const REDIRECTS_MAX = 5;
+
+/** Runs `curl`, and the clock at full speed until it has ended. */
+async function curl(
+  from: TrafficFrom,
+  args: readonly string[],
+  trust?: Trust,
+): Promise<Journey | undefined> {
+  const seconds = from.at === 'outside' ? BROWSER_SECONDS : POD_SECONDS;
+  const limits = ['-m', String(seconds), '--connect-timeout', String(CONNECT_SECONDS)];
+  const command = ['curl', '-sS', ...limits, ...args];
+  const root = await session.order({
+    ask: 'command',
+    command: { do: 'traffic', from, command, ...(trust && { trust }) },
+  });
+  player.expect(root);
+  for (let us = FIRST_STEP_US, waited = 0; waited <= seconds * 1e6; waited += us) {
+    await session.order({ ask: 'advance', us });
+    if (await session.order({ ask: 'traffic', root })) break;
+    us = Math.min(2 * us, STEP_MAX_US);
+  }
+  return session.order({ ask: 'journey', root });
+}
+
+/** Returns the arguments with which `curl` opens an address from outside; undefined for an unknown host. */
+export async function curlArguments(address: Address): Promise<readonly string[] | undefined> {
+  const { host, port } = address;
+  const url = urlOf(address);
+  if (isIP(host)) return [url];
+  const ip = await session.order({ ask: 'outsideIP', host });
+  return ip === '' ? undefined : ['--resolve', `${host}:${port}:${ip}`, url];
+}
+
+/** Sends the browser's request. After a warning that the user has passed, it connects again. */
+async function load({ tls }: Address, args: readonly string[]): Promise<Journey | undefined> {
+  const { trusted, exceptions } = useCertificates.getState();
+  const trust = { authorities: trusted.join(''), needsAlternativeNames: true };
+  const journey = await curl({ at: 'outside' }, args, tls && trust);
+  const isPassed =
+    journey?.tls?.result === 'refused' && exceptions.includes(exceptionOf(journey.tls));
+  return isPassed ? curl({ at: 'outside' }, args, { ...trust, insecure: true }) : journey;
+}
+
+/** Opens an address and follows its redirects. */
+async function open(address: Address | AddressProblem, redirects = 0): Promise<Visited> {
+  if (typeof address === 'string') return { problem: address, host: '' };
+  const { host } = address;
+  useRequest.setState({ typed: addressText(address) });
+  if (redirects > REDIRECTS_MAX) return { problem: 'loop', host };
+  const args = await curlArguments(address);
+  if (!args) return { problem: 'unknown', host };
+  const journey = await load(address, args);
+  if (!journey) return { problem: 'invalid', host };
+  const { status = 0, location = '' } = journey.answer ?? {};
+  if (status < 300 || status >= 400 || location === '')
+    return { journey, address: addressText(address) };
+  player.record(journey);
+  return open(redirected(address, location), redirects + 1);
+}
+
+/** Sends one request at a time, with the diagram on the screen. */
+async function send(client: 'browser' | 'pod', request: () => Promise<void>): Promise<void> {
+  if (useRequest.getState().sending) return;
+  useApplication.setState({ shows: 'diagram', pod: '' });
+  useRequest.setState({ sending: client });
+  try {
+    await request();
+  } catch (error) {
+    if (!(error instanceof SessionError)) throw error;
+    // `Left`: the user went to another moment or cluster.
+    if (error.code === 'Left') player.clear();
+    else player.explain(error.message);
+  } finally {
+    useRequest.setState({ sending: undefined });
+  }
+}
+
+/** Opens an address in the docked browser, and draws the request. */
+export function visit(typed: string): Promise<void> {
+  return send('browser', async () => {
+    const visited = await open(parseAddress(typed));
+    useRequest.setState({ visited });
+    if ('journey' in visited) player.play(visited.journey, () => visit(typed));
+    else player.clear();
+  });
+}
+
+/** Sends a request from a Pod (`Pod/shop/web-0`) to an address (`api.shop:8080`), and draws it. */
+export function sendFrom(pod: string, address: string): Promise<void> {
+  return send('pod', async () => {
+    const from = { at: 'pod', name: pod.replace(/^Pod\//, '') } as const;
+    const journey = await curl(
+      from,
+      address.endsWith(':443') ? ['-k', `https://${address}`] : [`http://${address}`],
+    );
+    if (journey) player.play(journey, () => sendFrom(pod, address));
+    else player.clear();
+  });
+}

@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import type { Box } from '../../../base/graph/layout.ts';
+import type { Point } from '../../../base/graph/route.ts';
+import type { Places } from '../Places.ts';
+import { legsOf, looseEnd, symptomWay } from './trail.ts';
+
+const BOXES: Readonly<Record<string, Box>> = {
+  browser: { x: 0, y: 20, w: 0, h: 0 },
+  service: { x: 100, y: 0, w: 80, h: 40 },
+  'ingress:workload': { x: 100, y: 90, w: 40, h: 20 },
+  pod: { x: 160, y: 180, w: 80, h: 40 },
+};
+
+// prettier-ignore
+const WAYS: Readonly<Record<string, readonly Point[]>> = {
+  'browser service': [[0, 20], [100, 20]],
+  'service pod': [[120, 40], [120, 200], [160, 200]],
+};
+
+const PLACES: Places = {
+  width: 300,
+  height: 300,
+  taken: [],
+  box: (key) => BOXES[key],
+  row: () => undefined,
+  way: (from, to) => WAYS[`${from} ${to}`],
+};
+
+const SERVICE: Stop = { code: 'service.nodePort', at: 'service', params: {} };
+const GATE: Stop = {
+  code: 'gate.in',
+  at: 'pod',
+  params: {},
+  gate: { direction: 'ingress', toward: 'pod', policies: [] },
+};
+const POD: Stop = { code: 'pod.answers', at: 'pod', params: {} };
+
+function journey(...stops: readonly Stop[]): Journey {
+  const address = { method: 'GET', host: 'shop', path: '/' };
+  return { ...address, root: 1, from: '', client: '', stops, outcome: 'timeout', us: 0 };
+}
+
+it('divides a wire at its gate, and brings the answer back along all wires', () => {
+  const back: Stop = { code: 'answer.back', at: '', params: {} };
+  const legs = legsOf(journey(SERVICE, GATE, POD, back), PLACES, () => 'workload');
+  expect(legs.map((l) => [l.points[0], l.points.at(-1)].join(' to '))).toEqual([
+    '0,20 to 100,20',
+    '120,40 to 120,100',
+    '120,100 to 160,200',
+    '160,200 to 18,20',
+  ]);
+});
+
+it('puts the cross of a symptom in the same place for every cause', () => {
+  const causes = [
+    journey({ ...SERVICE, code: 'service.empty', last: true }),
+    journey(SERVICE, { ...GATE, code: 'gate.dropsIn', last: true }),
+    journey(SERVICE, GATE, { ...POD, code: 'pod.refuses', last: true }),
+  ];
+  for (const j of causes) expect(symptomWay(j, PLACES)?.middle).toEqual([50, 20]);
+});
+
+it('hangs an unknown name on the side of its caller that is free', () => {
+  const caller = BOXES['pod']!;
+  const above = { x: 160, y: 130, w: 80, h: 40 };
+  expect(looseEnd(caller, 'webb', PLACES).points.join(' ')).toBe('200,180 200,171');
+  const { points } = looseEnd(caller, 'webb', { ...PLACES, taken: [above] });
+  expect(points.join(' ')).toBe('200,220 200,229');
+});

@@ -1,0 +1,240 @@
+import { objectOf } from '../../../../protocol/gateways.ts';
+import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import type { Box } from '../../../base/graph/layout.ts';
+import type { Point } from '../../../base/graph/route.ts';
+import type { Places } from '../Places.ts';
+import { BROWSER, gateKey } from '../Places.ts';
+
+/** The way to a stop. The dot moves along `dot`, which may end earlier, and `box` is what it has reached. */
+export interface Leg {
+  readonly points: readonly Point[];
+  readonly dot?: readonly Point[];
+  readonly box?: Box | undefined;
+  /** The place of its number. */
+  readonly number?: Point;
+}
+
+/** The dot waits this far before a wire's end, so that it covers no text. */
+const BEFORE = 13;
+
+/** The width of the ring around the dot. */
+const HALO = 5;
+
+/** The height of a Pod's socket. */
+const SOCKET = 20;
+
+/** The width up to which a box is a Service's disc. */
+const DISC_MAX = 30;
+
+const NUMBER_PX = 24;
+
+/** The length of the way of a request that reaches nothing on the diagram. */
+const STUB = 18;
+
+/** The height of the label at a loose end, and the width of its mark and of a letter. */
+const LABEL = { h: 22, mark: 34, letter: 6 };
+
+const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
+const centre = ({ x, y, w, h }: Box): Point => [x + w / 2, y + h / 2];
+
+/** Returns the place of a stop's number: at the lower right corner, or below a disc. Problems and notes are above.
+ * The numbers of `later` stops at the same place follow it. */
+function numberAt({ x, y, w, h }: Box, later: number): Point {
+  if (w <= DISC_MAX) return [x + w / 2, y + h + 12];
+  // In a flat tile it would cover the Pod's status.
+  return [x + w + (h > DISC_MAX ? -6 : 3) - later * NUMBER_PX, y + h - 2];
+}
+
+function lengthOf(points: readonly Point[]): number {
+  return points.reduce((sum, p, i) => sum + distance(p, points[i - 1] ?? p), 0);
+}
+
+function between(a: Point, b: Point, share: number): Point {
+  return [a[0] + (b[0] - a[0]) * share, a[1] + (b[1] - a[1]) * share];
+}
+
+/** Returns the part of a way between two distances from its start. */
+function part(points: readonly Point[], from: number, to: number): readonly Point[] {
+  const kept: Point[] = [];
+  let passed = 0;
+  for (const [i, b] of points.slice(1).entries()) {
+    const a = points[i]!;
+    const length = distance(a, b);
+    const at = (d: number): Point => between(a, b, Math.min(1, (d - passed) / length));
+    if (length > 0 && passed + length >= from && passed <= to) {
+      if (kept.length === 0) kept.push(at(from));
+      kept.push(at(to));
+    }
+    passed += length;
+  }
+  return kept.length > 0 ? kept : points.slice(-1);
+}
+
+/** Returns how far from its start a way comes closest to a point. */
+function closest(points: readonly Point[], p: Point): number {
+  const candidates = points.slice(1).map((b, i) => {
+    const a = points[i]!;
+    const along = (p[0] - a[0]) * (b[0] - a[0]) + (p[1] - a[1]) * (b[1] - a[1]);
+    const q = between(a, b, Math.max(0, Math.min(1, along / (distance(a, b) ** 2 || 1))));
+    return { off: distance(p, q), at: lengthOf([...points.slice(0, i + 1), q]) };
+  });
+  return candidates.toSorted((a, b) => a.off - b.off)[0]?.at ?? 0;
+}
+
+/** Returns the way from a box that leads nowhere. */
+function stub(box: Box | undefined): readonly Point[] {
+  if (!box) return [];
+  const start: Point = [box.x + box.w, box.y + box.h / 2];
+  return [start, [start[0] + STUB, start[1]]];
+}
+
+function originOf({ from, client }: Journey): string {
+  return client === '' ? BROWSER : from;
+}
+
+/** Walks along the wires from stop to stop. */
+class Walk {
+  readonly legs: Leg[] = [];
+  readonly #places: Places;
+  readonly #workloadOf: (pod: string) => string;
+  /** The last object that was reached, and the distance from it to the last gate. */
+  #at: string;
+  #done = 0;
+
+  constructor(places: Places, origin: string, workloadOf: (pod: string) => string) {
+    this.#places = places;
+    this.#at = origin;
+    this.#workloadOf = workloadOf;
+  }
+
+  to(stop: Stop, later: number): void {
+    if (stop.code.startsWith('answer.')) this.legs.push(this.#back());
+    else
+      this.legs.push(stop.gate ? this.#toGate(stop.at, stop.gate) : this.#toObject(stop.at, later));
+  }
+
+  #back(): Leg {
+    const points = this.legs.flatMap((leg) => leg.points).toReversed();
+    return { points: part(points, 0, lengthOf(points) - BEFORE - HALO) };
+  }
+
+  #toGate(pod: string, { direction, toward }: NonNullable<Stop['gate']>): Leg {
+    const places = this.#places;
+    const gate = places.box(gateKey(this.#workloadOf(pod), direction));
+    // A small card has no gate of its own.
+    const [tile, card] = [places.box(pod), places.box(this.#workloadOf(pod))];
+    if (card && tile?.y === card.y && pod !== this.#workloadOf(pod))
+      return { points: [], dot: [[card.x + card.w / 2, card.y - HALO]] };
+    const way = toward ? places.way(this.#at, toward) : undefined;
+    if (!way) {
+      const start = stub(places.box(this.#at));
+      if (!gate) return { points: start };
+      const [x, y] = centre(gate);
+      return { points: start[0] ? [start[0], [x, start[0][1]], [x, y]] : [[x, y]] };
+    }
+    const from = this.#done;
+    this.#done = Math.max(from, gate ? closest(way, centre(gate)) : lengthOf(way) / 2);
+    return { points: part(way, from, this.#done) };
+  }
+
+  #toObject(key: string, later: number): Leg {
+    const places = this.#places;
+    const box = key ? places.box(key) : undefined;
+    const [from, done] = [this.#at, this.#done];
+    if (!box) return { points: stub(places.box(from)) };
+    [this.#at, this.#done] = [key, 0];
+    const number = numberAt(box, later);
+    const isInside = objectOf(from) === objectOf(key);
+    if (isInside) return { points: [], dot: [number], box, number };
+    const way = places.way(from, key);
+    if (!way) return { points: [[box.x - BEFORE, centre(box)[1]]], box, number };
+    // The wire to a Pod of a small card would cross the card's text.
+    if (key.startsWith('Pod/') && way.at(-1)![0] > box.x + BEFORE)
+      return { points: [], dot: [number], box, number };
+    const length = lengthOf(way);
+    const dot = part(way, done, Math.max(done, length - BEFORE));
+    return { points: part(way, done, length), dot, box, number };
+  }
+}
+
+/** Returns the way to each stop of a request. A way is empty where nothing of it is drawn. */
+export function legsOf(
+  journey: Journey,
+  places: Places,
+  workloadOf: (pod: string) => string,
+): readonly Leg[] {
+  const walk = new Walk(places, originOf(journey), workloadOf);
+  const placed = journey.stops.map((s) => (s.gate || s.code.startsWith('answer.') ? '' : s.at));
+  for (const [i, stop] of journey.stops.entries())
+    walk.to(stop, placed.slice(i + 1).filter((at) => at === stop.at).length);
+  return walk.legs;
+}
+
+/** Returns the way from a client to what it called, and its middle. It does not depend on the cause of a failure. */
+export function symptomWay(
+  journey: Journey,
+  places: Places,
+): { readonly points: readonly Point[]; readonly middle: Point } | undefined {
+  const origin = originOf(journey);
+  const called = journey.stops.map((s) => s.gate?.toward ?? s.at).find((k) => k && k !== origin);
+  const points = (called && places.way(origin, called)) || stub(places.box(origin));
+  const middle = part(points, 0, lengthOf(points) / 2).at(-1);
+  return middle && { points, middle };
+}
+
+function overlap(a: Box, b: Box): number {
+  const w = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
+  const h = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
+  return Math.max(0, w) * Math.max(0, h);
+}
+
+/** Returns the way to a name that leads nowhere, and its label: below or above the caller, where it covers less. */
+export function looseEnd(
+  caller: Box,
+  name: string,
+  { taken, width }: Places,
+): { readonly points: readonly Point[]; readonly label: Box } {
+  const x = caller.x + caller.w / 2;
+  const w = Math.min(width, LABEL.mark + name.length * LABEL.letter);
+  const left = Math.max(0, Math.min(x - w / 2, width - w));
+  const end = (from: number, to: number) => {
+    const label = { x: left, y: to > from ? to : to - LABEL.h, w, h: LABEL.h };
+    const covered = taken.reduce((sum, box) => sum + overlap(box, label), 0);
+    return { points: [from, to].map((y): Point => [x, y]), label, covered };
+  };
+  const bottom = caller.y + caller.h;
+  const [below, above] = [end(bottom, bottom + STUB / 2), end(caller.y, caller.y - STUB / 2)];
+  return above.covered <= below.covered && above.label.y >= 0 ? above : below;
+}
+
+/** Returns SVG path data for a way, with round corners. */
+export function pathOf(points: readonly Point[], radius = 10): string {
+  const room = (i: number, j: number): number =>
+    distance(points[i]!, points[j]!) / (j === 0 || j === points.length - 1 ? 1 : 2);
+  const steps = points.map((p, i) => {
+    const [before, after] = [points[i - 1], points[i + 1]];
+    if (!before) return `M${p.join()}${after ? '' : 'h0'}`;
+    if (!after) return `L${p.join()}`;
+    const turn = (p[0] - before[0]) * (after[1] - p[1]) - (p[1] - before[1]) * (after[0] - p[0]);
+    if (Math.abs(turn) < 1) return `L${p.join()}`;
+    const r = Math.min(radius, room(i, i - 1), room(i, i + 1));
+    const towards = (q: Point): string => between(p, q, r / distance(p, q)).join();
+    return `L${towards(before)}A${r},${r} 0 0 ${turn > 0 ? 1 : 0} ${towards(after)}`;
+  });
+  return steps.join('');
+}
+
+/** Returns SVG path data for the outline of a stop. That of a Pod's tile leaves room for its socket. */
+export function outlineOf({ x, y, w, h }: Box, key: string): string {
+  const [left, top, right, bottom, middle] = [x + 1, y + 1, x + w - 1, y + h - 1, y + h / 2];
+  const isPod = key.startsWith('Pod/');
+  const gap = isPod && w > 2 * h ? SOCKET / 2 : 0;
+  const corners: Point[] = [
+    [left, top],
+    [right, top],
+    [right, bottom],
+    [left, bottom],
+  ];
+  const radius = key.startsWith('Service/') ? 26 : isPod || key.includes('#') ? 5 : 9;
+  return pathOf([[left, middle - gap], ...corners, [left, middle + gap]], radius);
+}

@@ -1,0 +1,36 @@
+import { useTranslation } from 'react-i18next';
+import type { AppWorkload } from '../../../../protocol/application.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { COUNTS, countsText } from './counts.ts';
+import { isStuck, useRollouts } from './rolloutStore.ts';
+import './rollout.css';
+
+/** More Pods than this share a segment for each count. */
+const SEGMENTS_MAX = 16;
+
+/** The old, new and starting Pods of a rollout, above its workload's card. */
+export function RolloutBar({ workload: { key } }: { readonly workload: AppWorkload }) {
+  const { t } = useTranslation('rollout');
+  const column = useRollouts((s) => s.all.find((r) => r.key === key && !r.endedAt)?.columns.at(-1));
+  const stuck = useProblems((all) => isStuck(all, key));
+  if (!column) return null;
+  const isSingle = COUNTS.reduce((n, count) => n + column[count], 0) <= SEGMENTS_MAX;
+  const segments = COUNTS.flatMap((count) => {
+    const length = isSingle ? column[count] : Math.min(1, column[count]);
+    return Array.from({ length }, (_, i) => ({
+      count,
+      id: count + i,
+      pods: column[count] / length,
+    }));
+  });
+  return (
+    <div className={stuck ? 'rollout-bar stuck' : 'rollout-bar'} data-id={`rollout-bar/${key}`}>
+      <b>{countsText(column, stuck, t)}</b>
+      <div aria-hidden="true">
+        {segments.map(({ count, id, pods }) => (
+          <i key={id} className={`rollout-${count}`} style={{ flexGrow: pods }} />
+        ))}
+      </div>
+    </div>
+  );
+}

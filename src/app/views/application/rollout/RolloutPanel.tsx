@@ -1,0 +1,105 @@
+import { Undo2, X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Rollout } from '../../../../protocol/rollout.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { setPaused } from '../../../base/session/actions.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { nameOf } from '../diagram/layout/keys.ts';
+import { RolloutChart } from './RolloutChart.tsx';
+import { idOf, isStuck, leadingRollout, useRollouts } from './rolloutStore.ts';
+import './rollout.css';
+
+function Version({ name, isNew }: { name: string; isNew: boolean }) {
+  return (
+    <code className={isNew ? 'rollout-version cut new' : 'rollout-version cut'} title={name}>
+      {name}
+    </code>
+  );
+}
+
+function ReplicaSets({ sets }: Pick<Rollout, 'sets'>) {
+  if (sets.length === 0) return null;
+  return (
+    <div className="rollout-sets">
+      <h4>ReplicaSet</h4>
+      {sets.map(({ key, hash, version, isNew, from, to }) => (
+        <button key={key} type="button" onClick={() => selectWhenThere(key)}>
+          <Version name={version} isNew={isNew} />
+          <code className="cut">{hash}</code>
+          <b>{`${from} → ${to}`}</b>
+        </button>
+      ))}
+    </div>
+  );
+}
+
+async function rollBack(key: string): Promise<void> {
+  await (await fetchClicked(() => import('../problems/takeRemedy.ts')))?.rollBack(key);
+}
+
+function Buttons({ rollout: { key, paused, endedAt } }: { rollout: Rollout }) {
+  const { t } = useTranslation('rollout');
+  const toggle = paused ? 'resume' : 'pause';
+  return (
+    <div className="rollout-buttons">
+      {key.startsWith('Deployment/') && (paused || endedAt === 0) && (
+        <button
+          type="button"
+          className="btn"
+          data-id="button/pause-rollout"
+          aria-label={t(`${toggle}.name`)}
+          onClick={() => void setPaused(key, !paused)}
+        >
+          {t(toggle)}
+        </button>
+      )}
+      <button
+        type="button"
+        className="btn"
+        data-id="button/roll-back"
+        disabled={paused}
+        title={paused ? t('resumeFirst') : undefined}
+        onClick={() => void rollBack(key)}
+      >
+        <Undo2 className="ic" size={14} aria-hidden="true" />
+        {t('rollBack')}
+      </button>
+    </div>
+  );
+}
+
+/** The newest rollout: its versions, its course between its limits, and its buttons. */
+export function RolloutPanel() {
+  const { t } = useTranslation('rollout');
+  const r = useRollouts(leadingRollout);
+  const stuck = useProblems((all) => r?.endedAt === 0 && isStuck(all, r.key));
+  const isHidden = useCausesHidden();
+  if (!r || isHidden) return null;
+  const name = nameOf(r.key);
+  const close = (): void => useRollouts.setState((s) => ({ closed: [...s.closed, idOf(r)] }));
+  return (
+    <section className={stuck ? 'rollout stuck' : 'rollout'} aria-label={t('name', { name })}>
+      <header>
+        <h3>{t('title')}</h3>
+        <span className="dim cut grow">{name}</span>
+        <button type="button" className="btn bare" aria-label={t('close')} onClick={close}>
+          <X size={14} aria-hidden="true" />
+        </button>
+      </header>
+      <p className="rollout-versions">
+        {r.from.map((version) => (
+          <Version key={version} name={version} isNew={false} />
+        ))}
+        → <Version name={r.to} isNew />
+        {r.image && r.revision > 0 && (
+          <span className="dim">{t('revision', { n: r.revision })}</span>
+        )}
+      </p>
+      <RolloutChart rollout={r} stuck={stuck} />
+      <ReplicaSets sets={r.sets} />
+      <Buttons rollout={r} />
+    </section>
+  );
+}

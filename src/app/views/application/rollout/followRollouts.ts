@@ -1,0 +1,144 @@
+import type { FieldPath } from '../../../../protocol/problems.ts';
+import type { Rollout } from '../../../../protocol/rollout.ts';
+import { fileWith, lightFields } from '../../../panels/editor/showField.ts';
+import { session } from '../../../base/session/session.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { onSeconds } from '../../../base/stores/onSeconds.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
+import { useApplication } from '../applicationStore.ts';
+import { keepUnchanged } from '../keepUnchanged.ts';
+import { useLoad } from '../load/loadStore.ts';
+import { repeatAsking } from '../repeatAsking.ts';
+import { ViewCaption } from '../ViewCaption.ts';
+import { rolloutBeat } from './rolloutBeat.ts';
+import { idOf, isStuck, leadingRollout, useRollouts } from './rolloutStore.ts';
+
+/** A rollout stays after its end until both times have passed: the cluster's in µs, the real in ms. */
+const STAYS_US = 30e6;
+const STAYS_MS = 30_000;
+/** While nothing changes, a caption returns to the story after this time, ms; while paused, of the cluster. */
+const CAPTION_MS = 10_000;
+/** A press of Step runs at most this many hops to reach the next column. */
+const HOPS_MAX = 200;
+
+const workloads = () => useApplication.getState().facts?.namespaces.flatMap((n) => n.workloads);
+
+function ask(): Promise<readonly Rollout[]> {
+  if (!workloads()?.length) return Promise.resolve([]);
+  const mixed = workloads()?.filter((w) => w.pods.some((p) => !p.updated)) ?? [];
+  const lasting = useRollouts.getState().all.filter((r) => r.endedAt === 0);
+  return session.order({ ask: 'rollouts', keys: [...mixed, ...lasting].map((w) => w.key) });
+}
+
+async function stepToNextColumn({ key, columns }: Rollout): Promise<void> {
+  for (let i = 0; i < HOPS_MAX; i++) {
+    await session.order({ ask: 'step', n: 1, of: 'hop' });
+    const now = (await ask()).find((r) => r.key === key);
+    if (!now || now.endedAt > 0 || now.columns.at(-1)!.revision !== columns.at(-1)!.revision)
+      return;
+  }
+}
+
+function lightLines({ key, image }: Rollout): void {
+  const strategy = key.startsWith('Deployment/') ? 'strategy' : 'updateStrategy';
+  const limits = ['maxSurge', 'maxUnavailable', 'partition'];
+  const paths: FieldPath[] = [
+    ...(image ? [['spec', 'template', 'spec', 'containers', image.container, 'image']] : []),
+    ['spec', strategy, 'type'],
+    ...limits.map((field) => ['spec', strategy, 'rollingUpdate', field]),
+  ];
+  const file = fileWith(key);
+  if (file && (!image || file.text.includes(image.name))) lightFields(file, key, paths);
+}
+
+/** Returns a rollout with the columns that have left etcd's history since the last answer. */
+function withEarlier(r: Rollout, known: Rollout | undefined): Rollout {
+  if (r.began > 0 || !known || known.began === 0) return r;
+  const last = known.columns.at(-1)!.revision;
+  const columns = [...known.columns, ...r.columns.filter((c) => c.change && c.revision > last)];
+  const sets = r.sets.map((s) => ({
+    ...s,
+    from: known.sets.find((k) => k.key === s.key)?.from ?? 0,
+  }));
+  return { ...r, began: known.began, columns, sets };
+}
+
+/** Chooses the rollouts that are shown, and writes their captions. */
+class Following {
+  readonly #caption = new ViewCaption(['load']);
+  /** The real time at which each rollout was first seen ended, by id. */
+  readonly #endedAt = new Map<string, number>();
+  /** The epoch of the last answer, and the rollout whose lines were lit. */
+  #epoch = -1;
+  #lit = '';
+  #said = { text: '', at: 0, now: 0 };
+
+  take(answer: readonly Rollout[]): void {
+    const drawn = new Set(workloads()?.map((w) => w.key));
+    const isFirst = this.#epoch !== readCluster().epoch;
+    if (drawn.size > 0) this.#epoch = readCluster().epoch;
+    if (isFirst) this.#endedAt.clear();
+    const known = isFirst ? [] : useRollouts.getState().all;
+    const fresh = answer.map((r) =>
+      withEarlier(
+        r,
+        known.find((k) => idOf(k) === idOf(r)),
+      ),
+    );
+    const compacted = known.filter((k) => k.endedAt > 0 && !fresh.some((r) => r.key === k.key));
+    const all = [...compacted, ...fresh].filter((r) => this.#stays(r, isFirst) && drawn.has(r.key));
+    useRollouts.setState((s) => keepUnchanged(s, { ...s, all }), true);
+    this.#say(useCausesHidden.getState() ? undefined : leadingRollout(useRollouts.getState()));
+  }
+
+  end(): void {
+    this.#caption.release();
+    useRollouts.setState({ all: [] });
+  }
+
+  /** What had ended before the view was opened gets no real time. */
+  #stays(r: Rollout, isFirst: boolean): boolean {
+    if (r.endedAt === 0) return true;
+    const seenAt = this.#endedAt.get(idOf(r)) ?? (isFirst ? -Infinity : performance.now());
+    this.#endedAt.set(idOf(r), seenAt);
+    return readTime().now - r.endedAt < STAYS_US || performance.now() - seenAt < STAYS_MS;
+  }
+
+  #say(r: Rollout | undefined): void {
+    if (!r) return this.#caption.release();
+    if (r.endedAt === 0 && this.#lit !== idOf(r)) lightLines(r);
+    this.#lit = idOf(r);
+    const beat = rolloutBeat(r, r.endedAt === 0 && isStuck(useProblems.getState(), r.key));
+    const [text, at] = [JSON.stringify(beat), performance.now()];
+    const { now, running } = readTime();
+    if (text === this.#said.text) {
+      const ms = running ? at - this.#said.at : (now - this.#said.now) / 1000;
+      if (ms > CAPTION_MS) this.#caption.release();
+      return;
+    }
+    const holdsClock = r.endedAt === 0 && useLoad.getState().flows.length === 0;
+    const onNext = (): void => void stepToNextColumn(r).catch(() => undefined);
+    if (this.#caption.show({ kind: 'rollout', beats: [beat], onNext, holdsClock }))
+      this.#said = { text, at, now };
+  }
+}
+
+/** Keeps `useRollouts`, their caption and their lit lines current. Returns how to stop. */
+export function followRollouts(): () => void {
+  const following = new Following();
+  const { refresh, stop } = repeatAsking(ask, (answer) => following.take(answer));
+  const subscriptions = [
+    onSeconds(refresh),
+    useApplication.subscribe(({ facts }, was) => {
+      if (facts?.namespaces !== was.facts?.namespaces) refresh();
+    }),
+    useProblems.subscribe(refresh),
+  ];
+  return () => {
+    stop();
+    for (const unsubscribe of subscriptions) unsubscribe();
+    following.end();
+  };
+}

@@ -1,0 +1,175 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { bootDriver } from '../../../../library/bootDriver.ts';
+import { createShell } from '../../../../library/createShell.ts';
+import { Driver } from '../../../../library/Driver.ts';
+import type { Rollout } from '../../../../protocol/rollout.ts';
+import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
+import { Diagnosis } from '../../../../worker/answers/diagnosis/Diagnosis.ts';
+import { Observer } from '../../../../worker/Observer.ts';
+import { rollouts } from '../../../../worker/answers/rollout/rollouts.ts';
+import type { Origin } from '../../../../worker/Run.ts';
+import { Run } from '../../../../worker/Run.ts';
+import { podVersion } from '../../../base/stores/podVersion.ts';
+import { rolloutBeat } from './rolloutBeat.ts';
+
+const workload = (kind: string, name: string, spec: string): string => `---
+apiVersion: apps/v1
+kind: ${kind}
+metadata: {name: ${name}}
+spec: {${spec} selector: {matchLabels: {app: ${name}}}, template: {metadata: {labels: {app: ${name}}},
+  spec: {containers: [{name: c, image: 'nginx:1.27'}]}}}
+`;
+const MANIFEST = [
+  workload(
+    'Deployment',
+    'web',
+    'replicas: 4, strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}},',
+  ),
+  workload('Deployment', 'wide', 'replicas: 7,'),
+  workload('Deployment', 'once', 'replicas: 2, strategy: {type: Recreate},'),
+  workload('StatefulSet', 'db', 'replicas: 3, serviceName: db,'),
+  workload('DaemonSet', 'agent', ''),
+].join('');
+
+let booted: Run;
+let origin: Origin;
+
+beforeAll(async () => {
+  const driver = bootDriver({ nodes: 2, controlPlanes: 1 });
+  await applyText(MANIFEST, driver, { namespace: 'default' });
+  await driver.sleep(40e6);
+  booted = driver.run;
+  origin = { cluster: booted.cluster.save(), commands: [] };
+});
+
+function world() {
+  const driver = new Driver(new Run(booted.cluster.config, origin));
+  const shell = createShell(driver);
+  const io = { out: () => undefined, err: () => undefined, clear: () => undefined };
+  return {
+    /** What the Cluster map says: the old Pods of a workload, and the versions of its Pods. */
+    map(name: string) {
+      const { pods, objects } = new Observer(driver.run.cluster).base();
+      const byUid = Object.fromEntries(objects.map((o) => [o.uid, o]));
+      const own = pods.filter((p) => p.labels['app'] === name);
+      return [
+        objects.find((o) => o.name === name)!.old,
+        own
+          .map((p) => podVersion(p, byUid))
+          .sort()
+          .join(),
+      ];
+    },
+    tags: (name: string) =>
+      applicationAnswer(driver.run, {})
+        .facts!.namespaces.flatMap((n) => n.workloads)
+        .find((w) => w.name === name)!
+        .pods.map((p) => `${p.version} ${p.updated ? 'new' : 'old'}`)
+        .sort(),
+    problems: () => Diagnosis.of(driver.run.cluster).findings(),
+    read: (...keys: string[]) => rollouts(driver.run.cluster, keys),
+    wait: (seconds: number) => driver.sleep(seconds * 1e6),
+    async kubectl(line: string, seconds: number) {
+      await shell.run(`kubectl ${line}`, io, new AbortController().signal);
+      await this.wait(seconds);
+    },
+  };
+}
+
+const drawn = ({ columns }: Rollout): string[] =>
+  columns.map(
+    (c) => 'o'.repeat(c.old + c.unready) + 'n'.repeat(c.updated) + 's'.repeat(c.starting),
+  );
+
+describe('a rollout', () => {
+  it('is neither the creation of a workload nor a change of its replicas', async () => {
+    const w = world();
+    await w.kubectl('scale deploy/web --replicas=5', 5);
+    expect(w.read('Deployment/default/web')).toEqual([]);
+  });
+
+  it.each([
+    ['deploy/web', 5, 4],
+    ['deploy/wide', 9, 6],
+    ['deploy/once', 2, 0],
+    ['sts/db', 3, 2],
+    ['ds/agent', 2, 1],
+  ])('of %s has at most %i Pods, at least %i of them ready', async (name, ceiling, floor) => {
+    const w = world();
+    await w.kubectl(`set image ${name} c=nginx:1.28`, 60);
+    const r = w.read()[0]!;
+    expect(r).toMatchObject({ from: ['1.27'], to: '1.28', revision: 2 });
+    expect([r.wanted + r.surge, r.wanted - r.unavailable]).toEqual([ceiling, floor]);
+    expect(Math.max(...drawn(r).map((c) => c.length))).toBe(ceiling);
+    expect(Math.min(...r.columns.map((c) => c.old + c.updated))).toBe(floor);
+    expect(drawn(r).at(-1)).toBe('n'.repeat(r.wanted));
+    expect(rolloutBeat(r, false).caption).toBe('rollout:ended');
+  });
+
+  it('[WO71] has the same columns however often the page asks, and later scaling adds none', async () => {
+    const [slow, fast] = [world(), world()];
+    await slow.kubectl('set image deploy/web c=nginx:1.28', 0);
+    const seen: Rollout[] = [];
+    while (!seen.at(-1)?.endedAt && seen.length < 600) {
+      seen.push(slow.read()[0]!);
+      await slow.wait(0.1);
+    }
+    await fast.kubectl('set image deploy/web c=nginx:1.28', 60);
+    await fast.kubectl('scale deploy/web --replicas=2', 5);
+    const r = fast.read()[0]!;
+    expect(drawn(r).slice(0, 5)).toEqual(['oooo', 'oooos', 'oooon', 'ooon', 'ooons']);
+    expect(r).toMatchObject({ wanted: 4, columns: seen.at(-1)!.columns });
+    for (const { columns } of seen) expect(columns).toEqual(r.columns.slice(0, columns.length));
+    expect(seen.at(-1)!.sets.map((s) => `${s.version} ${s.from} ${s.to}`)).toEqual([
+      '1.27 4 0',
+      '1.28 0 4',
+    ]);
+  });
+
+  it('has old and new Pods on the Cluster map', async () => {
+    const w = world();
+    expect(w.map('db')).toEqual([undefined, ',,']);
+    await w.kubectl('set image deploy/web sts/db ds/agent c=nginx:1.277', 10);
+    expect(['web', 'db', 'agent'].map((name) => w.map(name))).toEqual([
+      [4, 'new,old,old,old,old'],
+      [2, 'new,old,old'],
+      [1, 'new,old'],
+    ]);
+  });
+
+  it('names revisions when the image is the same', async () => {
+    const w = world();
+    await w.kubectl('rollout restart deploy/web', 1);
+    expect(w.read()).toMatchObject([{ from: ['rev 1'], to: 'rev 2', image: undefined }]);
+  });
+
+  it('has the same old and new Pods in the panel, on the tiles and in the problems during a rollback', async () => {
+    const w = world();
+    const probe = '{"name":"c","readinessProbe":{"httpGet":{"path":"/healthz","port":80}}}';
+    await w.kubectl(
+      `patch deploy/web -p '{"spec":{"template":{"spec":{"containers":[${probe}]}}}}'`,
+      40,
+    );
+    expect(w.problems()).toHaveLength(1);
+    await w.kubectl('rollout undo deploy/web', 0);
+    expect(w.read()).toMatchObject([{ from: ['rev 2'], to: 'rev 3', revision: 0 }]);
+    expect(w.tags('web')).toEqual(['rev 2 old', ...Array<string>(4).fill('rev 3 new')]);
+    expect(w.problems()).toEqual([]);
+    await w.wait(1);
+    expect(w.read()).toMatchObject([{ from: ['rev 2'], to: 'rev 3', revision: 3 }]);
+  });
+
+  it('that is stuck outlasts the history, and can be paused and rolled back', async () => {
+    const w = world();
+    await w.kubectl('set image deploy/web c=nginx:1.277', 660);
+    const [stuck] = w.read('Deployment/default/web');
+    expect([stuck!.began, drawn(stuck!)]).toEqual([0, ['oooos']]);
+    await w.kubectl('rollout pause deploy/web', 1);
+    expect(rolloutBeat(w.read(stuck!.key)[0]!, true).caption).toBe('rollout:paused');
+    await w.kubectl('rollout resume deploy/web', 1);
+    await w.kubectl('rollout undo deploy/web', 5);
+    const [back] = w.read();
+    expect([back!.from, back!.to, drawn(back!)]).toEqual([['1.277'], '1.27', ['onnnn', 'nnnn']]);
+  });
+});

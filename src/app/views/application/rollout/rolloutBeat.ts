@@ -1,0 +1,43 @@
+import type { Rollout } from '../../../../protocol/rollout.ts';
+import type { Beat } from '../../../base/stores/Scene.ts';
+import { nameOf } from '../diagram/layout/keys.ts';
+
+/** The time to read a caption, ms. */
+const READ_MS = 3000;
+
+function sentenceOf({ columns, strategy, unavailable, wanted, paused, endedAt }: Rollout): string {
+  const { change, old, updated, unready } = columns.at(-1)!;
+  if (endedAt > 0) return 'ended';
+  if (paused) return 'paused';
+  if (!change) return `begins.${strategy}`;
+  if (change.what === 'unready') return 'unready';
+  if (change.what === 'ready')
+    return change.isNew && old + updated > wanted - unavailable && old > 0 ? 'ready.goes' : 'ready';
+  if (change.what === 'removed') {
+    if (change.isNew) return 'removed';
+    return strategy === 'Recreate' ? 'leaves.Recreate' : 'leaves';
+  }
+  if (!change.isNew) return 'replaced';
+  return old + unready > 0 && old + updated <= wanted - unavailable ? 'starts.waits' : 'starts';
+}
+
+/** Returns the caption for a rollout's newest column. */
+export function rolloutBeat(r: Rollout, isStuck: boolean): Beat {
+  const { change, old, updated } = r.columns.at(-1)!;
+  const workload = nameOf(r.key);
+  const pod = change?.pod ?? '';
+  const params = {
+    workload,
+    pod: r.key.startsWith('StatefulSet/') ? pod : pod.slice(pod.lastIndexOf('-') + 1),
+    version: r.image?.name ?? r.to,
+    ceiling: r.wanted + r.surge,
+    floor: r.wanted - r.unavailable,
+    ready: old + updated,
+    old,
+    updated,
+    wanted: r.wanted,
+  };
+  const sentence = isStuck && !r.paused ? 'stuck' : sentenceOf(r);
+  const result = sentence === 'ended' ? 'good' : isStuck || r.paused ? 'waiting' : 'progress';
+  return { name: 'rollout:title', caption: `rollout:${sentence}`, params, ms: READ_MS, result };
+}

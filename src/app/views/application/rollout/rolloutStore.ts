@@ -1,0 +1,36 @@
+import { create } from 'zustand';
+import type { Rollout } from '../../../../protocol/rollout.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
+import { useApplication } from '../applicationStore.ts';
+
+interface RolloutState {
+  /** The rollouts that last or have just ended, the oldest first. */
+  readonly all: readonly Rollout[];
+  /** Ids of those whose panel was closed. */
+  readonly closed: readonly string[];
+}
+
+export const useRollouts = create<RolloutState>(() => ({ all: [], closed: [] }));
+
+/** Returns an id that differs from those of the workload's earlier rollouts. */
+export function idOf({ key, to, revision }: Rollout): string {
+  return `${key} ${revision || to}`;
+}
+
+/** Returns the rollout for the panel and the caption: the newest, and one that lasts before others. */
+export function leadingRollout({ all, closed }: RolloutState): Rollout | undefined {
+  const open = all.filter((r) => !closed.includes(idOf(r)));
+  return open.findLast((r) => r.endedAt === 0) ?? open.at(-1);
+}
+
+/** Returns whether a rollout is stuck. A problem of a new Pod is its cause, and so hides `rollout-stuck`. */
+export function isStuck(problems: readonly Finding[], workload: string): boolean {
+  const own = problems.filter((p) => p.at === workload);
+  // Until the controller has seen a new template, the problems are those of the one before.
+  const isUnseen = useRollouts.getState().all.some((r) => r.key === workload && r.revision === 0);
+  if (own.length === 0 || isUnseen) return false;
+  const all = useApplication.getState().facts?.namespaces.flatMap((n) => n.workloads);
+  const pods = all?.find((w) => w.key === workload)?.pods ?? [];
+  const waiting = new Set(pods.flatMap((p) => (p.updated && p.class !== 'good' ? p.key : [])));
+  return own.some((p) => p.id === 'rollout-stuck' || p.pods.some((pod) => waiting.has(pod)));
+}

@@ -1,0 +1,54 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { clusters } from '../../base/session/clusters.ts';
+
+const COUNTS = [1, 2, 3, 4, 5, 6, 7];
+const WORKERS = 3;
+
+interface Props {
+  readonly count: number;
+  readonly quorum: number;
+}
+
+/** Opens a cluster with `count` members: an existing one, or a new one in its own profile. */
+async function openWith(count: number): Promise<void> {
+  const there = (await clusters.list()).find((p) => p.controlPlanes === count);
+  if (there) await clusters.open(there.name);
+  else await clusters.start(`members-${count}`, { controlPlanes: count, workers: WORKERS });
+}
+
+/** Renders the choice of member count and the fault tolerance it gives. */
+export function MemberChoice({ count, quorum }: Props) {
+  const { t } = useTranslation('controlplane');
+  const [opening, setOpening] = useState(0);
+  const choose = async (n: number): Promise<void> => {
+    setOpening(n);
+    await openWith(n).finally(() => setOpening(0));
+  };
+  const spare = count - quorum;
+  const worth = t(spare === 0 ? 'survive.none' : 'survive.some', { count, quorum, spare });
+  const even = count % 2 === 0 ? ` ${t('survive.even', { fewer: count - 1 })}` : '';
+  return (
+    <>
+      <b>{t('members')}</b>
+      <div className="seg" role="radiogroup" aria-label={t('members')} title={t('own')}>
+        {COUNTS.map((n) => (
+          <label key={n} className={n === count ? 'on' : ''} data-id={`members/${n}`}>
+            <input
+              type="radio"
+              name="members"
+              checked={n === count}
+              disabled={opening !== 0}
+              onChange={() => void choose(n)}
+            />
+            {n}
+          </label>
+        ))}
+      </div>
+      <p aria-live="polite">
+        {opening > 0 && t('opening', { count: opening })}
+        {opening === 0 && (count === 1 ? t('survive.alone') : worth + even)}
+      </p>
+    </>
+  );
+}

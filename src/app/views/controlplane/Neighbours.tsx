@@ -1,0 +1,43 @@
+import { useTranslation } from 'react-i18next';
+import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
+import { componentMark } from '../../base/graph/componentMark.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { hasMajority, isReached } from './isReached.ts';
+
+const BINARIES = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+
+interface Props {
+  readonly member: MemberView;
+  readonly view: ControlPlaneView;
+}
+
+/**
+ * Renders the components beside a member. Every API server whose etcd has a majority serves; of
+ * each other component, one instance leads.
+ */
+export function Neighbours({ member, view }: Props) {
+  const { t } = useTranslation('controlplane');
+  const components = useCluster((s) => s.components);
+  return (
+    <ul className="beside">
+      {BINARIES.map((binary) => {
+        const row = components[`${member.machine}/${binary}`];
+        if (!row) return null;
+        const serves = isReached(member) && !member.isLearner && hasMajority(view);
+        const unready = binary === 'kube-apiserver' && row.state !== 'down' && !serves;
+        return (
+          <li key={binary} className={unready ? 'unready' : row.state}>
+            <Mark name={componentMark(binary, unready ? 'standby' : row.state)} size={14} />
+            <span className="cut" title={binary}>
+              {binary}
+            </span>
+            <b title={unready ? t('beside.unready.why') : undefined}>
+              {t(unready ? 'beside.unready' : `beside.${row.state}`)}
+            </b>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

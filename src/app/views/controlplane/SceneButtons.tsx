@@ -1,0 +1,38 @@
+import { Play } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { ControlPlaneView } from '../../../protocol/controlPlane.ts';
+import { loadElection } from '../scenes/election/electionCue.ts';
+import { evenFor, loadEven } from '../scenes/even/loadEven.ts';
+import { loadLease } from '../scenes/lease/leaseCue.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import { lastElection, lastTakeover } from './reigns.ts';
+
+/** Renders the buttons that open scenes. Only the recorded past can be replayed. */
+export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
+  const { t } = useTranslation('controlplane');
+  const since = useCluster((s) => (view.replayable && s.past ? s.past.from : Infinity));
+  const elected = lastElection(view, since);
+  const taken = lastTakeover(view, since);
+  const even = evenFor(view.voters);
+  const scenes = [
+    ...(elected === undefined ? [] : [{ id: 'election', load: () => loadElection(elected) }]),
+    ...(taken === undefined ? [] : [{ id: 'lease', load: () => loadLease(taken) }]),
+    { id: 'even', load: loadEven },
+  ];
+  return (
+    <div className="scenes">
+      {scenes.map(({ id, load }) => (
+        <button
+          key={id}
+          type="button"
+          className="btn"
+          data-id={`button/scene-${id}`}
+          onClick={() => director.scenes.open(load)}
+        >
+          <Play size={14} aria-hidden /> {t(`scene.${id}`, { odd: even - 1, even })}
+        </button>
+      ))}
+    </div>
+  );
+}

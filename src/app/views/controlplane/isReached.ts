@@ -1,0 +1,16 @@
+import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
+
+/** Returns whether a member is running and reachable. */
+export function isReached(m: MemberView): boolean {
+  return m.role !== 'stopped' && m.role !== 'unstarted' && !m.cutOff;
+}
+
+/** Returns the number of members that count for a majority now. */
+export function reachedVoters({ members }: ControlPlaneView): number {
+  return members.filter((m) => isReached(m) && !m.isLearner).length;
+}
+
+/** Returns whether a majority is reachable, which writes and fresh reads require. */
+export function hasMajority(view: ControlPlaneView): boolean {
+  return reachedVoters(view) >= view.quorum;
+}

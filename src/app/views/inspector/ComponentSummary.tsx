@@ -1,0 +1,34 @@
+import { useTranslation } from 'react-i18next';
+import type { ComponentRow } from '../../../protocol/rows.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { Facts } from './Facts.tsx';
+import { SchedulerQueue } from './scheduler/SchedulerQueue.tsx';
+import { SchedulerSettings } from './scheduler/SchedulerSettings.tsx';
+
+/** Renders a component's settings and its current figures. */
+export function ComponentSummary({ row }: { row: ComponentRow }) {
+  const { t } = useTranslation('inspector');
+  const hidden = useCausesHidden();
+  const { raft } = row;
+  return (
+    <>
+      {row.binary === 'kube-scheduler' && (
+        <>
+          <SchedulerSettings />
+          {!hidden && <SchedulerQueue />}
+        </>
+      )}
+      {raft && (
+        <Facts
+          facts={[
+            [t('raft.term'), raft.term],
+            [t('raft.commit'), raft.commit],
+            [t('raft.applied'), raft.applied],
+            [t('raft.revision'), raft.revision],
+            [t('raft.quorum'), t('raft.needs', { members: raft.members, quorum: raft.quorum })],
+          ]}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,123 @@
+import { X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { isAside } from '../../base/graph/joining.ts';
+import { podMark } from '../../base/graph/podMark.ts';
+import { Mark } from '../../base/kit/Mark.tsx';
+import { useView } from '../../base/stores/viewStore.ts';
+import { KindIcon } from '../../base/kit/KindIcon.tsx';
+import { Actions } from './Actions.tsx';
+import { PodButtons } from './PodButtons.tsx';
+import { Replicas } from './Replicas.tsx';
+import type { Selected } from './useSelected.ts';
+
+function kindOf(s: Selected): string {
+  if (s.type === 'pod') return 'Pod';
+  if (s.type === 'node') return 'Node';
+  return s.type === 'object' ? s.row.kind : s.row.binary;
+}
+
+/** Clears the selection and returns the focus to its place on the map, since the button disappears. */
+function close(selected: Selected): void {
+  const id = selected.type === 'component' ? selected.row.id : selected.key;
+  document.querySelector<HTMLElement>(`[data-id="${CSS.escape(id)}"] button`)?.focus();
+  useView.getState().select('');
+}
+
+/** Says what the selected thing does. */
+function Purpose({ selected }: { selected: Selected }) {
+  const { t, i18n } = useTranslation('kinds');
+  const key =
+    selected.type === 'node' && selected.row.controlPlane ? 'ControlPlaneNode' : kindOf(selected);
+  return i18n.exists(key, { ns: 'kinds' }) && <p className="prose">{t(key)}</p>;
+}
+
+/** Name, kind, namespace and place of the selected thing, and its state in one word. */
+export function Heading({ selected }: { selected: Selected }) {
+  const { t } = useTranslation('inspector');
+  const select = useView((s) => s.select);
+  const kind = kindOf(selected);
+  const { row } = selected;
+  const node = selected.type === 'pod' ? selected.row.node : '';
+  const machine = selected.type === 'component' ? selected.row.machine : node;
+  return (
+    <header className="subject-head">
+      <KindIcon kind={kind} />
+      <div>
+        <h2 className="cut" title={'name' in row ? row.name : row.id}>
+          {'name' in row ? row.name : row.binary}
+        </h2>
+        <p className="dim">
+          {selected.type === 'component' ? t('component') : kind}
+          {'namespace' in row && row.namespace !== '' && ` · ${row.namespace}`}
+          {machine !== '' && (
+            <>
+              {' · '}
+              <button type="button" className="link" onClick={() => select(`Node/${machine}`)}>
+                {machine}
+              </button>
+            </>
+          )}
+        </p>
+      </div>
+      <button
+        type="button"
+        className="btn bare subject-close"
+        data-id="button/close-inspector"
+        aria-label={t('close')}
+        title={t('close')}
+        onClick={() => close(selected)}
+      >
+        <X size={16} aria-hidden />
+      </button>
+      <StateWord selected={selected} />
+      <Purpose selected={selected} />
+      <Actions>{selected.type === 'pod' && <PodButtons pod={selected.row} />}</Actions>
+      {selected.type === 'object' && <Replicas row={selected.row} />}
+    </header>
+  );
+}
+
+function StateWord({ selected }: { selected: Selected }) {
+  const { t } = useTranslation('inspector');
+  switch (selected.type) {
+    case 'pod': {
+      const { row } = selected;
+      return (
+        <p className={`state ${row.class}`}>
+          <Mark name={podMark(row)} /> <b>{row.status}</b>{' '}
+          {t('podReady', { ready: row.ready, containers: row.containers })}
+          {row.restarts > 0 && ` · ${t('restarts', { count: row.restarts })}`}
+        </p>
+      );
+    }
+    case 'node': {
+      const { row } = selected;
+      if (row.powered && isAside(row)) return <p className="state">{t('aside')}</p>;
+      const word = row.powered ? row.status : t('off');
+      return (
+        <p className={`state ${row.status === 'Ready' && row.powered ? 'good' : 'failed'}`}>
+          <b>{word}</b>
+          {!row.schedulable && ' · SchedulingDisabled'}
+        </p>
+      );
+    }
+    case 'component':
+      if (selected.row.symptom) {
+        return (
+          <p className="state failed">
+            <Mark name="error" />
+            <b>{t(`canvas:symptom.${selected.row.symptom.kind}`)}</b>
+          </p>
+        );
+      }
+      return (
+        <p className="state">
+          <b>{t(`state.${selected.row.state}`)}</b>
+          {selected.row.detail !== '' && ` · ${selected.row.detail}`}
+          {selected.row.version && ` · ${selected.row.version}`}
+        </p>
+      );
+    case 'object':
+      return selected.row.detail === '' ? null : <p className="state">{selected.row.detail}</p>;
+  }
+}

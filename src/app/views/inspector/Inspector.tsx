@@ -1,0 +1,82 @@
+import { memo, useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { useLateSelection } from '../../base/stores/useLateSelection.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import './inspector.css';
+import { useSelected } from './useSelected.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { late } from '../../base/kit/late.tsx';
+
+function Loading() {
+  const { t } = useTranslation('frame');
+  return <p className="inspector-pad dim">{t('loading')}</p>;
+}
+
+const load = withTexts(
+  ['inspector', 'kinds', 'images', 'usage'],
+  async () => (await import('./Subject.tsx')).Subject,
+);
+const Subject = late(load, Loading);
+
+const Overview = late(
+  withTexts(
+    ['overview', 'experiments'],
+    async () => (await import('./overview/Overview.tsx')).Overview,
+  ),
+);
+
+/** Without Details the inspector is open only for a selection, so an empty one means that it is gone. */
+function Empty() {
+  const { t } = useTranslation('frame');
+  const { details, select, openTab } = useView(
+    useShallow((s) => ({ details: s.details, select: s.select, openTab: s.openTab })),
+  );
+  const state = details ? 'empty' : 'gone';
+  return (
+    <div className="inspector-pad inspector-empty">
+      <h2>{t(`inspector.${state}.title`)}</h2>
+      <p className="prose">{t(`inspector.${state}.text`)}</p>
+      {details ? (
+        <button
+          type="button"
+          className="btn"
+          data-id="button/lessons"
+          onClick={() => openTab('lessons')}
+        >
+          {t('lessons')}
+        </button>
+      ) : (
+        <button type="button" className="btn" onClick={() => select('')}>
+          {t('close')}
+        </button>
+      )}
+    </div>
+  );
+}
+
+const Content = memo(function Content() {
+  const selected = useSelected();
+  const large = useCluster((s) => s.large);
+  if (selected) return <Subject selected={selected} />;
+  return large ? <Overview /> : <Empty />;
+});
+
+/** Renders the selected thing, or hints on where to begin. */
+export function Inspector() {
+  const { t } = useTranslation('frame');
+  // The buttons of the previous selection must not take a click that is meant for the new one.
+  const lags = useLateSelection() !== useView((s) => s.selected);
+  // A story's subject is likely to be inspected soon.
+  const hasStory = usePlayback((p) => p.story !== undefined);
+  useEffect(() => {
+    if (hasStory) Subject.prefetch();
+  }, [hasStory]);
+  return (
+    <section className="inspector" aria-label={t('inspector')} inert={lags}>
+      <Content />
+    </section>
+  );
+}

@@ -1,0 +1,48 @@
+import { useTranslation } from 'react-i18next';
+import { quantityValue } from '../../../engine/api/quantity.ts';
+import type { NodeRow } from '../../../protocol/rows.ts';
+import { formatMemory } from '../../base/kit/formatUsage.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { Facts } from './Facts.tsx';
+import type { Loose } from './looseObject.ts';
+
+const IN_BYTES = new Set(['memory', 'ephemeral-storage']);
+
+/** A node's addresses, size and taints. */
+export function NodeSummary({ row, object }: { row: NodeRow; object: Loose | undefined }) {
+  const { t } = useTranslation('inspector');
+  const proxy = useCluster((s) => s.components[`${row.name}/kube-proxy`]);
+  const { allocatable = {}, nodeInfo = {} } = object?.status ?? {};
+  return (
+    <>
+      {!row.powered && row.status === 'Ready' && <p className="prose">{t('stillReady')}</p>}
+      <Facts
+        facts={[
+          [t('address'), row.ip, 'mono'],
+          ['podCIDR', row.podCIDR || '–', 'mono'],
+          [t('zone'), row.zone || '–'],
+          ['kubelet', nodeInfo['kubeletVersion'] ?? '–'],
+          ['kube-proxy', proxy ? `${proxy.detail} ${proxy.scheduler ?? ''}`.trim() : '–'],
+        ]}
+      />
+      <h3>{t('allocatable')}</h3>
+      <Facts
+        facts={Object.entries(allocatable).map(
+          ([k, v]) => [k, IN_BYTES.has(k) ? formatMemory(quantityValue(v)) : v] as const,
+        )}
+      />
+      {row.taints.length > 0 && (
+        <>
+          <h3>{t('taints')}</h3>
+          <ul className="chips">
+            {row.taints.map((x) => (
+              <li key={x} className="mono">
+                {x}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,45 @@
+import { PackageOpen, ScrollText, SquareTerminal } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
+import { openPod } from '../application/pod/openPod.ts';
+import { keyOfRow } from '../../base/stores/keyOfRow.ts';
+import { typeInTerminal } from '../../base/stores/terminalLines.ts';
+import { usePodCommands } from '../../base/stores/usePodCommands.ts';
+
+/** Opens the Pod, or runs the kubectl command for its log or a shell in the terminal, where it can be read. */
+export function PodButtons({ pod }: { pod: PodRow }) {
+  const { t } = useTranslation('inspector');
+  const { logs, shell } = usePodCommands(pod);
+  const unplaced = pod.node === '';
+  const buttons = [
+    ['logs', ScrollText, logs, unplaced],
+    ['shell', SquareTerminal, shell, unplaced || pod.class === 'finished'],
+  ] as const;
+  return (
+    <>
+      <button
+        type="button"
+        className="btn"
+        data-id="action/pod/open"
+        onClick={() => openPod(keyOfRow('Pod', pod))}
+      >
+        <PackageOpen size={14} aria-hidden />
+        {t('openPod')}
+      </button>
+      {buttons.map(([id, Icon, line, disabled]) => (
+        <button
+          key={id}
+          type="button"
+          className="btn"
+          data-id={`action/pod/${id}`}
+          title={line}
+          disabled={disabled}
+          onClick={() => typeInTerminal(line)}
+        >
+          <Icon size={14} aria-hidden />
+          {t(id)}
+        </button>
+      ))}
+    </>
+  );
+}

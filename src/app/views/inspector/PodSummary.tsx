@@ -1,0 +1,136 @@
+import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
+import { Explained } from '../../base/kit/Explained.tsx';
+import { Explanation } from '../../base/kit/Explanation.tsx';
+import { keyOfRow } from '../../base/stores/keyOfRow.ts';
+import { ContainerImage } from './ContainerImage.tsx';
+import { useEventsOf } from './EventsTab.tsx';
+import { Facts } from './Facts.tsx';
+import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
+import { PodTrack } from './PodTrack.tsx';
+import { WhyHere } from './WhyHere.tsx';
+
+function stateText(s: ContainerStatus['state']): string {
+  if (s?.running) return 'Running';
+  if (s?.waiting) return s.waiting.reason ?? 'Waiting';
+  if (!s?.terminated) return '–';
+  const { reason = 'Terminated', exitCode = 0 } = s.terminated;
+  return `${reason} (exit code ${exitCode})`;
+}
+
+interface OfPod {
+  readonly pod: PodRow;
+  readonly object: Loose | undefined;
+}
+
+/** Names the probe that keeps a running container from being ready, with its last failure. */
+function ProbeNote({ pod, type }: { pod: PodRow; type: 'startup' | 'readiness' }) {
+  const { t } = useTranslation('inspector');
+  const failure = useEventsOf(keyOfRow('Pod', pod)).find(
+    (e) => e.reason === 'Unhealthy' && e.message.toLowerCase().startsWith(type),
+  );
+  return (
+    <>
+      <p className="probe-note">{t(failure ? 'probe.fails' : 'probe.waits', { type })}</p>
+      {failure && <p className="mono dim">{failure.message}</p>}
+    </>
+  );
+}
+
+function Container({
+  c,
+  status,
+  ...of
+}: OfPod & { c: ContainerSpec; status: ContainerStatus | undefined }) {
+  const { t } = useTranslation('inspector');
+  const message = status?.state?.waiting?.message ?? status?.state?.terminated?.message;
+  const last = status?.lastState?.terminated;
+  const type = c.startupProbe && !status?.started ? 'startup' : 'readiness';
+  const awaitsProbe = status?.state?.running && !status.ready && c[`${type}Probe`] !== undefined;
+  return (
+    <li>
+      <p>
+        <b>{c.name}</b> <span className="mono dim">{c.image}</span>
+      </p>
+      <p>
+        {stateText(status?.state)}
+        {(status?.restartCount ?? 0) > 0 && ` · ${t('restarts', { count: status!.restartCount! })}`}
+        {last && ` · ${t('lastEnd', { state: stateText({ terminated: last }) })}`}
+      </p>
+      {awaitsProbe && <ProbeNote pod={of.pod} type={type} />}
+      {message !== undefined && <p className="mono dim">{message}</p>}
+      <Explanation
+        message={
+          last?.reason === 'OOMKilled'
+            ? last.reason
+            : `${stateText(status?.state)} ${message ?? ''}`
+        }
+      />
+      <ContainerImage {...of} spec={c} status={status} />
+    </li>
+  );
+}
+
+function Containers({
+  title,
+  specs,
+  statuses,
+  ...of
+}: OfPod & {
+  title: string;
+  specs: readonly ContainerSpec[];
+  statuses: readonly ContainerStatus[];
+}) {
+  if (specs.length === 0) return null;
+  return (
+    <section aria-label={title}>
+      <h3>{title}</h3>
+      <ul className="containers">
+        {specs.map((c) => (
+          <Container key={c.name} {...of} c={c} status={statuses.find((s) => s.name === c.name)} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** Renders a Pod's progress, its containers and its lifecycle settings. */
+export function PodSummary({ row, object }: { row: PodRow; object: Loose | undefined }) {
+  const { t } = useTranslation('inspector');
+  const { spec, status } = object ?? {};
+  return (
+    <>
+      <PodTrack row={row} object={object} />
+      {status?.message !== undefined && (
+        <p>
+          <Explained message={status.message} />
+        </p>
+      )}
+      {row.node === '' && <WhyHere pod={row} />}
+      <Containers
+        pod={row}
+        object={object}
+        title={t('initContainers')}
+        specs={spec?.initContainers ?? []}
+        statuses={status?.initContainerStatuses ?? []}
+      />
+      <Containers
+        pod={row}
+        object={object}
+        title={t('containers')}
+        specs={spec?.containers ?? []}
+        statuses={status?.containerStatuses ?? []}
+      />
+      {row.node !== '' && row.class !== 'failed' && <WhyHere pod={row} />}
+      <Facts
+        facts={[
+          ['podIP', row.ip || '–', 'mono'],
+          ['QoS', status?.qosClass ?? '–'],
+          ['restartPolicy', spec?.restartPolicy ?? '–'],
+          ['serviceAccount', spec?.serviceAccountName ?? '–'],
+          ['priority', spec?.priority ?? 0],
+        ]}
+      />
+    </>
+  );
+}

@@ -1,0 +1,45 @@
+import { Minus, Plus } from 'lucide-react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ObjectRow } from '../../../protocol/rows.ts';
+import { scale } from '../../base/session/actions.ts';
+
+const SCALABLE = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
+
+/** Changes a workload's number of replicas by one. An owner would undo it, so owned ones have none. */
+export function Replicas({ row }: { row: ObjectRow }) {
+  const { t } = useTranslation('inspector');
+  // At Story pace the answer takes seconds; further presses count on from the requested number.
+  const [requested, setRequested] = useState<number>();
+  if (!SCALABLE.has(row.kind) || row.owner !== '') return null;
+  const count = requested ?? row.wanted;
+  const request = (replicas: number): void => {
+    setRequested(replicas);
+    void scale(row, replicas).finally(() => setRequested((n) => (n === replicas ? undefined : n)));
+  };
+  return (
+    <fieldset className="subject-actions replicas" aria-label={t('replicas')}>
+      <span className="grow">{t('replicas')}</span>
+      <button
+        type="button"
+        className="btn"
+        data-id="action/scale/down"
+        aria-label={t('replicas.fewer')}
+        disabled={count === 0}
+        onClick={() => request(count - 1)}
+      >
+        <Minus size={14} aria-hidden />
+      </button>
+      <output>{count}</output>
+      <button
+        type="button"
+        className="btn"
+        data-id="action/scale/up"
+        aria-label={t('replicas.more')}
+        onClick={() => request(count + 1)}
+      >
+        <Plus size={14} aria-hidden />
+      </button>
+    </fieldset>
+  );
+}

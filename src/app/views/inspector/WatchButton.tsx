@@ -1,0 +1,19 @@
+import { Play } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { PodRow } from '../../../protocol/rows.ts';
+import { showScheduling } from '../../base/session/showScheduling.ts';
+
+/** Plays the scheduler's decision for a Pod on the map again. */
+export function WatchButton({ pod }: { pod: PodRow }) {
+  const { t } = useTranslation('inspector');
+  return (
+    <button
+      type="button"
+      className="btn"
+      data-id="button/watch-scheduling"
+      onClick={() => showScheduling(pod)}
+    >
+      <Play size={14} aria-hidden /> {t('why.watch')}
+    </button>
+  );
+}

@@ -1,0 +1,17 @@
+import type { WhySubject } from '../../../../protocol/answers.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { closeWhy, useWhy } from '../../../base/stores/whyStore.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { late } from '../../../base/kit/late.tsx';
+
+const WhyPanel = late<{ subject: WhySubject; onClose: () => void }>(
+  withTexts(['why'], async () => (await import('./WhyPanel.tsx')).WhyPanel),
+);
+
+/** The open table, loaded with its first use; nothing while none is open. */
+export function WhyOverlay() {
+  const subject = useWhy((s) => s.subject);
+  const hidden = useCausesHidden();
+  if (!subject || hidden) return null;
+  return <WhyPanel subject={subject} onClose={closeWhy} />;
+}

@@ -1,0 +1,25 @@
+import { ELECTION_SPAN_US } from '../../../../protocol/failover.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { session } from '../../../base/session/session.ts';
+import type { CueOf, Scene } from '../../../base/stores/Scene.ts';
+import type { Hop } from '../../../base/story/Hop.ts';
+
+const CODES = new Set(['work.Campaigns', 'work.NoQuorum', 'work.SteppedDown', 'work.Elected']);
+
+/** Loads the scene of the election that is under way at a time, or has just ended. */
+export async function loadElection(at: number): Promise<Scene | undefined> {
+  const [{ electionScene }, election] = await Promise.all([
+    withTexts(['election'], () => import('./electionScene.tsx'))(),
+    session.order({ ask: 'election', at }),
+  ]);
+  return election && electionScene(election);
+}
+
+/** Opens an election at its first hop. */
+export const electionCue: CueOf = (hop, story) => {
+  const follows = (first: Hop, later: Hop): boolean =>
+    CODES.has(first.code) && CODES.has(later.code) && later.at - first.at <= ELECTION_SPAN_US;
+  const isFirst = story.hops.find((h) => follows(h, hop))?.n === hop.n;
+  if (!isFirst) return undefined;
+  return { load: () => loadElection(hop.at), covers: (later) => follows(hop, later) };
+};

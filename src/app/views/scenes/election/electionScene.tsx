@@ -1,0 +1,42 @@
+import { useTranslation } from 'react-i18next';
+import type { Election } from '../../../../protocol/failover.ts';
+import type { Scene, SceneProps } from '../../../base/stores/Scene.ts';
+import { Stage } from '../stage/Stage.tsx';
+import type { ElectionBeat } from './electionBeats.ts';
+import { electionBeats, statesOf } from './electionBeats.ts';
+import { ElectionPicture } from './ElectionPicture.tsx';
+import { electionWords, tenths } from './electionWords.ts';
+
+function useFacts(election: Election, { members, timers, ballots }: ElectionBeat): string[][] {
+  const { t } = useTranslation('election');
+  const rows = members.map((m, i) => {
+    const timer = timers.find(({ member }) => member === i);
+    const votes = ballots.map(
+      (b) => `${members[b.candidate]!.machine}: ${t(`reply.${b.replies[i]}`)}`,
+    );
+    return [
+      m.machine,
+      statesOf(m)
+        .map((state) => t(`is.${state}`))
+        .join(', '),
+      timer ? t('seconds', { seconds: tenths(timer.to * election.tickUs) }) : '',
+      votes.join(', '),
+    ];
+  });
+  return [['member', 'role', 'timer', 'vote'].map((name) => t(`facts.${name}`)), ...rows];
+}
+
+/** Returns the scene of an election. */
+export function electionScene(election: Election): Scene {
+  const beats = electionBeats(election);
+  function Large({ beat }: SceneProps) {
+    const { t } = useTranslation('election');
+    const shown = beats[beat]!;
+    return (
+      <Stage label={t('label')} facts={useFacts(election, shown)}>
+        {(room) => <ElectionPicture key={beat} election={election} beat={shown} room={room} />}
+      </Stage>
+    );
+  }
+  return { kind: 'election', beats: beats.map((b) => electionWords(election, b)), Large };
+}

@@ -1,0 +1,22 @@
+import { quorumOf } from '../../../base/graph/componentMark.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { session } from '../../../base/session/session.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
+import type { Scene } from '../../../base/stores/Scene.ts';
+
+/** Returns the even number of members that the scene shows for a cluster of `members`. */
+export function evenFor(members: number): number {
+  return members % 2 === 0 && members <= 6 ? members : 4;
+}
+
+/** Loads the scene that compares an even number of members with the odd number below it. */
+export async function loadEven(
+  members = quorumOf(readCluster().components).members,
+): Promise<Scene> {
+  const even = evenFor(members);
+  const [{ evenScene }, runs] = await Promise.all([
+    withTexts(['even'], () => import('./evenScene.tsx'))(),
+    session.order({ ask: 'losses', even }),
+  ]);
+  return evenScene(runs);
+}

@@ -1,0 +1,25 @@
+import { TAKEOVER_SPAN_US } from '../../../../protocol/failover.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { session } from '../../../base/session/session.ts';
+import type { CueOf, Scene } from '../../../base/stores/Scene.ts';
+import type { Hop } from '../../../base/story/Hop.ts';
+
+const CODE = 'work.BecameLeader';
+
+/** Loads the scene of the takeover at a time. If the other Lease moves too, it is the scheduler's. */
+export async function loadLease(at: number): Promise<Scene | undefined> {
+  const [{ leaseScene }, [takeover, other]] = await Promise.all([
+    withTexts(['lease'], () => import('./leaseScene.tsx'))(),
+    session.order({ ask: 'takeovers', at }),
+  ]);
+  return takeover && leaseScene(takeover, other);
+}
+
+/** Opens a takeover at its hop; a second one soon after it has no scene of its own. */
+export const leaseCue: CueOf = (hop, story) => {
+  const follows = (first: Hop, later: Hop): boolean =>
+    first.code === CODE && later.code === CODE && later.at - first.at <= TAKEOVER_SPAN_US;
+  const isFirst = story.hops.find((h) => follows(h, hop))?.n === hop.n;
+  if (!isFirst) return undefined;
+  return { load: () => loadLease(hop.at), covers: (later) => follows(hop, later) };
+};

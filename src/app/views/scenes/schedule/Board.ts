@@ -1,0 +1,53 @@
+import type { CSSProperties } from 'react';
+import type { Box } from '../../../base/graph/layout.ts';
+
+/** From this number of nodes on, they are grouped by reason. */
+export const GROUPED_NODES_MIN = 10;
+/** The number of nodes that then get bars. */
+export const BEST = 3;
+
+/** A position in the board's pixels. */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** A node's card. */
+export interface Card {
+  readonly box: Box;
+  /** The area for pictures and bars. The verdict or total is written above its right end. */
+  readonly body: Box;
+  /** Where a single Pod lands. */
+  readonly berth: Point;
+  /** Where the API line enters the node. */
+  readonly kubelet: Point;
+  /** The stations on its upper edge, which an outline leaves free. */
+  readonly ports: readonly Box[];
+}
+
+/** The geometry on which the scene is drawn: that of the map, or its own in a presentation. */
+export interface Board {
+  readonly width: number;
+  /** The font size, which is the unit of all drawings. */
+  readonly em: number;
+  readonly cards: ReadonlyMap<string, Card>;
+  /** Where the scheduler's machine joins the API line. */
+  readonly junction: Point;
+  /** SVG path from the scheduler to the junction. */
+  readonly way: string;
+}
+
+/** Returns the style that puts an element on a box. */
+export function onBox({ x, y, w, h }: Box): CSSProperties {
+  return { left: x, top: y, width: w, height: h };
+}
+
+/** Returns the middle of a box. */
+export function middleOf({ x, y, w, h }: Box): Point {
+  return { x: x + w / 2, y: y + h / 2 };
+}
+
+/** Returns custom properties as a style. */
+export function variables(values: Readonly<Record<string, string | number>>): CSSProperties {
+  return Object.fromEntries(Object.entries(values).map(([name, v]) => [`--${name}`, v]));
+}

@@ -1,0 +1,48 @@
+import type { PodRef } from '../../../../engine/scheduler/why/Finding.ts';
+import { podLabel } from '../../../base/graph/podLabel.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
+import { workloadName, workloadNamed } from '../../../base/stores/workloads.ts';
+import { namespaceIn, podName } from './podName.ts';
+
+const NAME_MAX = 13;
+const CARD_NAME_MAX = 11;
+
+function workloadOf(pod: PodRef): string {
+  return workloadName({ name: podName(pod), owner: pod.owner }, readCluster().objects);
+}
+
+/** The chip of a Pod's workload. */
+export function PodChip({ pod }: { pod: PodRef }) {
+  const { letter, hue } = workloadNamed(namespaceIn(pod), workloadOf(pod));
+  return <WorkloadChip letter={letter} hue={hue} />;
+}
+
+/** A Pod within a line: its chip and its name. */
+export function PodTag({ pod }: { pod: PodRef }) {
+  return (
+    <span className="sched-pod-tag">
+      <PodChip pod={pod} />
+      <b>{podName(pod, NAME_MAX)}</b>
+    </span>
+  );
+}
+
+/** The Pod that is being scheduled; `count` Pods share the card. */
+export function PodCard({ pod, count = 1 }: { pod: PodRef; count?: number }) {
+  const [stem, end] = podLabel(podName(pod), workloadOf(pod), CARD_NAME_MAX);
+  return (
+    <span className="sched-pod" data-id="schedule/pod">
+      <PodChip pod={pod} />
+      <span>
+        <span className="name">
+          <b>{stem}</b>
+          {end}
+        </span>
+        <small>Pending</small>
+      </span>
+      {count > 1 ? <strong>× {count}</strong> : <Mark name="pending" />}
+    </span>
+  );
+}

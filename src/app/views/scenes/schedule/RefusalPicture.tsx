@@ -1,0 +1,129 @@
+import type { LucideIcon } from 'lucide-react';
+import { Hand, HardDrive, Link, Lock, Pin, Plug, Tag, Unlink } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Amounts, PodRef } from '../../../../engine/scheduler/why/Finding.ts';
+import { isSystem } from '../../../base/stores/isSystem.ts';
+import { namespaceIn } from './podName.ts';
+import { PodChip, PodTag } from './PodTag.tsx';
+import { RoomTray } from './RoomTray.tsx';
+import type { Refusal } from './Stamp.tsx';
+import { shortTaint } from './Stamp.tsx';
+
+const SQUARES_MAX = 7;
+/** The sentences for the volume filters, by words of their reasons. */
+const VOLUME_REASONS = [
+  ['not found', 'missing'],
+  ['unbound', 'unbound'],
+  ['available persistent volumes', 'unbound'],
+  ['node affinity', 'elsewhere'],
+  ['volume zone', 'elsewhere'],
+  ['ReadWriteOncePod', 'used'],
+] as const;
+
+/** A label, taint, port or claim. One that is `missing` is dashed. */
+function Token(p: { icon: LucideIcon; text: string; missing?: boolean }) {
+  if (p.text === '') return null;
+  return (
+    <code className={p.missing ? 'sched-token missing' : 'sched-token'}>
+      <p.icon />
+      <span>{p.text}</span>
+    </code>
+  );
+}
+
+/** The matching Pods of a domain as squares, with the new one beyond the limit. */
+function Squares({ amounts: { taken, asks } }: { amounts: Amounts }) {
+  return (
+    <span className="sched-squares">
+      {taken > SQUARES_MAX && <b>{taken} ×</b>}
+      {Array.from({ length: taken > SQUARES_MAX ? 1 : taken }, (_, i) => (
+        <i key={i} />
+      ))}
+      {asks > 0 && <i className="excess" />}
+    </span>
+  );
+}
+
+function drawingOf({ finding }: Refusal, pod: PodRef): ReactNode {
+  const { kind, subject, amounts, pods: [other] = [] } = finding;
+  switch (kind) {
+    case 'taint':
+      return <Token icon={Hand} text={shortTaint(subject)} />;
+    case 'cordon':
+      return <i className="sched-barrier" />;
+    case 'selector':
+    case 'nodeAffinity':
+    case 'spreadLabel':
+      return <Token icon={Tag} text={subject} missing />;
+    case 'podAffinity':
+    case 'antiAffinity':
+    case 'repelled':
+      return (
+        <>
+          <PodChip pod={pod} />
+          {kind === 'podAffinity' ? <Link /> : <Unlink />}
+          {other ? (
+            <PodTag pod={other} />
+          ) : (
+            <Token icon={Tag} text={subject} missing={kind === 'podAffinity'} />
+          )}
+        </>
+      );
+    case 'spread':
+      return amounts && <Squares amounts={amounts} />;
+    case 'port':
+      return <Token icon={Plug} text={subject} />;
+    case 'volume':
+      return <Token icon={HardDrive} text={subject} missing />;
+    case 'pinned':
+      return <Token icon={Pin} text={subject} />;
+    case 'gate':
+      return <Token icon={Lock} text={subject} />;
+    default:
+      return null;
+  }
+}
+
+/** Returns the key of the sentence under a picture; undefined if the plugin's own words are shown. */
+function sentenceOf({ finding: { kind, actual, amounts }, status }: Refusal): string | undefined {
+  if (kind === 'other' || kind === 'resources' || (kind === 'spread' && !amounts)) return undefined;
+  if (kind === 'volume') {
+    const known = VOLUME_REASONS.find(([words]) => status.reasons[0]?.includes(words));
+    return known && `lacks.volume.${known[1]}`;
+  }
+  return actual !== undefined && kind !== 'spread' ? 'lacks.value' : `lacks.${kind}`;
+}
+
+/** A small picture of what a node lacks, with one line of words. */
+export function RefusalPicture({ refusal, pod }: { refusal: Refusal; pod: PodRef }) {
+  const { t } = useTranslation('schedule');
+  const { kind, subject, actual, amounts, pods = [] } = refusal.finding;
+  const { reasons } = refusal.status;
+  const drawing = drawingOf(refusal, pod);
+  const key = sentenceOf(refusal);
+  const holds = (p: PodRef): boolean =>
+    kind === 'port' || (kind === 'resources' && !isSystem(namespaceIn(p)));
+  const [holder, ...others] = pods.filter(holds);
+  return (
+    <>
+      {drawing && <div className="sched-drawing">{drawing}</div>}
+      {kind === 'resources' && amounts && <RoomTray resource={subject} amounts={amounts} />}
+      {key && <p className="sched-line">{t(key, { actual, most: amounts?.has })}</p>}
+      {!key && kind !== 'resources' && <code className="sched-reason">{reasons.join(', ')}</code>}
+      {kind === 'resources' && reasons.length > 1 && (
+        <code className="sched-reason">+ {reasons.slice(1).join(', ')}</code>
+      )}
+      {holder && (
+        <p className="sched-line extra">
+          {t('takenBy')} <PodTag pod={holder} />
+          {others
+            .filter((p) => p.owner === '' || p.owner !== holder.owner)
+            .map((p) => (
+              <PodChip key={p.key} pod={p} />
+            ))}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,121 @@
+import type { Beat } from '../../../base/stores/Scene.ts';
+import type { HopParams } from '../../../base/story/Hop.ts';
+import { amountText, resourceName } from './amountText.ts';
+import type { NodeResult, Picture } from './Picture.ts';
+import { groupsOf, isReserved, shortfall } from './Picture.ts';
+import { podName } from './podName.ts';
+import type { Show, Step } from './Show.ts';
+
+const MS: Readonly<Record<Step, number>> = {
+  filter: 2800,
+  score: 2200,
+  choose: 2000,
+  bind: 2500,
+  second: 3200,
+  rest: 2200,
+  pending: 3200,
+  preempt: 3600,
+};
+const NAME_MAX = 22;
+
+/** A caption's key and its parameters. */
+type Sentence = readonly [key: string, params?: HopParams];
+
+/** Returns the most frequent sort of refusal, on the workers if any of them is refused. */
+function mainReason(picture: Picture): string {
+  const refused = groupsOf(picture).flatMap((g) => (g.nodes[0]!.refusal ? [g.nodes[0]!] : []));
+  const node = refused.find((n) => !n.controlPlane) ?? refused[0];
+  const finding = node?.refusal?.finding;
+  if (!finding) return 'other';
+  return isReserved(finding) ? 'reserved' : finding.kind;
+}
+
+function filterSentence(picture: Picture): Sentence {
+  const { nodes, ranked } = picture;
+  const count = (verdict: NodeResult['verdict']) =>
+    nodes.filter((n) => n.verdict === verdict).length;
+  const [out, unseen] = [count('refused'), count('unseen')];
+  if (unseen > 0) return ['filter.enough', { count: ranked.length, unseen }];
+  if (out === 0) return ['filter.all', { count: nodes.length }];
+  return ['filter', { out, nodes: nodes.length, kind: mainReason(picture) }];
+}
+
+function chooseSentence({ ranked: [winner, next], tied }: Picture): Sentence {
+  const total = winner?.total ?? 0;
+  if (tied.length > 0) return ['choose.tie', { total }];
+  return ['choose', { total, other: next?.name ?? '', by: total - (next?.total ?? 0) }];
+}
+
+function bindSentence({ winner, tied }: Picture): Sentence {
+  if (winner?.total === undefined) return ['bind.only'];
+  return [tied.length > 0 ? 'bind.drawn' : 'bind'];
+}
+
+/** Names spreading only if it gave the first Pod's node fewer points than the winner. */
+function secondSentence(first: Picture, { nodes, winner }: Picture): Sentence {
+  const spread = (n: NodeResult | undefined): number =>
+    n?.bars.find((bar) => bar.plugin === 'PodTopologySpread')?.points ?? 0;
+  const used = nodes.find((n) => n.name === first.winner?.name);
+  const spreads = used?.verdict === 'fits' && spread(used) < spread(winner);
+  return [spreads ? 'second.spread' : 'second', { next: winner?.name ?? '' }];
+}
+
+function pendingSentence({ first, waiting: count, fixes: [fix] }: Show): Sentence {
+  const kind = mainReason(first);
+  if (kind === 'gate') return ['gated'];
+  const finding = first.nodes.find((n) => n.name === fix?.node)?.refusal?.finding;
+  if (!fix || finding?.subject !== fix.change.what || shortfall(finding) <= 0)
+    return ['pending', { count, kind }];
+  const short = amountText(finding.subject, shortfall(finding));
+  const params = { count, short, name: resourceName(finding.subject) };
+  const equal = first.nodes.filter(
+    ({ refusal }) =>
+      refusal?.finding.subject === finding.subject &&
+      shortfall(refusal.finding) === shortfall(finding),
+  );
+  if (equal.length > 1) return ['pending.equal', { ...params, nodes: equal.length }];
+  return ['pending.short', { ...params, node: fix.node }];
+}
+
+function sentenceOf(show: Show, step: Step): Sentence {
+  const { first, second = first, flights } = show;
+  switch (step) {
+    case 'filter':
+      return filterSentence(first);
+    case 'score':
+      return ['score', { count: first.ranked.length }];
+    case 'choose':
+      return chooseSentence(first);
+    case 'bind':
+      return bindSentence(first);
+    case 'second':
+      return secondSentence(first, second);
+    case 'rest': {
+      const { pod, node } = flights[0]!;
+      const params = { count: flights.length, pod: podName(pod, NAME_MAX), node };
+      return [flights.length === 1 ? 'rest.single' : 'rest', params];
+    }
+    case 'pending':
+      return pendingSentence(show);
+    case 'preempt': {
+      const { name, victims } = first.nodes.find((n) => n.victims.length > 0)!;
+      return ['preempt', { node: name, count: victims.length }];
+    }
+  }
+}
+
+/** Returns the name, caption and duration of each step. */
+export function beatsOf(show: Show): readonly Beat[] {
+  const { pod, winner } = show.first;
+  const common = { pod: podName(pod, NAME_MAX), node: winner?.name ?? '' };
+  return show.steps.map((step) => {
+    const [key, params] = sentenceOf(show, step);
+    return {
+      name: `schedule:step.${step}`,
+      caption: `schedule:say.${key}`,
+      params: { ...common, ...params },
+      ms: MS[step],
+      ...(!winner && { result: 'waiting' as const }),
+    };
+  });
+}

@@ -1,0 +1,54 @@
+import i18next from 'i18next';
+import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
+import { loadTexts } from '../../../base/i18n/loadTexts.ts';
+import { session } from '../../../base/session/session.ts';
+import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import { useLectureMode } from '../../../base/stores/lectureMode.ts';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import type { Scene } from '../../../base/stores/Scene.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { openWhy } from '../../../base/stores/whyStore.ts';
+import { beatsOf } from './beatsOf.ts';
+import { GROUPED_NODES_MIN } from './Board.ts';
+import { Large } from './Large.tsx';
+import { OnMap } from './OnMap.tsx';
+import './schedule.css';
+import './pictures.css';
+import './grouped.css';
+import { showOf } from './Show.ts';
+
+/** Asks the worker for a decision and returns its scene; undefined if there is no decision. */
+export async function loadScene(
+  question: SchedulingQuestion,
+  brief: boolean,
+): Promise<Scene | undefined> {
+  const [answer] = await Promise.all([
+    session.order({ ask: 'scheduling', ...question }),
+    loadTexts(i18next.language, ['schedule']),
+  ]);
+  if (!answer || answer.first.nodes.length === 0) return undefined;
+  // In a lesson or an exam a fix would solve the learner's task, and a lecture would lose its place.
+  const withFixes = !useLessonOpen.getState() && useLectureMode.getState() !== 'script';
+  const show = showOf(answer, { brief, withFixes });
+  const { key } = question;
+  const { uid } = answer.first;
+  const openTable = (): void => {
+    useView.getState().select(uid);
+    openWhy({ key }, key);
+  };
+  // The page has only some rows of a large cluster.
+  const waits = ({ pods, large }: ClusterView): boolean => {
+    const row = pods.get(uid);
+    return row ? row.node === '' : large;
+  };
+  return {
+    kind: 'schedule',
+    beats: beatsOf(show),
+    Large: ({ beat }) => <Large show={show} step={show.steps[beat]!} />,
+    ...(show.first.nodes.length < GROUPED_NODES_MIN && {
+      OnMap: ({ beat, l }) => <OnMap show={show} step={show.steps[beat]!} l={l} />,
+    }),
+    ...(!show.first.winner && { staysWhile: waits }),
+    link: { text: 'schedule:table', act: openTable },
+  };
+}

@@ -1,0 +1,54 @@
+import { BATCH_US } from '../../../../protocol/scheduling.ts';
+import { loadScheduling } from '../../../base/session/showScheduling.ts';
+import { isSystem } from '../../../base/stores/isSystem.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import type { CueOf } from '../../../base/stores/Scene.ts';
+import { binaryOf } from '../../../base/story/actors.ts';
+import type { Hop } from '../../../base/story/Hop.ts';
+import { fullName, objectRef } from '../../../base/story/objectKey.ts';
+
+/** The hops from a decision to the kubelet, which the Pod's flight shows. */
+const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);
+
+/** Further workloads of a story get their nodes without a scene. */
+const SCENES_MAX = 5;
+
+function isRefusal({ code, params }: Hop): boolean {
+  return code === 'event' && params['reason'] === 'FailedScheduling';
+}
+
+/** Returns the key of the user's Pod that a hop places or refuses, or ''. */
+function podOf(hop: Hop): string {
+  if (hop.code !== 'work.Decided' && !isRefusal(hop)) return '';
+  // An event's name is that of its object with a suffix.
+  const event = String(hop.params['event']).replace(/\.\w+$/, '');
+  const pod = objectRef(isRefusal(hop) ? event : `pods/${hop.object}`);
+  return isSystem(pod.namespace) ? '' : fullName(pod);
+}
+
+function isFlight({ code, params }: Hop): boolean {
+  return FLIGHT.has(code) || (code === 'storeAgain' && params['kind'] === 'Pod');
+}
+
+function repeats(refusal: Hop, later: Hop): boolean {
+  if (isRefusal(later)) return later.params['message'] === refusal.params['message'];
+  return later.code === 'request.status' && binaryOf(later.from) === 'kube-scheduler';
+}
+
+/** Opens the scheduling scene for a decision. Only the first Pod that a story places gets every beat. */
+export const scheduleCue: CueOf = (hop, story) => {
+  const key = podOf(hop);
+  if (key === '' || useCausesHidden.getState()) return undefined;
+  const { at, root } = hop;
+  const placed = !isRefusal(hop);
+  const decisions = story.hops.filter((h) => h.code === 'work.Decided' && podOf(h) !== '');
+  if (decisions.findIndex((h) => h.n === hop.n) >= SCENES_MAX) return undefined;
+  const [first] = decisions;
+  return {
+    load: () => loadScheduling({ key, hopAt: at }, placed && first?.n !== hop.n),
+    covers: (later) =>
+      later.root === root &&
+      later.at - at < BATCH_US &&
+      (placed ? !later.failed && isFlight(later) : repeats(hop, later)),
+  };
+};

@@ -1,0 +1,29 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MapSwitch } from '../../base/kit/MapSwitch.tsx';
+import { LAB_VIEWS, useLab } from './labStore.ts';
+
+/** The lab's first row: the choice of its part, that part's controls, and the lab's size. */
+export function LabBar({ children }: { children: ReactNode }) {
+  const { t } = useTranslation('lab');
+  const { view, whole } = useLab();
+  return (
+    <div className="lab-bar fields">
+      <div className="seg" role="radiogroup" aria-label={t('view')}>
+        {LAB_VIEWS.map((v) => (
+          <label key={v} className={v === view ? 'on' : ''} data-id={`lab/${v}`}>
+            <input
+              type="radio"
+              name="lab"
+              checked={v === view}
+              onChange={() => useLab.setState({ view: v })}
+            />
+            {t(`view.${v}`)}
+          </label>
+        ))}
+      </div>
+      <div className="lab-controls">{children}</div>
+      <MapSwitch whole={whole} onChange={(w) => useLab.setState({ whole: w })} />
+    </div>
+  );
+}

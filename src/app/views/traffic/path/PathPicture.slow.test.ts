@@ -1,0 +1,437 @@
+import i18next from 'i18next';
+import { describe, expect, it } from 'vitest';
+import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
+import { controlPlaneMachine } from '../../../../engine/api/machines.ts';
+import { openPreset } from '../../../../engine/preset/openPreset.ts';
+import { SECOND } from '../../../../engine/sim/time.ts';
+import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import type { Shape } from '../../../../testing/pathMarkup.ts';
+import { drawPath, find, hasClass, labelFaults, textsOf } from '../../../../testing/pathMarkup.ts';
+import { PathWorld } from '../../../../testing/PathWorld.ts';
+import { restingPath } from '../../../../worker/answers/path/pathSetting.ts';
+import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
+import { runHash } from '../../../../worker/presetLimits.ts';
+import { Drawing } from './drawing.ts';
+import { ruleSpots } from './ruleSpots.ts';
+import type { StepKind } from './steps.ts';
+import { stepsOf } from './steps.ts';
+import { NO_TALLY, tallied } from './tally.ts';
+
+const MODES = ['iptables', 'nftables', 'ipvs', 'userspace'] as const;
+const CLIENT: TrafficFrom = { at: 'pod', name: 'default/client' };
+const OUTSIDE: TrafficFrom = { at: 'outside' };
+const LONG = 'payment-gateway-with-a-very-long-name-for-a-service';
+
+function captionsOf(request: RequestPath, later = false): readonly string[] {
+  return stepsOf(request, later).map((s) => s.caption);
+}
+
+/** Draws a request at the last step of a kind, after checking the labels of all its beats. */
+function drawn(request: RequestPath, kind?: StepKind, later = false): Shape {
+  const steps = stepsOf(request, later);
+  const at = (beat: number): Shape => drawPath({ setting: request.setting, request, beat, later });
+  for (const language of ['ko', 'en']) {
+    void i18next.changeLanguage(language);
+    expect([...new Set(steps.flatMap((_, beat) => labelFaults(at(beat))))]).toEqual([]);
+  }
+  const beat = steps.findLastIndex((s) => s.kind === (kind ?? s.kind));
+  expect(beat).toBeGreaterThanOrEqual(0);
+  return at(beat);
+}
+
+function hitOf(picture: Shape, part: string): readonly string[] {
+  return find(picture, part).flatMap((s) => (hasClass(s, 'hit') ? textsOf(s, 'text') : []));
+}
+
+function caseWorld(mode: (typeof MODES)[number]): PathWorld {
+  const w = new PathWorld(4);
+  w.mode(mode);
+  w.pod('client', 1);
+  w.pod('jailed', 1);
+  w.pod(`${LONG}-client`, 2);
+  w.service('web', [1, 2, 3], { type: 'LoadBalancer' });
+  w.service('near', [1, 2, 3], { type: 'LoadBalancer', externalTrafficPolicy: 'Local' });
+  w.service('far', [2, 3], { type: 'NodePort', externalTrafficPolicy: 'Local' });
+  w.service('one', [1]);
+  w.service('none', []);
+  w.service('sticky', [1, 2, 3], { sessionAffinity: 'ClientIP' });
+  w.service('headless', [1, 2, 3], { clusterIP: 'None' });
+  w.service('walled', [1, 2, 3]);
+  w.service('broken', [1, 3]);
+  w.pod('broken-closed', 2, 'broken');
+  w.service('sick', []);
+  w.pod('sick-0', 2, 'sick', 'fails');
+  w.service(
+    'many',
+    Array.from({ length: 40 }, (_, i) => 1 + (i % 3)),
+  );
+  w.service(LONG, [1, 3, 3], {
+    clusterIP: '10.111.222.233',
+    ports: [{ port: 18_080, targetPort: 80 }],
+  });
+  w.deny('walled', 'Ingress');
+  w.deny('jailed', 'Egress');
+  w.run(40);
+  return w;
+}
+
+describe.each(MODES)('the cases in the mode %s', (mode) => {
+  let world: PathWorld | undefined;
+  const w = (): PathWorld => {
+    world ??= caseWorld(mode);
+    return world;
+  };
+  const proxied = mode === 'userspace';
+  const call = (host: string, from: TrafficFrom = CLIENT) => w().curl(from, `http://${host}`);
+  const until = (
+    host: string,
+    wanted: (r: RequestPath) => boolean,
+    from: TrafficFrom = CLIENT,
+  ): RequestPath => {
+    for (let i = 0; i < 30; i++) {
+      const request = call(host, from);
+      if (wanted(request)) return request;
+    }
+    throw new Error(`no such request to ${host}`);
+  };
+  const fromOutside = (service: string, by: 'NodePort' | 'LoadBalancer'): string =>
+    restingPath(w().cluster, { from: OUTSIDE, service: `default/${service}`, by })!.service.address;
+
+  it('[WO50] a new connection; the resting picture has the same rules, and asking changes nothing', () => {
+    const request = until('web', (r) => r.answeredBy === 1);
+    const hash = runHash(w().cluster);
+    expect(restingPath(w().cluster, { from: CLIENT, service: 'default/web' })).toEqual(
+      request.setting,
+    );
+    expect(runHash(w().cluster)).toBe(hash);
+    expect(labelFaults(drawPath({ setting: request.setting }))).toEqual([]);
+    const picture = drawn(request);
+    expect(textsOf(picture, 'client')).toEqual(['C client 200 OK']);
+    expect(textsOf(picture, 'plate')).toEqual([
+      `W Service web ClusterIP ${request.setting.service.address}`,
+    ]);
+    expect(textsOf(picture, 'flag')).toEqual([
+      `from ${request.setting.backends[1]!.address} ${request.setting.service.address}`,
+    ]);
+    expect(find(picture, 'li')).toHaveLength(6);
+    expect(find(picture, 'svg')[0]!.attributes['aria-label']).toBe(textsOf(picture, 'li')[5]);
+  });
+
+  it('a second packet takes the connection’s entry and meets no rule', () => {
+    const request = call('web');
+    const picture = drawn(request, 'track', true);
+    expect(stepsOf(request, true).map((s) => s.kind)).toEqual(['send', 'track', 'arrive', 'reply']);
+    expect([...find(picture, 'matched'), ...find(picture, 'passed')]).toEqual([]);
+    const { dst, dport } = w().flights(request.root, 'GET /')[0]!.packet;
+    expect(textsOf(picture, 'flag')[0]).toContain(`${dst}:${dport}`);
+  });
+
+  it('a backend refuses: only userspace tries another', () => {
+    const request = until('broken', (r) => (r.dials[0] ?? r.first).end === 'refused');
+    const picture = drawn(request);
+    expect(captionsOf(request).slice(proxied ? -4 : -2)).toEqual(
+      proxied
+        ? ['miss.refused', 'bounce', 'arrive.retry', 'reply.userspace']
+        : ['miss.refused', 'fail.refused'],
+    );
+    expect(textsOf(picture, 'client')[0]).toContain(proxied ? '200 OK' : 'Connection refused');
+    expect(textsOf(picture, 'backend').filter((t) => t.includes('refuses'))).toHaveLength(1);
+    expect([find(picture, 'slot-failed').length, find(picture, 'slot').length]).toEqual([
+      1,
+      Number(proxied),
+    ]);
+  });
+
+  it.each(['NodePort', 'LoadBalancer'] as const)(
+    'from outside by %s: Cluster hides the client',
+    (by) => {
+      const request = call(fromOutside('web', by), OUTSIDE);
+      const picture = drawn(request, 'arrive');
+      expect(textsOf(picture, 'plate')[0]).toContain(by);
+      expect(find(picture, 'SNAT')).toHaveLength(proxied ? 0 : 1);
+      const { src } = w().flights(request.root, 'SYN').at(-1)!.packet;
+      expect(src).not.toBe(request.setting.client.ip);
+      expect(textsOf(picture, 'li').join().includes('on the Pod network')).toBe(
+        !proxied && src !== request.setting.node.ip,
+      );
+      expect(textsOf(picture, 'backend').join()).toContain(`sees ${src}`);
+    },
+  );
+
+  it.each(['NodePort', 'LoadBalancer'] as const)(
+    'from outside by %s: Local keeps its address',
+    (by) => {
+      const request = call(fromOutside('near', by), OUTSIDE);
+      const picture = drawn(request, 'arrive');
+      expect(captionsOf(request)).toContain(proxied ? 'arrive.ignored' : 'pick.local');
+      expect(find(picture, 'SNAT')).toEqual([]);
+      expect(find(picture, 'backend').filter((b) => hasClass(b, 'unused'))).toHaveLength(
+        proxied ? 0 : 2,
+      );
+      expect(textsOf(picture, 'backend').join().includes('sees 198.51.100.10')).toBe(!proxied);
+    },
+  );
+
+  it('Local without a Pod on the node', () => {
+    const request = call(fromOutside('far', 'NodePort'), OUTSIDE);
+    drawn(request);
+    expect(captionsOf(request)).toContain(
+      { userspace: 'arrive.ignored', ipvs: 'arrive.fallback' }[mode as string] ?? 'stop.noLocal',
+    );
+  });
+
+  it('session affinity', () => {
+    const [first, second] = [call('sticky'), call('sticky')];
+    expect(second.answeredBy).toBe(first.answeredBy);
+    expect(first.sticky).toBe(mode === 'ipvs' || proxied);
+    expect(captionsOf(second)).toContain('pick.sticky');
+    expect(find(drawn(second, 'pick'), 'rolls')).toEqual([]);
+  });
+
+  it('a NetworkPolicy at ingress ends in a timeout, except through kube-proxy', () => {
+    const request = until('walled', (r) => (r.dials[0] ?? r.first).end === 'ingress');
+    const picture = drawn(request);
+    expect(captionsOf(request).at(-2)).toBe(proxied ? 'arrive.own' : 'miss.ingress');
+    expect(textsOf(picture, 'client')[0]).toContain(proxied ? '200 OK' : 'Timed out');
+    expect(find(picture, 'path-wall')).toHaveLength(Math.max(1, request.dials.length - 1));
+    expect(textsOf(picture, 'text')).toContain('NetworkPolicy walled-deny');
+  });
+
+  it('a NetworkPolicy at egress, which a packet to kube-proxy does not meet', () => {
+    const request = call('web', { at: 'pod', name: 'default/jailed' });
+    expect(find(drawn(request), 'path-wall')).toHaveLength(proxied ? 0 : 1);
+    expect(captionsOf(request).at(-2)).toBe(proxied ? 'arrive.second' : 'miss.egress');
+  });
+
+  it('a request without an answer yet is pending, and is not counted', () => {
+    const root = w().start(CLIENT, 'http://none:81');
+    w().run(0.5);
+    const [request] = requestPaths(w().cluster, root);
+    w().run(3);
+    drawn(request!);
+    expect(captionsOf(request!)).toContain('stop.noPort');
+    expect(request!.outcome).toBe(mode === 'nftables' || mode === 'ipvs' ? 'refused' : 'pending');
+    expect(tallied(NO_TALLY, request!).counts).toEqual({});
+  });
+
+  it('no endpoints', () => {
+    const request = call('none');
+    const picture = drawn(request);
+    expect(captionsOf(request)).toContain(proxied ? 'fail.noEndpoints' : 'stop.noEndpoints');
+    expect(textsOf(picture, 'text')).toContain('no endpoints');
+    expect(request.outcome).toBe(proxied ? 'closed' : 'refused');
+  });
+
+  it('a headless Service', () => {
+    const request = call('headless');
+    expect(captionsOf(request)).toEqual([
+      'send.Headless',
+      'track.direct',
+      'arrive.direct',
+      'reply.direct',
+    ]);
+    const picture = drawn(request);
+    expect(find(picture, 'backend')).toHaveLength(3);
+    expect(textsOf(picture, 'plate')[0]).toMatch(/DNS answer [\d.]+$/);
+    const setting = restingPath(w().cluster, { from: CLIENT, service: 'default/headless' })!;
+    expect(textsOf(drawPath({ setting }), 'plate')[0]).toContain('no ClusterIP');
+  });
+
+  it('40 endpoints: the local one, the picked one and a stack', () => {
+    const request = until(
+      'many',
+      (r) => r.setting.backends[r.answeredBy]!.node.name !== 'worker-1',
+    );
+    const picture = drawn(request, 'arrive');
+    const { name } = request.setting.backends[request.answeredBy]!;
+    expect(textsOf(picture, 'backend').slice(1)).toEqual([
+      expect.stringContaining(name),
+      expect.stringContaining('38 more'),
+    ]);
+    if (mode === 'iptables') expect(textsOf(picture, 'odds')[0]).toBe('1/40');
+    expect(textsOf(picture, 'text').includes(`${request.answeredBy} missed`)).toBe(
+      mode === 'iptables' && request.answeredBy > 1,
+    );
+    if (mode === 'ipvs') expect(find(picture, 'ticks')[0]!.attributes['pathLength']).toBe('40');
+  });
+
+  it('one endpoint, and two of which none is local', () => {
+    const one = call('one');
+    expect(captionsOf(one)).toContain('pick.only');
+    expect(find(drawn(one, 'arrive'), 'backend')).toHaveLength(1);
+    const texts = textsOf(drawn(call('far'), 'arrive'), 'text');
+    expect(texts).toEqual(expect.arrayContaining(['worker-1', 'worker-2', 'worker-3']));
+  });
+
+  it('a 5xx answer is a failure', () => {
+    const request = call('sick');
+    const picture = drawn(request);
+    expect(request).toMatchObject({ status: 503, ok: false, answeredBy: 0 });
+    expect([find(picture, 'slot-failed').length, find(picture, 'slot').length]).toEqual([1, 0]);
+  });
+
+  it('long names and addresses fit', () => {
+    drawn(call(`${LONG}:18080`, { at: 'pod', name: `default/${LONG}-client` }), 'arrive');
+  });
+
+  it('[WO50] twelve requests at once each get the Pod that answered them', () => {
+    const roots = Array.from({ length: 12 }, () => w().start(CLIENT, 'http://web'));
+    w().run(1);
+    const requests = roots.flatMap((root) => requestPaths(w().cluster, root));
+    const hosts = roots.map(
+      (root) => /Hostname: (\S+)/.exec(w().cluster.traffic.result(root)!.output.stdout)![1],
+    );
+    expect(requests.map((r) => r.setting.backends[r.answeredBy]!.name)).toEqual(hosts);
+    const tally = requests.reduce(tallied, NO_TALLY);
+    const request = requests.at(-1)!;
+    const picture = drawPath({ setting: request.setting, request, tally, beat: 'quick' });
+    const slots = find(picture, 'backend').map((card) => find(card, 'slot').length);
+    expect(slots.reduce((a, b) => a + b)).toBe(12);
+    if (proxied || mode === 'ipvs') expect(slots).toEqual([4, 4, 4]);
+  });
+
+  it('[WO50] curl and wget in a container, without their DNS packets', () => {
+    const command = ['sh', '-c', 'curl -s web; wget -qO- one'];
+    const path = '/api/v1/namespaces/default/pods/client/exec';
+    const headers = { upgrade: 'websocket' };
+    const { root } = w().cluster.kubectl.ask({ method: 'POST', path, query: { command }, headers });
+    const requests = requestPaths(w().cluster, root);
+    expect(requests.map((r) => [r.setting.client.name, r.setting.service.name, r.answer])).toEqual([
+      ['client', 'web', '200 OK'],
+      ['client', 'one', '200 OK'],
+    ]);
+  });
+
+  if (mode !== 'ipvs') return;
+  it.each(['lc', 'sh', 'mh'] as const)('the scheduler %s', (scheduler) => {
+    w().mode('ipvs', scheduler);
+    const request = call('web');
+    expect(captionsOf(request)).toContain(scheduler === 'lc' ? 'pick.least' : `pick.${scheduler}`);
+    expect(textsOf(drawn(request, 'pick'), 'text')).toContain(scheduler);
+  });
+});
+
+describe.each(MODES)('random Services and clients in the mode %s', (mode) => {
+  it('[WO50] are drawn as their hops were recorded', () => {
+    const w = new PathWorld(11 + MODES.indexOf(mode));
+    const draw = (n: number): number => w.cluster.sim.prng.int(n);
+    const names = Array.from({ length: 8 }, (_, i) => `${'azk'[draw(3)]}-${i}`);
+    for (const name of names)
+      w.service(
+        name,
+        Array.from({ length: 1 + draw(6) }, () => 1 + draw(3)),
+      );
+    for (const worker of [1, 2, 3]) w.pod(`client-${worker}`, worker);
+    w.run(20);
+    w.mode(mode);
+    for (let i = 0; i < 24; i++) {
+      const n = 1 + draw(3);
+      const from: TrafficFrom =
+        draw(4) === 0
+          ? { at: 'node', name: `worker-${n}` }
+          : { at: 'pod', name: `default/client-${n}` };
+      const { address } = restingPath(w.cluster, {
+        from,
+        service: `default/${names[draw(8)]}`,
+      })!.service;
+      const request = w.curl(from, `http://${address}`);
+      const syns = w.flights(request.root, 'SYN');
+      const rules = syns[0]!.hops.flatMap((h) => h.rules);
+      const endpoint = `${syns.at(-1)!.packet.dst}:80`;
+      const picture =
+        i % 6 === 0
+          ? drawn(request, 'arrive')
+          : drawPath({ setting: request.setting, request, beat: 4 });
+      const [, host = ''] = /Hostname: (\S+)/.exec(
+        w.cluster.traffic.result(request.root)!.output.stdout,
+      )!;
+      const lit = find(picture, 'backend').filter((card) => find(card, 'lit').length > 0);
+      const [card = ''] = lit.flatMap((c) => textsOf(c, 'backend'));
+      const number = card.split(' ').at(-1)!;
+      expect(card).toContain(`${host} ${syns.at(-1)!.packet.dst} 1 `);
+      expect(textsOf(picture, 'flag')[0]).toContain(endpoint);
+      expect(textsOf(picture, 'plate')[0]).toContain(address);
+      const spots = ruleSpots(new Drawing({ setting: request.setting, request }));
+      const texts = spots.map((s) => s.rule.text);
+      if (mode === 'iptables') {
+        const rung = rules.find((r) => r.chain === 'KUBE-SERVICES')!;
+        const passed = textsOf(picture, 'passed').map((t) =>
+          Number(/(\d+) more/.exec(t)?.[1] ?? 1),
+        );
+        expect(passed.reduce((a, b) => a + b, 0)).toBe(rung.index);
+        expect(textsOf(picture, 'matched')[0]).toContain(address);
+        // The chain's first rule marks packets from outside the Pods' range.
+        const pick = rules.findLast((r) => r.chain.startsWith('KUBE-SVC-'))!;
+        expect(number).toBe(String(pick.index));
+        const target = pick.text.split(' ').at(-1)!;
+        expect(spots.find((s) => s.kind === 'exit' && s.name === number)!.rule.text).toContain(
+          target,
+        );
+      } else if (mode === 'nftables') {
+        const choices = rules
+          .find((r) => r.text.includes('numgen'))!
+          .text.matchAll(/(\d+) : (\S+) \./g);
+        const place = [...choices].find((m) => `${m[2]}:80` === endpoint)![1];
+        expect(find(picture, 'path-die')[0]!.attributes['data-face']).toBe(
+          String(Number(place) + 1),
+        );
+        expect(find(picture, 'full')).toHaveLength(request.setting.entries.length - 1);
+        expect(texts[0]).toContain(address.replace(':', ' . tcp . '));
+      } else if (mode === 'ipvs') {
+        expect(hitOf(picture, 'contact')).toEqual([number]);
+        expect(texts[0]).toContain(rules.find((r) => r.table === 'ipvs')!.text);
+        expect(texts).toContain(`-> ${endpoint}`);
+      } else {
+        expect(hitOf(picture, 'turn')).toEqual([number]);
+        const portal = rules.find((r) => r.chain.startsWith('KUBE-PORTALS-'))!;
+        const passed = textsOf(picture, 'passed').map((t) =>
+          Number(/(\d+) more/.exec(t)?.[1] ?? 1),
+        );
+        expect(passed.reduce((a, b) => a + b, 0)).toBe(portal.index);
+        expect(texts.at(-1)).toContain(String(syns[0]!.packet.dport));
+      }
+    }
+  });
+});
+
+it('[WO50] a ladder of thousands of Services has six rows, which add up to the recorded rule', () => {
+  const preset = { nodes: 30, pods: 2400, services: 2400 };
+  const c = openPreset({
+    seed: 4,
+    controlPlanes: [controlPlaneMachine(0)],
+    workers: [],
+    addons: true,
+    preset,
+  });
+  const { services } = c.kernels[1]!.kernel.state.source!;
+  const from = { at: 'node', name: 'worker-1' } as const;
+  for (const { metadata } of [services[1500]!, services.at(-1)!]) {
+    const setting = restingPath(c, { from, service: `${metadata!.namespace}/${metadata!.name}` })!;
+    const root = c.command({
+      do: 'traffic',
+      from,
+      command: ['curl', '-m1', setting.service.address],
+    });
+    c.sim.runUntil(c.sim.now + SECOND / 10);
+    const [request] = requestPaths(c, root);
+    const picture = drawn(request!, 'find');
+    const passed = textsOf(picture, 'passed').map((t) =>
+      Number(/([\d\s]+) more/.exec(t)?.[1]!.replace(/\s/g, '') ?? 1),
+    );
+    expect(setting.own).toBeGreaterThan(1000);
+    expect(passed.reduce((a, b) => a + b)).toBe(setting.own);
+    expect(find(picture, 'rung')).toHaveLength(6);
+  }
+});
+
+it('[WO50] rules that an earlier mode left behind are drawn as that mode, and replaced ones not at all', () => {
+  const w = new PathWorld(5);
+  w.service('web', [1, 2], { type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }] });
+  w.run(20);
+  w.mode('userspace');
+  const request = w.curl(OUTSIDE, `http://${w.cluster.machines[1]!.ip}:30080`);
+  expect(request.setting).toMatchObject({ mode: 'iptables', leftover: true });
+  expect(textsOf(drawn(request, 'find'), 'text')).toContain('rules left behind');
+  w.mode('nftables');
+  expect(requestPaths(w.cluster, request.root)).toEqual([]);
+});

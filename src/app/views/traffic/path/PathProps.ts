@@ -1,0 +1,22 @@
+import type { PathBackend, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
+import type { Tally } from './tally.ts';
+
+/** The input of `PathPicture`, which fills its positioned parent. */
+export interface PathProps {
+  /** Is drawn without a request. "writes rules" runs once whenever its `syncedAt` changes. */
+  readonly setting: PathSetting;
+  readonly request?: RequestPath | undefined;
+  /** An index of `beatsOf(request, later)`; `quick` plays all beats within `QUICK_MS`. */
+  readonly beat?: number | 'quick' | undefined;
+  /** Shows the connection's second packet instead of its first. */
+  readonly later?: boolean | undefined;
+  /** With or without `request`, which is counted when its packet arrives. */
+  readonly tally?: Tally | undefined;
+  /** Draws the picture faintly, without controls. */
+  readonly dimmed?: boolean | undefined;
+  readonly menus?:
+    | Partial<Record<'client' | 'service' | 'scheduler' | 'policy', () => readonly MenuEntry[]>>
+    | undefined;
+  readonly onBackend?: ((backend: PathBackend) => void) | undefined;
+}

@@ -1,0 +1,242 @@
+import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import type { Beat } from '../../../base/stores/Scene.ts';
+
+/** What a packet does in one step; each kind has its route in the picture. */
+export type StepKind =
+  | 'send'
+  | 'find'
+  | 'pick'
+  | 'dnat'
+  /** Into the userspace kube-proxy. */
+  | 'climb'
+  /** Past the rules: by the connection's entry, or to a Pod's own address. */
+  | 'track'
+  /** To a backend, which accepts it or not. */
+  | 'arrive'
+  | 'miss'
+  /** To the rule that rejects or drops it. */
+  | 'stop'
+  /** A refusal returns to kube-proxy. */
+  | 'bounce'
+  /** An answer or a failure returns to the client. */
+  | 'reply'
+  | 'fail'
+  | 'wait';
+
+/** One step of a request. */
+export interface Step {
+  readonly kind: StepKind;
+  /** A key of `path.json`. */
+  readonly caption: string;
+  /** The connection whose packet moves. */
+  readonly attempt: PathAttempt;
+  readonly result?: Beat['result'];
+}
+
+/** A hop travels, and then rests, ms. */
+export const TRAVEL_MS = 1200;
+const REST_MS = 800;
+
+/** The time of a whole request that is shown without captions, ms. */
+export const QUICK_MS = 600;
+
+/** Returns the IP of `IP:port`. */
+export function ipOf(address: string): string {
+  return address.replace(/:\d+$/, '');
+}
+
+/** Returns whether the node replaced the source address. */
+export function isMasqueraded({ sent, translated }: PathAttempt): boolean {
+  return ipOf(sent.from) !== ipOf(translated.from);
+}
+
+/** Returns the number of backends that the rules lead to. */
+export function eligibleCount({ backends }: PathSetting): number {
+  return backends.filter((b) => b.eligible).length;
+}
+
+function sendCaption({ client, service }: PathSetting): string {
+  if (service.by === 'Headless') return 'send.Headless';
+  if (service.by === 'NodePort') return client.at === 'outside' ? 'send.outside' : 'send.NodePort';
+  return service.by === 'ClusterIP' ? 'send.ClusterIP' : 'send.external';
+}
+
+function findCaption({ mode, own, service, leftover }: PathSetting): string {
+  if (own < 0) return mode === 'iptables' || mode === 'userspace' ? 'find.noRule' : 'find.noEntry';
+  if (leftover) return 'find.leftover';
+  return mode === 'iptables' && service.by === 'NodePort' ? 'find.nodePorts' : `find.${mode}`;
+}
+
+function pickCaption({ setting, sticky }: RequestPath, backend: number): string {
+  const { mode, scheduler, service } = setting;
+  const count = eligibleCount(setting);
+  if (count === 1) return service.local && mode !== 'userspace' ? 'pick.local' : 'pick.only';
+  if (sticky) return 'pick.sticky';
+  if (mode === 'ipvs') {
+    if (/^w?rr$/.test(scheduler)) return 'pick.turn';
+    return /^[sdm]h$/.test(scheduler) ? `pick.${scheduler}` : 'pick.least';
+  }
+  if (mode !== 'iptables') return `pick.${mode}`;
+  if (backend === 0) return 'pick.first';
+  if (backend >= count - 1) return 'pick.last';
+  return backend === 1 ? 'pick.second' : 'pick.later';
+}
+
+function dnatCaption({ node }: PathSetting, attempt: PathAttempt): string {
+  if (!isMasqueraded(attempt)) return 'dnat';
+  return ipOf(attempt.translated.from) === node.ip ? 'dnat.snat' : 'dnat.snatPods';
+}
+
+function arriveCaption({ setting, first, dials }: RequestPath): string {
+  const { service, client } = setting;
+  if (service.by === 'Headless') return 'arrive.direct';
+  const failed = dials.at(-2);
+  if (failed) {
+    const isOwn = setting.backends[dials.at(-1)!.backend]?.node.name === setting.node.name;
+    return failed.end === 'ingress' && isOwn ? 'arrive.own' : 'arrive.retry';
+  }
+  if (dials.length > 0) return service.local ? 'arrive.ignored' : 'arrive.second';
+  if (isMasqueraded(first)) return 'arrive.masqueraded';
+  if (client.at !== 'outside') return 'arrive';
+  const isLocal = setting.backends[first.backend]?.node.name === setting.node.name;
+  return isLocal ? 'arrive.kept' : 'arrive.fallback';
+}
+
+function stopCaption({ service, backends, node }: PathSetting, { end }: PathAttempt): string {
+  if (!service.hasPort) return 'stop.noPort';
+  if (end === 'lost') return 'stop.noRule';
+  if (backends.length === 0) return 'stop.noEndpoints';
+  return service.local && backends.every((b) => b.node.name !== node.name)
+    ? 'stop.noLocal'
+    : 'stop.rule';
+}
+
+/** Returns the step in which a packet reaches its backend, or does not. */
+function toBackend(r: RequestPath, attempt: PathAttempt, isRetry = false): Step {
+  if (attempt.end === 'accepted') return { kind: 'arrive', caption: arriveCaption(r), attempt };
+  const isDirect = attempt.end === 'egress' && r.setting.service.by === 'Headless';
+  const caption = isRetry ? 'miss.again' : `miss.${isDirect ? 'egressDirect' : attempt.end}`;
+  return { kind: 'miss', caption, attempt, result: 'failed' };
+}
+
+function replyCaption({ setting, dials, ok }: RequestPath): string {
+  if (!ok) return 'reply.error';
+  if (setting.service.by === 'Headless') return 'reply.direct';
+  if (dials.length > 0) return 'reply.userspace';
+  return setting.mode === 'ipvs' ? 'reply.ipvs' : 'reply';
+}
+
+/** Returns the last step: what the client gets. */
+function ending(r: RequestPath): Step {
+  const attempt = r.dials.at(-1) ?? r.first;
+  const connected = attempt.end === 'accepted' && attempt.backend >= 0;
+  const failed = (kind: StepKind, caption: string): Step => ({
+    kind,
+    caption,
+    attempt,
+    result: 'failed',
+  });
+  switch (r.outcome) {
+    case 'answered':
+      return { kind: 'reply', caption: replyCaption(r), attempt, result: r.ok ? 'good' : 'failed' };
+    case 'pending':
+      return { kind: 'wait', caption: 'wait.pending', attempt, result: 'waiting' };
+    case 'timeout':
+      return failed('wait', connected && r.laterTo ? 'wait.slow' : 'wait.timeout');
+    case 'closed':
+      if (connected) return failed('fail', 'fail.closed');
+      return failed('fail', r.dials.length > 0 ? 'fail.dials' : 'fail.noEndpoints');
+    case 'refused':
+      return failed('fail', attempt.backend < 0 ? 'fail.rejected' : 'fail.refused');
+    case 'unreachable':
+      return failed('fail', 'fail.unreachable');
+  }
+}
+
+function throughProxy(r: RequestPath): readonly Step[] {
+  const climb: Step = { kind: 'climb', caption: 'climb', attempt: r.first };
+  const [dial] = r.dials;
+  if (!dial) return [climb];
+  const tries = r.dials.flatMap((attempt, i): readonly Step[] => {
+    const step = toBackend(r, attempt, i > 0);
+    if (attempt.end !== 'refused' || i > 0) return [step];
+    return [step, { kind: 'bounce', caption: 'bounce', attempt, result: 'failed' }];
+  });
+  return [climb, { kind: 'pick', caption: pickCaption(r, dial.backend), attempt: dial }, ...tries];
+}
+
+function firstPacket(r: RequestPath): readonly Step[] {
+  const { setting, first: attempt } = r;
+  const step = (kind: StepKind, caption: string): Step => ({ kind, caption, attempt });
+  const send = step('send', sendCaption(setting));
+  if (setting.service.by === 'Headless') {
+    return [send, step('track', 'track.direct'), toBackend(r, attempt)];
+  }
+  const start = [send, step('find', findCaption(setting))];
+  if (setting.mode === 'userspace' && attempt.end === 'accepted') {
+    return [...start, ...throughProxy(r)];
+  }
+  if (attempt.backend < 0) {
+    const isDown = setting.mode === 'userspace' && attempt.end === 'refused';
+    const caption = isDown ? 'stop.down' : stopCaption(setting, attempt);
+    return [...start, { ...step('stop', caption), result: 'failed' }];
+  }
+  return [
+    ...start,
+    step('pick', pickCaption(r, attempt.backend)),
+    step('dnat', dnatCaption(setting, attempt)),
+    toBackend(r, attempt),
+  ];
+}
+
+function laterPacket({ setting, first, dials }: RequestPath): readonly Step[] {
+  const dial = dials.at(-1);
+  const table = setting.mode === 'ipvs' ? 'track.ipvs' : 'track';
+  return [
+    { kind: 'send', caption: 'send.later', attempt: first },
+    { kind: 'track', caption: dial ? 'track.userspace' : table, attempt: first },
+    { kind: 'arrive', caption: dial ? 'arrive.copied' : 'arrive.same', attempt: dial ?? first },
+  ];
+}
+
+/** Returns the steps of a request's first packet, or of its second if `later` and it has one. */
+export function stepsOf(r: RequestPath, later = false): readonly Step[] {
+  const hasLater = r.laterTo !== undefined && r.answeredBy >= 0;
+  const shows = later && hasLater && r.setting.service.by !== 'Headless';
+  return [...(shows ? laterPacket(r) : firstPacket(r)), ending(r)];
+}
+
+function paramsOf({ setting, answer }: RequestPath, attempt: PathAttempt) {
+  const { backend, policies, translated } = attempt;
+  const count = eligibleCount(setting);
+  const { service } = setting;
+  return {
+    service: service.name,
+    by: service.by,
+    port: service.address.replace(/.*:/, ''),
+    node: setting.node.name,
+    source: ipOf(translated.from),
+    mode: setting.mode,
+    scheduler: setting.scheduler,
+    rule: formatNumber(setting.own + 1),
+    number: backend + 1,
+    pods: count,
+    missed: backend,
+    odds: count - backend,
+    where: setting.backends[backend]?.node.name || (setting.backends[backend]?.ip ?? ''),
+    policy: policies.join(', '),
+    answer,
+  };
+}
+
+/** Returns a beat for each step of a request. Its texts are in the namespace `path`. */
+export function beatsOf(request: RequestPath, later = false): readonly Beat[] {
+  return stepsOf(request, later).map(({ kind, caption, attempt, result }) => ({
+    name: `path:step.${kind}`,
+    caption: `path:${caption}`,
+    params: paramsOf(request, attempt),
+    ms: TRAVEL_MS + REST_MS,
+    ...(result && { result }),
+  }));
+}

@@ -1,0 +1,43 @@
+import { useTranslation } from 'react-i18next';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { openFile, showEditor } from '../../../base/stores/editorStore.ts';
+import { addMissing } from './actions.ts';
+import { clientPod, exampleService } from './manifests.ts';
+import { passFocus } from './passFocus.ts';
+import { useTraffic } from './trafficStore.ts';
+
+async function showYaml(): Promise<void> {
+  const yaml = await fetchClicked(() => import('yaml'));
+  if (!yaml) return;
+  const objects = [...exampleService('web'), clientPod('client')];
+  const texts = objects.map((o) => yaml.stringify(o, { aliasDuplicateObjects: false }));
+  openFile('traffic', texts.join('---\n'));
+  showEditor();
+}
+
+/** Offers to add what a request needs. */
+export function Offer({ missing }: { missing: 'service' | 'client' }) {
+  const { t } = useTranslation('trafficView');
+  const busy = useTraffic((s) => s.busy > 0);
+  const service = useTraffic((s) => s.parties?.target?.name);
+  return (
+    <div className="traffic-offer">
+      <h2>{t(`offer.${missing}.title`, { service })}</h2>
+      <p>{t(`offer.${missing}.text`)}</p>
+      <button
+        type="button"
+        className="btn primary"
+        data-id={missing === 'service' ? 'button/add-example' : 'button/add-client'}
+        disabled={busy}
+        onClick={() => void addMissing(missing).then(() => passFocus('button/send'))}
+      >
+        {t(`offer.${missing}.add`)}
+      </button>
+      {missing === 'service' && (
+        <button type="button" className="link" onClick={() => void showYaml()}>
+          {t('offer.yaml')}
+        </button>
+      )}
+    </div>
+  );
+}

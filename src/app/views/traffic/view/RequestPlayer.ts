@@ -1,0 +1,126 @@
+import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
+import { director } from '../../../base/stores/Director.ts';
+import type { Beat } from '../../../base/stores/Scene.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
+import { useCaptionLink } from '../captionLink.ts';
+import { beatsOf, QUICK_MS } from '../path/steps.ts';
+import { NO_TALLY, SLOTS, tallied } from '../path/tally.ts';
+import { runCaption } from './runCaption.ts';
+import { useTraffic } from './trafficStore.ts';
+
+/** Requests are counted together while this stays the same. */
+export function seriesOf({ mode, scheduler, service }: PathSetting): string {
+  return [mode, scheduler, service.namespace, service.name, service.local, service.affinity].join();
+}
+
+/** Returns a caption of the view itself, by its key in `trafficView.json`. */
+export function note(
+  key: string,
+  result: NonNullable<Beat['result']>,
+  params: Beat['params'] = {},
+): Beat {
+  return { name: 'trafficView:name', caption: `trafficView:${key}`, params, ms: 0, result };
+}
+
+/** Shows requests in the picture, counts them, and has the caption while the path is on the screen. */
+export class RequestPlayer {
+  readonly #onNext: () => void;
+  #beats: readonly Beat[] = [];
+  /** The beat at which the captions go on when the path is on the screen again. */
+  #beat = 0;
+  #isVisible = false;
+  #series = '';
+  /** Requests that wait for their turn in a quick run. */
+  #waiting: RequestPath[] = [];
+  #timer = 0;
+
+  /** `onNext` handles a press after the last beat. */
+  constructor(onNext: () => void) {
+    this.#onNext = onNext;
+  }
+
+  /** Is true while the caption says why an action failed. */
+  get explainsFailure(): boolean {
+    return this.#beats[0]?.caption.startsWith('trafficView:obstacle.') === true;
+  }
+
+  /** Takes the caption, or leaves it to the race or the story. */
+  setVisible(isVisible: boolean): void {
+    const { scene, beat } = useScene.getState();
+    if (scene?.beats === this.#beats) this.#beat = beat;
+    this.#isVisible = isVisible;
+    this.#say(this.#beats, this.#beat);
+  }
+
+  /** Shows a caption without a request. */
+  say(beat: Beat): void {
+    this.#endRun();
+    useTraffic.setState({ request: undefined, quick: false });
+    if (JSON.stringify([beat]) !== JSON.stringify(this.#beats)) this.#say([beat]);
+  }
+
+  /** Drops the counts unless they belong to a setting. */
+  startSeries(setting: PathSetting | undefined): void {
+    const series = setting ? seriesOf(setting) : '';
+    if (setting && series === this.#series) return;
+    this.#series = series;
+    this.#waiting = [];
+    useTraffic.setState({ tally: NO_TALLY });
+  }
+
+  count(request: RequestPath): void {
+    this.startSeries(request.setting);
+    useTraffic.setState((s) => ({ tally: tallied(s.tally, request) }));
+  }
+
+  /** Plays a request with its captions. A newer result of the same request goes on at its beat. */
+  play(request: RequestPath): void {
+    const { request: shown, later } = useTraffic.getState();
+    const isUpdate = shown?.id === request.id && shown !== request;
+    this.#endRun();
+    this.count(request);
+    const beats = beatsOf(request, later);
+    this.#say(beats, isUpdate ? Math.min(useScene.getState().beat, beats.length - 1) : 0);
+    useTraffic.setState({ request, quick: false });
+  }
+
+  /** Plays requests one after the other, without their captions. */
+  run(requests: readonly RequestPath[]): void {
+    this.#endRun();
+    for (const earlier of requests.slice(0, -SLOTS)) this.count(earlier);
+    const shown = requests.slice(-SLOTS);
+    this.startSeries(shown[0]?.setting);
+    this.#waiting = shown;
+    const count = requests.length;
+    const answered = requests.filter((r) => r.ok);
+    const pods = new Set(answered.map((r) => r.setting.backends[r.answeredBy]?.address)).size;
+    const failed = count - answered.length;
+    const end = failed > 0 ? 'run.failed' : runCaption(requests.at(-1), pods);
+    this.#say([note('run', 'waiting', { count })]);
+    this.#next(note(end, failed > 0 ? 'failed' : 'good', { count, pods, failed }));
+  }
+
+  #next(end: Beat): void {
+    const request = this.#waiting.shift();
+    if (!request) return this.#say([end]);
+    this.count(request);
+    useTraffic.setState({ request, quick: true, later: false });
+    this.#timer = window.setTimeout(() => this.#next(end), QUICK_MS);
+  }
+
+  /** The requests of a run were all sent, so those that were not shown yet still count. */
+  #endRun(): void {
+    window.clearTimeout(this.#timer);
+    for (const request of this.#waiting.splice(0)) this.count(request);
+  }
+
+  #say(beats: readonly Beat[], beat = 0): void {
+    this.#beats = beats;
+    this.#beat = beat;
+    if (this.#isVisible && beats.length > 0)
+      director.pin(
+        { kind: 'path', beats, onNext: this.#onNext, ...useCaptionLink.getState() },
+        beat,
+      );
+  }
+}

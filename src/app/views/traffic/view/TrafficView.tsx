@@ -1,0 +1,111 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PathBackend } from '../../../../protocol/requestPath.ts';
+import { useSize } from '../../../base/kit/useSize.ts';
+import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { linkOpened } from '../../../base/link/linkStore.ts';
+import { useLessonOpen, useTrafficHidden } from '../../../base/stores/lessonStore.ts';
+import { useRacing } from '../../../base/stores/racing.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
+import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { workloadNamed } from '../../../base/stores/workloads.ts';
+import { PathPicture } from '../path/PathPicture.tsx';
+import { Race } from '../race/Race.tsx';
+import { player, showStart } from './actions.ts';
+import { followCluster } from './following.ts';
+import { menusOf } from './menus.ts';
+import { Offer } from './Offer.tsx';
+import { RaceBar, Toolbar } from './Toolbar.tsx';
+import { missingOf, useTraffic } from './trafficStore.ts';
+import './trafficView.css';
+
+/** The path needs a window of the first width, and the second beside open panels, px. */
+const WINDOW_MIN = 900;
+const BESIDE_PANELS_MIN = 640;
+
+function selectBackend({ namespace, name }: PathBackend): void {
+  if (namespace !== '') selectWhenThere(`Pod/${namespace}/${name}`);
+}
+
+function Path() {
+  const { t } = useTranslation('trafficView');
+  const { parties, setting, request, quick, later, tally } = useTraffic();
+  const beat = useScene((s) => (s.scene?.kind === 'path' ? s.beat : undefined));
+  const drawn = request?.setting ?? setting;
+  const missing = request ? undefined : missingOf(parties);
+  const menus = useMemo(() => parties && drawn && menusOf(parties, drawn, t), [parties, drawn, t]);
+  return (
+    <div className="traffic-stage">
+      {drawn && (
+        <PathPicture
+          {...{ request, later, tally, menus }}
+          setting={drawn}
+          beat={quick ? 'quick' : beat}
+          onBackend={selectBackend}
+          dimmed={missing !== undefined}
+        />
+      )}
+      {!parties && !drawn && <Loading />}
+      {missing && <Offer missing={missing} />}
+    </div>
+  );
+}
+
+function ChosenRace({ inView }: { inView: boolean }) {
+  const client = useTraffic((s) => s.setting?.client);
+  const service = useTraffic((s) => s.parties?.target);
+  return (
+    <div className="traffic-race">
+      <Race
+        inView={inView}
+        client={client?.at === 'pod' ? workloadNamed(client.namespace, client.workload) : undefined}
+        service={service && workloadNamed(service.namespace, service.name)}
+      />
+    </div>
+  );
+}
+
+interface Props {
+  readonly only?: 'path' | 'race';
+}
+
+function PathOrRace({ only }: Props) {
+  const { t } = useTranslation('trafficView');
+  const [box, setBox] = useState<HTMLElement | null>(null);
+  const { width } = useSize(box);
+  const racing = useRacing();
+  const inLesson = useLessonOpen();
+  const busy = useTraffic((s) => s.busy > 0);
+  const fits = window.innerWidth >= WINDOW_MIN && width >= BESIDE_PANELS_MIN && only !== 'race';
+  const showsPath = fits && !racing;
+  // The tasks of a lesson name the controls, so they are there without the picture too.
+  const hasControls = showsPath || (width > 0 && !fits && inLesson);
+  useEffect(followCluster, []);
+  useEffect(() => {
+    if (!hasControls) return undefined;
+    player.setVisible(true);
+    return () => player.setVisible(false);
+  }, [hasControls]);
+  useEffect(() => {
+    if (only === 'path' && fits) void linkOpened.then(showStart);
+  }, [only, fits]);
+  return (
+    <section
+      ref={setBox}
+      className="traffic-view"
+      aria-label={t('name')}
+      data-id="region/traffic-view"
+      data-busy={busy || undefined}
+    >
+      {hasControls ? <Toolbar short={!fits} /> : fits && <RaceBar />}
+      {width > 0 && !fits && only !== 'race' && <p className="traffic-narrow">{t('narrow')}</p>}
+      {showsPath ? <Path /> : width > 0 && <ChosenRace inView={!hasControls} />}
+    </section>
+  );
+}
+
+/** The view Traffic: a request's path through kube-proxy's rules, or the race of the modes. */
+export function TrafficView(props: Props) {
+  return useTrafficHidden() ? <HiddenNote about="panel" /> : <PathOrRace {...props} />;
+}

@@ -1,0 +1,181 @@
+import type { ClusterProxyMode, IpvsScheduler } from '../../../../engine/api/ClusterCommand.ts';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
+import type { Choice } from '../../../../protocol/parties.ts';
+import { session, SessionError } from '../../../base/session/session.ts';
+import { sessionTransport } from '../../../base/session/transport.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { offeredModes } from '../../../base/stores/proxyModes.ts';
+import { useRacing } from '../../../base/stores/racing.ts';
+import type { Scene } from '../../../base/stores/Scene.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useCaptionLink } from '../captionLink.ts';
+import { SLOTS } from '../path/tally.ts';
+import type { CaseId } from './cases.ts';
+import { adds, isFromOutside } from './cases.ts';
+import type { WantedRequest } from './Experiment.ts';
+import { Experiment, Obstacle } from './Experiment.ts';
+import { note, RequestPlayer } from './RequestPlayer.ts';
+import { missingOf, useTraffic } from './trafficStore.ts';
+
+const transport = sessionTransport({ run: true, hurry: true });
+
+export const experiment = new Experiment({
+  order: (order) => session.order(order),
+  request: (request) => transport.request(request),
+});
+
+export const player = new RequestPlayer(() => void next());
+
+let queue = Promise.resolve(true);
+
+/** Reads the parties and their picture from the cluster. */
+export async function refresh(): Promise<void> {
+  const parties = await experiment.parties();
+  const setting = await experiment.setting(parties);
+  const old = useTraffic.getState();
+  if (!equalJson(parties, old.parties) || !equalJson(setting, old.setting))
+    useTraffic.setState({ parties, setting });
+}
+
+/** Shows the picture without a request, and says what can be done. */
+export function rest(): void {
+  const { parties, setting } = useTraffic.getState();
+  const missing = missingOf(parties);
+  const service = parties?.target?.name ?? '';
+  const beat = missing
+    ? note(`missing.${missing}`, 'waiting', { service })
+    : note(setting ? 'ready' : 'noPicture', setting ? 'good' : 'waiting', { service });
+  player.say(beat);
+}
+
+function explain(error: unknown): void {
+  // The user went to another moment or cluster.
+  if (error instanceof SessionError && error.code === 'Left') return rest();
+  const reason = error instanceof Obstacle ? error.reason : 'refused';
+  const message = error instanceof Error ? error.message : String(error);
+  player.say(note(`obstacle.${reason}`, 'failed', { message }));
+}
+
+/** Runs an action after those before it, with a caption meanwhile. Resolves to whether it worked. */
+function act(doing: string | undefined, action: () => Promise<void>): Promise<boolean> {
+  useTraffic.setState((s) => ({ busy: s.busy + 1 }));
+  queue = queue.then(async () => {
+    try {
+      if (doing) player.say({ ...note(`doing.${doing}`, 'waiting'), silent: true });
+      await action();
+      return true;
+    } catch (error) {
+      await refresh().catch(() => undefined);
+      explain(error);
+      return false;
+    } finally {
+      useTraffic.setState(({ busy }) =>
+        busy > 1 ? { busy: busy - 1 } : { busy: 0, nextMode: undefined, nextCase: undefined },
+      );
+    }
+  });
+  return queue;
+}
+
+/** Shows the result of a change: the request that makes the point of the open case. */
+async function demonstrate(): Promise<void> {
+  await refresh();
+  if (missingOf(useTraffic.getState().parties)) return rest();
+  const requests = await experiment.demonstrate();
+  for (const earlier of requests.slice(0, -1)) player.count(earlier);
+  player.play(requests.at(-1)!);
+}
+
+/** Sends a request. For the second packet, the connection that is drawn is shown again. */
+export function send(): Promise<boolean> {
+  return act(undefined, async () => {
+    const { later, request } = useTraffic.getState();
+    player.play(later && request?.ok ? request : await experiment.send());
+  });
+}
+
+/** Handles a press after the last beat. The next request waits at its first beat. */
+async function next(): Promise<void> {
+  const { busy, parties } = useTraffic.getState();
+  if (busy > 0) return;
+  const missing = missingOf(parties);
+  if (await (missing ? addMissing(missing) : send())) director.scenes.goTo(0);
+}
+
+/** Sends twelve requests, which are counted from zero. */
+export function sendDozen(): Promise<boolean> {
+  return act('send', async () => {
+    const requests = [];
+    for (let i = 0; i < SLOTS; i++) requests.push(await experiment.send());
+    player.startSeries(undefined);
+    player.run(requests);
+  });
+}
+
+export function addMissing(missing: 'service' | 'client'): Promise<boolean> {
+  return act(missing, async () => {
+    await (missing === 'service' ? experiment.addExample() : experiment.addClient());
+    await demonstrate();
+  });
+}
+
+export function chooseMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): void {
+  if (!offeredModes().includes(mode)) return;
+  useRacing.setState(false, true);
+  useTraffic.setState({ nextMode: mode });
+  void act('mode', async () => {
+    await experiment.setMode(mode, scheduler);
+    await demonstrate();
+  });
+}
+
+export function chooseCase(id: CaseId): void {
+  useTraffic.setState({ nextCase: id });
+  void act('case', async () => {
+    useTraffic.setState({ later: id === 'again' });
+    player.startSeries(undefined);
+    await (adds(id) ? experiment.enter(id) : experiment.leave());
+    await demonstrate();
+  });
+}
+
+/** Chooses another client or Service. That ends a case which has its own. */
+export function chooseParty(choice: Partial<Choice>): void {
+  void act('send', async () => {
+    const open = useTraffic.getState().parties?.target?.case ?? '';
+    if (choice.service !== undefined || isFromOutside(open)) await experiment.leave();
+    experiment.choice = { ...experiment.choice, ...choice };
+    await demonstrate();
+  });
+}
+
+/** Deletes the objects of the open case. */
+export function endCase(): void {
+  void act(undefined, () => experiment.leave());
+}
+
+/** Opens the view with a Pod's request to a new Service, and a link in the caption. */
+export function showService(service: string, link: NonNullable<Scene['link']>): Promise<boolean> {
+  useCaptionLink.setState({ link });
+  experiment.choice = { service, client: '' };
+  useRacing.setState(false, true);
+  useView.setState({ view: 'traffic' });
+  return act('rules', async () => {
+    await experiment.awaitEndpoints();
+    if (missingOf(await experiment.parties()) === 'client') await experiment.addClient();
+    await demonstrate();
+  });
+}
+
+/** Opens the view with a request that was sent elsewhere, and a link in the caption. */
+export function showRequest(wanted: WantedRequest, link: NonNullable<Scene['link']>): void {
+  useCaptionLink.setState({ link });
+  experiment.wanted = wanted;
+  useRacing.setState(false, true);
+  useView.setState({ view: 'traffic' });
+}
+
+/** Sends the first request of a block, if it has a client and a Service. */
+export function showStart(): void {
+  if (!useTraffic.getState().request) void act('send', demonstrate);
+}

@@ -1,0 +1,6 @@
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+
+/** Loads the actions of the view Traffic for code outside of it. Resolves to undefined on failure. */
+export const loadActions = () =>
+  fetchClicked(withTexts(['trafficView', 'path'], () => import('./actions.ts')));

@@ -1,0 +1,56 @@
+import type { TFunction } from 'i18next';
+import type { Parties } from '../../../../protocol/parties.ts';
+import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
+import type { PathSetting } from '../../../../protocol/requestPath.ts';
+import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
+import { IPVS_SCHEDULERS } from '../../../base/stores/proxyModes.ts';
+import type { PathProps } from '../path/PathProps.ts';
+import { addMissing, chooseCase, chooseMode, chooseParty } from './actions.ts';
+import { isFromOutside } from './cases.ts';
+
+const short = (key: string): string => key.replace(/^default\//, '');
+
+function clients({ clients: all, client, target }: Parties, t: TFunction): readonly MenuEntry[] {
+  const isOutsideCase = isFromOutside(target?.case ?? '');
+  const entries = all.map((key) => ({
+    id: `client/${key}`,
+    label: key === OUTSIDE_CLIENT ? t('path:outside') : short(key),
+    checked: key === (isOutsideCase ? OUTSIDE_CLIENT : client),
+    act: () => (isOutsideCase && key === OUTSIDE_CLIENT ? undefined : chooseParty({ client: key })),
+  }));
+  if (isOutsideCase || all.some((key) => key !== OUTSIDE_CLIENT)) return entries;
+  const act = (): void => void addMissing('client');
+  return [...entries, { id: 'client/add', label: t('offer.client.add'), apart: true, act }];
+}
+
+function policies({ service }: PathSetting): readonly MenuEntry[] {
+  const kind = service.by === 'NodePort' ? 'nodeport' : 'balancer';
+  return [false, true].map((local) => ({
+    id: `policy/${local ? 'Local' : 'Cluster'}`,
+    label: local ? 'Local' : 'Cluster',
+    checked: local === service.local,
+    act: () => chooseCase(local ? `${kind}-local` : kind),
+  }));
+}
+
+/** Returns the menus of the picture. */
+export function menusOf(parties: Parties, setting: PathSetting, t: TFunction): PathProps['menus'] {
+  return {
+    client: () => clients(parties, t),
+    service: () =>
+      parties.services.map((service) => ({
+        id: `service/${service}`,
+        label: short(service),
+        checked: service === parties.service,
+        act: () => chooseParty({ service }),
+      })),
+    scheduler: () =>
+      IPVS_SCHEDULERS.map((scheduler) => ({
+        id: `scheduler/${scheduler}`,
+        label: `${scheduler} · ${t(`path:scheduler.${scheduler}`)}`,
+        checked: scheduler === setting.scheduler,
+        act: () => chooseMode('ipvs', scheduler),
+      })),
+    policy: () => policies(setting),
+  };
+}

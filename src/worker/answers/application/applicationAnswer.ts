@@ -1,0 +1,85 @@
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { AppCall, Application } from '../../../protocol/application.ts';
+import { ClusterIndex } from '../../read/ClusterIndex.ts';
+import { tablesVersion } from '../reach/tablesVersion.ts';
+import type { Run } from '../../Run.ts';
+import { applicationOf } from './applicationOf.ts';
+import { callFacts } from './callFacts.ts';
+import { CallLog } from '../../read/CallLog.ts';
+import { socketsVersion } from './socketsOf.ts';
+
+interface ApplicationQuestion {
+  /** Namespaces that must be complete. */
+  readonly open?: readonly string[];
+  /** The version that the page has. */
+  readonly known?: number;
+}
+
+interface ApplicationAnswer {
+  readonly version: number;
+  /** Absent when the page has their Namespaces. */
+  readonly facts?: Application;
+  /** Present when only the calls have changed, as they do every second under load. */
+  readonly calls?: readonly AppCall[];
+}
+
+interface Part<T> {
+  readonly value: T;
+  /** Changes with everything that the value is read from. */
+  readonly inputs: string;
+  readonly text: string;
+  /** The first version that has this text. */
+  readonly since: number;
+}
+
+interface Computed {
+  readonly objects: Part<ReturnType<typeof applicationOf>>;
+  readonly calls: Part<readonly AppCall[]>;
+}
+
+const computed = new WeakMap<Run, Computed>();
+
+/** Versions are unique among all clusters of a worker. */
+let versions = 0;
+
+/** Returns a part, which is read again only when its inputs have changed. */
+function updated<T>(
+  old: Part<T> | undefined,
+  inputs: string,
+  read: () => T,
+  sent: (value: T) => unknown,
+): Part<T> {
+  if (old?.inputs === inputs) return old;
+  const value = read();
+  const text = JSON.stringify(sent(value));
+  return { value, inputs, text, since: old?.text === text ? old.since : ++versions };
+}
+
+/** Answers the question `application` with what has changed since the page's version. */
+export function applicationAnswer(run: Run, q: ApplicationQuestion): ApplicationAnswer {
+  const { open = [], known = 0 } = q;
+  const index = ClusterIndex.of(run.cluster);
+  const last = computed.get(run);
+  const objects = updated(
+    last?.objects,
+    [index.version, socketsVersion(index), ...open].join(' '),
+    () => applicationOf(index, open),
+    (value) => value.namespaces,
+  );
+  const { namespaces, callers } = objects.value;
+  const { changes, acceptedAt } = CallLog.of(run.cluster);
+  // The time of the last call is shown in seconds.
+  const second = Math.floor(acceptedAt / SECOND);
+  const inputs = [objects.inputs, changes, tablesVersion(index), second].join(' ');
+  const calls = updated(
+    last?.calls,
+    inputs,
+    () => callFacts(index, callers),
+    (value) => value,
+  );
+  computed.set(run, { objects, calls });
+  const version = Math.max(objects.since, calls.since);
+  if (known === version) return { version };
+  if (known >= objects.since && known < version) return { version, calls: calls.value };
+  return { version, facts: { namespaces, calls: calls.value } };
+}

@@ -1,0 +1,52 @@
+import { IngressControllerActor } from '../../../engine/addons/ingress/IngressControllerActor.ts';
+import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
+import type { AppEntrance, AppRoute } from '../../../protocol/application.ts';
+import type { ClusterIndex } from '../../read/ClusterIndex.ts';
+import type { Stored } from '../../read/StoredObjects.ts';
+import { socketsOf } from './socketsOf.ts';
+import { inOrder, named } from './Workload.ts';
+import { workloadOf } from '../../read/workloadOf.ts';
+
+type Backend = NonNullable<Ingress['spec']>['defaultBackend'];
+
+/** Returns the workload of a running controller that serves an Ingress. */
+export function controllerFor(index: ClusterIndex, ingress: Ingress): Stored | undefined {
+  const process = index.cluster.sim.actors.find(
+    (a) => a instanceof IngressControllerActor && a.up && a.ingress.serves(ingress),
+  );
+  const isOwn = (pod: Stored): boolean =>
+    socketsOf(index, pod).some((s) => s.program === 'nginx-ingress-controller');
+  const pod = process && index.podsOn(process.machine).find(isOwn);
+  return pod && workloadOf(index.objects, pod);
+}
+
+function routesOf({ spec, metadata }: Ingress): readonly AppRoute[] {
+  const route = (host: string, path: string, backend: Backend): readonly AppRoute[] => {
+    if (!backend?.service) return [];
+    const { name, port } = backend.service;
+    const service = `Service/${metadata?.namespace}/${name}`;
+    return [{ host, path, service, port: String(port?.name ?? port?.number ?? '') }];
+  };
+  const rules = (spec?.rules ?? []).flatMap(({ host = '', http }) =>
+    (http?.paths ?? []).flatMap(({ path = '', backend }) => route(host, path, backend)),
+  );
+  return [...rules, ...route('', '', spec?.defaultBackend)];
+}
+
+function tlsOf({ spec, metadata }: Ingress): NonNullable<AppEntrance['tls']> {
+  return (spec?.tls ?? []).flatMap(({ hosts, secretName }) => {
+    const secret = secretName ? `Secret/${metadata?.namespace}/${secretName}` : '';
+    const all = hosts ?? (spec?.rules ?? []).map((rule) => rule.host ?? '');
+    return all.map((host) => ({ host, secret }));
+  });
+}
+
+/** Returns the Ingresses of a Namespace. */
+export function entranceFacts(index: ClusterIndex, namespace: string): readonly AppEntrance[] {
+  return inOrder<Ingress & Stored>(index.objects, namespace, 'ingresses').map((ingress) => ({
+    ...named(ingress),
+    routes: routesOf(ingress),
+    controller: controllerFor(index, ingress)?.metadata?.name ?? '',
+    ...(ingress.spec?.tls && { tls: tlsOf(ingress) }),
+  }));
+}

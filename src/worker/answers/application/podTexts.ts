@@ -1,0 +1,93 @@
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import { expand } from '../../../engine/kubelet/environment.ts';
+import { base64Decode } from '../../../go/base64.ts';
+import type { FieldPath } from '../../../protocol/problems.ts';
+import type { ObjectReader } from '../../read/StoredObjects.ts';
+import { containersOf, mountedSources } from './usesOf.ts';
+
+type PodSpec = NonNullable<Pod['spec']>;
+type Container = NonNullable<PodSpec['containers']>[number];
+
+/** A text that a Pod's programs get, and where it is written. */
+export interface PodText {
+  readonly how: 'env' | 'args' | 'file';
+  /** The variable, the path of the mounted file, or `args` or `command`. */
+  readonly where: string;
+  readonly container: string;
+  /** The ConfigMap or Secret that holds the text; '' for the Pod's spec. */
+  readonly holder: string;
+  /** The field in the holder, or in the Pod's spec: `['containers', 0, 'env', 2, 'value']`. */
+  readonly field: FieldPath;
+  readonly text: string;
+}
+
+type Value = Pick<PodText, 'holder' | 'field' | 'text'>;
+
+/** Returns the values of a ConfigMap or Secret by key. */
+function valuesOf(objects: ObjectReader, holder: string): ReadonlyMap<string, Value> {
+  const { data = {} } = (objects.get(holder) ?? {}) as { data?: Record<string, string> };
+  const decode = holder.startsWith('Secret/') ? base64Decode : String;
+  return new Map(
+    Object.entries(data).map(([key, v]) => [
+      key,
+      { holder, field: ['data', key], text: decode(v) },
+    ]),
+  );
+}
+
+function variablesOf(objects: ObjectReader, namespace: string, c: Container, at: FieldPath) {
+  const read = (isSecret: boolean, name = '') =>
+    valuesOf(objects, `${isSecret ? 'Secret' : 'ConfigMap'}/${namespace}/${name}`);
+  const variables = new Map<string, Value>();
+  for (const { prefix = '', configMapRef, secretRef } of c.envFrom ?? []) {
+    const values = read(secretRef !== undefined, (secretRef ?? configMapRef)?.name);
+    for (const [key, value] of values) variables.set(prefix + key, value);
+  }
+  (c.env ?? []).forEach(({ name = '', value = '', valueFrom }, i) => {
+    const ref = valueFrom?.secretKeyRef ?? valueFrom?.configMapKeyRef;
+    const held = ref && read(ref === valueFrom?.secretKeyRef, ref.name).get(ref.key ?? '');
+    const isNamespace = valueFrom?.fieldRef?.fieldPath === 'metadata.namespace';
+    const text = isNamespace ? namespace : expanded(value, variables);
+    variables.set(name, held ?? { holder: '', field: [...at, 'env', i, 'value'], text });
+  });
+  return variables;
+}
+
+function expanded(text: string, variables: ReadonlyMap<string, Value>): string {
+  if (!text.includes('$(')) return text;
+  return expand(text, Object.fromEntries([...variables].map(([name, v]) => [name, v.text])));
+}
+
+function filesOf(objects: ObjectReader, namespace: string, spec: PodSpec, c: Container) {
+  return mountedSources(spec, c, namespace).flatMap(({ object, items, path, subPath }) =>
+    [...valuesOf(objects, object)].flatMap(([key, value]) => {
+      const file = items ? items.find((item) => item.key === key)?.path : key;
+      if (file === undefined || (subPath !== '' && subPath !== file)) return [];
+      return { ...value, where: subPath === '' ? `${path.replace(/\/$/, '')}/${file}` : path };
+    }),
+  );
+}
+
+/** Returns the variables, arguments and mounted files of a Pod's containers, as they are now. */
+export function podTexts(objects: ObjectReader, namespace: string, spec: PodSpec): PodText[] {
+  return containersOf(spec).flatMap(({ container: c, field }) => {
+    const container = c.name ?? '';
+    const variables = variablesOf(objects, namespace, c, field);
+    const env = [...variables].map(([where, v]): PodText => ({
+      ...v,
+      how: 'env',
+      where,
+      container,
+    }));
+    const args = (['command', 'args'] as const).flatMap((where): PodText[] => {
+      const text = expanded((c[where] ?? []).join(' '), variables);
+      return [{ how: 'args', where, container, holder: '', field: [...field, where], text }];
+    });
+    const files = filesOf(objects, namespace, spec, c).map((f): PodText => ({
+      ...f,
+      how: 'file',
+      container,
+    }));
+    return [...env, ...args, ...files].filter(({ text }) => text !== '');
+  });
+}

@@ -1,0 +1,28 @@
+import type { AppShelfItem } from '../../../protocol/application.ts';
+import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
+import { ROOT_CA } from './usesOf.ts';
+import { inOrder, named } from './Workload.ts';
+
+interface Item extends Omit<Stored, 'spec'> {
+  readonly type?: string;
+  readonly data?: object;
+  readonly binaryData?: object;
+  readonly spec?: { readonly resources?: { readonly requests?: { readonly storage?: string } } };
+  readonly status?: { readonly phase?: string; readonly capacity?: { readonly storage?: string } };
+}
+
+/** Types of Secrets that the cluster and helm keep for themselves. */
+const INTERNAL = new Set(['kubernetes.io/service-account-token', 'helm.sh/release.v1']);
+
+/** Returns the ConfigMaps, Secrets and claims of a Namespace. */
+export function shelfFacts(objects: StoredObjects, namespace: string): readonly AppShelfItem[] {
+  return inOrder<Item>(objects, namespace, 'configmaps', 'secrets', 'persistentvolumeclaims')
+    .filter((o) => o.metadata?.name !== ROOT_CA && !INTERNAL.has(o.type ?? ''))
+    .map((o) => ({
+      ...named(o as Stored),
+      kind: o.kind ?? '',
+      keys: Object.keys({ ...o.data, ...o.binaryData }),
+      size: o.status?.capacity?.storage ?? o.spec?.resources?.requests?.storage ?? '',
+      phase: o.status?.phase ?? '',
+    }));
+}

@@ -1,0 +1,92 @@
+import type { StatefulSet } from '../../../engine/api/apps/statefulset/fields.ts';
+import type { HorizontalPodAutoscaler } from '../../../engine/api/autoscaling/horizontalpodautoscaler/fields.ts';
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import type { AppPod, AppWorkload } from '../../../protocol/application.ts';
+import type { ClusterIndex } from '../../read/ClusterIndex.ts';
+import type { Stored } from '../../read/StoredObjects.ts';
+import { objectRow } from '../../rows/objectRow.ts';
+import { podState } from '../../rows/podRow.ts';
+import { gatesIn } from './gatesIn.ts';
+import { gaugeOf } from './gaugeOf.ts';
+import { podVersions } from './podVersions.ts';
+import { socketsOf } from './socketsOf.ts';
+import { usesOf } from './usesOf.ts';
+import type { Workload } from './Workload.ts';
+import { inOrder, labelTexts, named } from './Workload.ts';
+import { WORKLOAD_RESOURCES } from '../../read/workloadOf.ts';
+
+/** Returns the claims that were made for a Pod: by its StatefulSet, or for ephemeral volumes. */
+function claimsOf({ object, namespace }: Workload, { metadata, spec }: Pod): readonly string[] {
+  const set = object.kind === 'StatefulSet' ? (object as StatefulSet) : undefined;
+  return [
+    ...(set?.spec?.volumeClaimTemplates ?? []).map((t) => `${t.metadata?.name}-${metadata?.name}`),
+    ...(spec?.volumes ?? []).filter((v) => v.ephemeral).map((v) => `${metadata?.name}-${v.name}`),
+  ].map((name) => `PersistentVolumeClaim/${namespace}/${name}`);
+}
+
+function podsOf(index: ClusterIndex, workload: Workload): readonly AppPod[] {
+  const versions = podVersions(index, workload);
+  return workload.pods.map((stored: Stored, i) => {
+    const pod = stored as Pod;
+    const state = podState(pod);
+    const isCutOff = state.class === 'good' && !index.isServing(stored);
+    return {
+      ...named(stored),
+      node: pod.spec?.nodeName ?? '',
+      status: state.status,
+      class: isCutOff ? 'waiting' : state.class,
+      restarts: (pod.status?.containerStatuses ?? []).reduce(
+        (n, c) => n + (c.restartCount ?? 0),
+        0,
+      ),
+      sockets: socketsOf(index, stored).map(({ port, loopback }) => ({ port, loopback })),
+      ...versions[i]!,
+      claims: claimsOf(workload, pod),
+    };
+  });
+}
+
+function countsOf({ object }: Workload, pods: readonly AppPod[]) {
+  const { kind = '', spec } = object;
+  const row = objectRow(object);
+  const schedule = kind === 'CronJob' ? row.detail : '';
+  const ready = pods.filter((p) => p.class === 'good').length;
+  if (kind === 'Job' && spec) return { wanted: row.wanted, ready: row.ready, schedule };
+  if (kind === 'CronJob' || !WORKLOAD_RESOURCES.has(kind) || !spec) {
+    const active = pods.filter((p) => p.class !== 'finished' && p.class !== 'leaving');
+    return { wanted: active.length, ready, schedule };
+  }
+  const { replicas = row.wanted } = spec as { readonly replicas?: number };
+  return { wanted: replicas, ready, schedule };
+}
+
+/** Returns the cards of a Namespace. `all` has the workloads of every Namespace that was read. */
+export function workloadFacts(
+  index: ClusterIndex,
+  namespace: string,
+  all: readonly Workload[],
+): readonly AppWorkload[] {
+  const { objects } = index;
+  const gatesOf = gatesIn(objects, namespace, all);
+  const scalers = inOrder<HorizontalPodAutoscaler>(objects, namespace, 'horizontalpodautoscalers');
+  const own = all.filter((w) => w.namespace === namespace);
+  return own.map((workload) => {
+    const { object, template, key } = workload;
+    const pods = podsOf(index, workload);
+    const scaler = scalers.find(({ spec }) => {
+      const { kind, name } = spec?.scaleTargetRef ?? {};
+      return `${kind}/${namespace}/${name}` === key;
+    });
+    return {
+      ...named(object),
+      kind: object.kind ?? '',
+      image: template.spec?.containers?.[0]?.image ?? '',
+      labels: labelTexts(template.metadata?.labels),
+      ...countsOf(workload, pods),
+      pods,
+      uses: usesOf(template.spec ?? {}, namespace),
+      ...(scaler && { gauge: gaugeOf(scaler) }),
+      ...gatesOf(workload),
+    };
+  });
+}

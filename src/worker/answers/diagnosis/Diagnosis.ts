@@ -1,0 +1,150 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { Finding } from '../../../protocol/problems.ts';
+import { newestMember } from '../../read/newestMember.ts';
+import { ClusterIndex } from '../../read/ClusterIndex.ts';
+import { isLarge } from '../overview/isLarge.ts';
+import { causesOnly } from './causesOnly.ts';
+import { ailmentsOf } from './components/ailments.ts';
+import { componentFindings, podsOf } from './components/componentFindings.ts';
+import { earlierObjects } from './earlierObjects.ts';
+import type { Moment } from './Evidence.ts';
+import type { Candidate, Examination } from './examine.ts';
+import { examine, subjectKind } from './examine.ts';
+import { tagsOf } from './ObjectIndex.ts';
+import { requestOrder } from './requestOrder.ts';
+import { Sources } from './Sources.ts';
+
+/** A problem is shown if it also existed this long ago. */
+const LASTED_US = 3 * SECOND;
+
+/** A finding lists at most this many Pods. */
+const PODS_MAX = 200;
+
+/** Joins the candidates that have the same identity. The first one gives the sentence. */
+function merged(candidates: readonly Candidate[]): readonly Finding[] {
+  const groups = new Map<string, { readonly first: Finding; readonly pods: Set<string> }>();
+  for (const { identity, finding } of candidates) {
+    const group = groups.get(identity) ?? { first: finding, pods: new Set() };
+    groups.set(identity, group);
+    for (const pod of finding.pods) if (group.pods.size < PODS_MAX) group.pods.add(pod);
+  }
+  return [...groups.values()].map(({ first, pods }) => ({ ...first, pods: [...pods] }));
+}
+
+/**
+ * Finds what is broken in a cluster. The result depends only on the cluster's present state and
+ * its observed calls. An object is examined again only when something that its rules read changes.
+ */
+export class Diagnosis {
+  static readonly #known = new WeakMap<Cluster, Diagnosis>();
+  readonly #sources: Sources;
+  readonly #examined = new Map<string, Examination>();
+  /** The keys of examined objects, by a key or tag that their rules have read. */
+  readonly #readers = new Map<string, Set<string>>();
+  /** The keys of the objects that have candidates, and of those that wait for a time. */
+  readonly #faulty = new Set<string>();
+  readonly #waiting = new Set<string>();
+  #order: ReadonlyMap<string, number> | undefined;
+  #now = 0;
+
+  static of(cluster: Cluster): Diagnosis {
+    const diagnosis = this.#known.get(cluster) ?? new Diagnosis(cluster);
+    this.#known.set(cluster, diagnosis);
+    return diagnosis;
+  }
+
+  /** Returns the diagnosis unless it would be a large cluster's first, which takes seconds. */
+  static ifCheap(cluster: Cluster): Diagnosis | undefined {
+    return isLarge(cluster) ? this.#known.get(cluster) : this.of(cluster);
+  }
+
+  constructor(cluster: Cluster) {
+    this.#sources = new Sources(cluster);
+  }
+
+  /** The number of times that an object was indexed or read. */
+  get visits(): number {
+    return this.#sources.visits;
+  }
+
+  /** Returns the problems: those of the cluster's own programs, then the others in the order of a request. */
+  findings(): readonly Finding[] {
+    const { cluster } = this.#sources;
+    const ailments = ailmentsOf(cluster);
+    const explained = new Set(podsOf(ailments));
+    const hasNetwork = cluster.agents.some((agent) => agent.incarnation > 0);
+    // After `kubeadm init`, CoreDNS waits for a Pod network.
+    const isExpected = ({ id, at }: Finding): boolean =>
+      !hasNetwork && id === 'no-node-fits' && at.includes('/kube-system/');
+    const others = this.#ofObjects().filter(
+      (f) => !isExpected(f) && !f.pods.some((pod) => explained.has(pod)),
+    );
+    return [...componentFindings(cluster, ailments), ...others];
+  }
+
+  #ofObjects(): readonly Finding[] {
+    const { cluster } = this.#sources;
+    const machines = ClusterIndex.of(cluster);
+    const moment = { sources: this.#sources, machines, now: cluster.sim.now };
+    for (const key of this.#outdated(moment.now)) this.#examine(moment, key);
+    this.#now = moment.now;
+    if (this.#faulty.size === 0) return [];
+    const all = [...this.#faulty].sort().flatMap((key) => this.#examined.get(key)!.candidates);
+    const lasting = this.#earlierIdentities(moment);
+    const shown = causesOnly(all).filter((c) => lasting.has(c.identity));
+    const place = ({ finding }: Candidate): number =>
+      (this.#order ??= requestOrder(this.#examined)).get(finding.at) ?? 0;
+    return merged(shown.sort((a, b) => place(a) - place(b) || a.rank - b.rank));
+  }
+
+  #outdated(now: number): ReadonlySet<string> {
+    const keys = new Set<string>();
+    for (const tag of this.#sources.update()) {
+      if (subjectKind(this.#sources.index.objects.get(tag))) keys.add(tag);
+      for (const key of this.#readers.get(tag) ?? []) keys.add(key);
+    }
+    for (const key of now < this.#now ? this.#examined.keys() : this.#waiting) {
+      const { from, until } = this.#examined.get(key)!;
+      if (now < from || now >= until) keys.add(key);
+    }
+    return keys;
+  }
+
+  #examine(moment: Moment, key: string): void {
+    const old = this.#examined.get(key);
+    for (const tag of old?.reads ?? []) {
+      const readers = this.#readers.get(tag)!;
+      if (readers.delete(key) && readers.size === 0) this.#readers.delete(tag);
+    }
+    for (const keys of [this.#examined, this.#faulty, this.#waiting]) keys.delete(key);
+    const result = subjectKind(this.#sources.index.objects.get(key)) && examine(moment, key);
+    if (result?.next.join() !== old?.next.join()) this.#order = undefined;
+    if (!result) return;
+    this.#examined.set(key, result);
+    for (const tag of result.reads) {
+      this.#readers.set(tag, (this.#readers.get(tag) ?? new Set()).add(key));
+    }
+    if (result.candidates.length > 0) this.#faulty.add(key);
+    if (result.until < Infinity) this.#waiting.add(key);
+  }
+
+  /** Returns the identities of the candidates that the faulty objects had `LASTED_US` ago. */
+  #earlierIdentities(present: Moment): ReadonlySet<string> {
+    const { cluster, index } = this.#sources;
+    const now = present.now - LASTED_US;
+    const earlier = earlierObjects(newestMember(cluster), now);
+    const affected = new Set<string>();
+    for (const [key, old] of earlier) {
+      const tags = [old, index.objects.get(key)].flatMap((o) => (o ? tagsOf(o) : []));
+      for (const tag of [key, ...tags]) affected.add(tag);
+    }
+    const readers = new Set([...affected].flatMap((tag) => [...(this.#readers.get(tag) ?? [])]));
+    const candidates = [...this.#faulty].flatMap((key) => {
+      const known = this.#examined.get(key)!;
+      const isSame = known.from <= now && !readers.has(key);
+      return (isSame ? known : examine({ ...present, now, earlier }, key)).candidates;
+    });
+    return new Set(candidates.map((c) => c.identity));
+  }
+}

@@ -1,0 +1,135 @@
+// oxlint-disable typescript/no-unnecessary-type-parameters -- a key or tag implies its objects' type
+import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
+import type { Node } from '../../../engine/api/core/node/fields.ts';
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
+import type { Containerd } from '../../../engine/runtime/Containerd.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { ObservedCall, Unrouted } from '../../read/CallLog.ts';
+import { CallLog } from '../../read/CallLog.ts';
+import type { PodSocket } from '../application/socketsOf.ts';
+import { socketsOf } from '../application/socketsOf.ts';
+import type { ClusterIndex } from '../../read/ClusterIndex.ts';
+import type { Stored } from '../../read/StoredObjects.ts';
+import type { Earlier } from './earlierObjects.ts';
+import { tagsOf } from './ObjectIndex.ts';
+import type { Sources } from './Sources.ts';
+import { timeOf } from './times.ts';
+
+/** The moment that is examined: the present, or an earlier one with the objects that differ. */
+export interface Moment {
+  readonly sources: Sources;
+  readonly machines: ClusterIndex;
+  readonly now: number;
+  readonly earlier?: Earlier;
+}
+
+/**
+ * The only access of rules to the cluster and the clock. It records what they read, so their
+ * result holds until one of `reads` changes or the time leaves `from` to `until`.
+ */
+export class Evidence {
+  readonly reads = new Set<string>();
+  from = -Infinity;
+  until = Infinity;
+  readonly #moment: Moment;
+
+  constructor(moment: Moment) {
+    this.#moment = moment;
+  }
+
+  get<T = Stored>(key: string): T | undefined {
+    this.reads.add(key);
+    return this.#object(key) as T | undefined;
+  }
+
+  /** Returns the objects with a tag of `tagsOf`, in the order of their keys. */
+  tagged<T = Stored>(tag: string): readonly T[] {
+    this.reads.add(tag);
+    const { sources, earlier } = this.#moment;
+    const keys = [...sources.index.keysOf(tag)].filter((key) => !earlier?.has(key));
+    for (const [key, o] of earlier ?? []) if (o && tagsOf(o).includes(tag)) keys.push(key);
+    return keys.sort().map((key) => this.#object(key) as T);
+  }
+
+  /** Returns the size of a tag's group at present. It is not recorded, so no result may depend on it. */
+  count(tag: string): number {
+    return this.#moment.sources.index.sizeOf(tag);
+  }
+
+  /** Returns the objects of a kind other than Pod, Event and Node. */
+  list<T = Stored>(kind: string, namespace = ''): readonly T[] {
+    return this.tagged<T>(`kind ${kind} ${namespace}`);
+  }
+
+  ownedBy<T = Stored>(owner: KubeObject, kind: string): readonly T[] {
+    return this.tagged(`owner ${owner.metadata?.uid}`).filter((o) => o.kind === kind) as T[];
+  }
+
+  /** Returns the Events about an object that have a reason, the most recent first. */
+  events(about: KubeObject, reason: string): readonly KubeEvent[] {
+    return this.tagged<KubeEvent>(`about ${about.metadata?.uid}`)
+      .filter((e) => e.reason === reason)
+      .sort((a, b) => timeOf(b.lastTimestamp) - timeOf(a.lastTimestamp));
+  }
+
+  /** Returns whether some seconds have passed since a time in µs. */
+  hasPassed(since: number, seconds = 0): boolean {
+    const at = since + seconds * SECOND;
+    const passed = at <= this.#moment.now;
+    if (passed) this.from = Math.max(this.from, at);
+    else this.until = Math.min(this.until, at);
+    return passed;
+  }
+
+  callsOf({ metadata: { uid = '' } = {} }: Stored): readonly ObservedCall[] {
+    this.reads.add(`calls ${uid}`);
+    return (this.#moment.sources.calls.get(uid) ?? []).filter((c) => this.hasPassed(c.first));
+  }
+
+  /** Returns the Nodes as they are at present. Their heartbeats are not indexed. */
+  nodes(): readonly Node[] {
+    const { machines } = this.#moment;
+    this.#watch('nodes', () => machines.version);
+    return machines.objects.list('nodes') as readonly Node[];
+  }
+
+  /** Returns the Pods of one of `nodes`. */
+  podsOn({ metadata }: Node): readonly Pod[] {
+    return this.#moment.machines.podsOn(metadata?.name ?? '') as readonly Pod[];
+  }
+
+  /** Returns the runtime of a Pod's node, if it runs. */
+  runtimeOf({ spec }: Pod): Containerd | undefined {
+    const node = this.#moment.machines.node(spec?.nodeName);
+    const running = ({ runtimes }: Cluster) =>
+      runtimes[node.machine]?.up ? runtimes[node.machine]!.containerd : undefined;
+    const cluster = this.#watch(`machine ${node.name}`, (c) => {
+      const state = running(c)?.state;
+      return state && state.servers.version + state.pods.version;
+    });
+    return running(cluster);
+  }
+
+  socketsOf(pod: Pod): readonly PodSocket[] {
+    return this.runtimeOf(pod) ? socketsOf(this.#moment.machines, pod) : [];
+  }
+
+  lastUnrouted(): Unrouted | undefined {
+    const read = (cluster: Cluster) => CallLog.of(cluster).lastUnrouted;
+    return read(this.#watch('unrouted', read));
+  }
+
+  #watch(tag: string, read: (cluster: Cluster) => unknown): Cluster {
+    this.reads.add(tag);
+    this.#moment.sources.watch(tag, read);
+    return this.#moment.sources.cluster;
+  }
+
+  #object(key: string): Stored | undefined {
+    const { sources, earlier } = this.#moment;
+    sources.visits++;
+    return earlier?.has(key) ? earlier.get(key) : sources.index.objects.get(key);
+  }
+}

@@ -1,0 +1,83 @@
+import { gatewayRefs } from '../../../engine/addons/gateway/rules/attachments.ts';
+import { targetKey } from '../../../engine/addons/gateway/rules/references.ts';
+import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
+import type { HTTPRoute } from '../../../engine/api/gateway/fields.ts';
+import { GATEWAY_GROUP } from '../../../engine/api/gateway/fields.ts';
+import { labelTexts } from '../application/Workload.ts';
+import { templateOf, WORKLOAD_RESOURCES } from '../../read/workloadOf.ts';
+import type { Stored } from '../../read/StoredObjects.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
+
+const ROOT = '/registry/';
+
+/** The resources that rules read. */
+const RESOURCES = new Set([
+  ...WORKLOAD_RESOURCES.values(),
+  GATEWAY_GROUP,
+  ...`apiservices configmaps controllerrevisions endpointslices events horizontalpodautoscalers
+  ingressclasses ingresses namespaces networkpolicies persistentvolumeclaims persistentvolumes
+  pods resourcequotas secrets serviceaccounts services storageclasses`.split(/\s+/),
+]);
+
+/** Returns whether rules read the object under a key of etcd. */
+export function isRead(path: string): boolean {
+  return RESOURCES.has(path.slice(ROOT.length, path.indexOf('/', ROOT.length)));
+}
+
+/** Returns whether an object makes Pods or is one, and no such object or Node controls it. */
+export function isWorkload({ kind = '', metadata }: Stored): boolean {
+  if (kind !== 'Pod' && !WORKLOAD_RESOURCES.has(kind)) return false;
+  const owner = metadata?.ownerReferences?.find((r) => r.controller)?.kind ?? '';
+  return owner !== 'Node' && !WORKLOAD_RESOURCES.has(owner);
+}
+
+function workloadTags(o: Stored, namespace: string): readonly string[] {
+  const { metadata, spec } = templateOf(o) ?? {};
+  const isController = spec?.containers?.some((c) => c.image?.includes('ingress-nginx/controller'));
+  return [
+    `workloads ${namespace}`,
+    ...labelTexts(metadata?.labels).map((label) => `label ${label} ${namespace}`),
+    ...(isController ? ['ingress controllers'] : []),
+  ];
+}
+
+/** Returns the names of the groups to which an object belongs. */
+export function tagsOf(o: Stored): readonly string[] {
+  if (o.kind === 'Event') return [`about ${(o as KubeEvent).involvedObject?.uid}`];
+  const { namespace = '', name, ownerReferences = [] } = o.metadata ?? {};
+  const tags = ownerReferences.map(({ uid }) => `owner ${uid}`);
+  if (o.kind !== 'Pod') tags.push(`kind ${o.kind} ${namespace}`);
+  if (o.kind === 'Service') tags.push(`service ${name}`);
+  if (o.kind === 'Gateway') tags.push(`gateway ${name}`);
+  for (const ref of o.kind === 'HTTPRoute' ? gatewayRefs(o as HTTPRoute) : [])
+    tags.push(`parent Gateway/${targetKey(o, ref)}`);
+  return isWorkload(o) ? tags.concat(workloadTags(o, namespace)) : tags;
+}
+
+/** Objects by the page's keys, and by tag. */
+export class ObjectIndex {
+  readonly objects = new Map<string, Stored>();
+  readonly #tagged = new Map<string, Set<string>>();
+
+  keysOf(tag: string): Iterable<string> {
+    return this.#tagged.get(tag) ?? [];
+  }
+
+  sizeOf(tag: string): number {
+    return this.#tagged.get(tag)?.size ?? 0;
+  }
+
+  /** Adds, replaces or removes an object. Returns its key with its old and new tags. */
+  replace(old: Stored | undefined, now: Stored | undefined): readonly string[] {
+    const key = objectKey((now ?? old)!);
+    const [before, after] = [old ? tagsOf(old) : [], now ? tagsOf(now) : []];
+    for (const tag of before) {
+      const keys = this.#tagged.get(tag);
+      if (keys?.delete(key) && keys.size === 0) this.#tagged.delete(tag);
+    }
+    for (const tag of after) this.#tagged.set(tag, (this.#tagged.get(tag) ?? new Set()).add(key));
+    if (now) this.objects.set(key, now);
+    else this.objects.delete(key);
+    return [key, ...before, ...after];
+  }
+}

@@ -1,0 +1,43 @@
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import type { FieldPath, Worded } from '../../../protocol/problems.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
+import type { Action } from './Rule.ts';
+import { plain } from './wording.ts';
+
+export function goTo(en: string, ko: string): Action {
+  return { button: { en, ko }, remedy: { do: 'line' } };
+}
+
+export const GO_TO_LINE = goTo('Go to the line', '해당 줄로 가기');
+export const GO_TO_PROBE = goTo('Go to the probe', '프로브로 가기');
+
+/** Returns a button that sets one field. */
+export function setField(button: Worded, object: string, path: FieldPath, value: unknown): Action {
+  return { button, remedy: { do: 'edit', object, edits: [{ op: 'set', path, value }] } };
+}
+
+/** Returns the button `Use frontend`, which sets some fields; none without a value. */
+export function useValue(
+  object: string,
+  paths: readonly FieldPath[],
+  value: string | undefined,
+): Action | undefined {
+  if (value === undefined) return undefined;
+  const button = { en: `Use ${plain(value)}`, ko: `${plain(value)}[으로/로] 바꾸기` };
+  const edits = paths.map((path) => ({ op: 'set', path, value }) as const);
+  return { button, remedy: { do: 'edit', object, edits } };
+}
+
+export function showLogs(pod: Pod, container: string): Action {
+  const remedy = { do: 'logs', object: objectKey(pod), container } as const;
+  return { button: { en: 'Logs', ko: '로그' }, remedy };
+}
+
+export function showPod(pod: Pod): Action {
+  const remedy = { do: 'inspect', object: objectKey(pod) } as const;
+  return { button: { en: 'Show the Pod', ko: 'Pod 보기' }, remedy };
+}
+
+export function rollBack(object: string): Action {
+  return { button: { en: 'Roll back', ko: '롤백하기' }, remedy: { do: 'rollBack', object } };
+}

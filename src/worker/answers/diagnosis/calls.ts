@@ -1,0 +1,84 @@
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import type { ObservedCall } from '../../read/CallLog.ts';
+import type { NamedHost } from '../application/namedHosts.ts';
+import { podTexts } from '../application/podTexts.ts';
+import { SERVICE_SUFFIX, serviceNamed } from '../application/serviceNamed.ts';
+import type { Fault } from './Rule.ts';
+import { ServiceSubject } from './ServiceSubject.ts';
+import type { WorkloadSubject } from './WorkloadSubject.ts';
+
+/** A Service that a workload names, with the connections that its Pods have tried. */
+interface NamedCall {
+  readonly named: NamedHost;
+  readonly service: ServiceSubject;
+  readonly observed: readonly ObservedCall[];
+}
+
+/** Returns the values of a file: its lines, without a key before `=` or `:`. */
+function valuesIn(text: string): readonly string[] {
+  return text.split('\n').map((line) => line.replace(/^[^=:]*[=:]|[\s"',;]/g, ''));
+}
+
+/**
+ * Returns the names that only a lookup shows to be hosts: the value of any variable or setting, or
+ * a word in the command of an init container that waits.
+ */
+function lookedUp(w: WorkloadSubject): readonly NamedHost[] {
+  const { evidence, namespace } = w;
+  const hosts = evidence
+    .callsOf(w.object)
+    .flatMap(({ host, ip }) => (ip === '' ? host : []))
+    .filter((host) => !host.includes('.') || SERVICE_SUFFIX.test(host))
+    .filter((host) => !w.hosts.some((named) => named.host === host && named.how !== 'args'));
+  if (hosts.length === 0) return [];
+  const waiting = w.troubled.find(
+    (c) => c.field.includes('initContainers') && c.status.state?.running,
+  );
+  const texts = podTexts(evidence, namespace, w.spec);
+  return [...new Set(hosts)].flatMap((host) => {
+    const service = serviceNamed(evidence, host, namespace);
+    const place = texts.find(({ how, container, holder, text }) => {
+      if (service === '' && holder.startsWith('Secret/')) return false;
+      if (how === 'env') return text === host;
+      if (how === 'file') return valuesIn(text).includes(host);
+      return container === waiting?.name && text.split(/[^\w-]+/).includes(host.split('.')[0]!);
+    });
+    return place ? { ...place, host, port: 0, service } : [];
+  });
+}
+
+/** Returns the hosts that a workload names, if it has Pods. A request typed by hand names none. */
+export function hostsInUse(w: WorkloadSubject): readonly NamedHost[] {
+  if (w.callers.length === 0) return [];
+  return [...lookedUp(w), ...w.hosts.filter(({ how }) => how !== 'args' || !w.isByHand)];
+}
+
+export function namedCalls(w: WorkloadSubject): readonly NamedCall[] {
+  const { evidence } = w;
+  return hostsInUse(w).flatMap((named) => {
+    const object = named.service === '' ? undefined : evidence.get<Service>(named.service);
+    if (!object) return [];
+    const isTo = ({ ip, name }: ObservedCall): boolean =>
+      ip === object.spec?.clusterIP ||
+      (ip !== '' && name !== '' && serviceNamed(evidence, name, '') === named.service);
+    const observed = evidence.callsOf(w.object).filter(isTo);
+    return { named, service: new ServiceSubject(evidence, object), observed };
+  });
+}
+
+/** Returns the `breaks` of a fault that has made calls of a workload fail. */
+export function breaksCalls(w: WorkloadSubject, isObserved = true): Pick<Fault, 'breaks'> {
+  return { breaks: isObserved ? [`calls ${w.key}`] : [] };
+}
+
+/** Returns the `dependsOn` of a container that fails while its calls fail. */
+export function needs(w: WorkloadSubject): readonly string[] {
+  const failing = namedCalls(w).filter(({ observed }) =>
+    observed.some((call) => call.latest && call.outcome !== 'accepted'),
+  );
+  const keys = failing.flatMap(({ service }) => [
+    service.key,
+    ...service.workloads.map((x) => x.key),
+  ]);
+  return [`calls ${w.key}`, ...keys.filter((key) => key !== w.key)];
+}

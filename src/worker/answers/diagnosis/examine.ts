@@ -1,0 +1,96 @@
+import type { Gateway, HTTPRoute } from '../../../engine/api/gateway/fields.ts';
+import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import { josa } from '../../../protocol/josa.ts';
+import type { Finding, Worded } from '../../../protocol/problems.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
+import type { Stored } from '../../read/StoredObjects.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
+import { GO_TO_LINE } from './actions.ts';
+import type { Moment } from './Evidence.ts';
+import { Evidence } from './Evidence.ts';
+import { GatewaySubject, RouteSubject } from './GatewaySubject.ts';
+import { IngressSubject } from './IngressSubject.ts';
+import { isWorkload } from './ObjectIndex.ts';
+import type { Fault, Rule, Subjects } from './Rule.ts';
+import { RULES } from './rules.ts';
+import { ServiceSubject } from './ServiceSubject.ts';
+import { Subject } from './Subject.ts';
+import { WorkloadSubject } from './WorkloadSubject.ts';
+
+/** A finding before it is compared with the others. */
+export interface Candidate extends Required<Pick<Fault, 'identity' | 'dependsOn' | 'breaks'>> {
+  readonly finding: Finding;
+  /** The index of its rule. */
+  readonly rank: number;
+}
+
+/** The result of all rules for one object, and what it depends on. */
+export interface Examination extends Pick<Evidence, 'reads' | 'from' | 'until'> {
+  readonly candidates: readonly Candidate[];
+  readonly next: readonly string[];
+}
+
+const SUBJECTS: ReadonlyMap<string | undefined, keyof Subjects> = new Map([
+  ['Ingress', 'ingress'],
+  ['Gateway', 'gateway'],
+  ['HTTPRoute', 'route'],
+  ['Service', 'service'],
+  ['PersistentVolumeClaim', 'claim'],
+  ['HorizontalPodAutoscaler', 'autoscaler'],
+]);
+
+/** Returns as what rules examine an object; undefined if none does. */
+export function subjectKind(o: Stored | undefined): keyof Subjects | undefined {
+  if (!o || o.metadata?.deletionTimestamp !== undefined) return undefined;
+  // The ports of a Gateway's Service follow its listeners, which have rules of their own.
+  if (o.kind === 'Service' && gatewayBehind(o)) return undefined;
+  return isWorkload(o) ? 'workload' : SUBJECTS.get(o.kind);
+}
+
+function subjectOf(evidence: Evidence, o: Stored, of: keyof Subjects): Subject {
+  if (of === 'workload') return new WorkloadSubject(evidence, o);
+  if (of === 'service') return new ServiceSubject(evidence, o as Service);
+  if (of === 'gateway') return new GatewaySubject(evidence, o as Gateway);
+  if (of === 'route') return new RouteSubject(evidence, o as HTTPRoute);
+  return of === 'ingress' ? new IngressSubject(evidence, o as Ingress) : new Subject(evidence, o);
+}
+
+const withParticles = ({ en, ko }: Worded): Worded => ({ en, ko: josa(ko) });
+
+function candidateOf(fault: Fault, rank: number, subject: string): Candidate {
+  const { id, tone = 'red' } = RULES[rank]!;
+  const { object = subject, at = subject, other = '', field, action = GO_TO_LINE } = fault;
+  const { identity = `${object} ${field.join('.')}`, dependsOn = [], breaks = [at] } = fault;
+  const texts = { says: withParticles(fault.says), button: withParticles(action.button) };
+  const pods = (fault.pods ?? []).map(objectKey);
+  const finding = {
+    id,
+    object,
+    field,
+    at,
+    other,
+    pods,
+    ...(fault.failedProbes && { failedProbes: fault.failedProbes }),
+    tone,
+    ...texts,
+    remedy: action.remedy,
+  } as const;
+  return { finding, rank, identity: `${id} ${identity}`, dependsOn, breaks };
+}
+
+/** Applies the rules to one object. Nothing is wrong in a Namespace that is being deleted. */
+export function examine(moment: Moment, key: string): Examination {
+  const evidence = new Evidence(moment);
+  const object = evidence.get(key);
+  const namespace = evidence.get(`Namespace/${object?.metadata?.namespace}`);
+  const of = namespace?.metadata?.deletionTimestamp ? undefined : subjectKind(object);
+  const subject = of && subjectOf(evidence, object!, of);
+  const candidates = RULES.flatMap((rule: Rule<keyof Subjects>, rank) =>
+    of && (rule.of === of || (typeof rule.of !== 'string' && rule.of.includes(of)))
+      ? rule.find(subject as Subjects[typeof of]).map((fault) => candidateOf(fault, rank, key))
+      : [],
+  );
+  const next = subject?.next() ?? [];
+  return { candidates, next, reads: evidence.reads, from: evidence.from, until: evidence.until };
+}

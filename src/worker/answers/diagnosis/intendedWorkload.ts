@@ -1,0 +1,40 @@
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import { selects } from '../../read/StoredObjects.ts';
+import type { ServiceSubject } from './ServiceSubject.ts';
+import { isMistyped, only } from './similarName.ts';
+import type { WorkloadSubject } from './WorkloadSubject.ts';
+import { workloadSubjects } from './WorkloadSubject.ts';
+
+/** Returns whether no Service selects a workload. */
+function isFree({ evidence, namespace, labels }: WorkloadSubject): boolean {
+  return !evidence
+    .list<Service>('Service', namespace)
+    .some((s) => selects(s, { metadata: { labels } }));
+}
+
+/** Returns whether a selector would match but for typing errors, or but for one of its labels. */
+function nearlySelects({ selector }: ServiceSubject, { labels }: WorkloadSubject): boolean {
+  const wrong = Object.entries(selector).filter(([key, value]) => labels[key] !== value);
+  const isTypo = ([key, value]: readonly [string, string]): boolean =>
+    Object.entries(labels).some(([k, v]) => isMistyped(key, k) && isMistyped(value, v));
+  return wrong.every(isTypo) || (wrong.length === 1 && Object.keys(selector).length > 1);
+}
+
+/** Returns the workload that a Service which selects nothing is probably meant for. */
+export function intendedWorkload(service: ServiceSubject): WorkloadSubject | undefined {
+  const { evidence, namespace } = service;
+  const namesake = service.namesake();
+  if (namesake && Object.keys(namesake.labels).length > 0) return namesake;
+  const all = workloadSubjects(evidence, namespace).filter(
+    (w) => !w.isJob && !w.isByHand && Object.keys(w.labels).length > 0,
+  );
+  const near = only(all.filter((w) => nearlySelects(service, w) && isFree(w)));
+  return near ?? (all.length === 1 && isFree(all[0]!) ? all[0] : undefined);
+}
+
+/** Returns a workload of another Namespace that a Service's selector matches. */
+export function selectedElsewhere(service: ServiceSubject): WorkloadSubject | undefined {
+  const namespaces = service.evidence.list('Namespace').map((n) => n.metadata?.name ?? '');
+  const found = namespaces.flatMap((namespace) => service.selectedIn(namespace));
+  return found.find(isFree) ?? found[0];
+}

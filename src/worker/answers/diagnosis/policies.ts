@@ -1,0 +1,40 @@
+import { compilePolicies, policyTable } from '../../../engine/addons/overlaycni/compilePolicies.ts';
+import type { Namespace } from '../../../engine/api/core/namespace/fields.ts';
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import type { NetworkPolicy } from '../../../engine/api/networking/networkpolicy/fields.ts';
+import type { Direction } from '../../../engine/network/cni/policy/judgePolicies.ts';
+import { judgePolicies } from '../../../engine/network/cni/policy/judgePolicies.ts';
+import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
+import type { Evidence } from './Evidence.ts';
+
+/** The first packet of a connection between two Pods. */
+interface Connection extends Pick<Tuple, 'protocol' | 'dport'> {
+  readonly from: Pod;
+  readonly to: Pod;
+}
+
+export const hasAddress = (pod: Pod): boolean => Boolean(pod.status?.podIP);
+
+/**
+ * Returns a policy that would drop a connection now, in one direction. Of several it prefers one
+ * that has rules to one that denies everything.
+ */
+export function droppingPolicy(evidence: Evidence, c: Connection, direction: Direction) {
+  const { to, protocol, dport } = c;
+  // Policies leave out a Pod that has ended, but a Job's next Pod has the same labels.
+  const from: Pod = { ...c.from, status: { ...c.from.status, phase: 'Running' } };
+  const fenced = direction === 'ingress' ? to : from;
+  const policies = evidence.list<NetworkPolicy>('NetworkPolicy', fenced.metadata?.namespace);
+  const namespaces = [from, to].flatMap(
+    ({ metadata }) => evidence.get<Namespace>(`Namespace/${metadata?.namespace}`) ?? [],
+  );
+  const compiled = compilePolicies({ policies, pods: [from, to], namespaces });
+  const table = policyTable(compiled, [[fenced.status!.podIP!, fenced]]);
+  const packet = { protocol, src: from.status!.podIP!, sport: 0, dst: to.status!.podIP!, dport };
+  const verdict = judgePolicies(table, packet).find((v) => v.direction === direction);
+  if (!verdict || verdict.allowedBy !== undefined) return undefined;
+  const isolating = verdict.policies.map((key) =>
+    evidence.get<NetworkPolicy>(`NetworkPolicy/${key}`)!,
+  );
+  return isolating.find(({ spec }) => spec?.[direction]?.length) ?? isolating[0];
+}

@@ -1,0 +1,121 @@
+import { PROVISIONERS } from '../../../../engine/addons/localpath/VolumeProvisioner.ts';
+import type { PersistentVolume } from '../../../../engine/api/core/persistentvolume/fields.ts';
+import { selectorText } from '../../../../engine/api/helpers/labelSelector.ts';
+import { defaultStorageClassOf } from '../../../../engine/api/storage/storageclass/defaultStorageClassOf.ts';
+import type { StorageClass } from '../../../../engine/api/storage/storageclass/fields.ts';
+import { classOfClaim, classOfVolume } from '../../../../engine/scheduler/framework/claims.ts';
+import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
+import { objectKey } from '../../../read/StoredObjects.ts';
+import type { Action, Rule, Subjects } from '../Rule.ts';
+import { writtenAt } from '../times.ts';
+import { code } from '../wording.ts';
+import type { WorkloadObject, WorkloadSubject } from '../WorkloadSubject.ts';
+import { conditionOf, workloadSubjects } from '../WorkloadSubject.ts';
+
+type Claim = Subjects['claim'];
+
+/** The volume controller looks at waiting claims every 15 s. */
+const RESYNC_S = 16;
+
+function usersOf({ evidence, namespace, key }: Claim): readonly WorkloadSubject[] {
+  return workloadSubjects(evidence, namespace).filter((w) => w.claims().includes(key));
+}
+
+function noVolume({ object: { spec } }: Claim): Worded {
+  const labels = spec?.selector ? [code(selectorText(spec.selector))] : [];
+  const wanted = [
+    spec?.resources?.requests?.['storage'],
+    ...(spec?.accessModes ?? []),
+    ...labels,
+  ].join(', ');
+  const name = spec?.volumeName ? ` ${code(spec.volumeName)}` : '';
+  return {
+    en: `**No free PersistentVolume${name} fits** ${wanted}.`,
+    ko: `${wanted}에 맞는 **사용 가능한 PersistentVolume${name ? `${name}[이/가]` : '이'} 없습니다.**`,
+  };
+}
+
+/** Returns why a waiting claim will not get a volume; undefined if it may still get one. */
+function reasonOf(claim: Claim): { readonly says: Worded; readonly ofClass?: true } | undefined {
+  const { evidence, object } = claim;
+  const name = classOfClaim(object);
+  const storageClass = evidence.get<StorageClass>(`StorageClass/${name}`);
+  const { provisioner = '', volumeBindingMode } = storageClass ?? {};
+  const volumes = evidence
+    .list<PersistentVolume>('PersistentVolume')
+    .filter((v) => classOfVolume(v) === name);
+  if (
+    volumes.some((v) => v.status?.phase !== 'Bound' && !evidence.hasPassed(writtenAt(v), RESYNC_S))
+  )
+    return undefined;
+  if (object.spec?.volumeName || name === '' || (!storageClass && volumes.length > 0))
+    return { says: noVolume(claim) };
+  if (!storageClass) {
+    const says = {
+      en: `**There is no StorageClass ${code(name)}.**`,
+      ko: `**StorageClass ${code(name)}[이/가] 없습니다.**`,
+    };
+    return { says, ofClass: true };
+  }
+  if (PROVISIONERS.has(provisioner)) {
+    const failed = evidence.events(object, 'ProvisioningFailed');
+    return failed.some((e) => e.message?.startsWith('failed to provision'))
+      ? { says: noVolume(claim) }
+      : undefined;
+  }
+  const isSelected =
+    object.metadata?.annotations?.['volume.kubernetes.io/selected-node'] !== undefined;
+  const isAwaited = (): boolean =>
+    usersOf(claim).some((w) =>
+      w.pods.some((p) =>
+        conditionOf(p, 'PodScheduled', 'False')?.message?.includes('volumes to bind'),
+      ),
+    );
+  if (volumeBindingMode === 'WaitForFirstConsumer' && !isSelected && !isAwaited()) return undefined;
+  if (provisioner === 'kubernetes.io/no-provisioner') return { says: noVolume(claim) };
+  const says = {
+    en: `**Nothing here makes volumes of the class ${code(name)}:** it needs ${code(provisioner)}.`,
+    ko: `**${code(name)} 클래스의 볼륨을 만들 수 없습니다.** ${code(provisioner)}[이/가] 필요합니다.`,
+  };
+  return { says, ofClass: true };
+}
+
+function useDefault({ evidence, key, object }: Claim, path: FieldPath): Action | undefined {
+  const isInField = object.spec?.storageClassName === classOfClaim(object);
+  if (!isInField || object.spec?.selector || !defaultStorageClassOf(evidence.list('StorageClass')))
+    return undefined;
+  const remedy = {
+    do: 'edit',
+    object: key,
+    edits: [{ op: 'remove', path }],
+    recreate: true,
+  } as const;
+  return { button: { en: 'Use the default', ko: '기본값 사용하기' }, remedy };
+}
+
+/** Returns the StatefulSet that has made a claim, and the index of its template. */
+function templateOf({ evidence, namespace, name }: Claim) {
+  type StatefulSet = WorkloadObject & { spec?: { volumeClaimTemplates?: WorkloadObject[] } };
+  for (const set of evidence.list<StatefulSet>('StatefulSet', namespace)) {
+    const index = (set.spec?.volumeClaimTemplates ?? []).findIndex(
+      (t) => `${t.metadata?.name}-${set.metadata?.name}` === name.replace(/-\d+$/, ''),
+    );
+    if (index >= 0) return { object: objectKey(set), at: ['spec', 'volumeClaimTemplates', index] };
+  }
+  return undefined;
+}
+
+export const claimCannotBind: Rule<'claim'> = {
+  id: 'claim-cannot-bind',
+  of: 'claim',
+  find(claim) {
+    const { says, ofClass } = (claim.object.status?.phase === 'Pending' && reasonOf(claim)) || {};
+    if (!says) return [];
+    const users = usersOf(claim);
+    const { object = claim.key, at = [] } = templateOf(claim) ?? {};
+    const field = [...at, 'spec', ofClass ? 'storageClassName' : 'resources'];
+    const action = ofClass && object === claim.key ? useDefault(claim, field) : undefined;
+    const [pods, breaks] = [users.flatMap((w) => w.pods), users.map((w) => w.key)];
+    return [{ object, field, says, action, other: users[0]?.key ?? '', pods, breaks }];
+  },
+};

@@ -1,0 +1,25 @@
+import { GATEWAY_CLASS, GATEWAY_CONTROLLER } from '../../../../engine/api/gateway/fields.ts';
+import { useValue } from '../actions.ts';
+import type { Action, Rule } from '../Rule.ts';
+import { code } from '../wording.ts';
+
+const INSTALL: Action = {
+  button: { en: 'Install one', ko: '설치하기' },
+  remedy: { do: 'install', addon: 'gateway' },
+};
+
+export const gatewayNoController: Rule<'gateway'> = {
+  id: 'gateway-no-controller',
+  of: 'gateway',
+  find({ checked, object, objects, key }) {
+    if (checked) return [];
+    const field = ['spec', 'gatewayClassName'];
+    const [name, ours] = [code(object.spec.gatewayClassName), code(GATEWAY_CLASS)];
+    const hasOurs = objects.gatewayClass(GATEWAY_CLASS)?.spec.controllerName === GATEWAY_CONTROLLER;
+    const says = {
+      en: `**No controller serves the class ${name}${hasOurs ? `;** one serves ${ours}.` : '.**'}`,
+      ko: `${name} 클래스를 처리할 **컨트롤러가 없습니다.**${hasOurs ? ` ${ours} 클래스에는 있습니다.` : ''}`,
+    };
+    return [{ field, says, action: hasOurs ? useValue(key, [field], GATEWAY_CLASS) : INSTALL }];
+  },
+};

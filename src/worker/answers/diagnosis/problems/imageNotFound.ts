@@ -1,0 +1,79 @@
+import { imageNameError, parseImageName } from '../../../../engine/runtime/images/imageName.ts';
+import { lookUpImage } from '../../../../engine/runtime/images/registry.ts';
+import type { Worded } from '../../../../protocol/problems.ts';
+import { containersOf } from '../../application/usesOf.ts';
+import { rollBack, useValue } from '../actions.ts';
+import type { Rule } from '../Rule.ts';
+import { isMistyped } from '../similarName.ts';
+import { code } from '../wording.ts';
+import { isReady } from '../WorkloadSubject.ts';
+
+const REASONS = new Set([
+  'ErrImagePull',
+  'ImagePullBackOff',
+  'InvalidImageName',
+  'ErrImageNeverPull',
+]);
+
+/** Returns an image of the catalogue that is one typing error away. */
+function intendedImage(image: string): string | undefined {
+  if (imageNameError(image) !== undefined || image.includes('@')) return undefined;
+  const lookup = lookUpImage(image);
+  const { tag } = parseImageName(image);
+  const suffix = image.endsWith(`:${tag}`) ? `:${tag}` : '';
+  const words = ['latest', 'alpine', 'stable'].filter((word) => isMistyped(tag, word));
+  const tags = lookup.kind === 'noTag' && suffix ? [...words, tag.replace(/\.?.$/, '')] : [];
+  const names =
+    lookup.kind === 'slip'
+      ? [lookup.meant + suffix]
+      : tags.map((t) => image.slice(0, -tag.length) + t);
+  return names.find(
+    (name) => imageNameError(name) === undefined && lookUpImage(name).kind === 'known',
+  );
+}
+
+function sentenceOf(image: string, reason: string): Worded {
+  const name = code(image);
+  if (imageNameError(image) !== undefined) {
+    return {
+      en: `**${name} is not a valid image name.**`,
+      ko: `**${name}[은/는] 올바른 이미지 이름이 아닙니다.**`,
+    };
+  }
+  if (reason === 'ErrImageNeverPull') {
+    return {
+      en: `**The node has no ${name},** and the pull policy is Never.`,
+      ko: `**노드에 ${name}[이/가] 없는데** 이미지 풀 정책이 Never입니다.`,
+    };
+  }
+  if (lookUpImage(image).kind !== 'private') {
+    return {
+      en: `**The registry has no ${name}.**`,
+      ko: `**레지스트리에 ${name}[이/가] 없습니다.**`,
+    };
+  }
+  return {
+    en: `**${name} cannot be pulled** without a Secret for its registry.`,
+    ko: `레지스트리의 Secret이 없어 **${name}[을/를] 가져올 수 없습니다.**`,
+  };
+}
+
+export const imageNotFound: Rule<'workload'> = {
+  id: 'image-not-found',
+  of: 'workload',
+  find: (w) =>
+    w.troubled.flatMap(({ name, status, pod, field: at }) => {
+      const { reason = '' } = status.state?.waiting ?? {};
+      if (!REASONS.has(reason)) return [];
+      const { image = '' } = containersOf(pod.spec!).find(
+        (c) => c.container.name === name,
+      )!.container;
+      // A Pod's status names its old image until the kubelet has seen the new one.
+      if (w.kind === 'Pod' && !status.containerID && status.image !== image) return [];
+      const field = [...at, 'image'];
+      const meant = w.replacesPods || w.kind === 'Pod' ? intendedImage(image) : undefined;
+      const back = w.replacesPods && w.oldPods.some(isReady) ? rollBack(w.key) : undefined;
+      const action = useValue(w.key, [field], meant) ?? back;
+      return { field, says: sentenceOf(image, reason), pods: [pod], action };
+    }),
+};

@@ -1,0 +1,45 @@
+import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
+import { showLogs } from '../actions.ts';
+import { needs } from '../calls.ts';
+import { lacksModel } from '../endings.ts';
+import type { Rule } from '../Rule.ts';
+import { timeOf } from '../times.ts';
+import { code } from '../wording.ts';
+import { conditionOf } from '../WorkloadSubject.ts';
+
+/** A Job has failed for good, or the last finished Job of a CronJob has. */
+export const jobFailed: Rule<'workload'> = {
+  id: 'job-failed',
+  of: 'workload',
+  find(w) {
+    if (!w.isJob || w.object.spec?.suspend) return [];
+    const job = w.makers
+      .filter((o) => conditionOf(o, 'Failed') ?? conditionOf(o, 'Complete'))
+      .sort(
+        (a, b) => timeOf(b.metadata?.creationTimestamp) - timeOf(a.metadata?.creationTimestamp),
+      )[0];
+    const { reason } = (job && conditionOf(job, 'Failed')) ?? {};
+    if (!job || reason === undefined) return [];
+    const pods = w.evidence
+      .ownedBy<Pod>(job, 'Pod')
+      .filter((pod) => pod.status?.phase === 'Failed');
+    if (pods.some((pod) => lacksModel(w.evidence, pod))) return [];
+    const failed = w.containersIn(pods).find((c) => c.status.state?.terminated?.exitCode);
+    const { exitCode, reason: why = 'Error' } = failed?.status.state?.terminated ?? {};
+    const isLate = reason === 'DeadlineExceeded';
+    const detail = failed && !isLate ? (why === 'Error' ? `exit ${exitCode}` : why) : reason;
+    const name =
+      w.kind === 'Job'
+        ? { en: `The Job ${w.name}`, ko: `Job ${w.name}[이/가]` }
+        : { en: `The last Job of ${w.name}`, ko: `${w.name}의 마지막 Job이` };
+    const says = {
+      en: `**${name.en} has failed:** ${code(detail)}.`,
+      ko: `**${name.ko} 실패했습니다.** 이유는 ${code(detail)}입니다.`,
+    };
+    const field = isLate
+      ? [...w.field.slice(0, -2), 'activeDeadlineSeconds']
+      : [...(failed ?? w.containers.at(-1)!).field, 'command'];
+    const action = failed && !isLate ? showLogs(failed.pod, failed.name) : undefined;
+    return [{ field, says, pods, action, identity: w.key, dependsOn: needs(w) }];
+  },
+};

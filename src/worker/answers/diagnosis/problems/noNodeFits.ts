@@ -1,0 +1,146 @@
+import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
+import { matchesNode } from '../../../../engine/api/helpers/nodeAffinity.ts';
+import { untoleratedTaint } from '../../../../engine/api/helpers/tolerates.ts';
+import { milliValue } from '../../../../engine/api/quantity.ts';
+import { isTerminalPhase } from '../../../../engine/kubelet/podSpec.ts';
+import { podRequests } from '../../../../engine/scheduler/framework/podRequests.ts';
+import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
+import { labelTexts } from '../../application/Workload.ts';
+import { objectKey } from '../../../read/StoredObjects.ts';
+import type { Evidence } from '../Evidence.ts';
+import { isMakingRoom } from '../refusal.ts';
+import type { Rule } from '../Rule.ts';
+import { timeOf } from '../times.ts';
+import { code, plain } from '../wording.ts';
+import { conditionOf } from '../WorkloadSubject.ts';
+
+/** Above this number of nodes their free room is not added up. */
+const NODES_MAX = 100;
+const MI = 2 ** 20;
+
+/** The scheduler's reasons that the rules for claims report. */
+const OF_CLAIMS = /unbound immediate|persistentvolumeclaim "|volumes to bind/;
+
+interface Reason {
+  readonly says: Worded;
+  /** In the Pod's spec. */
+  readonly at: FieldPath;
+}
+
+function amountOf(pod: Pod, resource: string): number {
+  const { milliCPU, memory } = podRequests(pod).requests;
+  return resource === 'cpu' ? milliCPU / 1000 : memory;
+}
+
+function mostFree(evidence: Evidence, { spec = {} }: Pod, resource: string): number | undefined {
+  const nodes = evidence.nodes();
+  if (nodes.length > NODES_MAX) return undefined;
+  const free = nodes
+    .filter(
+      (node) => matchesNode(spec, node) && !untoleratedTaint(node.spec?.taints, spec.tolerations),
+    )
+    .map((node) =>
+      evidence
+        .podsOn(node)
+        .filter((pod) => !isTerminalPhase(pod.status?.phase))
+        .reduce(
+          (left, pod) => left - amountOf(pod, resource),
+          milliValue(node.status?.allocatable?.[resource]) / 1000,
+        ),
+    );
+  return Math.max(0, ...free);
+}
+
+function amountText(n: number, resource: string): string {
+  if (resource === 'cpu') return String(Number(n.toFixed(3)));
+  return n < 1024 * MI ? `${Math.floor(n / MI)}Mi` : `${Math.floor((n / 1024 / MI) * 10) / 10}Gi`;
+}
+
+function noRoom(evidence: Evidence, pod: Pod, resource: string): Reason | undefined {
+  const [wanted, most] = [amountOf(pod, resource), mostFree(evidence, pod, resource)];
+  if (most !== undefined && most >= wanted) return undefined;
+  const [n, left] = [wanted, most].map((x) => (x === undefined ? '' : amountText(x, resource)));
+  const what =
+    resource === 'cpu'
+      ? { en: `${n} CPU${wanted === 1 ? '' : 's'}`, ko: `CPU ${n}개가` }
+      : { en: `${n} of memory`, ko: `메모리 ${n}가` };
+  const index = pod.spec?.containers?.findIndex((c) => c.resources?.requests?.[resource]) ?? 0;
+  return {
+    says: {
+      en: `**No node has ${what.en} free${left ? `;** the most is ${left}.` : '.**'}`,
+      ko: `**${what.ko} 남은 노드가 없습니다.**${left && ` 가장 많이 남은 곳도 ${left}${resource === 'cpu' ? '개' : ''}입니다.`}`,
+    },
+    at: ['containers', Math.max(0, index), 'resources', 'requests', resource],
+  };
+}
+
+function reasonOf(evidence: Evidence, pod: Pod, message: string): Reason {
+  const [, resource] = /Insufficient (cpu|memory)/.exec(message) ?? [];
+  const room = resource === undefined ? undefined : noRoom(evidence, pod, resource);
+  if (room) return room;
+  const { nodeSelector, affinity, topologySpreadConstraints } = pod.spec ?? {};
+  const isUnmatched =
+    nodeSelector &&
+    message.includes('affinity/selector') &&
+    !evidence.nodes().some((node) => matchesNode({ nodeSelector }, node));
+  if (isUnmatched) {
+    const labels = code(labelTexts(nodeSelector).join(','));
+    return {
+      says: { en: `**No node has ${labels}.**`, ko: `**${labels}인 노드가 없습니다.**` },
+      at: ['nodeSelector'],
+    };
+  }
+  const all = message
+    .replace(/^.*?available: /, '')
+    .split(/\.(?: |$)/)[0]!
+    .split(', ');
+  const reason = plain(all.find((r) => !r.includes('taint')) ?? all[0]!);
+  const at = affinity
+    ? 'affinity'
+    : topologySpreadConstraints
+      ? 'topologySpreadConstraints'
+      : 'containers';
+  return {
+    says: {
+      en: `**No node fits this Pod:** ${reason}.`,
+      ko: `**이 Pod에 맞는 노드가 없습니다.** ${reason}`,
+    },
+    at: [at],
+  };
+}
+
+function noScheduler(evidence: Evidence, { spec, status, metadata }: Pod): Reason | undefined {
+  const { schedulerName: name = 'default-scheduler' } = spec ?? {};
+  if (name === 'default-scheduler' || status?.conditions?.length) return undefined;
+  if (!evidence.hasPassed(timeOf(metadata?.creationTimestamp), 10)) return undefined;
+  const says = {
+    en: `**No scheduler named ${code(name)}** has taken this Pod.`,
+    ko: `이 Pod를 맡을 **스케줄러 ${code(name)}[이/가] 없습니다.**`,
+  };
+  return { says, at: ['schedulerName'] };
+}
+
+export const noNodeFits: Rule<'workload'> = {
+  id: 'no-node-fits',
+  of: 'workload',
+  find(w) {
+    const pods = w.pods.filter(({ spec, status }) => !spec?.nodeName && !status?.nominatedNodeName);
+    const [pod] = pods;
+    if (!pod || isMakingRoom(w)) return [];
+    const { reason, message = '' } = conditionOf(pod, 'PodScheduled', 'False') ?? {};
+    if (OF_CLAIMS.test(message)) return [];
+    const found =
+      reason === 'Unschedulable'
+        ? reasonOf(w.evidence, pod, message)
+        : noScheduler(w.evidence, pod);
+    if (!found) return [];
+    const action = {
+      button: { en: 'Why?', ko: '이유 보기' },
+      remedy: { do: 'why', object: objectKey(pod) },
+    } as const;
+    const field = [...w.field, ...found.at];
+    return [
+      { field, says: found.says, pods, identity: w.key, action: reason ? action : undefined },
+    ];
+  },
+};

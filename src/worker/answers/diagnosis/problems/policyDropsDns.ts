@@ -1,0 +1,36 @@
+import type { Service } from '../../../../engine/api/core/service/fields.ts';
+import { objectKey } from '../../../read/StoredObjects.ts';
+import { addedRule, DNS_PORTS, peerFor } from '../../reach/allowingRule.ts';
+import { breaksCalls } from '../calls.ts';
+import { endings } from '../endings.ts';
+import { droppingPolicy, hasAddress } from '../policies.ts';
+import type { Rule } from '../Rule.ts';
+import { ServiceSubject } from '../ServiceSubject.ts';
+
+const DNS = 'Service/kube-system/kube-dns';
+
+export const policyDropsDns: Rule<'workload'> = {
+  id: 'policy-drops-dns',
+  of: 'workload',
+  find(w) {
+    const { evidence, name } = w;
+    if (!evidence.callsOf(w.object).some((call) => call.outcome === 'dns dropped')) return [];
+    const dns = evidence.get<Service>(DNS);
+    const servers = dns ? new ServiceSubject(evidence, dns).workloads.flatMap((x) => x.pods) : [];
+    const [from, to] = [w.callers.find(hasAddress), servers.find(hasAddress)];
+    const policy =
+      from && to && droppingPolicy(evidence, { from, to, protocol: 'udp', dport: 53 }, 'egress');
+    if (!policy) return [];
+    const says = {
+      en: `**${name} cannot look up names:** port 53 is closed.`,
+      ko: `**${name}[이/가] 이름을 조회할 수 없습니다.** 53번 포트가 막혀 있습니다.`,
+    };
+    const peers = [peerFor(servers, w.namespace)!];
+    const edit = addedRule(policy, { direction: 'egress', peers, ports: DNS_PORTS });
+    const isBackingOff = w.replacesPods && endings(w).length > 0;
+    const remedy = { ...edit, ...(isBackingOff && { restart: w.key }) };
+    const action = { button: { en: 'Allow DNS', ko: 'DNS 허용하기' }, remedy };
+    const place = { object: objectKey(policy), field: ['spec', 'egress'], other: DNS };
+    return [{ ...place, says, pods: w.callers, action, ...breaksCalls(w) }];
+  },
+};

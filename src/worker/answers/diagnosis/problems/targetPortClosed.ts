@@ -1,0 +1,113 @@
+import type { Worded } from '../../../../protocol/problems.ts';
+import { podTexts } from '../../application/podTexts.ts';
+import { setField } from '../actions.ts';
+import { lacksModel } from '../endings.ts';
+import type { Rule } from '../Rule.ts';
+import { only } from '../similarName.ts';
+import type { Listener } from '../targetPorts.ts';
+import { declaredPorts, listenersOf, numberIn, setTarget, targetPorts } from '../targetPorts.ts';
+import { timeOf } from '../times.ts';
+
+/** Seconds in which a container without a readiness probe may open its first port. */
+const START_S = 30;
+
+/** Programs whose ports come from the catalogue or the Pod's spec, not from their settings. */
+const GUESSED = new Set(['server', 'stand-in']);
+
+/** Returns whether a port that is closed now may yet open, or would be open in a real cluster. */
+function mayOpen({ workload, pod, sockets }: Listener, port: number, used: boolean): boolean {
+  const { evidence, namespace, spec } = workload;
+  const silent = (pod.status?.containerStatuses ?? []).filter(
+    ({ name }) => !sockets.some((s) => s.container === name),
+  );
+  const isStarting = silent.some(
+    (s) => !evidence.hasPassed(timeOf(s.state?.running?.startedAt), START_S),
+  );
+  if (isStarting || lacksModel(evidence, pod)) return true;
+  const guessed = sockets.filter((s) => GUESSED.has(s.program)).map((s) => s.container);
+  const isDeclared = declaredPorts(spec).some((p) => p.containerPort === port);
+  if (guessed.length > 0 && (used || isDeclared)) return true;
+  const unsure = new Set([...guessed, ...silent.map((s) => s.name)]);
+  return podTexts(evidence, namespace, spec).some(
+    ({ container, text }) => unsure.has(container) && text.split(/\D+/).includes(String(port)),
+  );
+}
+
+function insteadOf({ workload, sockets }: Listener, meant: number | undefined): Worded {
+  const first = sockets.find((s) => s.port === meant) ?? sockets[0];
+  if (!first) {
+    return {
+      en: `${workload.name} listens on no port`,
+      ko: `${workload.name}[은/는] 리슨하는 포트가 없습니다`,
+    };
+  }
+  const ports = sockets
+    .filter((s) => s.container === first.container)
+    .map((s) => s.port)
+    .join(', ');
+  return {
+    en: `${first.container} listens on ${ports}`,
+    ko: `${first.container}[은/는] ${ports}에서 리슨합니다`,
+  };
+}
+
+/** A named target port has its number from the container. That is wrong if the open port has no name. */
+function wrongNumber({ workload: w, pod }: Listener, name: string, meant: number) {
+  if (declaredPorts(pod.spec).some((p) => p.containerPort === meant)) return undefined;
+  const [field] = w.containers.flatMap(({ container, field: at }) => {
+    const i = container.ports?.findIndex((p) => p.name === name) ?? -1;
+    return i < 0 ? [] : [[...at, 'ports', i, 'containerPort']];
+  });
+  const button = {
+    en: `Set containerPort to ${meant}`,
+    ko: `containerPort ${meant}[으로/로] 바꾸기`,
+  };
+  const action = field && w.replacesPods ? setField(button, w.key, field, meant) : undefined;
+  return field && { object: w.key, field, action };
+}
+
+export const targetPortClosed: Rule<'service'> = {
+  id: 'target-port-closed',
+  of: 'service',
+  find(service) {
+    const targets = targetPorts(service);
+    const listeners = targets.length > 0 ? listenersOf(service) : [];
+    const [first] = listeners;
+    if (!first) return [];
+    const isUsed = ({ pod }: Listener, port: number) =>
+      targets.some((t) => numberIn(pod, t.target) === port);
+    return targets.flatMap(({ target, field }) => {
+      const isClosed = listeners.every((l) => {
+        const port = numberIn(l.pod, target);
+        if (port === undefined || l.sockets.some((s) => s.port === port)) return false;
+        return !mayOpen(
+          l,
+          port,
+          l.sockets.some((s) => isUsed(l, s.port)),
+        );
+      });
+      if (!isClosed) return [];
+      const port = numberIn(first.pod, target)!;
+      const free = listeners.flatMap((l) =>
+        l.sockets.filter((s) => !s.loopback && !isUsed(l, s.port)),
+      );
+      const meant = only([...new Set(free.map((s) => s.port))]);
+      const { en, ko } = insteadOf(first, meant);
+      const isNamed = typeof target === 'string';
+      const to = isNamed ? `${port} (${target})` : port;
+      return {
+        field,
+        says: {
+          en: `**The Service sends to ${to},** but ${en}.`,
+          ko: `**Service는 ${isNamed ? `${target} 포트인 ` : ''}${port}[으로/로] 보내지만** ${ko}.`,
+        },
+        other: first.workload.key,
+        pods: listeners.flatMap((l) => l.workload.pods),
+        action: meant === undefined ? undefined : setTarget(service.key, field, meant),
+        ...(isNamed && meant !== undefined && wrongNumber(first, target, meant)),
+        // One port of several may be closed while calls to the others succeed.
+        ...(targets.length > 1 && { breaks: [] }),
+      };
+    });
+  },
+};

@@ -1,0 +1,94 @@
+import type { Pod, PodSpec } from '../../../engine/api/core/pod/fields.ts';
+import { standInText } from '../../../engine/api/core/pod/standIn.ts';
+import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
+import { imageOf } from '../../../engine/runtime/images/imageOf.ts';
+import { isSystemImage } from '../../../engine/runtime/Programs.ts';
+import type { FieldPath } from '../../../protocol/problems.ts';
+import type { PodSocket } from '../application/socketsOf.ts';
+import { containersOf } from '../application/usesOf.ts';
+import { setField } from './actions.ts';
+import { endings } from './endings.ts';
+import { unreadyContainers } from './probes.ts';
+import type { Action } from './Rule.ts';
+import type { ServiceSubject } from './ServiceSubject.ts';
+import type { WorkloadSubject } from './WorkloadSubject.ts';
+import { isReady } from './WorkloadSubject.ts';
+
+/** A TCP port of a Service that kube-proxy translates. */
+interface TargetPort {
+  readonly target: number | string;
+  readonly field: FieldPath;
+}
+
+/** A running Pod, in place of all Pods of its workload, with its open ports. */
+export interface Listener {
+  readonly workload: WorkloadSubject;
+  readonly pod: Pod;
+  readonly sockets: readonly PodSocket[];
+}
+
+export function targetPorts({ spec, isProxied }: ServiceSubject): readonly TargetPort[] {
+  return (isProxied ? (spec.ports ?? []) : []).flatMap(({ protocol, port = 0, targetPort }, i) =>
+    protocol === 'TCP'
+      ? { target: targetPort ?? port, field: ['spec', 'ports', i, 'targetPort'] }
+      : [],
+  );
+}
+
+/** Returns the ports that the containers of a Pod declare. */
+export function declaredPorts(spec: PodSpec = {}) {
+  return containersOf(spec).flatMap(({ container }) => container.ports ?? []);
+}
+
+/** Returns the number of a target port in a Pod. */
+export function numberIn({ spec }: Pod, target: number | string): number | undefined {
+  if (typeof target === 'number') return target;
+  return declaredPorts(spec).find(({ name }) => name === target)?.containerPort;
+}
+
+/** Returns a button that changes a target port. */
+export function setTarget(service: string, field: FieldPath, port: number | string): Action {
+  const button = { en: `Set targetPort to ${port}`, ko: `targetPort ${port}[으로/로] 바꾸기` };
+  return setField(button, service, field, port);
+}
+
+/** Returns whether the engine knows no port of one of a Pod's programs. */
+function hasUnknownPorts({ pod, sockets }: Listener): boolean {
+  return (pod.spec?.containers ?? []).some(({ name = '', image: imageName = '' }) => {
+    const image = imageOf(imageName);
+    if (standInText(pod.metadata?.annotations ?? {}, name) !== undefined) return false;
+    const isGuessed = image.base === 'unknown' || image.sockets === 'declared';
+    return isSystemImage(image) || (isGuessed && !sockets.some((s) => s.container === name));
+  });
+}
+
+/** Returns a Pod of a workload that `counts` accepts, if its containers keep running. */
+export function listenerOf(
+  s: ServiceSubject,
+  workload: WorkloadSubject,
+  counts: (pod: Pod) => boolean,
+): Listener | undefined {
+  const ending = new Set(endings(workload).map((e) => e.pod));
+  const pod = workload.pods.find(
+    (p) => counts(p) && !ending.has(p) && hasLabels(s.selector, p.metadata?.labels),
+  );
+  const runtime = pod && s.evidence.runtimeOf(pod);
+  // The status is up to a second older than the sockets.
+  const isRunning = pod?.status?.containerStatuses?.every(
+    ({ containerID = '' }) =>
+      runtime?.container(containerID.split('//')[1] ?? '')?.state === 'running',
+  );
+  return pod && isRunning ? { workload, pod, sockets: s.evidence.socketsOf(pod) } : undefined;
+}
+
+/** Returns whether a Pod has opened its ports: it is ready, or keeps answering its probe with an error. */
+function hasStarted(w: WorkloadSubject, pod: Pod): boolean {
+  return isReady(pod) || unreadyContainers(w).some((c) => c.pod === pod && c.isAnswered);
+}
+
+/** Returns a Pod of each workload behind a Service; none if the ports of one are not known. */
+export function listenersOf(s: ServiceSubject): readonly Listener[] {
+  const active = s.workloads.filter((w) => w.pods.length > 0 && !w.isJob);
+  const all = active.flatMap((w) => listenerOf(s, w, (pod) => hasStarted(w, pod)) ?? []);
+  return all.length < active.length || all.some(hasUnknownPorts) ? [] : all;
+}

@@ -1,0 +1,133 @@
+import { proxyName } from '../../../engine/addons/gateway/controller/proxyObjects.ts';
+import { attachmentsOf, gatewayRefs } from '../../../engine/addons/gateway/rules/attachments.ts';
+import { checkGateway, isServed } from '../../../engine/addons/gateway/rules/checkGateway.ts';
+import { compileRules } from '../../../engine/addons/gateway/rules/compileRules.ts';
+import type { GatewayObjects } from '../../../engine/addons/gateway/rules/GatewayObjects.ts';
+import { targetKey } from '../../../engine/addons/gateway/rules/references.ts';
+import type {
+  Gateway,
+  HTTPRoute,
+  Listener,
+  ReferenceGrant,
+} from '../../../engine/api/gateway/fields.ts';
+import { GATEWAY_CONTROLLER } from '../../../engine/api/gateway/fields.ts';
+import { selectorText } from '../../../engine/api/helpers/labelSelector.ts';
+import type {
+  AppGateway,
+  AppGatewayApi,
+  AppGatewayClass,
+  AppGrant,
+  AppHttpRoute,
+  AppParent,
+} from '../../../protocol/gateways.ts';
+import { rowKey } from '../../../protocol/gateways.ts';
+import { named } from '../application/Workload.ts';
+import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
+import { filtersOf, percentOf, testsOf } from './clauses.ts';
+import { listed, storedGatewayObjects } from './gatewayObjects.ts';
+
+export function classFacts(name: string, objects: GatewayObjects): AppGatewayClass {
+  const { metadata, spec } = objects.gatewayClass(name) ?? {};
+  const controller = spec?.controllerName ?? '';
+  const isOurs = controller === GATEWAY_CONTROLLER;
+  return {
+    key: `GatewayClass/${name}`,
+    uid: metadata?.uid ?? '',
+    name,
+    controller,
+    isServed: isOurs,
+  };
+}
+
+function takenBy({ allowedRoutes }: Listener): string {
+  const { from = 'Same', selector } = allowedRoutes?.namespaces ?? {};
+  return from === 'Selector' ? selectorText(selector) || 'All' : from;
+}
+
+export function gatewayFacts(gateway: Gateway, objects: GatewayObjects): AppGateway {
+  const { metadata, spec, status } = gateway;
+  const own = named(gateway as Stored);
+  const checked = checkGateway(gateway, objects);
+  const listeners = checked.listeners.map(({ listener, accepted, resolvedRefs, serves }) => {
+    const { name, protocol, port, hostname = '', tls } = listener;
+    return {
+      key: rowKey(own.key, name),
+      name,
+      protocol,
+      port,
+      hostname,
+      takes: takenBy(listener),
+      secrets: (tls?.certificateRefs ?? []).map((ref) => `Secret/${targetKey(gateway, ref)}`),
+      routes: status?.listeners?.find((l) => l.name === name)?.attachedRoutes ?? 0,
+      failure: serves ? '' : (accepted ?? resolvedRefs)!.reason,
+    };
+  });
+  return {
+    ...own,
+    class: classFacts(spec.gatewayClassName, objects),
+    address: status?.addresses?.[0]?.value ?? '',
+    failure: isServed(gateway, objects) ? (checked.accepted?.reason ?? '') : 'NoController',
+    listeners,
+    proxy: ['Deployment', 'Service'].map(
+      (k) => `${k}/${metadata?.namespace}/${proxyName(gateway)}`,
+    ),
+  };
+}
+
+function parentsOf(route: HTTPRoute, objects: GatewayObjects): readonly AppParent[] {
+  const attachments = attachmentsOf(route, objects);
+  return gatewayRefs(route).map((ref) => {
+    const key = targetKey(route, ref);
+    const gateway = `Gateway/${key}`;
+    const attachment = attachments.find((a) => a.parentRef === ref);
+    if (attachment && !attachment.failure)
+      return { gateway, listeners: attachment.listeners.map((l) => l.name), failure: '' };
+    const all = objects.gateway(key)?.spec.listeners;
+    const asked = all?.filter(
+      (l) => (ref.sectionName ?? l.name) === l.name && (ref.port ?? l.port) === l.port,
+    );
+    const failure = attachment?.failure?.reason ?? (all ? 'NoController' : 'NoGateway');
+    return { gateway, listeners: asked?.map((l) => l.name) ?? [], failure };
+  });
+}
+
+export function routeFacts(route: HTTPRoute, objects: GatewayObjects): AppHttpRoute {
+  const own = named(route as Stored);
+  const rules = compileRules(route, objects).map(({ backends }, i) => {
+    const rule = route.spec.rules![i]!;
+    return {
+      key: rowKey(own.key, i),
+      number: i + 1,
+      matches: rule.matches?.length ? rule.matches.map(testsOf) : [testsOf(undefined)],
+      filters: filtersOf(rule),
+      backends: backends.map(({ service, port, weight, failure }) => ({
+        service: `Service/${service}`,
+        port,
+        percent: percentOf(weight, backends),
+        failure: failure?.reason ?? '',
+        isMissing: !objects.service(service),
+      })),
+    };
+  });
+  const { hostnames = [] } = route.spec;
+  return { ...own, hostnames, parents: parentsOf(route, objects), rules };
+}
+
+export function grantFacts(grant: ReferenceGrant): AppGrant {
+  return {
+    ...named(grant as Stored),
+    from: grant.spec.from.map(({ kind, namespace }) => ({ kind, namespace })),
+    to: grant.spec.to.map(({ kind, name = '' }) => ({ kind, name })),
+  };
+}
+
+/** Returns the objects of Gateway API in a Namespace; undefined without any. */
+export function gatewayApiFacts(stored: StoredObjects, name: string): AppGatewayApi | undefined {
+  const objects = storedGatewayObjects(stored);
+  const facts = {
+    gateways: listed<Gateway>(stored, 'gateways', name).map((g) => gatewayFacts(g, objects)),
+    routes: listed<HTTPRoute>(stored, 'httproutes', name).map((r) => routeFacts(r, objects)),
+    grants: objects.grants(name).map(grantFacts),
+  };
+  return Object.values(facts).some((all) => all.length > 0) ? facts : undefined;
+}

@@ -1,0 +1,52 @@
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
+import { balancerIP, entryIP, ingressIP } from '../../../engine/operations/outsideHosts.ts';
+import type { OutsideAddress } from '../../../protocol/journey.ts';
+import { gatewayAddresses } from '../gateway/gatewayAddresses.ts';
+import { gatewayBehind } from '../gateway/gatewayObjects.ts';
+import { newestMember } from '../../read/newestMember.ts';
+import { objectKey, StoredObjects } from '../../read/StoredObjects.ts';
+
+const ADDRESSES_MAX = 200;
+
+function addressesOfIngress(i: Ingress, entry: string): readonly string[] {
+  const ip = balancerIP(i) ?? entry;
+  const rules = (i.spec?.rules ?? []).flatMap(({ host = '', http }) =>
+    (http?.paths ?? [{ path: '/' }]).map(({ path = '' }) => {
+      const plain = path.replace(/[([*$].*/, '');
+      return `${host.replace('*', 'any') || ip}${plain || '/'}`;
+    }),
+  );
+  return rules.length > 0 ? rules : [`${ip}/`];
+}
+
+const schemeOf = (port = 0): string => (port === 443 ? 'https://' : '');
+
+function addressesOfService(s: Service, entry: string): readonly string[] {
+  const ip = balancerIP(s);
+  return (s.spec?.ports ?? [])
+    .filter((p) => (p.protocol ?? 'TCP') === 'TCP')
+    .flatMap(({ port, nodePort }) => [
+      ...(ip ? [`${schemeOf(port)}${ip}${port === 80 || port === 443 ? '' : `:${port}`}/`] : []),
+      ...(nodePort ? [`${schemeOf(port)}${entry}:${nodePort}/`] : []),
+    ]);
+}
+
+/** Returns the addresses of Ingresses, routes and Services. Those of controllers and proxies are left out. */
+export function outsideAddresses(cluster: Cluster): readonly OutsideAddress[] {
+  const objects = new StoredObjects(newestMember(cluster));
+  const [entry, controller] = [entryIP(cluster), ingressIP(cluster)];
+  const ingresses = objects.list('ingresses').flatMap((i) => {
+    const all = addressesOfIngress(i as Ingress, controller);
+    return all.map((address) => ({ address, object: objectKey(i) }));
+  });
+  const services = objects
+    .list('services')
+    .filter((s) => s.metadata?.name !== 'ingress-nginx-controller' && !gatewayBehind(s))
+    .flatMap((s) => {
+      const all = addressesOfService(s as Service, entry);
+      return all.map((address) => ({ address, object: objectKey(s) }));
+    });
+  return [...ingresses, ...gatewayAddresses(objects), ...services].slice(0, ADDRESSES_MAX);
+}

@@ -1,0 +1,164 @@
+import type { ClusterProxyMode } from '../../../engine/api/ClusterCommand.ts';
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
+import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
+import { servicePortsOf } from '../../../engine/network/rules/model/ServicePortInfo.ts';
+import type { RulesAround } from '../../../engine/kubeproxy/sourceRules.ts';
+import { rulesAround } from '../../../engine/kubeproxy/sourceRules.ts';
+import type { Kernel } from '../../../engine/network/kernel/Kernel.ts';
+import type { NodeRules } from '../../../engine/network/kernel/NodeRules.ts';
+import { OUTSIDE_IP } from '../../../engine/operations/traffic.ts';
+import type {
+  PathBackend,
+  PathQuestion,
+  PathSetting,
+  ServiceAddressKind,
+} from '../../../protocol/requestPath.ts';
+import { Directory } from './Directory.ts';
+import type { Call, Exit } from './mechanism.ts';
+import { mechanismOf } from './mechanism.ts';
+
+/** The address of a Service that a client calls, and the node whose rules apply. */
+export interface Target {
+  readonly client: PathSetting['client'];
+  readonly node: string;
+  readonly service: Service;
+  readonly by: ServiceAddressKind;
+  readonly ip: string;
+  readonly port: number;
+  /** The mode whose rules took the packet; an earlier mode may have left them behind. */
+  readonly takenBy?: ClusterProxyMode | undefined;
+}
+
+export const OUTSIDE_CLIENT: PathSetting['client'] = {
+  at: 'outside',
+  namespace: '',
+  name: '',
+  workload: '',
+  ip: OUTSIDE_IP,
+};
+
+/** Returns a process of a node as a client. */
+export function nodeClient(name: string, ip: string): PathSetting['client'] {
+  return { at: 'node', namespace: '', name, workload: '', ip };
+}
+
+export function isHeadless(service: Service): boolean {
+  return service.spec?.clusterIP === 'None';
+}
+
+function leftIn(rules: NodeRules, mode: Target['takenBy']): NodeRules | undefined {
+  if (!('tables' in rules)) return undefined;
+  if (mode === 'ipvs') return rules.left && { mode, ipvs: rules.left };
+  return mode === 'iptables' ? { mode, tables: rules.tables } : undefined;
+}
+
+function rulesOf({ state }: Kernel, key: string, mode: Target['takenBy']): RulesAround | undefined {
+  const { source, rules } = state;
+  if (source) return rulesAround(source, key);
+  return rules ? { rules: leftIn(rules, mode) ?? rules, placeOf: (i) => i } : undefined;
+}
+
+function callOf({ client, service, by, ip, port }: Target): Call {
+  const byNodePort = by === 'NodePort';
+  const servicePort = servicePortsOf(service, 'IPv4').find(
+    (p) => p.protocol === 'tcp' && (byNodePort ? p.nodePort : p.port) === port,
+  );
+  // Pods and nodes that call an external address are served by all endpoints.
+  const local =
+    by === 'ClusterIP'
+      ? servicePort?.internalLocal
+      : servicePort?.externalLocal && client.at === 'outside';
+  return { from: client.at, ip, port, byNodePort, local: local ?? false, servicePort };
+}
+
+function backendsOf(d: Directory, t: Target, call: Call, exits: readonly Exit[]) {
+  const headless = t.by === 'Headless';
+  const portName = headless ? (t.service.spec?.ports?.[0]?.name ?? '') : call.servicePort?.portName;
+  if (portName === undefined) return [];
+  const known = d.endpoints(t.service, portName);
+  const eligible = exits.map((exit): PathBackend => {
+    const backend = known.get(exit.address) ?? d.backendAt(exit.address);
+    known.delete(exit.address);
+    return { ...backend, ...exit, eligible: true };
+  });
+  const others = [...known.keys()].sort().map((a) => ({ ...known.get(a)!, eligible: headless }));
+  return [...eligible, ...others];
+}
+
+/** Turns have no first one: the list begins with an endpoint on the node. */
+function fromLocal(backends: readonly PathBackend[], node: string): readonly PathBackend[] {
+  const turns = backends.filter((b) => b.eligible);
+  const first = Math.max(
+    0,
+    turns.findIndex((b) => b.node.name === node),
+  );
+  return [...turns.slice(first), ...turns.slice(0, first), ...backends.slice(turns.length)];
+}
+
+/** Reads what a node's kernel has for a target now; undefined while it has no rules. */
+export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | undefined {
+  const i = c.machines.findIndex((m) => m.name === t.node);
+  const [kernel, proxy] = [c.kernels[i]?.kernel, c.proxies[i]];
+  const { namespace = '', name = '' } = t.service.metadata ?? {};
+  const around = kernel && rulesOf(kernel, `${namespace}/${name}`, t.takenBy);
+  if (!around || !proxy) return undefined;
+  const { mode } = around.rules;
+  const call = callOf(t);
+  const turns = proxy.userspace.turnsOf(call.servicePort?.name ?? '');
+  const { exits, ...mechanism } = mechanismOf(around, call, turns);
+  const backends = backendsOf(d, t, call, exits);
+  const takesTurns = (mode === 'ipvs' || mode === 'userspace') && t.by !== 'Headless';
+  return {
+    mode,
+    leftover: mode !== kernel.mode,
+    node: d.node(t.node),
+    proxyRuns: proxy.up,
+    syncedAt: proxy.proxier.state.endedAt,
+    client: t.client,
+    service: {
+      namespace,
+      name,
+      by: t.by,
+      address: t.ip === '' ? '' : hostPort(t.ip, t.port),
+      hasPort: call.servicePort !== undefined || t.by === 'Headless',
+      local: call.local,
+      affinity: (call.servicePort?.affinitySeconds ?? 0) > 0,
+    },
+    ...mechanism,
+    backends: takesTurns ? fromLocal(backends, t.node) : backends,
+  };
+}
+
+function seatOf(c: Cluster, d: Directory, { from, node }: PathQuestion) {
+  if (from.at === 'outside') {
+    const worker = c.present()[c.config.controlPlanes.length] ?? c.present()[0];
+    return { client: OUTSIDE_CLIENT, node: node ?? worker?.name ?? '' };
+  }
+  if (from.at === 'node') {
+    return { client: nodeClient(from.name, d.node(from.name).ip), node: from.name };
+  }
+  const pod = d.pod(from.name);
+  return pod && { client: { ...pod.party, at: from.at }, node: pod.node };
+}
+
+/** Returns the picture of a client and a Service before any request, if both exist. */
+export function restingPath(c: Cluster, q: PathQuestion): PathSetting | undefined {
+  const d = new Directory(c);
+  const seat = seatOf(c, d, q);
+  const service = d.service(q.service);
+  if (!seat || !service) return undefined;
+  if (isHeadless(service)) {
+    return settingOf(c, d, { ...seat, service, by: 'Headless', ip: '', port: 0 });
+  }
+  const { by = 'ClusterIP' } = q;
+  const p = servicePortsOf(service, 'IPv4').find(
+    ({ protocol, port }) => protocol === 'tcp' && port === (q.port ?? port),
+  );
+  const [ip, port] = {
+    ClusterIP: [p?.clusterIP, p?.port] as const,
+    NodePort: [d.node(seat.node).ip, p?.nodePort] as const,
+    LoadBalancer: [p?.loadBalancerVIPs[0], p?.port] as const,
+  }[by];
+  return ip && port ? settingOf(c, d, { ...seat, service, by, ip, port }) : undefined;
+}

@@ -1,0 +1,238 @@
+import type { ClusterProxyMode } from '../../../engine/api/ClusterCommand.ts';
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
+import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
+import { servicePortsOf } from '../../../engine/network/rules/model/ServicePortInfo.ts';
+import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
+import { OUTSIDE } from '../../../engine/network/path/Fabric.ts';
+import type { Flight, HopRule } from '../../../engine/network/path/Flight.ts';
+import { reasonPhrase } from '../../../engine/network/sockets/reasonPhrase.ts';
+import { hasArrived } from '../../../engine/network/sockets/resend.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import type {
+  PathAttempt,
+  PathPacket,
+  PathSetting,
+  RequestPath,
+  ServiceAddressKind,
+} from '../../../protocol/requestPath.ts';
+import type { Connection } from '../../read/connections.ts';
+import { connectionsIn, dialsFor, isAccepted, lastWord } from '../../read/connections.ts';
+import { Directory } from './Directory.ts';
+import type { Target } from './pathSetting.ts';
+import { isHeadless, nodeClient, OUTSIDE_CLIENT, settingOf } from './pathSetting.ts';
+
+/** Number of a command's newest requests that are returned. */
+const REQUESTS_MAX = 48;
+
+/** Earlier connections are read too, because a userspace kube-proxy may still dial for them. */
+const EARLIER_US = 10 * SECOND;
+
+function packetOf(t: Tuple): PathPacket {
+  return { from: hostPort(t.src, t.sport), to: hostPort(t.dst, t.dport) };
+}
+
+/** Returns the SYN that got a reply, or else the first. */
+export function synOf(c: Connection): Flight {
+  return (c.replies.length > 0 ? c.syns.at(-1)! : c.syns[0]!).flight;
+}
+
+function nodeOf(c: Connection): string {
+  return c.machine === OUTSIDE ? (synOf(c).hops[0]?.what ?? '') : c.machine;
+}
+
+/** Returns the rules that a connection's SYN matched on its first node. */
+function matchedBy(c: Connection): readonly HopRule[] {
+  const node = nodeOf(c);
+  const byPacket = c.syns.map(({ flight }) =>
+    flight.hops.flatMap((h) => (h.machine === node ? h.rules : [])),
+  );
+  const judged = byPacket.filter((rules) => rules.length > 0);
+  return (c.replies.length > 0 ? judged.at(-1) : judged[0]) ?? [];
+}
+
+function modeOf(rules: readonly HopRule[]): ClusterProxyMode | undefined {
+  if (rules.some((r) => r.table === 'ipvs')) return 'ipvs';
+  if (rules.some((r) => r.table === 'kube-proxy')) return 'nftables';
+  if (rules.some((r) => /^KUBE-(PORTALS-|NODEPORT-[CH])/.test(r.chain))) return 'userspace';
+  return rules.some((r) => r.chain.startsWith('KUBE-SEP-')) ? 'iptables' : undefined;
+}
+
+/** Returns whether a connection was handed to a userspace kube-proxy. */
+export function isProxied(c: Connection): boolean {
+  return modeOf(matchedBy(c)) === 'userspace';
+}
+
+/** Returns which of a Service's addresses a packet is sent to. */
+export function addressKind(
+  s: Service,
+  to: Tuple,
+  toNode: boolean,
+): ServiceAddressKind | undefined {
+  for (const p of servicePortsOf(s, 'IPv4')) {
+    if (p.clusterIP === to.dst) return 'ClusterIP';
+    if (toNode && p.nodePort === to.dport) return 'NodePort';
+    if (p.port !== to.dport) continue;
+    if (p.loadBalancerVIPs.includes(to.dst)) return 'LoadBalancer';
+    if (p.externalIPs.includes(to.dst)) return 'ExternalIP';
+  }
+  return undefined;
+}
+
+/** `names` are those that the command looked up; a headless Service is found by them. */
+function targetOf(cluster: Cluster, d: Directory, c: Connection, names: readonly string[]) {
+  const { src, dst: ip, dport: port } = c.sent;
+  const node = nodeOf(c);
+  const inside = (): Target['client'] =>
+    src === d.node(node).ip ? nodeClient(node, src) : { ...d.partyAt(node, src), at: 'pod' };
+  const client = c.machine === OUTSIDE ? OUTSIDE_CLIENT : inside();
+  const seat = { client, node, ip, port, takenBy: modeOf(matchedBy(c)) };
+  const toNode = cluster.fabric.byNodeIP(ip) !== undefined;
+  const services = d.services();
+  for (const service of services) {
+    const by = addressKind(service, c.sent, toNode);
+    if (by) return { ...seat, service, by };
+  }
+  const service = services.filter(isHeadless).find(({ metadata: m }) => {
+    return names.some((name) => `.${name}`.includes(`.${m?.name}.${m?.namespace}.svc.`));
+  });
+  return service && { ...seat, service, by: 'Headless' as const };
+}
+
+/** Returns how the first packet of a connection ended. */
+export function endOf(c: Connection, { end, hops }: Flight): PathAttempt['end'] {
+  const last = hops.at(-1);
+  if (end.end === 'dropped' && last?.place === 'NetworkPolicy') {
+    return last.rules[0]?.text.includes(': egress ') ? 'egress' : 'ingress';
+  }
+  if (end.end === 'rejected' || end.end === 'dropped' || end.end === 'unreachable') return end.end;
+  if (end.end === 'lost' || end.end === 'noRoute') return 'lost';
+  return c.replies[0]?.verb === 'RST' ? 'refused' : 'accepted';
+}
+
+function attemptOf(c: Connection): Omit<PathAttempt, 'backend'> {
+  const flight = synOf(c);
+  const node = nodeOf(c);
+  const end = endOf(c, flight);
+  const rules = flight.hops.at(-1)?.rules ?? [];
+  const by = end === 'rejected' || end === 'dropped' ? rules.at(-1) : undefined;
+  const isPolicy = end === 'ingress' || end === 'egress';
+  return {
+    sent: packetOf(c.sent),
+    translated: packetOf(flight.hops.findLast((h) => h.machine === node)?.packet ?? c.sent),
+    end,
+    ...(by && { rule: { place: `${by.table} ${by.chain}`, text: by.text } }),
+    policies: isPolicy ? rules.map((r) => r.chain.replace(/.*\//, '')) : [],
+  };
+}
+
+function outcomeOf(cluster: Cluster, c: Connection, status: number): RequestPath['outcome'] {
+  if (status > 0) return 'answered';
+  const kernel = cluster.kernels.find((k) => k.machine === c.machine) ?? cluster.outside;
+  const waits = kernel.clients.state.tasks
+    .values()
+    .some((t) => t.sport === c.sent.sport && t.ip === c.sent.dst);
+  if (waits) return 'pending';
+  if (lastWord(c)) return isAccepted(c) ? 'closed' : 'refused';
+  const { end } = c.syns.at(-1)!.flight.end;
+  const told = cluster.traffic.result(c.root)?.finding.outcome !== 'timeout';
+  if (told && end === 'rejected') return 'refused';
+  return told && end === 'unreachable' ? 'unreachable' : 'timeout';
+}
+
+function isSticky(setting: PathSetting, matched: readonly HopRule[]): boolean {
+  if (setting.mode === 'ipvs' || setting.mode === 'userspace') return setting.service.affinity;
+  return matched.some((r) => /--rcheck|@affinity-\S+ goto/.test(r.text));
+}
+
+interface Recorded {
+  readonly client: Connection;
+  readonly all: readonly Connection[];
+  readonly setting: PathSetting;
+}
+
+function requestOf(
+  cluster: Cluster,
+  d: Directory,
+  { client, all, setting }: Recorded,
+): RequestPath {
+  const backends = [...setting.backends];
+  const indexOf = (to: string): number => {
+    const ip = to.slice(0, to.lastIndexOf(':'));
+    const headless = setting.service.by === 'Headless';
+    const i = backends.findIndex((b) => (headless ? b.ip === ip : b.address === to));
+    return i >= 0 ? i : backends.push(d.backendAt(to)) - 1;
+  };
+  const matched = matchedBy(client);
+  const proxied = isProxied(client);
+  const isEndpoint = (c: Connection): boolean =>
+    c.root === client.root || backends.some((b) => b.address === packetOf(c.sent).to);
+  const dials = (proxied ? dialsFor(client, all, isEndpoint) : [])
+    .map(attemptOf)
+    .map((a) => ({ ...a, backend: indexOf(a.sent.to) }));
+  const own = attemptOf(client);
+  const isSent = own.translated.to !== own.sent.to || setting.service.by === 'Headless';
+  const first = { ...own, backend: isSent && !proxied ? indexOf(own.translated.to) : -1 };
+  const reply = client.replies.find((r) => /^\d+$/.test(r.verb) && hasArrived(r.flight));
+  const gaveUp = cluster.traffic.result(client.root)?.finding.outcome === 'timeout';
+  const status = gaveUp ? 0 : Number(reply?.verb ?? 0);
+  const later = client.data[0]?.flight.hops.find((h) => h.place === 'conntrack');
+  const { at } = client.syns[0]!;
+  return {
+    id: `${at} ${own.sent.from}`,
+    at,
+    setting: { ...setting, backends },
+    first,
+    dials,
+    sticky: isSticky(setting, matched),
+    ...(later && { laterTo: packetOf(later.packet).to }),
+    outcome: outcomeOf(cluster, client, status),
+    status,
+    answer: status > 0 ? `${status} ${reasonPhrase(status)}`.trim() : '',
+    ok: status > 0 && status < 500,
+    answeredBy: status > 0 ? (dials.at(-1) ?? first).backend : -1,
+  };
+}
+
+/** Returns whether the node's rules are no longer those that a connection matched. */
+function isOutdated(setting: PathSetting, matched: readonly HopRule[]): boolean {
+  if ((modeOf(matched) ?? setting.mode) !== setting.mode) return true;
+  const rung = matched.find((r) => r.table === 'nat' && r.chain === 'KUBE-SERVICES');
+  return setting.mode === 'iptables' && rung !== undefined && rung.index !== setting.own;
+}
+
+/**
+ * Returns the requests that a command's client sent to Services, oldest first. The rules around
+ * those that matched are read now, so a request is left out once its rules have been replaced.
+ * `sender` is the IP of another client in the command's chain, such as a proxy.
+ */
+export function requestPaths(
+  cluster: Cluster,
+  root: number,
+  sender?: string,
+): readonly RequestPath[] {
+  const packets = cluster.sim.trace
+    .caused(0)
+    .filter((r) => r.kind === 'packet' || r.kind === 'lost');
+  const own = packets.filter((r) => r.root === root);
+  const since = (own[0]?.at ?? Infinity) - EARLIER_US;
+  const all = connectionsIn(
+    cluster.sim,
+    packets.filter((r) => r.at >= since),
+  );
+  const names = own.flatMap((r) => (r.verb.startsWith('A? ') ? r.verb.slice(3) : []));
+  const opened = all.filter((c) => c.root === root);
+  const d = new Directory(cluster);
+  const settings = new Map<string, PathSetting | undefined>();
+  const requests = opened.filter((c) => c.sent.src === (sender ?? opened[0]!.sent.src));
+  return requests.slice(-REQUESTS_MAX).flatMap((client) => {
+    const key = `${nodeOf(client)} ${packetOf(client.sent).to}`;
+    if (!settings.has(key)) {
+      const target = targetOf(cluster, d, client, names);
+      settings.set(key, target && settingOf(cluster, d, target));
+    }
+    const setting = settings.get(key);
+    if (!setting || isOutdated(setting, matchedBy(client))) return [];
+    return requestOf(cluster, d, { client, all, setting });
+  });
+}

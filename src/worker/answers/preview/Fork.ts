@@ -1,0 +1,118 @@
+import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
+import type { ApiResponse } from '../../../engine/api/Request.ts';
+import { Cluster } from '../../../engine/Cluster.ts';
+import { stoppingFault } from '../../../engine/sim/StepFault.ts';
+import type { TrafficAnswer } from '../../../protocol/networkAnswers.ts';
+import type { ReachChanges } from '../../../protocol/reach.ts';
+import { reachChanges } from '../reach/reachChanges.ts';
+import { newestMember } from '../../read/newestMember.ts';
+import { Refusal } from '../../Refusal.ts';
+import { trafficAnswer } from '../trafficAnswer.ts';
+import type { Outlook } from './outlook.ts';
+import { outlook } from './outlook.ts';
+
+/** Longest time that a fork runs before the worker handles messages again, ms. */
+const SLICE_MS = 8;
+
+/** Steps between two readings of the worker's clock. */
+const LOOK_STEPS = 64;
+
+/** The result of one slice. */
+export interface ForkAnswer {
+  /** Virtual time of the fork, µs. */
+  readonly now: number;
+  /** Names the request that was sent; 0 where none was. */
+  readonly ticket: number;
+  /** The API server's response, once it has arrived. */
+  readonly response?: ApiResponse;
+  /** The result of a `traffic` command, once there is one. */
+  readonly traffic?: TrafficAnswer;
+  /** The engine's fault after which the fork runs no further. */
+  readonly fault?: string;
+}
+
+/** The goal of a slice: the response to a request, or a virtual time in µs. */
+export interface ForkGoal {
+  readonly ticket?: number;
+  readonly until?: number;
+}
+
+/** A request to the API, or a client program that sends traffic. */
+export type ForkRequest = Extract<ClusterCommand, { do: 'request' | 'traffic' }>;
+
+function textOf(error: unknown): string {
+  return error instanceof Error ? error.message : JSON.stringify(error);
+}
+
+/**
+ * A copy of a cluster that receives its own requests. It shares unchanged data with the original,
+ * and runs only in slices that the page requests one by one: the page stops a fork by requesting no
+ * more.
+ */
+export class Fork {
+  readonly #cluster: Cluster;
+  readonly #began: number;
+  /** Revision of the store at the beginning. */
+  readonly #revision: number;
+  readonly #answers = new Map<number, ApiResponse>();
+
+  constructor(of: Cluster) {
+    this.#cluster = new Cluster(of.config);
+    this.#cluster.load(of.save());
+    this.#cluster.sim.trace.level = 'off';
+    this.#cluster.kubectl.listener = {
+      answered: (ticket, response) => void this.#answers.set(ticket, response),
+      streamed: () => undefined,
+    };
+    this.#began = of.sim.now;
+    this.#revision = newestMember(of).state.revision;
+  }
+
+  get now(): number {
+    return this.#cluster.sim.now;
+  }
+
+  /** Sends a request and runs a slice towards its response. */
+  request(request: ForkRequest): ForkAnswer {
+    const refusal = request.do === 'traffic' ? this.#cluster.refusal(request) : undefined;
+    if (refusal !== undefined) throw new Refusal('BadArgument', refusal);
+    return this.run({ ticket: this.#cluster.command(request) });
+  }
+
+  /** Runs until the goal is reached, but at most one slice. */
+  run({ ticket = 0, until = Infinity }: ForkGoal): ForkAnswer {
+    const { sim } = this.#cluster;
+    const started = performance.now();
+    let n = 0;
+    const answered = (): boolean =>
+      this.#answers.has(ticket) || this.#cluster.traffic.result(ticket) !== undefined;
+    while (!answered() && !stoppingFault(sim.faults)) {
+      if (!sim.step(until)) {
+        if (until !== Infinity) sim.idleUntil(until);
+        break;
+      }
+      if (++n % LOOK_STEPS === 0 && performance.now() - started > SLICE_MS) break;
+    }
+    const response = this.#answers.get(ticket);
+    this.#answers.delete(ticket);
+    const traffic = trafficAnswer(this.#cluster, ticket);
+    const fault = stoppingFault(sim.faults);
+    return {
+      now: sim.now,
+      ticket,
+      ...(response ? { response } : {}),
+      ...(traffic ? { traffic } : {}),
+      ...(fault ? { fault: textOf(fault.error) } : {}),
+    };
+  }
+
+  /** Returns the cells of "Who may talk" in which the fork differs from a cluster. */
+  reachChanges(from: Cluster): readonly ReachChanges[] {
+    return reachChanges(from, this.#cluster);
+  }
+
+  /** Returns the outcome for the given object keys since the fork began. */
+  outlook(keys: readonly string[]): Outlook {
+    return outlook(this.#cluster, keys, { at: this.#began, revision: this.#revision });
+  }
+}

@@ -1,0 +1,38 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import type { ReachChange, ReachChanges } from '../../../protocol/reach.ts';
+import { ClusterIndex } from '../../read/ClusterIndex.ts';
+import { cellOf } from './cellOf.ts';
+import { partiesOf } from './partiesOf.ts';
+import type { Party } from './Party.ts';
+
+const NAMESPACES_MAX = 12;
+
+function changesIn(old: ClusterIndex, next: ClusterIndex, namespace: string): ReachChange[] {
+  const both = [old, next].map((index) => partiesOf(index, namespace));
+  const keys = (side: 'rows' | 'columns'): readonly string[] =>
+    both.flatMap((parties) => parties[side].map(({ shown }) => shown.key));
+  const also = { rows: keys('rows'), columns: keys('columns') };
+  const was = partiesOf(old, namespace, also);
+  const now = partiesOf(next, namespace, also);
+  const same = (parties: readonly Party[], { shown: { key } }: Party): Party | undefined =>
+    parties.find(({ shown }) => shown.key === key);
+  return now.rows.flatMap((row) =>
+    now.columns.flatMap((column) => {
+      const [from, to] = [same(was.rows, row), same(was.columns, column)];
+      const before = from && to && cellOf(from, to);
+      const after = cellOf(row, column);
+      const isSame = JSON.stringify(before ?? { passage: 'open' }) === JSON.stringify(after);
+      return isSame ? [] : [{ from: row.shown, to: column.shown, before, after }];
+    }),
+  );
+}
+
+/** Returns the cells that differ between two clusters, in the Namespaces that have policies. */
+export function reachChanges(before: Cluster, after: Cluster): readonly ReachChanges[] {
+  const [old, next] = [ClusterIndex.of(before), ClusterIndex.of(after)];
+  const policies = [old, next].flatMap(({ objects }) => objects.list('networkpolicies'));
+  return [...new Set(policies.map((policy) => policy.metadata?.namespace ?? ''))]
+    .slice(0, NAMESPACES_MAX)
+    .map((namespace) => ({ namespace, changes: changesIn(old, next, namespace) }))
+    .filter(({ changes }) => changes.length > 0);
+}

@@ -1,0 +1,59 @@
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import type { Stored, StoredObjects } from './StoredObjects.ts';
+
+/** The resources of the kinds that make Pods, by kind. */
+export const WORKLOAD_RESOURCES: ReadonlyMap<string, string> = new Map([
+  ['Deployment', 'deployments'],
+  ['StatefulSet', 'statefulsets'],
+  ['DaemonSet', 'daemonsets'],
+  ['CronJob', 'cronjobs'],
+  ['Job', 'jobs'],
+  ['ReplicaSet', 'replicasets'],
+  ['ReplicationController', 'replicationcontrollers'],
+]);
+
+export type PodTemplate = Pick<Pod, 'metadata' | 'spec'>;
+
+interface Templated {
+  readonly template?: PodTemplate;
+  readonly jobTemplate?: { readonly spec?: Templated };
+}
+
+/** Returns the controller of an object. One that does not exist has only kind, name and uid. */
+function controllerOf(objects: StoredObjects, o: Stored): Stored | undefined {
+  const { namespace = '', ownerReferences, labels } = o.metadata ?? {};
+  const { kind, name = '', uid = '' } = ownerReferences?.find((r) => r.controller) ?? {};
+  if (kind === undefined || kind === 'Node') return undefined;
+  const owner = objects.get(`${kind}/${namespace}/${name}`);
+  if (owner) return owner;
+  // The Pods of a deleted Deployment outlive their ReplicaSet.
+  const hash = `-${labels?.['pod-template-hash']}`;
+  if (kind !== 'ReplicaSet' || !name.endsWith(hash)) {
+    return { kind, metadata: { namespace, name, uid } };
+  }
+  const metadata = { namespace, name: name.slice(0, -hash.length), uid };
+  return (
+    objects.get(`Deployment/${namespace}/${metadata.name}`) ?? { kind: 'Deployment', metadata }
+  );
+}
+
+/**
+ * Returns the workload of a Pod, a ReplicaSet or a Job: its topmost controller, or itself. An
+ * operator's object counts only if it controls Pods or ReplicaSets directly.
+ */
+export function workloadOf(objects: StoredObjects, o: Stored): Stored {
+  let top = o;
+  for (const kind of ['Pod', 'ReplicaSet', 'Job']) {
+    const owner = top.kind === kind ? controllerOf(objects, top) : undefined;
+    if (owner && (kind !== 'Job' || owner.kind === 'CronJob')) top = owner;
+  }
+  return top;
+}
+
+/** Returns the template of a workload's Pods. A Pod is its own; other kinds have none. */
+export function templateOf(workload: Stored): PodTemplate | undefined {
+  if (workload.kind === 'Pod') return workload as Pod;
+  if (!WORKLOAD_RESOURCES.has(workload.kind ?? '')) return undefined;
+  const spec = workload.spec as Templated | undefined;
+  return (spec?.jobTemplate?.spec ?? spec)?.template;
+}
