@@ -16,7 +16,7 @@ import { applyFault, faultError } from './operations/faults.ts';
 import { startProcesses, stopProcess, systemdOf } from './machine/systemd/startProcesses.ts';
 import { Traffic } from './network/client/Traffic.ts';
 import { KernelActor } from './network/kernel/KernelActor.ts';
-import { ProxyModels } from './kubeproxy/ProxyModel.ts';
+import { ProxyModels } from './network/rules/model/ProxyModel.ts';
 import { ClusterFabric } from './network/path/ClusterFabric.ts';
 import type { Machine, MachineContext } from './machine/Machine.ts';
 import { createMachine, netMachineOf } from './machine/Machine.ts';

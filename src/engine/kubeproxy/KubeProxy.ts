@@ -19,17 +19,27 @@ import { MEASURED_SYNCS, syncMs } from '../network/latency/syncCosts.ts';
 import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
 import { HealthPorts } from './HealthPorts.ts';
 import type { ProxyFile } from './ProxyFile.ts';
-import type { Place, ProxyModel, ProxyModels, ServiceView } from './ProxyModel.ts';
+import type {
+  Place,
+  ProxyModel,
+  ProxyModels,
+  ServiceView,
+} from '../network/rules/model/ProxyModel.ts';
 import type { ProxyConfiguration } from './start/ProxyConfiguration.ts';
 import { staleUdp } from './staleUdp.ts';
 import type { UserspaceMode } from './UserspaceMode.ts';
-import { MODE_RULES } from './modeRules.ts';
-import type { RuleSource } from './RuleSource.ts';
-import { NO_USERSPACE, sharedList } from './RuleSource.ts';
+import { MODE_RULES } from '../network/kernel/proxyRules/modeRules.ts';
+import type { RuleSource } from '../network/kernel/proxyRules/RuleSource.ts';
 import { portsText, serviceNames, servicesOfChange, servicesOfChanges } from './servicePorts.ts';
-import { endpointCount, healthCheckedPorts, udpPorts } from './sourceRules.ts';
+import {
+  endpointCount,
+  healthCheckedPorts,
+  udpPorts,
+} from '../network/kernel/proxyRules/sourceRules.ts';
 import type { SyncNote } from './syncHistory.ts';
 import { withSync } from './syncHistory.ts';
+import { NO_USERSPACE } from './ProxyFile.ts';
+import { sharedList } from './sharedList.ts';
 
 /** A full sync is due again after this. Models: pkg/proxy/util/iptables FullSyncPeriod */
 const FULL_SYNC_US = 3600 * SECOND;

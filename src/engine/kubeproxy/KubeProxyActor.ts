@@ -15,7 +15,7 @@ import type { KernelActor } from '../network/kernel/KernelActor.ts';
 import { HEALTH_PORT } from './HealthPorts.ts';
 import type { KubeProxyOptions } from './KubeProxy.ts';
 import { BY_SERVICE, KubeProxy } from './KubeProxy.ts';
-import type { ProxyModels } from './ProxyModel.ts';
+import type { ProxyModels } from '../network/rules/model/ProxyModel.ts';
 import { ProxyConfiguration } from './start/ProxyConfiguration.ts';
 import { readProxySettings } from './start/readProxySettings.ts';
 import { UserspaceMode } from './UserspaceMode.ts';
@@ -131,5 +131,9 @@ export class KubeProxyActor extends Actor implements AddonProgram {
 
   onContainerStart(container: AddonContainer): void {
     container.listen([this.#configuration.state.read!.metrics, { port: HEALTH_PORT }]);
+  }
+
+  page(path: string): string | undefined {
+    return path === '/proxyMode' ? this.proxier.state.mode : undefined;
   }
 }

@@ -10,6 +10,9 @@ export interface ProxyFile {
 /** The schedulers of ipvs that are modelled. */
 export const IPVS_SCHEDULERS = ['rr', 'wrr', 'lc', 'wlc', 'sh', 'dh', 'sed', 'nq', 'mh'];
 
+/** The userspace mode needs a socket for each Service on each node. */
+export const NO_USERSPACE = 'not modelled: kube-proxy mode userspace in a preset cluster';
+
 /** Sets the mode and, when it is given, the scheduler. Other lines are kept. */
 export function editProxyFile(text: string, mode: ProxyMode, scheduler?: string): string {
   const line = `mode: "${mode}"`;

@@ -1,11 +1,11 @@
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
 import type { KubeadmRequest, MachineRole } from '../api/KubeadmCall.ts';
-import { KubeadmActor } from '../operations/KubeadmActor.ts';
-import type { KubectlActor } from '../operations/KubectlActor.ts';
+import { KubeadmActor } from './KubeadmActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import type { ControlPlanes } from './ControlPlanes.ts';
+import type { TerminalClient } from './KubeadmActor.ts';
 
 type KubeadmCommand = Extract<ClusterCommand, { do: 'kubeadm' }>;
 
@@ -13,7 +13,7 @@ type KubeadmCommand = Extract<ClusterCommand, { do: 'kubeadm' }>;
 interface Host {
   readonly sim: Simulation;
   readonly config: ClusterConfig;
-  readonly kubectl: KubectlActor;
+  readonly kubectl: TerminalClient;
   present(): readonly MachineConfig[];
   readyServers(): readonly Actor[];
 }

@@ -1,10 +1,9 @@
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
-import { NO_USERSPACE } from '../kubeproxy/RuleSource.ts';
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import type { ConfigMap } from '../api/core/configmap/fields.ts';
 import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
 import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
-import { editProxyFile, IPVS_SCHEDULERS } from '../kubeproxy/ProxyFile.ts';
+import { editProxyFile, IPVS_SCHEDULERS, NO_USERSPACE } from '../kubeproxy/ProxyFile.ts';
 import { decodeProxyConfig } from '../kubeproxy/start/decodeProxyConfig.ts';
 
 type Switch = Extract<ClusterCommand, { do: 'proxyMode' }>;

@@ -7,7 +7,7 @@ import { controlPlaneMachine } from '../api/machines.ts';
 import { checkSharing } from '../checkers/checkSharing.ts';
 import { ClusterChecker } from '../checkers/ClusterChecker.ts';
 import { Cluster } from '../Cluster.ts';
-import { firstRules } from '../kubeproxy/sourceRules.ts';
+import { firstRules } from '../network/kernel/proxyRules/sourceRules.ts';
 import { judgeAtNode } from '../network/netfilter/judgeAtNode.ts';
 import type { HookPacket, Netfilter } from '../network/netfilter/Netfilter.ts';
 import { netfilterOf } from '../network/netfilter/netfilterOf.ts';

@@ -1,7 +1,6 @@
 import type { Actor } from '../sim/Actor.ts';
 import { imageOf } from './images/imageOf.ts';
 import type { PMap } from '../sim/PMap.ts';
-import type { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 import type { AddonProgram, ContainerKeeper } from '../startup/OwnContainer.ts';
 import { asContained } from '../startup/OwnContainer.ts';
@@ -87,13 +86,11 @@ export function daemonPage(
   program: string,
   { path, port, to: host = '' }: ServerRequest,
 ): HttpResponse | undefined {
-  if (program === 'kube-proxy' && path === '/proxyMode') {
-    const { proxier } = sim.find(`${machine}/${program}`) as KubeProxyActor;
-    return { status: 200, server: '', body: proxier.state.mode };
-  }
   if (!DAEMONS.has(program)) return undefined;
+  const process: AddonProgram | undefined = asContained(sim.find(`${machine}/${program}`));
+  const body = process?.page?.(path);
+  if (body !== undefined) return { status: 200, server: '', body };
   if (/^\/(?:health|ready|live)/.test(path)) {
-    const process = asContained(sim.find(`${machine}/${program}`));
     if (!process?.probe) return undefined;
     const status = process.probe({ host, port, path }) ?? 404;
     return { status, server: '', body: status === 200 ? 'OK' : '' };

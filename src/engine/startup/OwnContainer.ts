@@ -78,6 +78,8 @@ export interface AddonProgram extends ContainedProgram {
   onContainerStart?(container: AddonContainer): void;
   /** Is called when a file in a volume of a running container has changed. */
   onFilesChanged?(container: AddonContainer): void;
+  /** Returns the text that its server has at a path, other than those of probes. */
+  page?(path: string): string | undefined;
 }
 
 /** The process that keeps the containers of a machine. */

@@ -11,7 +11,7 @@ import type {
 import { rulesChange } from './rulesChange.ts';
 import { syncRows } from './syncRows.ts';
 import type { Kernel } from '../../engine/network/kernel/Kernel.ts';
-import { firstRules } from '../../engine/kubeproxy/sourceRules.ts';
+import { firstRules } from '../../engine/network/kernel/proxyRules/sourceRules.ts';
 
 /** Maximum number of connections returned. */
 const ROWS_MAX = 500;

@@ -11,8 +11,8 @@ import { RuleLog } from './RuleLog.ts';
 import { Conntrack } from './Conntrack.ts';
 import type { NodeRules, ProxyMode } from './NodeRules.ts';
 import { netfilterOf } from '../netfilter/netfilterOf.ts';
-import type { RuleSource } from '../../kubeproxy/RuleSource.ts';
-import { sourceNetfilter } from '../../kubeproxy/sourceRules.ts';
+import type { RuleSource } from './proxyRules/RuleSource.ts';
+import { sourceNetfilter } from './proxyRules/sourceRules.ts';
 
 /**
  * Rate limit of ICMP errors to one address: one per second, with a burst of six.

@@ -17,7 +17,7 @@ import { nftServiceNames } from '../../../engine/network/rules/nftables/nftNames
 import type { NftElement, NftRule } from '../../../engine/network/rules/nftables/NftRule.ts';
 import type { NftData } from '../../../engine/network/rules/nftables/NftTable.ts';
 import { elementText } from '../../../engine/network/rules/nftables/nftText.ts';
-import type { RulesAround } from '../../../engine/kubeproxy/sourceRules.ts';
+import type { RulesAround } from '../../../engine/network/kernel/proxyRules/sourceRules.ts';
 import type { PathEntry, PathRule, PathSetting } from '../../../protocol/requestPath.ts';
 import { ladderRows } from './ladderRows.ts';
 

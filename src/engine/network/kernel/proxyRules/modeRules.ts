@@ -1,9 +1,9 @@
-import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
-import type { Leftover, NodeRules, ProxyMode } from '../network/kernel/NodeRules.ts';
+import type { ProxyConfig } from '../../rules/model/ProxyConfig.ts';
+import type { Leftover, NodeRules, ProxyMode } from '../NodeRules.ts';
 import { iptablesRules } from './iptablesRules.ts';
-import { ipvsNodeRules } from './ipvsRules.ts';
+import { ipvsNodeRules } from './ipvsNodeRules.ts';
 import { nftablesRules } from './nftablesRules.ts';
-import type { ProxyModel } from './ProxyModel.ts';
+import type { ProxyModel } from '../../rules/model/ProxyModel.ts';
 
 type RulesOf = (m: ProxyModel, c: ProxyConfig, left: Leftover | null) => NodeRules;
 

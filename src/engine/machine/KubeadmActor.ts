@@ -14,16 +14,21 @@ import type { Part } from '../sim/Actor.ts';
 import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import type { StepsOf } from '../sim/Steps.ts';
-import type { KubectlActor } from './KubectlActor.ts';
 import { ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
+import type { ApiResponse } from '../api/Request.ts';
 
 declare module '../sim/Steps.ts' {
   interface Steps extends StepsOf<'run', KubeadmActor> {}
 }
 
+/** The client of the terminal, whose listener also gets the answers to kubeadm. */
+export interface TerminalClient extends Actor {
+  readonly listener: { answered(ticket: number, response: ApiResponse): void } | undefined;
+}
+
 /** The parts of a cluster that kubeadm's process uses. */
 interface Reached {
-  readonly kubectl: KubectlActor;
+  readonly kubectl: TerminalClient;
   readyServers(): readonly Actor[];
 }
 

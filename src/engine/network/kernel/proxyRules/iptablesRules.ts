@@ -1,11 +1,11 @@
-import { LARGE_CLUSTER_ENDPOINTS } from '../network/rules/iptables/largeCluster.ts';
-import type { IptablesKernel } from '../network/rules/iptables/IptablesKernel.ts';
-import { FRESH_KERNEL } from '../network/rules/iptables/IptablesKernel.ts';
-import { applyIptables, syncIptables } from '../network/rules/iptables/syncIptables.ts';
-import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
-import type { Leftover, NodeRules } from '../network/kernel/NodeRules.ts';
+import { LARGE_CLUSTER_ENDPOINTS } from '../../rules/iptables/largeCluster.ts';
+import type { IptablesKernel } from '../../rules/iptables/IptablesKernel.ts';
+import { FRESH_KERNEL } from '../../rules/iptables/IptablesKernel.ts';
+import { applyIptables, syncIptables } from '../../rules/iptables/syncIptables.ts';
+import type { ProxyConfig } from '../../rules/model/ProxyConfig.ts';
+import type { Leftover, NodeRules } from '../NodeRules.ts';
 import { configKey } from './configKey.ts';
-import type { ProxyModel } from './ProxyModel.ts';
+import type { ProxyModel } from '../../rules/model/ProxyModel.ts';
 
 const CLEAN: Leftover = { tables: FRESH_KERNEL };
 

@@ -1,10 +1,10 @@
-import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
-import type { NftOwn } from '../network/rules/nftables/NftData.ts';
-import type { NftData } from '../network/rules/nftables/NftTable.ts';
-import { nftData, nftOwn } from '../network/rules/nftables/NftData.ts';
-import type { NodeRules } from '../network/kernel/NodeRules.ts';
+import type { ProxyConfig } from '../../rules/model/ProxyConfig.ts';
+import type { NftOwn } from '../../rules/nftables/NftData.ts';
+import type { NftData } from '../../rules/nftables/NftTable.ts';
+import { nftData, nftOwn } from '../../rules/nftables/NftData.ts';
+import type { NodeRules } from '../NodeRules.ts';
 import { configKey } from './configKey.ts';
-import type { ProxyModel } from './ProxyModel.ts';
+import type { ProxyModel } from '../../rules/model/ProxyModel.ts';
 
 interface Made {
   readonly shared: Map<string, NftData>;

@@ -1,5 +1,5 @@
-import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
-import type { ProxyModel } from './ProxyModel.ts';
+import type { ProxyConfig } from '../../rules/model/ProxyConfig.ts';
+import type { ProxyModel } from '../../rules/model/ProxyModel.ts';
 
 /** Returns a key of the settings that affect rules; nodes with equal keys share their rules. */
 export function configKey(m: ProxyModel, c: ProxyConfig): string {

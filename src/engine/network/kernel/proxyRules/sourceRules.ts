@@ -1,16 +1,15 @@
-import type { Service } from '../api/core/service/fields.ts';
-import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
-import { keyOfObject } from '../client/Informer.ts';
-import { serviceOfSlice } from '../network/rules/model/EndpointInfo.ts';
-import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
-import { servicePortsOf } from '../network/rules/model/ServicePortInfo.ts';
-import type { NodeRules } from '../network/kernel/NodeRules.ts';
-import type { IpvsBalancer } from '../network/netfilter/IpvsBalancer.ts';
-import type { HookPacket, HookResult, Netfilter, RuleHit } from '../network/netfilter/Netfilter.ts';
-import { netfilterOf } from '../network/netfilter/netfilterOf.ts';
+import type { Service } from '../../../api/core/service/fields.ts';
+import type { EndpointSlice } from '../../../api/discovery/endpointslice/fields.ts';
+import { serviceOfSlice } from '../../rules/model/EndpointInfo.ts';
+import type { ProxiedPort } from '../../rules/model/ProxyTracker.ts';
+import { servicePortsOf } from '../../rules/model/ServicePortInfo.ts';
+import type { NodeRules } from '../NodeRules.ts';
+import type { IpvsBalancer } from '../../netfilter/IpvsBalancer.ts';
+import type { HookPacket, HookResult, Netfilter, RuleHit } from '../../netfilter/Netfilter.ts';
+import { netfilterOf } from '../../netfilter/netfilterOf.ts';
 import { MODE_RULES } from './modeRules.ts';
-import type { ProxyModel } from './ProxyModel.ts';
-import { ProxyModels } from './ProxyModel.ts';
+import type { ProxyModel } from '../../rules/model/ProxyModel.ts';
+import { ProxyModels } from '../../rules/model/ProxyModel.ts';
 import type { RuleSource } from './RuleSource.ts';
 
 /** Positions in a list of Services. */
@@ -55,7 +54,8 @@ const indexOf = cached((services: readonly Service[]): ServiceIndex => {
     }
     return count;
   });
-  return { keys: services.map(keyOfObject), positions, rules };
+  const keys = services.map(({ metadata }) => `${metadata?.namespace}/${metadata?.name}`);
+  return { keys, positions, rules };
 });
 
 const slicesByService = cached((slices: readonly EndpointSlice[]) => {

@@ -1,9 +1,9 @@
-import { EMPTY_KERNEL } from '../network/rules/iptables/IptablesKernel.ts';
-import { ipvsData } from '../network/rules/ipvs/IpvsData.ts';
-import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
-import type { Leftover, NodeRules } from '../network/kernel/NodeRules.ts';
+import { EMPTY_KERNEL } from '../../rules/iptables/IptablesKernel.ts';
+import { ipvsData } from '../../rules/ipvs/IpvsData.ts';
+import type { ProxyConfig } from '../../rules/model/ProxyConfig.ts';
+import type { Leftover, NodeRules } from '../NodeRules.ts';
 import { configKey } from './configKey.ts';
-import type { ProxyModel } from './ProxyModel.ts';
+import type { ProxyModel } from '../../rules/model/ProxyModel.ts';
 
 const CLEAN: Leftover = { tables: EMPTY_KERNEL };
 

@@ -1,9 +1,9 @@
-import type { Service } from '../api/core/service/fields.ts';
-import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
-import { categorizeEndpoints } from '../network/rules/model/categorizeEndpoints.ts';
-import { endpointKey, endpointsOf } from '../network/rules/model/EndpointInfo.ts';
-import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
-import { servicePortsOf, usesLocalEndpoints } from '../network/rules/model/ServicePortInfo.ts';
+import type { Service } from '../../../api/core/service/fields.ts';
+import type { EndpointSlice } from '../../../api/discovery/endpointslice/fields.ts';
+import { categorizeEndpoints } from './categorizeEndpoints.ts';
+import { endpointKey, endpointsOf } from './EndpointInfo.ts';
+import type { ProxiedPort } from './ProxyTracker.ts';
+import { servicePortsOf, usesLocalEndpoints } from './ServicePortInfo.ts';
 
 /** A Service with the endpoints that a node uses for its ports. */
 interface Known {
