@@ -6,12 +6,12 @@ import type {
 import type { ClusterView } from './clusterStore.ts';
 import { readCluster } from './clusterStore.ts';
 
-/** Modes that kube-proxy can be given. */
+/** Modes that kube-proxy can be given, in the order of their introduction. */
 export const PROXY_MODES: readonly ClusterProxyMode[] = [
+  'userspace',
   'iptables',
   'ipvs',
   'nftables',
-  'userspace',
 ];
 
 /** Schedulers that the ipvs mode can be given. */

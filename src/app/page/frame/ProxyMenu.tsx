@@ -2,8 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
-import { Mark } from '../../base/kit/Mark.tsx';
-import { proxyMark } from '../../base/kit/proxyMark.ts';
+import { ModeMark } from '../../base/kit/ModeMark.tsx';
 import { session } from '../../base/session/session.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { offeredModes, proxyModeOrder, proxyModes } from '../../base/stores/proxyModes.ts';
@@ -28,7 +27,7 @@ export function ProxyMenu() {
       title={`${t('proxyMode')}: ${modes}`}
       entries={entries}
     >
-      <Mark name={proxyMark(modes)} />
+      <ModeMark mode={modes} />
       {modes === '' ? '–' : modes}
       <ChevronDown size={14} strokeWidth={1.75} aria-hidden className="ic flip" />
     </LazyMenu>

@@ -8,7 +8,7 @@ import { director } from '../../base/stores/Director.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { PROXY_MODES } from '../../base/stores/proxyModes.ts';
-import { useRacing } from '../../base/stores/racing.ts';
+import { setTrafficTab, useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
 import { presentFile } from './rehearse.ts';
@@ -50,7 +50,9 @@ const TRAFFIC = {
   iptables: () => switchMode('iptables'),
   ipvs: () => switchMode('ipvs'),
   nftables: () => switchMode('nftables'),
-  race: () => director.scenes.pinned && useRacing.setState((racing) => !racing, true),
+  race: () =>
+    director.scenes.pinned &&
+    setTrafficTab(useTrafficTab.getState().tab === 'race' ? 'path' : 'race'),
 } as const;
 
 const TIME = {

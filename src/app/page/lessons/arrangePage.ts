@@ -5,7 +5,7 @@ import { closePod, openPod } from '../../views/application/pod/openPod.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
 import { closeFile, openFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { useRacing } from '../../base/stores/racing.ts';
+import { setTrafficTab } from '../../base/stores/trafficTab.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { usePlayer, viewOf } from './playerStore.ts';
@@ -33,7 +33,7 @@ export function closeLessonFiles(which: 'all' | 'unchanged'): void {
 function openView(attempt: Attempt, index: number): void {
   const named = viewOf(attempt.lesson, index);
   if (!named && attempt.records.length > 1) return;
-  useRacing.setState(named === 'race', true);
+  setTrafficTab(named === 'race' ? 'race' : 'path');
   useView.setState({ view: named === 'race' ? 'traffic' : (named ?? 'cluster') });
 }
 

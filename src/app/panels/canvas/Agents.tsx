@@ -3,7 +3,7 @@ import type { Box, Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { isFolded } from '../../base/graph/stations.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
-import { proxyMark } from '../../base/kit/proxyMark.ts';
+import { ModeMark } from '../../base/kit/ModeMark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { proxyModes } from '../../base/stores/proxyModes.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -60,7 +60,7 @@ function Agent({ place, l, binary, box }: AgentProps) {
         onClick={() => select(id)}
       >
         {!dot && state === 'down' && <Mark name="c-down" size={12} />}
-        {!dot && state !== 'down' && mode !== '' && <Mark name={proxyMark(mode)} size={10} />}
+        {!dot && state !== 'down' && mode !== '' && <ModeMark mode={mode} size={10} />}
         {!dot && text}
       </button>
     </li>

@@ -1,6 +1,6 @@
 import { withTexts } from '../../base/i18n/withTexts.ts';
 
 export const load = withTexts(
-  ['lab', 'race'],
+  ['lab', 'race', 'trafficView'],
   async () => (await import('./TrafficLab.tsx')).TrafficLab,
 );

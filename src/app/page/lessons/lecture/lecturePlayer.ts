@@ -8,7 +8,7 @@ import { director } from '../../../base/stores/Director.ts';
 import { closeFile, openFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
-import { useRacing } from '../../../base/stores/racing.ts';
+import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { Moment } from './lectureCluster.ts';
 import { leaveLectureCluster, rehearseChapter, seekTo } from './lectureCluster.ts';
@@ -80,7 +80,7 @@ function takeBackFile(): void {
 
 /** Gives the window to the script. Views that send requests or have the caption are closed first. */
 function enterScript(): void {
-  useRacing.setState(false, true);
+  setTrafficTab('path');
   useView.setState({ presenting: false, view: 'cluster' });
   director.scenes.close();
   takeBackFile();

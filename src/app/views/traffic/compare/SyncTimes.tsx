@@ -6,8 +6,8 @@ import { useKept } from '../../../base/kit/useKept.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { LabBar } from '../LabBar.tsx';
 import { useLab } from '../labStore.ts';
-import { ServiceSlider } from '../race/ServiceSlider.tsx';
-import { useServices } from '../race/useServices.ts';
+import { ServiceSlider } from '../services/ServiceSlider.tsx';
+import { useServices } from '../services/useServices.ts';
 import { SyncSources } from './sourceTables.tsx';
 
 const MODELS = ['published', 'measured', 'measuredNft'] as const;

@@ -1,5 +1,5 @@
 import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
-import { SERVICES_MAX } from './serviceCount.ts';
+import { SERVICES_MAX } from '../services/serviceCount.ts';
 
 /** The size of a row's drawing, and the height of the packet's line in the kernel. */
 export const COURSE = { width: 372, height: 79, kernel: 55 } as const;

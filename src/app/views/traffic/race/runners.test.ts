@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { courseOf, COURSE } from './course.ts';
 import { AXIS_US, runners, verdictOf } from './runners.ts';
-import { nextCount, SERVICES_MAX } from './serviceCount.ts';
+import { nextCount, SERVICES_MAX } from '../services/serviceCount.ts';
 
 it('only the modes with a list of rules grow with the Services', () => {
   const [few, many] = [runners(3, 'iptables-legacy'), runners(10_000, 'iptables-legacy')];

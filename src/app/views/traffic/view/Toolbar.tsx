@@ -6,7 +6,7 @@ import { Mark } from '../../../base/kit/Mark.tsx';
 import { proxyMark } from '../../../base/kit/proxyMark.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
-import { useRacing } from '../../../base/stores/racing.ts';
+import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { SLOTS } from '../path/tally.ts';
 import { chooseCase, chooseMode, send, sendDozen } from './actions.ts';
@@ -79,7 +79,7 @@ function keepFocus(e: MouseEvent): void {
 }
 
 function showRace(racing: boolean): void {
-  useRacing.setState(racing, true);
+  setTrafficTab(racing ? 'race' : 'path');
   passFocus(racing ? 'button/back-to-path' : 'button/race-all');
 }
 

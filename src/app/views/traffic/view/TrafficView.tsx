@@ -6,7 +6,7 @@ import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { linkOpened } from '../../../base/link/linkStore.ts';
 import { useLessonOpen, useTrafficHidden } from '../../../base/stores/lessonStore.ts';
-import { useRacing } from '../../../base/stores/racing.ts';
+import { useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
@@ -74,7 +74,7 @@ function PathOrRace({ only }: Props) {
   const { t } = useTranslation('trafficView');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width } = useSize(box);
-  const racing = useRacing();
+  const racing = useTrafficTab((s) => s.tab === 'race');
   const inLesson = useLessonOpen();
   const busy = useTraffic((s) => s.busy > 0);
   const fits = window.innerWidth >= WINDOW_MIN && width >= BESIDE_PANELS_MIN && only !== 'race';

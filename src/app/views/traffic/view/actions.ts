@@ -5,7 +5,7 @@ import { session, SessionError } from '../../../base/session/session.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
-import { useRacing } from '../../../base/stores/racing.ts';
+import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useCaptionLink } from '../captionLink.ts';
@@ -121,7 +121,7 @@ export function addMissing(missing: 'service' | 'client'): Promise<boolean> {
 
 export function chooseMode(mode: ClusterProxyMode, scheduler?: IpvsScheduler): void {
   if (!offeredModes().includes(mode)) return;
-  useRacing.setState(false, true);
+  setTrafficTab('path');
   useTraffic.setState({ nextMode: mode });
   void act('mode', async () => {
     await experiment.setMode(mode, scheduler);
@@ -158,7 +158,7 @@ export function endCase(): void {
 export function showService(service: string, link: NonNullable<Scene['link']>): Promise<boolean> {
   useCaptionLink.setState({ link });
   experiment.choice = { service, client: '' };
-  useRacing.setState(false, true);
+  setTrafficTab('path');
   useView.setState({ view: 'traffic' });
   return act('rules', async () => {
     await experiment.awaitEndpoints();
@@ -171,7 +171,7 @@ export function showService(service: string, link: NonNullable<Scene['link']>): 
 export function showRequest(wanted: WantedRequest, link: NonNullable<Scene['link']>): void {
   useCaptionLink.setState({ link });
   experiment.wanted = wanted;
-  useRacing.setState(false, true);
+  setTrafficTab('path');
   useView.setState({ view: 'traffic' });
 }
 

@@ -4,7 +4,7 @@ import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
-import { useRacing } from '../../../base/stores/racing.ts';
+import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useCaptionLink } from '../captionLink.ts';
@@ -118,7 +118,7 @@ function close(): void {
   following = undefined;
   useCaptionLink.setState({}, true);
   director.scenes.unpin();
-  useRacing.setState(false, true);
+  setTrafficTab('path');
   // A request in the past would begin a branch.
   if (!readCluster().past?.inPast) endCase();
 }

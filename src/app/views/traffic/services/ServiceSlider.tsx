@@ -1,10 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useRace } from './raceStore.ts';
+import { setServices } from '../../../base/stores/trafficTab.ts';
 import { nextCount, SERVICES_MAX } from './serviceCount.ts';
-import { countBuiltIn, useServices } from './useServices.ts';
+import { useServices } from './useServices.ts';
 import './serviceSlider.css';
 
 const STOPS = [10_000, 20_000, SERVICES_MAX];
@@ -14,38 +13,45 @@ const START_ROOM = 0.3;
 
 /** Renders a number of Services and the slider that sets it. It starts at the cluster's own. */
 export function ServiceSlider({ onMove }: { onMove?: () => void }) {
-  const { t } = useTranslation('race');
+  const { t } = useTranslation('trafficView');
   const { services: value, own } = useServices();
-  const isBuiltIn = useCluster(countBuiltIn) === value;
-  const move = (input: number): void => {
-    const count = nextCount(value, input, own);
+  const set = (count: number): void => {
     onMove?.();
-    useRace.setState({ services: count === own ? undefined : count });
+    setServices(count === own ? undefined : count);
   };
   const params = { count: value, shown: formatNumber(value) };
   const at = (n: number): number => (n - own) / Math.max(1, SERVICES_MAX - own);
   return (
     <>
       <p className="service-count" aria-hidden="true">
-        <RichText text={t('count', params)} />
-        {isBuiltIn && <small> {t('builtIn')}</small>}
+        <span>
+          <RichText text={t('services.count', params)} />
+        </span>
+        <small>{t(value === own ? 'services.here' : 'services.whatIf')}</small>
       </p>
       <div className="service-slider">
         <input
           type="range"
           aria-label={t('services')}
-          aria-valuetext={t(value === own ? 'count.own' : 'count.plain', params)}
+          aria-valuetext={t(value === own ? 'services.own' : 'services.plain', params)}
           data-id="slider/services"
           min={own}
           max={SERVICES_MAX}
           value={value}
-          onChange={(e) => move(e.currentTarget.valueAsNumber)}
+          onChange={(e) => set(nextCount(value, e.currentTarget.valueAsNumber, own))}
         />
-        <div aria-hidden="true">
+        <div>
           {[own, ...STOPS.filter((n) => at(n) > START_ROOM)].map((n) => (
-            <span key={n} className={n === value ? 'on' : ''} style={{ left: `${100 * at(n)}%` }}>
-              {n === own ? t('thisCluster') : formatNumber(n)}
-            </span>
+            <button
+              key={n}
+              type="button"
+              tabIndex={-1}
+              className={n === value ? 'on' : undefined}
+              style={{ left: `${100 * at(n)}%` }}
+              onClick={() => set(n)}
+            >
+              {n === own ? t('services.start') : formatNumber(n)}
+            </button>
           ))}
         </div>
       </div>

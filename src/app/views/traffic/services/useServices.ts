@@ -1,22 +1,14 @@
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { isSystem } from '../../../base/stores/isSystem.ts';
-import { useRace } from './raceStore.ts';
+import { useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { SERVICES_MAX } from './serviceCount.ts';
 
 function countServices({ totals, objects }: ClusterView): number {
   return totals?.services ?? Object.values(objects).filter((o) => o.kind === 'Service').length;
 }
 
-/** Returns the number of Services that come with the cluster. */
-export function countBuiltIn({ objects }: ClusterView): number {
-  return Object.values(objects).filter(
-    (o) => o.kind === 'Service' && (isSystem(o.namespace) || o.name === 'kubernetes'),
-  ).length;
-}
-
 /** Returns the chosen number of Services, and the cluster's own, which is the least. */
 export function useServices(): { readonly services: number; readonly own: number } {
   const own = Math.max(1, Math.min(SERVICES_MAX, useCluster(countServices)));
-  return { own, services: Math.max(own, useRace((s) => s.services) ?? own) };
+  return { own, services: Math.max(own, useTrafficTab((s) => s.services) ?? own) };
 }

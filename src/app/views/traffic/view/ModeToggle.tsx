@@ -1,0 +1,118 @@
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AnyMode } from '../../../../engine/network/latency/firstPacket.ts';
+import { MEASURED } from '../../../../engine/network/latency/measured.ts';
+import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
+import { basisOf, OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
+import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { Mark } from '../../../base/kit/Mark.tsx';
+import { ModeMark } from '../../../base/kit/ModeMark.tsx';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { offeredModes, PROXY_MODES } from '../../../base/stores/proxyModes.ts';
+import './modeToggle.css';
+
+/** The time that each mode's button keeps. A mode without one was not tried yet. */
+export type ModeTimes = Readonly<Partial<Record<AnyMode, ResponseTime | 'failed'>>>;
+
+/** The end of the bars' fixed scale, µs. */
+const SCALE_US = 600;
+
+const PARTS = ['network', 'proxy', 'rules'] as const;
+
+interface ButtonProps {
+  readonly mode: AnyMode;
+  readonly time: ModeTimes[AnyMode];
+  readonly checked: boolean;
+  readonly offered: boolean;
+  readonly onChoose: (mode: AnyMode) => void;
+}
+
+function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
+  const { t } = useTranslation('trafficView');
+  const id = useId();
+  const us = typeof time === 'object' ? formatNumber(Math.round(time.total)) : undefined;
+  const assumed = us !== undefined && basisOf(MEASURED, mode) === 'assumed';
+  const said = us ? `${us} µs${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
+  return (
+    <label
+      className={`mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}
+      data-id={`mode/${mode}`}
+      title={offered ? t(`frame:mode.${mode}`) : t('mode.tooLarge')}
+    >
+      {/* A click on the chosen mode counts too, since it may not have been tried yet. */}
+      <input
+        type="radio"
+        name="traffic-mode"
+        aria-label={mode}
+        aria-describedby={id}
+        checked={checked}
+        readOnly
+        disabled={!offered}
+        onClick={() => onChoose(mode)}
+      />
+      <span id={id} hidden>
+        {said ?? t(time ? 'time.failed' : 'time.untried')}
+      </span>
+      <ModeMark mode={mode} size={20} />
+      <b>{mode}</b>
+      <span className="mode-us" aria-hidden>
+        {time === 'failed' ? (
+          <Mark name="m-lost" size={22} />
+        ) : (
+          <>
+            <b>{us ?? '?'}</b> µs
+          </>
+        )}
+      </span>
+      <span className="mode-bar" aria-hidden>
+        {typeof time === 'object' &&
+          PARTS.map((part) => (
+            <i key={part} className={part} style={{ width: `${(100 * time[part]) / SCALE_US}%` }} />
+          ))}
+        {assumed && <span>{t('time.assumed')}</span>}
+        {time === 'failed' && <span className="failed">{t('time.failed')}</span>}
+        {!time && offered && <span>{t('time.choose')}</span>}
+      </span>
+    </label>
+  );
+}
+
+interface Props {
+  readonly current: string | undefined;
+  readonly times: ModeTimes;
+  /** Says what the times are, beside the heading. */
+  readonly note: string;
+  readonly onChoose: (mode: AnyMode) => void;
+}
+
+/** The choice of kube-proxy's mode. Each button keeps a response time, with a bar of its parts. */
+export function ModeToggle({ current, times, note, onChoose }: Props) {
+  const { t } = useTranslation('trafficView');
+  const offered = useCluster(() => offeredModes().join()).split(',');
+  return (
+    <div className="mode-toggle">
+      <p className="mode-what">
+        <b>{t('time')}</b> {note}
+      </p>
+      <div className="mode-buttons" role="radiogroup" aria-label={t('mode')}>
+        {PROXY_MODES.map((mode) => (
+          <ModeButton
+            key={mode}
+            {...{ mode, onChoose }}
+            time={times[mode]}
+            checked={mode === current}
+            offered={offered.includes(mode)}
+          />
+        ))}
+      </div>
+      <p className="mode-key" aria-hidden>
+        {PARTS.map((part) => (
+          <span key={part}>
+            <i className={part} /> {t(`part.${part}`)}
+          </span>
+        ))}
+      </p>
+      <p className="mode-apart">{t('time.apart', { us: formatNumber(OTHER_NODE_US) })}</p>
+    </div>
+  );
+}
