@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
-import { decodeSnapshot } from '../src/worker/snapshot.ts';
-import { Run } from '../src/worker/Run.ts';
+import { decodeSnapshot } from '../src/worker/run/snapshot.ts';
+import { Run } from '../src/worker/run/Run.ts';
 import './fixtures/kubarium.ts';
 import { PRESET_HASH, presetHashInNode } from './fixtures/presetHash.ts';
 import { test } from './fixtures/test.ts';

@@ -1,6 +1,6 @@
 import { MINUTE } from '../engine/sim/time.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
-import { Run } from '../worker/Run.ts';
+import { Run } from '../worker/run/Run.ts';
 import { cpuSeconds, figure, heapMB, print } from './Figure.ts';
 
 const HOUR = 60 * MINUTE;

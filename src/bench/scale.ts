@@ -1,7 +1,7 @@
 import type { Preset } from '../engine/api/ClusterConfig.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
-import { Run } from '../worker/Run.ts';
+import { Run } from '../worker/run/Run.ts';
 import { cpuSeconds, figure, heapMB, print } from './Figure.ts';
 import type { ScalePoint } from './scaleChart.ts';
 import { scaleChart } from './scaleChart.ts';

@@ -1,6 +1,6 @@
 import type { Cluster } from '../engine/Cluster.ts';
 import { SECOND } from '../engine/sim/time.ts';
-import { keyframePolicy } from '../worker/past/KeyframePolicy.ts';
+import { keyframePolicy } from '../worker/run/past/KeyframePolicy.ts';
 import { idleCluster } from './benchCluster.ts';
 import { cpuSeconds, figure, median, print } from './Figure.ts';
 

@@ -8,8 +8,8 @@ import type {
   KubeWatchEvent,
   Transport,
 } from '../kubectl/client/Transport.ts';
-import { Refusal, textOf } from '../worker/Refusal.ts';
-import type { Run } from '../worker/Run.ts';
+import { Refusal, textOf } from '../worker/run/Refusal.ts';
+import type { Run } from '../worker/run/Run.ts';
 
 /** Steps after which the event loop gets a turn. */
 const SLICE_STEPS = 2000;

@@ -1,6 +1,6 @@
 import type { KubeRequest, KubeResponse } from '../kubectl/client/Transport.ts';
 import { textAt } from '../kubectl/print/read.ts';
-import { Refusal } from '../worker/Refusal.ts';
+import { Refusal } from '../worker/run/Refusal.ts';
 import type { ApiRequest, ApiResponse, Watch, WatchEvent } from './api.ts';
 import type { Driver } from './Driver.ts';
 

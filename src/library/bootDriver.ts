@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Origin } from '../worker/Run.ts';
-import { Run } from '../worker/Run.ts';
-import { decodeSnapshot } from '../worker/snapshot.ts';
+import type { Origin } from '../worker/run/Run.ts';
+import { Run } from '../worker/run/Run.ts';
+import { decodeSnapshot } from '../worker/run/snapshot.ts';
 import type { ClusterOptions } from './api.ts';
 import { clusterConfig } from './clusterConfig.ts';
 import { Driver } from './Driver.ts';

@@ -1,7 +1,7 @@
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
 import { KUBEADM_SCENARIOS, scenarioConfig } from '../scenarios/scenarios.ts';
-import { Refusal } from '../worker/Refusal.ts';
+import { Refusal } from '../worker/run/Refusal.ts';
 import type { ClusterOptions } from './api.ts';
 
 /** The smallest and largest value of each number among the options. */

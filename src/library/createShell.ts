@@ -8,10 +8,10 @@ import { pageConfig } from '../terminal/pageConfig.ts';
 import { Shell } from '../terminal/Shell.ts';
 import type { Order } from '../protocol/orders.ts';
 import type { ProfileOrder } from '../protocol/profiles.ts';
-import type { Profiles } from '../worker/profiles.ts';
-import { profileOrder } from '../worker/profiles.ts';
+import type { Profiles } from '../worker/run/profiles.ts';
+import { profileOrder } from '../worker/run/profiles.ts';
 import { QUESTIONS } from '../worker/questions.ts';
-import { Refusal } from '../worker/Refusal.ts';
+import { Refusal } from '../worker/run/Refusal.ts';
 import type { Driver } from './Driver.ts';
 
 /** The exit code of `timeout` for a command that it ended. */

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { TerminalLab } from '../testing/TerminalLab.ts';
-import { Run } from '../worker/Run.ts';
-import { decodeSnapshot } from '../worker/snapshot.ts';
+import { Run } from '../worker/run/Run.ts';
+import { decodeSnapshot } from '../worker/run/snapshot.ts';
 import { createCluster } from './library.ts';
 
 const SNAPSHOT = new URL('../../e2e/released/e13d8b0b.snapshot.gz', import.meta.url);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { lastChange } from '../worker/lastChange.ts';
+import { lastChange } from '../worker/run/lastChange.ts';
 import { Observer } from '../worker/Observer.ts';
-import { Run } from '../worker/Run.ts';
-import { decodeSnapshot, encodeSnapshot } from '../worker/snapshot.ts';
+import { Run } from '../worker/run/Run.ts';
+import { decodeSnapshot, encodeSnapshot } from '../worker/run/snapshot.ts';
 import { bootDriver } from './bootDriver.ts';
 import { createShell } from './createShell.ts';
 import { createCluster } from './library.ts';

@@ -1,5 +1,6 @@
 import type { Certificate } from '../engine/api/certificates/Certificate.ts';
 import type { CertificateProblem } from '../engine/api/certificates/verify.ts';
+import type { Outcome } from './outcome.ts';
 import type { FieldPath } from './problems.ts';
 
 /** What happened at a stop. The part before the dot is the kind of place. */
@@ -92,16 +93,7 @@ export interface Journey {
   readonly host: string;
   readonly path: string;
   readonly stops: readonly Stop[];
-  /** `connected`: the server accepted a connection that is not HTTP. `tls`: the handshake failed. */
-  readonly outcome:
-    | 'pending'
-    | 'answered'
-    | 'connected'
-    | 'unresolved'
-    | 'refused'
-    | 'closed'
-    | 'tls'
-    | 'timeout';
+  readonly outcome: Outcome;
   readonly answer?: JourneyAnswer;
   readonly tls?: JourneyTls;
   /** From the first packet to the answer, µs; 0 without one. */

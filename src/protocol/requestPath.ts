@@ -1,5 +1,6 @@
 import type { ClusterProxyMode, TrafficFrom } from '../engine/api/ClusterCommand.ts';
 import type { SaidOfRule } from './networkAnswers.ts';
+import type { Outcome, PacketEnd } from './outcome.ts';
 
 /** The kind of address by which a client calls a Service. `Headless` is a Pod's own address. */
 export type ServiceAddressKind =
@@ -116,19 +117,7 @@ export interface PathAttempt {
   readonly translated: PathPacket;
   /** Index in `backends`; -1 when it was sent to none. */
   readonly backend: number;
-  /**
-   * `refused`: no process listens. `rejected` and `dropped`: by a rule. `ingress` and `egress`:
-   * dropped by NetworkPolicies. `unreachable`: no Pod has the address. `lost`: on the wire.
-   */
-  readonly end:
-    | 'accepted'
-    | 'refused'
-    | 'rejected'
-    | 'dropped'
-    | 'ingress'
-    | 'egress'
-    | 'unreachable'
-    | 'lost';
+  readonly end: PacketEnd;
   /** The rule that rejected or dropped it. */
   readonly rule?: PathRule;
   /** Names of the NetworkPolicies that dropped it. */
@@ -150,13 +139,12 @@ export interface RequestPath {
   readonly sticky: boolean;
   /** The destination that the connection's entry gave to the client's second packet. */
   readonly laterTo?: string;
-  /** `answered` has an HTTP status. `closed`: the other side ended the connection without one. */
-  readonly outcome: 'pending' | 'answered' | 'refused' | 'unreachable' | 'closed' | 'timeout';
+  readonly outcome: Outcome;
   /** 0 without an answer. */
   readonly status: number;
   /** `200 OK`; '' without an answer. */
   readonly answer: string;
-  /** It has an answer, and that is no 5xx. */
+  /** Its verdict is `good`. */
   readonly ok: boolean;
   /** Index in `backends` of the Pod that answered; -1 without an answer. */
   readonly answeredBy: number;

@@ -1,3 +1,5 @@
+import type { Outcome } from './outcome.ts';
+
 /** A caller that was a Pod and has been deleted. */
 export const GONE = 'gone';
 
@@ -24,8 +26,8 @@ export interface Leg {
 export interface LoadResult {
   /** The HTTP status; -1 without an answer. */
   readonly status: number;
-  /** Why the last of them had no answer: `timeout`, `refused`. */
-  readonly outcome: string;
+  /** Of the last of them; undefined if it is not among the last 1,000 requests. */
+  readonly outcome: Outcome | undefined;
   readonly calls: number;
   /** Those of the last ten seconds. */
   readonly recent: number;

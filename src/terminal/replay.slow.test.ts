@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../engine/sim/time.ts';
 import { bootDriver } from '../library/bootDriver.ts';
 import { createShell } from '../library/createShell.ts';
-import { Run } from '../worker/Run.ts';
-import { decodeSnapshot, encodeSnapshot } from '../worker/snapshot.ts';
-import { lastChange } from '../worker/lastChange.ts';
+import { Run } from '../worker/run/Run.ts';
+import { decodeSnapshot, encodeSnapshot } from '../worker/run/snapshot.ts';
+import { lastChange } from '../worker/run/lastChange.ts';
 
 const SCRIPT = `set -e
 printf 'FROM busybox\\nRUN echo a > /a\\nCMD while sleep 1; do cat /a; done' | minikube image build -t loop:1 -

@@ -12,7 +12,7 @@ import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { withAddons } from '../scenarios/templates.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import { Host } from '../worker/Host.ts';
-import { Run } from '../worker/Run.ts';
+import { Run } from '../worker/run/Run.ts';
 
 const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
 

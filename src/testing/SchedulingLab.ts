@@ -8,8 +8,8 @@ import type { SchedulingAnswer, SchedulingQuestion } from '../protocol/schedulin
 import { runLine } from '../terminal/runLine.ts';
 import { Shell } from '../terminal/Shell.ts';
 import { QUESTIONS } from '../worker/questions.ts';
-import { Run } from '../worker/Run.ts';
-import { schedulerOf } from '../worker/read/schedulerOf.ts';
+import { Run } from '../worker/run/Run.ts';
+import { schedulerOf } from '../worker/simulated/schedulerOf.ts';
 import { pass } from './failover.ts';
 
 /** Returns the spec of a Pod with one container. */

@@ -1,7 +1,7 @@
 import type { Fault } from '../engine/api/ClusterCommand.ts';
 import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
 import type { TraceRow } from '../engine/sim/Trace.ts';
-import { Run } from '../worker/Run.ts';
+import { Run } from '../worker/run/Run.ts';
 
 /** Returns a run with some control-plane machines and one worker. */
 export function runOf(seed: number, members: number): Run {

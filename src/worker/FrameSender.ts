@@ -3,9 +3,9 @@ import type { ToPage } from '../protocol/messages.ts';
 import type { Pace } from '../protocol/Pace.ts';
 import { isFast } from '../protocol/Pace.ts';
 import { Observer } from './Observer.ts';
-import { isLarge } from './answers/overview/isLarge.ts';
+import { isLarge } from './simulated/isLarge.ts';
 import { ReachedPace } from './ReachedPace.ts';
-import type { Run } from './Run.ts';
+import type { Run } from './run/Run.ts';
 
 /**
  * Sends the page what changed since its last frame, once it has drawn that one: a slow page gets

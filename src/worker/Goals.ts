@@ -1,5 +1,5 @@
 import type { ToPage } from '../protocol/messages.ts';
-import type { Run } from './Run.ts';
+import type { Run } from './run/Run.ts';
 
 /** A target towards which the clock runs at full speed, regardless of the pace. */
 export interface Goal {

@@ -11,17 +11,17 @@ import type { Goal } from './Goals.ts';
 import { Goals } from './Goals.ts';
 import type { Present } from './keep/Keeper.ts';
 import { LEFT, OpenRequests } from './OpenRequests.ts';
-import { isLarge } from './answers/overview/isLarge.ts';
+import { isLarge } from './simulated/isLarge.ts';
 import { Pacer } from './Pacer.ts';
-import { checkRoom } from './presetLimits.ts';
-import type { Profiles } from './profiles.ts';
-import { profileOrder } from './profiles.ts';
+import { checkRoom } from './run/presetLimits.ts';
+import type { Profiles } from './run/profiles.ts';
+import { profileOrder } from './run/profiles.ts';
 import { QUESTIONS } from './questions.ts';
-import { Refusal, textOf } from './Refusal.ts';
-import { Run } from './Run.ts';
-import { decodeSnapshot } from './snapshot.ts';
+import { Refusal, textOf } from './run/Refusal.ts';
+import { Run } from './run/Run.ts';
+import { decodeSnapshot } from './run/snapshot.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
-import { openingProgress } from './openingProgress.ts';
+import { openingProgress } from './run/openingProgress.ts';
 
 /** Longest time the engine runs before the worker handles messages again, ms. */
 const SLICE_MS = 4;

@@ -13,8 +13,8 @@ import type {
   PodRow,
   TraceRowView,
 } from '../protocol/rows.ts';
-import { newestMember } from './read/newestMember.ts';
-import { controlPlaneRows, otherRows, symptomsOf } from './rows/componentRows.ts';
+import { newestMember } from './simulated/newestMember.ts';
+import { controlPlaneRows, otherRows, symptomsOf } from './simulated/componentRows.ts';
 import { eventRow } from './rows/eventRow.ts';
 import { nodeRow } from './rows/nodeRow.ts';
 import { objectRow } from './rows/objectRow.ts';

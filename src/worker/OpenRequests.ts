@@ -3,7 +3,7 @@ import type { StreamStep } from '../engine/operations/KubectlActor.ts';
 import type { Stream, ToPage, ToWorker } from '../protocol/messages.ts';
 import { EventFlow } from './EventFlow.ts';
 import { requestOf } from './requestOf.ts';
-import type { Run } from './Run.ts';
+import type { Run } from './run/Run.ts';
 
 /** Error text for requests that were open when the run switched to another moment. */
 export const LEFT = 'the clock went elsewhere';

@@ -11,9 +11,9 @@ import type { ReachPair } from '../protocol/reach.ts';
 import type { PathQuestion } from '../protocol/requestPath.ts';
 import type { RunInput } from '../protocol/RunInput.ts';
 import { applicationAnswer } from './answers/application/applicationAnswer.ts';
-import { controlPlaneView } from './answers/controlPlaneView.ts';
-import { containerView, imageNotes } from './answers/imageAnswers.ts';
-import { puzzleOf } from './answers/puzzle.ts';
+import { controlPlaneView } from './answers/controlplane/controlPlaneView.ts';
+import { containerView, imageNotes } from './answers/machine/imageAnswers.ts';
+import { puzzleOf } from './answers/tasks/puzzle.ts';
 import { Diagnosis } from './answers/diagnosis/Diagnosis.ts';
 import { plainProblem } from './answers/diagnosis/wording.ts';
 import { election } from './answers/failover/election.ts';
@@ -22,14 +22,14 @@ import { takeovers } from './answers/failover/takeovers.ts';
 import { journeyOf } from './answers/journey/journeyOf.ts';
 import { outsideAddresses } from './answers/journey/outside.ts';
 import { typedRequest } from './answers/journey/typedRequest.ts';
-import { lastChange } from './lastChange.ts';
-import { containerLog, etcdView, journal } from './answers/machineAnswers.ts';
-import { machineWithLogs } from './answers/machineWithLogs.ts';
-import { loadAnswer } from './answers/stream/loadAnswer.ts';
+import { lastChange } from './run/lastChange.ts';
+import { containerLog, etcdView, journal } from './answers/machine/machineAnswers.ts';
+import { machineWithLogs } from './answers/machine/machineWithLogs.ts';
+import { loadAnswer } from './answers/load/loadAnswer.ts';
 import { rollouts } from './answers/rollout/rollouts.ts';
-import { kindSummary } from './answers/kindSummary.ts';
-import { loadRows } from './answers/loadRows.ts';
-import { partiesAnswer } from './answers/partiesAnswer.ts';
+import { kindSummary } from './answers/object/kindSummary.ts';
+import { loadRows } from './answers/load/loadRows.ts';
+import { partiesAnswer } from './answers/traffic/partiesAnswer.ts';
 import { listPage } from './answers/overview/listPage.ts';
 import { nodeField } from './answers/overview/nodeField.ts';
 import { overview } from './answers/overview/overview.ts';
@@ -46,34 +46,34 @@ import {
 } from './answers/preview/forks.ts';
 import { reachCases, reachMatrix } from './answers/reach/reachAnswers.ts';
 import { podInside } from './answers/pod/podInside.ts';
-import { objectAnswer } from './answers/objectAnswer.ts';
-import { connectionsAnswer, explainedRules, rulesAnswer } from './answers/rulesAnswer.ts';
-import type { Run } from './Run.ts';
-import { sceneAnswer } from './answers/sceneAnswer.ts';
-import { schedulingAnswer } from './answers/scheduling.ts';
-import { schedulerOf } from './read/schedulerOf.ts';
-import { encodeSnapshot } from './snapshot.ts';
-import { traceRows } from './answers/traceRows.ts';
-import type { TraceQuestion } from './answers/traceRows.ts';
-import { trafficAnswer } from './answers/trafficAnswer.ts';
-import { whoCan } from './answers/whoCan.ts';
-import type { CellQuestion } from './answers/why.ts';
+import { objectAnswer } from './answers/object/objectAnswer.ts';
+import { connectionsAnswer, explainedRules, rulesAnswer } from './answers/traffic/rulesAnswer.ts';
+import type { Run } from './run/Run.ts';
+import { sceneAnswer } from './answers/tasks/sceneAnswer.ts';
+import { schedulingAnswer } from './answers/scheduling/scheduling.ts';
+import { schedulerOf } from './simulated/schedulerOf.ts';
+import { encodeSnapshot } from './run/snapshot.ts';
+import { traceRows } from './answers/trace/traceRows.ts';
+import type { TraceQuestion } from './answers/trace/traceRows.ts';
+import { trafficAnswer } from './answers/traffic/trafficAnswer.ts';
+import { whoCan } from './answers/access/whoCan.ts';
+import type { CellQuestion } from './answers/scheduling/why.ts';
 import {
   movesUnder,
   schedulerConfiguration,
   whatWouldHelp,
   whyAnswer,
   whyCell,
-} from './answers/why.ts';
+} from './answers/scheduling/why.ts';
 import {
   currentUsage,
   loadHistory,
   scalingDecisions,
   usageHistory,
-} from './answers/usageAnswers.ts';
-import { checkSize, runHash } from './presetLimits.ts';
-import type { ExperimentId } from './answers/experiments.ts';
-import { experiments } from './answers/experiments.ts';
+} from './answers/load/usageAnswers.ts';
+import { checkSize, runHash } from './run/presetLimits.ts';
+import type { ExperimentId } from './answers/overview/experiments.ts';
+import { experiments } from './answers/overview/experiments.ts';
 
 /** A question about one node. */
 interface OfNode {

@@ -4,7 +4,7 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import { join } from 'node:path';
 import { installKeys } from '../../engine/api/core/serviceaccount/token.ts';
 import type { ClusterOptions } from '../../library/api.ts';
-import type { Run } from '../../worker/Run.ts';
+import type { Run } from '../../worker/run/Run.ts';
 import { listen } from '../listen.ts';
 import { PAGE_FOLDER } from '../pageFolder.ts';
 import type { ManifestFile } from '../run/readManifests.ts';

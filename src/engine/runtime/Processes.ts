@@ -79,7 +79,7 @@ export class Processes implements Part {
       this.#runtime.answer(d.asked, d.answer),
     refused: (d: { asked: CriAsked; error: string }) =>
       this.#runtime.answer(d.asked, { error: d.error, errorCode: 'DeadlineExceeded' }),
-    // These two are only in the queues of older snapshots; see `worker/keep/convertScripts.ts`.
+    // These two are only in the queues of older snapshots; see `worker/run/versions/convertScripts.ts`.
     wake: (d: { id: string }) => this.#continueConverted(d.id),
     netDone: (d: Finished<ProcessRef>) => this.#continueConverted(d.data.id),
   };

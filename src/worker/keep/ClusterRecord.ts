@@ -1,7 +1,7 @@
 import type { RecordedCommand, Stamp } from '../../engine/api/ClusterCommand.ts';
 import type { Pace } from '../../protocol/Pace.ts';
-import type { KeyframeAt } from '../past/Branch.ts';
-import type { Moment, RunRecord } from '../past/RunRecord.ts';
+import type { KeyframeAt } from '../run/past/Branch.ts';
+import type { Moment, RunRecord } from '../run/past/RunRecord.ts';
 
 /** All clusters of a visit, as the rows hold them. */
 export interface ClusterRecord {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
 import { Host } from '../Host.ts';
-import { Run } from '../Run.ts';
+import { Run } from '../run/Run.ts';
 import type { Present } from './Keeper.ts';
 import { Keeper } from './Keeper.ts';
 import type { Change, Key, Store } from './Store.ts';

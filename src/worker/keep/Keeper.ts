@@ -1,7 +1,7 @@
 import type { Pace } from '../../protocol/Pace.ts';
-import type { Profiles } from '../profiles.ts';
-import type { Moment } from '../past/RunRecord.ts';
-import type { Run } from '../Run.ts';
+import type { Profiles } from '../run/profiles.ts';
+import type { Moment } from '../run/past/RunRecord.ts';
+import type { Run } from '../run/Run.ts';
 import type { ClusterRecord, MomentRecord } from './ClusterRecord.ts';
 import type { Change, Store } from './Store.ts';
 import type { VisitRows } from './VisitRows.ts';

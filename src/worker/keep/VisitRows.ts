@@ -1,12 +1,12 @@
 import { nextEpoch, raiseEpoch } from '../../engine/sim/epoch.ts';
-import type { KeyframeAt } from '../past/Branch.ts';
-import type { RunRecord } from '../past/RunRecord.ts';
-import { Run } from '../Run.ts';
+import type { KeyframeAt } from '../run/past/Branch.ts';
+import type { RunRecord } from '../run/past/RunRecord.ts';
+import { Run } from '../run/Run.ts';
 import type { ClusterRecord, MomentRecord, RootRecord } from './ClusterRecord.ts';
 import { continued, withKeyframes } from './ClusterRecord.ts';
 import { RowTable } from './RowTable.ts';
 import { RowWriter } from './RowWriter.ts';
-import { presentState, STATE_VERSION } from './stateChanges.ts';
+import { presentState, STATE_VERSION } from '../run/versions/stateChanges.ts';
 import type { Change, Store } from './Store.ts';
 
 /**

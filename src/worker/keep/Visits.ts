@@ -1,15 +1,15 @@
 import type { KeepOrder, KeepResults, Resumed } from '../../protocol/keeping.ts';
 import type { ToPage, ToWorker } from '../../protocol/messages.ts';
 import { isFast } from '../../protocol/Pace.ts';
-import type { Moment } from '../past/RunRecord.ts';
-import { Run } from '../Run.ts';
+import type { Moment } from '../run/past/RunRecord.ts';
+import { Run } from '../run/Run.ts';
 import type { Present } from './Keeper.ts';
 import { Keeper } from './Keeper.ts';
 import type { Store } from './Store.ts';
 import { openStore } from './Store.ts';
 import type { Kept } from './VisitRows.ts';
 import { VisitRows } from './VisitRows.ts';
-import { openingProgress } from '../openingProgress.ts';
+import { openingProgress } from '../run/openingProgress.ts';
 
 type Resume = Extract<KeepOrder, { ask: 'resume' }>;
 

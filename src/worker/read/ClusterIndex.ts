@@ -8,7 +8,7 @@ import type { PMapRoot } from '../../engine/sim/PMap.ts';
 import type { StatusCount } from '../../protocol/overview.ts';
 import { CELL, CELL_BYTES } from '../../protocol/overview.ts';
 import type { NodeRow, PodRow } from '../../protocol/rows.ts';
-import { newestMember } from './newestMember.ts';
+import { newestMember } from '../simulated/newestMember.ts';
 import { nodeRow, statusOf, ZONE } from '../rows/nodeRow.ts';
 import { podRow, podState } from '../rows/podRow.ts';
 import { podWait, worksiteOf } from '../rows/podWait.ts';

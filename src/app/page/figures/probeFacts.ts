@@ -1,3 +1,4 @@
+import { isFailure } from '../../../protocol/outcome.ts';
 import type { PodInside } from '../../../protocol/podInside.ts';
 import type { LoadAnswer } from '../../../protocol/stream.ts';
 
@@ -42,9 +43,11 @@ export function probeFacts(
   pods: readonly PodInside[],
   last: ProbeFacts | undefined,
 ): ProbeFacts {
-  const calls = (isGood: boolean): number =>
-    (browser?.results ?? []).reduce((n, r) => n + ((r.status === 200) === isGood ? r.calls : 0), 0);
-  const newest = { second: Math.floor(now / 1e6), good: calls(true), failed: calls(false) };
+  const calls = (failed: boolean): number =>
+    (browser?.results ?? [])
+      .filter((r) => isFailure(r.status) === failed)
+      .reduce((n, r) => n + r.calls, 0);
+  const newest = { second: Math.floor(now / 1e6), good: calls(false), failed: calls(true) };
   const earlier = last?.totals ?? [];
   const isKnown = earlier.at(-1)?.second === newest.second;
   const totals = isKnown ? earlier : [...earlier.slice(-SECONDS), newest];

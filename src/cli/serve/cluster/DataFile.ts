@@ -11,8 +11,8 @@ import {
 import { dirname } from 'node:path';
 import revision from 'virtual:engine-revision';
 import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
-import { Run } from '../../../worker/Run.ts';
-import { decodeSnapshot, encodeSnapshot } from '../../../worker/snapshot.ts';
+import { Run } from '../../../worker/run/Run.ts';
+import { decodeSnapshot, encodeSnapshot } from '../../../worker/run/snapshot.ts';
 
 const FORMAT = 'kubarium-data-1';
 

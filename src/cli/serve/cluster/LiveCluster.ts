@@ -3,8 +3,8 @@ import type { ApiRequest, ApiResponse } from '../../../engine/api/Request.ts';
 import type { Environment } from '../../../engine/apiserver/Task.ts';
 import type { KubectlListener, StreamStep } from '../../../engine/operations/KubectlActor.ts';
 import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';
-import { textOf } from '../../../worker/Refusal.ts';
-import type { Run } from '../../../worker/Run.ts';
+import { textOf } from '../../../worker/run/Refusal.ts';
+import type { Run } from '../../../worker/run/Run.ts';
 import type { DataFile } from './DataFile.ts';
 import { GAP_MAX_US, skipTime, switchComponents } from './openRun.ts';
 

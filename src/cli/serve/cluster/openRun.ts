@@ -3,7 +3,7 @@ import { keysOf } from '../../../engine/api/core/serviceaccount/token.ts';
 import { MINUTE, MS, SECOND } from '../../../engine/sim/time.ts';
 import type { ClusterOptions } from '../../../library/api.ts';
 import { clusterConfig } from '../../../library/clusterConfig.ts';
-import { Run } from '../../../worker/Run.ts';
+import { Run } from '../../../worker/run/Run.ts';
 import type { DataFile } from './DataFile.ts';
 
 /** A gap to the wall clock up to this long is simulated; a longer one is skipped. */

@@ -15,7 +15,7 @@ import {
   unauthorized,
 } from '../../../engine/apiserver/status.ts';
 import { goDuration } from '../../../go/duration.ts';
-import { textOf } from '../../../worker/Refusal.ts';
+import { textOf } from '../../../worker/run/Refusal.ts';
 import type { Authenticator } from '../auth/Authenticator.ts';
 import type { KeyPair } from '../auth/certificates.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { TerminalLab } from '../../../testing/TerminalLab.ts';
-import { Run } from '../../../worker/Run.ts';
+import { Run } from '../../../worker/run/Run.ts';
 import { outsideIP } from '../../operations/outsideHosts.ts';
 import { SECOND } from '../../sim/time.ts';
 

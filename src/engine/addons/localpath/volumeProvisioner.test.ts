@@ -4,8 +4,8 @@ import { SECOND } from '../../sim/time.ts';
 import { networked, post } from '../../../testing/networkWorld.ts';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { Run } from '../../../worker/Run.ts';
-import { decodeSnapshot } from '../../../worker/snapshot.ts';
+import { Run } from '../../../worker/run/Run.ts';
+import { decodeSnapshot } from '../../../worker/run/snapshot.ts';
 
 const CLAIMS = '/api/v1/namespaces/default/persistentvolumeclaims';
 const PODS = '/api/v1/namespaces/default/pods';

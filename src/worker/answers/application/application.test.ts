@@ -5,10 +5,10 @@ import { createShell } from '../../../library/createShell.ts';
 import { Driver } from '../../../library/Driver.ts';
 import SHOP from '../../../scenarios/templates/shop.yaml?raw';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import type { Origin } from '../../Run.ts';
-import { Run } from '../../Run.ts';
+import type { Origin } from '../../run/Run.ts';
+import { Run } from '../../run/Run.ts';
 import { applicationAnswer } from './applicationAnswer.ts';
-import { CallLog } from '../../read/CallLog.ts';
+import { CallLog } from '../../simulated/CallLog.ts';
 import { namedHosts } from './namedHosts.ts';
 import { calledServices } from './serviceNamed.ts';
 

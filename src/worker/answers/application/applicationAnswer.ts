@@ -2,10 +2,10 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { AppCall, Application } from '../../../protocol/application.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { tablesVersion } from '../reach/tablesVersion.ts';
-import type { Run } from '../../Run.ts';
+import type { Run } from '../../run/Run.ts';
 import { applicationOf } from './applicationOf.ts';
 import { callFacts } from './callFacts.ts';
-import { CallLog } from '../../read/CallLog.ts';
+import { CallLog } from '../../simulated/CallLog.ts';
 import { socketsVersion } from './socketsOf.ts';
 
 interface ApplicationQuestion {

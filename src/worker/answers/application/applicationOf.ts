@@ -3,13 +3,13 @@ import type { AppNamespace } from '../../../protocol/application.ts';
 import { gatewayApiFacts } from '../gateway/gatewayFacts.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
-import { isLarge } from '../overview/isLarge.ts';
+import { isLarge } from '../../simulated/isLarge.ts';
 import type { Stored } from '../../read/StoredObjects.ts';
 import { entranceFacts } from './entranceFacts.ts';
 import { serviceFacts } from './serviceFacts.ts';
 import { shelfFacts } from './shelfFacts.ts';
-import type { Workload } from './Workload.ts';
-import { inOrder, workloadsIn } from './Workload.ts';
+import type { Workload } from '../../read/Workload.ts';
+import { inOrder, workloadsIn } from '../../read/Workload.ts';
 import { workloadFacts } from './workloadFacts.ts';
 import { WORKLOAD_RESOURCES } from '../../read/workloadOf.ts';
 

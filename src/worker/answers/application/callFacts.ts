@@ -2,11 +2,11 @@ import type { AppCall } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { selects } from '../../read/StoredObjects.ts';
 import { droppedCall } from '../reach/droppedCall.ts';
-import { CallLog } from '../../read/CallLog.ts';
+import { CallLog } from '../../simulated/CallLog.ts';
 import { namedHosts } from './namedHosts.ts';
 import { API_SERVICE } from './serviceFacts.ts';
 import { calledServices } from './serviceNamed.ts';
-import type { Workload } from './Workload.ts';
+import type { Workload } from '../../read/Workload.ts';
 
 /** Returns the Services that workloads name or have connected to. Failed attempts are left out. */
 export function callFacts(index: ClusterIndex, workloads: readonly Workload[]): readonly AppCall[] {

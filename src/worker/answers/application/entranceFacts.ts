@@ -4,7 +4,7 @@ import type { AppEntrance, AppRoute } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Stored } from '../../read/StoredObjects.ts';
 import { socketsOf } from './socketsOf.ts';
-import { inOrder, named } from './Workload.ts';
+import { inOrder, named } from '../../read/Workload.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
 
 type Backend = NonNullable<Ingress['spec']>['defaultBackend'];

@@ -9,8 +9,8 @@ import { prefixOf } from '../../../engine/apiserver/storage.ts';
 import type { AppGate, AppPeer, AppWorkload } from '../../../protocol/application.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
-import type { Workload } from './Workload.ts';
-import { inOrder, named } from './Workload.ts';
+import type { Workload } from '../../read/Workload.ts';
+import { inOrder, named } from '../../read/Workload.ts';
 
 /** Returns whether a selector matches a workload's template or one of its Pods. */
 export function matches(

@@ -5,7 +5,7 @@ import type {
   MetricValueStatus,
 } from '../../../engine/api/autoscaling/horizontalpodautoscaler/fields.ts';
 import type { AppGauge } from '../../../protocol/application.ts';
-import { named } from './Workload.ts';
+import { named } from '../../read/Workload.ts';
 import { milliValue } from '../../../engine/api/quantity.ts';
 
 type Reading = Pick<AppGauge, 'metric' | 'current' | 'target' | 'ratio'>;

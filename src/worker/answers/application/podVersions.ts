@@ -2,7 +2,7 @@ import type { AppPod } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { Revisions } from '../rollout/Revisions.ts';
 import type { Rolled } from '../rollout/Rolled.ts';
-import type { Workload } from './Workload.ts';
+import type { Workload } from '../../read/Workload.ts';
 
 /** Returns the version of each Pod of a workload: a tag that differs between revisions, or `rev 2`. */
 export function podVersions(

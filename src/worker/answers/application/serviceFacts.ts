@@ -9,8 +9,8 @@ import type { AppEndpoint, AppService } from '../../../protocol/application.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Stored } from '../../read/StoredObjects.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
-import type { Workload } from './Workload.ts';
-import { inOrder, labelTexts, named } from './Workload.ts';
+import type { Workload } from '../../read/Workload.ts';
+import { inOrder, labelTexts, named } from '../../read/Workload.ts';
 
 /** The API server's own Service. */
 export const API_SERVICE = 'Service/default/kubernetes';

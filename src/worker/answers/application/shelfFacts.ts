@@ -1,7 +1,7 @@
 import type { AppShelfItem } from '../../../protocol/application.ts';
 import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
 import { ROOT_CA } from './usesOf.ts';
-import { inOrder, named } from './Workload.ts';
+import { inOrder, named } from '../../read/Workload.ts';
 
 interface Item extends Omit<Stored, 'spec'> {
   readonly type?: string;

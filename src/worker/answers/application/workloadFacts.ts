@@ -11,8 +11,8 @@ import { gaugeOf } from './gaugeOf.ts';
 import { podVersions } from './podVersions.ts';
 import { socketsOf } from './socketsOf.ts';
 import { usesOf } from './usesOf.ts';
-import type { Workload } from './Workload.ts';
-import { inOrder, labelTexts, named } from './Workload.ts';
+import type { Workload } from '../../read/Workload.ts';
+import { inOrder, labelTexts, named } from '../../read/Workload.ts';
 import { WORKLOAD_RESOURCES } from '../../read/workloadOf.ts';
 
 /** Returns the claims that were made for a Pod: by its StatefulSet, or for ephemeral volumes. */

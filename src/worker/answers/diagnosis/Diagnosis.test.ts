@@ -15,7 +15,7 @@ import {
   withPolicy,
 } from '../../../testing/smallApp.ts';
 import { QUESTIONS } from '../../questions.ts';
-import { Run } from '../../Run.ts';
+import { Run } from '../../run/Run.ts';
 import { Diagnosis } from './Diagnosis.ts';
 import { requestOrder } from './requestOrder.ts';
 import { plainProblem } from './wording.ts';

@@ -1,12 +1,12 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Finding } from '../../../protocol/problems.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import { isLarge } from '../overview/isLarge.ts';
+import { isLarge } from '../../simulated/isLarge.ts';
 import { causesOnly } from './causesOnly.ts';
-import { ailmentsOf } from './components/ailments.ts';
-import { componentFindings, podsOf } from './components/componentFindings.ts';
+import { ailmentsOf } from '../../simulated/ailments.ts';
+import { componentFindings, podsOf } from '../components/componentFindings.ts';
 import { earlierObjects } from './earlierObjects.ts';
 import type { Moment } from './Evidence.ts';
 import type { Candidate, Examination } from './examine.ts';

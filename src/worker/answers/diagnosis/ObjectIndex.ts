@@ -3,7 +3,7 @@ import { targetKey } from '../../../engine/addons/gateway/rules/references.ts';
 import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
 import type { HTTPRoute } from '../../../engine/api/gateway/fields.ts';
 import { GATEWAY_GROUP } from '../../../engine/api/gateway/fields.ts';
-import { labelTexts } from '../application/Workload.ts';
+import { labelTexts } from '../../read/Workload.ts';
 import { templateOf, WORKLOAD_RESOURCES } from '../../read/workloadOf.ts';
 import type { Stored } from '../../read/StoredObjects.ts';
 import { objectKey } from '../../read/StoredObjects.ts';

@@ -1,9 +1,9 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { KeyValue } from '../../../engine/etcd/EtcdApi.ts';
 import { differences, sortedRoot } from '../../../engine/sim/mapRoots.ts';
-import type { ObservedCall } from '../../read/CallLog.ts';
-import { CallLog } from '../../read/CallLog.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import type { ObservedCall } from '../../simulated/CallLog.ts';
+import { CallLog } from '../../simulated/CallLog.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 import type { Stored } from '../../read/StoredObjects.ts';
 import { isRead, ObjectIndex } from './ObjectIndex.ts';
 

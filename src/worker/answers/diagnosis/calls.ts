@@ -1,5 +1,5 @@
 import type { Service } from '../../../engine/api/core/service/fields.ts';
-import type { ObservedCall } from '../../read/CallLog.ts';
+import type { ObservedCall } from '../../simulated/CallLog.ts';
 import type { NamedHost } from '../application/namedHosts.ts';
 import { podTexts } from '../application/podTexts.ts';
 import { SERVICE_SUFFIX, serviceNamed } from '../application/serviceNamed.ts';

@@ -4,8 +4,8 @@ import { appliedCluster } from '../../../engine/etcd/members/newestProcess.ts';
 import type { Message } from '../../../engine/etcd/raft/Message.ts';
 import type { TraceMarks, TraceRow } from '../../../engine/sim/Trace.ts';
 import type { Ballot, MemberState, Reply } from '../../../protocol/failover.ts';
-import type { PlacedMember } from '../../read/etcdMembers.ts';
-import { etcdMembers } from '../../read/etcdMembers.ts';
+import type { PlacedMember } from '../../simulated/etcdMembers.ts';
+import { etcdMembers } from '../../simulated/etcdMembers.ts';
 import { memberStates } from './memberStates.ts';
 
 interface OpenBallot extends Ballot {

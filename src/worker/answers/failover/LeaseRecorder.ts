@@ -6,7 +6,7 @@ import type { Actor } from '../../../engine/sim/Actor.ts';
 import { parseRfc3339 } from '../../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Condition, Takeover } from '../../../protocol/failover.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 import { conditionOf } from './memberStates.ts';
 
 type Candidate = Actor & { readonly elector: LeaderElector };

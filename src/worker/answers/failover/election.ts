@@ -5,8 +5,8 @@ import type { EtcdRequest } from '../../../engine/etcd/EtcdApi.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Ballot, Election } from '../../../protocol/failover.ts';
 import { ELECTION_SPAN_US } from '../../../protocol/failover.ts';
-import { etcdMajority } from '../../read/etcdMembers.ts';
-import type { Run } from '../../Run.ts';
+import { etcdMajority } from '../../simulated/etcdMembers.ts';
+import type { Run } from '../../run/Run.ts';
 import { BallotRecorder } from './BallotRecorder.ts';
 import { replayAround, stepProcess } from './replayAround.ts';
 

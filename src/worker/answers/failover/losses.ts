@@ -2,8 +2,8 @@ import { Cluster } from '../../../engine/Cluster.ts';
 import { requestOf } from '../../../engine/operations/KubectlActor.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Loss, LossRun } from '../../../protocol/failover.ts';
-import { Refusal } from '../../Refusal.ts';
-import type { Run } from '../../Run.ts';
+import { Refusal } from '../../run/Refusal.ts';
+import type { Run } from '../../run/Run.ts';
 import { memberStates } from './memberStates.ts';
 
 /** Time after a loss in which the other members elect a leader, if they can. */

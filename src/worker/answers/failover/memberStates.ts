@@ -2,8 +2,8 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import { appliedCluster } from '../../../engine/etcd/members/newestProcess.ts';
 import type { Actor } from '../../../engine/sim/Actor.ts';
 import type { Condition, MemberState } from '../../../protocol/failover.ts';
-import type { PlacedMember } from '../../read/etcdMembers.ts';
-import { etcdMembers } from '../../read/etcdMembers.ts';
+import type { PlacedMember } from '../../simulated/etcdMembers.ts';
+import { etcdMembers } from '../../simulated/etcdMembers.ts';
 
 const UNSTARTED = {
   role: 'follower',

@@ -1,5 +1,5 @@
-import { checkSize } from '../../presetLimits.ts';
-import type { Run } from '../../Run.ts';
+import { checkSize } from '../../run/presetLimits.ts';
+import type { Run } from '../../run/Run.ts';
 
 /**
  * Returns a copy of a run at the time `from`, or at its start if that is later. Its steps repeat

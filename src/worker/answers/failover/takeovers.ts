@@ -5,8 +5,8 @@ import { parseRfc3339 } from '../../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Takeover, WaitingPod } from '../../../protocol/failover.ts';
 import { TAKEOVER_SPAN_US } from '../../../protocol/failover.ts';
-import { newestMember } from '../../read/newestMember.ts';
-import type { Run } from '../../Run.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
+import type { Run } from '../../run/Run.ts';
 import { LeaseRecorder } from './LeaseRecorder.ts';
 import { replayAround, stepProcess } from './replayAround.ts';
 

@@ -21,7 +21,7 @@ import type {
   AppParent,
 } from '../../../protocol/gateways.ts';
 import { rowKey } from '../../../protocol/gateways.ts';
-import { named } from '../application/Workload.ts';
+import { named } from '../../read/Workload.ts';
 import type { Stored, StoredObjects } from '../../read/StoredObjects.ts';
 import { filtersOf, percentOf, testsOf } from './clauses.ts';
 import { listed, storedGatewayObjects } from './gatewayObjects.ts';

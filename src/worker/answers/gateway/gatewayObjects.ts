@@ -2,7 +2,7 @@ import type { GatewayObjects } from '../../../engine/addons/gateway/rules/Gatewa
 import type { ReferenceGrant } from '../../../engine/api/gateway/fields.ts';
 import { GATEWAY_GROUP } from '../../../engine/api/gateway/fields.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { inOrder } from '../application/Workload.ts';
+import { inOrder } from '../../read/Workload.ts';
 import type { StoredObjects } from '../../read/StoredObjects.ts';
 
 type Resource = 'gateways' | 'httproutes' | 'referencegrants';

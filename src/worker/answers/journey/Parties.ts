@@ -8,7 +8,7 @@ import { balancerIP, CONTROLLER } from '../../../engine/operations/outsideHosts.
 import type { PathParty, ServiceAddressKind } from '../../../protocol/requestPath.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
 import { Directory } from '../path/Directory.ts';
 import { addressKind } from '../path/requestPaths.ts';

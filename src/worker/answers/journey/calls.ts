@@ -11,8 +11,8 @@ import type { HttpResponse } from '../../../engine/network/sockets/PodServers.ts
 import { hasArrived } from '../../../engine/network/sockets/resend.ts';
 import { isClientHello } from '../../../engine/network/tls/handshake.ts';
 import type { TraceRow } from '../../../engine/sim/Trace.ts';
-import type { Connection } from '../../read/connections.ts';
-import { connectionsIn } from '../../read/connections.ts';
+import type { Connection } from '../../simulated/connections.ts';
+import { connectionsIn } from '../../simulated/connections.ts';
 
 /** What one client did for one request: its DNS queries, and then its connection. */
 export interface Call {

@@ -4,7 +4,8 @@ import { authority } from '../../../engine/network/client/requestLine.ts';
 import { OUTSIDE } from '../../../engine/network/path/Fabric.ts';
 import { reasonPhrase } from '../../../engine/network/sockets/reasonPhrase.ts';
 import type { Journey, JourneyAnswer, Stop } from '../../../protocol/journey.ts';
-import { isAccepted, lastWord } from '../../read/connections.ts';
+import type { Outcome } from '../../../protocol/outcome.ts';
+import { isAccepted, lastWord } from '../../simulated/connections.ts';
 import { synOf } from '../path/requestPaths.ts';
 import type { Call, Reply } from './calls.ts';
 import { callsIn, isHttp, replyOn, requestOn, targetOf } from './calls.ts';
@@ -32,7 +33,7 @@ function chosenCall(calls: readonly Call[], root: number): Call | undefined {
   return own.find((c) => !isRedirect(c)) ?? own.at(-1);
 }
 
-function outcomeOf({ connection: c, lookups, waits }: Call, reply?: Reply): Journey['outcome'] {
+function outcomeOf({ connection: c, lookups, waits }: Call, reply?: Reply): Outcome {
   if (reply?.response.status) return 'answered';
   if (/^(?:refused|plain|noCertificate)$/.test(handshakeOn(c)?.result ?? '')) return 'tls';
   if (c && isAccepted(c) && !isHttp(c) && !waits) return 'connected';

@@ -5,7 +5,7 @@ import { balancerIP, entryIP, ingressIP } from '../../../engine/operations/outsi
 import type { OutsideAddress } from '../../../protocol/journey.ts';
 import { gatewayAddresses } from '../gateway/gatewayAddresses.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 import { objectKey, StoredObjects } from '../../read/StoredObjects.ts';
 
 const ADDRESSES_MAX = 200;

@@ -2,7 +2,7 @@ import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { Stop, StopCode } from '../../../protocol/journey.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { ServiceAddressKind } from '../../../protocol/requestPath.ts';
-import type { Connection } from '../../read/connections.ts';
+import type { Connection } from '../../simulated/connections.ts';
 import { isHeadless } from '../path/pathSetting.ts';
 import type { Call } from './calls.ts';
 import type { Parties, Server } from './Parties.ts';

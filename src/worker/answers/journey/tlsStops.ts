@@ -4,7 +4,7 @@ import { hasArrived } from '../../../engine/network/sockets/resend.ts';
 import { isClientHello, NO_CERTIFICATE } from '../../../engine/network/tls/handshake.ts';
 import { ingressFor } from '../../../engine/operations/outsideHosts.ts';
 import type { JourneyTls, Stop } from '../../../protocol/journey.ts';
-import type { Connection } from '../../read/connections.ts';
+import type { Connection } from '../../simulated/connections.ts';
 import type { Parties, Server } from './Parties.ts';
 import { keyOf } from './Parties.ts';
 

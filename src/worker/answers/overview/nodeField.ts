@@ -2,7 +2,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Highlight, NodeField, NodeState } from '../../../protocol/overview.ts';
 import { CELL, CELL_BYTES, NODE_STATES } from '../../../protocol/overview.ts';
 import { controllerOf, REVISION } from '../../rows/objectRow.ts';
-import { schedulerOf } from '../../read/schedulerOf.ts';
+import { schedulerOf } from '../../simulated/schedulerOf.ts';
 import type { NodeEntry } from '../../read/ClusterIndex.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Stored } from '../../read/StoredObjects.ts';

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Overview, StatusCount, Totals } from '../../../protocol/overview.ts';
 import { CELL } from '../../../protocol/overview.ts';
 import type { KubeEventRow } from '../../../protocol/rows.ts';
-import { controlPlaneRows, otherRows } from '../../rows/componentRows.ts';
+import { controlPlaneRows, otherRows } from '../../simulated/componentRows.ts';
 import { eventRow } from '../../rows/eventRow.ts';
 import { objectRow } from '../../rows/objectRow.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';

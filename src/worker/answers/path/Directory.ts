@@ -4,7 +4,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import { SERVICE_NAME } from '../../../engine/network/rules/model/EndpointInfo.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import type { PathBackend, PathNode, PathParty } from '../../../protocol/requestPath.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
 
 interface Conditioned {

@@ -9,6 +9,8 @@ import type { Flight, HopRule } from '../../../engine/network/path/Flight.ts';
 import { reasonPhrase } from '../../../engine/network/sockets/reasonPhrase.ts';
 import { hasArrived } from '../../../engine/network/sockets/resend.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
+import type { Outcome, PacketEnd } from '../../../protocol/outcome.ts';
+import { verdictOf } from '../../../protocol/outcome.ts';
 import type {
   PathAttempt,
   PathPacket,
@@ -16,8 +18,8 @@ import type {
   RequestPath,
   ServiceAddressKind,
 } from '../../../protocol/requestPath.ts';
-import type { Connection } from '../../read/connections.ts';
-import { connectionsIn, dialsFor, isAccepted, lastWord } from '../../read/connections.ts';
+import type { Connection } from '../../simulated/connections.ts';
+import { connectionsIn, dialsFor, isAccepted, lastWord } from '../../simulated/connections.ts';
 import { Directory } from './Directory.ts';
 import type { Target } from './pathSetting.ts';
 import { isHeadless, nodeClient, OUTSIDE_CLIENT, settingOf } from './pathSetting.ts';
@@ -100,7 +102,7 @@ function targetOf(cluster: Cluster, d: Directory, c: Connection, names: readonly
 }
 
 /** Returns how the first packet of a connection ended. */
-export function endOf(c: Connection, { end, hops }: Flight): PathAttempt['end'] {
+export function endOf(c: Connection, { end, hops }: Flight): PacketEnd {
   const last = hops.at(-1);
   if (end.end === 'dropped' && last?.place === 'NetworkPolicy') {
     return last.rules[0]?.text.includes(': egress ') ? 'egress' : 'ingress';
@@ -126,7 +128,7 @@ function attemptOf(c: Connection): Omit<PathAttempt, 'backend'> {
   };
 }
 
-function outcomeOf(cluster: Cluster, c: Connection, status: number): RequestPath['outcome'] {
+function outcomeOf(cluster: Cluster, c: Connection, status: number): Outcome {
   if (status > 0) return 'answered';
   const kernel = cluster.kernels.find((k) => k.machine === c.machine) ?? cluster.outside;
   const waits = kernel.clients.state.tasks
@@ -178,6 +180,7 @@ function requestOf(
   const status = gaveUp ? 0 : Number(reply?.verb ?? 0);
   const later = client.data[0]?.flight.hops.find((h) => h.place === 'conntrack');
   const { at } = client.syns[0]!;
+  const outcome = outcomeOf(cluster, client, status);
   return {
     id: `${at} ${own.sent.from}`,
     at,
@@ -186,10 +189,10 @@ function requestOf(
     dials,
     sticky: isSticky(setting, matched),
     ...(later && { laterTo: packetOf(later.packet).to }),
-    outcome: outcomeOf(cluster, client, status),
+    outcome,
     status,
     answer: status > 0 ? `${status} ${reasonPhrase(status)}`.trim() : '',
-    ok: status > 0 && status < 500,
+    ok: verdictOf(outcome, status) === 'good',
     answeredBy: status > 0 ? (dials.at(-1) ?? first).backend : -1,
   };
 }

@@ -1,6 +1,6 @@
 import type { Trace, TraceRow } from '../../../engine/sim/Trace.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { Run } from '../../Run.ts';
+import type { Run } from '../../run/Run.ts';
 
 /** Results that are kept for each probe. */
 export const RESULTS_MAX = 12;

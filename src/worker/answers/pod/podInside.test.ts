@@ -3,9 +3,9 @@ import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
 import { Driver } from '../../../library/Driver.ts';
-import { kindSummary } from '../kindSummary.ts';
-import type { Origin } from '../../Run.ts';
-import { Run } from '../../Run.ts';
+import { kindSummary } from '../object/kindSummary.ts';
+import type { Origin } from '../../run/Run.ts';
+import { Run } from '../../run/Run.ts';
 import { podInside } from './podInside.ts';
 
 const FILES = `

@@ -8,7 +8,7 @@ import { workloadOf } from '../../read/workloadOf.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
 import { podState } from '../../rows/podRow.ts';
-import type { Run } from '../../Run.ts';
+import type { Run } from '../../run/Run.ts';
 import { insideContainers } from './insideContainers.ts';
 import { insideVolumes } from './insideVolumes.ts';
 import { ProbeHistory, RESULTS_MAX } from './ProbeHistory.ts';

@@ -5,9 +5,9 @@ import { stoppingFault } from '../../../engine/sim/StepFault.ts';
 import type { TrafficAnswer } from '../../../protocol/networkAnswers.ts';
 import type { ReachChanges } from '../../../protocol/reach.ts';
 import { reachChanges } from '../reach/reachChanges.ts';
-import { newestMember } from '../../read/newestMember.ts';
-import { Refusal } from '../../Refusal.ts';
-import { trafficAnswer } from '../trafficAnswer.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
+import { Refusal } from '../../run/Refusal.ts';
+import { trafficAnswer } from '../traffic/trafficAnswer.ts';
 import type { Outlook } from './outlook.ts';
 import { outlook } from './outlook.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RequestCommand } from '../../../engine/api/ClusterCommand.ts';
 import type { ApiResponse } from '../../../engine/api/Request.ts';
 import { controlPlaneMachine, workerMachine } from '../../../engine/api/machines.ts';
-import { Run } from '../../Run.ts';
+import { Run } from '../../run/Run.ts';
 import { beginFork, endFork, forkOutlook, forkRequest, forkRun } from './forks.ts';
 
 const CONFIG = {

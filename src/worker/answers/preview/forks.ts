@@ -1,9 +1,9 @@
 import type { ReachChanges } from '../../../protocol/reach.ts';
-import type { Run } from '../../Run.ts';
+import type { Run } from '../../run/Run.ts';
 import type { ForkAnswer, ForkGoal, ForkRequest } from './Fork.ts';
 import { Fork } from './Fork.ts';
 import type { Outlook } from './outlook.ts';
-import { checkSize } from '../../presetLimits.ts';
+import { checkSize } from '../../run/presetLimits.ts';
 
 /** Names the fork that a question is about. */
 interface OfFork {

@@ -1,7 +1,7 @@
 import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 
 /** The moment from which on something counts as new. */
 export interface Since {

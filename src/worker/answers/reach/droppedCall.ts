@@ -2,7 +2,7 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { AppCall } from '../../../protocol/application.ts';
 import { targetPorts } from '../application/serviceFacts.ts';
-import type { Workload } from '../application/Workload.ts';
+import type { Workload } from '../../read/Workload.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Stored } from '../../read/StoredObjects.ts';
 import { selects } from '../../read/StoredObjects.ts';

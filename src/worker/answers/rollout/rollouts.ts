@@ -5,7 +5,7 @@ import { equalTemplates, HASH_LABEL } from '../../../engine/controllers/deployme
 import type { KeyValue } from '../../../engine/etcd/EtcdApi.ts';
 import type { Change } from '../../../engine/etcd/mvcc/Store.ts';
 import type { Rollout, RolloutSet } from '../../../protocol/rollout.ts';
-import { newestMember } from '../../read/newestMember.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
 import type { Stored } from '../../read/StoredObjects.ts';
 import { objectKey, StoredObjects } from '../../read/StoredObjects.ts';
 import { countColumns } from './countColumns.ts';

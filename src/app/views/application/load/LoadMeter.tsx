@@ -1,7 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import { isFailure } from '../../../../protocol/outcome.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { roundRate } from './flows.ts';
-import { isFailure, isSuccess, percentOf } from './loadBeat.ts';
+import { isSuccess, percentOf } from './loadBeat.ts';
 import { useLoad } from './loadStore.ts';
 import './load.css';
 

@@ -1,8 +1,9 @@
 import { useTranslation } from 'react-i18next';
+import { isFailure } from '../../../../protocol/outcome.ts';
 import type { LoadResult } from '../../../../protocol/stream.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { isFailure, isSuccess } from './loadBeat.ts';
+import { isSuccess } from './loadBeat.ts';
 import { useLoad } from './loadStore.ts';
 import './load.css';
 

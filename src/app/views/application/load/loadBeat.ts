@@ -1,6 +1,7 @@
 import type { ScalingDecision } from '../../../../engine/api/metrics/ScalingDecision.ts';
 import type { AppGauge, Application } from '../../../../protocol/application.ts';
 import { objectOf } from '../../../../protocol/gateways.ts';
+import { isFailure } from '../../../../protocol/outcome.ts';
 import type { BrowserLoad } from '../../../../protocol/stream.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { nameOf } from '../diagram/layout/keys.ts';
@@ -30,7 +31,6 @@ export function percentOf({ results }: BrowserLoad, test: (status: number) => bo
 }
 
 export const isSuccess = (status: number): boolean => status >= 200 && status < 300;
-export const isFailure = (status: number): boolean => status < 0 || status >= 400;
 
 /** Returns the autoscalers of the workloads that streams reach, by Service. */
 export function gaugesOf(flows: readonly Flow[], facts: Application) {

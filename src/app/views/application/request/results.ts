@@ -1,9 +1,10 @@
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import { verdictOf } from '../../../../protocol/outcome.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 
 /** Returns whether a client got what it asked for. */
 export function isGood({ outcome, answer }: Journey): boolean {
-  return outcome === 'connected' || (answer !== undefined && answer.status < 400);
+  return verdictOf(outcome, answer?.status) === 'good';
 }
 
 /** Returns the status mark of a request's result. */

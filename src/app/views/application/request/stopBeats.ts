@@ -1,7 +1,7 @@
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import { verdictOf } from '../../../../protocol/outcome.ts';
 import { HOP_MS } from '../../../base/stores/Director.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
-import { isGood } from './results.ts';
 
 /** How long the dot waits at a stop at Story pace, ms. */
 const REST_MS = 2500;
@@ -50,6 +50,6 @@ export function note(key: string, result: NonNullable<Beat['result']>, params = 
 export function symptomBeat(journey: Journey): Beat {
   const { host, path, outcome, answer } = journey;
   const params = { target: host + path, status: `${answer?.status} ${answer?.reason}` };
-  const result = outcome === 'pending' ? 'waiting' : isGood(journey) ? 'good' : 'failed';
+  const result = verdictOf(outcome, answer?.status);
   return note(`symptom.${outcome}`, result, params);
 }

@@ -8,8 +8,8 @@ import { applicationAnswer } from '../../../../worker/answers/application/applic
 import { Diagnosis } from '../../../../worker/answers/diagnosis/Diagnosis.ts';
 import { Observer } from '../../../../worker/Observer.ts';
 import { rollouts } from '../../../../worker/answers/rollout/rollouts.ts';
-import type { Origin } from '../../../../worker/Run.ts';
-import { Run } from '../../../../worker/Run.ts';
+import type { Origin } from '../../../../worker/run/Run.ts';
+import { Run } from '../../../../worker/run/Run.ts';
 import { podVersion } from '../../../base/stores/podVersion.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 

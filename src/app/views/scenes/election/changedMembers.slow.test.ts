@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { ETCD_PATH } from '../../../../engine/api/EtcdCall.ts';
 import type { MemberChange } from '../../../../engine/etcd/EtcdApi.ts';
 import { pass, runOf, workOf } from '../../../../testing/failover.ts';
-import { controlPlaneView } from '../../../../worker/answers/controlPlaneView.ts';
+import { controlPlaneView } from '../../../../worker/answers/controlplane/controlPlaneView.ts';
 import { election } from '../../../../worker/answers/failover/election.ts';
-import type { Run } from '../../../../worker/Run.ts';
+import type { Run } from '../../../../worker/run/Run.ts';
 import { electionBeats } from './electionBeats.ts';
 import { electionWords } from './electionWords.ts';
 

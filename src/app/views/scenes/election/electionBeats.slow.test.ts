@@ -3,7 +3,7 @@ import type { Fault } from '../../../../engine/api/ClusterCommand.ts';
 import type { Message } from '../../../../engine/etcd/raft/Message.ts';
 import { cause, pass, runOf, workOf } from '../../../../testing/failover.ts';
 import { election } from '../../../../worker/answers/failover/election.ts';
-import type { Run } from '../../../../worker/Run.ts';
+import type { Run } from '../../../../worker/run/Run.ts';
 import TEXTS from './election.en.json' with { type: 'json' };
 import type { ElectionBeat } from './electionBeats.ts';
 import { electionBeats, leaderOf, votesOf } from './electionBeats.ts';

@@ -4,8 +4,8 @@ import type { Lease } from '../../../../engine/api/coordination/lease/fields.ts'
 import { parseRfc3339 } from '../../../../engine/sim/rfc3339.ts';
 import { cause, pass, runOf, workOf } from '../../../../testing/failover.ts';
 import { takeovers } from '../../../../worker/answers/failover/takeovers.ts';
-import { newestMember } from '../../../../worker/read/newestMember.ts';
-import type { Run } from '../../../../worker/Run.ts';
+import { newestMember } from '../../../../worker/simulated/newestMember.ts';
+import type { Run } from '../../../../worker/run/Run.ts';
 import TEXTS from './lease.en.json' with { type: 'json' };
 import { leaseBeats, leaseMoment, leaseWords } from './leaseBeats.ts';
 

@@ -10,7 +10,7 @@ import { drawPath, find, hasClass, labelFaults, textsOf } from '../../../../test
 import { PathWorld } from '../../../../testing/PathWorld.ts';
 import { restingPath } from '../../../../worker/answers/path/pathSetting.ts';
 import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
-import { runHash } from '../../../../worker/presetLimits.ts';
+import { runHash } from '../../../../worker/run/presetLimits.ts';
 import { Drawing } from './drawing.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import type { StepKind } from './steps.ts';

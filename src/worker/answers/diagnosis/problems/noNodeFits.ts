@@ -5,7 +5,7 @@ import { milliValue } from '../../../../engine/api/quantity.ts';
 import { isTerminalPhase } from '../../../../engine/kubelet/podSpec.ts';
 import { podRequests } from '../../../../engine/scheduler/framework/podRequests.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
-import { labelTexts } from '../../application/Workload.ts';
+import { labelTexts } from '../../../read/Workload.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
 import type { Evidence } from '../Evidence.ts';
 import { isMakingRoom } from '../refusal.ts';

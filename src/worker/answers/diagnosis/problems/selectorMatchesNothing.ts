@@ -1,4 +1,4 @@
-import { labelTexts } from '../../application/Workload.ts';
+import { labelTexts } from '../../../read/Workload.ts';
 import { setField } from '../actions.ts';
 import { intendedWorkload, selectedElsewhere } from '../intendedWorkload.ts';
 import type { Rule } from '../Rule.ts';

@@ -1,4 +1,4 @@
-import { labelTexts } from '../../application/Workload.ts';
+import { labelTexts } from '../../../read/Workload.ts';
 import { intendedWorkload, selectedElsewhere } from '../intendedWorkload.ts';
 import type { Rule } from '../Rule.ts';
 import { code } from '../wording.ts';

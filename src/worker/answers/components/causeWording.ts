@@ -1,0 +1,90 @@
+import type { ProgramFailure } from '../../../engine/startup/ProgramFailure.ts';
+import type { Worded } from '../../../protocol/problems.ts';
+import type { Symptom } from '../../../protocol/rows.ts';
+import { code } from '../diagnosis/wording.ts';
+
+const STATES: Readonly<Record<Symptom['kind'], Worded>> = {
+  crashing: { en: 'keeps exiting', ko: '계속 종료됩니다' },
+  notStarted: { en: 'cannot start', ko: '시작하지 못합니다' },
+  crippled: { en: 'runs, but does not work', ko: '실행 중이지만 동작하지 않습니다' },
+  noRuntime: { en: 'has no container runtime', ko: '컨테이너 런타임에 연결하지 못합니다' },
+};
+
+function aboutSetting({ kind, setting, log }: ProgramFailure): Worded {
+  if (!setting) return { en: 'Its configuration is invalid.', ko: '설정이 올바르지 않습니다.' };
+  const name = code(setting);
+  if (kind === 'flag' && /unknown|not defined/i.test(log))
+    return {
+      en: `${name} is not a valid setting.`,
+      ko: `${name}[은/는] 존재하지 않는 설정입니다.`,
+    };
+  return { en: `${name} is set wrongly.`, ko: `${name} 설정이 잘못되었습니다.` };
+}
+
+function aboutFile({ value, log }: ProgramFailure): Worded {
+  if (log.includes('network not ready'))
+    return { en: 'The node has no CNI configuration.', ko: '노드에 CNI 설정 파일이 없습니다.' };
+  if (!value)
+    return { en: 'A file is missing or invalid.', ko: '파일이 없거나 올바르지 않습니다.' };
+  return { en: `It cannot read ${code(value)}.`, ko: `${code(value)} 파일을 읽지 못합니다.` };
+}
+
+function aboutCertificate({ setting, log }: ProgramFailure): Worded {
+  const [en, ko] = setting
+    ? [`: see ${code(setting)}`, ` ${code(setting)} 설정을 확인하세요.`]
+    : [];
+  if (log.includes('expired'))
+    return { en: 'A certificate has expired.', ko: '인증서가 만료되었습니다.' };
+  return { en: `A certificate is refused${en ?? ''}.`, ko: `인증서가 거부됩니다.${ko ?? ''}` };
+}
+
+function causeOf(failure: ProgramFailure): Worded {
+  const value = failure.value ? `${code(failure.value)} ` : '';
+  switch (failure.kind) {
+    case 'image':
+      return { en: `The image ${value}is not usable.`, ko: `${value}이미지를 쓸 수 없습니다.` };
+    case 'binary':
+      return { en: `The program ${value}does not exist.`, ko: `${value}실행 파일이 없습니다.` };
+    case 'file':
+      return aboutFile(failure);
+    case 'mount':
+      return {
+        en: `No volume brings the path ${value}into its container.`,
+        ko: `${value}경로가 컨테이너에 마운트되지 않습니다.`,
+      };
+    case 'address':
+      return { en: `The address ${value}is wrong.`, ko: `${value}주소가 잘못되었습니다.` };
+    case 'certificate':
+      return aboutCertificate(failure);
+    case 'rights':
+      return { en: 'It lacks its rights in the API.', ko: 'API에 대한 권한이 없습니다.' };
+    case 'probe':
+      return { en: 'Its probe fails.', ko: '프로브가 실패합니다.' };
+    default:
+      return aboutSetting(failure);
+  }
+}
+
+/** Returns a sentence about a program on some machines, with a bold lead. */
+export function aboutProgram(
+  program: string,
+  machines: readonly string[],
+  state: Worded,
+  rest: Worded,
+): Worded {
+  const n = machines.length;
+  const [en, ko] = n > 1 ? [`${n} nodes`, `노드 ${n}개`] : [machines[0], machines[0]];
+  return {
+    en: `**${program} on ${en} ${state.en}.** ${rest.en}`,
+    ko: `**${ko}의 ${program}[이/가] ${state.ko}.** ${rest.ko}`,
+  };
+}
+
+/** Returns the sentence for a failure's symptom and cause. */
+export function aboutFailure(
+  failure: ProgramFailure,
+  symptom: Symptom,
+  machines: readonly string[],
+): Worded {
+  return aboutProgram(failure.program, machines, STATES[symptom.kind], causeOf(failure));
+}

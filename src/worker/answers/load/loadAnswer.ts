@@ -1,0 +1,46 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import type { LoadCall } from '../../../engine/network/load/LoadCall.ts';
+import { NO_CALLS, rank, withCall } from '../../../engine/network/load/LoadCall.ts';
+import { recordedOutcome } from '../../../protocol/outcome.ts';
+import type { BrowserLoad, LoadAnswer, LoadResult } from '../../../protocol/stream.ts';
+import { RECENT_US } from '../../simulated/RecentCalls.ts';
+import { recentLegs } from './recentLegs.ts';
+
+/** Sorts the requests without an answer after every status. */
+const order = ({ status }: LoadResult): number => (status < 0 ? 1000 : status);
+
+function browserLoad({ outside: { loads }, sim }: Cluster): BrowserLoad | undefined {
+  const run = loads.endless;
+  if (!run) return undefined;
+  const { request, startedAt, stoppedAt } = run;
+  const kept = loads.callsOf(run.source.ip);
+  const until = stoppedAt ?? sim.now;
+  const isRecent = (c: LoadCall): boolean => c.at + c.us > until - RECENT_US;
+  const { byStatus } = kept.reduce(withCall, run.dropped ?? NO_CALLS);
+  const results = Object.entries(byStatus).map(([status, calls]): LoadResult => {
+    const own = kept.filter((c) => c.status === Number(status));
+    const us = own.map((c) => c.us).sort((a, b) => a - b);
+    const last = own.at(-1);
+    return {
+      status: Number(status),
+      outcome: last && recordedOutcome(last.outcome, last.status),
+      calls,
+      recent: own.filter(isRecent).length,
+      medianUs: rank(us, 50),
+      slowestUs: rank(us, 100),
+    };
+  });
+  return {
+    address: request.url,
+    rate: request.qps,
+    clients: request.connections,
+    startedAt,
+    stoppedAt: stoppedAt ?? 0,
+    results: results.sort((a, b) => order(a) - order(b)),
+  };
+}
+
+/** Returns the calls of the last seconds and the results of the browser's load. */
+export function loadAnswer(cluster: Cluster): LoadAnswer {
+  return { now: cluster.sim.now, legs: recentLegs(cluster), browser: browserLoad(cluster) };
+}

@@ -1,0 +1,165 @@
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
+import type { ScalingDecision } from '../../../engine/api/metrics/ScalingDecision.ts';
+import { milliValue, quantityValue } from '../../../engine/api/quantity.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
+import { HorizontalController } from '../../../engine/controllers/podautoscaler/HorizontalController.ts';
+import { allocatableOf } from '../../../engine/kubelet/allocatable.ts';
+import type { ContainerResources } from '../../../engine/runtime/RuntimePod.ts';
+import type { Counters, UsageTrack } from '../../../engine/runtime/usage/Cgroup.ts';
+import { countersAt, ranAt, totalOf } from '../../../engine/runtime/usage/Cgroup.ts';
+import { nodeStats, staticStats } from '../../../engine/runtime/usage/nodeStats.ts';
+import { HISTORY_US, SAMPLE_US } from '../../../engine/sim/sampling.ts';
+import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
+import type { LoadHistory, Usage, UsageHistory } from '../../../protocol/usage.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
+import type { Commanded } from './modePeriods.ts';
+import { modePeriods } from './modePeriods.ts';
+
+/** Returns the ends of the complete sampling intervals from `since` on, for at least a minute. */
+function sampleTimes({ sim: { now } }: Cluster, since: number): readonly number[] {
+  const last = now - (now % SAMPLE_US);
+  const count = Math.ceil(Math.min(HISTORY_US, Math.max(MINUTE, last - since)) / SAMPLE_US);
+  return Array.from({ length: count + 1 }, (_, i) => last - (count - i) * SAMPLE_US);
+}
+
+/** Adds requests and limits. There is no total limit when a container has none. */
+function boundsOf(all: readonly ContainerResources[], resource: 'cpu' | 'memory') {
+  const read = resource === 'cpu' ? milliValue : quantityValue;
+  const limits = all.map((r) => read(r.limits?.[resource]));
+  return {
+    request: all.reduce((sum, r) => sum + read(r.requests?.[resource]), 0),
+    limit: limits.includes(0) ? 0 : limits.reduce((a, b) => a + b, 0),
+  };
+}
+
+function usageOf(
+  times: readonly number[],
+  read: (at: number) => Counters,
+  resources: readonly ContainerResources[],
+): Usage {
+  const [first, ...samples] = [times[0]! - SAMPLE_US, ...times].map(read);
+  const cpu = samples.map((s, i) =>
+    Math.round((1000 * (s.cpuUs - (samples[i - 1] ?? first!).cpuUs)) / SAMPLE_US),
+  );
+  return {
+    cpu: { values: cpu, ...boundsOf(resources, 'cpu') },
+    memory: { values: samples.map((s) => s.memoryBytes), ...boundsOf(resources, 'memory') },
+  };
+}
+
+function totalAt(tracks: readonly UsageTrack[], at: number): Counters {
+  return totalOf(tracks.map((track) => countersAt(track, at)));
+}
+
+function runningResources(tracks: readonly UsageTrack[]): readonly ContainerResources[] {
+  return tracks
+    .filter((t) => t.container.state === 'running')
+    .map((t) => t.container.resources ?? {});
+}
+
+/** Returns the sources of a node's usage; undefined when its machine has no power. */
+function sourcesOf(cluster: Cluster, node: string | undefined) {
+  const i = cluster.machines.findIndex((m) => m.name === node);
+  if (!cluster.kernels[i]?.up) return undefined;
+  return {
+    ...cluster.kubelets[i]!.statsSources(),
+    allocatable: allocatableOf(cluster.kubelets[i]!.facts),
+  };
+}
+
+function stored(cluster: Cluster, path: string): unknown {
+  return newestMember(cluster).state.kvs.get(`/registry/${path}`)?.value;
+}
+
+/** Returns the latest usage of all nodes by name, and of all running Pods by uid. */
+export function currentUsage(cluster: Cluster): Readonly<Record<string, Usage>> {
+  const times = sampleTimes(cluster, cluster.sim.now).slice(-1);
+  const all: Record<string, Usage> = {};
+  for (const { name } of cluster.present()) {
+    const sources = sourcesOf(cluster, name);
+    if (!sources) continue;
+    all[name] = usageOf(times, (at) => nodeStats(sources, at), [{ limits: sources.allocatable }]);
+    const running = sources.tracks.filter((t) => t.container.state === 'running');
+    for (const uid of new Set(running.map((t) => t.container.podUid))) {
+      const own = running.filter((t) => t.container.podUid === uid);
+      all[uid] = usageOf(times, (at) => totalAt(own, at), runningResources(own));
+    }
+  }
+  return all;
+}
+
+function podHistory(cluster: Cluster, key: string): UsageHistory | undefined {
+  const { spec, metadata } = (stored(cluster, `pods/${key}`) ?? {}) as Pod;
+  const sources = sourcesOf(cluster, spec?.nodeName);
+  if (!sources) return undefined;
+  const tracks = sources.tracks.filter((t) => t.container.podUid === metadata?.uid);
+  const statics = sources.statics.filter((s) => s.key === key);
+  const started = [...tracks.map((t) => t.container), ...statics];
+  if (started.length === 0) return undefined;
+  const times = sampleTimes(cluster, Math.min(...started.map((c) => c.startedAt)));
+  const sidecars = (spec?.initContainers ?? []).filter((c) => c.restartPolicy === 'Always');
+  const parts = [...(spec?.containers ?? []), ...sidecars].map(({ name = '', resources = {} }) => {
+    const own = tracks.filter((t) => t.container.name === name);
+    const read = (at: number): Counters =>
+      totalOf([totalAt(own, at), ...staticStats({ ...sources, statics }, at)]);
+    return { name, ...usageOf(times, read, [resources as ContainerResources]) };
+  });
+  return { times, parts };
+}
+
+/** Returns the recent usage of a node (`Node/worker-1`) or of a Pod's containers. */
+export function usageHistory(cluster: Cluster, key: string): UsageHistory | undefined {
+  const name = key.slice(key.indexOf('/') + 1);
+  if (key.startsWith('Pod/')) return podHistory(cluster, name);
+  const sources = sourcesOf(cluster, name);
+  if (!sources) return undefined;
+  const times = sampleTimes(cluster, sources.startedAt);
+  const usage = usageOf(times, (at) => nodeStats(sources, at), [{ limits: sources.allocatable }]);
+  return { times, parts: [{ name, ...usage }] };
+}
+
+/** Returns the last decision of an autoscaler (`default/web`) and its earlier rescales. */
+export function scalingDecisions(cluster: Cluster, key: string): readonly ScalingDecision[] {
+  const leader = cluster.controllerManagers.find((m) => m.up && m.elector.leading);
+  const controller = [...(leader?.parts.values() ?? [])].find(
+    (p) => p instanceof HorizontalController,
+  );
+  return controller?.state.decisions.get(key) ?? [];
+}
+
+/** Returns the recent load on a Service (`default/web`) with its Pods; undefined without load. */
+export function loadHistory(run: Commanded, key: string): LoadHistory | undefined {
+  const { cluster } = run;
+  const { spec, metadata } = (stored(cluster, `services/${key}`) ?? {}) as Service;
+  const samples = cluster.kernels
+    .flatMap(({ loads, machine }) => loads.state.samples.values().map((s) => ({ ...s, machine })))
+    .filter((s) => s.ip === spec?.clusterIP && s.at > cluster.sim.now - HISTORY_US);
+  if (samples.length === 0) return undefined;
+  const times = sampleTimes(cluster, Math.min(...samples.map((s) => s.at)) - 3 * SAMPLE_US);
+  const sums = (field: 'calls' | 'failed' | 'totalUs'): readonly number[] =>
+    times.map((at) => samples.reduce((sum, s) => sum + (s.at === at ? s[field] : 0), 0));
+  const tracks = cluster.runtimes
+    .flatMap((runtime) => runtime.containerd.cgroups.tracks())
+    .filter(
+      (t) =>
+        t.key.startsWith(`${metadata?.namespace}/`) && hasLabels(spec?.selector ?? {}, t.labels),
+    );
+  const replicas = times.map(
+    (at) => new Set(tracks.filter((t) => ranAt(t.container, at)).map((t) => t.key)).size,
+  );
+  const example = tracks.findLast((t) => t.container.state === 'running');
+  const onePod = tracks.filter((t) => t.key === example?.key);
+  const { cpu } = usageOf(times, (at) => totalAt(tracks, at), runningResources(onePod));
+  const calls = sums('calls');
+  return {
+    times,
+    rate: calls.map((n) => (n * SECOND) / SAMPLE_US),
+    errors: sums('failed').map((n) => (n * SECOND) / SAMPLE_US),
+    latencyUs: sums('totalUs').map((us, i) => (calls[i] ? us / calls[i] : null)),
+    modes: modePeriods(run, samples.reduce((a, b) => (b.at > a.at ? b : a)).machine),
+    replicas,
+    cpu: { ...cpu, values: cpu.values.map((milli, i) => Math.round(milli / (replicas[i] || 1))) },
+  };
+}

@@ -1,0 +1,28 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import { lookUpImage } from '../../../engine/runtime/images/registry.ts';
+import { fullImageName, imageNameError } from '../../../engine/runtime/images/imageName.ts';
+import type { ContainerView, ImageNote } from '../../../protocol/imageAnswers.ts';
+
+/** Returns a note for each well-formed name that is neither in the catalogue nor built with `docker`. */
+export function imageNotes(cluster: Cluster, images: readonly string[]): readonly ImageNote[] {
+  const { docker } = cluster.runtimes[0]!.containerd.state;
+  const built = docker.images.flatMap(({ tags, from }) => tags.filter((tag) => tag !== from));
+  return images.flatMap((image) => {
+    if (imageNameError(image) !== undefined || built.includes(fullImageName(image))) return [];
+    const { kind, ...more } = lookUpImage(image);
+    return kind === 'known' ? [] : [{ image, kind, ...more }];
+  });
+}
+
+/** Returns the ports of a running container; undefined when it does not run. */
+export function containerView(cluster: Cluster, id: string): ContainerView | undefined {
+  const runtime = cluster.runtimes.find((r) => r.containerd.container(id))?.containerd;
+  if (runtime?.container(id)?.state !== 'running') return undefined;
+  const { programs, state } = runtime;
+  const { ports, podUid } = state.specs.get(id)!;
+  const sockets = programs.serversOf(id).flatMap((server) => server.sockets);
+  return {
+    listening: [...new Set(sockets.map((s) => `${s.loopback ? '127.0.0.1:' : ''}${s.port}`))],
+    closed: ports.filter((port) => !programs.find(podUid, port)),
+  };
+}

@@ -1,0 +1,63 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import type { Decision } from '../../../engine/scheduler/Decision.ts';
+import type { PluginStatus } from '../../../engine/scheduler/framework/PluginStatus.ts';
+import type { Finding } from '../../../engine/scheduler/why/Finding.ts';
+import { podRef } from '../../../engine/scheduler/why/rooms.ts';
+import type { DecisionView, NodeAtDecision } from '../../../protocol/scheduling.ts';
+
+/** Returns each node's first refusal in a decision. */
+function refusals(d: Decision): (node: string) => PluginStatus | undefined {
+  const own = new Map(d.refused.flatMap((r) => r.nodes.map((node) => [node, r.status] as const)));
+  const feasible = new Set(d.feasible);
+  return (node) => (feasible.has(node) ? undefined : (own.get(node) ?? d.otherwise));
+}
+
+/** Drops what was read from the node, because it may have changed since the decision. */
+function withoutNodeFacts({ kind, subject, fields }: Finding): Finding {
+  return { kind, subject: kind === 'taint' ? '' : subject, fields };
+}
+
+/**
+ * Returns a Pod's last decision. Verdicts and scores are the recorded ones; the facts behind them
+ * are read from the scheduler's cache, if that is `unchanged` since the decision.
+ */
+export function decisionView(
+  cluster: Cluster,
+  key: string,
+  unchanged: boolean,
+): DecisionView | undefined {
+  const actor = cluster.schedulers.find((s) => s.elector.leading);
+  const pod = actor?.scheduler.info(key);
+  if (!actor || !pod) return undefined;
+  const { scheduler } = actor;
+  const decision = scheduler.decision(key);
+  const gate = decision ? undefined : scheduler.why.gate(pod.pod);
+  if (decision ? decision.outcome === 'error' : !gate) return undefined;
+  const findings = scheduler.why.findings(pod.pod);
+  const statusOf = decision ? refusals(decision) : () => gate;
+  const feasible = new Set(decision?.feasible);
+  const nodeOf = (name: string): NodeAtDecision => {
+    const node = { name, controlPlane: cluster.isControlPlane(name) };
+    const status = statusOf(name);
+    if (!status)
+      return unchanged && feasible.has(name) ? { ...node, room: findings.room(name) } : node;
+    const finding = findings.of(name, status);
+    return {
+      ...node,
+      refusal: { status, finding: unchanged ? finding : withoutNodeFacts(finding) },
+    };
+  };
+  const victims = (decision?.preemption?.victims ?? []).map((victim) => {
+    const info = scheduler.info(victim);
+    return info ? podRef(info) : { key: victim, owner: '' };
+  });
+  return {
+    pod: podRef(pod),
+    uid: pod.uid,
+    scheduler: actor.machine,
+    nodes: findings.nodes.map(nodeOf),
+    decision,
+    requestFields: findings.requestFields,
+    victims,
+  };
+}

@@ -1,0 +1,57 @@
+import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
+import type { SessionInput } from '../../../engine/api/Request.ts';
+import { NETWORK_PATH, type TerminalTask } from '../../../engine/network/client/TerminalTask.ts';
+import type { ComponentRow } from '../../../protocol/rows.ts';
+import { newestMember } from '../../simulated/newestMember.ts';
+import type { Typed } from '../preview/stored.ts';
+import { controlPlaneRows, otherRows } from '../../simulated/componentRows.ts';
+import type { Run } from '../../run/Run.ts';
+import type { LoadErrors } from '../load/loadErrors.ts';
+import { loadErrors } from '../load/loadErrors.ts';
+
+/** The state of a cluster at one moment, as the checks of a lesson read it. */
+export interface Scene {
+  /** Virtual time, µs. */
+  readonly now: number;
+  /** The stored objects of the requested kinds. */
+  readonly objects: readonly Typed[];
+  readonly components: readonly ComponentRow[];
+  /** Names of the machines without power. */
+  readonly off: readonly string[];
+  readonly load: LoadErrors | undefined;
+  /** The commands of this branch up to now, each as one line. */
+  readonly commands: readonly { readonly at: number; readonly text: string }[];
+}
+
+function lineOf(c: ClusterCommand): string {
+  if (c.do === 'open') return lineOf(c.request);
+  if (c.do === 'traffic') return c.command.join(' ');
+  if (c.do === 'fault') return `${c.fault.kind} ${c.fault.target}`;
+  if (c.do !== 'request') return c.do;
+  if (c.path === NETWORK_PATH) {
+    const request = (c.body as Partial<TerminalTask> | undefined)?.request;
+    return `${c.method} ${c.path} ${request && 'host' in request ? request.host : ''}`;
+  }
+  const typed = (c.body as SessionInput | undefined)?.stdin ?? [];
+  return [c.method, c.path, ...Object.values(c.query ?? {}), typed].flat().join(' ');
+}
+
+/** Handles `scene`. Reads the store directly, so it also works without an API server. */
+export function sceneAnswer(run: Run, q: { readonly kinds: readonly string[] }): Scene {
+  const { cluster } = run;
+  const objects: Typed[] = [];
+  newestMember(cluster).state.kvs.range('/registry/', '/registry0', (kv) => {
+    const object = kv.value as Typed;
+    if (q.kinds.includes(object.kind ?? '')) objects.push(object);
+  });
+  const controlPlane = controlPlaneRows(cluster);
+  const down = cluster.kernels.filter((k) => !k.up && !cluster.removed.includes(k.machine));
+  return {
+    now: cluster.sim.now,
+    objects,
+    components: [...controlPlane, ...otherRows(cluster, new Set(controlPlane.map((c) => c.id)))],
+    off: down.map((k) => k.machine),
+    load: loadErrors(cluster),
+    commands: run.commands.map(({ at, command }) => ({ at, text: lineOf(command) })),
+  };
+}

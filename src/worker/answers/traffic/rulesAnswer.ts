@@ -1,0 +1,92 @@
+import type { Cluster } from '../../../engine/Cluster.ts';
+import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
+import { conntrackLine, secondsLeft } from '../../../engine/network/kernel/conntrackText.ts';
+import { rulesTextOf } from '../../../engine/network/kernel/rulesText.ts';
+import { rulesExplained } from '../../../engine/network/kernel/rulesExplained.ts';
+import type {
+  ConnectionsAnswer,
+  ExplainedGroup,
+  RulesAnswer,
+} from '../../../protocol/networkAnswers.ts';
+import { rulesChange } from './rulesChange.ts';
+import { syncRows } from './syncRows.ts';
+import type { Kernel } from '../../../engine/network/kernel/Kernel.ts';
+import { firstRules } from '../../../engine/network/kernel/proxyRules/sourceRules.ts';
+
+/** Maximum number of connections returned. */
+const ROWS_MAX = 500;
+
+/** Number of Services whose rules are returned in a preset cluster. */
+const SERVICES_MAX = 20;
+
+function shownRules({ rules, source }: Pick<Kernel['state'], 'rules' | 'source'>) {
+  return source ? firstRules(source, SERVICES_MAX) : rules;
+}
+
+function wayOf(t: Tuple): string {
+  return `${t.src}:${t.sport} > ${t.dst}:${t.dport}`;
+}
+
+/** Returns the rules in a node's kernel, or undefined if there is no such node. */
+export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
+  const i = c.machines.findIndex((m) => m.name === node);
+  const kernel = c.kernels[i]?.kernel;
+  const proxy = c.proxies[i];
+  if (!kernel || !proxy) return undefined;
+  const { source, matched, judged } = kernel.state;
+  const rules = shownRules(kernel.state);
+  const { fullSyncs, partialSyncs, syncs, replaced, replacedSource } = proxy.proxier.state;
+  const counts: Record<string, number> = {};
+  matched.forEach((n, id) => void (counts[id] = n));
+  return {
+    mode: rules?.mode ?? '',
+    tables: rules ? rulesTextOf(rules) : [],
+    omitted: Math.max(0, (source?.services.length ?? 0) - SERVICES_MAX),
+    running: proxy.up,
+    fullSyncs,
+    partialSyncs,
+    syncs: syncRows(syncs, proxy.proxier.config),
+    change: rulesChange(shownRules({ rules: replaced, source: replacedSource }), rules),
+    matched: counts,
+    judged: judged.map(({ asked, sent, end, lines, decided }) => ({
+      asked: wayOf(asked),
+      sent: wayOf(sent),
+      end,
+      lines,
+      decided,
+    })),
+  };
+}
+
+/** Returns a node's tracked connections, or undefined if there is no such node. */
+export function connectionsAnswer(c: Cluster, node: string): ConnectionsAnswer | undefined {
+  const i = c.machines.findIndex((m) => m.name === node);
+  const kernel = c.kernels[i]?.kernel;
+  if (!kernel) return undefined;
+  const { now } = c.sim;
+  const all = kernel.conntrack.list(now);
+  const shown = all.slice(0, ROWS_MAX);
+  const nameOf = c.proxies[i]!.proxier.serviceNames();
+  const { conntrackMax, conntrackFull } = kernel.state;
+  return {
+    rows: shown.map((x) => ({
+      protocol: x.original.protocol,
+      state: x.state,
+      service: nameOf(x.original),
+      original: wayOf(x.original),
+      reply: wayOf(x.reply),
+      seconds: secondsLeft(x, now),
+    })),
+    count: all.length,
+    max: conntrackMax,
+    dropped: conntrackFull,
+    text: shown.map((x) => `${conntrackLine(x, now)}\n`).join(''),
+  };
+}
+
+/** Returns the rules in a node's kernel line by line, each with what it does. */
+export function explainedRules(c: Cluster, node: string): readonly ExplainedGroup[] {
+  const i = c.machines.findIndex((m) => m.name === node);
+  const rules = c.kernels[i] && shownRules(c.kernels[i].kernel.state);
+  return rules ? rulesExplained(rules) : [];
+}

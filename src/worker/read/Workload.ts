@@ -1,0 +1,55 @@
+import { prefixOf } from '../../engine/apiserver/storage.ts';
+import type { Stored, StoredObjects } from './StoredObjects.ts';
+import { objectKey } from './StoredObjects.ts';
+import type { PodTemplate } from './workloadOf.ts';
+import { templateOf, WORKLOAD_RESOURCES, workloadOf } from './workloadOf.ts';
+
+/** A workload with its Pods, in the order of their creation. */
+export interface Workload {
+  readonly key: string;
+  readonly namespace: string;
+  readonly object: Stored;
+  /** For a kind without a template, its first Pod. */
+  readonly template: PodTemplate;
+  readonly pods: readonly Stored[];
+}
+
+function entriesOf(objects: StoredObjects, resources: Iterable<string>, namespace: string) {
+  return [...resources]
+    .flatMap((resource) => objects.below(prefixOf(resource, namespace)))
+    .sort((a, b) => a.createRevision - b.createRevision);
+}
+
+/** Returns the objects of some resources in a Namespace, in the order of their creation. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the resource decides the type
+export function inOrder<T = Stored>(
+  objects: StoredObjects,
+  namespace: string,
+  ...resources: readonly string[]
+): readonly T[] {
+  return entriesOf(objects, resources, namespace).map((kv) => kv.value as T);
+}
+
+/** Returns the key, uid and name of an object. */
+export function named(o: Stored) {
+  return { key: objectKey(o), uid: o.metadata?.uid ?? '', name: o.metadata?.name ?? '' };
+}
+
+/** Returns labels as `app=api`. */
+export function labelTexts(labels: Readonly<Record<string, string>> = {}): readonly string[] {
+  return Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+}
+
+/** Returns the workloads of a Namespace, in the order of their creation. */
+export function workloadsIn(objects: StoredObjects, namespace: string): readonly Workload[] {
+  const found = new Map<string, Workload & { readonly pods: Stored[] }>();
+  for (const o of inOrder(objects, namespace, ...WORKLOAD_RESOURCES.values(), 'pods')) {
+    const object = workloadOf(objects, o);
+    const key = objectKey(object);
+    const template = templateOf(object) ?? templateOf(o) ?? {};
+    const workload = found.get(key) ?? { key, namespace, object, template, pods: [] };
+    found.set(key, workload);
+    if (o.kind === 'Pod') workload.pods.push(o);
+  }
+  return [...found.values()];
+}

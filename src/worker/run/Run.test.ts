@@ -1,0 +1,42 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND } from '../../engine/sim/time.ts';
+import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { Run } from './Run.ts';
+
+const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+
+function playTo(run: Run, at: number): void {
+  while (run.step(at));
+  run.idleUntil(at);
+  run.advanceHead();
+}
+
+function create(run: Run, name: string): void {
+  run.command({ do: 'request', method: 'POST', path: CONFIG_MAPS, body: { metadata: { name } } });
+}
+
+describe('a run', () => {
+  it('[WO5] reaches each moment of a branch by the history of that branch', () => {
+    const run = new Run(scenarioConfig('small', 1));
+    const { sim } = run.cluster;
+    const start = sim.now;
+    const hashAt = (seconds: number, branch?: number) => {
+      if (branch !== undefined) run.seek(start + seconds * SECOND, branch);
+      playTo(run, start + seconds * SECOND);
+      return sim.hash();
+    };
+    hashAt(2);
+    create(run, 'old');
+    hashAt(4);
+    run.keep();
+    const old = hashAt(6);
+
+    hashAt(1, 0);
+    create(run, 'new');
+    const branched = hashAt(6);
+    hashAt(8);
+
+    expect(branched).not.toBe(old);
+    expect([hashAt(6, 1), hashAt(6, 0)]).toEqual([branched, old]);
+  });
+});

@@ -1,0 +1,234 @@
+import type { Stamp } from '../../engine/api/ClusterCommand.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
+import type { ClientListener } from '../../engine/network/client/ClientListener.ts';
+import type { Finding, NetTask } from '../../engine/network/client/NetTask.ts';
+import type { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
+import type { Flight } from '../../engine/network/path/Flight.ts';
+import type { ClientRef } from '../../engine/network/sockets/messages.ts';
+import type { PMapRoot } from '../../engine/sim/PMap.ts';
+import { PMap } from '../../engine/sim/PMap.ts';
+import { newestMember } from './newestMember.ts';
+import { objectKey, StoredObjects } from '../read/StoredObjects.ts';
+import { workloadOf } from '../read/workloadOf.ts';
+
+export type CallOutcome =
+  | 'accepted'
+  /** Nothing listens on the port. */
+  | 'refused'
+  /** A rule of kube-proxy refused it: the Service has no ready endpoint. */
+  | 'rejected'
+  | 'ingress policy'
+  | 'egress policy'
+  /** No rule or machine took the packet, as for a port that the Service lacks. */
+  | 'lost'
+  | 'resolved'
+  | 'no such name'
+  /** A NetworkPolicy dropped the DNS query. */
+  | 'dns dropped';
+
+/** A Pod that has made a call, and its workload at that time. Both may be gone. */
+interface Caller {
+  readonly pod: string;
+  readonly podUid: string;
+  readonly workload: string;
+  readonly workloadUid: string;
+}
+
+/** A Pod's connections to one address, or its lookups of one name, that had the same outcome. */
+export interface ObservedCall extends Caller {
+  /** The host as the program was given it: a name or an address. */
+  readonly host: string;
+  /** The full name that DNS answered for; '' without one. */
+  readonly name: string;
+  /** The destination before any translation; '' and 0 for a lookup. */
+  readonly ip: string;
+  readonly port: number;
+  readonly outcome: CallOutcome;
+  /** The address at which the last connection arrived or was dropped. */
+  readonly endpoint: string;
+  /** The keys of the NetworkPolicies that dropped it. */
+  readonly policies: readonly string[];
+  /** µs */
+  readonly first: number;
+  readonly last: number;
+  /** No later call of this Pod to this destination had another outcome. */
+  readonly latest: boolean;
+}
+
+/** A request for which an Ingress controller had no rule. */
+export interface Unrouted {
+  /** Without its port. */
+  readonly host: string;
+  /** Without its query. */
+  readonly path: string;
+  /** The client's address. */
+  readonly from: string;
+}
+
+type Details = Partial<Pick<ObservedCall, 'endpoint' | 'policies'>>;
+
+/** The calls of one Pod to one destination, by outcome; the latest is first. */
+type Calls = readonly ObservedCall[];
+
+/** Above this number of pairs of Pod and destination, the least recent quarter is dropped. */
+const PAIRS_MAX = 4000;
+
+const LOOKUPS: ReadonlySet<CallOutcome> = new Set(['resolved', 'no such name', 'dns dropped']);
+
+/** Returns the NetworkPolicies that dropped a packet, and their direction. */
+export function droppedBy({ hops }: Flight) {
+  const hop = hops.find((h) => h.place === 'NetworkPolicy' && h.what === 'DROP');
+  if (!hop) return undefined;
+  const policies = hop.rules.map((r) => `NetworkPolicy/${r.chain}`);
+  return {
+    policies,
+    endpoint: hop.packet.dst,
+    egress: hop.rules.some((r) => /: egress /i.test(r.text)),
+  };
+}
+
+/** Returns the full name that DNS answered for, or ''. */
+export function answeredName({ asked }: NetTask): string {
+  return asked.findLast((a) => a.answer.answers.length > 0)?.name ?? '';
+}
+
+/**
+ * Records the connections and DNS lookups of Pods. It is not part of the state: a `Run` keeps it
+ * beside each keyframe, and it starts empty at a keyframe that was stored or made elsewhere.
+ */
+export class CallLog implements ClientListener {
+  static readonly #known = new WeakMap<Cluster, CallLog>();
+  readonly #cluster: Cluster;
+  readonly #calls = new PMap<string, Calls>();
+  readonly #kept = new WeakMap<Stamp, readonly [PMapRoot<string, Calls>, Unrouted | undefined]>();
+  #unrouted: Unrouted | undefined;
+  #changes = 0;
+  #acceptedAt = 0;
+
+  /** Returns the log of a cluster. The first call starts it. */
+  static of(cluster: Cluster): CallLog {
+    const log = this.#known.get(cluster) ?? new CallLog(cluster);
+    this.#known.set(cluster, log);
+    return log;
+  }
+
+  private constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    cluster.fabric.listeners.push(this);
+  }
+
+  /** Increases when a call is new or has another outcome, and after a seek; not when it repeats. */
+  get changes(): number {
+    return this.#changes;
+  }
+
+  /** When a Pod's connection was last accepted, µs. */
+  get acceptedAt(): number {
+    return this.#acceptedAt;
+  }
+
+  /** The last request without a rule, until its client or one outside of the Pods finds a rule. */
+  get lastUnrouted(): Unrouted | undefined {
+    return this.#unrouted;
+  }
+
+  all(): readonly ObservedCall[] {
+    return this.#calls.values().flat();
+  }
+
+  /** Saves the log for the keyframe that has this stamp. */
+  keep(stamp: Stamp): void {
+    this.#kept.set(stamp, [this.#calls.snap(), this.#unrouted]);
+  }
+
+  rewind(stamp: Stamp): void {
+    const [calls, unrouted] = this.#kept.get(stamp) ?? [];
+    if (calls) this.#calls.load(calls);
+    else this.#calls.clear();
+    this.#unrouted = unrouted;
+    this.#changes++;
+  }
+
+  sent(task: NetTask, flight: Flight): void {
+    const { end } = flight.end;
+    const dropped = end === 'dropped' ? droppedBy(flight) : undefined;
+    const details = { endpoint: flight.packet.dst, policies: dropped?.policies ?? [] };
+    if (task.phase === 'resolve') {
+      if (dropped) this.#note(task, 'dns dropped', details);
+      return;
+    }
+    if (task.tries === 0 && task.asked.length > 0) this.#note(task, 'resolved');
+    if (dropped) {
+      const endpoint = flight.hops.at(-1)!.packet.dst;
+      const outcome = dropped.egress ? 'egress policy' : 'ingress policy';
+      this.#note(task, outcome, { ...details, endpoint });
+    } else if (end === 'rejected') this.#note(task, end, details);
+    else if (end !== 'pod' && end !== 'host') this.#note(task, 'lost', details);
+  }
+
+  answered(task: NetTask, accepted: boolean): void {
+    this.#note(task, accepted ? 'accepted' : 'refused');
+  }
+
+  reported(task: NetTask, { outcome }: Finding): void {
+    if (task.phase !== 'resolve' || (outcome !== 'ok' && outcome !== 'not found')) return;
+    this.#note(task, answeredName(task) === '' ? 'no such name' : 'resolved');
+  }
+
+  unrouted(client: ClientRef, host: string, path: string): void {
+    const from = this.#taskOf(client)?.source.ip ?? '';
+    this.#unrouted = { host: host.replace(/:\d+$/, ''), path: path.replace(/\?.*/, ''), from };
+  }
+
+  /** A load and the calls of other Pods would replace a typed request before it is seen. */
+  routed(client: ClientRef): void {
+    const task = this.#unrouted && this.#taskOf(client);
+    if (!task || task.then.what === 'loads.done') return;
+    if (task.source.from !== 'pod' || task.source.ip === this.#unrouted?.from)
+      this.#unrouted = undefined;
+  }
+
+  #taskOf({ kernel, task }: ClientRef): NetTask | undefined {
+    return (this.#cluster.sim.actor(kernel) as KernelActor).clients.state.tasks.get(task);
+  }
+
+  #note(task: NetTask, outcome: CallOutcome, details: Details = {}): void {
+    const { source, request } = task;
+    if (source.from !== 'pod' || request.kind === 'relay' || task.ip.startsWith('127.')) return;
+    const isLookup = LOOKUPS.has(outcome);
+    if (request.kind === 'echo' && !isLookup) return;
+    const uid = this.#cluster.fabric.byName(source.machine)?.cni.ownerOf(source.ip);
+    const host = 'host' in request ? request.host : request.name;
+    const { ip, port } = isLookup ? { ip: '', port: 0 } : { ip: task.ip, port: request.port };
+    const key = `${uid} ${isLookup ? host : `${ip}:${port}`}`;
+    const old = this.#calls.get(key) ?? [];
+    const caller = old[0] ?? this.#callerOf(source.machine, uid ?? '');
+    if (!caller) return;
+    const last = this.#cluster.sim.now;
+    const first = old.find((c) => c.outcome === outcome)?.first ?? last;
+    const { endpoint = task.endpoint ?? '', policies = [] } = details;
+    const to = { host, name: answeredName(task), ip, port, endpoint };
+    const call = { ...caller, ...to, outcome, policies, first, last, latest: true };
+    const others = old.filter((c) => c.outcome !== outcome).map((c) => ({ ...c, latest: false }));
+    this.#calls.set(key, [call, ...others]);
+    if (old[0]?.outcome !== outcome) this.#changes++;
+    if (outcome === 'accepted') this.#acceptedAt = last;
+    if (this.#calls.size > PAIRS_MAX) this.#dropOldest();
+  }
+
+  #callerOf(machine: string, podUid: string): Caller | undefined {
+    const runtime = this.#cluster.runtimes.find((r) => r.machine === machine);
+    const objects = new StoredObjects(newestMember(this.#cluster));
+    const pod = objects.get(`Pod/${runtime?.containerd.state.pods.get(podUid)?.key}`);
+    if (!pod) return undefined;
+    const workload = workloadOf(objects, pod);
+    const workloadUid = workload.metadata?.uid ?? '';
+    return { pod: objectKey(pod), podUid, workload: objectKey(workload), workloadUid };
+  }
+
+  #dropOldest(): void {
+    const lastOf = (key: string): number => this.#calls.get(key)![0]!.last;
+    const keys = this.#calls.keys().sort((a, b) => lastOf(a) - lastOf(b));
+    for (const key of keys.slice(0, PAIRS_MAX / 4)) this.#calls.delete(key);
+  }
+}
