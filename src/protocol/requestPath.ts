@@ -139,7 +139,8 @@ export interface RequestPath {
   readonly sticky: boolean;
   /** The destination that the connection's entry gave to the client's second packet. */
   readonly laterTo?: string;
-  readonly outcome: Outcome;
+  /** A path begins after DNS, and is drawn for plain HTTP. */
+  readonly outcome: Exclude<Outcome, 'unresolved' | 'connected' | 'tls'>;
   /** 0 without an answer. */
   readonly status: number;
   /** `200 OK`; '' without an answer. */

@@ -9,7 +9,7 @@ import type { Flight, HopRule } from '../../../engine/network/path/Flight.ts';
 import { reasonPhrase } from '../../../engine/network/sockets/reasonPhrase.ts';
 import { hasArrived } from '../../../engine/network/sockets/resend.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { Outcome, PacketEnd } from '../../../protocol/outcome.ts';
+import type { PacketEnd } from '../../../protocol/outcome.ts';
 import { verdictOf } from '../../../protocol/outcome.ts';
 import type {
   PathAttempt,
@@ -128,7 +128,7 @@ function attemptOf(c: Connection): Omit<PathAttempt, 'backend'> {
   };
 }
 
-function outcomeOf(cluster: Cluster, c: Connection, status: number): Outcome {
+function outcomeOf(cluster: Cluster, c: Connection, status: number): RequestPath['outcome'] {
   if (status > 0) return 'answered';
   const kernel = cluster.kernels.find((k) => k.machine === c.machine) ?? cluster.outside;
   const waits = kernel.clients.state.tasks
